@@ -26,7 +26,7 @@ use crate::cli::{ClusterFile, Provision, UsedDisks};
 use crate::error::UserError;
 use crate::format::{CLUSTER_FILE, NewerFormat};
 use crate::model::Text;
-use crate::provision::{Erasure, Facts, Plan, PlanFn, Spec, plan_erasing, replace};
+use crate::provision::{Erasure, Facts, Plan, PlanFn, Request, Spec, Task};
 use crate::report::{JsonError, provision_error_json, provision_json, provision_text};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
@@ -74,12 +74,13 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
 /// Prints the plan.
 async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDisks) -> Result<ExitCode, UserError> {
     let provisioning = ProvisionContext::open(context, file, Purpose::Read)?;
-    let planner = provisioning.planner(disks, None)?;
+    let planner = provisioning.planner(request(Task::Apply, disks)?);
     let planned = provisioning.read_and_plan(&planner).await;
     provisioning.connections.close().await;
     let (facts, mut plan) = planned?;
     if provisioning.spec.is_adopted && !plan.is_refused() {
-        Box::pin(node_loss::add_checks(&provisioning, &mut plan, context.ellipsis())).await;
+        let node_losses = Box::pin(node_loss::simulate(&provisioning, context.ellipsis())).await;
+        plan = provisioning.planner(Request { node_losses, ..Request::default() })(&facts);
     }
     print(&if json {
         provision_json(&provisioning.spec, &facts, &plan)
@@ -111,38 +112,10 @@ impl ProvisionContext {
         Ok(Self { spec, connections: Arc::new(connections), local_host, clock, folder })
     }
 
-    /// Plans what the file describes. `disks`: the permissions of the command line; `replaced`: the dead node whose machine is
-    /// replaced.
-    fn planner(&self, disks: &UsedDisks, replaced: Option<&str>) -> Result<PlanFn, UserError> {
-        let allowed = disks.erase.iter().chain(&disks.import).map(|text| {
-            Erasure::parse(text).map(|erasure| Erasure { keeps: disks.import.contains(text), ..erasure }).ok_or_else(
-                || {
-                    UserError::usage(
-                        format!("invalid value for --erase or --import: {text}"),
-                        "copy it from the output of `hatui provision plan`",
-                    )
-                },
-            )
-        });
-        let allowed = allowed.collect::<Result<Vec<_>, _>>()?;
-        let replaced = replaced.map(str::to_owned);
-        Ok(self.with_host_checks(move |spec, facts| {
-            let first = replaced.as_deref().and_then(|node| replace(spec, facts, node));
-            first.unwrap_or_else(|| plan_erasing(spec, facts, &allowed))
-        }))
-    }
-
-    /// A planner that also checks this host.
-    fn with_host_checks(&self, plan: impl Fn(&Spec, &Facts) -> Plan + Send + Sync + 'static) -> PlanFn {
+    /// Makes the plans for a request.
+    fn planner(&self, request: Request) -> PlanFn {
         let (spec, local_host) = (Arc::clone(&self.spec), self.local_host.clone());
-        Arc::new(move |facts: &Facts| {
-            let mut plan = plan(&spec, facts);
-            // An adopted cluster is only read.
-            if !spec.is_adopted {
-                local_host.check(&spec, facts, &mut plan);
-            }
-            plan
-        })
+        Arc::new(move |facts: &Facts| local_host.plan(&request, &spec, facts))
     }
 
     /// Starts to monitor the cluster, and waits for the first data.
@@ -178,6 +151,17 @@ impl ProvisionContext {
         }
         Ok((facts, plan))
     }
+}
+
+/// A request with the permissions of the command line.
+fn request(task: Task, disks: &UsedDisks) -> Result<Request, UserError> {
+    let permission = |text: &String| {
+        let what = format!("invalid value for --erase or --import: {text}");
+        let invalid = || UserError::usage(what, "copy it from the output of `hatui provision plan`");
+        Ok(Erasure { keeps: disks.import.contains(text), ..Erasure::parse(text).ok_or_else(invalid)? })
+    };
+    let permissions = disks.erase.iter().chain(&disks.import).map(permission).collect::<Result<_, UserError>>()?;
+    Ok(Request { task, permissions, ..Request::default() })
 }
 
 /// The directory for the state of `hatui provision` on this host.

@@ -247,6 +247,11 @@ impl Disk {
             || self.used.iter().any(|user| user.starts_with("/dev/drbd"))
     }
 
+    /// Whether its content could not be read.
+    pub(super) fn is_unreadable(&self) -> bool {
+        self.signatures.iter().any(|signature| signature == "unreadable")
+    }
+
     /// Whether nothing is on it and nobody uses it.
     pub fn is_free(&self) -> bool {
         self.signatures.is_empty() && self.used.is_empty()

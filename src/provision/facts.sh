@@ -67,26 +67,6 @@ clock() {
   ask timedatectl show --property NTPSynchronized --value
   case $said in yes|no) say clock synchronised="$said" ;; *) unread clock "$said" ;; esac
 }
-packages() {
-  has dpkg-query || return
-  local status name version broken=no
-  local matter='pacemaker|pacemaker-cli-utils|corosync|resource-agents.*|fence-agents.*|drbd-utils|crmsh|pcs|sbd|xfsprogs|lvm2'
-  matter+='|chrony|systemd-timesyncd|ntpsec|multipath-tools|needrestart|unattended-upgrades|ufw|firewalld|nftables|apparmor'
-  matter+='|linstor-.*|psmisc|ipmitool|fence-virt|corosync-qdevice|corosync-qnetd|linux-headers-.*|snmp|sg3-utils'
-  [ -z "$packages" ] || matter+="|${packages//+/[+]}"
-  said=$(timeout -k 1 $limit dpkg-query -W -f '${db:Status-Abbrev} ${Package} ${Version}\n' 2>/dev/null |
-    grep -E "^.[^inc]|^.i. +($matter|dpkg) ")
-  # dpkg is always installed.
-  case $said in *' dpkg '*) ;; *) unread packages 'dpkg-query: failed, or no answer'; return ;; esac
-  while read -r status name version; do
-    case $status in ?[HUFWt]*) broken=yes ;; esac
-    case $status$name in ?[iWt]*dpkg) ;; ?[iWt]*) say package name="$name" version="$version" ;; esac
-  done < <(printf '%s\n' "$said")
-  # An interrupted dpkg leaves files here.
-  set +f
-  for name in /var/lib/dpkg/updates/[0-9]*; do [ ! -e "$name" ] || broken=yes; done
-  say packages broken=$broken
-}
 addresses() {
   local device family net mac
   ask ip -o addr show

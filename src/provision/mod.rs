@@ -10,8 +10,11 @@ mod draft;
 mod erase;
 mod facts;
 mod failover_test;
+mod inventory;
 mod job;
+mod os;
 mod plan;
+mod pool;
 pub(crate) mod signature;
 mod spec;
 
@@ -21,17 +24,20 @@ pub use draft::{
     CorosyncDraft, Draft, DrbdDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft, ServiceDraft,
     VolumeDraft,
 };
-pub use erase::{Erasure, plan_erasing};
+pub use erase::Erasure;
 pub use facts::{
     Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, KeyPair, Machine, NewKeys, Parameter, Probe, Unit,
     facts_argv, host_argv, read_host, read_machine,
 };
 pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOrder, TestOutcome, TestPart, writer_argv};
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
+pub(crate) use os::install_hint;
+pub use os::is_image;
 pub use plan::{
-    Check, Level, Phase, Plan, PlanState, Section, Step, destroy, expected_host, host_key, is_image, is_new_machine,
-    is_recorded, is_tested, plan, record_failover_test, removal, replace,
+    Check, Level, Phase, Plan, PlanState, Section, Step, destroy, expected_host, host_key, is_new_machine, is_recorded,
+    is_tested, plan, plan_erasing, record_failover_test, removal, replace,
 };
+pub(crate) use plan::{Request, Task, Workstation};
 pub use spec::{
     Agent, Corosync, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Sbd, Secret, Service, Spec,
     SpecError, Value, Volume, size,

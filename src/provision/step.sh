@@ -28,35 +28,6 @@ remove() { # PATH...
   return 0
 }
 
-# Debian starts daemons when their package is installed: a cluster of its own, in the case of Corosync. This policy forbids it
-# while a step runs.
-policy=/usr/sbin/policy-rc.d
-install() { # PACKAGE...
-  local code
-  [ ! -e $policy ] || mv $policy $policy.before-hatui || return
-  printf '#!/bin/sh\n# hatui installs packages.\nflock -n %s/lock true || exit 101\n' "$folder" >$policy &&
-    chmod 755 $policy || return
-  # needrestart lists daemons, and restarts none.
-  export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l
-  set -- apt-get -q -y -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confold \
-    install --no-install-recommends "$@"
-  "$@" || {
-    # An interrupted installation, or package lists that are missing or old. Another apt may read them at this moment.
-    dpkg --force-confold --configure -a
-    until apt-get -q update || [ $SECONDS -gt 300 ]; do sleep 3; done
-    "$@"
-  }
-  code=$?
-  restore
-  return $code
-}
-# Removes the policy, also that of an earlier step that a power cut has ended.
-restore() {
-  if [ -e $policy.before-hatui ]; then mv -f $policy.before-hatui $policy
-  elif [ -e $policy ] && grep -q '^# hatui installs packages' $policy; then rm -f $policy
-  fi
-}
-
 erase() { # PATH SIZE SERIAL SIGNATURES COMMAND...; size 0: any. SIGNATURES: all with their UUIDs, or all without.
   local disk=$1 size serial signatures users content
   read -r _ _ _ size serial signatures users content < <(disks "$disk")

@@ -9,7 +9,7 @@ use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::provision::{
     Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Spec, Step, Value as Parameter,
-    signature,
+    install_hint, signature,
 };
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -176,7 +176,7 @@ pub(super) fn level(level: Level) -> &'static str {
 fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
     let mut lines = match &step.job {
         Job::Run(argv, _) | Job::Erase(_, argv) => vec![format!("$ {argv}")],
-        Job::Install(packages) => vec![format!("$ apt-get install {}", packages.join(" "))],
+        Job::Install(packages) => vec![format!("$ {}", install_hint(packages))],
         Job::Write { path, mode, .. } => vec![format!("{path}, mode {mode:04o}")],
         Job::Remove(paths) => vec![format!("$ rm {}", paths.join(" "))],
         Job::Fetch { from, argv, path, mode } => {

@@ -147,7 +147,7 @@ fn cases() -> ProptestConfig {
 /// it would be installed again and again.
 #[test]
 fn every_package_that_a_plan_installs_is_reported() {
-    let program = include_str!("../../src/provision/facts.sh");
+    let program = include_str!("../../src/provision/os/debian.sh");
     let lists = Regex::new(r"matter\+?='([^']*)'").unwrap();
     let names: String = lists.captures_iter(program).map(|found| found[1].to_owned()).collect();
     let is_reported = Regex::new(&format!("^({names})$")).unwrap();
@@ -166,7 +166,7 @@ fn every_package_that_a_plan_installs_is_reported() {
     let installed: Vec<&String> = installed.flatten().collect();
     assert!(!installed.is_empty());
     let unreported: Vec<_> = installed.into_iter().filter(|name| !is_reported.is_match(name)).collect();
-    assert!(unreported.is_empty(), "facts.sh does not report {unreported:?}");
+    assert!(unreported.is_empty(), "debian.sh does not report {unreported:?}");
 }
 
 proptest! {

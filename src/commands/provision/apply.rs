@@ -6,11 +6,11 @@ use std::process::ExitCode;
 use color_eyre::eyre::{self, WrapErr as _};
 
 use super::super::{Context, print};
-use super::{ProvisionContext, clusters, failover_test};
+use super::{ProvisionContext, clusters, failover_test, request};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{Apply, ApplyOutcome, PlanFn, PlanState, destroy as plan_to_destroy, is_tested};
+use crate::provision::{Apply, ApplyOutcome, PlanFn, PlanState, Request, Task, is_tested};
 use crate::report::{applied_text, checks_text, provision_summary};
 use crate::runtime::provision::{Log, ProgressLines, Purpose, run_apply};
 
@@ -47,7 +47,8 @@ async fn apply_on(
     provisioning: &ProvisionContext,
     options: &ApplyOptions<'_>,
 ) -> eyre::Result<ExitCode> {
-    let planner = provisioning.planner(options.disks, options.replace)?;
+    let task = options.replace.map_or(Task::Apply, |node| Task::Replace(node.to_owned()));
+    let planner = provisioning.planner(request(task, options.disks)?);
     let (is_new, was_tested) =
         match confirm_and_apply(context, provisioning, &planner, &PlanConfirmation::Yes(options.yes)).await? {
             ChangeOutcome::Done { is_new, was_tested } => {
@@ -80,8 +81,7 @@ pub(super) async fn destroy(
     confirm: Option<&str>,
 ) -> eyre::Result<ExitCode> {
     let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
-    let volumes = volumes.to_vec();
-    let planner = provisioning.with_host_checks(move |spec, facts| plan_to_destroy(spec, facts, &volumes));
+    let planner = provisioning.planner(Request { task: Task::Destroy(volumes.to_vec()), ..Request::default() });
     let changed = confirm_and_apply(context, &provisioning, &planner, &PlanConfirmation::Name(confirm)).await;
     provisioning.connections.close().await;
     Ok(match changed? {

@@ -14,10 +14,10 @@ use super::ProvisionContext;
 use super::apply::{PlanConfirmation, confirm_or_prompt};
 use crate::app::clock::rfc3339;
 use crate::app::{App, ClusterKind};
-use crate::cli::{ClusterFile, UsedDisks};
+use crate::cli::ClusterFile;
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
-use crate::provision::{Facts, FailoverTest, Level, Spec, TestOutcome, TestPart, record_failover_test};
+use crate::provision::{Facts, FailoverTest, Level, Request, Spec, Task, TestOutcome, TestPart, record_failover_test};
 use crate::report::{checks_text, failover_test_json, failover_test_text, outages_text, provision_summary};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
@@ -55,11 +55,8 @@ async fn test_on(
     confirm: Option<&str>,
     options: &TestOptions<'_>,
 ) -> eyre::Result<ExitCode> {
-    let (facts, mut plan) =
-        provisioning.read_and_plan_when_idle(&provisioning.planner(&UsedDisks::default(), None)?).await?;
-    if provisioning.spec.is_adopted {
-        provisioning.local_host.check(&provisioning.spec, &facts, &mut plan);
-    }
+    let planner = provisioning.planner(Request { task: Task::Test, ..Request::default() });
+    let (facts, plan) = provisioning.read_and_plan_when_idle(&planner).await?;
     if plan.state() != crate::provision::PlanState::Done {
         let _ = write!(stderr(), "{}", provision_summary(&provisioning.spec, &facts, &plan));
         let _ = writeln!(stderr(), "\nnot started: `hatui provision plan` must find nothing to do");
@@ -68,8 +65,8 @@ async fn test_on(
     let is_wanted =
         |part: &TestPart| options.only.is_empty() || options.only.iter().any(|word| part.word().starts_with(word));
     let parts: Vec<TestPart> = TestPart::ALL.into_iter().filter(is_wanted).collect();
-    plan.checks.retain(|check| check.level == Level::Critical);
-    let _ = write!(stderr(), "{}{}", checks_text(&plan.checks), outages_text(&provisioning.spec, &parts));
+    let critical: Vec<_> = plan.checks.into_iter().filter(|check| check.level == Level::Critical).collect();
+    let _ = write!(stderr(), "{}{}", checks_text(&critical), outages_text(&provisioning.spec, &parts));
     confirm_or_prompt(&PlanConfirmation::Name(confirm), &provisioning.spec.name)?;
     Ok(Box::pin(run(context, provisioning, &facts, &parts, options)).await?)
 }

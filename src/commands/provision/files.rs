@@ -8,9 +8,11 @@ use std::process::ExitCode;
 
 use super::super::{Context, print};
 use super::{ProvisionContext, read_spec};
-use crate::cli::{ClusterFile, UsedDisks};
+use crate::cli::ClusterFile;
 use crate::error::UserError;
-use crate::provision::{Facts, Input, Job, MachineId, NewKeys, PlanState, Probe, Spec, Step, expected_host, plan};
+use crate::provision::{
+    Facts, Input, Job, MachineId, NewKeys, PlanState, Probe, Request, Spec, Step, expected_host, plan,
+};
 use crate::report::checks_text;
 use crate::runtime::provision::{Access, Purpose};
 
@@ -22,7 +24,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     let is_read = spec.machines.is_none();
     let (facts, plan) = if is_read {
         let provisioning = ProvisionContext::open(context, file, Purpose::Read)?;
-        let result = provisioning.read_and_plan(&provisioning.planner(&UsedDisks::default(), None)?).await;
+        let result = provisioning.read_and_plan(&provisioning.planner(Request::default())).await;
         provisioning.connections.close().await;
         result?
     } else {

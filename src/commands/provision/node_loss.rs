@@ -4,17 +4,17 @@ use super::super::what_if::query;
 use super::ProvisionContext;
 use crate::action::whatif::{self, Outlook, Question};
 use crate::app::QueryKind;
-use crate::provision::{Check, Level, Plan, Section};
+use crate::provision::{Check, Level, Section};
 use crate::runtime::state::StateDir;
 
-/// Adds a check for each node whose loss would leave a service down.
-pub(super) async fn add_checks(provisioning: &ProvisionContext, plan: &mut Plan, ellipsis: &str) {
+/// A check for each node whose loss would leave a service down.
+pub(super) async fn simulate(provisioning: &ProvisionContext, ellipsis: &str) -> Vec<Check> {
     let mut session = provisioning.watch(StateDir::nowhere()).await;
     let nodes = whatif::members(session.app.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
     query(&mut session, QueryKind::Matrix, questions, ellipsis).await;
-    let mut add =
-        |level, what, fix| plan.checks.push(Check { level, section: Section::Service, node: None, what, fix });
+    let mut checks = Vec::new();
+    let mut add = |level, what, fix| checks.push(Check { level, section: Section::Service, node: None, what, fix });
     if nodes.is_empty() {
         add(Level::Warning, "failovers not simulated: no cluster status".to_owned(), "hatui status".to_owned());
     }
@@ -30,5 +30,5 @@ pub(super) async fn add_checks(provisioning: &ProvisionContext, plan: &mut Plan,
         }
     }
     session.stop().await;
-    plan.checks.sort_by_key(|check| check.level);
+    checks
 }

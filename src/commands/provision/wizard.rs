@@ -14,7 +14,7 @@ use super::super::{Context, print};
 use super::{ProvisionContext, clusters, failover_test, provision_folder};
 use crate::error::UserError;
 use crate::format::{CLUSTER_FILE, NewerFormat};
-use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
+use crate::provision::{Draft, Erasure, Facts, Request, Spec, plan_erasing};
 use crate::runtime::Clock;
 use crate::runtime::provision::{
     Connections, EffectRunner, FailoverTestFn, LocalHost, ProgressLines, WizardFiles, refuse_read_only, run_wizard,
@@ -38,9 +38,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     let local_host = LocalHost::read(context.paths.host.clone());
     let planner_host = local_host.clone();
     let planner: WizardPlanFn = Arc::new(move |spec: &Spec, facts: &Facts, erase: &[Erasure]| {
-        let mut plan = plan_erasing(spec, facts, erase);
-        planner_host.check(spec, facts, &mut plan);
-        plan
+        planner_host.plan(&Request { permissions: erase.to_vec(), ..Request::default() }, spec, facts)
     });
     let (mut wizard, saved_text) = open(planner)?;
     if let Some(spec) = wizard.final_spec() {
@@ -112,7 +110,7 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
     require_terminal()?;
     let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
-    let mut wizard = Wizard::new(true, None, Arc::new(plan_without_secrets));
+    let mut wizard = Wizard::new(true, None, Arc::new(plan_erasing));
     let test_failover = |connections: Arc<Connections>, lines: ProgressLines| -> FailoverTestFn<'static> {
         Box::pin(async move {
             let Some(spec) = connections.spec().cloned() else { return String::new() };
@@ -126,19 +124,6 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
         .await
         .wrap_err(TERMINAL_FAILED)?;
     Ok(wizard.spec().filter(|_| is_monitor))
-}
-
-/// A plan that reads no secrets on this host.
-fn plan_without_secrets(spec: &Spec, facts: &Facts, erase: &[Erasure]) -> Plan {
-    let mut plan = plan_erasing(spec, facts, erase);
-    for step in &mut plan.steps {
-        if let Job::Write { content, .. } = &mut step.job
-            && matches!(content, Input::Secret(_))
-        {
-            *content = Input::Hidden(b"demo".to_vec());
-        }
-    }
-    plan
 }
 
 fn require_terminal() -> Result<(), UserError> {

@@ -8,8 +8,7 @@ use hatui_parsers::cib::{Entry, configuration};
 use crate::model::{FenceSetup, NodeName};
 use crate::observe::read_fence_setup;
 use crate::provision::draft::is_secret;
-use crate::provision::plan::corosync_conf::CorosyncConf;
-use crate::provision::plan::resource_file::ConfiguredResource;
+use crate::provision::inventory::{ConfiguredResource, CorosyncConf};
 use crate::provision::{
     CorosyncDraft, Draft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, ServiceDraft, Spec,
     VolumeDraft,
@@ -109,7 +108,7 @@ impl PartialDraft {
 }
 
 /// Whether an entry in the node list of Corosync is this machine.
-pub(super) fn is_same_node(node: &BTreeMap<String, String>, machine: &Machine) -> bool {
+pub(in crate::provision) fn is_same_node(node: &BTreeMap<String, String>, machine: &Machine) -> bool {
     let is_own = |text: &String| {
         text.parse().map_or_else(|_| text.split('.').next() == machine.name.split('.').next(), |ip| machine.has(ip))
     };
@@ -139,12 +138,12 @@ fn sbd(machine: &Machine) -> Option<SbdDraft> {
 }
 
 /// The primitives with an agent.
-pub(super) fn with_agent<'c, 'a>(entry: &'c Entry<'a>, agent: &str) -> Vec<&'c Entry<'a>> {
+pub(in crate::provision) fn with_agent<'c, 'a>(entry: &'c Entry<'a>, agent: &str) -> Vec<&'c Entry<'a>> {
     entry.all("primitive").into_iter().filter(|one| one.get("type") == agent).collect()
 }
 
 /// The resource that mounts a DRBD resource.
-pub(super) fn mount_of<'c, 'a>(cib: &'c Entry<'a>, file: &ConfiguredResource) -> Option<&'c Entry<'a>> {
+pub(in crate::provision) fn mount_of<'c, 'a>(cib: &'c Entry<'a>, file: &ConfiguredResource) -> Option<&'c Entry<'a>> {
     let minor = file.hosts().find_map(|host| file.number(host, "device"))?;
     let names = [
         format!("/dev/drbd{minor}"),
@@ -155,12 +154,12 @@ pub(super) fn mount_of<'c, 'a>(cib: &'c Entry<'a>, file: &ConfiguredResource) ->
 }
 
 /// The group or clone around a primitive, or the primitive itself.
-pub(super) fn top_resource<'c, 'a>(cib: &'c Entry<'a>, primitive: &'c Entry<'a>) -> &'c Entry<'a> {
+pub(in crate::provision) fn top_resource<'c, 'a>(cib: &'c Entry<'a>, primitive: &'c Entry<'a>) -> &'c Entry<'a> {
     cib.around(primitive.get("id")).get(1).copied().unwrap_or(primitive)
 }
 
 /// The constraints of a kind that name each of these resources, or a part of it.
-pub(super) fn constraints_between<'c, 'a>(
+pub(in crate::provision) fn constraints_between<'c, 'a>(
     cib: &'c Entry<'a>,
     kind: &str,
     resources: &[&Entry<'_>],
@@ -236,7 +235,11 @@ fn address(machines: &[&Machine], primitive: &Entry<'_>) -> Option<String> {
 }
 
 /// The devices that fence a node, in their order and each with its level. That of SBD is described by `[sbd]`.
-pub(super) fn devices_of<'c, 'a>(cib: &'c Entry<'a>, setup: &FenceSetup, node: &str) -> Vec<(u8, &'c Entry<'a>)> {
+pub(in crate::provision) fn devices_of<'c, 'a>(
+    cib: &'c Entry<'a>,
+    setup: &FenceSetup,
+    node: &str,
+) -> Vec<(u8, &'c Entry<'a>)> {
     let levels = setup.fence_methods(&NodeName::new(node)).into_iter().zip(1..=9);
     let all = levels.flat_map(|((level, devices), position)| {
         devices.into_iter().map(move |device| (level.unwrap_or(position), device))
@@ -280,7 +283,7 @@ fn add_fencing(found: &mut PartialDraft, cib: &Entry<'_>, text: &str) {
 }
 
 /// The parameters of a fence device, without secrets.
-pub(super) fn parameters(device: &Entry<'_>) -> BTreeMap<String, String> {
+pub(in crate::provision) fn parameters(device: &Entry<'_>) -> BTreeMap<String, String> {
     let pairs =
         device.children.iter().filter(|set| set.name == "instance_attributes").flat_map(|set| set.all("nvpair"));
     let pairs = pairs.map(|pair| (pair.get("name").to_owned(), pair.get("value").to_owned()));

@@ -9,16 +9,21 @@ use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use super::{Address, Disk, Domain, DrbdCopy, File, Host, Machine, Parameter, Unit};
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::observe::node_program;
-use crate::provision::plan::{machines, module};
-use crate::provision::{Net, Spec, signature};
+use crate::provision::os::{INSTALLER_PACKAGES, Need, Os};
+use crate::provision::{Net, Spec, pool, signature};
 use crate::wire::{Argv, Stamp};
 
 /// The program on a machine.
-const PROGRAM: &str = concat!(include_str!("../common.sh"), include_str!("../facts.sh"));
+const PROGRAM: &str =
+    concat!(include_str!("../common.sh"), include_str!("../os/debian.sh"), include_str!("../facts.sh"));
 
 /// The program on a libvirt host.
-const HOST_PROGRAM: &str =
-    concat!(include_str!("../common.sh"), include_str!("../host.sh"), include_str!("../facts.sh"));
+const HOST_PROGRAM: &str = concat!(
+    include_str!("../common.sh"),
+    include_str!("../os/debian.sh"),
+    include_str!("../host.sh"),
+    include_str!("../facts.sh")
+);
 
 /// The command that prints the facts of a machine, with those about the names, addresses, units, packages and fence agents of
 /// a specification.
@@ -27,7 +32,7 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
         let services = || spec.volumes.iter().map(|volume| &volume.service);
         let units = services().flat_map(|service| service.units.clone()).collect();
         let mut packages: Vec<_> = services().flat_map(|service| service.packages.clone()).collect();
-        packages.extend(spec.module.iter().flat_map(module::packages));
+        packages.extend(spec.module.iter().flat_map(|module| Os::USUAL.packages(Need::Module(module))));
         let agents: BTreeSet<_> = spec.agents().map(|agent| agent.name.clone()).collect();
         [spec.names(), service_addresses(spec), units, packages, agents.into_iter().collect()]
     });
@@ -38,12 +43,12 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
 pub fn host_argv(nonce: &str, spec: &Spec) -> Argv {
     let names: Vec<_> = spec.nodes.iter().chain(&spec.leaving).map(|node| node.name.clone()).collect();
     let addresses = spec.nodes.iter().map(|node| node.address.to_string()).chain(service_addresses(spec));
-    let mut volumes: Vec<_> = names.iter().flat_map(|name| machines::volumes_of(spec, name)).collect();
+    let mut volumes: Vec<_> = names.iter().flat_map(|name| pool::volumes_of(spec, name)).collect();
     volumes.extend(spec.machines.iter().map(|machines| machines.image.clone()));
     let place = spec.machines.as_ref().map(|machines| [machines.pool.clone(), machines.network.clone()]);
     let lists = [names.join(","), addresses.collect::<Vec<_>>().join(",")];
     let program =
-        node_program("hatui-facts", HOST_PROGRAM).arg(nonce).args(lists).args(["", &machines::INSTALLER.join(","), ""]);
+        node_program("hatui-facts", HOST_PROGRAM).arg(nonce).args(lists).args(["", &INSTALLER_PACKAGES.join(","), ""]);
     program.args(place.unwrap_or_default()).arg(volumes.join(","))
 }
 

@@ -4,7 +4,7 @@ use core::fmt::Write as _;
 use core::net::IpAddr;
 
 use crate::observe::node_program;
-use crate::provision::plan::resource_file::ConfiguredResource;
+use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::{fencing, machines};
 use crate::provision::{Facts, Input, Job, MachineId, Spec, Step, Volume};
 use crate::wire::Argv;

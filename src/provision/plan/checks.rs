@@ -4,11 +4,10 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::corosync_conf::{CorosyncConf, PATH};
-use super::record::NodeRecord;
-use super::system::major;
-use super::{Level, PlanState, Planner, Section, fencing};
-use crate::provision::{Machine, Node, Probe, adopt};
+use super::{Level, Planner, Section, fencing};
+use crate::provision::inventory::MachineInventory;
+use crate::provision::os::{self, Os};
+use crate::provision::{Machine, Node, Probe};
 
 /// The greatest difference between the clocks of a node and of hatui that is not reported.
 const MAX_CLOCK_OFFSET: Duration = Duration::from_millis(100);
@@ -26,7 +25,7 @@ pub(super) fn check_readable(planner: &mut Planner<'_>) -> bool {
             Probe::Absent => Some("no data"),
             Probe::Unread(why) => Some(why.as_str()),
         };
-        let mut files = planner.machines.iter().filter_map(CorosyncConf::on);
+        let mut files = planner.inventory.corosync_files();
         let old = files.find_map(|file| file.of_node(&node.name, "ring0_addr")?.parse::<IpAddr>().ok());
         if let Some(old) = old.filter(|old| *old != node.address) {
             let what = format!("no answer at {}; its address in the cluster is {old}", node.address);
@@ -41,7 +40,7 @@ pub(super) fn check_readable(planner: &mut Planner<'_>) -> bool {
             planner.check(Level::Unread, Some(&node.name), format!("cannot be read: {why}"), fix);
         }
     }
-    planner.plan.state() != PlanState::Unknown
+    planner.is_known()
 }
 
 fn check_unread(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
@@ -61,35 +60,34 @@ fn check_unread(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
 }
 
 pub(super) fn check(planner: &mut Planner<'_>) {
-    let (spec, facts) = (planner.spec, planner.facts);
+    let spec = planner.spec;
     check_readable(planner);
     let read: Vec<_> =
-        spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, probe)| Some((node, probe.read()?))).collect();
+        spec.node_indexes().filter_map(|index| Some((&spec.nodes[index], planner.inventory.node(index)?))).collect();
     for (index, (node, machine)) in read.iter().enumerate() {
         check_machine(planner, node, machine);
         for (other, earlier) in &read[..index] {
-            check_pair(planner, &format!("{} and {}", other.name, node.name), earlier, machine);
+            check_pair(planner, &format!("{} and {}", other.name, node.name), earlier.report, machine.report);
         }
     }
-    check_addresses(planner, read.len() == spec.nodes.len());
-    check_corosync(planner);
+    planner.section(Section::Service, |planner| check_addresses(planner, read.len() == spec.nodes.len()));
+    planner.section(Section::Network, check_corosync);
     let is_new = planner.machines.iter().any(|machine| machine.members.len() < 2);
-    fencing::check(planner, is_new);
+    planner.section(Section::Fencing, |planner| fencing::check(planner, is_new));
 }
 
-fn check_machine(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
-    let name = Some(node.name.as_str());
+fn check_machine(planner: &mut Planner<'_>, node: &Node, found: &MachineInventory<'_>) {
+    let (name, machine) = (Some(node.name.as_str()), found.report);
     if let Some(step) = &machine.busy {
         let what = format!("a step of an earlier run still runs: {step}");
         planner.check(Level::Refused, name, what, "wait for its end; `hatui provision apply` does");
     }
-    let (system, version) = (machine.system.as_str(), machine.version.as_str());
-    match (system, major(version)) {
-        ("debian", 12 | 13) => {}
-        ("ubuntu", 22..) => planner.check(Level::Note, name, format!("Ubuntu {version} is not tested"), ""),
-        _ => {
-            let what = format!("{system} {version} is not supported");
-            planner.check(Level::Refused, name, what, "install Debian 12 or 13, or Ubuntu 22.04 or later");
+    match Os::of(machine) {
+        Some(os) if os.is_tested() => {}
+        Some(os) => planner.check(Level::Note, name, format!("{os} is not tested"), ""),
+        None => {
+            let what = format!("{} {} is not supported", machine.system, machine.version);
+            planner.check(Level::Refused, name, what, Os::SUPPORTED);
         }
     }
     if !machine.is_root {
@@ -100,7 +98,21 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
         let what = format!("its host name is {}", machine.name);
         planner.check(Level::Refused, name, what, format!("hostnamectl set-hostname {}", node.name));
     }
-    planner.section = Section::Network;
+    planner.section(Section::Network, |planner| check_links(planner, node, machine));
+    if let Some((offset, _)) = machine.clock.filter(|(offset, error)| offset.saturating_sub(*error) > MAX_CLOCK_OFFSET)
+    {
+        let what = format!("its clock differs by {:.1} s from that of this host", offset.as_secs_f64());
+        planner.check(Level::Warning, name, what, os::install_hint(&["chrony"]));
+    }
+    check_owner(planner, node, found);
+    if machine.members.len() < 2 {
+        check_environment(planner, node, machine);
+    }
+}
+
+/// Checks the addresses for Corosync.
+fn check_links(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
+    let name = Some(node.name.as_str());
     for address in [Some(node.address), node.link].into_iter().flatten() {
         if !machine.has(address) {
             let own: Vec<_> = machine.addresses.iter().map(|own| own.net.address.to_string()).collect();
@@ -113,32 +125,20 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
         let what = format!("both links use the network of {}: one failure can cut both", node.address);
         planner.check(Level::Warning, name, what, "put the second link into another network");
     }
-    planner.section = Section::Machines;
-    if let Some((offset, _)) = machine.clock.filter(|(offset, error)| offset.saturating_sub(*error) > MAX_CLOCK_OFFSET)
-    {
-        let what = format!("its clock differs by {:.1} s from that of this host", offset.as_secs_f64());
-        planner.check(Level::Warning, name, what, "apt-get install chrony");
-    }
-    check_owner(planner, node, machine);
-    if machine.members.len() < 2 {
-        check_environment(planner, node, machine);
-    }
 }
 
 /// Refuses a machine of another cluster. One that hatui did not make is refused before these checks.
-fn check_owner(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
+fn check_owner(planner: &mut Planner<'_>, node: &Node, machine: &MachineInventory<'_>) {
     let (spec, name) = (planner.spec, Some(node.name.as_str()));
-    if let Some(tool) = adopt::linstor(machine) {
+    if let Some(tool) = machine.report.linstor_package() {
         let what = format!("{tool} is installed: LINSTOR manages DRBD here");
-        planner.check(Level::Refused, name, what, format!("use another machine, or: apt-get purge {tool}"));
+        planner.check(Level::Refused, name, what, format!("use another machine, or: {}", os::purge_hint(&[tool])));
     }
-    let is_own =
-        NodeRecord::of(machine).is_some() || machine.files.get(PATH).is_some_and(|file| file.written.is_some());
-    if !is_own && machine.cib.as_ref().is_some_and(|cib| cib.contains("<primitive")) {
+    if !machine.is_own() && machine.cib.has_resources() {
         let fix = "if nobody needs them: systemctl stop pacemaker; rm /var/lib/pacemaker/cib/*";
         planner.check(Level::Refused, name, "its CIB has resources that hatui did not configure", fix);
     }
-    if let Some(record) = NodeRecord::of(machine).filter(|record| record.cluster != spec.name) {
+    if let Some(record) = machine.record.as_ref().filter(|record| record.cluster != spec.name) {
         let what = format!("it belongs to the cluster {}", record.cluster);
         planner.check(Level::Refused, name, what, "use another machine, or: hatui provision destroy");
     }
@@ -201,16 +201,13 @@ fn check_pair(planner: &mut Planner<'_>, both: &str, first: &Machine, second: &M
     if systems[0] != systems[1] {
         refuse(format!("{both} have different systems: {}", systems.join(", ")), "install the same system on both");
     }
-    // Debian's own revision does not matter.
-    let version = |machine: &Machine, package: &str| {
-        let version = machine.packages.get(package)?;
-        Some(version.rsplit_once('-').map_or(version.as_str(), |(own, _)| own).to_owned())
-    };
+    let version =
+        |machine: &Machine, package: &str| Some(os::upstream_version(machine.packages.get(package)?).to_owned());
     for package in ["corosync", "pacemaker", "drbd-utils"] {
         if let (Some(one), Some(other)) = (version(first, package), version(second, package))
             && one != other
         {
-            let fix = format!("on both nodes: apt-get update; apt-get install {package}");
+            let fix = format!("on both nodes: {}", os::upgrade_hint(package));
             refuse(format!("{both} have different versions of {package}: {one}, {other}"), &fix);
         }
     }
@@ -219,13 +216,12 @@ fn check_pair(planner: &mut Planner<'_>, both: &str, first: &Machine, second: &M
 /// Checks the service addresses. `is_complete`: whether all nodes were read; each answers for its own addresses.
 fn check_addresses(planner: &mut Planner<'_>, is_complete: bool) {
     let (spec, facts) = (planner.spec, planner.facts);
-    planner.section = Section::Service;
     let machines: Vec<_> = facts.nodes.iter().chain(facts.others.values()).filter_map(Probe::read).collect();
     for volume in &spec.volumes {
         let Some(address) = volume.service.address.map(|net| net.address) else { continue };
         // An address of the cluster can move while the nodes are read.
         let is_own =
-            planner.cib().contains(&format!("\"{address}\"")) || machines.iter().any(|machine| machine.has(address));
+            planner.cib().resource_of_address(address).is_some() || machines.iter().any(|machine| machine.has(address));
         if is_complete && !is_own && machines.iter().any(|machine| machine.taken.contains(&address)) {
             planner.check(
                 Level::Refused,
@@ -247,7 +243,6 @@ fn check_addresses(planner: &mut Planner<'_>, is_complete: bool) {
             }
         }
     }
-    planner.section = Section::Network;
 }
 
 /// Checks the options of Corosync.

@@ -36,10 +36,10 @@ impl CibDiff {
         let before: BTreeSet<&str> = planner.machines.iter().filter_map(|machine| machine.text(&path)).collect();
         let (mut is_missing, mut is_as_before) = (true, before.is_empty());
         let (mut stale, mut dependents, mut stops) = (Vec::new(), Vec::new(), Vec::new());
-        if let (Ok(actual), Ok(wanted)) = (configuration(planner.cib().as_bytes()), configuration(wanted.as_bytes())) {
+        if let (Some(actual), Ok(wanted)) = (planner.cib().root(), configuration(wanted.as_bytes())) {
             let before: Vec<_> = before.iter().filter_map(|text| configuration(text.as_bytes()).ok()).collect();
-            is_missing = !contains(&actual, &wanted);
-            is_as_before |= before.iter().any(|before| contains(&actual, before));
+            is_missing = !contains(actual, &wanted);
+            is_as_before |= before.iter().any(|before| contains(actual, before));
             // The ids of nodes are numbers.
             for section in actual.children.iter().filter(|section| section.name != "nodes") {
                 find_stale(section, &before, &wanted, &mut stale);
@@ -52,7 +52,7 @@ impl CibDiff {
             };
             dependents = stale
                 .iter()
-                .flat_map(|(_, id)| dependents_of(&actual, id, wanted.find(id).is_some()))
+                .flat_map(|(_, id)| dependents_of(actual, id, wanted.find(id).is_some()))
                 .filter(is_other)
                 .map(str::to_owned)
                 .collect();

@@ -2,8 +2,8 @@
 
 use core::time::Duration;
 
-use super::corosync_conf::{self, CorosyncConf, PATH};
-use super::{Planner, cib, fencing, qdevice, restart, sbd};
+use super::{Planner, cib, corosync_conf, fencing, qdevice, restart, sbd};
+use crate::provision::inventory::{COROSYNC_CONF, CorosyncConf};
 use crate::provision::{Job, Machine, MachineId, Node};
 use crate::wire::Argv;
 
@@ -15,7 +15,7 @@ pub(super) const JOIN_TIMEOUT: Duration = Duration::from_mins(3);
 pub(super) fn steps(planner: &mut Planner<'_>, change: &cib::CibDiff) {
     // A node joins only a cluster that can fence it.
     let is_running =
-        planner.leader().is_some_and(|index| planner.machines[index].quorate) && planner.cib().contains("<primitive");
+        planner.leader().is_some_and(|index| planner.machines[index].quorate) && planner.cib().has_resources();
     if is_running {
         fencing::configure(planner, change);
     }
@@ -49,7 +49,7 @@ fn start_corosync(planner: &mut Planner<'_>) -> Vec<usize> {
     let (spec, facts) = (planner.spec, planner.facts);
     let with_other_key =
         if spec.corosync.udpu { Vec::new() } else { planner.share(AUTHKEY, 0o400, &facts.fresh.authkey) };
-    configure(planner, &corosync_conf::text(spec, &planner.machines));
+    configure(planner, &corosync_conf::text(spec, planner.inventory));
     let mut started = Vec::new();
     for index in spec.node_indexes() {
         let machine = &planner.machines[index];
@@ -84,15 +84,13 @@ fn start_corosync(planner: &mut Planner<'_>) -> Vec<usize> {
 
 /// Stops the cluster that Debian's packages start, and deletes its CIB. Otherwise its node would stay in the CIB.
 pub(super) fn remove_default(planner: &mut Planner<'_>, node_index: usize) {
-    let machine = &mut planner.machines[node_index];
-    let is_used = machine.cib.as_ref().is_some_and(|cib| cib.contains("<primitive"));
-    if is_used || !CorosyncConf::on(machine).is_some_and(|file| file.is_default()) {
+    let Some(node) = planner.inventory.node(node_index) else { return };
+    if node.cib.has_resources() || !node.corosync.as_ref().is_some_and(CorosyncConf::is_default) {
         return;
     }
-    machine.files.remove(PATH);
-    let runs = machine.unit("corosync").active || machine.unit("pacemaker").active;
-    let has_configuration = machine.cib.take().is_some();
-    set_stopped(machine);
+    let runs = node.report.unit("corosync").active || node.report.unit("pacemaker").active;
+    let has_configuration = node.report.cib.is_some();
+    planner.machines.remove_stock_cluster(node_index);
     if runs {
         let description = "stop the cluster that came with the packages";
         planner.step(
@@ -107,23 +105,18 @@ pub(super) fn remove_default(planner: &mut Planner<'_>, node_index: usize) {
     }
 }
 
-/// Changes the report of a machine to what it is without Corosync and Pacemaker.
-pub(super) fn set_stopped(machine: &mut Machine) {
-    machine.members.clear();
-    machine.online.clear();
-    (machine.quorate, machine.has_vote) = (false, false);
-}
-
 /// Writes `corosync.conf` on all nodes. A running Corosync reads it again, before a new node starts.
 fn configure(planner: &mut Planner<'_>, text: &str) {
     let (spec, name) = (planner.spec, "corosync-reload");
-    let is_stale = |machine: &Machine| !machine.members.is_empty() && machine.text(PATH) != Some(text);
+    let is_stale = |machine: &Machine| !machine.members.is_empty() && machine.text(COROSYNC_CONF) != Some(text);
     let stale = planner.machines.iter().position(is_stale);
-    let marked: Vec<_> =
-        spec.node_indexes().filter(|index| planner.is_due(*index, name, stale == Some(*index))).collect();
+    if let Some(index) = stale {
+        planner.mark_due(index, name);
+    }
+    let marked: Vec<_> = spec.node_indexes().filter(|index| planner.is_due(*index, name)).collect();
     planner.barrier();
     for index in spec.node_indexes() {
-        planner.ensure_file(index, PATH, text);
+        planner.ensure_file(index, COROSYNC_CONF, text);
     }
     planner.barrier();
     let largest = spec.node_indexes().rev().max_by_key(|index| planner.machines[*index].members.len());

@@ -1,22 +1,14 @@
 //! Removes what hatui made. Data stays, unless its volume is named.
 
-use super::disks::disk_with_copy;
-use super::record::{NodeRecord, RECORD, RecordedDisk};
-use super::{Level, Phase, Plan, Planner, cluster, machines, qdevice, restart, sbd};
-use crate::provision::adopt::is_foreign;
-use crate::provision::{Disk, ExpectedDisk, Facts, Input, Job, Machine, MachineId, Module, ModuleSource, Probe, Spec};
+use super::{Level, Phase, Planner, cluster, machines, qdevice, restart, sbd};
+use crate::provision::inventory::{MachineInventory, NodeRecord, RECORD, RecordedDisk};
+use crate::provision::{Disk, ExpectedDisk, Input, Job, MachineId, Module, ModuleSource, Probe, os};
 use crate::wire::Argv;
 
-/// The prefixes of the packages that only a cluster needs. Purging others would purge the programs that need them.
-const CLUSTER_PACKAGES: [&str; 6] = ["corosync", "pacemaker", "resource-agents", "fence-", "drbd", "sbd"];
-
-/// The steps that remove a cluster. `delete`: the volumes whose data is deleted too. Nothing is left to do when they ended.
-pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
-    if let Some(refusal) = super::record::refuse_newer(spec, facts) {
-        return refusal;
-    }
-    let mut planner = Planner::new(spec, facts);
-    planner.phase = if spec.machines.is_some() { Phase::Machines } else { Phase::System };
+/// The steps that remove a cluster. `delete`: the volumes whose data is deleted too.
+pub(super) fn steps(planner: &mut Planner<'_>, delete: &[String]) {
+    let spec = planner.spec;
+    planner.begin(if spec.machines.is_some() { Phase::Machines } else { Phase::System });
     if spec.is_adopted {
         planner.check(
             Level::Refused,
@@ -24,7 +16,7 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
             "an adopted cluster is never destroyed",
             "remove it with the tools that made it",
         );
-        return planner.finish();
+        return;
     }
     let volumes: Vec<_> = spec.volume_names().collect();
     if let Some(name) = delete.iter().find(|name| !volumes.contains(&name.as_str())) {
@@ -32,47 +24,51 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
     }
     let mut own: Vec<_> = spec
         .node_indexes()
-        .filter_map(|index| Some((MachineId::Node(index), checked_record(&mut planner, index)?)))
+        .filter_map(|index| Some((MachineId::Node(index), checked_record(planner, index)?)))
         .collect();
     own.extend(
         (0..spec.leaving.len())
-            .filter_map(|index| Some((MachineId::Leaving(index), super::remove::own_machine(&planner, index)?.1))),
+            .filter_map(|index| Some((MachineId::Leaving(index), super::remove::own_machine(planner, index)?.1))),
     );
-    if planner.plan.is_refused() {
-        return planner.finish();
+    if planner.is_refused() {
+        return;
     }
-    keep_in_sync(&mut planner, delete);
-    stop(&mut planner, &own.iter().map(|(place, _)| *place).collect::<Vec<_>>());
+    keep_in_sync(planner, delete);
+    stop(planner, &own.iter().map(|(place, _)| *place).collect::<Vec<_>>());
     if spec.corosync.qdevice.is_some() && !own.is_empty() {
         let what = "corosync-qnetd stays, because other clusters may use it";
-        planner.check(Level::Note, Some("qnetd"), what, "to remove it: apt-get purge corosync-qnetd");
+        planner.check(
+            Level::Note,
+            Some("qnetd"),
+            what,
+            format!("to remove it: {}", os::purge_hint(&[os::QNETD_PACKAGE])),
+        );
     }
     for disk in spec.sbd.iter().flat_map(|sbd| &sbd.devices).filter(|_| !own.is_empty()) {
         planner.check(Level::Note, None, format!("the SBD header stays on {disk}"), sbd::clear_header_hint(disk));
     }
     if spec.machines.is_some() {
-        machines::remove_all(&mut planner, delete);
-        return planner.finish();
+        machines::remove_all(planner, delete);
+        return;
     }
     for place in spec.machine_ids() {
-        let Some(machine) = facts.machine(place) else { continue };
+        let Some(machine) = planner.inventory.machine(place) else { continue };
         if let Some((_, record)) = own.iter().find(|(own, _)| *own == place) {
-            clean(&mut planner, place, machine, record, delete);
-        } else if !delete.is_empty() && machine.disks.iter().any(Disk::has_metadata) {
+            clean(planner, place, machine, record, delete);
+        } else if !delete.is_empty() && machine.report.disks.iter().any(Disk::has_metadata) {
             let what = format!("no data deleted: the record of which disk has {} is gone", delete.join(", "));
             let fix = "find the disk with `lsblk --fs`, then: wipefs --all DISK";
             planner.check(Level::Warning, Some(place.name(spec)), what, fix);
         }
     }
-    planner.finish()
 }
 
 /// What hatui made on a node; `None`: nothing. A cluster of someone else is refused.
-fn checked_record(planner: &mut Planner<'_>, node_index: usize) -> Option<NodeRecord> {
+fn checked_record<'a>(planner: &mut Planner<'a>, node_index: usize) -> Option<&'a NodeRecord> {
     let (spec, facts) = (planner.spec, planner.facts);
     let node = Some(spec.nodes[node_index].name.as_str());
     let machine = match &facts.nodes[node_index] {
-        Probe::Read(machine) => machine,
+        Probe::Read(_) => planner.inventory.node(node_index)?,
         Probe::Absent if spec.machines.is_some() => return None,
         Probe::Absent => {
             planner.check(Level::Unread, node, "off", "turn it on");
@@ -88,13 +84,13 @@ fn checked_record(planner: &mut Planner<'_>, node_index: usize) -> Option<NodeRe
             return None;
         }
     };
-    let record = NodeRecord::of(machine);
-    match &record {
+    let record = machine.record.as_ref();
+    match record {
         Some(record) if record.cluster != spec.name => {
             let what = format!("belongs to the cluster {}, not to {}", record.cluster, spec.name);
             planner.check(Level::Refused, node, what, "use the file of that cluster");
         }
-        None if is_foreign(machine) => {
+        None if machine.is_foreign() => {
             let what = "hatui did not make the cluster that is configured here";
             planner.check(Level::Refused, node, what, "remove it with the tools that made it");
         }
@@ -108,7 +104,7 @@ fn keep_in_sync(planner: &mut Planner<'_>, delete: &[String]) {
     let spec = planner.spec;
     // With a node offline, the stop may never finish. The cluster must be removed all the same.
     let are_all_online = planner.machines.iter().all(|machine| machine.online.len() >= spec.nodes.len());
-    let can_stop = are_all_online && !restart::is_unmanaged(planner);
+    let can_stop = are_all_online && !planner.cib().has_unmanaged();
     for volume in spec.volumes.iter().filter(|volume| !delete.contains(&volume.name)) {
         let (name, is_old) =
             (&volume.name, |index: &usize| !planner.machines[*index].replica(&volume.name).is_current());
@@ -117,7 +113,7 @@ fn keep_in_sync(planner: &mut Planner<'_>, delete: &[String]) {
             planner.check(Level::Warning, Some(&spec.nodes[active].name), what, "");
         }
     }
-    if can_stop && !planner.running_volumes().is_empty() && !planner.cib().contains(restart::STOP_OPTION_ID) {
+    if can_stop && !planner.running_volumes().is_empty() && planner.cib().find(restart::STOP_OPTION_ID).is_none() {
         restart::stop_resources(planner);
     }
 }
@@ -142,15 +138,16 @@ pub(super) fn stop(planner: &mut Planner<'_>, machine_ids: &[MachineId]) {
 fn clean_volume(
     planner: &mut Planner<'_>,
     place: MachineId,
-    machine: &Machine,
+    found: &MachineInventory<'_>,
     recorded: &RecordedDisk,
     is_deleting: bool,
 ) {
+    let machine = found.report;
     let (node, volume) = (Some(place.name(planner.spec)), &recorded.volume);
     if machine.replica(volume).is_up() {
         planner.step(place, format!("stop {volume}"), Job::run("drbdadm", &["down", volume]), 1);
     }
-    let Some(disk) = disk_with_copy(volume, machine) else {
+    let Some(disk) = found.disk_with_copy(volume, machine) else {
         if is_deleting && machine.disk(&recorded.path).is_none_or(Disk::has_metadata) {
             let what = format!("cannot tell which disk has the data of {volume}: its resource file is gone");
             planner.check(
@@ -180,14 +177,14 @@ fn clean_volume(
 pub(super) fn clean(
     planner: &mut Planner<'_>,
     place: MachineId,
-    machine: &Machine,
+    found: &MachineInventory<'_>,
     record: &NodeRecord,
     delete: &[String],
 ) {
-    let (spec, run) = (planner.spec, |argv| Job::Run(argv, Input::Empty));
+    let (spec, machine) = (planner.spec, found.report);
     let node = Some(place.name(spec));
     for disk in &record.disks {
-        clean_volume(planner, place, machine, disk, delete.contains(&disk.volume));
+        clean_volume(planner, place, found, disk, delete.contains(&disk.volume));
     }
     if record.packages.iter().any(|name| name == "corosync-qdevice") {
         planner.step(place, "delete the certificates for the qdevice", qdevice::delete_certificates(), 1);
@@ -215,17 +212,13 @@ pub(super) fn clean(
         planner.step(place, "remove the configuration of Pacemaker", cluster::delete_cib(), 1);
     }
     let packages = record.packages.iter().map(String::as_str);
-    let (shared, packages): (Vec<&str>, Vec<&str>) =
-        packages.partition(|name| !CLUSTER_PACKAGES.iter().any(|own| name.starts_with(own)));
+    let (shared, packages): (Vec<&str>, Vec<&str>) = packages.partition(|name| !os::is_cluster_package(name));
     if !shared.is_empty() {
         let what = format!("left installed, because other programs may need that: {}", shared.join(", "));
-        planner.check(Level::Note, node, what, format!("to remove that: apt-get purge {}", shared.join(" ")));
+        planner.check(Level::Note, node, what, format!("to remove that: {}", os::purge_hint(&shared)));
     }
     if !packages.is_empty() {
-        let options =
-            ["DEBIAN_FRONTEND=noninteractive", "apt-get", "-q", "-y", "-o", "DPkg::Lock::Timeout=300", "purge"];
-        let argv = Argv::new("env").args(options).args(packages.iter().copied());
-        planner.step(place, format!("purge {}", packages.join(", ")), run(argv), 20);
+        planner.step(place, format!("purge {}", packages.join(", ")), Job::Run(os::purge(&packages), Input::Empty), 20);
     }
     planner.step(place, "remove the record of this cluster", Job::Remove(vec![RECORD.to_owned()]), 1);
 }

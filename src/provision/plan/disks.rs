@@ -1,9 +1,7 @@
 //! The disk for a node's copy of the volume.
 
-use super::record::NodeRecord;
-use super::resource_file::ConfiguredResource;
-use super::{machines, service};
-use crate::provision::{Disk, Machine, Spec, Volume};
+use super::{Planner, machines};
+use crate::provision::{Disk, Volume};
 
 /// The smallest disk for a volume whose size is not given. XFS needs 300 MiB. The partitions of boot loaders, which have no
 /// signature, are smaller.
@@ -11,16 +9,18 @@ const SMALLEST: u64 = 320 << 20;
 
 /// The disk for the copy of a node: the one with the copy, the one in the cluster file, or the only free one. Otherwise what
 /// is wrong, and the fix.
-pub(super) fn choose<'a>(
-    spec: &Spec,
+pub(super) fn choose<'p>(
+    planner: &'p Planner<'_>,
     volume: &Volume,
     node_index: usize,
-    machine: &'a Machine,
-) -> Result<&'a Disk, (String, String)> {
+) -> Result<&'p Disk, (String, String)> {
+    let (spec, machine) = (planner.spec, &planner.machines[node_index]);
+    let found = planner.inventory.node(node_index);
+    let disk_with_copy = |volume: &str| found?.disk_with_copy(volume, machine);
     let (min_size, volume, node) = (volume.size.unwrap_or(SMALLEST), &volume.name, &spec.nodes[node_index]);
     let key = if spec.volumes.len() + spec.removed.len() == 1 { "disk".to_owned() } else { format!("disks.{volume}") };
     let named = node.disks.get(volume).map(String::as_str);
-    if let Some(disk) = disk_with_copy(volume, machine) {
+    if let Some(disk) = disk_with_copy(volume) {
         return match named.filter(|name| !disk.is_named(name)) {
             None => Ok(disk),
             Some(name) => {
@@ -29,7 +29,10 @@ pub(super) fn choose<'a>(
             }
         };
     }
-    if let Some(disk) = in_service(machine).into_iter().find(|disk| !disk.has_metadata() && !disk.signatures.is_empty())
+    if let Some(disk) = found
+        .iter()
+        .flat_map(|node| node.disks_in_service())
+        .find(|disk| !disk.has_metadata() && !disk.signatures.is_empty())
     {
         let what = format!("{} has no DRBD metadata at its end: it was enlarged or overwritten", disk.path);
         return Err((what, "if it was enlarged, `drbdadm up` moves the metadata".to_owned()));
@@ -57,8 +60,7 @@ pub(super) fn choose<'a>(
         |disk: &&Disk| obstacle(disk, min_size, false).is_none() && !reserved.iter().any(|name| disk.is_named(name));
     let free: Vec<&Disk> = machine.disks.iter().filter(is_free).collect();
     if let &[disk] = free.as_slice() {
-        let needs =
-            |other: &&Volume| !node.disks.contains_key(&other.name) && disk_with_copy(&other.name, machine).is_none();
+        let needs = |other: &&Volume| !node.disks.contains_key(&other.name) && disk_with_copy(&other.name).is_none();
         let is_only = spec.volumes_on(node_index).filter(needs).count() == 1;
         return if is_only {
             Ok(disk)
@@ -86,28 +88,6 @@ fn obstacle(disk: &Disk, min_size: u64, is_chosen: bool) -> Option<String> {
     } else {
         None
     }
-}
-
-/// The disk that has the copy of a volume already, by the resource file. If that is lost, hatui's record counts, but only for a
-/// finished volume: until then the disk can still have the metadata of someone else.
-pub(super) fn disk_with_copy<'a>(volume: &str, machine: &'a Machine) -> Option<&'a Disk> {
-    let configured =
-        ConfiguredResource::on(machine, volume).and_then(|file| file.disk(&machine.name).map(str::to_owned));
-    let recorded = || {
-        let record =
-            NodeRecord::of(machine).filter(|_| service::manages(machine.cib.as_deref().unwrap_or_default(), volume));
-        Some(record?.disks.into_iter().find(|disk| disk.volume == volume)?.path)
-    };
-    let with_metadata = |name: String| machine.disk(&name).filter(|disk| disk.has_metadata());
-    configured.and_then(with_metadata).or_else(|| with_metadata(recorded()?))
-}
-
-/// The disks that the resource files name for volumes under Pacemaker.
-pub(in crate::provision) fn in_service(machine: &Machine) -> Vec<&Disk> {
-    let files = ConfiguredResource::all(machine)
-        .into_iter()
-        .filter(|file| file.is_own && service::manages(machine.cib.as_deref().unwrap_or_default(), &file.name));
-    files.filter_map(|file| machine.disk(file.disk(&machine.name)?)).collect()
 }
 
 /// A size in GiB, or in MiB if it is less: `4.0 GiB`.

@@ -63,8 +63,7 @@ struct PlannedDevice<'a> {
 }
 
 /// The devices that target a node, by level. `None`: the address of its libvirt host is unknown.
-fn devices<'a>(planner: &Planner<'a>, node_index: usize) -> Option<Vec<PlannedDevice<'a>>> {
-    let spec = planner.spec;
+fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<Vec<PlannedDevice<'a>>> {
     let target = spec.nodes[node_index].name.as_str();
     let device = |suffix: &str, level| PlannedDevice {
         id: format!("fence-{target}{suffix}"),
@@ -74,7 +73,7 @@ fn devices<'a>(planner: &Planner<'a>, node_index: usize) -> Option<Vec<PlannedDe
     };
     let mut all: Vec<_> = spec.fencing.iter().map(|agent| device("", 1).with_agent(agent)).collect();
     if spec.fences_by_host() {
-        let (ip, port) = host_of(planner, node_index)?;
+        let (ip, port) = host_of(spec, facts, node_index)?;
         let own = [("ip", ip.as_str()), ("username", "root"), ("identity_file", KEY), ("plug", target)];
         // Under Pacemaker the agent has no timeouts: a machine that is off and cannot start would never count as fenced.
         let timeouts = [("disable_timeout", "0"), ("login_timeout", "60"), ("shell_timeout", "60")];
@@ -96,10 +95,10 @@ fn devices<'a>(planner: &Planner<'a>, node_index: usize) -> Option<Vec<PlannedDe
 }
 
 /// The address and the ssh port at which the nodes reach the libvirt host of a node.
-fn host_of<'a>(planner: &Planner<'a>, node_index: usize) -> Option<(String, Option<&'a str>)> {
-    let node = &planner.spec.nodes[node_index];
-    let net = planner.facts.host(node.host)?.network.iter().find(|net| net.contains(node.address))?;
-    Some((net.address.to_string(), planner.spec.hosts().get(node.host)?.as_deref().and_then(port)))
+fn host_of<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<(String, Option<&'a str>)> {
+    let node = &spec.nodes[node_index];
+    let net = facts.host(node.host)?.network.iter().find(|net| net.contains(node.address))?;
+    Some((net.address.to_string(), spec.hosts().get(node.host)?.as_deref().and_then(port)))
 }
 
 /// The port in `[USER@]HOST[:PORT]`.
@@ -240,7 +239,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
     let spec = planner.spec;
     let all: Vec<_> = spec
         .node_indexes()
-        .map(|index| devices(planner, index))
+        .map(|index| devices(spec, planner.facts, index))
         .collect::<Option<Vec<_>>>()?
         .into_iter()
         .flatten()
@@ -250,9 +249,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
         trust_hosts(planner);
     }
     let running = planner.running_volumes().join(", ");
-    if !running.is_empty()
-        && all.iter().any(|device| device.is_fabric && !planner.cib().contains(&format!("\"{}\"", device.id)))
-    {
+    if !running.is_empty() && all.iter().any(|device| device.is_fabric && planner.cib().find(&device.id).is_none()) {
         planner.check(
             Level::Downtime,
             None,
@@ -269,7 +266,10 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
         };
         let becomes_due = planner.machines.iter().any(is_old)
             && planner.machines.iter().any(|machine| machine.failed.contains(&device.id));
-        if planner.is_due(0, &mark(device), becomes_due) {
+        if becomes_due {
+            planner.mark_due(0, &mark(device));
+        }
+        if planner.is_due(0, &mark(device)) {
             planner.barrier();
             renewed.push(device);
         }
@@ -352,8 +352,10 @@ fn trust_hosts(planner: &mut Planner<'_>) {
     let (spec, key) = (planner.spec, &planner.facts.fresh.fence_key);
     planner.share(KEY, 0o600, &key.private);
     planner.share(PUBLIC_KEY, 0o644, &Input::Text(format!("{}\n", key.public.trim())));
-    let hosts: BTreeMap<_, _> =
-        spec.node_indexes().filter_map(|index| Some((host_of(planner, index)?, spec.nodes[index].host))).collect();
+    let hosts: BTreeMap<_, _> = spec
+        .node_indexes()
+        .filter_map(|index| Some((host_of(spec, planner.facts, index)?, spec.nodes[index].host)))
+        .collect();
     for index in spec.node_indexes() {
         let mut config = "# Written by hatui.\n".to_owned();
         for ((ip, port), host) in &hosts {
@@ -376,7 +378,7 @@ fn trust_hosts(planner: &mut Planner<'_>) {
 
 /// The job with which another node turns a node `on` or `off`. `None`: no single device can.
 pub(in crate::provision) fn power(spec: &Spec, facts: &Facts, node_index: usize, action: &str) -> Option<Job> {
-    let mut all = devices(&Planner::new(spec, facts), node_index)?;
+    let mut all = devices(spec, facts, node_index)?;
     all.retain(PlannedDevice::is_power_switch);
     // One of two PDUs leaves the node on.
     let single = all.chunk_by(|one, other| one.level == other.level).find(|level| level.len() == 1)?;

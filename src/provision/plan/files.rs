@@ -27,8 +27,7 @@ impl Planner<'_> {
 
     /// Writes a text file that everybody may read, whatever is there.
     pub(super) fn write(&mut self, node_index: usize, path: &str, text: &str) -> usize {
-        let file = File { text: Some(text.to_owned()), written: Some(String::new()), sum: String::new() };
-        self.machines[node_index].files.insert(path.to_owned(), file);
+        self.machines.write_file(node_index, path, Some(text));
         self.step(MachineId::Node(node_index), format!("write {path}"), Job::text(path, text), 1)
     }
 
@@ -42,16 +41,17 @@ impl Planner<'_> {
         }
     }
 
-    /// Whether a command is due whose effect no fact shows. A file records that until [`Self::clear_marker`], in case the run is
-    /// interrupted. `becomes_due`: whether the next step makes it due.
-    pub(super) fn is_due(&mut self, node_index: usize, name: &str, becomes_due: bool) -> bool {
-        if becomes_due {
-            self.ensure_file(node_index, &marker_path(name), "hatui provision apply completes this change.\n");
-        }
+    /// Records in a file that a command is due whose effect no fact shows, in case the run is interrupted.
+    pub(super) fn mark_due(&mut self, node_index: usize, name: &str) {
+        self.ensure_file(node_index, &marker_path(name), "hatui provision apply completes this change.\n");
+    }
+
+    /// Whether this plan or an earlier run has marked a command as due.
+    pub(super) fn is_due(&self, node_index: usize, name: &str) -> bool {
         self.machines[node_index].files.contains_key(&marker_path(name))
     }
 
-    /// Removes the marker file of [`Self::is_due`], after its command has run.
+    /// Removes the marker file of [`Self::mark_due`], after its command has run.
     pub(super) fn clear_marker(&mut self, node_index: usize, name: &str) {
         self.remove(node_index, &[&marker_path(name)]);
     }

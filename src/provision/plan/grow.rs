@@ -35,9 +35,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volume: &Volume) {
     let (min_bytes, is_small) = (min_size(volume), is_due(planner, volume));
     if is_small {
         for &index in &volume.nodes {
-            if let Some(disk) =
-                choose(spec, volume, index, &planner.machines[index]).ok().filter(|disk| disk.size < wanted)
-            {
+            if let Some(disk) = choose(planner, volume, index).ok().filter(|disk| disk.size < wanted) {
                 let what = format!("{name} cannot grow to {}: {} has {}", gib(wanted), disk.path, gib(disk.size));
                 let fix = if disk.kind == "lvm" {
                     format!("lvextend --size {}m {}", wanted.div_ceil(1 << 20), disk.path)
@@ -52,10 +50,10 @@ pub(super) fn steps(planner: &mut Planner<'_>, volume: &Volume) {
             let job = Job::Await(Duration::from_mins(2), Argv::new("drbdadm").args(["wait-connect", name]));
             planner.step(MachineId::Node(active), format!("wait until {name} is connected"), job, 5);
         }
+        planner.mark_due(active, &marker);
     }
     // The service may have moved since an interrupted run.
-    let marked: Vec<_> =
-        spec.node_indexes().filter(|index| planner.is_due(*index, &marker, is_small && *index == active)).collect();
+    let marked: Vec<_> = spec.node_indexes().filter(|index| planner.is_due(*index, &marker)).collect();
     if marked.is_empty() {
         return;
     }

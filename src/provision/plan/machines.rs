@@ -18,37 +18,16 @@ use std::path::Path;
 
 pub(super) use checks::check_hosts_readable;
 pub(super) use domain::serial;
-pub use removal::removal;
 pub(super) use removal::{discard, facts_without, remove_all, remove_node};
 
 use super::files::marker_path;
-use super::{Level, Planner};
+use super::{Level, Planner, Section};
+use crate::provision::os::{INSTALLER_PACKAGES, Image, Os};
 use crate::provision::{
     Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Net, Node, Spec, Unit, Volume,
+    pool,
 };
 use crate::wire::Argv;
-
-/// Cloud images: a part of their name, their distribution and its version, and where they are published.
-static IMAGES: [(&str, &str, &str, &str); 4] = [
-    ("debian-12", "debian", "12", "https://cloud.debian.org/images/cloud/bookworm/latest/"),
-    ("debian-13", "debian", "13", "https://cloud.debian.org/images/cloud/trixie/latest/"),
-    ("jammy", "ubuntu", "22.04", "https://cloud-images.ubuntu.com/jammy/current/"),
-    ("noble", "ubuntu", "24.04", "https://cloud-images.ubuntu.com/noble/current/"),
-];
-
-/// The packages that a host needs for an installer.
-pub(in crate::provision) const INSTALLER: [&str; 2] = ["virtinst", "cpio"];
-
-/// Whether a volume of a libvirt pool is a supported cloud image, by its name.
-pub fn is_image(volume: &str) -> bool {
-    IMAGES.iter().any(|(part, ..)| volume.contains(part))
-}
-
-/// The names that the volumes of a machine can have in the pool.
-pub(in crate::provision) fn volumes_of(spec: &Spec, node: &str) -> Vec<String> {
-    let data = spec.volume_names().map(|volume| domain::data(node, volume));
-    [domain::system(node)].into_iter().chain(data).chain([domain::seed(node)]).collect()
-}
 
 /// The machine of a node on its host.
 struct Guest<'a> {
@@ -75,8 +54,8 @@ impl<'a> Guest<'a> {
         let (machines, host, name) = (spec.machines.as_ref()?, facts.host(node.host)?, node.name.as_str());
         let found = host.domains.get(name);
         let domain = found.filter(|domain| domain.cluster.as_ref() == Some(&spec.name));
-        let is_made = domain.is_some() && host.volumes.contains_key(&domain::system(name));
-        let is_new = !is_made || host.volumes.contains_key(&domain::seed(name));
+        let is_made = domain.is_some() && host.volumes.contains_key(&pool::system(name));
+        let is_new = !is_made || host.volumes.contains_key(&pool::seed(name));
         let new_key = facts.fresh.host_keys.get(name).map_or("", |key| &key.public);
         let host_key = domain.filter(|_| is_made).map_or(new_key, |domain| &domain.host_key);
         Some(Self { spec, machines, host, node, name, found, domain, is_made, is_new, host_key })
@@ -93,7 +72,7 @@ impl<'a> Guest<'a> {
         let index = self.spec.nodes.iter().position(|node| node.name == self.name);
         let with_device = |volume: &'a Volume| match attached
             .iter()
-            .find(|(_, file)| **file == domain::data(self.name, &volume.name))
+            .find(|(_, file)| **file == pool::data(self.name, &volume.name))
         {
             Some((device, _)) => Some((volume, device.clone(), true)),
             None => Some((volume, free.next()?, !self.is_made)),
@@ -172,7 +151,7 @@ pub fn expected_host(spec: &Spec) -> Host {
     Host {
         machine: Machine {
             is_root: true,
-            packages: INSTALLER.map(|name| (name.to_owned(), String::new())).into(),
+            packages: INSTALLER_PACKAGES.map(|name| (name.to_owned(), String::new())).into(),
             ..Machine::default()
         },
         kvm: true,
@@ -194,13 +173,12 @@ fn expected_disk(volume: &Volume, device: &str) -> Disk {
 pub(super) fn expected(spec: &Spec, node_index: usize) -> Machine {
     let Some(machines) = &spec.machines else { return Machine::default() };
     let node = &spec.nodes[node_index];
-    let known = IMAGES.iter().find(|(part, ..)| machines.installer.as_ref().unwrap_or(&machines.image).contains(*part));
-    let (_, system, version, _) = known.unwrap_or(&IMAGES[0]);
+    let os = Image::named(machines.installer.as_ref().unwrap_or(&machines.image)).map_or(Os::USUAL, |image| image.os);
     let disks =
         spec.volumes_on(node_index).zip('b'..'z').map(|(volume, letter)| expected_disk(volume, &format!("vd{letter}")));
     Machine {
-        system: (*system).to_owned(),
-        version: (*version).to_owned(),
+        system: os.id().to_owned(),
+        version: os.version(),
         name: node.name.clone(),
         // systemd takes it from the hypervisor.
         id: domain::uuid(spec, node).replace('-', ""),
@@ -213,8 +191,7 @@ pub(super) fn expected(spec: &Spec, node_index: usize) -> Machine {
         }],
         disks: disks.collect(),
         units: BTreeMap::from([("ssh.service".to_owned(), Unit { enabled: true, active: true })]),
-        // Ubuntu's cloud images have no module.
-        drbd: Drbd { module: if *system == "debian" { "8.4.11" } else { "" }.to_owned(), ..Drbd::default() },
+        drbd: Drbd { module: os.module_of_image().to_owned(), ..Drbd::default() },
         ..Machine::default()
     }
 }
@@ -260,7 +237,7 @@ pub(in crate::provision) fn virsh(args: &[&str]) -> Argv {
 fn make(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_>) -> Option<usize> {
     let Guest { machines, host, name, .. } = *guest;
     if !guest.is_made {
-        let (network, seed) = (checks::network_of(guest)?, domain::seed(name));
+        let (network, seed) = (checks::network_of(guest)?, pool::seed(name));
         guest.step_with(
             planner,
             "define the machine",
@@ -278,10 +255,11 @@ fn make(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_>) -> Opti
         guest.step_with(planner, "write its name, address and ssh keys to that disk", argv, Input::Hidden(content));
     }
     for (volume, device, is_attached) in guest.disks() {
-        data_disk(planner, node_index, guest, (volume, &device, is_attached));
+        planner
+            .section(Section::Storage, |planner| data_disk(planner, node_index, guest, (volume, &device, is_attached)));
     }
     if !guest.is_made {
-        let (argv, input) = system_disk(machines, &domain::system(name));
+        let (argv, input) = system_disk(machines, &pool::system(name));
         guest.step_with(planner, "create the system disk from the image", argv, input);
     }
     (!guest.is_running()).then(|| guest.step(planner, "start the machine", &["start", name]))
@@ -294,7 +272,7 @@ fn data_disk(
     guest: &Guest<'_>,
     (volume, device, is_attached): (&Volume, &str, bool),
 ) {
-    let (name, file, wanted) = (&volume.name, domain::data(guest.name, &volume.name), expected_disk(volume, device));
+    let (name, file, wanted) = (&volume.name, pool::data(guest.name, &volume.name), expected_disk(volume, device));
     let size = guest.host.volumes.get(&file);
     let mut is_marked = guest.is_attaching(&file);
     if size.is_none() {
@@ -329,13 +307,14 @@ fn data_disk(
             let job = Job::Await(Duration::from_mins(1), Argv::new("test").args(["-e", &wanted.link]));
             let found = planner.step(MachineId::Node(node_index), format!("wait for the disk for {name}"), job, 2);
             planner.after(found, &[attached]);
-            planner.machines[node_index].disks.push(wanted);
+            planner.machines.attach_disk(node_index, wanted);
         }
     } else if size.is_some_and(|size| *size < wanted.size) && is_read {
         // While DRBD is down, its metadata would not be found on the larger disk.
-        let is_known = |disk: &&mut Disk| disk.serial == wanted.serial && (disk.is_free() || !disk.used.is_empty());
-        if let Some(disk) = planner.machines[node_index].disks.iter_mut().find(is_known) {
-            disk.size = wanted.size;
+        let is_known = |disk: &&Disk| disk.serial == wanted.serial && (disk.is_free() || !disk.used.is_empty());
+        if let Some(disk) = planner.machines[node_index].disks.iter().find(is_known) {
+            let larger = Disk { size: wanted.size, ..disk.clone() };
+            planner.machines.change_disk(node_index, larger);
             guest.step(
                 planner,
                 &format!("enlarge the disk for {name}"),
@@ -382,6 +361,6 @@ fn end_first_boot(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_
     let defined =
         guest.step_with(planner, description, virsh(&["define", "/dev/stdin"]), Input::Text(domain::xml(guest, false)));
     planner.after(defined, &[booted]);
-    let delete = ["vol-delete", "--pool", &guest.machines.pool, &domain::seed(guest.name)];
+    let delete = ["vol-delete", "--pool", &guest.machines.pool, &pool::seed(guest.name)];
     guest.step(planner, "delete that disk, which contains the ssh host key", &delete)
 }

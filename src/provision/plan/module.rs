@@ -3,27 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::{Level, Planner};
-use crate::provision::{Input, Job, Machine, MachineId, Module, ModuleSource, Spec};
+use crate::provision::{Input, Job, Machine, MachineId, Module, ModuleSource, Spec, os};
 use crate::wire::Argv;
 
 const PROGRAM: &str = "/etc/hatui/drbd-module";
-
-/// The build of DRBD compiles a helper program. gcc only recommends this package, and hatui installs no recommendations.
-const LIBC: &str = "libc6-dev";
-
-/// The packages that bring or build a module, without the headers of the kernel.
-pub(in crate::provision) fn packages(module: &Module) -> Vec<String> {
-    let own: &[&str] = match &module.source {
-        ModuleSource::Packages(names) => {
-            let is_built = names.iter().any(|name| name.ends_with("dkms"));
-            return names.iter().cloned().chain(is_built.then(|| LIBC.to_owned())).collect();
-        }
-        // A tarball contains the patches that these make.
-        ModuleSource::Git(..) => &["git", "coccinelle", "python3"],
-        ModuleSource::Tarball(..) => &["curl"],
-    };
-    ["dkms", "gcc", LIBC, "make", "patch", "ca-certificates"].iter().chain(own).map(ToString::to_string).collect()
-}
 
 /// The packages that bring the module itself. [`load`] installs them: a node that boots before must still understand its metadata.
 pub(super) fn from_vendor(spec: &Spec) -> &[String] {
@@ -46,13 +29,9 @@ fn kernels(machine: &Machine) -> BTreeMap<&str, &str> {
     [own].into_iter().chain(others).filter(|(kernel, _)| !kernel.is_empty()).collect()
 }
 
-/// The packages with the headers of the present kernels, and of all later ones: `linux-headers-cloud-amd64`.
+/// The packages with the headers that a module needs.
 pub(super) fn headers(module: &Module, machine: &Machine) -> Vec<String> {
-    let is_built = packages(module).iter().any(|name| name.ends_with("dkms"));
-    let flavour = machine.kernel.split('-').skip_while(|part| part.starts_with(|c: char| c.is_ascii_digit()));
-    let flavour = flavour.collect::<Vec<_>>().join("-");
-    let names = kernels(machine).into_keys().chain([flavour.as_str()]).filter(|name| is_built && !name.is_empty());
-    names.map(|name| format!("linux-headers-{name}")).collect()
+    if os::is_built(module) { os::kernel_headers(kernels(machine).into_keys(), &machine.kernel) } else { Vec::new() }
 }
 
 /// Whether a module has this version. Older ones add a release: `9.0.32-1`.
@@ -108,7 +87,7 @@ pub(super) fn build(planner: &mut Planner<'_>) {
                 continue;
             }
         };
-        if verb == "git" && machine.system == "ubuntu" {
+        if verb == "git" && !planner.os(index).builds_from_git() {
             let what = "the coccinelle of Ubuntu is known to fail with DRBD";
             planner.check(Level::Warning, Some(&spec.nodes[index].name), what, "use a release: `tarball` under [drbd]");
         }
@@ -155,6 +134,6 @@ pub(super) fn load(planner: &mut Planner<'_>) {
             planner.refuse(index, what, format!("drbdadm down {name}"));
         }
         run(planner, index, format!("load DRBD {version}"), &["load", version], 2);
-        planner.machines[index].drbd.module.clone_from(version);
+        planner.machines.load_module(index, version);
     }
 }

@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use super::{Level, Planner, cluster};
+use crate::provision::os::QNETD_PACKAGE;
 use crate::provision::{Job, MachineId, Probe};
 use crate::wire::Argv;
 
@@ -27,8 +28,8 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         let fix = format!("this must work: ssh root@{address} true");
         return planner.check(Level::Unread, Some("qnetd"), format!("cannot be read: {why}"), fix);
     };
-    if !server.packages.contains_key("corosync-qnetd") || server.packages_broken {
-        planner.step(MachineId::Qnetd, "install packages", Job::Install(vec!["corosync-qnetd".to_owned()]), 20);
+    if !server.packages.contains_key(QNETD_PACKAGE) || server.packages_broken {
+        planner.step(MachineId::Qnetd, "install packages", Job::Install(vec![QNETD_PACKAGE.to_owned()]), 20);
     }
     let unit = server.unit("corosync-qnetd");
     if !(unit.active && unit.enabled) {

@@ -2,12 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use hatui_parsers::cib::configuration;
-
-use super::corosync_conf::CorosyncConf;
-use super::record::NodeRecord;
-use super::resource_file::{self, ConfiguredResource};
-use super::{Level, Planner, cib, destroy, machines, restart, service};
+use super::{Level, Planner, cib, destroy, machines, resource_file, restart, service};
+use crate::provision::inventory::{CorosyncConf, MachineInventory, NodeRecord};
 use crate::provision::{Job, Machine, MachineId};
 
 /// Removes a node until the controller no longer lists it. `crm_node` of Pacemaker 2.0.5 to 2.1.6 can exit before its request is
@@ -20,8 +16,7 @@ done; echo "crm_node --list still shows $1" >&2; exit 1"#;
 /// Refuses changes of the node list that nobody asked for, or that would cost the quorum.
 fn check_nodes(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    let files: Vec<_> = planner.machines.iter().filter_map(CorosyncConf::on).collect();
-    let old: BTreeSet<&str> = files.iter().flat_map(CorosyncConf::names).collect();
+    let old: BTreeSet<&str> = planner.inventory.corosync_files().flat_map(CorosyncConf::names).collect();
     for name in old.iter().filter(|name| spec.nodes.iter().chain(&spec.leaving).all(|node| node.name != **name)) {
         let fix = "add it again; to remove it from the cluster, with: remove = true";
         planner.check(Level::Refused, Some(name), "in the cluster, but not in the file", fix);
@@ -36,10 +31,13 @@ fn check_nodes(planner: &mut Planner<'_>) {
 }
 
 /// The report of a removed node, if it is still the machine that hatui set up for this cluster.
-pub(super) fn own_machine<'a>(planner: &Planner<'a>, index: usize) -> Option<(&'a Machine, NodeRecord)> {
-    let (spec, machine) = (planner.spec, planner.facts.machine(MachineId::Leaving(index))?);
+pub(super) fn own_machine<'a>(
+    planner: &Planner<'a>,
+    index: usize,
+) -> Option<(&'a MachineInventory<'a>, &'a NodeRecord)> {
+    let (spec, machine) = (planner.spec, planner.inventory.machine(MachineId::Leaving(index))?);
     let record =
-        NodeRecord::of(machine).filter(|record| record.cluster == spec.name && record.node == spec.leaving[index].name);
+        machine.record.as_ref().filter(|record| record.cluster == spec.name && record.node == spec.leaving[index].name);
     Some((machine, record?))
 }
 
@@ -52,9 +50,7 @@ pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
         let is_member = |machine: &Machine| machine.online.contains(name) || machine.unclean.contains(name);
         let is_member = planner.machines.iter().any(is_member);
         for volume in &spec.volumes {
-            let lists =
-                |machine| ConfiguredResource::on(machine, &volume.name).is_some_and(|file| file.disk(name).is_some());
-            if !planner.machines.iter().any(lists) {
+            if !planner.inventory.resources(&volume.name).any(|file| file.disk(name).is_some()) {
                 continue;
             }
             if !volume.nodes.iter().any(|index| planner.machines[*index].replica(&volume.name).is_current()) {
@@ -82,9 +78,8 @@ pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
 pub(super) fn forget_nodes(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     for (index, node) in spec.leaving.iter().enumerate() {
-        let (name, steps) = (node.name.as_str(), planner.plan.steps.len());
-        let cib = configuration(planner.cib().as_bytes());
-        if cib.is_ok_and(|cib| cib.all("node").iter().any(|node| node.get("uname") == name)) {
+        let (name, steps) = (node.name.as_str(), planner.plan().steps.len());
+        if planner.cib().all("node").iter().any(|node| node.get("uname") == name) {
             let job = Job::run("sh", &["-c", FORGET, "forget", name]);
             planner.step(planner.leader_place(), format!("remove {name} from Pacemaker"), job, 1);
             planner.barrier();
@@ -92,12 +87,12 @@ pub(super) fn forget_nodes(planner: &mut Planner<'_>) {
         if spec.machines.is_some() {
             machines::remove_node(planner, node, &[]);
         } else if let Some((machine, record)) = own_machine(planner, index) {
-            destroy::clean(planner, MachineId::Leaving(index), machine, &record, &[]);
+            destroy::clean(planner, MachineId::Leaving(index), machine, record, &[]);
         } else if planner.facts.machine(MachineId::Leaving(index)).is_none() {
             let what = "cannot be read: its keys for Corosync and fencing may still be there";
             planner.check(Level::Warning, Some(name), what, "apply again when it is back, or erase its system disk");
         }
-        if planner.plan.steps.len() == steps {
+        if planner.plan().steps.len() == steps {
             planner.check(Level::Note, Some(name), "removed: its lines in the cluster file can be deleted", "");
         }
     }
@@ -106,15 +101,15 @@ pub(super) fn forget_nodes(planner: &mut Planner<'_>) {
 /// Stops and removes volumes with their services. Their data stays.
 pub(super) fn volumes(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    let own = planner.machines.iter().flat_map(ConfiguredResource::all).filter(|file| file.is_own);
-    for name in own.map(|file| file.name).collect::<BTreeSet<_>>() {
-        if !spec.removed.contains(&name) && spec.volumes.iter().all(|volume| volume.name != name) {
+    let own = planner.inventory.nodes().flat_map(|node| &node.resources).filter(|file| file.is_own);
+    for name in own.map(|file| &file.name).collect::<BTreeSet<_>>() {
+        if !spec.removed.contains(name) && spec.volumes.iter().all(|volume| volume.name != *name) {
             let fix = "add it again; to remove it from the cluster, with: remove = true";
             planner.check(Level::Refused, None, format!("volume {name} is in the cluster, but not in the file"), fix);
         }
     }
     for name in &spec.removed {
-        let steps = planner.plan.steps.len();
+        let steps = planner.plan().steps.len();
         let change = cib::CibDiff::of(planner, &service::cib_part_name(name), "<configuration/>".to_owned());
         if planner.manages(name) {
             restart::require_managed(planner);
@@ -138,12 +133,12 @@ pub(super) fn volumes(planner: &mut Planner<'_>) {
         change.delete(planner, false);
         planner.barrier();
         for index in spec.node_indexes() {
-            if ConfiguredResource::on(&planner.machines[index], name).is_some_and(|file| file.is_own) {
+            if planner.inventory.resource(index, name).is_some_and(|file| file.is_own) {
                 planner.step(MachineId::Node(index), format!("stop {name}"), Job::run("drbdadm", &["down", name]), 1);
             }
             planner.remove(index, &[&resource_file::path(name), change.path()]);
         }
-        if planner.plan.steps.len() == steps {
+        if planner.plan().steps.len() == steps {
             planner.check(
                 Level::Note,
                 None,

@@ -1,40 +1,37 @@
 //! A dead node on a new machine or disk. The ordinary plan does that; this checks that no data is lost, and removes the old
 //! virtual machine.
 
-use hatui_parsers::cib::{Entry, configuration};
+use super::{Level, Planner, Request, Step, Task, machines};
+use crate::provision::Input;
+use crate::provision::inventory::MachineInventory;
 
-use super::{Level, Plan, Planner, Step, machines};
-use crate::provision::{Facts, Input, Machine, Spec};
-
-/// What comes before the ordinary plan, if the machine of a dead node is replaced; `None`: nothing.
-pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
-    if let Some(refusal) = super::record::refuse_newer(spec, facts) {
-        return Some(refusal);
-    }
-    let mut planner = Planner::new(spec, facts);
+/// Plans what comes before the ordinary plan. Returns whether there is anything.
+pub(super) fn steps(planner: &mut Planner<'_>, name: &str) -> bool {
+    let (spec, facts) = (planner.spec, planner.facts);
     let Some(index) = spec.nodes.iter().position(|node| node.name == name) else {
         let fix = format!("use {}", spec.names().join(" or "));
         planner.check(Level::Refused, None, format!("no node {name}"), fix);
-        return Some(planner.finish());
+        return true;
     };
     for other in spec.node_indexes().filter(|other| *other != index) {
-        let Some(machine) = facts.nodes[other].read() else {
+        let Some(machine) = planner.inventory.node(other) else {
             let what = format!("cannot be read: the newest data may be on {name}");
             planner.check(Level::Unread, Some(&spec.nodes[other].name), what, "repair this node first");
             continue;
         };
         if let Some((what, fix)) =
-            spec.volumes_on(other).find_map(|volume| obstacle(&planner, &volume.name, machine, name))
+            spec.volumes_on(other).find_map(|volume| obstacle(planner, &volume.name, machine, name))
         {
             planner.refuse(other, what, fix);
         }
     }
-    if !planner.plan.is_refused() {
-        machines::discard(&mut planner, index);
+    if !planner.is_refused() {
+        machines::discard(planner, index);
     }
-    if !planner.plan.steps.is_empty() {
+    if !planner.plan().steps.is_empty() {
         // The old disks are deleted only if the new machine can be made.
-        let next = super::plan(spec, &machines::facts_without(spec, facts, &spec.nodes[index]));
+        let next = Request { task: Task::Apply, ..planner.request.clone() }
+            .plan(spec, &machines::facts_without(spec, facts, &spec.nodes[index]));
         let lacks =
             |step: &Step| matches!(step.job.input(), Input::Secret(secret) if !facts.secrets.contains_key(secret));
         if next.steps.iter().any(lacks) {
@@ -44,24 +41,27 @@ pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
                 "create it, or use another host",
             );
         }
-        planner.plan.checks.extend(next.checks.into_iter().filter(|check| check.level <= Level::Refused));
+        for check in next.checks.into_iter().filter(|check| check.level <= Level::Refused) {
+            planner.check(check.level, check.node.as_deref(), check.what, check.fix);
+        }
     }
-    (!planner.plan.checks.is_empty() || !planner.plan.steps.is_empty()).then(|| planner.finish())
+    !planner.plan().checks.is_empty() || !planner.plan().steps.is_empty()
 }
 
 /// Why the other node cannot replace the data of a dead one, and the fix.
-fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) -> Option<(String, String)> {
+fn obstacle(planner: &Planner<'_>, volume: &str, found: &MachineInventory<'_>, dead: &str) -> Option<(String, String)> {
+    let machine = found.report;
     let replica = machine.replica(volume);
     let status = format!("drbdadm status {volume}");
-    if replica.disk != "UpToDate" {
-        let state = if replica.disk.is_empty() { "down" } else { replica.disk.as_str() };
+    if !replica.is_up_to_date() {
+        let state = replica.disk_word();
         return Some((format!("{volume} is {state}: the newest data may be on {dead}"), status));
     }
     // A stopped Pacemaker leaves its configuration, which may lack the latest constraint.
     if machine.cib.is_none() || machine.online.is_empty() {
         return Some(("Pacemaker does not run".to_owned(), "systemctl start pacemaker".to_owned()));
     }
-    if let Some(reason) = dead_copy_obstacle(machine, volume, dead) {
+    if let Some(reason) = dead_copy_obstacle(found, volume, dead) {
         return Some(reason);
     }
     // Pacemaker promotes the other copy only after it has fenced the dead node. A virtual machine is checked on its host.
@@ -75,31 +75,16 @@ fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) 
 }
 
 /// Why Pacemaker on a machine still relies on the copy of a dead node, and the fix.
-pub(super) fn dead_copy_obstacle(machine: &Machine, volume: &str, dead: &str) -> Option<(String, String)> {
-    if machine.unclean.iter().any(|name| name == dead) {
+pub(super) fn dead_copy_obstacle(machine: &MachineInventory<'_>, volume: &str, dead: &str) -> Option<(String, String)> {
+    if machine.report.unclean.iter().any(|name| name == dead) {
         let fix = format!("wait until it is fenced; if that fails and it is off: stonith_admin --confirm {dead}");
         return Some((format!("{dead} is UNCLEAN: not proved to be off"), fix));
     }
     let id = format!("drbd-fence-by-handler-{volume}-");
-    constraint_names_node(machine.cib.as_deref()?, &id, dead).then(|| {
+    machine.cib.pins(volume, dead).then(|| {
         let what =
             format!("a constraint of DRBD allows {volume} to be promoted on {dead} only: it has the newest data");
         let lose = format!("cibadmin --delete --xml-text '<rsc_location id=\"{id}{volume}-clone\"/>'");
         (what, format!("start that node with its old disk, and wait for the resync; to lose its latest writes: {lose}"))
     })
-}
-
-/// Whether a constraint with this id prefix names a node. `true` if the CIB cannot be parsed.
-fn constraint_names_node(cib: &str, id: &str, node: &str) -> bool {
-    let Ok(configuration) = configuration(cib.as_bytes()) else { return true };
-    let constraints = configuration.children.iter().filter(|section| section.name == "constraints");
-    constraints
-        .flat_map(|section| &section.children)
-        .any(|constraint| constraint.get("id").starts_with(id) && has_attribute_value(constraint, node))
-}
-
-/// Whether an attribute in an element has this value.
-fn has_attribute_value(element: &Entry<'_>, value: &str) -> bool {
-    element.attributes.values().any(|own| own == value)
-        || element.children.iter().any(|child| has_attribute_value(child, value))
 }

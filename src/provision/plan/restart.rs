@@ -1,11 +1,8 @@
 //! Changes that a running cluster cannot make. It is stopped on all nodes; the ordinary plan then starts it with the new files.
 
-use hatui_parsers::cib::configuration;
-use hatui_parsers::skeleton::parse_bool;
-
-use super::corosync_conf::{self, CorosyncConf};
-use super::{Level, Planner, cib, cluster, grow, module, sbd};
-use crate::provision::{DrbdCopy, Job, MachineId};
+use super::{Level, Planner, cib, corosync_conf, grow, module, sbd};
+use crate::provision::inventory::CorosyncConf;
+use crate::provision::{DrbdCopy, Job, MachineId, os};
 
 /// From the stop of the services to their start, in seconds: the usual times of the steps.
 const DOWNTIME: u32 = 100;
@@ -18,27 +15,20 @@ const MODULE: &str = "the DRBD module";
 /// The change that requires the stop: `the address of a node`.
 fn reason(planner: &Planner<'_>) -> Option<&'static str> {
     let spec = planner.spec;
-    let wanted = CorosyncConf::read(&corosync_conf::text(spec, &planner.machines));
-    planner.machines.iter().filter(|machine| !machine.members.is_empty()).find_map(|machine| {
+    let wanted = CorosyncConf::read(&corosync_conf::text(spec, planner.inventory));
+    let mut members = planner.machines.iter().enumerate().filter(|(_, machine)| !machine.members.is_empty());
+    members.find_map(|(index, machine)| {
         let is_used = machine.drbd.replicas.values().any(DrbdCopy::is_up);
         let module = (is_used && module::needs_change(spec, machine)).then_some(MODULE);
         let sbd = sbd::needs_restart(spec, machine).then_some("SBD");
-        CorosyncConf::on(machine).and_then(|file| file.change_needing_restart(&wanted)).or(module).or(sbd)
-    })
-}
-
-/// Whether there are resources that Pacemaker would not stop.
-pub(super) fn is_unmanaged(planner: &Planner<'_>) -> bool {
-    let Ok(cib) = configuration(planner.cib().as_bytes()) else { return false };
-    cib.all("nvpair").iter().any(|pair| match pair.get("name") {
-        "maintenance" | "maintenance-mode" => parse_bool(pair.get("value")) == Some(true),
-        name => name == "is-managed" && parse_bool(pair.get("value")) == Some(false),
+        let file = planner.inventory.node(index)?.corosync.as_ref();
+        file.and_then(|file| file.change_needing_restart(&wanted)).or(module).or(sbd)
     })
 }
 
 /// Refuses a change for which Pacemaker must stop resources, if it would not.
 pub(super) fn require_managed(planner: &mut Planner<'_>) {
-    if is_unmanaged(planner) {
+    if planner.cib().has_unmanaged() {
         let what = "this change stops resources, but some are in maintenance or unmanaged";
         planner.check(Level::Refused, None, what, "end that first: hatui status");
     }
@@ -47,7 +37,7 @@ pub(super) fn require_managed(planner: &mut Planner<'_>) {
 /// Why the cluster would not start again.
 fn obstacle(planner: &Planner<'_>) -> Option<String> {
     let spec = planner.spec;
-    let file = planner.leader().and_then(|index| CorosyncConf::on(&planner.machines[index]))?;
+    let file = planner.inventory.node(planner.leader()?)?.corosync.as_ref()?;
     if let Some(node) = spec.nodes.iter().find(|node| file.of_node(&node.name, "name").is_none()) {
         return Some(format!("{} is not a member yet", node.name));
     }
@@ -63,7 +53,7 @@ fn obstacle(planner: &Planner<'_>) -> Option<String> {
                 .disks
                 .iter()
                 .any(|disk| disk.has_metadata() && !disk.signatures.iter().any(|found| found == "drbd"));
-            copy.is_new || copy.disk == "Inconsistent" || would_lose_bitmap || has_grown
+            copy.is_new || copy.is_inconsistent() || would_lose_bitmap || has_grown
         };
         let unready = volume
             .nodes
@@ -78,8 +68,7 @@ fn obstacle(planner: &Planner<'_>) -> Option<String> {
 pub(super) fn stop_resources(planner: &mut Planner<'_>) {
     let (set, timeout) = ("cib-bootstrap-options", "stonith-watchdog-timeout");
     let mut pairs = format!("<nvpair id=\"{STOP_OPTION_ID}\" name=\"stop-all-resources\" value=\"true\"/>\n");
-    let cib = configuration(planner.cib().as_bytes()).ok();
-    let old = cib.and_then(|cib| cib.option(timeout)?.trim_end_matches('s').parse::<u32>().ok());
+    let old = planner.cib().root().and_then(|cib| cib.option(timeout)?.trim_end_matches('s').parse::<u32>().ok());
     // Pacemaker does not start if this is shorter than the timeout of the watchdog.
     if let Some((old, sbd)) = old.filter(|old| *old > 0).zip(planner.spec.sbd.as_ref()) {
         pairs += &cib::pairs(set, [(timeout, format!("{}s", old.max(sbd.reset_wait())).as_str())]);
@@ -89,12 +78,12 @@ pub(super) fn stop_resources(planner: &mut Planner<'_>) {
         format!("<crm_config>\n<cluster_property_set id=\"{set}\">\n{pairs}</cluster_property_set>\n</crm_config>\n");
     planner.step(planner.leader_place(), "stop all resources", cib::modify(xml), 1);
     cib::wait(planner, "all resources have stopped", 20);
-    planner.is_stopping = true;
+    planner.machines.stop_resources();
 }
 
 /// Lets the resources start again. Returns whether hatui had stopped them.
 pub(super) fn resume(planner: &mut Planner<'_>) -> bool {
-    let was_interrupted = planner.cib().contains(STOP_OPTION_ID);
+    let was_interrupted = planner.cib().find(STOP_OPTION_ID).is_some();
     if was_interrupted {
         planner.check(
             Level::Warning,
@@ -103,10 +92,11 @@ pub(super) fn resume(planner: &mut Planner<'_>) -> bool {
             "hatui provision apply",
         );
     }
-    if was_interrupted || planner.is_stopping {
+    let is_stopped = was_interrupted || planner.machines.are_resources_stopped();
+    if is_stopped {
         planner.step(planner.leader_place(), "let the resources start again", cib::delete("nvpair", STOP_OPTION_ID), 1);
     }
-    was_interrupted || planner.is_stopping
+    is_stopped
 }
 
 pub(super) fn stop(planner: &mut Planner<'_>) {
@@ -120,7 +110,7 @@ pub(super) fn stop(planner: &mut Planner<'_>) {
     }
     if !running.is_empty() {
         // dkms builds the module of a vendor's package during its installation.
-        let builds = reason == MODULE && module::from_vendor(spec).iter().any(|name| name.ends_with("dkms"));
+        let builds = reason == MODULE && !module::from_vendor(spec).is_empty() && spec.module.iter().any(os::is_built);
         let seconds = DOWNTIME + sbd::start_delay(spec) + if builds { 180 } else { 0 };
         let what = format!("{} down for about {seconds} s: the cluster stops to change {reason}", running.join(", "));
         planner.check(Level::Downtime, None, what, "");
@@ -152,11 +142,7 @@ pub(super) fn stop(planner: &mut Planner<'_>) {
         }
     }
     planner.barrier();
-    let managed: Vec<_> = spec.volumes.iter().map(|volume| &volume.name).filter(|name| planner.manages(name)).collect();
-    for machine in &mut planner.machines {
-        cluster::set_stopped(machine);
-        for (_, copy) in machine.drbd.replicas.iter_mut().filter(|(name, _)| managed.contains(name)) {
-            (copy.role, copy.disk, copy.connection, copy.size) = Default::default();
-        }
-    }
+    let names = spec.volumes.iter().map(|volume| volume.name.as_str());
+    let managed: Vec<_> = names.filter(|name| planner.manages(name)).collect();
+    planner.machines.stop_cluster(&managed);
 }

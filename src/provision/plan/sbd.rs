@@ -1,6 +1,6 @@
 //! SBD: a watchdog resets a node that has lost its quorum, or that finds a fence message on a shared disk.
 
-use super::{Level, Planner, Section, cluster, fencing};
+use super::{Level, Planner, cluster, erase, fencing};
 use crate::provision::{ExpectedDisk, Job, Machine, MachineId, Sbd, Spec};
 use crate::wire::Argv;
 
@@ -42,7 +42,6 @@ pub(super) fn needs_restart(spec: &Spec, machine: &Machine) -> bool {
 pub(super) fn prepare(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     let Some(sbd) = &spec.sbd else { return };
-    planner.section = Section::Fencing;
     if sbd.softdog || planner.machines.iter().any(|machine| machine.watchdog.as_deref() == Some("Software Watchdog")) {
         let what = "software watchdog: a node with a frozen kernel counts as fenced, but is not reset";
         planner.check(Level::Warning, None, what, "use a hardware watchdog");
@@ -128,6 +127,7 @@ fn create(planner: &mut Planner<'_>, sbd: &Sbd, name: &str) {
     }
     match blank.into_iter().next() {
         Some((index, blank)) if is_new => {
+            erase::wipe_if_permitted(planner, index, name);
             let argv = Argv::new("sbd").args([
                 "-d",
                 name,

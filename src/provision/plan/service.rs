@@ -2,10 +2,8 @@
 
 use core::fmt::Write as _;
 
-use hatui_parsers::cib::{Value, parameters};
-
 use super::{Level, Planner, cib, resource_file, restart, storage};
-use crate::provision::{Input, Job, MachineId, Probe, Volume, adopt};
+use crate::provision::{Input, Job, MachineId, Probe, Volume};
 use crate::wire::Argv;
 
 /// An operation: its name, interval and timeout in seconds, and its role if it has one.
@@ -32,7 +30,9 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
             planner.check(Level::Downtime, None, what, "");
         }
         if change.is_due() {
-            planner.plan.is_new |= !has_services(planner.cib());
+            if !planner.cib().has_services() {
+                planner.mark_as_new();
+            }
             planner.barrier();
             // An old unit can use the port of a new one.
             change.delete(planner, true);
@@ -54,7 +54,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
 /// Leaves the mount point and the units on a node to Pacemaker.
 fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, change: &cib::CibDiff) {
     let (place, mount) = (MachineId::Node(node_index), &volume.mount);
-    if adopt::fstab(&planner.machines[node_index], mount).is_some() {
+    if planner.machines[node_index].fstab_line(mount).is_some() {
         planner.refuse(
             node_index,
             format!("{mount} is in /etc/fstab, but Pacemaker mounts it"),
@@ -67,8 +67,8 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, change
         }
         let unit = planner.machines[node_index].unit(name);
         // The unit must not run before Pacemaker starts it.
-        let is_new = !planner.cib().contains(&format!("id=\"{}\"", unit_id(volume, name)));
-        if is_new && planner.cib().contains(&format!("type=\"{}\"", name.trim_end_matches(".service"))) {
+        let is_new = planner.cib().find(&unit_id(volume, name)).is_none();
+        if is_new && planner.cib().resource_of_unit(name).is_some() {
             planner.refuse(
                 node_index,
                 format!("{name} is in Pacemaker already, outside the service of {}", volume.name),
@@ -99,23 +99,6 @@ fn check_missing(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, 
     let package = unit.split(['.', '@']).next().unwrap_or_default();
     let fix = format!("add its package under [[service]] in the cluster file, for example: packages = [\"{package}\"]");
     planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
-}
-
-/// Whether a configuration has other resources than fence devices.
-fn has_services(cib: &str) -> bool {
-    cib.matches("<primitive").count() > cib.matches(r#"class="stonith""#).count()
-}
-
-/// Whether Pacemaker manages the DRBD resource of a volume.
-pub(super) fn manages(cib: &str, volume: &str) -> bool {
-    // If the CIB cannot be parsed, the volume counts as managed.
-    cib.contains(volume)
-        && parameters(cib.as_bytes()).map_or(true, |primitives| {
-            primitives.iter().flat_map(|primitive| &primitive.properties).any(|pair| {
-                pair.name.as_deref() == Some("drbd_resource")
-                    && pair.value.as_ref().and_then(Value::plain) == Some(volume)
-            })
-        })
 }
 
 fn unit_id(volume: &Volume, unit: &str) -> String {

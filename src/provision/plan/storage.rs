@@ -8,7 +8,7 @@ mod checks;
 use core::time::Duration;
 
 use super::disks::{choose, gib};
-use super::{Level, Planner, module, resource_file};
+use super::{Level, Planner, erase, module, resource_file};
 use crate::provision::{Disk, DrbdCopy, ExpectedDisk, Filesystem, Job, MachineId, Volume};
 use crate::wire::Argv;
 
@@ -34,7 +34,7 @@ impl NodeCopy {
         let machine = &planner.machines[node_index];
         Ok(Self {
             node_index,
-            disk: choose(planner.spec, volume, node_index, machine)?.clone(),
+            disk: choose(planner, volume, node_index)?.clone(),
             replica: machine.replica(&volume.name),
         })
     }
@@ -77,7 +77,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
 
 /// Reports the nodes of a volume whose disks or copy cannot be read. Returns whether there are none.
 fn check_readable(planner: &mut Planner<'_>, volume: &Volume) -> bool {
-    let (name, before) = (&volume.name, planner.plan.checks.len());
+    let (name, before) = (&volume.name, planner.plan().checks.len());
     let is_of_copy = |what: &str| matches!(what, "drbd" | "disks") || what.strip_prefix("replica-") == Some(name);
     for node_index in volume.members() {
         if let Some((what, why)) = planner.machines[node_index].unread.iter().find(|(what, _)| is_of_copy(what)) {
@@ -85,11 +85,11 @@ fn check_readable(planner: &mut Planner<'_>, volume: &Volume) -> bool {
             planner.check(Level::Unread, Some(&planner.spec.nodes[node_index].name), what, "repair it, then try again");
         }
     }
-    planner.plan.checks.len() == before
+    planner.plan().checks.len() == before
 }
 
 fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
-    let (spec, steps) = (planner.spec, planner.plan.steps.len());
+    let (spec, steps) = (planner.spec, planner.plan().steps.len());
     if let Some((node_index, what, fix)) = checks::obstacle(planner, volume, copies) {
         return planner.check(
             Level::Refused,
@@ -106,7 +106,7 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
     }
     if !planner.manages(&volume.name) {
         initialize(planner, volume, copies);
-    } else if planner.plan.steps.len() == steps
+    } else if planner.plan().steps.len() == steps
         && copies.iter().any(|copy| copy.replica.is_up() && !copy.replica.is_connected())
     {
         let what = format!("{} is not connected: not all copies get new writes", volume.name);
@@ -116,12 +116,12 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
 
 /// Waits until each new copy of a volume in use has all data.
 pub(super) fn wait_for_resync(planner: &mut Planner<'_>, volume: &Volume) {
-    if planner.plan.is_refused() || !planner.manages(&volume.name) {
+    if planner.is_refused() || !planner.manages(&volume.name) {
         return;
     }
     for &node_index in &volume.nodes {
         let Ok(copy) = NodeCopy::of(planner, volume, node_index) else { continue };
-        if !copy.has_data() || (copy.replica.disk == "Inconsistent" && copy.replica.is_connected()) {
+        if !copy.has_data() || (copy.replica.is_inconsistent() && copy.replica.is_connected()) {
             let seconds = 10 + copy.disk.size / RESYNC_RATE;
             let argv = Argv::new("sh").args(["-c", IS_SYNCED, "synced", &volume.name]);
             let job = Job::Await(Duration::from_secs(seconds * 30), argv);
@@ -153,6 +153,10 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, copy: 
     let (spec, place, name) = (planner.spec, MachineId::Node(node_index), volume.name.as_str());
     let (is_drbd9, replica) = (uses_drbd9(planner, volume), planner.machines[node_index].replica(name));
     let (path, marker) = (resource_file::path(name), format!("adjust-{name}"));
+    // With a resource file, old metadata would look like a copy of this cluster.
+    if let Some(copy) = copy {
+        erase::wipe_if_permitted(planner, node_index, &copy.disk.path);
+    }
     if volume.members().len() == 2 {
         planner.ensure_file(
             node_index,
@@ -166,7 +170,10 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, copy: 
     let is_changed = is_blank || is_old || planner.machines[node_index].text(&path) != Some(text);
     let is_managed = planner.manages(name);
     let is_online = is_managed && !planner.machines[node_index].online.is_empty();
-    let is_due = planner.is_due(node_index, &marker, is_changed && (replica.is_up() || is_online));
+    if is_changed && (replica.is_up() || is_online) {
+        planner.mark_due(node_index, &marker);
+    }
+    let is_due = planner.is_due(node_index, &marker);
     if replica.is_up() {
         forget_peers(planner, name, node_index);
     }
@@ -202,7 +209,7 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, copy: 
 
 /// Lets DRBD 9 forget the removed nodes, while the file still has their numbers. They would count in its quorum for ever.
 fn forget_peers(planner: &mut Planner<'_>, name: &str, node_index: usize) {
-    let Some(file) = resource_file::ConfiguredResource::on(&planner.machines[node_index], name) else { return };
+    let Some(file) = planner.inventory.resource(node_index, name) else { return };
     for (node, id) in
         planner.spec.leaving.iter().filter_map(|node| Some((&node.name, file.number(&node.name, "node-id")?)))
     {
@@ -223,7 +230,7 @@ fn initialize(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
     let drbdadm = |verb: &str| Argv::new("drbdadm").args([verb, name]);
     let is_new = !copies.iter().any(NodeCopy::has_data);
     let has_filesystem = copies.iter().any(|copy| copy.filesystem().is_some());
-    let rank = |copy: &&NodeCopy| (copy.disk.is_imported, copy.replica.is_primary(), copy.replica.disk == "UpToDate");
+    let rank = |copy: &&NodeCopy| (copy.disk.is_imported, copy.replica.is_primary(), copy.replica.is_up_to_date());
     let node_index = copies.iter().rev().max_by_key(rank).map_or(0, |copy| copy.node_index);
     let (place, is_promoted) = (MachineId::Node(node_index), is_new || !has_filesystem);
     if is_promoted || !copies.iter().all(|copy| copy.replica.is_connected()) {

@@ -153,6 +153,11 @@ impl Connections {
         Self { purpose: Purpose::Change, ..Self::running(nodes, names, &HostPaths::default(), clock) }
     }
 
+    /// Whether the machines are simulated. They get no secret of this host.
+    pub(super) fn is_simulated(&self) -> bool {
+        !self.targets.values().any(|target| matches!(target.transport, Transport::Ssh(_)))
+    }
+
     /// Whether steps and actions are refused.
     pub(crate) fn is_read_only(&self) -> bool {
         self.purpose == Purpose::Read
@@ -225,9 +230,7 @@ impl Connections {
             None => Vec::new(),
         };
         let mut facts = Facts { hosts, fresh: self.new_keys.get().cloned().unwrap_or_default(), ..Facts::default() };
-        // Simulated machines get no secret of this host.
-        let is_real = self.targets.values().any(|target| matches!(target.transport, Transport::Ssh(_)));
-        facts.secrets = self.spec.as_deref().filter(|_| is_real).map(secret_sums).unwrap_or_default();
+        facts.secrets = self.spec.as_deref().filter(|_| !self.is_simulated()).map(secret_sums).unwrap_or_default();
         self.write_known_hosts(&facts);
         let probes = join_all(others.iter().map(|place| self.read_machine(*place, &facts, waits))).await;
         others.into_iter().zip(probes).for_each(|(place, probes)| facts.add(place, probes));

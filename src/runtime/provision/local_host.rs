@@ -1,11 +1,11 @@
 //! What a plan needs on this host: that it is no node of the cluster, and the secrets that the cluster file names.
 #![expect(clippy::disallowed_methods, reason = "secrets are in files and variables that the cluster file names")]
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use sha2::{Digest as _, Sha256};
 
-use crate::provision::{Check, Facts, Input, Level, Plan, Secret, Section, Spec};
+use crate::provision::{Facts, Plan, Request, Secret, Spec, Workstation};
 use crate::runtime::select::is_local_host;
 
 /// The identity of this host.
@@ -24,35 +24,19 @@ impl LocalHost {
         Self { name, id }
     }
 
-    /// Adds the checks of this host to a plan: it must not be a node, and the secrets must be readable.
-    pub(crate) fn check(&self, spec: &Spec, facts: &Facts, plan: &mut Plan) {
-        for (node, probe) in spec.nodes.iter().zip(&facts.nodes) {
-            let id = probe.read().map_or("", |machine| machine.id.as_str());
-            if is_local_host(self.name.as_deref(), &node.name) || (!id.is_empty() && id == self.id) {
-                plan.checks.push(Check {
-                    level: Level::Refused,
-                    section: Section::Machines,
-                    node: Some(node.name.clone()),
-                    what: "this host is a node of the cluster, which can be restarted or fenced".to_owned(),
-                    fix: "run hatui provision on another host".to_owned(),
-                });
-            }
+    /// What the planner checks of this host. The secrets are read now.
+    fn workstation(&self, spec: &Spec) -> Workstation {
+        let unreadable = |secret: &Secret| Some((secret.clone(), read_secret(secret).err()?));
+        Workstation {
+            namesakes: spec.names().into_iter().filter(|node| is_local_host(self.name.as_deref(), node)).collect(),
+            machine_id: Some(self.id.clone()).filter(|id| !id.is_empty()),
+            unreadable_secrets: spec.secrets().filter_map(unreadable).collect(),
         }
-        // Without steps, it is unknown whether the secrets will be needed.
-        let is_undecided = plan.steps.is_empty() && plan.is_refused();
-        let level = if is_undecided { Level::Warning } else { Level::Refused };
-        let of_file = spec.secrets().filter(|_| is_undecided);
-        let of_steps = plan.steps.iter().filter_map(|step| match step.job.input() {
-            Input::Secret(secret) => Some(secret),
-            _ => None,
-        });
-        let missing: BTreeSet<String> =
-            of_steps.chain(of_file).filter_map(|secret| read_secret(secret).err()).collect();
-        plan.checks.extend(missing.into_iter().map(|what| {
-            let fix = "create it, or change the cluster file".to_owned();
-            Check { level, section: Section::Fencing, node: None, what, fix }
-        }));
-        plan.checks.sort_by_key(|check| check.level);
+    }
+
+    /// The plan for a request from this host.
+    pub(crate) fn plan(&self, request: &Request, spec: &Spec, facts: &Facts) -> Plan {
+        Request { workstation: Some(self.workstation(spec)), ..request.clone() }.plan(spec, facts)
     }
 }
 
@@ -80,7 +64,7 @@ pub(super) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::provision::{Machine, Probe};
+    use crate::provision::{Level, Machine, Probe};
 
     #[test]
     fn local_node_is_refused_by_name_or_machine_id() {
@@ -88,8 +72,8 @@ mod tests {
         let machine = Machine { id: "1f".to_owned(), ..Machine::default() };
         let facts = Facts { nodes: vec![Probe::Absent, Probe::Read(Box::new(machine))], ..Facts::default() };
         let refused = |name: &str, id: &str| {
-            let mut plan = Plan::default();
-            LocalHost { name: Some(name.to_owned()), id: id.to_owned() }.check(&spec, &facts, &mut plan);
+            let plan =
+                LocalHost { name: Some(name.to_owned()), id: id.to_owned() }.plan(&Request::default(), &spec, &facts);
             plan.checks.into_iter().filter(|check| check.level == Level::Refused).find_map(|check| check.node)
         };
         assert_eq!(refused(&spec.nodes[0].name, "2e").as_ref(), Some(&spec.nodes[0].name));
@@ -103,8 +87,7 @@ mod tests {
         let text = text.replace("#password = \"file:/root/ipmi-password\"", "password = \"file:/no/such\"");
         let spec = Spec::parse(&text).unwrap();
         let facts = Facts { nodes: vec![Probe::Absent; 2], ..Facts::default() };
-        let mut plan = crate::provision::plan(&spec, &facts);
-        LocalHost::default().check(&spec, &facts, &mut plan);
+        let plan = LocalHost::default().plan(&Request::default(), &spec, &facts);
         assert!(plan.checks.iter().any(|check| check.what.contains("/no/such")), "{:?}", plan.checks);
     }
 

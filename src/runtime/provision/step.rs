@@ -93,6 +93,7 @@ async fn input(connections: &Connections, job: &Job) -> Result<Vec<u8>, String> 
         Input::Empty => Vec::new(),
         Input::Text(text) => text.as_bytes().to_vec(),
         Input::Hidden(bytes) => bytes.clone(),
+        Input::Secret(_) if connections.is_simulated() => b"demo".to_vec(),
         Input::Secret(secret) => read_secret(secret)?,
     })
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{PlannedDevice, SCRIPTS, delay, detection_time, devices, timeout};
-use crate::provision::plan::{Level, Planner, Section};
+use crate::provision::plan::{Level, Planner};
 use crate::provision::{Agent, Sbd, Secret, Value};
 
 /// The time to turn off a node, in seconds.
@@ -13,7 +13,6 @@ const DRBD_TIMEOUT: u32 = 90;
 
 pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool) {
     let spec = planner.spec;
-    planner.section = Section::Fencing;
     check_levels(planner);
     for (name, value) in spec.fence_parameters() {
         if matches!(value, Value::Secret(Secret::File(_) | Secret::Env(_)))
@@ -28,7 +27,7 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
         planner.check(Level::Warning, None, what, "remove `method` from the cluster file");
     }
     for index in spec.node_indexes() {
-        for device in devices(planner, index).unwrap_or_default() {
+        for device in devices(spec, planner.facts, index).unwrap_or_default() {
             check_parameters(planner, &device);
         }
     }
@@ -37,7 +36,7 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
     let reboot_timeout = |device: &PlannedDevice<'_>| {
         device.parameters.get("pcmk_reboot_timeout")?.trim_end_matches('s').parse::<u16>().ok()
     };
-    let first = devices(planner, 0).unwrap_or_default();
+    let first = devices(spec, planner.facts, 0).unwrap_or_default();
     // Diskless SBD is the last level, without a device.
     let last = usize::from(spec.sbd.as_ref().is_none_or(|sbd| !sbd.is_diskless()));
     let levels = first.chunk_by(|one, other| one.level == other.level).rev().skip(last);

@@ -1,8 +1,9 @@
 //! What keeps machines from being made: all that cannot work, and all that hatui did not make.
 
-use super::{Guest, IMAGES, INSTALLER, domain, first_new, volumes_of};
+use super::{Guest, first_new};
+use crate::provision::os::{self, INSTALLER_PACKAGES, Image};
 use crate::provision::plan::{Level, Planner, Section};
-use crate::provision::{MachineId, Machines, Net, Probe, Spec};
+use crate::provision::{MachineId, Machines, Net, Probe, Spec, pool};
 
 /// The fix if a libvirt host cannot be read.
 const LIBVIRT_FIX: &str = "`virsh -c qemu:///system list --all` must work on the libvirt host";
@@ -35,7 +36,7 @@ pub(super) fn network_of(guest: &Guest<'_>) -> Option<Net> {
 
 /// Adds all checks. Returns whether the machines may be made.
 pub(super) fn check(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
-    let (spec, facts, before) = (planner.spec, planner.facts, planner.plan.checks.len());
+    let (spec, facts, before) = (planner.spec, planner.facts, planner.plan().checks.len());
     for host_index in
         (0..facts.hosts.len()).filter(|host_index| facts.host(*host_index).is_some_and(|host| !host.machine.is_root))
     {
@@ -47,12 +48,12 @@ pub(super) fn check(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
     }
     for guest in guests {
         check_owner(planner, guest);
-        check_machine(planner, guest);
+        planner.section(Section::Network, |planner| check_machine(planner, guest));
     }
     for guest in guests.iter().filter(|guest| !guest.is_new && !guest.is_running()) {
         planner.check(Level::Note, Some(guest.name), "the machine is off: the rest is planned when it runs", "");
     }
-    !planner.plan.checks[before..].iter().any(|check| check.level <= Level::Refused)
+    !planner.plan().checks[before..].iter().any(|check| check.level <= Level::Refused)
 }
 
 /// What the host must have for new machines.
@@ -72,12 +73,12 @@ fn check_host(planner: &mut Planner<'_>, &Guest { spec, machines, host, node, ..
         }
         Some(_) => {}
         None if machines.installer.is_some() => {
-            if !INSTALLER.iter().all(|name| host.machine.packages.contains_key(*name)) {
+            if !INSTALLER_PACKAGES.iter().all(|name| host.machine.packages.contains_key(*name)) {
                 planner.check(
                     Level::Refused,
                     label,
                     "virt-install or cpio is missing on the libvirt host",
-                    "apt-get install virtinst cpio",
+                    os::install_hint(&INSTALLER_PACKAGES),
                 );
             }
             if node.address.is_ipv6() || machines.installer.as_ref().is_some_and(|path| path.contains("ubuntu")) {
@@ -90,8 +91,7 @@ fn check_host(planner: &mut Planner<'_>, &Guest { spec, machines, host, node, ..
             }
         }
         None => {
-            let known = IMAGES.iter().find(|(part, ..)| image.contains(*part));
-            let from = known.map_or_else(String::new, |(.., folder)| format!(" from {folder}{image}"));
+            let from = Image::named(image).map_or_else(String::new, |known| format!(" from {}{image}", known.folder));
             let fix = format!("download it{from} into the folder of the pool, then run `virsh pool-refresh {pool}`");
             planner.check(Level::Refused, label, format!("image {image} is not in the libvirt pool {pool}"), fix);
         }
@@ -116,11 +116,10 @@ fn check_host(planner: &mut Planner<'_>, &Guest { spec, machines, host, node, ..
 /// Refuses what has the name of the machine, but was not made by hatui for this cluster.
 fn check_owner(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let Guest { spec, machines, host, .. } = *guest;
-    planner.section = Section::Machines;
     let other_name = "use another node name";
     let mut names = match guest.domain {
-        None => volumes_of(spec, guest.name),
-        Some(_) => guest.disks().iter().map(|(volume, ..)| domain::data(guest.name, &volume.name)).collect(),
+        None => pool::volumes_of(spec, guest.name),
+        Some(_) => guest.disks().iter().map(|(volume, ..)| pool::data(guest.name, &volume.name)).collect(),
     };
     names.retain(|volume| host.volumes.contains_key(volume) && !guest.owns(volume));
     match guest.found.filter(|_| guest.domain.is_none()) {
@@ -147,7 +146,6 @@ fn check_owner(planner: &mut Planner<'_>, guest: &Guest<'_>) {
 fn check_machine(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let Guest { machines, host, node, .. } = *guest;
     let address = node.address;
-    planner.section = Section::Network;
     let mut refuse = |what: String, fix: String| planner.check(Level::Refused, Some(guest.name), what, fix);
     if node.link.is_some() && guest.is_new {
         refuse(
@@ -175,9 +173,8 @@ fn check_machine(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         .disks()
         .into_iter()
         .filter(|(.., is_attached)| *is_attached)
-        .map(|(volume, ..)| domain::data(guest.name, &volume.name));
-    let missing =
-        [domain::system(guest.name)].into_iter().chain(data).find(|volume| !host.volumes.contains_key(volume));
+        .map(|(volume, ..)| pool::data(guest.name, &volume.name));
+    let missing = [pool::system(guest.name)].into_iter().chain(data).find(|volume| !host.volumes.contains_key(volume));
     if let Some(volume) = missing.filter(|_| guest.is_running()) {
         let pool = &machines.pool;
         let fix = format!("leave the machine on, check `pool` in the cluster file, then `virsh pool-refresh {pool}`");

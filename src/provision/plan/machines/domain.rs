@@ -2,6 +2,7 @@
 
 use super::Guest;
 use crate::format::MACHINE_METADATA;
+use crate::provision::pool::{data, seed, system};
 use crate::provision::{Machines, Node, Spec};
 
 /// A hash that identifies a machine: the same in each run, different in each cluster (FNV-1a).
@@ -33,21 +34,6 @@ pub(in crate::provision::plan) fn serial(volume: &str) -> String {
 /// The log of the serial console, on the host.
 pub(super) fn console(node: &str) -> String {
     format!("/var/log/libvirt/qemu/{node}-console.log")
-}
-
-/// The system disk of a machine in the pool.
-pub(super) fn system(node: &str) -> String {
-    format!("{node}.qcow2")
-}
-
-/// Its disk for a replicated volume.
-pub(super) fn data(node: &str, volume: &str) -> String {
-    format!("{node}-{volume}.qcow2")
-}
-
-/// Its disk for the first boot.
-pub(super) fn seed(node: &str) -> String {
-    format!("{node}-seed.iso")
 }
 
 /// The description. The seed is left out after the first boot. The disks are named by their files: `AppArmor`, which protects the

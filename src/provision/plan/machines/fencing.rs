@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Planner;
 use crate::provision::plan::fencing::{KEY, PUBLIC_KEY};
-use crate::provision::{File, Host, Input, Job, MachineId, Probe};
+use crate::provision::{Host, Input, Job, MachineId, Probe};
 use crate::wire::Argv;
 
 /// The program on the host that answers `fence_virsh`, and that adds and removes keys.
@@ -28,7 +28,7 @@ pub(super) fn allow(planner: &mut Planner<'_>, booted: &[usize]) {
         planner.step(MachineId::Node(0), "write its public key", write(PUBLIC_KEY, 0o644, content), 1);
         // The later phases copy them to the other nodes.
         for path in [KEY, PUBLIC_KEY] {
-            planner.machines[0].files.insert(path.to_owned(), File { written: Some(String::new()), ..File::default() });
+            planner.machines.write_file(0, path, None);
         }
     }
     for (host_index, host) in

@@ -1,16 +1,10 @@
 //! Removes machines that hatui made.
 
 use super::{Guest, checks, domain, fencing, installer};
-use crate::provision::plan::{Level, Plan, Planner};
-use crate::provision::{Facts, Job, MachineId, Node, Probe, Spec};
+use crate::provision::plan::{Level, Planner};
+use crate::provision::{Facts, Job, MachineId, Node, Probe, Spec, pool};
 
 /// Removes the machines of a cluster, with their disks. The data disks stay, except those of the volumes in `data`.
-pub fn removal(spec: &Spec, facts: &Facts, data: &[String]) -> Plan {
-    let mut planner = Planner::new(spec, facts);
-    remove_all(&mut planner, data);
-    planner.plan
-}
-
 pub(in crate::provision::plan) fn remove_all(planner: &mut Planner<'_>, data: &[String]) {
     let (spec, facts) = (planner.spec, planner.facts);
     let Some(machines) = spec.machines.as_ref().filter(|_| checks::check_hosts_readable(planner)) else { return };
@@ -31,7 +25,7 @@ pub(in crate::provision::plan) fn facts_without(spec: &Spec, facts: &Facts, node
     if let (Some(guest), Some(Probe::Read(host))) = (Guest::of(spec, facts, node), after.hosts.get_mut(node.host)) {
         host.domains.remove(guest.name);
         let is_deleted = |file: &String| {
-            guest.owns(file) || [domain::system, domain::seed].map(|file_name| file_name(guest.name)).contains(file)
+            guest.owns(file) || [pool::system, pool::seed].map(|file_name| file_name(guest.name)).contains(file)
         };
         host.volumes.retain(|file, _| !is_deleted(file));
     }
@@ -45,7 +39,7 @@ pub(in crate::provision::plan) fn remove_node<'a>(planner: &mut Planner<'a>, nod
         remove(planner, &guest, data);
     }
     for name in guest.spec.volume_names() {
-        let volume = domain::data(guest.name, name);
+        let volume = pool::data(guest.name, name);
         let (level, what) = match (data.iter().any(|deleted| deleted == name), guest.owns(&volume)) {
             _ if !guest.host.volumes.contains_key(&volume) => continue,
             (false, true) => (Level::Note, format!("the data stays in the volume {volume}")),
@@ -62,14 +56,14 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
     if guest.is_running() {
         guest.step(planner, "turn the machine off", &["destroy", name]);
     }
-    let data = data.iter().map(|volume| (domain::data(name, volume), format!("disk for {volume}")));
+    let data = data.iter().map(|volume| (pool::data(name, volume), format!("disk for {volume}")));
     let data = data.filter(|(file, _)| guest.owns(file));
     let own =
-        [(domain::system(name), "system disk".to_owned()), (domain::seed(name), "disk for its first boot".to_owned())];
+        [(pool::system(name), "system disk".to_owned()), (pool::seed(name), "disk for its first boot".to_owned())];
     for (volume, label) in own.into_iter().chain(data).filter(|(volume, _)| guest.host.volumes.contains_key(volume)) {
         guest.step(planner, &format!("delete the {label}"), &["vol-delete", "--pool", &guest.machines.pool, &volume]);
     }
-    for file in guest.spec.volume_names().map(|volume| domain::data(name, volume)) {
+    for file in guest.spec.volume_names().map(|volume| pool::data(name, volume)) {
         if guest.is_attaching(&file) {
             guest.clear_marker(planner, &file);
         }

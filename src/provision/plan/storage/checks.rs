@@ -1,10 +1,9 @@
 //! Why nothing may be written to the disks of a volume.
 
 use super::{NodeCopy, uses_drbd9};
-use crate::provision::plan::resource_file::ConfiguredResource;
 use crate::provision::plan::{Planner, grow, replace};
 use crate::provision::spec::reserved;
-use crate::provision::{Erasure, Volume};
+use crate::provision::{Erasure, Volume, os};
 
 /// The prefixes of globally unique disk names. The serial numbers of virtual disks can be the same.
 const WORLD_WIDE: [&str; 3] = ["/dev/disk/by-id/scsi-3", "/dev/disk/by-id/wwn-", "/dev/disk/by-id/nvme-eui."];
@@ -26,7 +25,7 @@ pub(super) fn obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCop
 
 fn machine_obstacle(planner: &Planner<'_>, volume: &Volume, node_index: usize) -> Option<(String, String)> {
     let (name, machine, members) = (&volume.name, &planner.machines[node_index], volume.members());
-    let file = ConfiguredResource::on(machine, name);
+    let file = planner.inventory.resource(node_index, name);
     if let Some(file) = file.filter(|file| {
         if file.disk(&machine.name).is_some() {
             !volume.nodes.contains(&node_index)
@@ -46,7 +45,7 @@ fn machine_obstacle(planner: &Planner<'_>, volume: &Volume, node_index: usize) -
     let (module, replica) = (&machine.drbd.module, machine.replica(name));
     if module.is_empty() && machine.packages.contains_key("drbd-utils") {
         let what = format!("the kernel {} has no DRBD module", machine.kernel);
-        return Some((what, format!("on Ubuntu: apt-get install linux-modules-extra-{}", machine.kernel)));
+        return Some((what, os::module_hint(&machine.kernel)));
     }
     if let Some(keyword) =
         [name, &planner.spec.nodes[node_index].name].iter().find(|own| reserved::is_keyword_of(module, own))
@@ -74,8 +73,8 @@ fn machine_obstacle(planner: &Planner<'_>, volume: &Volume, node_index: usize) -
 /// A blank disk in the place of a copy would be filled from another copy, which may be older than the lost one.
 fn lost_copy_obstacle(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     copies.iter().filter(|copy| copy.has_data()).find_map(|source| {
-        let machine = &planner.machines[source.node_index];
-        let file = ConfiguredResource::on(machine, name)?;
+        let machine = planner.inventory.node(source.node_index)?;
+        let file = machine.resource(name)?;
         let blank = copies.iter().filter(|copy| !copy.disk.has_metadata());
         let mut lost =
             blank.map(|copy| &planner.spec.nodes[copy.node_index].name).filter(|node| file.disk(node).is_some());
@@ -87,8 +86,8 @@ fn lost_copy_obstacle(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) ->
 /// With DRBD's quorum, a Primary without a majority gives I/O errors. New nodes connect only after it counts them.
 fn quorum_obstacle(planner: &Planner<'_>, volume: &Volume) -> Option<Obstacle> {
     let (name, members) = (&volume.name, volume.members());
-    let primary = &planner.machines[planner.active_node(name)?];
-    let file = ConfiguredResource::on(primary, name)?;
+    let active = planner.active_node(name)?;
+    let (primary, file) = (&planner.machines[active], planner.inventory.resource(active, name)?);
     let old = members.iter().filter(|index| file.hosts().any(|host| host == planner.spec.nodes[**index].name)).count();
     let is_safe = members.len() == 2
         || old == members.len()
@@ -111,8 +110,8 @@ fn copies_obstacle(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     }
     let with_data = || copies.iter().filter(|copy| copy.has_data());
     let blank = || copies.iter().filter(|copy| !copy.disk.has_metadata());
-    if let (Some(_), Some(copy)) = (blank().next(), with_data().find(|copy| copy.replica.disk != "UpToDate")) {
-        let state = if copy.replica.is_up() { copy.replica.disk.as_str() } else { "down" };
+    if let (Some(_), Some(copy)) = (blank().next(), with_data().find(|copy| !copy.replica.is_up_to_date())) {
+        let state = copy.replica.disk_word();
         let what = format!("{name} is {state}: it may lack the latest writes, and the other disk is blank");
         return Some((Some(copy.node_index), what, format!("make this copy UpToDate first: drbdadm status {name}")));
     }
@@ -124,11 +123,11 @@ fn copies_obstacle(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
         let what = format!("{} is too small for {name}: {} of {needed} bytes", copy.disk.path, copy.disk.size);
         return Some((Some(copy.node_index), what, "use a larger disk".to_owned()));
     }
-    if let Some(copy) = copies.iter().find(|copy| copy.replica.connection == "StandAlone") {
+    if let Some(copy) = copies.iter().find(|copy| copy.replica.is_standalone()) {
         let what = format!("{name} is StandAlone: split brain, or disconnected by hand");
         return Some((Some(copy.node_index), what, "hatui status".to_owned()));
     }
-    let is_incomplete = |copy: &NodeCopy| copy.replica.disk != "UpToDate" && copy.replica.is_connected();
+    let is_incomplete = |copy: &NodeCopy| !copy.replica.is_up_to_date() && copy.replica.is_connected();
     (with_data().next().is_some() && copies.iter().all(is_incomplete)).then(|| {
         let states: Vec<_> = copies.iter().map(|copy| copy.replica.disk.as_str()).collect();
         let what = format!("{name} has no complete copy: {}", states.join(", "));

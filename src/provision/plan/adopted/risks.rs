@@ -4,24 +4,22 @@ use std::collections::BTreeSet;
 
 use hatui_parsers::cib::Entry;
 
-use super::describe::{constraints_between, mount_of, top_resource, with_agent};
-use super::fstab;
 use crate::model::findings::failover::handler_hangs;
 use crate::model::{FenceSetup, NodeName, Text};
 use crate::provision::Machine;
+use crate::provision::adopt::describe::{constraints_between, mount_of, top_resource, with_agent};
+use crate::provision::inventory::{COROSYNC_CONF, ConfiguredResource, CorosyncConf};
 use crate::provision::plan::Level::{Critical, Warning};
 use crate::provision::plan::Planner;
-use crate::provision::plan::corosync_conf::{CorosyncConf, PATH};
-use crate::provision::plan::resource_file::ConfiguredResource;
 
 /// Adds the risks.
 pub(super) fn check(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
-    let machines = planner.machines.clone();
+    let machines = planner.machines.to_vec();
     check_fencing(planner, setup);
     for drbd in with_agent(cib, "drbd") {
         let name = drbd.value("drbd_resource").unwrap_or_default();
         let Some((machine, file)) =
-            machines.iter().find_map(|machine| Some((machine, ConfiguredResource::on(machine, name)?)))
+            planner.inventory.nodes().find_map(|node| Some((node.report, node.resource(name)?)))
         else {
             planner.check(
                 Warning,
@@ -31,17 +29,17 @@ pub(super) fn check(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSet
             );
             continue;
         };
-        check_drbd_policies(planner, machine, &file);
+        check_drbd_policies(planner, machine, file);
         let members: Vec<_> = machines.iter().filter(|one| file.hosts().any(|host| host == one.name)).collect();
         for member in &members {
-            check_copy(planner, member, &file, &machine.name);
+            check_copy(planner, member, file, &machine.name);
         }
-        check_placement(planner, cib, drbd, &file, &members);
+        check_placement(planner, cib, drbd, file, &members);
     }
     let managed = with_agent(cib, "drbd");
-    let unmanaged = machines.iter().flat_map(ConfiguredResource::all).map(|file| file.name);
+    let unmanaged = planner.inventory.nodes().flat_map(|node| &node.resources).map(|file| file.name.as_str());
     for name in unmanaged.collect::<BTreeSet<_>>() {
-        if managed.iter().all(|drbd| drbd.value("drbd_resource") != Some(&name)) {
+        if managed.iter().all(|drbd| drbd.value("drbd_resource") != Some(name)) {
             let what = format!("DRBD {name} is not a resource of Pacemaker: nothing promotes its other copy");
             planner.check(Warning, None, what, "add it as a promotable clone of ocf:linbit:drbd");
         }
@@ -65,8 +63,8 @@ pub(super) fn check_failed_starts(planner: &mut Planner<'_>, is_relevant: &dyn F
 
 /// Reports nodes that were removed from Corosync only.
 pub(super) fn check_stray_nodes(planner: &mut Planner<'_>, cib: &Entry<'_>) {
-    let (spec, file) = (planner.spec, planner.machines.iter().find_map(CorosyncConf::on));
-    let Some(file) = file.filter(|file| !file.is_default()) else { return };
+    let spec = planner.spec;
+    let Some(file) = planner.inventory.corosync_files().next() else { return };
     for name in cib.all("node").iter().filter(|node| node.get("type") != "remote").map(|node| node.get("uname")) {
         let is_named = spec.nodes.iter().chain(&spec.leaving).any(|node| node.name == name);
         if !is_named && file.of_node(name, "name").is_none() {
@@ -233,7 +231,7 @@ fn check_copy(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredRes
         let state =
             if replica.is_up() { format!("{} {}", replica.disk, replica.connection) } else { "down".to_owned() };
         // Of several connections, the report has the worst.
-        let is_unsure = replica.disk == "UpToDate" && file.hosts().count() > 2;
+        let is_unsure = replica.is_up_to_date() && file.hosts().count() > 2;
         let (level, effect) = if is_unsure { (Warning, "may be old") } else { (Critical, "cannot take over") };
         planner.check(level, node, format!("DRBD {name} is {}: this copy {effect}", state.trim_end()), "hatui status");
     }
@@ -311,7 +309,8 @@ fn check_placement(
         }
     }
     let folder = mount.value("directory").unwrap_or_default();
-    for machine in members.iter().filter(|machine| fstab(machine, folder).is_some_and(|line| !line.contains("noauto")))
+    for machine in
+        members.iter().filter(|machine| machine.fstab_line(folder).is_some_and(|line| !line.contains("noauto")))
     {
         let what = format!("{folder} is in /etc/fstab: the next boot tries to mount it");
         planner.check(Warning, Some(&machine.name), what, "remove the line from /etc/fstab");
@@ -329,7 +328,7 @@ fn check_quorum(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) 
                     Critical,
                     None,
                     what,
-                    format!("in {PATH} on both nodes, under quorum: two_node: 1; then: corosync-cfgtool -R"),
+                    format!("in {COROSYNC_CONF} on both nodes, under quorum: two_node: 1; then: corosync-cfgtool -R"),
                 );
             } else if let Some(fix) = setup.race_fix([one, other]).filter(|_| setup.is_enabled) {
                 let what = "no fencing delay: after a lost link, both nodes can fence each other";

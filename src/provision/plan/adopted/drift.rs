@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::cib::Entry;
 
-use super::describe::{devices_of, parameters};
 use crate::model::{FenceSetup, NodeName};
+use crate::provision::adopt::describe::{devices_of, parameters};
 use crate::provision::plan::{Level, Planner};
 use crate::provision::{Spec, Value};
 

@@ -1,0 +1,52 @@
+# The packages of Debian and Ubuntu: `packages` for facts.sh, `install` and `restore` for step.sh.
+# shellcheck disable=SC2154 # Those programs set the variables.
+
+packages() {
+  has dpkg-query || return
+  local status name version broken=no
+  local matter='pacemaker|pacemaker-cli-utils|corosync|resource-agents.*|fence-agents.*|drbd-utils|crmsh|pcs|sbd|xfsprogs|lvm2'
+  matter+='|chrony|systemd-timesyncd|ntpsec|multipath-tools|needrestart|unattended-upgrades|ufw|firewalld|nftables|apparmor'
+  matter+='|linstor-.*|psmisc|ipmitool|fence-virt|corosync-qdevice|corosync-qnetd|linux-headers-.*|snmp|sg3-utils'
+  [ -z "$packages" ] || matter+="|${packages//+/[+]}"
+  said=$(timeout -k 1 "$limit" dpkg-query -W -f '${db:Status-Abbrev} ${Package} ${Version}\n' 2>/dev/null |
+    grep -E "^.[^inc]|^.i. +($matter|dpkg) ")
+  # dpkg is always installed.
+  case $said in *' dpkg '*) ;; *) unread packages 'dpkg-query: failed, or no answer'; return ;; esac
+  while read -r status name version; do
+    case $status in ?[HUFWt]*) broken=yes ;; esac
+    case $status$name in ?[iWt]*dpkg) ;; ?[iWt]*) say package name="$name" version="$version" ;; esac
+  done < <(printf '%s\n' "$said")
+  # An interrupted dpkg leaves files here.
+  set +f
+  for name in /var/lib/dpkg/updates/[0-9]*; do [ ! -e "$name" ] || broken=yes; done
+  say packages broken=$broken
+}
+
+# Debian starts daemons when their package is installed: a cluster of its own, in the case of Corosync. This policy forbids it
+# while a step runs.
+policy=/usr/sbin/policy-rc.d
+install() { # PACKAGE...
+  local code
+  [ ! -e $policy ] || mv $policy $policy.before-hatui || return
+  printf '#!/bin/sh\n# hatui installs packages.\nflock -n %s/lock true || exit 101\n' "$folder" >$policy &&
+    chmod 755 $policy || return
+  # needrestart lists daemons, and restarts none.
+  export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l
+  set -- apt-get -q -y -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confold \
+    install --no-install-recommends "$@"
+  "$@" || {
+    # An interrupted installation, or package lists that are missing or old. Another apt may read them at this moment.
+    dpkg --force-confold --configure -a
+    until apt-get -q update || [ $SECONDS -gt 300 ]; do sleep 3; done
+    "$@"
+  }
+  code=$?
+  restore
+  return $code
+}
+# Removes the policy, also that of an earlier step that a power cut has ended.
+restore() {
+  if [ -e $policy.before-hatui ]; then mv -f $policy.before-hatui $policy
+  elif [ -e $policy ] && grep -q '^# hatui installs packages' $policy; then rm -f $policy
+  fi
+}

@@ -1,0 +1,82 @@
+//! The order of the checks and steps that make the machines as the cluster file says.
+
+use super::{
+    Level, Phase, PlanState, Planner, Section, adopted, checks, cluster, fencing, grow, machines, module, qdevice,
+    remove, restart, sbd, service, storage, system,
+};
+use crate::provision::Volume;
+use crate::provision::inventory::MachineInventory;
+
+pub(super) fn steps(planner: &mut Planner<'_>) {
+    if planner.inventory.nodes().any(MachineInventory::is_foreign) {
+        let fix = "use other machines, or describe it: hatui provision adopt --node NAME --node NAME";
+        return planner.check(Level::Refused, None, "a cluster that hatui did not make is configured here", fix);
+    }
+    if !machines::check_hosts_readable(planner) {
+        return;
+    }
+    checks::check(planner);
+    planner.section(Section::Service, adopted::report_manual_changes);
+    if !planner.is_known() {
+        return;
+    }
+    let is_in_use = !planner.running_volumes().is_empty();
+    machines::steps(planner);
+    if machines::are_off(planner.spec, planner.facts) {
+        return;
+    }
+    steps_on_nodes(planner);
+    let has_downtime = planner.plan().checks.iter().any(|check| check.level == Level::Downtime);
+    if is_in_use && !has_downtime && planner.plan().state() == PlanState::Due {
+        planner.section(Section::Service, |planner| {
+            planner.check(Level::Note, None, "no downtime: the services keep running", "");
+        });
+    }
+}
+
+fn steps_on_nodes(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    planner.begin(Phase::System);
+    system::steps(planner);
+    qdevice::prepare(planner);
+    planner.section(Section::Fencing, sbd::prepare);
+    planner.section(Section::Network, remove::stop_nodes);
+
+    // What is slow or can fail comes before the cluster stops.
+    planner.begin(Phase::Cluster);
+    let Some(fencing) = planner.section(Section::Network, fencing::prepare) else { return };
+    planner.section(Section::Network, |planner| {
+        module::build(planner);
+        restart::stop(planner);
+        module::load(planner);
+    });
+    // Pacemaker starts DRBD on a joining node at once, which fails without files, metadata and constraints.
+    let is_joining = planner.machines.iter().any(|machine| machine.online.is_empty());
+    let is_early = |volume: &&Volume| is_joining && planner.manages(&volume.name);
+    let (early, late): (Vec<_>, Vec<_>) = spec.volumes.iter().partition(is_early);
+    let (first, last): (Vec<_>, Vec<_>) =
+        spec.volumes.iter().partition(|volume| is_early(volume) && planner.leader().is_some());
+    planner.section(Section::Storage, |planner| storage::steps(planner, &early));
+    planner.section(Section::Service, |planner| service::steps(planner, &first));
+    planner.section(Section::Network, |planner| cluster::steps(planner, &fencing));
+
+    planner.begin(Phase::Storage);
+    planner.section(Section::Storage, |planner| {
+        remove::volumes(planner);
+        storage::steps(planner, &late);
+    });
+
+    planner.begin(Phase::Service);
+    planner.section(Section::Service, |planner| service::steps(planner, &last));
+    // A new copy starts only when the constraints allow it. An old one is given up only after that.
+    planner.barrier();
+    planner.section(Section::Storage, |planner| {
+        for volume in &spec.volumes {
+            storage::wait_for_resync(planner, volume);
+            grow::steps(planner, volume);
+        }
+    });
+    planner.barrier();
+    planner.section(Section::Fencing, sbd::retire);
+    remove::forget_nodes(planner);
+}

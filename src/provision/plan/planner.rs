@@ -1,0 +1,124 @@
+//! What each part of the planner works with: inputs that it only reads, the predicted nodes, and the plan in the making.
+
+use core::time::Duration;
+
+use super::builder::PlanBuilder;
+use super::predicted::Predicted;
+use super::{Level, Phase, Plan, PlanState, Request, Section};
+use crate::provision::inventory::{self, Cib, Inventory};
+use crate::provision::os::Os;
+use crate::provision::{Facts, Job, MachineId, Spec};
+
+pub(super) struct Planner<'a> {
+    pub(super) spec: &'a Spec,
+    pub(super) facts: &'a Facts,
+    pub(super) inventory: &'a Inventory<'a>,
+    pub(super) request: &'a Request,
+    pub(super) machines: Predicted,
+    builder: PlanBuilder<'a>,
+}
+
+impl<'a> Planner<'a> {
+    /// The plan that `build` makes.
+    pub(super) fn run(request: &Request, spec: &Spec, facts: &Facts, build: impl FnOnce(&mut Planner<'_>)) -> Plan {
+        let inventory = &Inventory::of(facts);
+        let machines = Predicted::new(spec, facts);
+        let mut planner = Planner { spec, facts, inventory, request, machines, builder: PlanBuilder::new(spec) };
+        build(&mut planner);
+        planner.builder.finish()
+    }
+
+    /// The node whose Pacemaker status counts for the cluster; `None`: Pacemaker runs nowhere.
+    pub(super) fn leader(&self) -> Option<usize> {
+        inventory::leader(self.machines.iter().enumerate())
+    }
+
+    /// Where commands for the whole cluster run.
+    pub(super) fn leader_place(&self) -> MachineId {
+        MachineId::Node(self.leader().unwrap_or_default())
+    }
+
+    /// The configuration of Pacemaker, as it was read.
+    pub(super) fn cib(&self) -> &'a Cib<'a> {
+        self.inventory.cib()
+    }
+
+    /// The operating system of a node. An unsupported one is refused by the checks.
+    pub(super) fn os(&self, node_index: usize) -> Os {
+        Os::of(&self.machines[node_index]).unwrap_or(Os::USUAL)
+    }
+
+    /// Whether Pacemaker manages a volume.
+    pub(super) fn manages(&self, volume: &str) -> bool {
+        self.cib().manages(volume)
+    }
+
+    /// The node on which the service of a volume runs.
+    pub(super) fn active_node(&self, volume: &str) -> Option<usize> {
+        self.machines.iter().position(|machine| machine.replica(volume).is_primary()).filter(|_| self.manages(volume))
+    }
+
+    /// The names of the volumes whose services run.
+    pub(super) fn running_volumes(&self) -> Vec<&'a str> {
+        let names = self.spec.volumes.iter().map(|volume| volume.name.as_str());
+        names.filter(|name| self.active_node(name).is_some()).collect()
+    }
+
+    /// The plan so far.
+    pub(super) fn plan(&self) -> &Plan {
+        self.builder.plan()
+    }
+
+    /// Whether a check so far allows no step.
+    pub(super) fn is_refused(&self) -> bool {
+        self.plan().is_refused()
+    }
+
+    /// Whether all that was needed so far could be read.
+    pub(super) fn is_known(&self) -> bool {
+        self.plan().state() != PlanState::Unknown
+    }
+
+    /// Puts the next steps into a later phase.
+    pub(super) fn begin(&mut self, phase: Phase) {
+        self.builder.begin(phase);
+    }
+
+    /// Plans a part whose checks are about this section of the cluster file.
+    pub(super) fn section<T>(&mut self, section: Section, part: impl FnOnce(&mut Self) -> T) -> T {
+        let outer = self.builder.enter(section);
+        let result = part(self);
+        self.builder.enter(outer);
+        result
+    }
+
+    /// Marks the plan as that of a cluster which nobody can be using yet.
+    pub(super) fn mark_as_new(&mut self) {
+        self.builder.mark_as_new();
+    }
+
+    /// Adds the result of a check.
+    pub(super) fn check(&mut self, level: Level, node: Option<&str>, what: impl Into<String>, fix: impl Into<String>) {
+        self.builder.check(level, node, what.into(), fix.into());
+    }
+
+    /// Adds a refusal about a node.
+    pub(super) fn refuse(&mut self, node_index: usize, what: impl Into<String>, fix: impl Into<String>) {
+        self.check(Level::Refused, Some(&self.spec.nodes[node_index].name), what, fix);
+    }
+
+    /// Adds a step after all earlier ones at the same place, and returns its index. `seconds`: how long it normally takes.
+    pub(super) fn step(&mut self, place: MachineId, description: impl Into<String>, job: Job, seconds: u64) -> usize {
+        self.builder.step(place, description.into(), job, Duration::from_secs(seconds))
+    }
+
+    /// Lets a step start only after others.
+    pub(super) fn after(&mut self, step: usize, before: &[usize]) {
+        self.builder.after(step, before);
+    }
+
+    /// Lets the next steps start only after all earlier ones, on whichever machine.
+    pub(super) fn barrier(&mut self) {
+        self.builder.barrier();
+    }
+}
