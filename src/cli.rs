@@ -41,6 +41,11 @@ impl Cli {
     ///
     /// The exit code after such output: 0 for help and version, 64 for every usage error, since 1 to 3 are verdicts.
     pub fn read() -> Result<Self, u8> {
+        Self::read_with_extras().map(|(cli, _)| cli)
+    }
+
+    /// [`Self::read`], with the other options.
+    pub(crate) fn read_with_extras() -> Result<(Self, Extras), u8> {
         Self::parse_in_scope().map_err(|error| {
             let _ = error.print();
             if error.use_stderr() { 64 } else { 0 }
@@ -48,13 +53,36 @@ impl Cli {
     }
 
     /// Parses the command line, and refuses options that their command would not obey.
-    fn parse_in_scope() -> Result<Self, clap::Error> {
+    fn parse_in_scope() -> Result<(Self, Extras), clap::Error> {
         let mut command = scope::hide_unused(Self::command().version(VERSION));
         let matches = command.try_get_matches_from_mut(std::env::args_os())?;
         match scope::misuse(&matches) {
             Some(misuse) => Err(command.error(ErrorKind::ArgumentConflict, misuse)),
-            None => Self::from_arg_matches(&matches),
+            None => Ok((Self::from_arg_matches(&matches)?, Extras::of(&matches))),
         }
+    }
+}
+
+/// The options that no public type has a field for.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Extras {
+    /// `provision plan --details`.
+    pub(crate) details: bool,
+}
+
+impl Extras {
+    fn of(matches: &clap::ArgMatches) -> Self {
+        let plan = matches.subcommand_matches("provision").and_then(|provision| provision.subcommand_matches("plan"));
+        Self { details: plan.is_some_and(|plan| plan.get_flag("details")) }
+    }
+
+    fn details() -> clap::Arg {
+        let help = "Also print each step with its commands and files";
+        clap::Arg::new("details")
+            .long("details")
+            .action(clap::ArgAction::SetTrue)
+            .help(help)
+            .conflicts_with_all(["json", "out"])
     }
 }
 
@@ -216,6 +244,7 @@ pub enum Provision {
     /// Print what is wrong and what `apply` would do, and change nothing.
     ///
     /// Exit code: 0 nothing to do, 1 steps, drift or a critical finding, 2 refused, 3 a machine cannot be read, 64 wrong file or usage.
+    #[command(arg = Extras::details())]
     Plan {
         /// Cluster file.
         #[command(flatten)]
@@ -233,7 +262,7 @@ pub enum Provision {
     },
     /// Do what `plan` prints, after a confirmation.
     ///
-    /// The failover of a new cluster is tested at the end, as `test` does.
+    /// If this run makes the machines and the file system, it tests the failover at the end, as `test` does.
     ///
     /// Exit code: 0 done or nothing to do, 2 refused, failed, cancelled or a critical finding remains, 3 a machine cannot be
     /// read, 64 not confirmed. After a failover test: that of `test`.
@@ -250,7 +279,7 @@ pub enum Provision {
         /// Disks that are not blank.
         #[command(flatten)]
         disks: UsedDisks,
-        /// Rebuild this dead node on a new machine or disk, with the data of the other node. Its old virtual machine is deleted.
+        /// Rebuild this dead node on a new machine or disk, with the data of the other node. Its old virtual machine is deleted; its data disk after the resync.
         #[arg(long, value_name = "NODE")]
         replace: Option<String>,
     },

@@ -13,6 +13,7 @@
 //! ```
 
 use core::fmt;
+use core::time::Duration;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -20,7 +21,8 @@ use serde::Deserialize;
 
 use crate::cli::ThemeChoice;
 use crate::error::UserError;
-use crate::format::{CONFIGURATION, NewerFormat, TomlError};
+use crate::format::{CONFIGURATION, NewerFormat};
+use crate::input::{self, Field, Kind, Mistake, ReadError, quoted};
 
 /// The clusters file.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
@@ -88,7 +90,7 @@ impl NodeAddress {
     pub fn parse(text: &str) -> Result<Self, UserError> {
         let bad = |why: &str| {
             Err(UserError::usage(
-                format!("invalid node address `{text}`: {why}"),
+                format!("invalid node address {}: {why}", quoted(text)),
                 "use [USER@]HOST[:PORT], for example root@ha-node-1",
             ))
         };
@@ -155,52 +157,91 @@ impl ClusterConfig {
         NodeAddress { user: user.or_else(|| self.user.clone()), host, port: port.or(self.port) }
     }
 
-    /// Checks the values. An error is a cause and its fix.
-    fn check(&self) -> Result<(), (String, &'static str)> {
+    /// The invalid values, each with its key below the cluster and what to write.
+    fn mistakes(&self) -> Vec<(String, String)> {
+        let mut mistakes = Vec::new();
+        let mut add = |key: &str, why: String| mistakes.push((key.to_owned(), why));
+        if self.nodes.is_empty() {
+            add("nodes", "no nodes: write for example nodes = [\"ha-node-1\"]".to_owned());
+        }
+        for error in self.nodes.iter().filter_map(|node| NodeAddress::parse(node).err()) {
+            add("nodes", format!("{}; {}", error.what, error.hint));
+        }
         let is_option_name = |name: &String| !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric());
         for (name, value) in &self.ssh_options {
             if !is_option_name(name) || value.is_empty() || value.chars().any(char::is_control) {
-                return Err((format!("invalid ssh option `{name}` in ssh-options"), "see ssh_config(5)"));
+                add(
+                    &format!("ssh-options.{name}"),
+                    format!("invalid option {} in ssh-options: see ssh_config(5)", quoted(name)),
+                );
             }
         }
-        if self.slow_interval.is_some_and(|seconds| !(1..=600).contains(&seconds)) {
-            return Err(("slow-interval must be from 1 to 600".to_owned(), "the default is 10"));
+        for (key, seconds, most) in [("slow-interval", self.slow_interval, 600), ("tool-limit", self.tool_limit, 120)] {
+            if seconds.is_some_and(|seconds| !(1..=most).contains(&seconds)) {
+                add(key, format!("{key} must be from 1 to {most} seconds"));
+            }
         }
-        if self.tool_limit.is_some_and(|seconds| !(1..=120).contains(&seconds)) {
-            return Err(("tool-limit must be from 1 to 120".to_owned(), "the default is 15"));
-        }
-        Ok(())
+        mistakes
     }
 }
+
+const SHORT_TIME: Kind = Kind::Duration { unit: Duration::from_secs(1), most: u16::MAX as u32 };
+
+const CLUSTER: Kind = Kind::table(&[
+    Field::required("nodes", Kind::List),
+    Field::optional("user", Kind::Text),
+    Field::optional("port", Kind::Number(u16::MAX as u32)),
+    Field::optional("ssh-config", Kind::Text),
+    Field::optional("ssh-options", Kind::map(&Kind::Verbatim(["yes", "no"]))),
+    Field::optional("slow-interval", SHORT_TIME),
+    Field::optional("tool-limit", SHORT_TIME),
+    Field::optional("sudo", Kind::Switch),
+    Field::optional("read-only", Kind::Switch),
+]);
+
+const FIELDS: &[Field] = &[
+    Field::optional("theme", Kind::Choice(&["auto", "dark", "light", "16", "none"])),
+    Field::optional("ascii", Kind::Switch),
+    Field::optional("mouse", Kind::Switch),
+    Field::optional("cluster", Kind::map(&CLUSTER)),
+];
 
 impl Config {
     /// Parses the text of the clusters file `path`.
     pub fn parse(text: &str, path: &Path) -> Result<Self, UserError> {
-        let hint = "see CLUSTERS FILE in `hatui man`";
-        let config: Self = CONFIGURATION.parse_toml(text).map_err(|error| match error {
-            TomlError::Newer(newer) => {
-                let what = format!("cannot read the clusters file {}", path.display());
-                UserError::config(what, newer.to_string(), NewerFormat::FIX)
+        let name = path.display().to_string();
+        let invalid = |mistakes: &[Mistake]| {
+            let cause = input::render(mistakes, text, &name);
+            UserError::config(format!("invalid clusters file {name}"), cause, "see CLUSTERS FILE in `hatui man`")
+        };
+        let config: Self = input::read(text, CONFIGURATION, FIELDS).map_err(|error| match error {
+            ReadError::Newer(newer) => {
+                UserError::config(format!("cannot read the clusters file {name}"), newer.to_string(), NewerFormat::FIX)
             }
-            TomlError::Invalid(error) => {
-                UserError::config(format!("invalid clusters file {}", path.display()), error.to_string(), hint)
-            }
+            ReadError::Invalid(mistakes) => invalid(&mistakes),
         })?;
-        for (name, cluster) in &config.clusters {
-            let what = || format!("invalid cluster `{name}` in {}", path.display());
-            if cluster.nodes.is_empty() {
-                return Err(UserError::config(what(), "no nodes", "add at least one: nodes = [\"ha-node-1\"]"));
-            }
-            cluster.check().map_err(|(cause, hint)| UserError::config(what(), cause, hint))?;
-            for node in &cluster.nodes {
-                NodeAddress::parse(node).map_err(|error| UserError::config(what(), error.what, error.hint))?;
-            }
+        let first =
+            config.clusters.iter().find_map(|(name, cluster)| Some((name, cluster.mistakes().into_iter().next()?)));
+        let Some((cluster, (key, message))) = first else { return Ok(config) };
+        let span = input::locate(text, &format!("cluster.{cluster}.{key}"), |item| message.contains(&quoted(item)));
+        Err(invalid(&[Mistake { message, span }]))
+    }
+
+    /// The same with the home directory in place of `~` in its paths.
+    pub(crate) fn with_home(mut self, home: Option<&Path>) -> Self {
+        for path in self.clusters.values_mut().filter_map(|cluster| cluster.ssh_config.as_mut()) {
+            *path = input::value::expand_home(path, home);
         }
-        Ok(config)
+        self
     }
 
     /// The cluster called `name`.
     pub fn cluster(&self, name: &str) -> Result<&ClusterConfig, UserError> {
+        // The other clusters of the file stay usable.
+        if self.clusters.get(name).is_some_and(|cluster| cluster.port == Some(0)) {
+            let what = format!("invalid cluster `{name}` in the clusters file");
+            return Err(UserError::config(what, "port = 0", "write a port from 1 to 65535, or leave the key out"));
+        }
         self.clusters.get(name).ok_or_else(|| {
             let known: Vec<_> = self.clusters.keys().map(String::as_str).collect();
             let hint = if known.is_empty() {
@@ -233,7 +274,10 @@ mod tests {
     #[test]
     fn invalid_file_reports_line_cause_and_fix() {
         let error = parse("[cluster.shop]\nnodes = [\"a\"]\nuzer = \"x\"\n").unwrap_err().to_string();
-        assert!(error.contains("line 3") && error.contains("uzer") && error.contains("fix:"), "{error}");
+        assert!(
+            error.contains("clusters.toml:3:") && error.contains("did you mean `user`") && error.contains("fix:"),
+            "{error}"
+        );
         let error = parse("[cluster.shop]\nnodes = []\n").unwrap_err().to_string();
         assert!(error.contains("no nodes"), "{error}");
         let error = parse("[cluster.shop]\nnodes = [\"a\"]\nslow-interval = 0\n").unwrap_err().to_string();

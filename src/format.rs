@@ -5,7 +5,6 @@ mod deprecated;
 use core::fmt;
 
 use serde::Deserialize;
-use toml::de::{DeTable, Deserializer};
 
 pub(crate) use deprecated::{Document, with_deprecated_keys};
 
@@ -50,13 +49,6 @@ impl fmt::Display for NewerFormat {
     }
 }
 
-/// Why a TOML file cannot be read.
-#[derive(Debug)]
-pub(crate) enum TomlError {
-    Newer(NewerFormat),
-    Invalid(toml::de::Error),
-}
-
 /// The only key that is read before the version is known. Data without it is from release 0.1.0 or earlier.
 #[derive(Deserialize)]
 struct Head {
@@ -73,22 +65,5 @@ impl Format {
     /// Fails for a JSON object of a later release. Damaged text has no version.
     pub(crate) fn check_json(self, json: &[u8]) -> Result<(), NewerFormat> {
         serde_json::from_slice(json).map_or(Ok(()), |Head { version }| self.check(version))
-    }
-
-    /// Fails for a TOML file of a later release. Invalid text has no version.
-    pub(crate) fn check_toml(self, text: &str) -> Result<(), NewerFormat> {
-        toml::from_str(text).map_or(Ok(()), |Head { version }| self.check(version))
-    }
-
-    /// Parses a TOML file that may begin with `version = NUMBER`. `T` does not see that key.
-    pub(crate) fn parse_toml<'a, T: Deserialize<'a>>(self, text: &'a str) -> Result<T, TomlError> {
-        let Head { version } = toml::from_str(text).map_err(TomlError::Invalid)?;
-        self.check(version).map_err(TomlError::Newer)?;
-        let mut table = DeTable::parse(text).map_err(TomlError::Invalid)?;
-        table.get_mut().remove("version");
-        T::deserialize(Deserializer::from(table)).map_err(|mut error| {
-            error.set_input(Some(text));
-            TomlError::Invalid(error)
-        })
     }
 }

@@ -36,6 +36,7 @@ mod compat;
 pub mod config;
 pub mod error;
 mod format;
+mod input;
 pub mod model;
 pub mod observe;
 pub mod provision;

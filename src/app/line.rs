@@ -8,6 +8,8 @@ pub struct LineEdit {
     text: String,
     /// In characters from the start.
     cursor: usize,
+    /// Whether the text is only a proposal: typing replaces it, any other key of the field edits it.
+    is_proposed: bool,
 }
 
 /// The longest text, in characters.
@@ -16,7 +18,17 @@ const MAX_CHARS: usize = 200;
 impl LineEdit {
     /// A field with `text`, the cursor at its end.
     pub fn new(text: &str) -> Self {
-        Self { text: text.to_owned(), cursor: text.chars().count() }
+        Self { text: text.to_owned(), cursor: text.chars().count(), is_proposed: false }
+    }
+
+    /// A field with a text that typing replaces.
+    pub(crate) fn proposed(text: &str) -> Self {
+        Self { is_proposed: true, ..Self::new(text) }
+    }
+
+    /// Whether typing replaces the text.
+    pub(crate) fn is_proposed(&self) -> bool {
+        self.is_proposed
     }
 
     /// The text.
@@ -32,7 +44,7 @@ impl LineEdit {
     /// The same field with a `*` for each character.
     #[must_use]
     pub fn masked(&self) -> Self {
-        Self { text: "*".repeat(self.text.chars().count()), cursor: self.cursor }
+        Self { text: "*".repeat(self.text.chars().count()), ..*self }
     }
 
     fn byte_offset(&self, char_index: usize) -> usize {
@@ -41,6 +53,10 @@ impl LineEdit {
 
     /// Handles a key; `false` if the field does not use it.
     pub fn press(&mut self, key: Key) -> bool {
+        // A space begins the next item of a list.
+        if core::mem::take(&mut self.is_proposed) && matches!(key, Key::Char(c) if c != ' ') {
+            *self = Self::default();
+        }
         match key {
             Key::Char(c) if !c.is_control() && self.text.chars().count() < MAX_CHARS => {
                 let at = self.byte_offset(self.cursor);

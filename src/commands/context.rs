@@ -7,12 +7,13 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
 
 use crate::app::{App, ClusterKind};
-use crate::cli::{Options, QueryArgs};
+use crate::cli::{Extras, Options, QueryArgs};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::observe::FeedOptions;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::node_task::MonitoredNode;
+use crate::runtime::provision::ProgressLines;
 use crate::runtime::select::{HostPaths, Selection, read_config, select};
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, Environment, appearance_for, clock};
@@ -28,6 +29,7 @@ const DEMO_START: Stamp = Stamp::from_secs(1_767_621_600);
 #[derive(Debug)]
 pub struct Context {
     pub(super) options: Options,
+    pub(super) extras: Extras,
     pub(super) paths: HostPaths,
     pub(super) environment: Environment,
 }
@@ -80,7 +82,7 @@ impl Context {
             locale: ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().find_map(env_var).unwrap_or_default(),
             background: env_var("COLORFGBG").unwrap_or_default(),
         };
-        Self { options, paths, environment }
+        Self { options, extras: Extras::default(), paths, environment }
     }
 
     /// Whether the output must be ASCII.
@@ -102,12 +104,17 @@ impl Context {
     /// The same context with a cluster of the clusters file.
     pub(super) fn with_cluster(&self, cluster: &str) -> Self {
         let options = Options { cluster: Some(cluster.to_owned()), node: Vec::new(), ..self.options.clone() };
-        Self { options, paths: self.paths.clone(), environment: self.environment.clone() }
+        Self { options, extras: self.extras, paths: self.paths.clone(), environment: self.environment.clone() }
     }
 
     /// The clusters file.
     pub(super) fn config(&self) -> Result<Config, UserError> {
         read_config(self.options.config.as_deref(), &self.paths)
+    }
+
+    /// Progress on standard error.
+    pub(super) fn progress_lines(&self) -> ProgressLines {
+        ProgressLines::new(&self.environment.term, self.is_ascii())
     }
 
     /// The cluster that the options select.

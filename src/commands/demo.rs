@@ -7,8 +7,8 @@ use color_eyre::eyre;
 use super::watch::{session, show};
 use super::{Context, print, provision};
 use crate::error::UserError;
-use crate::provision::Spec;
 use crate::runtime::Clock;
+use crate::runtime::provision::scenario_from_spec;
 use crate::sim::Scenario;
 
 /// The name of the wizard among the scenarios.
@@ -29,14 +29,6 @@ pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> ey
     };
     show(session(context, target)?).await?;
     Ok(ExitCode::SUCCESS)
-}
-
-/// The cluster that the wizard built.
-pub(super) fn scenario_from_spec(spec: &Spec) -> Result<Scenario, UserError> {
-    let nodes = [0, 1].map(|index| spec.nodes[index].name.as_str());
-    let address = spec.volumes[0].service.address.map(|net| net.address.to_string());
-    Scenario::two_nodes(&spec.name, nodes, address.as_deref(), &spec.volumes[0].mount)
-        .map_err(|error| UserError::outside("cannot simulate this cluster", error.to_string(), "hatui demo two-nodes"))
 }
 
 /// Lists the scenarios.

@@ -12,23 +12,23 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, sudoers};
 use super::watch::run_monitor;
 use super::{Context, connect, events, logs, plan, print, run, scenarios, status, test_panic, what_if, why};
-use crate::cli::{Cli, CliCommand};
+use crate::cli::{Cli, CliCommand, Extras};
 use crate::runtime::{crash, log_file};
 
 /// Runs hatui with the command line of this process. It is public only for the binary.
 #[doc(hidden)]
 pub fn main() -> ExitCode {
     crash::install(is_stderr_coloured());
-    let outcome = Cli::read().map_or_else(|code| Ok(ExitCode::from(code)), execute);
+    let outcome = Cli::read_with_extras().map_or_else(|code| Ok(ExitCode::from(code)), execute);
     outcome.unwrap_or_else(|error| ExitCode::from(crash::report_error(error)))
 }
 
-fn execute(Cli { options, command }: Cli) -> Result<ExitCode> {
+fn execute((Cli { options, command }, extras): (Cli, Extras)) -> Result<ExitCode> {
     if let Some(path) = &options.log {
         log_file::start(path)?;
     }
     test_panic::at_start();
-    let context = Context::new(options);
+    let context = Context { extras, ..Context::new(options) };
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
     let runtime = runtime.wrap_err("cannot start the event loop")?;
     let outcome = runtime.block_on(dispatch(&context, command));

@@ -12,6 +12,7 @@ use crate::error::UserError;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::steps::Cancel;
 
 /// Prints the preview of an action.
 pub async fn plan(context: &Context, action: &[String], args: &QueryArgs) -> Result<ExitCode, UserError> {
@@ -144,7 +145,7 @@ async fn wait_for_stage(
     on_progress: impl Fn(&str),
 ) {
     let mut last_message = String::new();
-    let mut interrupted = false;
+    let mut cancel = Cancel::default();
     while !is_done(stage(session)) {
         if let Some(Stage::Running { execution, .. }) = stage(session) {
             let message = execution.progress(session.app.now()).words;
@@ -156,17 +157,18 @@ async fn wait_for_stage(
         let running = stage(session).is_some_and(Stage::is_running);
         match session.step().await {
             StepResult::Handled => {}
-            StepResult::Interrupted(Interrupt::Key) if interrupted => {
-                // As in the monitor: the running command is written to the audit log without an exit.
-                session.send(Event::Key(Key::Ctrl('c')));
-                break;
-            }
-            StepResult::Interrupted(_) => {
+            StepResult::Interrupted(interrupt) => {
+                let change = cancel.interrupt(interrupt == Interrupt::Key);
+                if change == Some(Cancel::Leaving) {
+                    // As in the monitor: the running command is written to the audit log without an exit.
+                    session.send(Event::Key(Key::Ctrl('c')));
+                    break;
+                }
                 session.send(Event::Terminate);
                 if !running {
                     break;
                 }
-                if !core::mem::replace(&mut interrupted, true) {
+                if change.is_some() {
                     on_progress("interrupted: cancelling, and undoing temporary changes (interrupt again to quit now)");
                 }
             }

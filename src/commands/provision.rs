@@ -1,14 +1,15 @@
 //! `hatui provision`: builds and repairs a cluster as a file describes it.
 
 mod apply;
+mod cluster_file;
 mod clusters;
 mod failover_test;
 mod files;
 mod init;
 mod node_loss;
+mod prompt;
 mod wizard;
 
-use core::time::Duration;
 use std::io::{Write as _, stderr};
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
@@ -16,22 +17,19 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use apply::ApplyOptions;
+use cluster_file::FileText;
 use color_eyre::eyre;
 use failover_test::TestOptions;
 
 use super::context::state_folder;
 use super::{Context, print};
-use crate::app::{App, ClusterKind};
 use crate::cli::{ClusterFile, Provision, UsedDisks};
 use crate::error::UserError;
-use crate::format::{CLUSTER_FILE, NewerFormat};
 use crate::model::Text;
 use crate::provision::{Erasure, Facts, Plan, PlanFn, Request, Spec, Task};
-use crate::report::{JsonError, provision_error_json, provision_json, provision_text};
+use crate::report::{JsonError, overview_text, provision_error_json, provision_json, steps_text};
 use crate::runtime::Clock;
-use crate::runtime::headless::HeadlessSession;
 use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};
-use crate::runtime::state::StateDir;
 
 pub(super) use wizard::demo;
 
@@ -78,6 +76,7 @@ async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDis
     let planned = provisioning.read_and_plan(&planner).await;
     provisioning.connections.close().await;
     let (facts, mut plan) = planned?;
+    provisioning.file.check_values(&provisioning.spec, &facts)?;
     if provisioning.spec.is_adopted && !plan.is_refused() {
         let node_losses = Box::pin(node_loss::simulate(&provisioning, context.ellipsis())).await;
         plan = provisioning.planner(Request { node_losses, ..Request::default() })(&facts);
@@ -85,13 +84,24 @@ async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDis
     print(&if json {
         provision_json(&provisioning.spec, &facts, &plan)
     } else {
-        provision_text(&provisioning.spec, &facts, &plan)
+        plan_text(&provisioning.spec, &facts, &plan, context.extras.details)
     })?;
     Ok(ExitCode::from(plan.exit_code()))
 }
 
+/// The first screen of a plan, and with `details` each step.
+fn plan_text(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> String {
+    let overview = overview_text(spec, facts, plan, plan.is_new);
+    match (plan.is_refused() || plan.steps.is_empty(), details) {
+        (true, _) => overview,
+        (false, true) => overview + &steps_text(spec, facts, plan),
+        (false, false) => overview + "\nEach step with its commands and files: add --details\n",
+    }
+}
+
 /// The specification of a cluster file, and the connections to its machines.
 struct ProvisionContext {
+    file: FileText,
     spec: Arc<Spec>,
     connections: Arc<Connections>,
     local_host: LocalHost,
@@ -102,31 +112,21 @@ struct ProvisionContext {
 
 impl ProvisionContext {
     fn open(context: &Context, file: &ClusterFile, purpose: Purpose) -> Result<Self, UserError> {
-        let spec = Arc::new(read_spec(file)?);
+        let file = FileText::read(&file.file)?;
+        let spec = Arc::new(file.spec(context.paths.home.as_deref())?);
         let access = Access::request(purpose, &spec, &context.options, &context.paths)?;
         let clock = Clock::start();
         let folder = provision_folder()?;
         let known_hosts = known_hosts(&folder, &spec);
         let connections = Connections::of(&spec, &access, known_hosts, &context.paths, clock)?;
         let local_host = LocalHost::read(context.paths.host.clone());
-        Ok(Self { spec, connections: Arc::new(connections), local_host, clock, folder })
+        Ok(Self { file, spec, connections: Arc::new(connections), local_host, clock, folder })
     }
 
     /// Makes the plans for a request.
     fn planner(&self, request: Request) -> PlanFn {
         let (spec, local_host) = (Arc::clone(&self.spec), self.local_host.clone());
         Arc::new(move |facts: &Facts| local_host.plan(&request, &spec, facts))
-    }
-
-    /// Starts to monitor the cluster, and waits for the first data.
-    async fn watch(&self, state: StateDir) -> HeadlessSession {
-        let nodes = self.connections.watched();
-        let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
-        let app = App::new(ClusterKind::Real, Some(&self.spec.name), &keys, self.clock.now())
-            .read_only(self.connections.is_read_only());
-        let mut session = HeadlessSession::start(app, nodes, self.clock, state);
-        session.gather(Duration::from_secs(15)).await;
-        session
     }
 
     /// Reads the machines and plans.
@@ -136,10 +136,14 @@ impl ProvisionContext {
 
     /// Reads the machines and plans, after the steps of an earlier run have ended.
     async fn read_and_plan_when_idle(&self, planner: &PlanFn) -> Result<(Facts, Plan), UserError> {
+        self.plan(planner, self.read_when_idle().await).await
+    }
+
+    async fn read_when_idle(&self) -> Facts {
         let on_wait = |step: &str| {
             let _ = writeln!(stderr(), "waiting for a step of an earlier run: {}", Text::new(step));
         };
-        self.plan(planner, self.connections.read_when_free(on_wait).await).await
+        self.connections.read_when_free(on_wait).await
     }
 
     /// Makes the plan. New keys are generated only if there is something to do.
@@ -178,24 +182,4 @@ fn provision_folder() -> Result<PathBuf, UserError> {
 /// The file for the ssh host keys of the machines that hatui makes.
 fn known_hosts(folder: &Path, spec: &Spec) -> PathBuf {
     folder.join(format!("{}.known_hosts", spec.name))
-}
-
-/// Reads and checks the cluster file.
-#[expect(clippy::disallowed_methods, reason = "this reads the cluster file")]
-fn read_spec(ClusterFile { file }: &ClusterFile) -> Result<Spec, UserError> {
-    let unreadable = |cause: String, fix: &str| UserError {
-        cause,
-        ..UserError::usage(format!("cannot read the cluster file {}", file.display()), fix)
-    };
-    let text = std::fs::read_to_string(file)
-        .map_err(|error| unreadable(error.to_string(), "write one with `hatui provision init`"))?;
-    CLUSTER_FILE.check_toml(&text).map_err(|newer| unreadable(newer.to_string(), NewerFormat::FIX))?;
-    Spec::parse(&text).map_err(|errors| {
-        let causes: Vec<String> = errors.iter().map(ToString::to_string).collect();
-        let what = format!("invalid cluster file {}", file.display());
-        UserError {
-            cause: causes.join("\n"),
-            ..UserError::usage(what, "see `hatui provision init -` and docs/provision.md; lists count from 0")
-        }
-    })
 }

@@ -11,6 +11,8 @@ use crate::error::UserError;
 use crate::model::{NodeName, ResourceId};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::runtime::interrupts::Interrupt;
+use crate::steps::Cancel;
 
 /// Prints the answers. The worst outlook determines the exit code.
 pub async fn what_if(
@@ -78,7 +80,7 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(QueryKind, Ve
 
 /// Asks the questions and waits for the answers. Shows the progress on standard error if that is a terminal.
 ///
-/// The first interrupt skips the remaining questions and waits for the running one; the second one does not wait.
+/// The first interrupt skips the remaining questions and waits for the running one; a second Ctrl-C does not wait.
 pub(super) async fn query(
     session: &mut HeadlessSession,
     kind: QueryKind,
@@ -88,19 +90,23 @@ pub(super) async fn query(
     let effects = session.app.query(kind, questions);
     session.perform(effects);
     let mut progress = ProgressLine { is_enabled: std::io::stderr().is_terminal(), last_message: String::new() };
-    let mut stopped = false;
+    let mut cancel = Cancel::default();
     while !session.app.queries().is_over(kind) {
         progress.update(&session.app, kind, ellipsis);
         match session.step().await {
             StepResult::Handled => {}
-            StepResult::Interrupted(_) if !stopped => {
-                stopped = true;
-                session.app.cancel_query(kind);
-                progress.clear();
-                let message = "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
-                let _ = writeln!(std::io::stderr(), "{message}");
-            }
-            StepResult::Interrupted(_) | StepResult::Ended => break,
+            StepResult::Interrupted(interrupt) => match cancel.interrupt(interrupt == Interrupt::Key) {
+                Some(Cancel::Waiting) => {
+                    session.app.cancel_query(kind);
+                    progress.clear();
+                    let message =
+                        "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
+                    let _ = writeln!(std::io::stderr(), "{message}");
+                }
+                Some(Cancel::Leaving) => break,
+                Some(Cancel::No) | None => {}
+            },
+            StepResult::Ended => break,
         }
     }
     progress.clear();

@@ -3,9 +3,14 @@
 //! Each phase is verified by the next facts, and a run that was interrupted continues in the same way. A step with an unknown
 //! result is never repeated blindly: the facts show whether it still runs and whether it took effect.
 
+mod consent;
+mod pace;
+
 use core::time::Duration;
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use consent::Consent;
+use pace::Pace;
 
 use super::{Check, Facts, Job, Level, Phase, Plan, Probe, Step};
 use crate::steps::{self, Checks, JobResult, Run, RunTag, StepStage};
@@ -82,8 +87,11 @@ pub struct Apply {
     phases: Vec<(Phase, Stamp)>,
     ended: Option<Stamp>,
     cancelled: bool,
-    /// Whether the first plan, which was confirmed, interrupts a service.
-    may_interrupt: Option<bool>,
+    /// What the first plan announced, which was confirmed.
+    consent: Option<Consent>,
+    /// The steps of the latest plan. Those that have succeeded take no time.
+    planned: Vec<Step>,
+    pace: Pace,
     is_new: bool,
 }
 
@@ -148,7 +156,9 @@ impl Apply {
             phases: Vec::new(),
             ended: None,
             cancelled: false,
-            may_interrupt: None,
+            consent: None,
+            planned: Vec::new(),
+            pace: Pace::default(),
             is_new: false,
         }
     }
@@ -167,25 +177,24 @@ impl Apply {
             }
             return self.wait(why, since(wait), wait, now);
         }
-        let mut plan = (self.plan)(facts);
+        let plan = (self.plan)(facts);
         if let Some(check) = plan.checks.iter().find(|check| check.level == Level::Unread)
             && now.since(since(WaitReason::Answer)) < WaitReason::Answer.limit()
         {
             return self.wait(check.what.clone(), since(WaitReason::Answer), WaitReason::Answer, now);
         }
-        let down = plan.checks.iter_mut().find(|check| check.level == Level::Downtime);
-        if let (false, Some(check)) = (*self.may_interrupt.get_or_insert(down.is_some()), down) {
-            (check.level, check.fix) =
-                (Level::Refused, "this downtime was not in the plan: apply again to confirm it".to_owned());
+        if let Some(refusal) = self.consent.get_or_insert_with(|| Consent::of(&plan)).refusal(&plan) {
+            return self.end(ApplyOutcome::Refused(vec![refusal]), now);
         }
         if plan.is_refused() {
             return self.end(ApplyOutcome::Refused(plan.checks), now);
         }
         self.is_new |= plan.is_new;
-        plan.checks.retain(|check| check.level == Level::Critical);
+        self.planned.clone_from(&plan.steps);
+        let critical: Vec<_> = plan.checks.into_iter().filter(|check| check.level == Level::Critical).collect();
         match plan.steps.iter().map(|step| step.phase).min() {
-            None if plan.checks.is_empty() => self.end(ApplyOutcome::Done, now),
-            None => self.end(ApplyOutcome::Refused(plan.checks), now),
+            None if critical.is_empty() => self.end(ApplyOutcome::Done, now),
+            None => self.end(ApplyOutcome::Refused(critical), now),
             Some(phase) => self.start(phase, &plan.steps, facts, now),
         }
     }
@@ -274,6 +283,14 @@ impl Apply {
         let has_tag = |stage: &StepStage| matches!(stage, StepStage::Running { tag: out, .. } if *out == tag);
         let Some(index) = running.run.stages().position(has_tag) else { return Vec::new() };
         let step = running.steps[index].clone();
+        if let (Some(StepStage::Running { since, .. }), true) = (running.run.stages().nth(index), exit.success()) {
+            self.pace.add(&step, now.since(*since));
+            // Its time is over.
+            self.planned
+                .iter_mut()
+                .filter(|planned| planned.words == step.words)
+                .for_each(|planned| planned.lasts = Duration::ZERO);
+        }
         let result = JobResult { exit, stdout: b"", message: output }.summary();
         let is_known = match exit {
             Exit::Code(code) => !REPLAN_CODES.contains(code),
@@ -378,6 +395,22 @@ impl Apply {
         current
     }
 
+    /// How long a step is expected to take, by the speed of the machines so far.
+    pub(crate) fn expected(&self, step: &Step) -> Duration {
+        self.pace.expected(step)
+    }
+
+    /// How long the steps that are left are expected to take.
+    pub(crate) fn remaining(&self, now: Stamp) -> Duration {
+        let running = self.running();
+        pace::total(&self.planned, |step| {
+            let current = running.iter().find(|current| current.step.words == step.words);
+            let elapsed = current.map_or(Duration::ZERO, |current| now.since(current.since));
+            // A step that is overdue is not about to end.
+            self.expected(step).saturating_sub(elapsed).max(elapsed / 4)
+        })
+    }
+
     /// What is waited for while no step runs, and since when.
     pub fn held(&self) -> Option<(&str, Stamp)> {
         self.waiting.as_ref().map(|(why, since, _)| (why.as_str(), *since))
@@ -396,22 +429,6 @@ impl Facts {
         let host = self.hosts.iter().filter_map(Probe::read).map(|host| &host.machine);
         let nodes = self.nodes.iter().chain(self.others.values()).filter_map(Probe::read);
         host.chain(nodes).find_map(|machine| machine.busy.as_deref())
-    }
-}
-
-impl Plan {
-    /// How long the steps normally take: one phase after another, and in parallel where their order allows.
-    pub fn estimate(&self) -> Duration {
-        let mut ends: Vec<Duration> = Vec::new();
-        let mut phases: BTreeMap<Phase, Duration> = BTreeMap::new();
-        for step in &self.steps {
-            let before = step.after.iter().filter_map(|index| ends.get(*index)).max().copied().unwrap_or_default();
-            let end = before + step.lasts;
-            let longest = phases.entry(step.phase).or_default();
-            *longest = end.max(*longest);
-            ends.push(end);
-        }
-        phases.values().sum()
     }
 }
 

@@ -2,6 +2,21 @@
 # The folder of the running step, and the checksums of the files that hatui wrote, in the format of sha256sum.
 folder=/run/hatui record=/etc/hatui/files
 [ "$UID" = 0 ] || folder=${XDG_RUNTIME_DIR:-$HOME/.cache}/hatui-step record=$HOME/.config/hatui/files
+# The secret for DRBD, and what stands for it in the text of a resource file outside its node.
+secret_file=/etc/hatui/drbd-secret secret_mark='(in /etc/hatui/drbd-secret)'
+
+# block DEVICE NUMBER: the first 96 bytes of a block of 4 KiB, in hexadecimal, from the disk itself. Fails if it cannot be read.
+block() {
+  local bytes direct
+  for direct in iflag=direct ''; do
+    # Not each dd can read past the cache.
+    [ -n "$direct" ] || timeout -k 1 10 blockdev --flushbufs "$1" || return
+    bytes=$(timeout -k 1 10 dd if="$1" $direct bs=4096 skip="$2" count=1 | od -An -v -w96 -tx1 -N96)
+    bytes=${bytes// /}
+    [ ${#bytes} != 192 ] || { echo "$bytes"; return; }
+  done 2>/dev/null
+  return 1
+}
 
 # disks [DEVICE]: a line for each disk, partition and volume, or only for DEVICE, and at the end the line `end`:
 #   NAME PATH KIND SIZE SERIAL SIGNATURES USERS CONTENT
@@ -43,8 +58,8 @@ disks() {
     signature=${signatures[${name##*!}]-,-} mounts=${users[$name]-,-}
     # wipefs does not find the header of SBD, which another node may have written past the cache here.
     if [ "$signature$mounts" = ,-,- ]; then
-      read -r -d '' -n 8 type < <(timeout -k 1 10 dd if="/dev/${name//!//}" iflag=direct bs=4096 count=1 2>/dev/null)
-      [ "$type" != SBD_SBD_ ] || signature=,sbd
+      type=$(block "/dev/${name//!//}" 0) || signature=,unreadable
+      [[ $type != 5342445f5342445f* ]] || signature=,sbd
     fi
     mounts=${mounts//[^!-~]/_}
     content=${contents[${name##*!}]-$signature}

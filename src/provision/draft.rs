@@ -1,17 +1,16 @@
 //! The cluster file as the user writes it: text only, checked by [`super::Spec::of`].
 
+mod edit;
+mod fields;
+
 use std::collections::BTreeMap;
 
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::SpecError;
-use crate::format::{CLUSTER_FILE, NewerFormat, TomlError};
-
-/// Whether a parameter of a fence agent is a secret, or `password` with a typing error.
-pub(super) fn is_secret(name: &str) -> bool {
-    hatui_parsers::cib::is_secret(name) || strsim::damerau_levenshtein(name, "password") <= 2
-}
+use crate::format::{CLUSTER_FILE, NewerFormat};
+use crate::input::{self, ReadError, is_secret};
 
 /// The cluster file. Missing values have defaults.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,6 +34,9 @@ pub struct Draft {
     /// The services.
     #[serde(default, rename = "service", skip_serializing_if = "Vec::is_empty")]
     pub services: Vec<ServiceDraft>,
+    /// How the cluster reacts to failures.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub failover: Option<FailoverDraft>,
     /// Options of Corosync.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub corosync: Option<CorosyncDraft>,
@@ -58,13 +60,18 @@ pub struct Draft {
 impl Draft {
     /// Parses the text of a cluster file.
     pub fn parse(text: &str) -> Result<Self, SpecError> {
-        CLUSTER_FILE.parse_toml(text).map_err(|error| {
+        Self::read(text).map_err(|error| {
             let why = match error {
-                TomlError::Newer(newer) => format!("{newer}: {}", NewerFormat::FIX),
-                TomlError::Invalid(error) => error.to_string().trim_end().to_owned(),
+                ReadError::Newer(newer) => format!("{newer}: {}", NewerFormat::FIX),
+                ReadError::Invalid(mistakes) => input::render(&mistakes, text, "cluster.toml"),
             };
             SpecError { key: "file".to_owned(), node: String::new(), why }
         })
+    }
+
+    /// [`Self::parse`], with the places of the mistakes.
+    pub(crate) fn read(text: &str) -> Result<Self, ReadError> {
+        input::read(text, CLUSTER_FILE, fields::FIELDS)
     }
 
     /// The text of the cluster file. A secret that was typed in place of a reference is left out.
@@ -209,6 +216,23 @@ pub struct ServiceDraft {
     /// The timeout for starting and stopping its file system, address and units, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub timeout: Option<u32>,
+}
+
+/// How the cluster reacts to failures.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
+#[non_exhaustive]
+pub struct FailoverDraft {
+    /// After this many failures on a node, a service moves; 0: never.
+    pub migration_threshold: Option<u32>,
+    /// After this many seconds without a new one, failures are forgotten; 0: never.
+    pub failure_timeout: Option<u32>,
+    /// Whether a monitor writes to each file system.
+    pub write_check: Option<bool>,
+    /// The network of DRBD if there are two: `link` or `address`.
+    pub replication: Option<String>,
+    /// The path of a program on the nodes that is called for each fencing and each split brain.
+    pub alert: Option<String>,
 }
 
 /// Options of Corosync.

@@ -1,13 +1,18 @@
 //! What the machines report. Read by one program per machine that changes nothing (`facts.sh`).
 
+mod details;
 mod read;
 
 use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+use sha2::{Digest as _, Sha256};
+
 use super::{Input, MachineId, Net, Secret};
 
+pub(super) use details::{CopyMetadata, DiskLayer, DomainDetails, PathContent, ResourceFailures};
+pub use details::{HostDetails, MachineDetails};
 pub use read::{facts_argv, host_argv, read_host, read_machine};
 
 /// Everything known before a plan.
@@ -57,6 +62,24 @@ pub struct NewKeys {
     pub fence_key: KeyPair,
     /// The key of Corosync: 256 bytes.
     pub authkey: Input,
+}
+
+impl NewKeys {
+    /// The id for a cluster that has none.
+    pub(super) fn cluster_id(&self) -> String {
+        self.derive("cluster id", 32)
+    }
+
+    /// The secret with which the copies of DRBD know each other. It may have 63 characters.
+    pub(super) fn drbd_secret(&self) -> Input {
+        Input::Hidden(self.derive("drbd secret", 48).into_bytes())
+    }
+
+    /// Hexadecimal digits that are as random as the key of Corosync, and tell nothing about it.
+    fn derive(&self, purpose: &str, digits: usize) -> String {
+        let key = if let Input::Hidden(key) = &self.authkey { key.as_slice() } else { &[] };
+        format!("{:x}", Sha256::new_with_prefix(purpose).chain_update(key).finalize())[..digits].to_owned()
+    }
 }
 
 /// An ssh key pair.
@@ -152,6 +175,8 @@ pub struct Machine {
     pub busy: Option<String>,
     /// What could not be read, with the reason.
     pub unread: Vec<(String, String)>,
+    /// What only the planner reads.
+    pub details: MachineDetails,
 }
 
 impl Machine {
@@ -238,7 +263,14 @@ impl Disk {
 
     /// The name that it keeps after a reboot, if it has one.
     pub fn lasting_name(&self) -> &str {
-        if self.link.is_empty() { &self.path } else { &self.link }
+        let alias = |folder: &str| self.aliases.iter().find(|name| name.starts_with(folder));
+        let link = Some(&self.link).filter(|link| !link.is_empty());
+        link.or_else(|| alias("/dev/disk/by-partuuid/")).or_else(|| alias("/dev/disk/by-path/")).unwrap_or(&self.path)
+    }
+
+    /// Whether this is the name that the kernel gave it, which a reboot can give to another disk.
+    pub(super) fn is_kernel_name(&self, name: &str) -> bool {
+        name == self.path && self.kind != "lvm" && !name.starts_with("/dev/mapper/")
     }
 
     /// Whether it has DRBD metadata. On a disk that has grown, only DRBD still finds it.
@@ -349,6 +381,8 @@ pub struct Host {
     pub network: Vec<Net>,
     /// The fence keys that the host accepts, by node, of all clusters.
     pub keys: BTreeMap<String, String>,
+    /// What only the planner reads.
+    pub details: HostDetails,
 }
 
 /// A virtual machine.

@@ -1,9 +1,9 @@
-# Prints the facts of a machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENTS, lists with commas. It changes
-# nothing.
+# Prints the facts of a machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENTS POOL NETWORK VOLUMES PATH..., lists
+# with commas. It changes nothing.
 # Each group of facts is read by a function. All run at the same time, each tool has a time limit, and what cannot be read is
 # reported as `unread`. Frames are described in ../observe/watch/PROTOCOL.md; the kinds are those of `read_machine`.
 set -f
-nonce=$1 names=${2//,/ } addresses=${3//,/ } units=${4//,/ } packages=${5//,/|} agents=${6//,/ }
+nonce=$1 names=${2//,/ } addresses=${3//,/ } units=${4//,/ } packages=${5//,/|} agents=${6//,/ } probed=("${@:10}")
 
 # say KIND KEY=VALUE...: prints a frame. No value can break it.
 say() {
@@ -46,6 +46,7 @@ system() {
   [ "$UID" != 0 ] || root=yes
   now
   say system id="$id" version="$version" kernel="$kernel" name="$said" machine="$machine" boot="$boot" root=$root now="$now"
+  ! grep -qsm 1 '^model name.*QEMU TCG' /proc/cpuinfo || say emulated
   # Opening the device would start it.
   first /sys/class/watchdog/watchdog0/identity
   [ ! -c /dev/watchdog ] || tell "$said" watchdog
@@ -184,7 +185,7 @@ drbd() {
   first /sys/module/drbd/version
   if [ -z "$said" ]; then
     ask modinfo -F version drbd
-    [ $code = 0 ] || said=
+    case $code in 0) ;; 124|137) unread module "$said"; said= ;; *) said= ;; esac
   fi
   say drbd module="$said"
   set +f
@@ -216,7 +217,7 @@ drbd() {
 }
 # The first volume of a resource.
 replica() { # NAME DISK META-DISK
-  local line minor= role= disk= connection= lower size signatures format= peers= new=no id filesystem
+  local line minor= role= disk= connection= lower size signatures format= peers= new=no id filesystem clean=no generation=
   while read -r line; do
     case "$line " in
       "exists resource name:$1 "*) role=${line#* role:} ;;
@@ -235,16 +236,19 @@ replica() { # NAME DISK META-DISK
   signatures=,${signatures#-},
   filesystem=${signatures/,drbd,/,} filesystem=${filesystem#,}
   if [[ $signatures = *,drbd,* && $3 = internal ]]; then
-    # The current generation identifier in the last 4 KiB, for DRBD 8.4 and 9. Just created metadata has the 4.
-    id=$(timeout -k 1 $limit dd if="$lower" iflag=direct,skip_bytes skip=$((size / 4096 * 4096 - 4096)) bs=4096 count=1 \
-      2>/dev/null | od -An -v -w84 -tx1 -j8 -N84)
-    case $id in ' 00 00 00 00 00 00 00 04'*) new=yes ;; '') unread "replica-$1" "$lower: metadata unreadable"; return ;; esac
-    case ${id:156:12} in ' 83 74 02 6'[bc]) format=8 peers=1 ;; ' 83 74 02 6d') format=9 peers=$((16#${id: -2})) ;; esac
+    # The metadata is in the last 4 KiB. Its current generation identifier is 4 if it was just created.
+    id=$(block "$lower" $((size / 4096 - 1))) || { unread "replica-$1" "$lower: metadata unreadable"; return; }
+    generation=${id:16:16}
+    [ "$generation" != 0000000000000004 ] || new=yes
+    case ${id:120:8} in 8374026[bc]) format=8 peers=1 ;; 8374026d) format=9 peers=$((16#${id:182:2})) ;; esac
+    # DRBD 8.4: no changes wait for the peer, the copy is consistent, and it is not or was not Primary at a crash.
+    [[ $format != 8 || ${id:32:16} = *[1-9a-f]* || $((16#${id:119:1} & 3)) != 1 ]] || clean=yes
   elif [ "$3" != internal ]; then
     unread "replica-$1" "metadata on another disk: $3"
   fi
   first "/sys/block/drbd${minor%% *}/size"
-  say replica "${@:4}" format=$format peers=$peers new=$new filesystem="${filesystem%%,*}" size=$((${said:-0} * 512))
+  say replica "${@:4}" format=$format peers=$peers new=$new generation=$generation clean=$clean \
+    filesystem="${filesystem%%,*}" size=$((${said:-0} * 512))
 }
 units() {
   local line name file= state= wanted= found= enabled active asked=
@@ -305,10 +309,40 @@ files() {
     if [ $((${mode: -1} & 4)) != 0 ] && [ "$size" -lt 1000000 ]; then
       IFS= read -r -d '' text <"$path"
       tell "$text" "$@"
+    elif [[ $path = /etc/drbd.d/*.res && $size -lt 1000000 ]]; then
+      IFS= read -r -d '' text < <(without_secret "$path")
+      tell "$text" "$@"
     else
       say "$@"
     fi
   done < <(printf '%s\n' "$said")
+}
+# A resource file that only root may read, with a mark in place of each secret.
+without_secret() { # PATH
+  local text
+  IFS= read -r -d '' text <"$1"
+  first "$secret_file"
+  [ -z "$said" ] || text=${text//"\"$said\""/"\"$secret_mark\""}
+  printf %s "$text" | sed -zE 's/(shared-secret\s+)("[^"(][^"]*"|[^"; ][^;]*)/\1"***"/g'
+}
+# What is at a path.
+probe() { # PATH
+  local kind=missing
+  ask stat -L -c %F -- "$1"
+  case $code,$said in
+    0,directory)
+      ask find -H "$1" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit
+      [ $code = 0 ] || { unread path "$said"; return; }
+      if [ -n "$said" ]; then kind=used; else kind=empty; fi
+      if mountpoint -q -- "$1"; then
+        ask stat -f -c %f -- "$1"
+        if [[ -w $1 && $said = [0-9][0-9][0-9]* ]]; then kind=mounted; else kind=unwritable; fi
+      fi ;;
+    0,*) if [ -x "$1" ]; then kind=program; else kind=file; fi ;;
+    *'No such file'*|*'Not a directory'*) ;;
+    *) unread path "$said"; return ;;
+  esac
+  tell "$1" path kind=$kind
 }
 corosync() {
   local line id votes members= quorate=no vote=no
@@ -328,7 +362,7 @@ corosync() {
   say corosync members="${members#,}" quorate=$quorate vote=$vote
 }
 pacemaker() {
-  local line name online= unclean= standby= unfenced= active=, failed= cib=/var/lib/pacemaker/cib/cib.xml
+  local line name node= online= unclean= standby= unfenced= active=, failed= cib=/var/lib/pacemaker/cib/cib.xml
   has cibadmin || return
   ask cibadmin -Q -o configuration
   if [ $code != 0 ]; then
@@ -354,6 +388,10 @@ pacemaker() {
       '<failure '*'_start_0" '*)
         name=${line#*op_key=\"} name=${name%%_start_0\"*}
         [[ $active = *,"$name",* ]] || failed+=,$name ;;
+      '<node name="'*'">') node=${line#*\"} node=${node%%\"*} ;;&
+      '<resource_history '*' fail-count="'*)
+        name=${line#* id=\"} line=${line#* fail-count=\"}
+        say failures node="$node" resource="${name%%\"*}" count="${line%%\"*}" ;;
       '<fence_event '*'status="failed"'*) name=${line#*target=\"} unfenced+=,${name%%\"*} ;;
       '<node '*' online="true"'*' pending="false"'*' unclean="false"'*) line=${line#*name=\"} online+=,${line%%\"*} ;;
       '<node '*' unclean="true"'*) line=${line#*name=\"} unclean+=,${line%%\"*} ;;
@@ -393,6 +431,7 @@ system
 for name in $addresses; do begin taken "$name"; done
 for name in $names; do begin resolve "$name"; done
 for name in storage units packages files pacemaker corosync clock addresses modules busy; do begin $name; done
+for name in "${probed[@]}"; do begin probe "$name"; done
 for name in $agents; do begin agent "$name"; done
 # Also the program of a libvirt host (host.sh).
 ! declare -F host >/dev/null || begin host

@@ -168,12 +168,16 @@ pub struct FailoverTest {
 
 impl FailoverTest {
     /// A failover test with these parts. `facts`: the machines of the finished cluster.
+    #[expect(clippy::needless_pass_by_value, reason = "the signature is public")]
     pub fn new(spec: Arc<Spec>, facts: Facts, parts: &[TestPart], now: Stamp) -> Self {
+        let spec = Arc::new(spec.anchored_by(&facts));
         let mut remaining = VecDeque::new();
         for index in 0..spec.volumes.len() {
             let tests =
                 TestPart::ALL.into_iter().filter(|part| parts.contains(part)).flat_map(|part| part.tests(&spec, index));
-            remaining.extend(tests.map(|test| (index, test)));
+            let has_card_monitor = steps::has_card_monitor(&facts, &spec.volumes[index]);
+            remaining
+                .extend(tests.filter(|test| *test != TestCase::Card || has_card_monitor).map(|test| (index, test)));
         }
         let outcome = spec.volumes.is_empty().then(|| TestOutcome::Failed("no volume in the cluster file".to_owned()));
         Self {
@@ -275,7 +279,9 @@ impl FailoverTest {
             Err(missing) => {
                 let idle = if self.passed.is_empty() { "before the first test" } else { "between two tests" };
                 let after = self.current.as_ref().map_or(idle, |current| current.description.as_str());
-                if health::failure(situation).as_ref() == Some(&missing) {
+                // Without its network, the address and the fence devices of a node fail. The test cleans that up.
+                let is_expected = self.current.as_ref().is_some_and(|current| current.test == TestCase::Card);
+                if health::failure(situation).as_ref() == Some(&missing) && !is_expected {
                     self.fail(format!("{after}: {missing}"));
                 } else if situation.now.since(self.since) >= HEALTH_TIMEOUT {
                     let why = format!("{after}: not healthy after {} min: {missing}", HEALTH_TIMEOUT.as_secs() / 60);
@@ -353,10 +359,13 @@ impl FailoverTest {
             self.spec.node_indexes().map(|index| boot_ids.get(index) != self.boot_ids.get(index)).collect();
         let restarts = restarted.iter().filter(|has_restarted| **has_restarted).count();
         let spec = Arc::clone(&self.spec);
-        if let Some(RunningTest { test, target, .. }) = &self.current {
+        if let Some(RunningTest { test, target, began, .. }) = &self.current {
             match test {
                 TestCase::Fence(_) | TestCase::Power(_) if !restarted[*target] => {
                     return Err(format!("{} did not restart yet", spec.nodes[*target].name));
+                }
+                TestCase::Card if now.since(*began) < Duration::from_secs(steps::CARD_SECONDS + 30) => {
+                    return Err("the end of the cut".to_owned());
                 }
                 TestCase::Links if restarts == 0 => return Err("no node was fenced yet".to_owned()),
                 _ => {}
@@ -374,7 +383,7 @@ impl FailoverTest {
         if is_moved && !test.moves() {
             self.warn(format!("{description}: the service moved to {}", spec.nodes[active].name));
         }
-        if restarts > usize::from(test != TestCase::Move) {
+        if restarts > usize::from(test.restarts()) {
             self.warn(format!("{description}: a node restarted that should not"));
         }
         let pause = core::mem::take(&mut self.records.pause);
@@ -402,8 +411,7 @@ impl FailoverTest {
             let target = test.target(&self.spec, self.volume(), active);
             let mut description = test.description(&self.spec, self.volume(), target);
             // The downtime of other services on the target is part of the result.
-            let others =
-                self.spec.volumes.iter().filter(|other| test != TestCase::Move && other.name != self.volume().name);
+            let others = self.spec.volumes.iter().filter(|other| test.restarts() && other.name != self.volume().name);
             for other in others.filter(|other| health::active_node(&self.spec, &other.name, situation) == Some(target))
             {
                 description = format!("{description}, with the service of {}", other.name);
@@ -451,6 +459,10 @@ impl FailoverTest {
                     .ok_or("no single fence device in the file cuts its power")?;
                 TestOrder::Run(Box::new(step))
             }
+            TestCase::Card => {
+                let step = steps::cut_card(&self.spec, &self.facts, self.volume(), target);
+                TestOrder::Run(Box::new(step.ok_or("no network card has the network of the service address")?))
+            }
             TestCase::Links => TestOrder::Run(Box::new(steps::cut_links(&self.spec, &self.facts, target))),
         })
     }
@@ -472,7 +484,7 @@ impl FailoverTest {
 
     /// Whether all tests are passed, and the loss of a Primary was one of them.
     pub fn has_failed_over(&self) -> bool {
-        let is_loss = |passed: &PassedTest| passed.test.moves() && passed.test != TestCase::Move;
+        let is_loss = |passed: &PassedTest| passed.test.moves() && passed.test.restarts();
         self.outcome == Some(TestOutcome::Proved) && self.passed.iter().any(is_loss)
     }
 

@@ -1,43 +1,63 @@
-# The facts of a libvirt host, besides those of every machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENTS POOL
-# NETWORK VOLUMES.
-# Only what belongs to this cluster is asked for, all in one call: a host can have hundreds of machines.
+# The facts of a libvirt host, besides those of every machine. Its arguments are those of facts.sh.
+# What belongs to this cluster is asked for in one call, and the disks of other machines in a second one: a host can have hundreds.
+# virsh goes on after a failed question, so each missing answer is compared with its lists.
 pool=$7 network=$8 volumes=${9//,/ }
 host() {
-  local line about= value state= cluster= key= version= disks= bridge= kvm=no connected= made= active= folder= name questions
+  local line about= value state= cluster= key= version= id= address= disks= bridge= kvm=no connected= made= active= folder= name
+  local questions snapshots= failed= error= uuids= listed=' ' answered=' ' used=()
   keys
   case $names$pool$network$volumes in *[!A-Za-z0-9\ /._+:@=-]*) unread libvirt 'unusual names'; return ;; esac
   questions="echo @libvirt; uri; domcapabilities --virttype kvm; echo @network; net-info $network;"
-  questions+=" echo @pool; pool-info $pool; pool-dumpxml $pool;"
+  questions+=" echo @pool; pool-info $pool; pool-dumpxml $pool; echo @volumes; vol-list $pool;"
+  questions+=" echo @names; list --all --name; echo @uuids; list --all --uuid;"
   for name in $volumes; do questions+=" echo @volume $name; vol-info --bytes $name --pool $pool;"; done
-  for name in $names; do questions+=" echo @domain $name; domstate $name; domblklist $name; metadata $name https://hatui.dev/provision;"; done
-  said=$(timeout -k 1 20 virsh -c qemu:///system "$questions echo @end" 2>/dev/null </dev/null)
+  for name in $names; do
+    questions+=" echo @snapshots; snapshot-list --name $name;"
+    questions+=" echo @domain $name; domstate $name; domblklist $name; metadata $name https://hatui.dev/provision;"
+  done
+  ask virsh -c qemu:///system "$questions echo @end"
   while read -r line; do
     case $about,$line in
       domain*,@*)
         if [ -n "$state" ]; then
           case $state in 'shut off'|crashed) value=no ;; *) value=yes ;; esac
-          tell "$key" domain name="${about#* }" running=$value cluster="$cluster" version="$version" disks="${disks#,}"
+          tell "$key" domain name="${about#* }" running=$value cluster="$cluster" version="$version" id="$id" \
+            address="$address" snapshots="${snapshots#,}" disks="${disks#,}"
+          answered+="domain:${about#* } " failed=${failed:-$error}
         fi
-        state= cluster= key= version= disks= ;;
+        state= cluster= key= version= id= address= disks= snapshots= error= ;;
     esac
     case $about,$line in
       *,@*) about=${line#@} ;;
+      domain*,'error: metadata not found'*|*,) ;;
+      domain*,error:*|snapshots,error:*) error=$line ;;
+      names,error:*|uuids,error:*) failed=$line ;;
+      volumes,error:*) [ -z "$active" ] || failed=$line ;;
       libvirt,qemu*) connected=yes ;;
       libvirt,*'<domain>kvm</domain>'*) kvm=yes ;;
       network,Bridge:*) bridge=${line##* } ;;
       pool,State:*running) active=yes ;;
       pool,'<path>'*) folder=${line#<path>} folder=${folder%</path>*} ;;
-      volume*,Capacity:*) value=${line#*: } value=${value// /}; say volume name="${about#* }" size="${value%bytes}" ;;
+      volumes,*) [[ " $volumes " != *" ${line%% *} "* ]] || listed+="volume:${line%% *} " ;;
+      names,*) [[ " $names " != *" $line "* ]] || listed+="domain:$line " ;;
+      uuids,*) [[ $line = *[!0-9a-f-]* ]] || uuids+=" $line" ;;
+      volume*,Capacity:*)
+        value=${line#*: } value=${value// /} answered+="volume:${about#* } "
+        say volume name="${about#* }" size="${value%bytes}" ;;
+      snapshots,*) snapshots+=,$line ;;
       domain*,'<machine '*)
         [[ $line =~ \ cluster=[\"\']([^\"\']*) ]] && cluster=${BASH_REMATCH[1]} made=yes
         [[ $line =~ \ version=[\"\']([0-9]+) ]] && version=${BASH_REMATCH[1]}
-        [[ $line =~ \ host-key=[\"\']([^\"\']*) ]] && key=${BASH_REMATCH[1]} ;;
-      domain*,vd?\ *) disks+=,${line%% *}:${line##*/} ;;
-      domain*,?*) [ -n "$state" ] || state=$line ;;
+        [[ $line =~ \ host-key=[\"\']([^\"\']*) ]] && key=${BASH_REMATCH[1]}
+        [[ $line =~ \ id=[\"\']([^\"\']*) ]] && id=${BASH_REMATCH[1]}
+        [[ $line =~ \ address=[\"\']([^\"\']*) ]] && address=${BASH_REMATCH[1]} ;;
+      domain*,vd?\ *) disks+=,${line%% *}:${line##*/} used+=("${about#* }" "$line") ;;
+      domain*,*\ /*) used+=("${about#* }" "$line") ;;
+      domain*,*) [ -n "$state" ] || state=$line ;;
     esac
   done < <(printf '%s\n' "$said")
   if [ -z "$connected" ] || [ "$about" != end ]; then
-    ask virsh -c qemu:///system uri
+    [ -n "$connected" ] || ask virsh -c qemu:///system uri
     unread libvirt "$said"
     return
   fi
@@ -46,7 +66,26 @@ host() {
     unread libvirt "the storage pool $pool is off or missing: virsh pool-start $pool"
     return
   fi
-  [ -z "$active" ] || tell "$folder" pool
+  for name in $volumes; do [ -z "$made" ] || [ ! -e "$folder/$name" ] || listed+="volume:$name "; done
+  for name in $listed; do
+    case $answered,$name in
+      *" $name "*,*) ;;
+      *,volume:*) failed="no answer about the volume ${name#*:}: virsh pool-refresh $pool" ;;
+      *) failed="no answer about the machine ${name#*:}" ;;
+    esac
+  done
+  [ -z "$failed" ] || { unread libvirt "$failed"; return; }
+  other_disks
+  set -- "${used[@]}"
+  while [ $# != 0 ]; do
+    [[ $2 != *\ /* ]] || layers "$1" "${2%% *}" "/${2#*/}"
+    shift 2
+  done
+  if [ -n "$active" ]; then
+    ask stat -f -c '%a * %S' -- "$folder"
+    [[ $said =~ ^[0-9]+\ \*\ [0-9]+$ ]] && value=$((said)) || value=
+    tell "$folder" pool free="$value"
+  fi
   # Without these features of the processor, /dev/kvm is paravirtual, and boots no stock kernel.
   [ "$HOSTTYPE" != x86_64 ] || grep -qwE 'vmx|svm' /proc/cpuinfo || kvm=no
   say kvm works=$kvm
@@ -56,6 +95,41 @@ host() {
   while read -r _ _ _ value _; do
     case $value in fe80:*) ;; */*) say network net="$value" ;; esac
   done < <(printf '%s\n' "$said")
+}
+# Adds the disks of the machines of others to `used`.
+other_disks() {
+  local uuid line name= questions=
+  for uuid in $uuids; do questions+=" echo @domain; domname $uuid; domblklist $uuid;"; done
+  [ -n "$questions" ] || return
+  ask virsh -c qemu:///system "$questions echo @end"
+  [[ $said = *@end ]] || unread libvirt "$said"
+  while read -r line; do
+    case $name,$line in
+      *,@*) name= ;;
+      # It was deleted meanwhile.
+      *,'error: failed to get domain'*|*,) ;;
+      *,error:*) unread libvirt "$line" ;;
+      ,*) name=$line ;;
+      *,*\ /*) [[ " $names " = *" $name "* ]] || used+=("$name" "$line") ;;
+    esac
+  done < <(printf '%s\n' "$said")
+}
+# The file of a disk, and its backing files. Of the machines of others, only those that this cluster could have.
+layers() { # DOMAIN DEVICE PATH
+  local path=$3 exists header below
+  for _ in {1..200}; do
+    [ ! "$path" -ef "$folder/${path##*/}" ] || path=$folder/${path##*/}
+    if [ -e "$path" ]; then exists=yes; else exists=no; fi
+    [[ " $names " != *" $1 "* && " $volumes " != *" ${path##*/} "* && $path != *.replaced-* ]] ||
+      tell "$path" layer domain="$1" device="$2" exists=$exists
+    [ -f "$path" ] && [ -r "$path" ] || return
+    # The header of qcow2: magic number, version, the place of the name of the backing file in two halves, and its length.
+    header=$(timeout -k 1 $limit od -An -v -w20 -tu4 --endian=big -N20 "$path") || unread libvirt "$path: unreadable"
+    header=($header)
+    [ "${header[0]-}" = 1363560955 ] && [ "${header[4]:-0}" -gt 0 ] && [ "${header[4]}" -lt 1024 ] || return
+    below=$(timeout -k 1 $limit dd if="$path" bs=1 skip="${header[3]}" count="${header[4]}" 2>/dev/null)
+    case $below in /*) path=$below ;; *) path=${path%/*}/$below ;; esac
+  done
 }
 # The keys of nodes, with the forced command that hatui gives them.
 keys() {

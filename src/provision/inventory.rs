@@ -3,6 +3,7 @@
 mod cib;
 mod copy;
 mod corosync_conf;
+mod gap;
 mod record;
 mod resource;
 
@@ -10,6 +11,7 @@ use std::collections::BTreeMap;
 
 pub(super) use cib::Cib;
 pub(super) use corosync_conf::{COROSYNC_CONF, CorosyncConf};
+pub(super) use gap::{Gap, UnknownFact};
 pub(super) use record::{NodeRecord, RECORD, RecordedDisk};
 pub(super) use resource::ConfiguredResource;
 
@@ -30,6 +32,8 @@ pub(super) struct MachineInventory<'a> {
     pub(super) corosync: Option<CorosyncConf>,
     pub(super) resources: Vec<ConfiguredResource>,
     pub(super) cib: Cib<'a>,
+    /// What is unknown. The other values may lack something then.
+    pub(super) gaps: Vec<Gap>,
 }
 
 /// The node whose Pacemaker status counts for the cluster; `None`: Pacemaker runs nowhere.
@@ -93,13 +97,9 @@ impl<'a> Inventory<'a> {
 
 impl<'a> MachineInventory<'a> {
     fn of(report: &'a Machine) -> Self {
-        Self {
-            report,
-            record: NodeRecord::of(report),
-            corosync: CorosyncConf::on(report),
-            resources: ConfiguredResource::all(report),
-            cib: Cib::parse(report.cib.as_deref()),
-        }
+        let (resources, cib) = (ConfiguredResource::all(report), Cib::parse(report.cib.as_deref()));
+        let gaps = gap::find(report, &cib, &resources);
+        Self { report, record: NodeRecord::of(report), corosync: CorosyncConf::on(report), resources, cib, gaps }
     }
 
     /// The DRBD resource with this name.
@@ -138,6 +138,13 @@ impl<'a> MachineInventory<'a> {
         let report = self.report;
         let files = self.resources.iter().filter(|file| file.is_own && self.cib.manages(&file.name));
         files.filter_map(move |file| report.disk(file.disk(&report.name)?))
+    }
+}
+
+impl Facts {
+    /// Whether Pacemaker manages a volume.
+    pub(crate) fn manages(&self, volume: &str) -> bool {
+        Inventory::of(self).cib().manages(volume)
     }
 }
 

@@ -7,6 +7,7 @@
 mod adopt;
 mod apply;
 mod draft;
+mod effect;
 mod erase;
 mod facts;
 mod failover_test;
@@ -15,19 +16,21 @@ mod job;
 mod os;
 mod plan;
 mod pool;
+mod session;
 pub(crate) mod signature;
 mod spec;
 
 pub use adopt::{adopt, adoption_obstacle};
 pub use apply::{Apply, ApplyOrder, ApplyOutcome, PlanFn, RunningStep};
 pub use draft::{
-    CorosyncDraft, Draft, DrbdDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft, ServiceDraft,
-    VolumeDraft,
+    CorosyncDraft, Draft, DrbdDraft, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft,
+    ServiceDraft, VolumeDraft,
 };
+pub(crate) use effect::StepEffect;
 pub use erase::Erasure;
 pub use facts::{
-    Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, KeyPair, Machine, NewKeys, Parameter, Probe, Unit,
-    facts_argv, host_argv, read_host, read_machine,
+    Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, HostDetails, KeyPair, Machine, MachineDetails, NewKeys,
+    Parameter, Probe, Unit, facts_argv, host_argv, read_host, read_machine,
 };
 pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOrder, TestOutcome, TestPart, writer_argv};
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
@@ -37,10 +40,11 @@ pub use plan::{
     Check, Level, Phase, Plan, PlanState, Section, Step, destroy, expected_host, host_key, is_new_machine, is_recorded,
     is_tested, plan, plan_erasing, record_failover_test, removal, replace,
 };
-pub(crate) use plan::{Request, Task, Workstation};
+pub(crate) use plan::{Request, Task, Workstation, refused_values};
+pub(crate) use session::{Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 pub use spec::{
-    Agent, Corosync, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Sbd, Secret, Service, Spec,
-    SpecError, Value, Volume, size,
+    Agent, Corosync, Failover, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Origin, Sbd, Secret,
+    Service, Spec, SpecError, Value, Volume, size,
 };
 
 pub use crate::compat::provision::*;

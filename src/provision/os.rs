@@ -21,6 +21,10 @@ pub(super) enum Need<'a> {
     Cluster,
     Xfs,
     Qdevice,
+    /// The tools of the agent that monitors a network card. Two packages have `arping`, and exclude each other.
+    CardMonitor {
+        has_arping: bool,
+    },
     Sbd,
     /// A fence agent, by its name: `fence_sbd`.
     FenceAgent(&'a str),
@@ -93,7 +97,7 @@ pub fn is_image(volume: &str) -> bool {
 }
 
 impl Os {
-    /// The system that is assumed where it is not known yet.
+    /// The system that is assumed until it has been read.
     pub(super) const USUAL: Self = Self::Debian(12);
 
     /// The fix for any other system.
@@ -154,6 +158,8 @@ impl Os {
             }
             (Need::Xfs, _) => vec!["xfsprogs"],
             (Need::Qdevice, _) => vec!["corosync-qdevice"],
+            (Need::CardMonitor { has_arping: true }, _) => vec!["bc"],
+            (Need::CardMonitor { has_arping: false }, _) => vec!["bc", "iputils-arping"],
             (Need::Sbd, _) => vec!["sbd"],
             (Need::FenceAgent("fence_xvm" | "fence_virt"), _) => vec!["fence-virt"],
             (Need::FenceAgent(_), Self::Ubuntu(24, 4)) => vec!["fence-agents-base", "fence-agents-extra"],

@@ -1,19 +1,24 @@
 //! From the specification and the facts to checks and steps. Pure.
 
 mod adopted;
+mod alert;
 mod builder;
 mod checks;
 mod cib;
 mod cluster;
+mod conversion;
 mod corosync_conf;
 mod destroy;
 mod disks;
 mod erase;
 pub(super) mod fencing;
 mod files;
+mod gaps;
 mod grow;
+mod identity;
 pub(super) mod machines;
 mod module;
+mod objections;
 mod phases;
 mod planner;
 mod predicted;
@@ -25,7 +30,7 @@ mod request;
 mod resource_file;
 mod restart;
 mod sbd;
-mod service;
+pub(super) mod service;
 mod storage;
 mod system;
 mod workstation;
@@ -33,6 +38,7 @@ mod workstation;
 use core::time::Duration;
 
 pub use machines::{expected_host, host_key, is_new_machine};
+pub(crate) use objections::refused_values;
 use planner::Planner;
 pub use record::{is_recorded, is_tested, record_failover_test};
 pub(crate) use request::{Request, Task};
@@ -49,7 +55,7 @@ pub struct Plan {
     pub checks: Vec<Check>,
     /// The steps, in an order in which they can run. Empty: all is as the file says.
     pub steps: Vec<Step>,
-    /// Whether the steps configure the first service of the cluster: nobody can be using it yet.
+    /// Whether the steps make all machines and the file system: nobody can be using the cluster, and its failover may be tested.
     pub is_new: bool,
 }
 

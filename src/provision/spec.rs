@@ -1,7 +1,9 @@
 //! The checked description of a cluster.
 
 mod check;
+mod objection;
 mod options;
+mod origin;
 pub(super) mod reserved;
 
 use core::fmt;
@@ -9,7 +11,11 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+pub(super) use objection::{Objected, Objection, is_system_unit, network_flaw};
+pub use origin::Origin;
+
 use super::MachineId;
+use crate::input::{self, Mistake};
 
 /// What the cluster shall be.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,6 +46,10 @@ pub struct Spec {
     pub module: Option<Module>,
     /// The other resources and constraints of an adopted cluster as text, by id.
     pub other: BTreeMap<String, String>,
+    /// How the cluster reacts to failures.
+    pub failover: Failover,
+    /// What the file left open, and what only a cluster that exists may have.
+    pub origin: Origin,
 }
 
 impl Spec {
@@ -87,6 +97,11 @@ impl Spec {
     /// Whether each of two nodes keeps the quorum alone. Then they can fence each other at the same time.
     pub fn is_pair(&self) -> bool {
         self.nodes.len() == 2 && self.corosync.qdevice.is_none()
+    }
+
+    /// Whether the nodes have a second link.
+    pub(crate) fn has_two_links(&self) -> bool {
+        self.nodes.iter().all(|node| node.link.is_some())
     }
 
     /// Whether the nodes fence each other over their libvirt hosts.
@@ -221,6 +236,34 @@ pub struct Service {
     pub packages: Vec<String>,
     /// The timeout for each start and stop in seconds; `None`: the defaults.
     pub timeout: Option<u32>,
+}
+
+/// How the cluster reacts to failures.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Failover {
+    /// After this many failures on a node, a service moves; `None`: the default.
+    pub migration_threshold: Option<u32>,
+    /// After this many seconds without a new one, failures are forgotten; `None`: the default.
+    pub failure_timeout: Option<u32>,
+    /// Whether a monitor writes to each file system.
+    pub write_check: bool,
+    /// Whether DRBD uses the second link, if there is one.
+    pub replicates_over_link: bool,
+    /// The path of a program on the nodes that is called for each fencing and each split brain.
+    pub alert: Option<String>,
+}
+
+impl Default for Failover {
+    fn default() -> Self {
+        Self {
+            migration_threshold: None,
+            failure_timeout: None,
+            write_check: true,
+            replicates_over_link: true,
+            alert: None,
+        }
+    }
 }
 
 /// Options of Corosync.
@@ -389,6 +432,15 @@ pub struct SpecError {
     pub why: String,
 }
 
+impl SpecError {
+    /// This error as a mistake in the text of its file.
+    pub(crate) fn located(&self, text: &str) -> Mistake {
+        let key = self.key.rsplit('.').next().unwrap_or_default();
+        let span = input::locate(text, &self.key, |item| self.why.starts_with(&input::quoted(item.trim())));
+        Mistake { message: format!("{}: {}", input::quoted(key).trim_matches('`'), self.why), span }
+    }
+}
+
 impl fmt::Display for SpecError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.key.splitn(3, '.').nth(2).filter(|_| !self.node.is_empty()) {
@@ -400,15 +452,5 @@ impl fmt::Display for SpecError {
 
 /// A size in bytes: `4 GiB`, `512M`, `1.5 TiB`. Powers of 1024; `None` for anything else and for zero.
 pub fn size(text: &str) -> Option<u64> {
-    let text = text.trim();
-    let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    let (number, unit) = text.split_at(end);
-    let power = match unit.trim().to_ascii_lowercase().trim_end_matches("ib").trim_end_matches('b') {
-        "m" => 2,
-        "g" => 3,
-        "t" => 4,
-        _ => return None,
-    };
-    let bytes = number.parse::<f64>().ok()? * 1024_f64.powi(power);
-    (1.0..1e18).contains(&bytes).then_some(bytes as u64)
+    input::value::size(text).ok()
 }

@@ -6,8 +6,14 @@
 # Writes a file at once. Its checksum is recorded before, so that a crash cannot leave a file that hatui does not know.
 write() { # MODE PATH
   local new=$2.hatui-new sum
-  mkdir -p "${2%/*}" && (umask 077 && cat >"$new") && chmod "$1" "$new" && sync "$new" && sum=$(sha256sum <"$new") &&
+  mkdir -p "${2%/*}" && (umask 077 && cat >"$new") && add_secret "$new" && chmod "$1" "$new" && sync "$new" && sum=$(sha256sum <"$new") &&
     note "$2" "${sum%% *}" more && mv -fT "$new" "$2" && note "$2" "${sum%% *}" || { rm -f "$new"; return 1; }
+}
+add_secret() { # PATH
+  local text secret
+  [[ $1 = /etc/drbd.d/* ]] || return 0
+  IFS= read -r -d '' text <"$1"
+  [[ $text != *"$secret_mark"* ]] || { secret=$(<"$secret_file") && [ -n "$secret" ] && printf %s "${text//"$secret_mark"/$secret}" >"$1"; }
 }
 # Records the checksum of a file instead of the earlier ones, or besides them. The record is secret: it has those of passwords.
 note() { # PATH SUM [more]

@@ -20,7 +20,7 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
     for place in machine_ids {
         let mut line = format!("{:column$}  ", place.name(spec));
         if let Some(current) = running.iter().find(|current| current.step.place == place) {
-            let (took, usual) = (now.since(current.since).as_secs(), current.step.lasts.as_secs().max(1));
+            let (took, usual) = (now.since(current.since).as_secs(), apply.expected(current.step).as_secs().max(1));
             let _ = write!(
                 line,
                 "{}: {} of about {}",
@@ -40,6 +40,20 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
         lines.push(format!("waiting for {}: {}", format_seconds(now.since(since).as_secs()), Text::new(why)));
     }
     lines.into_iter().map(|line| cut(&line, width)).collect()
+}
+
+/// A bar for the whole run, with the time that is left; `None`: no step has run yet, or the run has ended.
+pub(crate) fn progress_bar(apply: &Apply, now: Stamp) -> Option<String> {
+    const COLUMNS: u32 = 30;
+    let times = apply.times(now);
+    if times.is_empty() || apply.outcome().is_some() {
+        return None;
+    }
+    let elapsed: Duration = times.iter().map(|(_, took)| *took).sum();
+    let left = apply.remaining(now).max(Duration::from_secs(1));
+    let full = (elapsed * COLUMNS).div_duration_f64(elapsed + left) as usize;
+    let bar = "▓".repeat(full) + &"░".repeat(COLUMNS as usize - full);
+    Some(format!("{bar}  about {} left", format_seconds(left.as_secs())))
 }
 
 /// The duration of a run, in total and per phase: `6 min (machines 2 min, system 70 s)`.

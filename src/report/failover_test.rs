@@ -23,6 +23,11 @@ pub fn outages_text(spec: &Spec, parts: &[TestPart]) -> String {
     for part in parts {
         let _ = writeln!(text, "  {}: {}", part.word(), part.outage());
     }
+    if parts.contains(&TestPart::Links) && spec.has_two_links() {
+        text.push_str(
+            "  With two network cards, the Primary first loses that of the service address: the service moves.\n",
+        );
+    }
     if spec.volumes.len() > 1 {
         text.push_str("  Each service is tested. A node that is fenced or turned off takes all its services down.\n");
     }

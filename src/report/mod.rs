@@ -12,12 +12,14 @@ mod json_error;
 mod line;
 mod lines;
 mod logs;
+mod overview;
 mod plan;
 mod provision;
 mod text;
 mod whatif;
 mod why;
 
+pub(crate) use applying::progress_bar;
 pub use applying::{applied_text, progress_lines};
 pub use events::events;
 pub use exit::exit_code;
@@ -26,11 +28,15 @@ pub use json::{VERSION, json};
 pub use json_error::JsonError;
 pub use line::line;
 pub use logs::logs;
+pub(crate) use overview::overview_lines;
+#[doc(hidden)]
+pub use overview::overview_text;
 pub use plan::{plan_json, plan_text};
 pub use provision::{
     answer_lines, check_lines, checks_text, provision_error_json, provision_json, provision_lines, provision_summary,
     provision_text,
 };
+pub(crate) use provision::{step_lines, steps_text};
 pub use text::{TextOptions, text};
 pub use whatif::{WHAT_IF_VERSION, what_if_json, what_if_text};
 pub use why::{WHY_VERSION, why_json, why_text};

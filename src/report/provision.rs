@@ -8,8 +8,8 @@ use crate::app::units::{count, format_seconds, millis, size};
 use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::provision::{
-    Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Spec, Step, Value as Parameter,
-    install_hint, signature,
+    Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Spec, Step, StepEffect,
+    Value as Parameter, install_hint, signature,
 };
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -30,31 +30,25 @@ pub fn provision_summary(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
 
 /// The plan as lines. Without `details`, commands and files are left out, but not what is written to disks.
 pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
-    let steps = count(plan.steps.len(), "step");
-    let count_at = |level| plan.checks.iter().filter(|check| check.level == level).count();
-    let mut headline = match plan.state() {
-        PlanState::Unknown => "unknown: a machine cannot be read".to_owned(),
-        PlanState::Refused => "refused".to_owned(),
-        PlanState::Done if spec.is_adopted => "as in its file".to_owned(),
-        PlanState::Done => "nothing to do".to_owned(),
-        PlanState::Drifted => format!("{} from its file", count(count_at(Level::Drift), "difference")),
-        PlanState::Due => format!("{steps}, about {}", format_seconds(plan.estimate().as_secs())),
-    };
-    if count_at(Level::Critical) > 0 {
-        headline =
-            format!("{headline}; {} for the next failover", count(count_at(Level::Critical), "critical finding"));
-    } else if count_at(Level::Downtime) > 0 && !plan.is_refused() {
-        headline += ", with downtime";
-    }
-    let mut lines = Vec::new();
-    put(&mut lines, Tone::Title, &format!("{}: {headline}", spec.name));
+    let mut lines = vec![headline(spec, plan)];
     if !plan.checks.is_empty() {
         lines.push(Line::default());
     }
     lines.extend(check_lines(&plan.checks));
-    if plan.is_refused() {
-        return lines;
+    if !plan.is_refused() {
+        lines.extend(step_lines(spec, facts, plan, details));
     }
+    lines
+}
+
+/// The steps with their commands and files.
+pub(crate) fn steps_text(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
+    text(&step_lines(spec, facts, plan, true))
+}
+
+/// The steps of each phase by machine.
+pub(crate) fn step_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
+    let mut lines = Vec::new();
     for phase in Phase::ALL {
         let of_phase = || plan.steps.iter().filter(move |step| step.phase == phase);
         if of_phase().next().is_some() {
@@ -78,6 +72,27 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
         }
     }
     lines
+}
+
+/// The first line of a plan.
+pub(super) fn headline(spec: &Spec, plan: &Plan) -> Line {
+    let steps = count(plan.steps.len(), "step");
+    let count_at = |level| plan.checks.iter().filter(|check| check.level == level).count();
+    let mut headline = match plan.state() {
+        PlanState::Unknown => "unknown: a machine cannot be read".to_owned(),
+        PlanState::Refused => "refused".to_owned(),
+        PlanState::Done if spec.is_adopted => "as in its file".to_owned(),
+        PlanState::Done => "nothing to do".to_owned(),
+        PlanState::Drifted => format!("{} from its file", count(count_at(Level::Drift), "difference")),
+        PlanState::Due => format!("{steps}, about {}", format_seconds(plan.estimate().as_secs())),
+    };
+    if count_at(Level::Critical) > 0 {
+        headline =
+            format!("{headline}; {} for the next failover", count(count_at(Level::Critical), "critical finding"));
+    } else if count_at(Level::Downtime) > 0 && !plan.is_refused() {
+        headline += ", with downtime";
+    }
+    Line::of(Tone::Title, format!("{}: {headline}", spec.name))
 }
 
 /// What a new cluster will be, in short: first the disks whose content is lost.
@@ -118,7 +133,7 @@ pub fn checks_text(checks: &[Check]) -> String {
     text(&check_lines(checks))
 }
 
-fn text(lines: &[Line]) -> String {
+pub(super) fn text(lines: &[Line]) -> String {
     lines.iter().map(|line| line.text() + "\n").collect()
 }
 
@@ -228,7 +243,7 @@ fn indented(input: &str) -> impl Iterator<Item = String> {
 }
 
 /// Size, serial number and content of a disk.
-fn disk_text(expected: &ExpectedDisk) -> String {
+pub(super) fn disk_text(expected: &ExpectedDisk) -> String {
     let mut disk = Vec::new();
     if expected.size > 0 {
         disk.push(size(expected.size / 1024));
@@ -278,6 +293,11 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
             "words": step.words,
             "after": step.after,
             "lasts_ms": millis(step.lasts),
+            "effect": step.effect().map(|effect| match effect {
+                StepEffect::Formats => "formats",
+                StepEffect::Irreversible => "irreversible",
+                StepEffect::Destroys => "destroys",
+            }),
             "job": job(spec, facts, step),
         })
     };
@@ -286,6 +306,7 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
         "cluster": spec.name,
         "state": plan.state().word(),
         "lasts_ms": millis(plan.estimate()),
+        "failover_test": plan.is_new && !plan.is_refused(),
         "checks": checks_json(&plan.checks),
         "steps": plan.steps.iter().map(step).collect::<Value>(),
         "error": null,
@@ -300,6 +321,7 @@ pub fn provision_error_json(failed: JsonError<'_>) -> String {
         "cluster": null,
         "state": "unknown",
         "lasts_ms": null,
+        "failover_test": false,
         "checks": [],
         "steps": [],
         "error": failed,

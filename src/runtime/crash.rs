@@ -1,11 +1,13 @@
 //! Reports of panics and unexpected errors, by color-eyre. They appear after the terminal is restored.
 
+use core::error::Error;
+use core::fmt;
 use std::panic::PanicHookInfo;
 use std::sync::OnceLock;
 
 use color_eyre::Section as _;
 use color_eyre::config::{HookBuilder, PanicHook, Theme};
-use color_eyre::eyre::Report;
+use color_eyre::eyre::{self, EyreHandler, Report};
 
 use super::terminal;
 use crate::cli::VERSION;
@@ -13,6 +15,15 @@ use crate::error::UserError;
 
 /// Set once the reports are installed.
 static PANIC_HOOK: OnceLock<PanicHook> = OnceLock::new();
+
+/// For an error of the user. Its backtrace is never shown, and resolving one takes time and much memory.
+struct WithoutBacktrace;
+
+impl EyreHandler for WithoutBacktrace {
+    fn debug(&self, error: &(dyn Error + 'static), formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(error, formatter)
+    }
+}
 
 /// What to send in.
 fn advice() -> String {
@@ -30,7 +41,11 @@ pub(crate) fn install(is_coloured: bool) {
     let theme = if is_coloured { Theme::dark() } else { Theme::new() };
     let builder = HookBuilder::default().theme(theme).panic_section(format!("This is a bug in {}", advice()));
     let Ok((panic_hook, error_hook)) = builder.try_into_hooks() else { return };
-    if error_hook.install().is_err() || PANIC_HOOK.set(panic_hook).is_err() {
+    let unexpected = error_hook.into_eyre_hook();
+    let handler = move |error: &(dyn Error + 'static)| -> Box<dyn EyreHandler> {
+        if error.is::<UserError>() { Box::new(WithoutBacktrace) } else { unexpected(error) }
+    };
+    if eyre::set_hook(Box::new(handler)).is_err() || PANIC_HOOK.set(panic_hook).is_err() {
         return;
     }
     let main = std::thread::current().id();

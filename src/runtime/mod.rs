@@ -21,6 +21,7 @@ mod screen;
 pub mod select;
 pub mod state;
 pub mod terminal;
+pub(crate) mod user_file;
 
 pub use appearance::{Environment, appearance_for};
 pub use clock::Clock;

@@ -9,8 +9,10 @@ use super::node_task::MonitoredNode;
 use crate::cli::Options;
 use crate::config::{ClusterConfig, Config, NodeAddress};
 use crate::error::UserError;
+use crate::input::value::expand_home;
 use crate::model::Text;
 use crate::observe::{FeedOptions, tool_path};
+use crate::runtime::user_file;
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport, is_overridden, runtime_directory};
 use crate::wire::{Exit, NodeKey};
 
@@ -339,17 +341,14 @@ fn members(list: &str) -> Vec<String> {
 }
 
 /// Reads the clusters file. A missing file counts as empty, unless the user named it.
-#[expect(clippy::disallowed_methods, reason = "this reads the clusters file")]
 pub fn read_config(given: Option<&Path>, paths: &HostPaths) -> Result<Config, UserError> {
     let Some(path) = given.or(paths.clusters_file.as_deref()) else { return Ok(Config::default()) };
-    match std::fs::read_to_string(path) {
-        Ok(text) => Config::parse(&text, path),
-        Err(error) if given.is_none() && error.kind() == std::io::ErrorKind::NotFound => Ok(Config::default()),
-        Err(error) => Err(UserError::config(
-            format!("cannot read the clusters file {}", path.display()),
-            error.to_string(),
-            "check the path and its permissions",
-        )),
+    match user_file::read_text(&expand_home(path, paths.home.as_deref())) {
+        Ok(text) => Ok(Config::parse(&text, path)?.with_home(paths.home.as_deref())),
+        Err(error) if given.is_none() && error.is_missing => Ok(Config::default()),
+        Err(error) => {
+            Err(UserError::config(format!("cannot read the clusters file {}", path.display()), error.cause, error.fix))
+        }
     }
 }
 

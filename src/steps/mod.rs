@@ -3,11 +3,13 @@
 //! Results of jobs and checks go in, orders come out. It is independent of Pacemaker and DRBD: the caller implements [`Checks`]
 //! to find out whether a step took effect. A step that may have run is checked, never repeated blindly.
 
+mod cancel;
 mod journal;
 mod run;
 
 use core::time::Duration;
 
+pub(crate) use cancel::Cancel;
 pub use journal::JournalRecord;
 pub use run::{GRACE, LOST, NEWS, Run, StepStage, UnsureCause};
 

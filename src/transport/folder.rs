@@ -182,7 +182,8 @@ mod tests {
         let directory = std::env::temp_dir().join(format!("hatui-shared-{}", std::process::id()));
         let folder = OwnFolder::create(&directory).unwrap();
         let path = folder.path.clone();
-        let _inherited = folder._lock.0.try_clone().unwrap();
+        let OwnFolder { _lock: Lock(file), .. } = &folder;
+        let _inherited = file.try_clone().unwrap();
         drop(folder);
         assert!(!OwnFolder::is_held(&path));
         std::fs::remove_dir_all(&directory).unwrap();

@@ -104,8 +104,7 @@ impl Field {
                  machines: qemu:///system on this host, or qemu+ssh://root@HOST/system."
             }
             Self::Image => {
-                "The cloud image of the new machines: a volume of the libvirt pool. Each machine stores only what differs \
-                 from it."
+                "The cloud image of the new machines: a volume of the libvirt pool. Each machine gets a copy of it."
             }
             Self::Links => {
                 "The addresses of both nodes in a second network, with a space between them. Corosync uses both networks, so \
@@ -268,7 +267,7 @@ impl Field {
             }
             Self::Address | Self::Units | Self::Packages => {
                 let Some(service) = draft.services.first_mut() else { return };
-                let names = || value.split_whitespace().map(str::to_owned).collect();
+                let names = || value.split([' ', ',']).filter(|name| !name.is_empty()).map(str::to_owned).collect();
                 match self {
                     Self::Address => service.address = non_empty(value),
                     Self::Units => service.units = names(),
@@ -336,8 +335,7 @@ fn disk_choice(node: &str, disk: &Disk) -> FieldChoice {
     if erasure.is_some() {
         label = format!("{label}  ERASE {}", disk.signatures.join(", "));
     }
-    let value = if disk.link.is_empty() { &disk.path } else { &disk.link };
-    FieldChoice { value: value.clone(), label, erasure }
+    FieldChoice { value: disk.lasting_name().to_owned(), label, erasure }
 }
 
 /// The values of both nodes, with a space between them.
@@ -347,8 +345,8 @@ fn of_both_nodes(draft: &Draft, value_of: impl Fn(&NodeDraft) -> String) -> Stri
 }
 
 fn set_both(draft: &mut Draft, text: &str, set: impl Fn(&mut NodeDraft, &str)) {
-    let (first, second) = text.split_once(' ').unwrap_or((text, ""));
-    for (node, value) in draft.nodes.iter_mut().zip([first, second.trim_start()]) {
+    let (first, second) = text.split_once([' ', ',']).unwrap_or((text, ""));
+    for (node, value) in draft.nodes.iter_mut().zip([first, second.trim_start_matches([' ', ','])]) {
         set(node, value);
     }
 }

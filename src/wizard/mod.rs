@@ -19,11 +19,11 @@ pub use pages::WizardView;
 use crate::app::{FaultOffer, Key, LineEdit};
 use crate::model::states;
 use crate::provision::{
-    ApplyOrder, ApplyOutcome, Draft, Erasure, Facts, Level, MachinesDraft, Plan, Section, Spec, SpecError,
+    Draft, Erasure, Facts, Level, MachinesDraft, Plan, Section, Session, SessionEvent, SessionStage, Spec, SpecError,
 };
 use crate::wire::Stamp;
 use fields::{Field, complete};
-use run::WizardRun;
+use run::RunOutput;
 
 pub use crate::compat::wizard::*;
 
@@ -63,8 +63,6 @@ enum AfterRead {
     Stay,
     /// Go to the next page, if nothing is refused on this one.
     Next,
-    /// Start the run, if the plan is still the same.
-    Start,
 }
 
 /// A box over the page.
@@ -101,8 +99,6 @@ pub struct Wizard {
     line: LineEdit,
     /// Whether the selected field is explained.
     shows_help: bool,
-    /// Whether the run was cancelled: then the same key leaves it.
-    is_leaving: bool,
     dialog: Option<Dialog>,
     notice: String,
     /// The first visible line of the plan, and whether it contains commands and files.
@@ -115,7 +111,9 @@ pub struct Wizard {
     /// The plan for the present answers; `None`: they changed since the machines were read.
     plan: Option<Plan>,
     erase: Vec<Erasure>,
-    run: Option<WizardRun>,
+    /// The change of the machines, from the review page on.
+    session: Option<Session>,
+    output: RunOutput,
     failover_test: TestProgress,
     faults: Vec<FaultOffer>,
     size: (u16, u16),
@@ -166,7 +164,6 @@ impl Wizard {
             field: 0,
             line: LineEdit::default(),
             shows_help: false,
-            is_leaving: false,
             dialog: None,
             notice: String::new(),
             scroll: 0,
@@ -176,7 +173,8 @@ impl Wizard {
             found: None,
             plan: None,
             erase: Vec::new(),
-            run: None,
+            session: None,
+            output: RunOutput::default(),
             failover_test: TestProgress::default(),
             faults: Vec::new(),
             size: (80, 24),
@@ -209,46 +207,31 @@ impl Wizard {
             WizardEvent::Key(key) => self.press(key),
             WizardEvent::Resize { columns, rows } => self.size = (columns, rows),
             WizardEvent::Found(found) => self.on_found(*found),
-            WizardEvent::Proof { lines, is_over } => self.failover_test = TestProgress { lines, is_over },
+            WizardEvent::Proof { lines, is_over } => {
+                self.failover_test = TestProgress { lines, is_over };
+                if is_over {
+                    self.update_session(SessionEvent::Tested);
+                }
+            }
             WizardEvent::Differs => self.dialog = Some(Dialog::Overwrite),
             WizardEvent::Faults(faults) => self.faults = faults,
             WizardEvent::Failed(why) => {
                 (self.requested, self.goal) = (None, AfterRead::Stay);
+                self.session.take_if(|session| session.stage() == SessionStage::Rechecking);
                 self.notice = why;
             }
-            WizardEvent::Tick => self.drive_run(|run| run.apply.tick(now)),
-            WizardEvent::Read(facts) => self.drive_run(|run| run.apply.read(&facts, now)),
-            WizardEvent::Said(tag, bytes) => self.drive_run(|run| {
-                run.push_output(tag, &bytes);
-                Vec::new()
-            }),
+            WizardEvent::Tick => self.update_session(SessionEvent::Tick),
+            WizardEvent::Read(facts) => self.update_session(SessionEvent::Read(facts)),
+            WizardEvent::Said(tag, bytes) => {
+                self.output.push(tag, &bytes);
+                self.update_session(SessionEvent::Output(tag, bytes));
+            }
             WizardEvent::Ended { tag, exit, result, last } => {
-                self.drive_run(|run| run.ended(tag, &exit, &result, &last, now));
+                self.output.end(tag, &exit, &result);
+                self.update_session(SessionEvent::Ended { tag, exit, last });
             }
         }
         core::mem::take(&mut self.effects)
-    }
-
-    /// Continues the run, and starts the failover test after it.
-    fn drive_run(&mut self, act: impl FnOnce(&mut WizardRun) -> Vec<ApplyOrder>) {
-        let Some(run) = &mut self.run else { return };
-        let was_over = run.apply.outcome().is_some();
-        let orders = act(run);
-        run.track_steps(&orders);
-        if !was_over && run.apply.outcome().is_some() {
-            // The notice was about the running steps.
-            self.notice.clear();
-        }
-        self.effects.extend(orders.into_iter().map(WizardEffect::Run));
-        if self.page == WizardPage::Run && run.apply.outcome() == Some(&ApplyOutcome::Done) {
-            self.page = WizardPage::Proof;
-            if run.apply.is_new() {
-                self.effects.push(WizardEffect::Prove);
-            } else {
-                let why = "No failover test: the cluster is not new. To test it: hatui provision test";
-                self.failover_test = TestProgress { lines: vec![why.to_owned()], is_over: true };
-            }
-        }
     }
 
     fn press(&mut self, key: Key) {
@@ -275,16 +258,13 @@ impl Wizard {
         }
     }
 
-    /// Quits. During a run, the first call cancels the run, and the second quits without waiting.
+    /// Quits. During a run or its failover test, the session decides when.
     fn quit(&mut self) {
-        let now = self.now;
-        let is_running =
-            self.page == WizardPage::Run && self.run.as_ref().is_some_and(|run| run.apply.outcome().is_none());
-        if !is_running || core::mem::replace(&mut self.is_leaving, true) {
-            return self.effects.push(WizardEffect::Quit);
+        if self.session.is_some() {
+            self.update_session(SessionEvent::Interrupt { is_key: true });
+        } else {
+            self.effects.push(WizardEffect::Quit);
         }
-        "waiting for the running steps; Ctrl-C leaves now, and they run to their end".clone_into(&mut self.notice);
-        self.drive_run(|run| run.apply.cancel(now));
     }
 
     fn fields(&self) -> &'static [Field] {
@@ -317,8 +297,11 @@ impl Wizard {
 
     fn select(&mut self, field: usize) {
         self.field = field;
-        let text = self.fields().get(field).map(|field| field.get(&self.draft));
-        self.line = LineEdit::new(&text.unwrap_or_default());
+        self.line = match self.fields().get(field) {
+            Some(field) if self.is_unanswered(self.page, *field) => LineEdit::proposed(&field.get(&self.draft)),
+            Some(field) => LineEdit::new(&field.get(&self.draft)),
+            None => LineEdit::default(),
+        };
     }
 
     /// Types into a field, or chooses its next value.
@@ -403,6 +386,7 @@ impl Wizard {
 
     fn open(&mut self, page: WizardPage) {
         (self.page, self.scroll, self.goal) = (page, 0, AfterRead::Stay);
+        self.session = None;
         self.select(0);
     }
 
@@ -431,18 +415,13 @@ impl Wizard {
         let goal = core::mem::take(&mut self.goal);
         self.fill(&found);
         let plan = self.spec().map(|spec| (self.planner)(&spec, &found.facts, &self.erase));
-        let is_same = plan == self.plan;
-        (self.found, self.plan) = (Some(found), plan);
-        if self.page == WizardPage::Review && !is_same {
-            // The typed confirmation was for another plan.
-            self.line = LineEdit::new("");
+        self.plan = plan;
+        if self.page == WizardPage::Review {
+            self.review(&found);
         }
-        match goal {
-            AfterRead::Stay => {}
-            AfterRead::Next if self.is_refused_here() => {}
-            AfterRead::Next => self.next(),
-            AfterRead::Start if is_same => self.start(),
-            AfterRead::Start => "the machines changed meanwhile: this is the new plan".clone_into(&mut self.notice),
+        self.found = Some(found);
+        if goal == AfterRead::Next && !self.is_held_here() {
+            self.next();
         }
         // Shows a filled-in value in the selected field too.
         if self.fields().get(self.field).is_some_and(|field| field.get(&self.draft) != self.line.text().trim()) {
@@ -455,6 +434,14 @@ impl Wizard {
         let section = self.section();
         let mut checks = self.plan.iter().flat_map(|plan| &plan.checks);
         checks.any(|check| check.level <= Level::Refused && Some(check.section) == section)
+    }
+
+    /// Whether this page stays open after its machines were read. A warning about the service stops the run much later, so it
+    /// is shown first; the next Enter goes on.
+    fn is_held_here(&self) -> bool {
+        let mut checks = self.plan.iter().flat_map(|plan| &plan.checks);
+        let has_warning = checks.any(|check| check.level == Level::Warning && check.section == Section::Service);
+        self.is_refused_here() || (self.page == WizardPage::Service && has_warning)
     }
 
     /// The part of the cluster file on this page.
@@ -495,10 +482,10 @@ impl Wizard {
 
     /// Handles a key on the page of the run.
     fn run_key(&mut self, key: Key) {
-        let is_over = self.run.as_ref().is_none_or(|run| run.apply.outcome().is_some());
+        let is_over = self.session.as_ref().is_none_or(|session| session.stage() == SessionStage::Done);
         match key {
             Key::Enter | Key::Esc if is_over => {
-                (self.run, self.plan, self.is_leaving) = (None, None, false);
+                (self.plan, self.output) = (None, RunOutput::default());
                 self.open(WizardPage::Review);
                 self.request_facts(AfterRead::Stay);
             }

@@ -6,7 +6,7 @@ use super::fields::Field;
 use super::{DEMO_SPEED, Dialog, Wizard, WizardPage};
 use crate::app::{Line, LineEdit, PageBuilder, Tone, padded};
 use crate::provision::{Probe, SpecError};
-use crate::report::{answer_lines, check_lines, provision_lines};
+use crate::report::{applied_text, check_lines, overview_lines, step_lines};
 
 /// The columns of a label.
 const LABEL: usize = 16;
@@ -28,9 +28,15 @@ pub struct WizardView {
 
 /// Adds lines that wrap, and keep their indent.
 fn wrap(page: &mut PageBuilder, lines: Vec<Line>) {
-    for line in lines {
+    for mut line in lines {
         let text = line.text();
-        page.item(text.len() - text.trim_start().len(), line);
+        // A row of the overview: its text wraps beside the label.
+        if matches!(&line.0[..], [(Tone::Accent, label), _] if label.ends_with(' ')) {
+            let body = Line(line.0.split_off(1));
+            page.hanging(line, body);
+        } else {
+            page.item(text.len() - text.trim_start().len(), line);
+        }
     }
 }
 
@@ -191,15 +197,16 @@ impl Wizard {
 
     /// The plan, or the values without which there is none.
     fn plan_lines(&self) -> Vec<Line> {
-        let lines = match (&self.plan, &self.found, self.spec()) {
-            (Some(plan), Some(found), Some(spec)) => {
-                let is_short = !self.details && !plan.is_refused() && !plan.steps.is_empty();
-                let mut lines = if is_short { answer_lines(&spec, plan) } else { Vec::new() };
-                lines.extend(is_short.then(Line::default));
-                lines.extend(provision_lines(&spec, &found.facts, plan, self.details));
+        let lines = match &self.session {
+            Some(session) => {
+                let (spec, facts, plan) = (session.spec(), session.facts(), session.plan());
+                let mut lines = overview_lines(spec, facts, plan, session.tests_failover());
+                if self.details && !plan.is_refused() {
+                    lines.extend(step_lines(spec, facts, plan, true));
+                }
                 lines
             }
-            _ => self.errors().iter().map(|error| Line::of(Tone::Bad, error.to_string())).collect(),
+            None => self.errors().iter().map(|error| Line::of(Tone::Bad, error.to_string())).collect(),
         };
         let mut page = PageBuilder::new(self.inner_size().0);
         wrap(&mut page, lines);
@@ -221,17 +228,20 @@ impl Wizard {
             if all > room { format!(" lines {}-{} of {all} ", from + 1, from + lines.len()) } else { String::new() };
         lines.resize(room + 1, Line::default());
         let mut input = None;
-        lines.push(match &self.plan {
+        lines.push(match &self.session {
             _ if self.requested.is_some() => Line::of(Tone::Dim, "reading the machines …"),
+            None if self.errors().is_empty() => Line::plain("Press Enter: the machines are read again."),
             None => Line::of(Tone::Warn, "Correct these values first: Esc goes back."),
-            Some(plan) if plan.is_refused() => {
+            Some(session) if session.plan().is_refused() => {
                 Line::of(Tone::Warn, "Solve what is refused. Then press Enter: the machines are read again.")
             }
-            Some(plan) if plan.steps.is_empty() => Line::plain("The cluster is as described. Press Enter."),
-            Some(_) => {
-                let danger = if self.destroys_data() { "Data is destroyed. " } else { "" };
-                let line = Line::of(Tone::Bad, danger)
-                    .and(Tone::Title, format!("Type {} to start:", self.confirmation_text()));
+            Some(session) if session.plan().steps.is_empty() => {
+                Line::plain("The cluster is as described. Press Enter.")
+            }
+            Some(session) => {
+                let danger = if session.plan().destroys() { "Data is destroyed. " } else { "" };
+                let line =
+                    Line::of(Tone::Bad, danger).and(Tone::Title, format!("Type {} to start:", session.confirmation()));
                 input = Some((line.columns() + 1, room + 1, self.line.clone()));
                 line
             }
@@ -247,25 +257,30 @@ impl Wizard {
 
     fn run_view(&self) -> WizardView {
         let (width, rows) = self.inner_size();
-        let Some(run) = &self.run else { return WizardView::default() };
-        let mut keys = if run.apply.outcome().is_some() {
+        let Some(session) = &self.session else { return WizardView::default() };
+        let mut keys = if session.apply().outcome().is_some() {
             vec![("Enter", "continue"), ("q", "quit")]
         } else {
             vec![("Esc", "cancel")]
         };
         keys.extend(self.is_demo().then_some(("!", "break or repair")));
         let position = if self.is_demo() { format!(" time runs {DEMO_SPEED} times as fast ") } else { String::new() };
-        WizardView { place: position, lines: run.lines(self.now, width, rows), keys, ..WizardView::default() }
+        WizardView {
+            place: position,
+            lines: self.output.page(session, self.now, width, rows),
+            keys,
+            ..WizardView::default()
+        }
     }
 
     fn failover_test_view(&self) -> WizardView {
         let (width, rows) = self.inner_size();
         let mut page = PageBuilder::new(width);
-        if let Some(run) = &self.run {
+        if let Some(session) = &self.session {
             page.put(Line::of(Tone::Good, "● ").then(format!(
                 "{}: done after {}",
                 self.draft.name,
-                run.took(self.now)
+                applied_text(session.apply(), self.now)
             )));
         }
         page.blank();

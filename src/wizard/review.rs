@@ -1,16 +1,17 @@
-//! The review page: it shows the plan, and the run starts when the user has typed the confirmation.
+//! The review page and the run: the wizard passes keys and reports to a session, and carries out its orders.
 
 use std::sync::Arc;
 
-use super::run::WizardRun;
-use super::{AfterRead, Wizard, WizardPage};
-use crate::app::Key;
-use crate::provision::{Facts, Job};
+use super::{AfterRead, Discovery, TestProgress, Wizard, WizardEffect, WizardPage};
+use crate::app::{Key, LineEdit};
+use crate::provision::{ApplyOutcome, Facts, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
+use crate::steps::Cancel;
 
 impl Wizard {
     /// Handles a key on the review page.
     pub(super) fn review_key(&mut self, key: Key) {
         let last = self.last_scroll();
+        let is_refused = self.session.as_ref().is_none_or(|session| session.plan().is_refused());
         match key {
             Key::Esc => self.go_back(),
             Key::Tab => (self.details, self.scroll) = (!self.details, 0),
@@ -19,42 +20,78 @@ impl Wizard {
             Key::PageUp => self.scroll = self.scroll.min(last).saturating_sub(10),
             Key::PageDown => self.scroll = (self.scroll + 10).min(last),
             Key::Enter if self.requested.is_some() => {}
-            Key::Enter => self.confirm(),
+            Key::Enter if is_refused => self.request_facts(AfterRead::Stay),
+            Key::Enter => self.update_session(SessionEvent::Typed(self.line.text().to_owned())),
             key => {
                 self.line.press(key);
             }
         }
     }
 
-    /// Starts the run if the user typed the confirmation. The machines are read again: they may have changed meanwhile.
-    fn confirm(&mut self) {
-        let plan = self.plan.as_ref().filter(|plan| !plan.is_refused());
-        let Some(plan) = plan else { return self.request_facts(AfterRead::Stay) };
-        if plan.steps.is_empty() || self.line.text().trim() == self.confirmation_text() {
-            self.request_facts(AfterRead::Start);
-        } else {
-            self.notice = format!("type {} to start", self.confirmation_text());
+    /// Handles the report of the machines on the review page: the second reading of a session, or the first of a new one.
+    pub(super) fn review(&mut self, found: &Discovery) {
+        if self.session.as_ref().is_some_and(|session| session.stage() == SessionStage::Rechecking) {
+            return self.update_session(SessionEvent::Read(Box::new(found.facts.clone())));
+        }
+        self.line = LineEdit::default();
+        self.session = self.spec().map(|spec| {
+            let (spec, planner, erase) = (Arc::new(spec), Arc::clone(&self.planner), self.erase.clone());
+            let planned_spec = Arc::clone(&spec);
+            let planner = Arc::new(move |facts: &Facts| planner(&planned_spec, facts, &erase));
+            Session::new(spec, planner, SessionGoal::ApplyAndTest, found.facts.clone())
+        });
+    }
+
+    /// Passes an event to the session, carries out its orders, and opens the page for its stage.
+    pub(super) fn update_session(&mut self, event: SessionEvent) {
+        let Some(session) = &mut self.session else { return };
+        let before = session.stage();
+        for order in session.handle(event, self.now) {
+            self.obey(order);
+        }
+        let Some(session) = self.session.as_ref().filter(|session| session.stage() != before) else { return };
+        if before == SessionStage::Applying {
+            // The notice was about the running steps.
+            self.notice.clear();
+        }
+        match (session.stage(), session.apply().outcome()) {
+            (SessionStage::Testing, _) => self.page = WizardPage::Proof,
+            (SessionStage::Done, Some(ApplyOutcome::Done)) if before != SessionStage::Testing => {
+                let why = "The failover is not tested. The test powers nodes off; to run it: hatui provision test";
+                self.failover_test = TestProgress { lines: vec![why.to_owned()], is_over: true };
+                self.page = WizardPage::Proof;
+            }
+            (SessionStage::Applying | SessionStage::Done, _) if before == SessionStage::Rechecking => {
+                self.page = WizardPage::Run;
+            }
+            _ => {}
         }
     }
 
-    /// Whether the plan destroys data.
-    pub(super) fn destroys_data(&self) -> bool {
-        let mut steps = self.plan.iter().flat_map(|plan| &plan.steps);
-        steps.any(|step| if let Job::Erase(disk, _) = &step.job { !disk.signatures.is_empty() } else { false })
+    fn obey(&mut self, order: SessionOrder) {
+        let Some(session) = &self.session else { return };
+        match order {
+            SessionOrder::Recheck => self.request_facts(AfterRead::Stay),
+            SessionOrder::ShowNewPlan => {
+                self.line = LineEdit::default();
+                "the machines changed meanwhile: this is the new plan".clone_into(&mut self.notice);
+            }
+            SessionOrder::AskAgain => self.notice = format!("type {} to start", session.confirmation()),
+            SessionOrder::Apply(order) => {
+                self.output.track(&order, session.spec());
+                self.effects.push(WizardEffect::Run(order));
+            }
+            SessionOrder::Test => self.effects.push(WizardEffect::Prove),
+            SessionOrder::AnnounceWait => {
+                "waiting for the running steps; Ctrl-C leaves now, and they run to their end"
+                    .clone_into(&mut self.notice);
+            }
+            SessionOrder::Leave => self.effects.push(WizardEffect::Quit),
+        }
     }
 
-    /// What has to be typed to start the run.
-    pub(super) fn confirmation_text(&self) -> &str {
-        if self.destroys_data() { &self.draft.name } else { "yes" }
-    }
-
-    /// Starts the run with the plan on the screen.
-    pub(super) fn start(&mut self) {
-        let (Some(found), Some(plan), Some(spec)) = (&self.found, &self.plan, self.spec()) else { return };
-        let (planner, run_spec, erase) = (Arc::clone(&self.planner), spec.clone(), self.erase.clone());
-        let replan = Arc::new(move |facts: &Facts| planner(&run_spec, facts, &erase));
-        let (run, orders) = WizardRun::start(spec, plan, replan, &found.facts, self.now);
-        (self.run, self.page) = (Some(run), WizardPage::Run);
-        self.drive_run(|_| orders);
+    /// How far the user has cancelled the run or its failover test.
+    pub(crate) fn cancel(&self) -> Cancel {
+        self.session.as_ref().map_or(Cancel::No, Session::cancel)
     }
 }

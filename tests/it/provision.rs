@@ -1,6 +1,7 @@
 //! Golden plans of `hatui provision`: a cluster file and what the machines report → checks and steps.
 
 mod accepted;
+mod accepted_at_random;
 mod accepted_storage;
 mod adopt;
 mod apply;

@@ -1,4 +1,4 @@
-//! The five laws of provisioning, for random machines, orders and interruptions.
+//! Laws 1 to 5 of provisioning, for random machines, orders and interruptions. `operator` has laws 6 to 10.
 //!
 //! Each run tries 512 situations; with `HATUI_LONG=1`, 12,000.
 //!
@@ -6,6 +6,8 @@
 
 mod changes;
 mod deployment;
+mod mistakes;
+mod operator;
 
 use std::time::Duration;
 
@@ -137,9 +139,13 @@ fn repair(deployment: &mut Deployment, interruption: Interruption) {
 }
 
 fn cases() -> ProptestConfig {
+    cases_of(64, 1500)
+}
+
+pub(crate) fn cases_of(quick: u32, long: u32) -> ProptestConfig {
     let is_long = std::env::var_os("HATUI_LONG").is_some_and(|value| value == "1");
     // Each commit is tested with the same situations; the long form searches for new ones.
-    let (cases, rng_seed) = if is_long { (1500, RngSeed::Random) } else { (64, RngSeed::Fixed(1)) };
+    let (cases, rng_seed) = if is_long { (long, RngSeed::Random) } else { (quick, RngSeed::Fixed(1)) };
     ProptestConfig { cases, rng_seed, failure_persistence: None, max_shrink_iters: 500, ..ProptestConfig::default() }
 }
 

@@ -74,6 +74,14 @@ impl Session {
         self.handle(WizardEvent::Key(key));
     }
 
+    /// Presses Enter until the review is shown.
+    fn accept_all(&mut self) {
+        while self.wizard.page() != WizardPage::Review {
+            assert!(self.enters < 20, "{}", self.screen(80, 24));
+            self.key(Key::Enter);
+        }
+    }
+
     fn text(&mut self, text: &str) {
         text.chars().for_each(|c| self.key(Key::Char(c)));
     }
@@ -141,9 +149,7 @@ fn at_most_six_questions_lead_to_the_plan() {
     let session = Session::reviewed();
     assert!(session.enters <= 6 && session.wizard.spec().is_some(), "{} questions", session.enters);
     let mut session = Session::new(true);
-    while session.wizard.page() != WizardPage::Review {
-        session.key(Key::Enter);
-    }
+    session.accept_all();
     assert!(session.enters <= 6 && session.wizard.spec().is_some(), "{} questions", session.enters);
 }
 
@@ -205,12 +211,33 @@ fn going_back_keeps_entered_values() {
     session.text("192.168.122.240/24");
     (0..3).for_each(|_| session.key(Key::Esc));
     assert_eq!(session.wizard.page(), WizardPage::Machines);
-    while session.wizard.page() != WizardPage::Review {
-        session.key(Key::Enter);
-    }
+    session.accept_all();
     let spec = session.wizard.spec().unwrap();
     assert_eq!(spec.volumes[0].size, Some(7 << 30));
     assert_eq!(spec.volumes[0].service.address.map(|net| net.to_string()).as_deref(), Some("192.168.122.240/24"));
+}
+
+#[test]
+fn typing_replaces_a_proposed_value() {
+    let mut session = Session::new(true);
+    (0..2).for_each(|_| session.key(Key::Enter));
+    session.text("7 GiB");
+    session.accept_all();
+    assert_eq!(session.wizard.spec().unwrap().volumes[0].size, Some(7 << 30));
+}
+
+#[test]
+fn mistakes_in_the_service_are_found_on_its_page() {
+    for (tabs, text, expected) in
+        [(0, "10.9.9.9/24", "is in none of its networks"), (1, "nginx", "nginx.service does not exist")]
+    {
+        let mut session = Session::new(true);
+        (0..3).for_each(|_| session.key(Key::Enter));
+        (0..tabs).for_each(|_| session.key(Key::Tab));
+        session.text(text);
+        session.key(Key::Enter);
+        assert!(session.wizard.page() == WizardPage::Service && session.shows(expected), "{}", session.screen(80, 24));
+    }
 }
 
 #[test]
@@ -287,8 +314,8 @@ fn a_disk_with_data_is_erased_only_after_the_name_was_typed() {
     session.key(Key::Enter);
     session.text("env:IPMI");
     session.key(Key::Enter);
-    assert!(session.shows("Will be formatted:") && session.shows("on ha-node-1 (4.0 GiB, serial vdb0, ext4)"));
-    assert!(session.shows("Service address: 192.168.122.223/24"));
+    assert!(session.shows("destroys: ha-node-1: erase /dev/vdb") && session.shows("4.0 GiB, serial vdb0, ext4"));
+    assert!(session.shows("its service: 192.168.122.223/24"));
     session.golden("review-erases");
     session.text("yes");
     session.key(Key::Enter);

@@ -1,6 +1,7 @@
 //! `hatui provision` for real: machines that libvirt runs, from a cloud image to a cluster that fails over.
 
 mod changes;
+mod mistakes;
 mod module;
 mod site;
 mod tutorial;
@@ -166,6 +167,13 @@ impl Host {
         assert_passed(&assert_success(self.provision(args)), tests);
     }
 
+    fn assert_independent_of_image(&self) {
+        for (name, _) in &NODES[..2] {
+            let info = self.run(&["qemu-img", "info", "-U", &format!("/var/lib/libvirt/images/{name}.qcow2")]);
+            assert!(!info.contains("backing file"), "{info}");
+        }
+    }
+
     /// Asserts that nothing is left of what hatui made.
     fn assert_clean(&self) {
         assert_eq!(self.run(&["virsh", "list", "--all", "--name"]).trim(), "");
@@ -228,6 +236,7 @@ fn cluster_is_built_tested_and_destroyed() {
     host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
     host.on(1, "cloud-init schema --config-file /var/lib/cloud/instance/user-data.txt");
     host.build();
+    host.assert_independent_of_image();
     for (args, expected) in [(&["test"][..], "interrupts its service"), (&["destroy", "--confirm", "yes"], "not yes")] {
         let (code, text) = host.provision(args);
         assert!(code == 64 && text.contains(expected) && text.contains("--confirm my_cluster"), "exit {code}\n{text}");
@@ -245,14 +254,15 @@ fn interrupted_build_passes_full_failover_test_and_node_is_replaced() {
     let host = Host::up("bookworm", "ready", &cluster);
     host.play(&[
         ("three kills", kill_three_times),
-        ("the rest, and the whole proof", |host| host.test_failover(&["apply", "--yes"], 6)),
+        ("the rest", Host::build),
+        ("the whole proof", |host| host.test_failover(&["test", "--confirm", "my_cluster"], 6)),
         ("the machine of the Primary is deleted", replace_the_primary),
     ]);
 }
 
 fn kill_three_times(host: &Host) {
     host.run(&["sh", "-c", "cd /root/.ssh; cp id_ed25519.pub authorized_keys; ssh-keyscan 192.168.122.1 >known_hosts"]);
-    // The steps differ in each run, and are printed. None is after the service is configured: no failover test would follow.
+    // The steps differ in each run, and are printed.
     let seed = usize::try_from(std::process::id()).unwrap();
     for steps in [seed, seed / 14, seed / 196].map(|number| 8 + number % 14) {
         host.apply_killed(|text| text.matches(" …\n").count() >= steps);

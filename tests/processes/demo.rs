@@ -151,7 +151,7 @@ fn errors_have_a_cause_and_a_fix() {
     std::fs::write(&file, "[cluster.a]\nnodez = []\n").unwrap();
     let (code, _, stderr) = run(&["status", "--config", file.to_str().unwrap(), "--cluster", "a"]);
     std::fs::remove_file(&file).unwrap();
-    assert!(code == 78 && stderr.contains("line 2") && stderr.contains("fix:"), "{code} {stderr}");
+    assert!(code == 78 && stderr.contains(".toml:2:1") && stderr.contains("fix:"), "{code} {stderr}");
     for (arguments, wanted) in [
         (&["demo", "no-such-scenario"][..], "two-nodes"),
         (&["status", "--node", "a:99999"], "port"),

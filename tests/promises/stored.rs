@@ -170,10 +170,12 @@ fn built_cluster(change: impl Fn(String) -> String) -> (Spec, Facts) {
 }
 
 #[test]
-fn cluster_of_the_release_needs_no_step_and_is_known_as_own() {
+fn cluster_of_the_release_is_known_as_own_and_upgraded_without_downtime() {
     let (spec, facts) = built_cluster(|report| report);
     let plan = plan(&spec, &facts);
-    assert_eq!((plan.exit_code(), plan.steps.len()), (0, 0), "{plan:?}");
+    let overview = hatui::report::overview_text(&spec, &facts, &plan, plan.is_new);
+    let is_harmless = overview.contains("destroys:    nothing") && overview.contains("interrupts:  nothing");
+    assert!(plan.exit_code() == 1 && is_harmless && !overview.contains("formats:"), "{overview}");
     let removal = destroy(&spec, &facts, &["store".to_owned()]);
     assert!(!removal.is_refused() && removal.steps.len() > 6, "{removal:?}");
     let json = serde_json::from_str(&hatui::report::provision_json(&spec, &facts, &plan)).unwrap();
@@ -182,6 +184,16 @@ fn cluster_of_the_release_needs_no_step_and_is_known_as_own() {
         let key = line.strip_prefix(&format!("{} ", node.address)).unwrap();
         assert!(hatui::provision::host_key(&spec, &facts, node).unwrap().starts_with(key));
     }
+}
+
+#[test]
+fn full_volume_of_the_release_gets_no_monitor_that_writes() {
+    let writes = |kind: &str| {
+        let path = format!("@hatui 00000000 path kind={kind} bytes=10\n/srv/store\n@hatui 00000000 bye");
+        let (spec, facts) = built_cluster(|report| report.replace("@hatui 00000000 bye", &path));
+        hatui::report::provision_json(&spec, &facts, &plan(&spec, &facts)).contains("OCF_CHECK_LEVEL")
+    };
+    assert_eq!([writes("mounted"), writes("unwritable")], [true, false]);
 }
 
 #[test]

@@ -1,24 +1,30 @@
-//! `hatui provision apply` and `destroy`: the plan, its confirmation, the run and the result.
+//! `hatui provision apply` and `destroy`: a session on the command line.
 
-use std::io::{IsTerminal as _, Write as _, stderr, stdin};
+use std::io::{Write as _, stderr};
 use std::process::ExitCode;
+use std::sync::Arc;
 
 use color_eyre::eyre::{self, WrapErr as _};
 
 use super::super::{Context, print};
+use super::prompt::{ask, check_name, not_confirmed};
 use super::{ProvisionContext, clusters, failover_test, request};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{Apply, ApplyOutcome, PlanFn, PlanState, Request, Task, is_tested};
-use crate::report::{applied_text, checks_text, provision_summary};
-use crate::runtime::provision::{Log, ProgressLines, Purpose, run_apply};
+use crate::provision::{
+    Apply, ApplyOutcome, PlanState, Request, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage, Task,
+    is_tested,
+};
+use crate::report::{applied_text, checks_text, overview_text};
+use crate::runtime::provision::{Log, Purpose, run_steps};
 
-/// What confirms a plan.
-pub(super) enum PlanConfirmation<'a> {
-    /// `--yes`.
+/// The option that can confirm a plan without a question.
+#[derive(Clone, Copy)]
+enum ConfirmOption<'a> {
+    /// Whether `--yes` was given.
     Yes(bool),
-    /// The name of the cluster, with `--confirm`.
+    /// The value of `--confirm`.
     Name(Option<&'a str>),
 }
 
@@ -47,27 +53,21 @@ async fn apply_on(
     provisioning: &ProvisionContext,
     options: &ApplyOptions<'_>,
 ) -> eyre::Result<ExitCode> {
+    let spec = &provisioning.spec;
     let task = options.replace.map_or(Task::Apply, |node| Task::Replace(node.to_owned()));
-    let planner = provisioning.planner(request(task, options.disks)?);
-    let (is_new, was_tested) =
-        match confirm_and_apply(context, provisioning, &planner, &PlanConfirmation::Yes(options.yes)).await? {
-            ChangeOutcome::Done { is_new, was_tested } => {
-                clusters::add_and_print(context, provisioning)?;
-                (is_new, was_tested)
-            }
-            ChangeOutcome::NothingToDo { was_tested } => {
-                // The run that made the cluster may have ended before this.
-                if !provisioning.spec.is_adopted {
-                    clusters::add(context, &provisioning.spec, &provisioning.folder);
-                }
-                (false, was_tested)
-            }
-            ChangeOutcome::Stopped(code) => return Ok(code),
-        };
-    if is_new && !options.skip_test {
+    let goal = if options.skip_test { SessionGoal::Apply } else { SessionGoal::ApplyAndTest };
+    let mut session = begin(provisioning, request(task, options.disks)?, goal).await?;
+    match review_and_run(context, provisioning, &mut session, ConfirmOption::Yes(options.yes)).await? {
+        ChangeOutcome::Stopped(code) => return Ok(code),
+        _ if spec.is_adopted => return Ok(ExitCode::SUCCESS),
+        ChangeOutcome::Done => clusters::add_and_print(context, provisioning)?,
+        // The run that made the cluster may have ended before this.
+        ChangeOutcome::NothingToDo => drop(clusters::add(context, spec, &provisioning.folder)),
+    }
+    if session.stage() == SessionStage::Testing {
         return Ok(Box::pin(failover_test::after_apply(context, provisioning)).await?);
     }
-    if !was_tested && !provisioning.spec.is_adopted {
+    if !is_tested(session.facts()) {
         let _ = writeln!(stderr(), "failover not tested\n  fix: hatui provision test");
     }
     Ok(ExitCode::SUCCESS)
@@ -81,11 +81,15 @@ pub(super) async fn destroy(
     confirm: Option<&str>,
 ) -> eyre::Result<ExitCode> {
     let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
-    let planner = provisioning.planner(Request { task: Task::Destroy(volumes.to_vec()), ..Request::default() });
-    let changed = confirm_and_apply(context, &provisioning, &planner, &PlanConfirmation::Name(confirm)).await;
+    let request = Request { task: Task::Destroy(volumes.to_vec()), ..Request::default() };
+    let outcome = async {
+        let mut session = begin(&provisioning, request, SessionGoal::Destroy).await?;
+        review_and_run(context, &provisioning, &mut session, ConfirmOption::Name(confirm)).await
+    };
+    let outcome = outcome.await;
     provisioning.connections.close().await;
-    Ok(match changed? {
-        ChangeOutcome::Done { .. } | ChangeOutcome::NothingToDo { .. } => {
+    Ok(match outcome? {
+        ChangeOutcome::Done | ChangeOutcome::NothingToDo => {
             clusters::remove(context, &provisioning);
             ExitCode::SUCCESS
         }
@@ -95,76 +99,79 @@ pub(super) async fn destroy(
 
 /// Whether the machines were changed as planned.
 enum ChangeOutcome {
-    Done {
-        /// Whether the cluster is new: its service is not in use yet.
-        is_new: bool,
-        was_tested: bool,
-    },
-    /// There was nothing to do.
-    NothingToDo { was_tested: bool },
+    Done,
+    NothingToDo,
     /// The plan was not completed: the exit code.
     Stopped(ExitCode),
 }
 
-/// Shows the plan, and runs it if it is confirmed.
-async fn confirm_and_apply(
-    context: &Context,
-    provisioning: &ProvisionContext,
-    planner: &PlanFn,
-    confirmation: &PlanConfirmation<'_>,
-) -> eyre::Result<ChangeOutcome> {
-    let (mut facts, mut plan) = provisioning.read_and_plan_when_idle(planner).await?;
-    loop {
-        print(&provision_summary(&provisioning.spec, &facts, &plan))?;
-        match plan.state() {
-            PlanState::Done if plan.exit_code() == 0 => {
-                return Ok(ChangeOutcome::NothingToDo { was_tested: is_tested(&facts) });
-            }
-            PlanState::Due => {}
-            _ => return Ok(ChangeOutcome::Stopped(ExitCode::from(plan.exit_code().max(2)))),
-        }
-        if !confirm_or_prompt(confirmation, &provisioning.spec.name)? {
-            break;
-        }
-        // The machines may have changed while the prompt was open.
-        let (new_facts, new_plan) = provisioning.read_and_plan_when_idle(planner).await?;
-        let is_same = new_plan == plan;
-        (facts, plan) = (new_facts, new_plan);
-        if is_same {
-            break;
-        }
-        let _ = writeln!(stderr(), "\nThe machines changed meanwhile. This is the new plan:");
+async fn begin(provisioning: &ProvisionContext, request: Request, goal: SessionGoal) -> Result<Session, UserError> {
+    let planner = provisioning.planner(request);
+    let (facts, _) = provisioning.read_and_plan_when_idle(&planner).await?;
+    if goal != SessionGoal::Destroy {
+        provisioning.file.check_values(&provisioning.spec, &facts)?;
     }
-    let log = Log::open(&provisioning.folder.join(format!("{}.log", provisioning.spec.name)), provisioning.clock)?;
-    let mut lines = ProgressLines::new(&context.environment.term, context.is_ascii());
-    let names = provisioning.spec.names();
-    let mut apply = Apply::new(names, PlanFn::clone(planner));
-    run_apply(
-        &mut apply,
-        &facts,
-        (&provisioning.spec, &provisioning.connections),
-        provisioning.clock,
-        &log,
-        &mut lines,
-    )
-    .await
-    .wrap_err("cannot listen for signals")?;
-    Ok(print_result(provisioning, &apply, &log, is_tested(&facts))?)
+    Ok(Session::new(Arc::clone(&provisioning.spec), planner, goal, facts))
 }
 
-/// Prints the result of a run. `was_tested`: whether the failover had been tested before.
-fn print_result(
+/// Shows the plan, and runs it if it is confirmed.
+async fn review_and_run(
+    context: &Context,
     provisioning: &ProvisionContext,
-    apply: &Apply,
-    log: &Log,
-    was_tested: bool,
-) -> Result<ChangeOutcome, UserError> {
+    session: &mut Session,
+    option: ConfirmOption<'_>,
+) -> eyre::Result<ChangeOutcome> {
+    let ProvisionContext { spec, connections, clock, folder, .. } = provisioning;
+    let mut orders = Vec::new();
+    while session.stage() == SessionStage::Review {
+        let plan = session.plan();
+        print(&overview_text(spec, session.facts(), plan, session.tests_failover()))?;
+        match plan.state() {
+            PlanState::Done if plan.exit_code() == 0 => return Ok(ChangeOutcome::NothingToDo),
+            PlanState::Due => orders = confirm(provisioning, session, option).await?,
+            _ => return Ok(ChangeOutcome::Stopped(ExitCode::from(plan.exit_code().max(2)))),
+        }
+    }
+    let log = Log::of(&spec.name, folder, *clock)?;
+    let mut lines = context.progress_lines();
+    run_steps(session, orders, connections, *clock, &log, &mut lines).await.wrap_err("cannot listen for signals")?;
+    Ok(print_result(provisioning, session.apply(), &log)?)
+}
+
+/// Gets the confirmation, and returns the next orders of the session.
+async fn confirm(
+    provisioning: &ProvisionContext,
+    session: &mut Session,
+    option: ConfirmOption<'_>,
+) -> eyre::Result<Vec<SessionOrder>> {
+    let (name, clock) = (&provisioning.spec.name, provisioning.clock);
+    let (is_given, option) = match option {
+        ConfirmOption::Yes(is_given) => (is_given, "--yes".to_owned()),
+        ConfirmOption::Name(confirm) => (check_name(confirm, name)?, format!("--confirm {name}")),
+    };
+    if is_given {
+        return Ok(session.handle(SessionEvent::Confirmed, clock.now()));
+    }
+    let answer = ask(session.confirmation())?;
+    if session.handle(SessionEvent::Typed(answer), clock.now()) != [SessionOrder::Recheck] {
+        return Err(not_confirmed(&option).into());
+    }
+    let facts = provisioning.read_when_idle().await;
+    let orders = session.handle(SessionEvent::Read(Box::new(facts)), clock.now());
+    if orders == [SessionOrder::ShowNewPlan] {
+        let _ = writeln!(stderr(), "\nThe machines changed meanwhile. This is the new plan:");
+    }
+    Ok(orders)
+}
+
+/// Prints the result of a run.
+fn print_result(provisioning: &ProvisionContext, apply: &Apply, log: &Log) -> Result<ChangeOutcome, UserError> {
     let (name, log) = (&provisioning.spec.name, log.path().display());
     let again = "run the same command again: it continues from there";
     let (code, text) = match apply.outcome() {
         Some(ApplyOutcome::Done) => {
             print(&format!("{name}: done after {}\n", applied_text(apply, provisioning.clock.now())))?;
-            return Ok(ChangeOutcome::Done { is_new: apply.is_new(), was_tested });
+            return Ok(ChangeOutcome::Done);
         }
         Some(ApplyOutcome::Refused(checks)) => (2, format!("{name}: stopped\n{}", checks_text(checks))),
         Some(ApplyOutcome::Failed(why)) => {
@@ -187,27 +194,4 @@ fn print_result(
     };
     let _ = write!(stderr(), "{text}");
     Ok(ChangeOutcome::Stopped(ExitCode::from(code)))
-}
-
-/// Whether the user was asked on the terminal, and agreed. `false`: an option confirmed it.
-pub(super) fn confirm_or_prompt(confirmation: &PlanConfirmation<'_>, cluster: &str) -> eyre::Result<bool> {
-    let (expected, hint) = match confirmation {
-        PlanConfirmation::Yes(true) => return Ok(false),
-        PlanConfirmation::Name(Some(name)) if *name == cluster => return Ok(false),
-        PlanConfirmation::Name(Some(name)) => {
-            let what = format!("not started: the name to confirm is {cluster}, not {name}");
-            return Err(UserError::usage(what, format!("add --confirm {cluster}")).into());
-        }
-        PlanConfirmation::Yes(false) => ("yes", "add --yes".to_owned()),
-        PlanConfirmation::Name(None) => (cluster, format!("add --confirm {cluster}")),
-    };
-    if stdin().is_terminal() && stderr().is_terminal() {
-        write!(stderr(), "\nType {expected} to start: ").wrap_err("cannot ask for the confirmation")?;
-        let mut answer = String::new();
-        stdin().read_line(&mut answer).wrap_err("cannot read the confirmation")?;
-        if answer.trim() == expected {
-            return Ok(true);
-        }
-    }
-    Err(UserError::usage("not started: not confirmed", hint).into())
 }

@@ -11,7 +11,8 @@ use super::{ProvisionContext, known_hosts};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::provision::{Node, Spec};
-use crate::runtime::provision::{proxy_command, shares_a_node};
+use crate::runtime::provision::{KnownHosts, proxy_command, shares_a_node};
+use crate::runtime::user_file;
 use crate::transport::private_file;
 
 /// Adds the cluster to the clusters file, or prints its lines if that is not possible, and prints how to monitor it.
@@ -29,7 +30,12 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
     let Some(path) = context.options.config.as_deref().or(context.paths.clusters_file.as_deref()) else {
         return Some(lines);
     };
-    let text = std::fs::read_to_string(path).unwrap_or_default();
+    let text = match std::fs::read_to_string(path) {
+        Ok(text) => text,
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => String::new(),
+        // Lines in another encoding would damage it.
+        Err(_) => return Some(lines),
+    };
     match Config::parse(&text, path).ok().and_then(|mut config| config.clusters.remove(&spec.name)) {
         Some(known) if shares_a_node(&known, spec) => {
             // Nodes were added, removed or moved. Lines that the user edited stay.
@@ -39,7 +45,8 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
                 .nodes
                 .iter()
                 .all(|node| node.split_once('@').is_some_and(|(_, host)| host.parse::<IpAddr>().is_ok()));
-            let is_written = || is_own && text.contains(&old) && rewrite(path, &text.replace(&old, &lines)).is_ok();
+            let is_written =
+                || is_own && text.contains(&old) && user_file::replace(path, &text.replace(&old, &lines)).is_ok();
             (old != lines && !is_written() && known.nodes.len() != spec.nodes.len())
                 .then(|| format!("# Instead of its present lines:\n{lines}"))
         }
@@ -55,22 +62,15 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
 pub(super) fn remove(context: &Context, ProvisionContext { spec, folder, .. }: &ProvisionContext) {
     let keys = known_hosts(folder, spec);
     let lines = entry(spec, &keys, proxy_command(spec, context.options.ssh_config.as_deref()));
-    let _ = std::fs::remove_file(keys);
+    let mut known = KnownHosts::read(&keys);
+    known.remove(&spec.nodes.iter().chain(&spec.leaving).map(|node| node.address).collect::<Vec<_>>());
+    known.write(&keys);
     let path = context.options.config.as_deref().or(context.paths.clusters_file.as_deref());
     let Some(path) = path else { return };
     let Some(rest) = std::fs::read_to_string(path).ok().and_then(|text| without_entry(&text, &lines)) else { return };
-    if let Err(error) = rewrite(path, &rest) {
+    if let Err(error) = user_file::replace(path, &rest) {
         let _ = writeln!(std::io::stderr(), "hatui: {} stays in {}: {error}", spec.name, path.display());
     }
-}
-
-/// Replaces the text of a file. A crash leaves the old file or the new one.
-fn rewrite(path: &Path, text: &str) -> std::io::Result<()> {
-    let path = path.canonicalize()?;
-    let new = path.with_extension("toml.new");
-    std::fs::copy(&path, &new)?;
-    std::fs::write(&new, text)?;
-    std::fs::rename(&new, &path)
 }
 
 fn nodes_line(nodes: impl Iterator<Item = String>) -> String {

@@ -7,7 +7,7 @@ use std::path::{Component, Path, PathBuf};
 use std::process::ExitCode;
 
 use super::super::{Context, print};
-use super::{ProvisionContext, read_spec};
+use super::{FileText, ProvisionContext};
 use crate::cli::ClusterFile;
 use crate::error::UserError;
 use crate::provision::{
@@ -20,7 +20,8 @@ use crate::runtime::provision::{Access, Purpose};
 /// paths. Secrets are left out. Machines that exist are read, with the errors and exit codes of the plan; for those that hatui
 /// makes, the files of a new cluster are written without any connection, for a host with libvirt's defaults.
 pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Path) -> Result<ExitCode, UserError> {
-    let spec = read_spec(file)?;
+    let text = FileText::read(&file.file)?;
+    let spec = text.spec(context.paths.home.as_deref())?;
     let is_read = spec.machines.is_none();
     let (facts, plan) = if is_read {
         let provisioning = ProvisionContext::open(context, file, Purpose::Read)?;
@@ -37,6 +38,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
         let plan = plan(&spec, &facts);
         (facts, plan)
     };
+    text.check_values(&spec, &facts)?;
     let _ = write!(stderr(), "{}", checks_text(&plan.checks));
     if !is_read {
         let _ = writeln!(stderr(), "note: no machine was read: facts are assumed, and fence agents are not checked");
@@ -45,7 +47,10 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
         let _ = writeln!(stderr(), "no files written: those of existing machines depend on their disks and versions");
         return Ok(ExitCode::from(plan.exit_code()));
     }
-    let planned = plan.steps.iter().filter_map(|step| file_of(&spec, step));
+    // A machine is defined twice. The first definition counts, which has the disk for its first boot.
+    let is_definition = |step: &&Step| matches!(step.job, Job::Run(..));
+    let (definitions, files): (Vec<_>, Vec<_>) = plan.steps.iter().partition(is_definition);
+    let planned = files.into_iter().chain(definitions.into_iter().rev()).filter_map(|step| file_of(&spec, step));
     for (path, text) in existing_files(&spec, &facts).chain(planned).collect::<BTreeMap<_, _>>() {
         let target = folder.join(path);
         let written = target.parent().map_or(Ok(()), std::fs::create_dir_all);
@@ -78,7 +83,7 @@ fn file_of<'a>(spec: &Spec, step: &'a Step) -> Option<(PathBuf, &'a str)> {
         Job::Write { path, content: Input::Text(text), .. } if !text.trim().is_empty() => {
             Some((Path::new(step.place.name(spec)).join(path.trim_start_matches('/')), text.as_str()))
         }
-        Job::Run(_, Input::Text(text)) if step.words.ends_with("define the machine") => {
+        Job::Run(argv, Input::Text(text)) if argv.arguments().iter().any(|word| word == "define") => {
             let node = spec.nodes.iter().find(|node| text.contains(&format!("<name>{}</name>", node.name)))?;
             Some((Path::new(step.place.name(spec)).join(format!("{}.xml", node.name)), text.as_str()))
         }

@@ -9,7 +9,7 @@ use crate::runtime::state::StateDir;
 
 /// A check for each node whose loss would leave a service down.
 pub(super) async fn simulate(provisioning: &ProvisionContext, ellipsis: &str) -> Vec<Check> {
-    let mut session = provisioning.watch(StateDir::nowhere()).await;
+    let mut session = provisioning.connections.monitor(&provisioning.spec.name, StateDir::nowhere()).await;
     let nodes = whatif::members(session.app.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
     query(&mut session, QueryKind::Matrix, questions, ellipsis).await;

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use hatui_parsers::cib::{Entry, configuration};
 
+use crate::input::is_secret;
 use crate::model::{FenceSetup, NodeName};
 use crate::observe::read_fence_setup;
-use crate::provision::draft::is_secret;
 use crate::provision::inventory::{ConfiguredResource, CorosyncConf};
 use crate::provision::{
     CorosyncDraft, Draft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, ServiceDraft, Spec,

@@ -6,7 +6,10 @@ use std::collections::BTreeSet;
 
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
-use super::{Address, Disk, Domain, DrbdCopy, File, Host, Machine, Parameter, Unit};
+use super::{
+    Address, CopyMetadata, Disk, DiskLayer, Domain, DomainDetails, DrbdCopy, File, Host, Machine, Parameter,
+    PathContent, ResourceFailures, Unit,
+};
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::observe::node_program;
 use crate::provision::os::{INSTALLER_PACKAGES, Need, Os};
@@ -36,7 +39,12 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
         let agents: BTreeSet<_> = spec.agents().map(|agent| agent.name.clone()).collect();
         [spec.names(), service_addresses(spec), units, packages, agents.into_iter().collect()]
     });
-    node_program("hatui-facts", PROGRAM).arg(nonce).args(lists.unwrap_or_default().map(|list| list.join(",")))
+    let paths =
+        spec.iter().flat_map(|spec| spec.volumes.iter().map(|volume| &volume.mount).chain(&spec.failover.alert));
+    let program =
+        node_program("hatui-facts", PROGRAM).arg(nonce).args(lists.unwrap_or_default().map(|list| list.join(",")));
+    // Pool, network and volumes are for a libvirt host.
+    program.args([""; 3]).args(paths)
 }
 
 /// The command that prints the facts of a libvirt host, and what exists there for this cluster.
@@ -44,12 +52,14 @@ pub fn host_argv(nonce: &str, spec: &Spec) -> Argv {
     let names: Vec<_> = spec.nodes.iter().chain(&spec.leaving).map(|node| node.name.clone()).collect();
     let addresses = spec.nodes.iter().map(|node| node.address.to_string()).chain(service_addresses(spec));
     let mut volumes: Vec<_> = names.iter().flat_map(|name| pool::volumes_of(spec, name)).collect();
-    volumes.extend(spec.machines.iter().map(|machines| machines.image.clone()));
+    let (paths, images): (Vec<_>, Vec<_>) =
+        spec.machines.iter().map(|machines| machines.image.clone()).partition(|image| image.starts_with('/'));
+    volumes.extend(images);
     let place = spec.machines.as_ref().map(|machines| [machines.pool.clone(), machines.network.clone()]);
     let lists = [names.join(","), addresses.collect::<Vec<_>>().join(",")];
     let program =
         node_program("hatui-facts", HOST_PROGRAM).arg(nonce).args(lists).args(["", &INSTALLER_PACKAGES.join(","), ""]);
-    program.args(place.unwrap_or_default()).arg(volumes.join(","))
+    program.args(place.unwrap_or_default()).arg(volumes.join(",")).args(paths)
 }
 
 fn service_addresses(spec: &Spec) -> Vec<String> {
@@ -60,6 +70,11 @@ fn service_addresses(spec: &Spec) -> Vec<String> {
 pub fn read_machine(nonce: &str, output: &[u8], began: Stamp, now: Stamp) -> Result<Machine, String> {
     let mut machine = Machine::default();
     let clock = read_frames(nonce, output, (began, now), |frame| machine.add_frame(frame))?;
+    // The tool says "Cannot initialize" if Corosync does not run, but also if it cannot reach it.
+    let runs = machine.unit("corosync").active || !machine.online.is_empty();
+    if runs && machine.members.is_empty() && machine.unread.iter().all(|(what, _)| what != "corosync") {
+        machine.unread.push(("corosync".to_owned(), "it runs, but corosync-quorumtool reports no members".to_owned()));
+    }
     Ok(Machine { clock, ..machine })
 }
 
@@ -152,13 +167,26 @@ impl Host {
                 let disks = list(frame, "disks").iter().filter_map(disk).collect();
                 let domain = Domain { running: flag(frame, "running"), cluster, host_key: line(frame), disks };
                 self.domains.insert(text(frame, "name"), domain);
+                let details = DomainDetails {
+                    id: Some(text(frame, "id")).filter(|id| !id.is_empty()),
+                    address: text(frame, "address").parse().ok(),
+                    known_address: None,
+                    snapshots: list(frame, "snapshots"),
+                };
+                self.details.domains.insert(text(frame, "name"), details);
             }
+            "layer" => self.details.layers.push(DiskLayer {
+                domain: text(frame, "domain"),
+                device: text(frame, "device"),
+                path: line(frame),
+                exists: flag(frame, "exists"),
+            }),
             "volume" => {
                 if let Ok(size) = text(frame, "size").parse() {
                     self.volumes.insert(text(frame, "name"), size);
                 }
             }
-            "pool" => self.pool = line(frame),
+            "pool" => (self.pool, self.details.free) = (line(frame), text(frame, "free").parse().ok()),
             "network" => self.network.extend(frame.text("net").and_then(Net::parse)),
             "key" => drop(self.keys.insert(text(frame, "node"), line(frame))),
             _ => self.machine.add_frame(frame),
@@ -238,10 +266,40 @@ impl Machine {
                     size: text("size").parse().unwrap_or_default(),
                 };
                 self.drbd.replicas.insert(text("name"), replica);
+                if let Ok(generation) = u64::from_str_radix(&text("generation"), 16) {
+                    self.details.metadata.insert(text("name"), CopyMetadata { generation, is_clean: flag("clean") });
+                }
             }
             "taken" => self.taken.extend(frame.text("address").and_then(|address| address.parse::<IpAddr>().ok())),
             "busy" => self.busy = Some(line(frame)),
             "unread" => self.unread.push((text("what"), line(frame))),
+            _ => self.details.add_frame(frame),
+        }
+    }
+}
+
+impl super::MachineDetails {
+    fn add_frame(&mut self, frame: &Frame) {
+        match frame.kind.as_str() {
+            "emulated" => self.is_emulated = true,
+            "path" => {
+                let content = match text(frame, "kind").as_str() {
+                    "missing" => PathContent::Missing,
+                    "empty" => PathContent::Empty,
+                    "mounted" => PathContent::Mounted,
+                    "unwritable" => PathContent::Unwritable,
+                    "file" => PathContent::File,
+                    "program" => PathContent::Program,
+                    _ => PathContent::Used,
+                };
+                self.paths.insert(line(frame), content);
+            }
+            "failures" => self.fail_counts.push(ResourceFailures {
+                node: text(frame, "node"),
+                resource: text(frame, "resource"),
+                // Pacemaker writes INFINITY after a failed start.
+                count: text(frame, "count").parse().unwrap_or(u32::MAX),
+            }),
             _ => {}
         }
     }

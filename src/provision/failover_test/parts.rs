@@ -15,7 +15,7 @@ states! {
         FencePrimary = "fence-primary",
         /// The power of each node is cut, that of the Primary last.
         Power = "power",
-        /// All links between the nodes are cut.
+        /// With two links, the Primary loses the card for its clients. Then all links between the nodes are cut.
         Links = "links",
     }
 }
@@ -27,10 +27,11 @@ impl TestPart {
         match self {
             Self::Move => vec![TestCase::Move],
             Self::FencePrimary => vec![TestCase::Fence(TargetRole::Primary)],
+            Self::Links if volume > 0 => vec![TestCase::Card],
             _ if volume > 0 => Vec::new(),
             Self::FenceSecondary => others.map(TestCase::Fence).collect(),
             Self::Power => others.chain([TargetRole::Primary]).map(TestCase::Power).collect(),
-            Self::Links => vec![TestCase::Links],
+            Self::Links => vec![TestCase::Card, TestCase::Links],
         }
     }
 
@@ -61,19 +62,26 @@ pub(super) enum TestCase {
     Move,
     Fence(TargetRole),
     Power(TargetRole),
+    /// The Primary loses the network card for its clients.
+    Card,
     Links,
 }
 
 impl TestCase {
     /// Whether the service must run on the other node afterwards.
     pub(super) fn moves(self) -> bool {
-        matches!(self, Self::Move | Self::Fence(TargetRole::Primary) | Self::Power(TargetRole::Primary))
+        matches!(self, Self::Move | Self::Card | Self::Fence(TargetRole::Primary) | Self::Power(TargetRole::Primary))
+    }
+
+    /// Whether a node loses its power or is fenced.
+    pub(super) fn restarts(self) -> bool {
+        !matches!(self, Self::Move | Self::Card)
     }
 
     /// The target node of the test, if the service runs on `active`.
     pub(super) fn target(self, spec: &Spec, volume: &Volume, active: usize) -> usize {
         let nth = match self {
-            Self::Fence(TargetRole::Primary) | Self::Power(TargetRole::Primary) => return active,
+            Self::Fence(TargetRole::Primary) | Self::Power(TargetRole::Primary) | Self::Card => return active,
             Self::Fence(TargetRole::Other(nth)) | Self::Power(TargetRole::Other(nth)) => nth,
             _ => 0,
         };
@@ -90,6 +98,7 @@ impl TestCase {
             Self::Move => format!("move the service{suffix} to {target}"),
             Self::Fence(_) => format!("fence {target} ({role}{suffix})"),
             Self::Power(_) => format!("cut the power of {target} ({role}{suffix})"),
+            Self::Card => format!("cut the service network of {target} ({role}{suffix})"),
             Self::Links => format!("cut the links of {target}"),
         }
     }

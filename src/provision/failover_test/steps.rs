@@ -4,7 +4,8 @@ use core::fmt::Write as _;
 use core::net::IpAddr;
 
 use crate::observe::node_program;
-use crate::provision::inventory::ConfiguredResource;
+use crate::provision::inventory::{ConfiguredResource, Inventory};
+use crate::provision::plan::service::card;
 use crate::provision::plan::{fencing, machines};
 use crate::provision::{Facts, Input, Job, MachineId, Spec, Step, Volume};
 use crate::wire::Argv;
@@ -67,6 +68,35 @@ pub(super) fn cut_links(spec: &Spec, facts: &Facts, node_index: usize) -> Step {
     }
     let job = Job::Run(Argv::new("ip").args(["-batch", "-"]), Input::Text(rules));
     Step::standalone(MachineId::Node(node_index), format!("cut the links of {}", own.name), job)
+}
+
+/// How long a network card is without its carrier, in seconds.
+pub(super) const CARD_SECONDS: u64 = 90;
+
+/// Takes the carrier from a card, and gives it back. The card stays up, so that it keeps its routes. What failed on the node
+/// meanwhile is cleaned up. systemd reads `$$` as `$`.
+const LOSE_CARRIER: &str = r#"sleep 2; ip link set dev "$$1" state dormant; sleep "$$2"; ip link set dev "$$1" state up
+sleep 15; crm_resource --cleanup --node "$$(crm_node --name)""#;
+
+/// Whether the service of a volume has a monitor for its network card.
+pub(super) fn has_card_monitor(facts: &Facts, volume: &Volume) -> bool {
+    Inventory::of(facts).cib().find(&card::id(&volume.name)).is_some()
+}
+
+/// Lets the card with the service address of a volume lose its carrier. The node itself ends that, even if nobody can reach it.
+pub(super) fn cut_card(spec: &Spec, facts: &Facts, volume: &Volume, node_index: usize) -> Option<Step> {
+    let card = card::card_for(facts.nodes[node_index].read()?, volume.service.address?.address)?;
+    let argv = Argv::new("systemd-run").args([
+        "--collect",
+        "sh",
+        "-c",
+        LOSE_CARRIER,
+        "hatui-card",
+        card,
+        &CARD_SECONDS.to_string(),
+    ]);
+    let description = format!("cut the service network of {}", spec.nodes[node_index].name);
+    Some(Step::standalone(MachineId::Node(node_index), description, Job::Run(argv, Input::Empty)))
 }
 
 /// Removes the file of the records, on the node where the volume is mounted.

@@ -16,6 +16,9 @@ pub(in crate::provision) struct NodeRecord {
     pub(in crate::provision) version: u64,
     /// The name of the cluster.
     pub(in crate::provision) cluster: String,
+    /// The id of the cluster; `None`: written by release 0.1.0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(in crate::provision) id: Option<String>,
     /// The name of the node.
     pub(in crate::provision) node: String,
     /// Who created the cluster: `hatui`.

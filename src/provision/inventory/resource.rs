@@ -73,6 +73,11 @@ impl ConfiguredResource {
         self.setting(node, key)?.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
     }
 
+    /// The IP address of a node.
+    pub(in crate::provision) fn address(&self, node: &str) -> Option<core::net::IpAddr> {
+        Some(self.setting(node, "address")?.parse::<core::net::SocketAddr>().ok()?.ip())
+    }
+
     /// An option in any section, or in `common`.
     pub(in crate::provision) fn option(&self, key: &str) -> Option<&str> {
         let tops = core::iter::once(&self.block).chain(&self.common);

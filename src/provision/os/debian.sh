@@ -7,7 +7,9 @@ packages() {
   local matter='pacemaker|pacemaker-cli-utils|corosync|resource-agents.*|fence-agents.*|drbd-utils|crmsh|pcs|sbd|xfsprogs|lvm2'
   matter+='|chrony|systemd-timesyncd|ntpsec|multipath-tools|needrestart|unattended-upgrades|ufw|firewalld|nftables|apparmor'
   matter+='|linstor-.*|psmisc|ipmitool|fence-virt|corosync-qdevice|corosync-qnetd|linux-headers-.*|snmp|sg3-utils'
+  matter+='|bc|arping|iputils-arping'
   [ -z "$packages" ] || matter+="|${packages//+/[+]}"
+  # shellcheck disable=SC2016 # dpkg-query expands these.
   said=$(timeout -k 1 "$limit" dpkg-query -W -f '${db:Status-Abbrev} ${Package} ${Version}\n' 2>/dev/null |
     grep -E "^.[^inc]|^.i. +($matter|dpkg) ")
   # dpkg is always installed.

@@ -4,7 +4,7 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::{Level, Planner, Section, fencing};
+use super::{Level, Planner, Section, fencing, machines};
 use crate::provision::inventory::MachineInventory;
 use crate::provision::os::{self, Os};
 use crate::provision::{Machine, Node, Probe};
@@ -12,15 +12,12 @@ use crate::provision::{Machine, Node, Probe};
 /// The greatest difference between the clocks of a node and of hatui that is not reported.
 const MAX_CLOCK_OFFSET: Duration = Duration::from_millis(100);
 
-/// Reports the machines and facts that cannot be read. Returns whether all that matter can.
+/// Reports the machines that cannot be read. Returns whether all is known that matters.
 pub(super) fn check_readable(planner: &mut Planner<'_>) -> bool {
     let (spec, facts) = (planner.spec, planner.facts);
     for (node, probe) in spec.nodes.iter().zip(&facts.nodes) {
         let why = match probe {
-            Probe::Read(machine) => {
-                check_unread(planner, node, machine);
-                continue;
-            }
+            Probe::Read(_) => continue,
             Probe::Absent if spec.machines.is_some() => None,
             Probe::Absent => Some("no data"),
             Probe::Unread(why) => Some(why.as_str()),
@@ -41,22 +38,6 @@ pub(super) fn check_readable(planner: &mut Planner<'_>) -> bool {
         }
     }
     planner.is_known()
-}
-
-fn check_unread(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
-    let is_adopted = planner.spec.is_adopted;
-    for (what, why) in &machine.unread {
-        let level = match what.split('-').next().unwrap_or_default() {
-            // These facts are checked where they are used.
-            "drbd" | "disks" | "replica" if !is_adopted => continue,
-            "clock" | "taken" if is_adopted => continue,
-            "clock" | "taken" | "configuration" => Level::Warning,
-            "cib" | "corosync" | "pacemaker" => Level::Unread,
-            _ if is_adopted => Level::Warning,
-            _ => Level::Unread,
-        };
-        planner.check(level, Some(&node.name), format!("{what} cannot be read: {why}"), "");
-    }
 }
 
 pub(super) fn check(planner: &mut Planner<'_>) {
@@ -213,36 +194,53 @@ fn check_pair(planner: &mut Planner<'_>, both: &str, first: &Machine, second: &M
     }
 }
 
-/// Checks the service addresses. `is_complete`: whether all nodes were read; each answers for its own addresses.
+/// Checks the service addresses. `is_complete`: whether all nodes were read.
 fn check_addresses(planner: &mut Planner<'_>, is_complete: bool) {
     let (spec, facts) = (planner.spec, planner.facts);
-    let machines: Vec<_> = facts.nodes.iter().chain(facts.others.values()).filter_map(Probe::read).collect();
     for volume in &spec.volumes {
         let Some(address) = volume.service.address.map(|net| net.address) else { continue };
-        // An address of the cluster can move while the nodes are read.
-        let is_own =
-            planner.cib().resource_of_address(address).is_some() || machines.iter().any(|machine| machine.has(address));
-        if is_complete && !is_own && machines.iter().any(|machine| machine.taken.contains(&address)) {
-            planner.check(
-                Level::Refused,
-                None,
-                format!("{address} is in use by another machine"),
-                "use a free address",
-            );
+        let resource = planner.cib().resource_of_address(address).map(|resource| resource.get("id"));
+        let is_own = resource.is_some_and(|id| spec.volume_names().any(|name| id == format!("{name}-ip")));
+        if let Some(user) = user_of(planner, address, is_complete).filter(|_| !is_own) {
+            planner.check(Level::Refused, None, format!("{address} is in use by {user}"), "use a free address");
         }
+        // The agent fails without a network card for it. A cluster that has it may reach it otherwise.
+        let level = if is_own { Level::Warning } else { Level::Refused };
         for &index in &volume.nodes {
-            let addresses = &planner.machines[index].addresses;
-            if !addresses.is_empty() && !addresses.iter().any(|own| own.net.contains(address)) {
+            let node = &spec.nodes[index];
+            let of_host =
+                facts.host(node.host).filter(|_| facts.nodes[index].read().is_none()).map(|host| host.network.clone());
+            let networks =
+                of_host.unwrap_or_else(|| planner.machines[index].addresses.iter().map(|own| own.net).collect());
+            let is_known = facts.nodes[index].read().is_some() || machines::is_new_machine(spec, facts, node);
+            if is_known && !networks.is_empty() && !networks.iter().any(|net| net.contains(address)) {
                 let what = format!("the service address {address} is in none of its networks");
-                planner.check(
-                    Level::Warning,
-                    Some(&spec.nodes[index].name),
-                    what,
-                    "use a free address in the network of the nodes",
-                );
+                planner.check(level, Some(&node.name), what, "use a free address in the network of the nodes");
             }
         }
     }
+}
+
+/// Who has an address. `is_complete`: whether all nodes were read; each answers for its own addresses.
+fn user_of(planner: &Planner<'_>, address: IpAddr, is_complete: bool) -> Option<String> {
+    let facts = planner.facts;
+    let hosts = || facts.hosts.iter().filter_map(Probe::read);
+    let machines = || facts.nodes.iter().chain(facts.others.values()).filter_map(Probe::read);
+    if let Some(resource) = planner.cib().resource_of_address(address) {
+        return Some(format!("the resource {}", resource.get("id")));
+    }
+    if hosts().any(|host| host.machine.has(address) || host.network.iter().any(|net| net.address == address)) {
+        return Some("the libvirt host".to_owned());
+    }
+    if let Some(machine) = machines().find(|machine| machine.has(address)) {
+        return Some(format!("a network card of {}", machine.name));
+    }
+    // A machine that boots may have it for its service.
+    let is_running = hosts().any(|host| host.domains.values().any(|domain| domain.running));
+    let mut neighbours = machines().chain(hosts().map(|host| &host.machine));
+    ((is_complete || (!is_running && hosts().next().is_some()))
+        && neighbours.any(|machine| machine.taken.contains(&address)))
+    .then(|| "another machine".to_owned())
 }
 
 /// Checks the options of Corosync.

@@ -57,7 +57,11 @@ impl CibDiff {
                 .map(str::to_owned)
                 .collect();
             let is_stopped = |current: &&Entry<'_>| {
-                let differs = |new: &Entry<'_>| new.pairs().any(|(name, value)| current.value(name) != Some(value));
+                let differs = |new: &Entry<'_>| {
+                    let sets = new.children.iter().filter(|set| set.name == "instance_attributes");
+                    sets.flat_map(|set| set.all("nvpair"))
+                        .any(|pair| current.value(pair.get("name")) != Some(pair.get("value")))
+                };
                 stale.iter().any(|(_, id)| id == current.get("id"))
                     || wanted.find(current.get("id")).is_some_and(differs)
             };
@@ -87,6 +91,11 @@ impl CibDiff {
         }
     }
 
+    /// The XML of this part.
+    pub(super) fn wanted(&self) -> &str {
+        &self.wanted
+    }
+
     /// Deletes what is not wanted any more. `waits`: whether each resource stops before the next one is deleted, because
     /// Pacemaker stops deleted resources in any order.
     pub(super) fn delete(&self, planner: &mut Planner<'_>, waits: bool) {
@@ -108,7 +117,12 @@ impl CibDiff {
     /// Records the part on all nodes, after the other steps.
     pub(super) fn record(&self, planner: &mut Planner<'_>) {
         let (spec, path, lead) = (planner.spec, &self.path, planner.leader().unwrap_or_default());
-        let is_old = |index: &usize| planner.machines[*index].text(path) != Some(&self.wanted);
+        // The order of the cluster file changes only the order of the elements.
+        let is_same = |text: &str| match (configuration(text.as_bytes()), configuration(self.wanted.as_bytes())) {
+            (Ok(recorded), Ok(wanted)) => contains(&recorded, &wanted) && contains(&wanted, &recorded),
+            _ => false,
+        };
+        let is_old = |index: &usize| !planner.machines[*index].text(path).is_some_and(is_same);
         let old: Vec<_> = spec.node_indexes().filter(is_old).collect();
         let written = old.contains(&lead).then(|| planner.write(lead, path, &self.wanted));
         for index in old.into_iter().filter(|index| *index != lead) {
@@ -138,12 +152,17 @@ impl CibDiff {
 fn find_stale(actual: &Entry<'_>, before: &[Entry<'_>], wanted: &Entry<'_>, stale: &mut Vec<(String, String)>) {
     // New members of a group are added at its end: those that must follow them are added again.
     let group = wanted.find(actual.get("id")).filter(|_| actual.name == "group");
-    let mut members = group.into_iter().flat_map(|group| &group.children).peekable();
+    let mut members =
+        group.into_iter().flat_map(|group| &group.children).filter(|member| member.name == "primitive").peekable();
     for child in &actual.children {
         let id = child.get("id");
         let is_stale = match wanted.find(id) {
             _ if id.is_empty() => false,
-            Some(_) => group.is_some() && members.next_if(|member| member.get("id") == id).is_none(),
+            Some(_) => {
+                group.is_some()
+                    && child.name == "primitive"
+                    && members.next_if(|member| member.get("id") == id).is_none()
+            }
             None => before.iter().any(|before| before.find(id).is_some()),
         };
         if is_stale {
@@ -171,6 +190,12 @@ fn dependents_of<'c>(actual: &'c Entry<'_>, id: &str, is_recreated: bool) -> Vec
     constraints.chain(inner).map(|one| one.get("id")).collect()
 }
 
+/// The ids of all elements in the XML of a part.
+pub(super) fn ids(xml: &str) -> Vec<String> {
+    let Ok(part) = configuration(xml.as_bytes()) else { return Vec::new() };
+    part.tree().iter().map(|entry| entry.get("id").to_owned()).filter(|id| !id.is_empty()).collect()
+}
+
 /// Merges XML into the CIB, by ids.
 pub(super) fn modify(xml: String) -> Job {
     Job::Run(Argv::new("cibadmin").args(["--modify", "--allow-create", "--xml-pipe"]), Input::Text(xml))
@@ -193,15 +218,16 @@ pub(super) fn wait(planner: &mut Planner<'_>, until: &str, seconds: u64) {
 /// Whether a configuration contains all elements and attributes of `wanted`, whatever else it contains. Elements with an id are
 /// the same if the id is. The members of groups and resource sets must have the same order.
 fn contains(actual: &Entry<'_>, wanted: &Entry<'_>) -> bool {
-    let is_ordered = matches!(wanted.name, "group" | "resource_set");
     let mut from = 0;
     wanted.attributes.iter().all(|(name, value)| actual.attributes.get(*name) == Some(value))
         && wanted.children.iter().all(|child| {
             let is_same = |other: &Entry<'_>| {
                 other.name == child.name && other.attributes.get("id") == child.attributes.get("id")
             };
-            let Some(index) = actual.children.iter().skip(from).position(is_same) else { return false };
-            let found = from + index;
+            let is_ordered = matches!((wanted.name, child.name), ("group", "primitive") | ("resource_set", _));
+            let start = if is_ordered { from } else { 0 };
+            let Some(index) = actual.children.iter().skip(start).position(is_same) else { return false };
+            let found = start + index;
             if is_ordered {
                 from = found + 1;
             }
@@ -217,6 +243,43 @@ pub(super) fn escape(text: &str) -> String {
 /// A constraint that keeps a resource off a node. `more`: other attributes, each after a space.
 pub(super) fn ban(id: &str, resource: &str, node: &str, more: &str) -> String {
     format!("<rsc_location id=\"{id}\" rsc=\"{resource}\" node=\"{node}\" score=\"-INFINITY\"{more}/>\n")
+}
+
+/// After this many failures on a node, a service moves.
+const MIGRATION_THRESHOLD: u32 = 3;
+
+/// After this many seconds without a new one, the failures of a resource are forgotten.
+const FAILURE_TIMEOUT: u32 = 900;
+
+/// The `migration-threshold` of a resource; `None`: hatui sets none.
+pub(super) fn migration_threshold(planner: &Planner<'_>, id: &str) -> Option<u32> {
+    let default = || Some(MIGRATION_THRESHOLD).filter(|_| takes_default(planner, id, "migration-threshold"));
+    planner.spec.failover.migration_threshold.or_else(default)
+}
+
+/// The meta attributes with which a resource recovers from failures. `moves`: whether it leaves a node on which it keeps failing.
+pub(super) fn failure_settings(planner: &Planner<'_>, id: &str, moves: bool) -> String {
+    let default = || Some(FAILURE_TIMEOUT).filter(|_| takes_default(planner, id, "failure-timeout"));
+    let timeout = planner
+        .spec
+        .failover
+        .failure_timeout
+        .or_else(default)
+        .map(|seconds| ("failure-timeout", format!("{seconds}s")));
+    let threshold =
+        migration_threshold(planner, id).filter(|_| moves).map(|count| ("migration-threshold", count.to_string()));
+    let settings: Vec<_> = threshold.into_iter().chain(timeout).collect();
+    let set = format!("{id}.failover");
+    let pairs = pairs(&set, settings.iter().map(|(name, value)| (*name, value.as_str())));
+    if pairs.is_empty() { pairs } else { format!("<meta_attributes id=\"{set}\">\n{pairs}</meta_attributes>\n") }
+}
+
+/// Whether a resource gets hatui's default for a meta attribute: not if the operator has set it there, or for all resources.
+fn takes_default(planner: &Planner<'_>, id: &str, name: &str) -> bool {
+    let (cib, own) = (planner.cib(), format!("{id}.failover-{name}"));
+    let places = cib.all("rsc_defaults").into_iter().chain(cib.find(id));
+    let mut pairs = places.flat_map(|place| &place.children).flat_map(|set| &set.children);
+    planner.upgrades() && !pairs.any(|pair| pair.name == "nvpair" && pair.get("name") == name && pair.get("id") != own)
 }
 
 /// The names and values of a set. Their ids are those that Pacemaker's own tools give.

@@ -11,7 +11,7 @@ pub(super) fn assign_numbers(known: &[Option<u32>], first: u32, taken: &[u32]) -
     known.iter().map(|number| number.or_else(|| free.next()).unwrap_or_default()).collect()
 }
 
-/// The file for a cluster. Nodes keep the numbers that they have, also if their order in the cluster file changes.
+/// The file for a cluster. Nodes keep their numbers and their order, whatever that of the cluster file is.
 pub(super) fn text(spec: &Spec, inventory: &Inventory<'_>) -> String {
     let transport = if spec.corosync.udpu {
         "transport: udpu"
@@ -27,7 +27,10 @@ pub(super) fn text(spec: &Spec, inventory: &Inventory<'_>) -> String {
     let number = |name: &str| files.iter().find_map(|file| file.of_node(name, "nodeid")?.parse().ok());
     let known: Vec<_> = spec.nodes.iter().map(|node| number(&node.name)).collect();
     let taken: Vec<_> = files.iter().flat_map(|file| file.names()).filter_map(number).collect();
-    for (node, number) in spec.nodes.iter().zip(assign_numbers(&known, 1, &taken)) {
+    let mut nodes: Vec<_> = spec.nodes.iter().zip(assign_numbers(&known, 1, &taken)).collect();
+    let position = |name: &str| files.first()?.names().position(|own| own == name);
+    nodes.sort_by_key(|(node, _)| position(&node.name).unwrap_or(usize::MAX));
+    for (node, number) in nodes {
         let _ = write!(
             text,
             "\tnode {{\n\t\tname: {}\n\t\tnodeid: {number}\n\t\tring0_addr: {}\n",

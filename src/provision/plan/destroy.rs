@@ -1,6 +1,6 @@
 //! Removes what hatui made. Data stays, unless its volume is named.
 
-use super::{Level, Phase, Planner, cluster, machines, qdevice, restart, sbd};
+use super::{Level, Phase, Planner, cluster, identity, machines, qdevice, restart, sbd};
 use crate::provision::inventory::{MachineInventory, NodeRecord, RECORD, RecordedDisk};
 use crate::provision::{Disk, ExpectedDisk, Input, Job, MachineId, Module, ModuleSource, Probe, os};
 use crate::wire::Argv;
@@ -21,6 +21,9 @@ pub(super) fn steps(planner: &mut Planner<'_>, delete: &[String]) {
     let volumes: Vec<_> = spec.volume_names().collect();
     if let Some(name) = delete.iter().find(|name| !volumes.contains(&name.as_str())) {
         planner.check(Level::Refused, None, format!("no volume {name}"), format!("use {}", volumes.join(" or ")));
+    }
+    if !machines::check_hosts_readable(planner) || !identity::check(planner) {
+        return;
     }
     let mut own: Vec<_> = spec
         .node_indexes()
@@ -69,18 +72,16 @@ fn checked_record<'a>(planner: &mut Planner<'a>, node_index: usize) -> Option<&'
     let node = Some(spec.nodes[node_index].name.as_str());
     let machine = match &facts.nodes[node_index] {
         Probe::Read(_) => planner.inventory.node(node_index)?,
-        Probe::Absent if spec.machines.is_some() => return None,
+        Probe::Absent | Probe::Unread(_) if spec.machines.is_some() => {
+            machines::check_silent(planner, node_index);
+            return None;
+        }
         Probe::Absent => {
             planner.check(Level::Unread, node, "off", "turn it on");
             return None;
         }
         Probe::Unread(why) => {
-            let off = spec
-                .machines
-                .as_ref()
-                .map(|_| format!("; or turn it off: virsh destroy {}", spec.nodes[node_index].name));
-            let fix = format!("repair the connection, then try again{}", off.unwrap_or_default());
-            planner.check(Level::Unread, node, why.as_str(), fix);
+            planner.check(Level::Unread, node, why.as_str(), "repair the connection, then try again");
             return None;
         }
     };

@@ -149,7 +149,7 @@ impl<'a> PlannedDevice<'a> {
     }
 
     /// Its resource in the CIB.
-    fn xml(&self, is_delayed: bool) -> String {
+    fn xml(&self, planner: &Planner<'_>, is_delayed: bool) -> String {
         let Self { id, agent, target, .. } = self;
         let delay = format!("{RANDOM_DELAY}s");
         let own =
@@ -157,6 +157,7 @@ impl<'a> PlannedDevice<'a> {
         let own = own.filter(|(name, _)| !self.parameters.contains_key(name));
         let parameters = self.parameters.iter().map(|(name, value)| (*name, value.as_str()));
         let pairs = cib::pairs(&format!("{id}-instance_attributes"), parameters.chain(own));
+        let recovery = cib::failure_settings(planner, id, false);
         let provides = cib::pairs(&format!("{id}-unfencing"), [("provides", "unfencing")]);
         let meta = if self.is_fabric {
             format!("<meta_attributes id=\"{id}-unfencing\">\n{provides}</meta_attributes>\n")
@@ -167,7 +168,7 @@ impl<'a> PlannedDevice<'a> {
             r#"<primitive id="{id}" class="stonith" type="{agent}">
 <instance_attributes id="{id}-instance_attributes">
 {pairs}</instance_attributes>
-{meta}<operations>
+{meta}{recovery}<operations>
 <op id="{id}-start-0" name="start" interval="0" timeout="120s"/>
 <op id="{id}-monitor-120s" name="monitor" interval="120s" timeout="120s"/>
 </operations>
@@ -178,7 +179,8 @@ impl<'a> PlannedDevice<'a> {
 }
 
 /// The options of the cluster and the fence devices, as a part of the CIB.
-fn configuration(spec: &Spec, devices: &[PlannedDevice<'_>]) -> String {
+fn configuration(planner: &Planner<'_>, devices: &[PlannedDevice<'_>]) -> String {
+    let spec = planner.spec;
     let mut times = Vec::from_iter(spec.is_pair().then_some(("priority-fencing-delay", PRIORITY_DELAY)));
     if let Some(sbd) = &spec.sbd {
         times.push(("stonith-timeout", timeout(spec)));
@@ -193,7 +195,7 @@ fn configuration(spec: &Spec, devices: &[PlannedDevice<'_>]) -> String {
     let (mut resources, mut constraints, mut levels) = (String::new(), String::new(), String::new());
     for level in devices.chunk_by(|one, other| (one.target, one.level) == (other.target, other.level)) {
         for (position, device @ PlannedDevice { id, target, .. }) in level.iter().enumerate() {
-            resources += &device.xml(spec.is_pair() && position == 0);
+            resources += &device.xml(planner, spec.is_pair() && position == 0);
             constraints.extend((!device.is_fabric).then(|| cib::ban(&format!("{id}-elsewhere"), id, target, "")));
         }
         let PlannedDevice { target, level: index, .. } = level[0];
@@ -228,6 +230,18 @@ fn configuration(spec: &Spec, devices: &[PlannedDevice<'_>]) -> String {
     )
 }
 
+/// The devices of all nodes; `None`: the address of a libvirt host is unknown.
+fn all_devices<'a>(planner: &Planner<'a>) -> Option<Vec<PlannedDevice<'a>>> {
+    let by_node: Option<Vec<_>> =
+        planner.spec.node_indexes().map(|index| devices(planner.spec, planner.facts, index)).collect();
+    Some(by_node?.into_iter().flatten().collect())
+}
+
+/// The ids that the fence devices have in the CIB.
+pub(super) fn ids(planner: &Planner<'_>) -> Vec<String> {
+    cib::ids(&configuration(planner, &all_devices(planner).unwrap_or_default()))
+}
+
 fn level_xml(target: &str, index: u8, ids: &str) -> String {
     format!(r#"<fencing-level id="level-{index}-of-{target}" target="{target}" index="{index}" devices="{ids}"/>"#)
         + "\n"
@@ -237,14 +251,13 @@ fn level_xml(target: &str, index: u8, ids: &str) -> String {
 /// `None`: the address of a libvirt host is unknown.
 pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
     let spec = planner.spec;
-    let all: Vec<_> = spec
-        .node_indexes()
-        .map(|index| devices(spec, planner.facts, index))
-        .collect::<Option<Vec<_>>>()?
-        .into_iter()
-        .flatten()
-        .collect();
-    let change = cib::CibDiff::of(planner, "fencing", configuration(spec, &all));
+    let all = all_devices(planner)?;
+    let mut seen = std::collections::BTreeSet::new();
+    if let Some(id) = ids(planner).into_iter().find(|id| !seen.insert(id.clone())) {
+        let what = format!("two fence devices need the id {id} in the CIB");
+        planner.check(Level::Refused, None, what, "choose another name for the node or the device");
+    }
+    let change = cib::CibDiff::of(planner, "fencing", configuration(planner, &all));
     if spec.fences_by_host() {
         trust_hosts(planner);
     }

@@ -7,6 +7,17 @@ impl Planner<'_> {
     /// Writes a text file that everybody may read, unless the node has it. A file that somebody changed is reported, and one that
     /// hatui did not write is refused.
     pub(super) fn ensure_file(&mut self, node_index: usize, path: &str, text: &str) -> Option<usize> {
+        self.ensure_file_with_mode(node_index, path, text, 0o644)
+    }
+
+    /// [`Self::ensure_file`] with other permissions.
+    pub(super) fn ensure_file_with_mode(
+        &mut self,
+        node_index: usize,
+        path: &str,
+        text: &str,
+        mode: u32,
+    ) -> Option<usize> {
         let spec = self.spec;
         let node = Some(spec.nodes[node_index].name.as_str());
         match self.machines[node_index].files.get(path).cloned() {
@@ -22,7 +33,9 @@ impl Planner<'_> {
             }
             _ => {}
         }
-        Some(self.write(node_index, path, text))
+        self.machines.write_file(node_index, path, Some(text));
+        let job = Job::Write { path: path.to_owned(), mode, content: Input::Text(text.to_owned()) };
+        Some(self.step(MachineId::Node(node_index), format!("write {path}"), job, 1))
     }
 
     /// Writes a text file that everybody may read, whatever is there.

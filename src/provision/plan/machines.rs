@@ -8,20 +8,26 @@ mod domain;
 mod fencing;
 mod installer;
 mod iso;
+mod layers;
+mod ownership;
 mod removal;
 mod seed;
+mod set_aside;
+mod storage;
 
 use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
-use std::path::Path;
 
 pub(super) use checks::check_hosts_readable;
 pub(super) use domain::serial;
+pub(super) use ownership::{check_addresses, check_silent, cluster_id};
 pub(super) use removal::{discard, facts_without, remove_all, remove_node};
+pub(super) use set_aside::delete_set_aside;
 
 use super::files::marker_path;
-use super::{Level, Planner, Section};
+use super::{Planner, Section, identity};
+use crate::provision::facts::DomainDetails;
 use crate::provision::os::{INSTALLER_PACKAGES, Image, Os};
 use crate::provision::{
     Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Net, Node, Spec, Unit, Volume,
@@ -48,6 +54,15 @@ struct Guest<'a> {
     host_key: &'a str,
 }
 
+/// The disk of a machine for a volume.
+struct DataDisk<'a> {
+    volume: &'a Volume,
+    /// `vdb`.
+    device: String,
+    /// Whether it is in the definition of the machine, or will be with that.
+    is_attached: bool,
+}
+
 impl<'a> Guest<'a> {
     /// `None`: there is no host, or it could not be read.
     fn of(spec: &'a Spec, facts: &'a Facts, node: &'a Node) -> Option<Self> {
@@ -65,24 +80,28 @@ impl<'a> Guest<'a> {
         self.domain.is_some_and(|domain| domain.running)
     }
 
-    /// The volumes of which it has a copy, each with its device and whether it is attached there.
-    fn disks(&self) -> Vec<(&'a Volume, String, bool)> {
-        let attached = self.domain.filter(|_| self.is_made).map(|domain| domain.disks.clone()).unwrap_or_default();
-        let mut free = ('b'..'z').map(|letter| format!("vd{letter}")).filter(|device| !attached.contains_key(device));
+    /// What its metadata has beyond the name of the cluster; `None`: unknown, or it is not of this cluster.
+    fn details(&self) -> Option<&'a DomainDetails> {
+        self.domain.and(self.host.details.domains.get(self.name))
+    }
+
+    /// The disks for the volumes of which it has a copy.
+    fn disks(&self) -> Vec<DataDisk<'a>> {
+        let is_used =
+            |device: &String| self.is_made && self.domain.is_some_and(|domain| domain.disks.contains_key(device));
+        let mut free = ('b'..'z').map(|letter| format!("vd{letter}")).filter(|device| !is_used(device));
         let index = self.spec.nodes.iter().position(|node| node.name == self.name);
-        let with_device = |volume: &'a Volume| match attached
-            .iter()
-            .find(|(_, file)| **file == pool::data(self.name, &volume.name))
-        {
-            Some((device, _)) => Some((volume, device.clone(), true)),
-            None => Some((volume, free.next()?, !self.is_made)),
-        };
-        index.into_iter().flat_map(|index| self.spec.volumes_on(index)).filter_map(with_device).collect()
+        let disk =
+            |volume: &'a Volume| match self.device_of(&pool::data(self.name, &volume.name)).filter(|_| self.is_made) {
+                Some(device) => Some(DataDisk { volume, device: device.to_owned(), is_attached: true }),
+                None => Some(DataDisk { volume, device: free.next()?, is_attached: !self.is_made }),
+            };
+        index.into_iter().flat_map(|index| self.spec.volumes_on(index)).filter_map(disk).collect()
     }
 
     /// Whether hatui made a data disk in the pool: this machine has it, or is about to get it.
     fn owns(&self, file: &str) -> bool {
-        self.domain.is_some_and(|domain| domain.disks.values().any(|own| own == file)) || self.is_attaching(file)
+        self.device_of(file).is_some() || self.is_attaching(file)
     }
 
     /// Whether the host has the marker file that shows who owns a new disk until it is attached.
@@ -124,6 +143,17 @@ pub fn host_key<'a>(spec: &'a Spec, facts: &'a Facts, node: &'a Node) -> Option<
 /// Whether hatui makes the machine of a node, and its first boot is not complete.
 pub fn is_new_machine(spec: &Spec, facts: &Facts, node: &Node) -> bool {
     Guest::of(spec, facts, node).is_some_and(|guest| guest.is_new)
+}
+
+/// Whether hatui has made the machine of a node.
+pub(super) fn is_made(spec: &Spec, facts: &Facts, node: &Node) -> bool {
+    Guest::of(spec, facts, node).is_some_and(|guest| guest.is_made)
+}
+
+/// Whether a data disk of the machine of a node exists.
+pub(super) fn has_data(spec: &Spec, facts: &Facts, node: &Node) -> bool {
+    let exists = |host: &Host, volume: &str| host.volumes.contains_key(&pool::data(&node.name, volume));
+    facts.host(node.host).is_some_and(|host| spec.volume_names().any(|volume| exists(host, volume)))
 }
 
 /// Whether a machine was set up before and cannot be read now, because it is off. The later phases need its report.
@@ -242,7 +272,7 @@ fn make(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_>) -> Opti
             planner,
             "define the machine",
             virsh(&["define", "/dev/stdin"]),
-            Input::Text(domain::xml(guest, true)),
+            Input::Text(domain::xml(guest, &identity::id(planner), true)),
         );
         // Else the service stays down after a power cut of the host.
         guest.step(planner, "start it when its host boots", &["autostart", name]);
@@ -254,102 +284,15 @@ fn make(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_>) -> Opti
         let argv = virsh(&["vol-upload", "--pool", &machines.pool, &seed, "/dev/stdin"]);
         guest.step_with(planner, "write its name, address and ssh keys to that disk", argv, Input::Hidden(content));
     }
-    for (volume, device, is_attached) in guest.disks() {
-        planner
-            .section(Section::Storage, |planner| data_disk(planner, node_index, guest, (volume, &device, is_attached)));
+    for disk in guest.disks() {
+        planner.section(Section::Storage, |planner| storage::data_disk(planner, node_index, guest, &disk));
     }
     if !guest.is_made {
-        let (argv, input) = system_disk(machines, &pool::system(name));
-        guest.step_with(planner, "create the system disk from the image", argv, input);
+        storage::system_disk(planner, guest);
+    } else if planner.facts.nodes[node_index].read().is_some() {
+        guest.record_identity(planner);
     }
     (!guest.is_running()).then(|| guest.step(planner, "start the machine", &["start", name]))
-}
-
-/// Creates, attaches or enlarges the disk of a volume.
-fn data_disk(
-    planner: &mut Planner<'_>,
-    node_index: usize,
-    guest: &Guest<'_>,
-    (volume, device, is_attached): (&Volume, &str, bool),
-) {
-    let (name, file, wanted) = (&volume.name, pool::data(guest.name, &volume.name), expected_disk(volume, device));
-    let size = guest.host.volumes.get(&file);
-    let mut is_marked = guest.is_attaching(&file);
-    if size.is_none() {
-        if !is_attached && !core::mem::replace(&mut is_marked, true) {
-            let (path, text) = (marker_path(&file), "hatui provision apply attaches this disk.\n");
-            planner.step(
-                MachineId::Host(guest.node.host),
-                format!("{}: write {path}", guest.name),
-                Job::text(&path, text),
-                1,
-            );
-        }
-        let create = ["vol-create-as", &guest.machines.pool, &file, &wanted.size.to_string(), "--format", "qcow2"];
-        guest.step(planner, &format!("create the disk for {name}"), &create);
-    }
-    let is_read = planner.facts.nodes[node_index].read().is_some();
-    if !is_attached {
-        let path = format!("{}/{file}", guest.host.pool);
-        let attach = [
-            "attach-disk",
-            guest.name,
-            &path,
-            device,
-            "--subdriver",
-            "qcow2",
-            "--serial",
-            &wanted.serial,
-            "--persistent",
-        ];
-        let attached = guest.step(planner, &format!("attach the disk for {name}"), &attach);
-        if is_read {
-            let job = Job::Await(Duration::from_mins(1), Argv::new("test").args(["-e", &wanted.link]));
-            let found = planner.step(MachineId::Node(node_index), format!("wait for the disk for {name}"), job, 2);
-            planner.after(found, &[attached]);
-            planner.machines.attach_disk(node_index, wanted);
-        }
-    } else if size.is_some_and(|size| *size < wanted.size) && is_read {
-        // While DRBD is down, its metadata would not be found on the larger disk.
-        let is_known = |disk: &&Disk| disk.serial == wanted.serial && (disk.is_free() || !disk.used.is_empty());
-        if let Some(disk) = planner.machines[node_index].disks.iter().find(is_known) {
-            let larger = Disk { size: wanted.size, ..disk.clone() };
-            planner.machines.change_disk(node_index, larger);
-            guest.step(
-                planner,
-                &format!("enlarge the disk for {name}"),
-                &["blockresize", guest.name, device, &format!("{}B", wanted.size)],
-            );
-        }
-    } else if let Some(size) = size.filter(|size| **size > wanted.size + (1 << 20)) {
-        let what = format!("the disk for {name} keeps its {}: volumes do not shrink", super::disks::gib(*size));
-        planner.check(Level::Note, Some(guest.name), what, "");
-    }
-    if is_marked {
-        guest.clear_marker(planner, &file);
-    }
-}
-
-/// The system disk stores what differs from the image.
-fn system_disk(machines: &Machines, volume: &str) -> (Argv, Input) {
-    let Machines { image, disk, pool, .. } = machines;
-    let is_raw = Path::new(image).extension().is_some_and(|ending| ending == "raw");
-    let format = if is_raw { "raw" } else { "qcow2" };
-    if !image.starts_with('/') {
-        let (size, backing) = (disk.to_string(), ["--backing-vol", image, "--backing-vol-format", format]);
-        let argv = virsh(&["vol-create-as", pool, volume, &size, "--format", "qcow2"]).args(backing);
-        return (argv, Input::Empty);
-    }
-    let xml = format!(
-        r#"<volume>
-  <name>{volume}</name>
-  <capacity>{disk}</capacity>
-  <target><format type="qcow2"/></target>
-  <backingStore><path>{image}</path><format type="{format}"/></backingStore>
-</volume>
-"#
-    );
-    (virsh(&["vol-create", pool, "/dev/stdin"]), Input::Text(xml))
 }
 
 /// Deletes the disk for the first boot, which contains the private host key. Returns the last step.
@@ -358,8 +301,8 @@ fn end_first_boot(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_
     let seconds = if guest.host.kvm { 10 } else { 60 };
     let booted = planner.step(MachineId::Node(node_index), "wait for the end of its first boot", done, seconds);
     let description = "define the machine without the disk for its first boot";
-    let defined =
-        guest.step_with(planner, description, virsh(&["define", "/dev/stdin"]), Input::Text(domain::xml(guest, false)));
+    let xml = domain::xml(guest, &identity::id(planner), false);
+    let defined = guest.step_with(planner, description, virsh(&["define", "/dev/stdin"]), Input::Text(xml));
     planner.after(defined, &[booted]);
     let delete = ["vol-delete", "--pool", &guest.machines.pool, &pool::seed(guest.name)];
     guest.step(planner, "delete that disk, which contains the ssh host key", &delete)

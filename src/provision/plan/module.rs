@@ -92,13 +92,14 @@ pub(super) fn build(planner: &mut Planner<'_>) {
             planner.check(Level::Warning, Some(&spec.nodes[index].name), what, "use a release: `tarball` under [drbd]");
         }
         run(planner, index, format!("fetch the source of DRBD {version}"), &[verb, version, from, pin], 20);
+        let seconds = planner.compute_time(index, 180);
         for (kernel, _) in lacking {
             run(
                 planner,
                 index,
                 format!("build DRBD {version} for the kernel {kernel}"),
                 &["build", version, kernel],
-                180,
+                seconds,
             );
         }
     }
@@ -112,7 +113,8 @@ pub(super) fn load(planner: &mut Planner<'_>) {
         let machine = planner.machines[index].clone();
         let missing: Vec<_> = missing(spec, &machine).into_iter().map(str::to_owned).collect();
         if !missing.is_empty() {
-            planner.step(MachineId::Node(index), format!("install DRBD {version}"), Job::Install(missing), 180);
+            let seconds = planner.compute_time(index, 180);
+            planner.step(MachineId::Node(index), format!("install DRBD {version}"), Job::Install(missing), seconds);
         }
         let is_built = !matches!(source, ModuleSource::Packages(_));
         for (kernel, _) in

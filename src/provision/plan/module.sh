@@ -5,6 +5,7 @@
 #   drbd-module build VERSION KERNEL           builds it
 #   drbd-module install VERSION KERNEL         installs it; dkms does both for each later kernel
 #   drbd-module load VERSION                   loads it instead of the present one
+#   drbd-module check DISK                     fails if the metadata of DRBD 8.4 records changes that the peer lacks
 #   drbd-module convert DISK                   converts internal metadata from DRBD 8.4 to 9
 set -euo pipefail
 # Where dkms has its key on Ubuntu, and on Debian.
@@ -51,9 +52,16 @@ download() { # VERSION PACKAGE...
 }
 
 build() { # VERSION KERNEL
-  compgen -G "/var/lib/dkms/drbd/$1/$2/*/module/drbd.ko*" >/dev/null || dkms build "drbd/$1" -k "$2" ||
-    die "build failed: see /var/lib/dkms/drbd/$1/build/make.log"
+  compgen -G "/var/lib/dkms/drbd/$1/$2/*/module/drbd.ko*" >/dev/null || dkms build "drbd/$1" -k "$2" || explain "$1"
   is_trusted
+}
+
+# Ends with the errors in the log of a build, the first one last: it is the cause of the others.
+explain() { # VERSION
+  local log=/var/lib/dkms/drbd/$1/build/make.log errors
+  errors=$(grep -a -m 8 -iE '(error|fatal)[: ]|not found|no such file|no space' "$log" || tail -n 8 "$log") || true
+  printf '%s\n' "$log:" "$errors"
+  die "build failed: ${errors%%$'\n'*}"
 }
 
 # Whether the kernel loads what dkms builds.
@@ -81,10 +89,16 @@ load() { # VERSION
   [[ $1 != 9.* ]] || modprobe drbd_transport_tcp
 }
 
+check() { # DISK
+  local bitmap consistent primary
+  IFS=: read -r _ bitmap _ _ consistent _ primary _ < <(drbdmeta 1000000 v08 "$1" internal get-gi)
+  [[ $bitmap = 0000000000000000 && $consistent$primary = 10 ]] || die "$1 is not equal to the other copy: nothing was converted"
+}
+
 convert() { # DISK
   # On metadata of DRBD 9, the last command would create new metadata: the first one fails there. The minor is not in use.
   drbdmeta 1000000 v08 "$1" internal apply-al
   drbdmeta --force 1000000 v09 "$1" internal create-md 1
 }
 
-case $1 in git | tarball) fetch "$@" ;; download | build | install | load | convert) "$@" ;; *) exit 64 ;; esac
+case $1 in git | tarball) fetch "$@" ;; download | build | install | load | check | convert) "$@" ;; *) exit 64 ;; esac

@@ -1,8 +1,8 @@
 //! The order of the checks and steps that make the machines as the cluster file says.
 
 use super::{
-    Level, Phase, PlanState, Planner, Section, adopted, checks, cluster, fencing, grow, machines, module, qdevice,
-    remove, restart, sbd, service, storage, system,
+    Level, Phase, PlanState, Planner, Section, adopted, alert, checks, cluster, conversion, fencing, grow, identity,
+    machines, module, objections, qdevice, remove, resource_file, restart, sbd, service, storage, system,
 };
 use crate::provision::Volume;
 use crate::provision::inventory::MachineInventory;
@@ -12,7 +12,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         let fix = "use other machines, or describe it: hatui provision adopt --node NAME --node NAME";
         return planner.check(Level::Refused, None, "a cluster that hatui did not make is configured here", fix);
     }
-    if !machines::check_hosts_readable(planner) {
+    if !objections::check(planner) || !machines::check_hosts_readable(planner) || !identity::check(planner) {
         return;
     }
     checks::check(planner);
@@ -38,6 +38,7 @@ fn steps_on_nodes(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     planner.begin(Phase::System);
     system::steps(planner);
+    resource_file::share_secret(planner);
     qdevice::prepare(planner);
     planner.section(Section::Fencing, sbd::prepare);
     planner.section(Section::Network, remove::stop_nodes);
@@ -47,7 +48,9 @@ fn steps_on_nodes(planner: &mut Planner<'_>) {
     let Some(fencing) = planner.section(Section::Network, fencing::prepare) else { return };
     planner.section(Section::Network, |planner| {
         module::build(planner);
+        conversion::check(planner);
         restart::stop(planner);
+        conversion::check_after_stop(planner);
         module::load(planner);
     });
     // Pacemaker starts DRBD on a joining node at once, which fails without files, metadata and constraints.
@@ -67,7 +70,10 @@ fn steps_on_nodes(planner: &mut Planner<'_>) {
     });
 
     planner.begin(Phase::Service);
-    planner.section(Section::Service, |planner| service::steps(planner, &last));
+    planner.section(Section::Service, |planner| {
+        service::steps(planner, &last);
+        alert::steps(planner);
+    });
     // A new copy starts only when the constraints allow it. An old one is given up only after that.
     planner.barrier();
     planner.section(Section::Storage, |planner| {

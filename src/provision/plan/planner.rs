@@ -4,10 +4,15 @@ use core::time::Duration;
 
 use super::builder::PlanBuilder;
 use super::predicted::Predicted;
-use super::{Level, Phase, Plan, PlanState, Request, Section};
+use super::{Level, Phase, Plan, PlanState, Request, Section, Task, identity};
+use crate::model::DrbdName;
 use crate::provision::inventory::{self, Cib, Inventory};
 use crate::provision::os::Os;
 use crate::provision::{Facts, Job, MachineId, Spec};
+use crate::wire::Argv;
+
+/// How many times as long an emulated machine computes.
+const EMULATION_FACTOR: u64 = 6;
 
 pub(super) struct Planner<'a> {
     pub(super) spec: &'a Spec,
@@ -22,6 +27,7 @@ impl<'a> Planner<'a> {
     /// The plan that `build` makes.
     pub(super) fn run(request: &Request, spec: &Spec, facts: &Facts, build: impl FnOnce(&mut Planner<'_>)) -> Plan {
         let inventory = &Inventory::of(facts);
+        let spec = &spec.anchored(inventory);
         let machines = Predicted::new(spec, facts);
         let mut planner = Planner { spec, facts, inventory, request, machines, builder: PlanBuilder::new(spec) };
         build(&mut planner);
@@ -109,7 +115,40 @@ impl<'a> Planner<'a> {
 
     /// Adds a step after all earlier ones at the same place, and returns its index. `seconds`: how long it normally takes.
     pub(super) fn step(&mut self, place: MachineId, description: impl Into<String>, job: Job, seconds: u64) -> usize {
+        if let Job::Run(argv, _) | Job::Erase(_, argv) | Job::Await(_, argv) = &job {
+            self.check_drbd_command(argv);
+        }
         self.builder.step(place, description.into(), job, Duration::from_secs(seconds))
+    }
+
+    /// Refuses a command of DRBD for a volume whose name it reads as other resources.
+    fn check_drbd_command(&mut self, argv: &Argv) {
+        if !["drbdadm", "drbdsetup"].contains(&argv.program()) {
+            return;
+        }
+        let names =
+            argv.arguments().iter().filter(|word| !word.starts_with('-')).map(|word| word.trim_end_matches("/0"));
+        for (name, meaning) in names.filter_map(|name| Some((name, DrbdName::other_meaning(name)?))) {
+            let what = format!("`{argv}` would not act on the volume {name} alone: {meaning}");
+            self.check(
+                Level::Refused,
+                None,
+                what,
+                "do this step by hand, or move the data to a volume with another name",
+            );
+        }
+    }
+
+    /// How long work for the processor of a node takes, if it takes `seconds` on real hardware.
+    pub(super) fn compute_time(&self, node_index: usize, seconds: u64) -> u64 {
+        let host = self.facts.host(self.spec.nodes[node_index].host);
+        let is_emulated = self.machines[node_index].details.is_emulated || host.is_some_and(|host| !host.kvm);
+        if is_emulated { seconds * EMULATION_FACTOR } else { seconds }
+    }
+
+    /// Whether the plan adds what release 0.1.0 did not configure. A failover test takes a cluster of that release as it is.
+    pub(super) fn upgrades(&self) -> bool {
+        self.request.task != Task::Test || identity::recorded_id(self).is_some()
     }
 
     /// Lets a step start only after others.

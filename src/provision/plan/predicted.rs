@@ -27,7 +27,7 @@ impl Predicted {
         Self { nodes: spec.node_indexes().map(machine).collect(), are_resources_stopped: false }
     }
 
-    /// A node gets a file. `text`: `None` if it is secret, or not known yet.
+    /// A node gets a file. `text`: `None` if it is secret, or still unknown.
     pub(super) fn write_file(&mut self, node_index: usize, path: &str, text: Option<&str>) {
         let file = File { text: text.map(str::to_owned), written: Some(String::new()), sum: String::new() };
         self.nodes[node_index].files.insert(path.to_owned(), file);

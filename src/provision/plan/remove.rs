@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Level, Planner, cib, destroy, machines, resource_file, restart, service};
+use super::{Level, Planner, cib, destroy, identity, machines, resource_file, restart, service};
 use crate::provision::inventory::{CorosyncConf, MachineInventory, NodeRecord};
 use crate::provision::{Job, Machine, MachineId};
 
@@ -38,6 +38,8 @@ pub(super) fn own_machine<'a>(
     let (spec, machine) = (planner.spec, planner.inventory.machine(MachineId::Leaving(index))?);
     let record =
         machine.record.as_ref().filter(|record| record.cluster == spec.name && record.node == spec.leaving[index].name);
+    let record = record
+        .filter(|record| record.id.as_deref().zip(identity::recorded_id(planner)).is_none_or(|(own, id)| own == id));
     Some((machine, record?))
 }
 

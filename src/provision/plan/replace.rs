@@ -1,7 +1,7 @@
 //! A dead node on a new machine or disk. The ordinary plan does that; this checks that no data is lost, and removes the old
 //! virtual machine.
 
-use super::{Level, Planner, Request, Step, Task, machines};
+use super::{Level, Planner, Request, Step, Task, identity, machines};
 use crate::provision::Input;
 use crate::provision::inventory::MachineInventory;
 
@@ -13,6 +13,9 @@ pub(super) fn steps(planner: &mut Planner<'_>, name: &str) -> bool {
         planner.check(Level::Refused, None, format!("no node {name}"), fix);
         return true;
     };
+    if !identity::check(planner) {
+        return true;
+    }
     for other in spec.node_indexes().filter(|other| *other != index) {
         let Some(machine) = planner.inventory.node(other) else {
             let what = format!("cannot be read: the newest data may be on {name}");
@@ -44,8 +47,13 @@ pub(super) fn steps(planner: &mut Planner<'_>, name: &str) -> bool {
         for check in next.checks.into_iter().filter(|check| check.level <= Level::Refused) {
             planner.check(check.level, check.node.as_deref(), check.what, check.fix);
         }
+        let what = format!(
+            "then it is built again in {} steps; its old data is deleted when the resync has ended",
+            next.steps.len()
+        );
+        planner.check(Level::Note, Some(name), what, "");
     }
-    !planner.plan().checks.is_empty() || !planner.plan().steps.is_empty()
+    planner.is_refused() || !planner.plan().steps.is_empty()
 }
 
 /// Why the other node cannot replace the data of a dead one, and the fix.
@@ -61,7 +69,7 @@ fn obstacle(planner: &Planner<'_>, volume: &str, found: &MachineInventory<'_>, d
     if machine.cib.is_none() || machine.online.is_empty() {
         return Some(("Pacemaker does not run".to_owned(), "systemctl start pacemaker".to_owned()));
     }
-    if let Some(reason) = dead_copy_obstacle(found, volume, dead) {
+    if let Some(reason) = dead_copy_obstacle(planner, found, volume, dead) {
         return Some(reason);
     }
     // Pacemaker promotes the other copy only after it has fenced the dead node. A virtual machine is checked on its host.
@@ -74,11 +82,27 @@ fn obstacle(planner: &Planner<'_>, volume: &str, found: &MachineInventory<'_>, d
     None
 }
 
-/// Why Pacemaker on a machine still relies on the copy of a dead node, and the fix.
-pub(super) fn dead_copy_obstacle(machine: &MachineInventory<'_>, volume: &str, dead: &str) -> Option<(String, String)> {
+/// Why the copy on a machine is not shown to have all writes of a dead node, and the fix.
+pub(super) fn dead_copy_obstacle(
+    planner: &Planner<'_>,
+    machine: &MachineInventory<'_>,
+    volume: &str,
+    dead: &str,
+) -> Option<(String, String)> {
     if machine.report.unclean.iter().any(|name| name == dead) {
         let fix = format!("wait until it is fenced; if that fails and it is off: stonith_admin --confirm {dead}");
         return Some((format!("{dead} is UNCLEAN: not proved to be off"), fix));
+    }
+    // With a quorum there is no constraint, and an old copy boots as UpToDate. But only a current one becomes Primary.
+    let has_quorum =
+        machine.resource(volume).is_some_and(|file| file.option("quorum").is_some() && file.disk(dead).is_some());
+    let is_served =
+        planner.inventory.nodes().any(|node| node.report.name != dead && node.report.replica(volume).is_primary());
+    if has_quorum && !is_served && planner.manages(volume) {
+        let what = format!("{volume} is Primary on no node: the newest data may be on {dead}");
+        let lose =
+            format!("drbdsetup resource-options {volume} --quorum=off; after the resync: drbdadm adjust {volume}");
+        return Some((what, format!("start that node with its old disk; to lose its latest writes: {lose}")));
     }
     let id = format!("drbd-fence-by-handler-{volume}-");
     machine.cib.pins(volume, dead).then(|| {

@@ -1,6 +1,6 @@
 //! What is asked of the planner, and the one way from there to a plan.
 
-use super::{Check, Plan, Planner, Workstation, adopted, erase, machines, phases, record, workstation};
+use super::{Check, Plan, Planner, Workstation, adopted, erase, gaps, machines, phases, record, workstation};
 use crate::provision::{Erasure, Facts, Spec};
 
 /// The inputs of a plan besides the cluster file and the facts.
@@ -50,6 +50,7 @@ impl Request {
     fn build(&self, spec: &Spec, facts: &Facts, build: impl FnOnce(&mut Planner<'_>)) -> Plan {
         Planner::run(self, spec, facts, |planner| {
             if record::check_versions(planner) {
+                gaps::report(planner);
                 build(planner);
             }
         })
@@ -72,7 +73,7 @@ pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
     let plan = Request::of(Task::Replace(name.to_owned())).build(spec, facts, |planner| {
         super::replace::steps(planner, name);
     });
-    (plan != Plan::default()).then_some(plan)
+    (plan.is_refused() || !plan.steps.is_empty()).then_some(plan)
 }
 
 /// The steps that remove a cluster. `delete`: the volumes whose data is deleted too. Nothing is left to do when they ended.

@@ -1,51 +1,22 @@
 //! Writes the file of a DRBD resource.
 
 use core::fmt::Write as _;
-use core::net::SocketAddr;
+use core::net::{IpAddr, SocketAddr};
 
 use super::Planner;
 use super::corosync_conf::assign_numbers;
-use crate::provision::Volume;
+use crate::model::DrbdName;
+use crate::provision::inventory::ConfiguredResource;
+use crate::provision::{Node, Volume};
 
 /// The TCP port of the volume with the minor 0.
 const PORT: u32 = 7788;
 
-/// Fencing with DRBD 8.4 and 9, and the quorum that replaces it from three votes on.
-const HANDLERS_8: &str = r#"    net {
-        protocol   C;
-        verify-alg sha256;
-    }
-    disk {
-        fencing resource-and-stonith;
-    }
-    handlers {
-        fence-peer          "bash /etc/hatui/crm-fence-peer.sh";
-        after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";
-    }
-"#;
-const HANDLERS_9: &str = r#"    options {
-        auto-promote no;
-    }
-    net {
-        protocol   C;
-        verify-alg sha256;
-        fencing    resource-and-stonith;
-    }
-    handlers {
-        fence-peer   "bash /etc/hatui/crm-fence-peer.9.sh";
-        unfence-peer "/usr/lib/drbd/crm-unfence-peer.9.sh";
-    }
-"#;
-const QUORUM: &str = "    options {
-        auto-promote no;
-        quorum       majority;
-        on-no-quorum io-error;
-    }
-    net {
-        protocol   C;
-        verify-alg sha256;
-    }
-";
+/// The secret of the cluster for DRBD, on each node.
+const SECRET_FILE: &str = "/etc/hatui/drbd-secret";
+
+/// What stands for the secret in the text of a resource file. The programs on the node put it in, and take it out again.
+const SECRET_MARK: &str = "(in /etc/hatui/drbd-secret)";
 
 /// The path of the file that hatui writes for a volume.
 pub(super) fn path(volume: &str) -> String {
@@ -76,28 +47,106 @@ pub(super) fn device(planner: &Planner<'_>, volume: &Volume) -> String {
     format!("/dev/drbd{}", minor(planner, volume))
 }
 
-/// The resource file, which is the same on all nodes. `disks`: those of the copies, in their order.
-pub(super) fn text(planner: &Planner<'_>, volume: &Volume, disks: &[&str], is_drbd9: bool) -> String {
-    let nodes: Vec<_> = volume.members().into_iter().map(|index| &planner.spec.nodes[index]).collect();
-    let options = match (is_drbd9, nodes.len()) {
-        (false, _) => HANDLERS_8,
-        (true, 2) => HANDLERS_9,
-        (true, _) => QUORUM,
+/// Gives all nodes the same secret.
+pub(super) fn share_secret(planner: &mut Planner<'_>) {
+    if planner.upgrades() {
+        planner.share(SECRET_FILE, 0o600, &planner.facts.fresh.drbd_secret());
+    }
+}
+
+/// Whether the file of a volume may get what release 0.1.0 did not write. `drbdadm adjust all` would change other resources.
+fn is_upgraded(planner: &Planner<'_>, volume: &Volume) -> bool {
+    planner.upgrades() && DrbdName::other_meaning(&volume.name).is_none()
+}
+
+/// The permissions of the file.
+pub(super) fn mode(text: &str) -> u32 {
+    if text.contains(SECRET_MARK) { 0o600 } else { 0o644 }
+}
+
+/// The address at which a node replicates a volume. With two links it is the second: the copies stay equal if the card for the
+/// clients fails, so that the service can move.
+fn address(planner: &Planner<'_>, volume: &Volume, node: &Node) -> IpAddr {
+    let (spec, file) = (planner.spec, planner.inventory.resources(&volume.name).next());
+    let is_on_first =
+        file.is_some_and(|file| spec.nodes.iter().any(|own| file.address(&own.name) == Some(own.address)));
+    // With a quorum, the loss of the first network moves the service anyway, and changing the addresses would cost the quorum.
+    let stays = is_on_first && (volume.members().len() > 2 || file.is_some_and(|file| file.hosts().count() > 2));
+    let uses_link = spec.failover.replicates_over_link && is_upgraded(planner, volume) && !stays;
+    node.link.filter(|_| uses_link).unwrap_or(node.address)
+}
+
+/// The address and the port at which a node replicates a volume.
+pub(super) fn endpoint(planner: &Planner<'_>, volume: &Volume, node: &Node) -> SocketAddr {
+    SocketAddr::new(address(planner, volume, node), u16::try_from(PORT + minor(planner, volume)).unwrap_or_default())
+}
+
+/// Whether a volume that exists gets other addresses.
+pub(super) fn changes_network(planner: &Planner<'_>, volume: &Volume) -> bool {
+    let differs = |file: &ConfiguredResource, node: &Node| {
+        file.address(&node.name).is_some_and(|old| old != address(planner, volume, node))
     };
+    planner.inventory.resources(&volume.name).any(|file| planner.spec.nodes.iter().any(|node| differs(file, node)))
+}
+
+/// A section with these lines; empty if there are none.
+fn section(name: &str, lines: &[String]) -> String {
+    let body: String = lines.iter().flat_map(|line| ["        ", line, ";\n"]).collect();
+    if lines.is_empty() { String::new() } else { format!("    {name} {{\n{body}    }}\n") }
+}
+
+/// The options: fencing with DRBD 8.4 or 9, or from three votes on the quorum that replaces it.
+fn options(planner: &Planner<'_>, volume: &Volume, is_drbd9: bool) -> String {
+    let lines = |texts: &[&str]| texts.iter().map(ToString::to_string).collect::<Vec<_>>();
+    let mut net = lines(&["protocol   C", "verify-alg sha256"]);
+    let (mut options, mut disk, mut handlers) = (Vec::new(), Vec::new(), Vec::new());
+    if !is_drbd9 {
+        disk = lines(&["fencing resource-and-stonith"]);
+        handlers = lines(&[
+            r#"fence-peer          "bash /etc/hatui/crm-fence-peer.sh""#,
+            r#"after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh""#,
+        ]);
+    } else if volume.members().len() == 2 {
+        options = lines(&["auto-promote no"]);
+        net.push("fencing    resource-and-stonith".to_owned());
+        handlers = lines(&[
+            r#"fence-peer   "bash /etc/hatui/crm-fence-peer.9.sh""#,
+            r#"unfence-peer "/usr/lib/drbd/crm-unfence-peer.9.sh""#,
+        ]);
+    } else {
+        options = lines(&["auto-promote no", "quorum       majority", "on-no-quorum io-error"]);
+    }
+    if is_upgraded(planner, volume) {
+        net.extend(["cram-hmac-alg sha256".to_owned(), format!("shared-secret \"{SECRET_MARK}\"")]);
+        handlers.extend(planner.spec.failover.alert.iter().map(|program| format!("split-brain \"{program}\"")));
+    }
+    [section("options", &options), section("net", &net), section("disk", &disk), section("handlers", &handlers)]
+        .concat()
+}
+
+/// The resource file, which is the same on all nodes. `disks`: those of the copies, in their order.
+pub(super) fn text(planner: &Planner<'_>, volume: &Volume, disks: &[String], is_drbd9: bool) -> String {
+    let files: Vec<_> = planner.inventory.resources(&volume.name).collect();
+    let members = volume.members().into_iter().map(|index| &planner.spec.nodes[index]);
+    let mut members: Vec<_> = members.zip(disks.iter().map(String::as_str).chain(["none"])).collect();
+    // The nodes keep their order, whatever that of the cluster file is.
+    let position = |node: &Node| files.first()?.hosts().position(|host| host == node.name);
+    members.sort_by_key(|(node, _)| position(node).unwrap_or(usize::MAX));
+    let (nodes, disks): (Vec<&Node>, Vec<&str>) = members.into_iter().unzip();
+    let options = options(planner, volume, is_drbd9);
     let minor = minor(planner, volume);
     let mut text = format!(
         "# Written by hatui.\nresource {} {{\n    device    /dev/drbd{minor};\n    meta-disk internal;\n    startup {{\n        \
          wfc-timeout          10;\n        degr-wfc-timeout     10;\n        outdated-wfc-timeout 10;\n    }}\n{options}",
         volume.name,
     );
-    let files: Vec<_> = planner.inventory.resources(&volume.name).collect();
     let ids: Vec<_> =
         nodes.iter().map(|node| files.iter().find_map(|file| file.number(&node.name, "node-id"))).collect();
-    for ((node, id), disk) in nodes.iter().zip(assign_numbers(&ids, 0, &[])).zip(disks.iter().chain(&["none"])) {
+    for ((node, id), disk) in nodes.iter().zip(assign_numbers(&ids, 0, &[])).zip(disks) {
         // Without it DRBD 9 derives the number from the addresses.
         let id = if is_drbd9 { format!("        node-id {id};\n") } else { String::new() };
-        let family = if node.address.is_ipv6() { "ipv6 " } else { "" };
-        let address = SocketAddr::new(node.address, u16::try_from(PORT + minor).unwrap_or_default());
+        let address = endpoint(planner, volume, node);
+        let family = if address.is_ipv6() { "ipv6 " } else { "" };
         let _ = write!(
             text,
             "    on {} {{\n{id}        disk    {disk};\n        address {family}{address};\n    }}\n",

@@ -1,8 +1,8 @@
 //! Changes that a running cluster cannot make. It is stopped on all nodes; the ordinary plan then starts it with the new files.
 
-use super::{Level, Planner, cib, corosync_conf, grow, module, sbd};
+use super::{Level, Planner, cib, corosync_conf, grow, module, resource_file, sbd};
 use crate::provision::inventory::CorosyncConf;
-use crate::provision::{DrbdCopy, Job, MachineId, os};
+use crate::provision::{DrbdCopy, Job, MachineId, Volume, os};
 
 /// From the stop of the services to their start, in seconds: the usual times of the steps.
 const DOWNTIME: u32 = 100;
@@ -16,13 +16,16 @@ const MODULE: &str = "the DRBD module";
 fn reason(planner: &Planner<'_>) -> Option<&'static str> {
     let spec = planner.spec;
     let wanted = CorosyncConf::read(&corosync_conf::text(spec, planner.inventory));
+    // A Primary would lose its DRBD quorum while the addresses change.
+    let loses_quorum = |volume: &Volume| volume.members().len() > 2 && resource_file::changes_network(planner, volume);
+    let network = spec.volumes.iter().any(loses_quorum).then_some("the network of DRBD");
     let mut members = planner.machines.iter().enumerate().filter(|(_, machine)| !machine.members.is_empty());
     members.find_map(|(index, machine)| {
         let is_used = machine.drbd.replicas.values().any(DrbdCopy::is_up);
         let module = (is_used && module::needs_change(spec, machine)).then_some(MODULE);
         let sbd = sbd::needs_restart(spec, machine).then_some("SBD");
         let file = planner.inventory.node(index)?.corosync.as_ref();
-        file.and_then(|file| file.change_needing_restart(&wanted)).or(module).or(sbd)
+        file.and_then(|file| file.change_needing_restart(&wanted)).or(module).or(sbd).or(network)
     })
 }
 

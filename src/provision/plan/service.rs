@@ -1,13 +1,17 @@
 //! The resources of the service in Pacemaker: the replicated volume, and a group with its file system, address and units.
 
-use core::fmt::Write as _;
+pub(in crate::provision) mod card;
+pub(super) mod mount_point;
+mod resources;
 
-use super::{Level, Planner, cib, resource_file, restart, storage};
-use crate::provision::{Input, Job, MachineId, Probe, Volume};
+use std::collections::BTreeSet;
+
+use resources::{configuration, unit_id};
+
+use super::{Level, Planner, cib, fencing, machines, restart};
+use crate::provision::spec::is_system_unit;
+use crate::provision::{Input, Job, Machine, MachineId, Probe, Volume};
 use crate::wire::Argv;
-
-/// An operation: its name, interval and timeout in seconds, and its role if it has one.
-type OperationSpec<'a> = (&'a str, u32, u32, &'a str);
 
 /// The name of the part of the CIB for a volume.
 pub(super) fn cib_part_name(volume: &str) -> String {
@@ -21,7 +25,10 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
         for &index in &volume.nodes {
             prepare(planner, volume, index, &change);
         }
-        let (stops, runs) = (&change.stops, planner.active_node(name).is_some());
+        check_ids(planner, volume, &change);
+        check_fail_counts(planner, volume);
+        let stops: Vec<_> = change.stops.iter().filter(|id| **id != card::id(name)).map(String::as_str).collect();
+        let runs = planner.active_node(name).is_some();
         // After a restart of the cluster the service runs again, and is then stopped a second time.
         let ran = planner.facts.nodes.iter().filter_map(Probe::read).any(|machine| machine.replica(name).is_primary());
         if ran && !stops.is_empty() {
@@ -30,8 +37,19 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
             planner.check(Level::Downtime, None, what, "");
         }
         if change.is_due() {
-            if !planner.cib().has_services() {
+            let (spec, facts) = (planner.spec, planner.facts);
+            if spec.machines.is_some()
+                && !spec
+                    .nodes
+                    .iter()
+                    .any(|node| machines::is_made(spec, facts, node) || machines::has_data(spec, facts, node))
+            {
                 planner.mark_as_new();
+            } else if spec.volumes.iter().all(|volume| !planner.manages(&volume.name))
+                && volume.name == spec.volumes[0].name
+            {
+                let what = "no failover test follows, because it powers off machines that this run did not make";
+                planner.check(Level::Note, None, what, "afterwards: hatui provision test");
             }
             planner.barrier();
             // An old unit can use the port of a new one.
@@ -48,6 +66,40 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
             planner.check(Level::Warning, None, what, "hatui status");
         }
         change.record(planner);
+        mount_point::finish(planner, volume);
+    }
+}
+
+/// Refuses a new service whose ids another resource has. Merging by id would change that one.
+fn check_ids(planner: &mut Planner<'_>, volume: &Volume, change: &cib::CibDiff) {
+    let (spec, name) = (planner.spec, &volume.name);
+    let others = spec.volumes.iter().take_while(|other| other.name != *name);
+    let mut taken: BTreeSet<String> = others.flat_map(|other| cib::ids(&configuration(planner, other))).collect();
+    taken.extend(fencing::ids(planner));
+    let is_foreign = |id: &str| !planner.manages(name) && planner.cib().find(id).is_some();
+    if let Some(id) = cib::ids(change.wanted()).into_iter().find(|id| is_foreign(id) || !taken.insert(id.clone())) {
+        let what = format!("the service of {name} needs the id {id} in the CIB, which something else has");
+        planner.check(Level::Refused, None, what, "choose another name for the volume");
+    }
+}
+
+/// Announces the move of a service that has failed more often than its new `migration-threshold` allows.
+fn check_fail_counts(planner: &mut Planner<'_>, volume: &Volume) {
+    let id = format!("{}-group", volume.name);
+    let (Some(group), Some(active)) = (planner.cib().find(&id), planner.active_node(&volume.name)) else { return };
+    let is_new = |threshold: &u32| *threshold > 0 && group.value("migration-threshold") != Some(&threshold.to_string());
+    let Some(threshold) = cib::migration_threshold(planner, &id).filter(is_new) else { return };
+    let node = &planner.spec.nodes[active].name;
+    let mut counts = planner.machines[active].details.fail_counts.iter().filter(|failures| failures.node == *node);
+    if let Some(failures) =
+        counts.find(|failures| failures.count >= threshold && group.find(&failures.resource).is_some())
+    {
+        let (resource, count) = (failures.resource.clone(), failures.count);
+        let what = format!(
+            "{} may move: {resource} has failed {count} times; to avoid that: crm_resource --cleanup -r {resource}",
+            volume.name
+        );
+        planner.check(Level::Downtime, Some(node), what, "");
     }
 }
 
@@ -61,6 +113,7 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, change
             "remove the line from /etc/fstab",
         );
     }
+    mount_point::check(planner, volume, node_index);
     for name in &volume.service.units {
         if !planner.machines[node_index].units.contains_key(name) {
             check_missing(planner, volume, node_index, name);
@@ -75,7 +128,15 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, change
                 "remove it there first",
             );
         }
-        if unit.enabled || (unit.active && is_new) {
+        // Pacemaker would find it on two nodes, and restart the service.
+        let is_outside = |machine: &Machine| machine.online.is_empty() && !machine.replica(&volume.name).is_primary();
+        let is_new = is_new || planner.facts.nodes[node_index].read().is_some_and(is_outside);
+        if unit.active && is_new {
+            let what = format!("{name} runs, and is down until Pacemaker starts it on the volume");
+            planner.check(Level::Downtime, Some(&planner.spec.nodes[node_index].name), what, "");
+        }
+        // Someone has enabled it again to keep the node reachable.
+        if (unit.enabled || (unit.active && is_new)) && !is_system_unit(name) {
             let argv = Argv::new("systemctl").arg("disable").args(is_new.then_some("--now")).arg(name);
             planner.step(place, format!("disable {name}: Pacemaker starts it"), Job::Run(argv, Input::Empty), 2);
         }
@@ -97,116 +158,6 @@ fn check_missing(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, 
         (Level::Warning, format!("{unit} does not exist on a new machine, unless its image contains it"))
     };
     let package = unit.split(['.', '@']).next().unwrap_or_default();
-    let fix = format!("add its package under [[service]] in the cluster file, for example: packages = [\"{package}\"]");
+    let fix = format!("add its package to the packages of the service, for example: {package}");
     planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
-}
-
-fn unit_id(volume: &Volume, unit: &str) -> String {
-    let name = unit.trim_end_matches(".service");
-    format!("{}-{}", volume.name, name.replace(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c), "_"))
-}
-
-/// The constraints that keep a service off the nodes without a copy. Its programs may be missing there, so that it is not even
-/// looked for.
-fn bans(planner: &Planner<'_>, volume: &Volume, promoted: &str) -> String {
-    let (mut xml, never) = (String::new(), r#" resource-discovery="never""#);
-    for (index, node) in planner.spec.nodes.iter().enumerate().filter(|(index, _)| !volume.nodes.contains(index)) {
-        let role = format!(r#" role="{promoted}""#);
-        let clone = if volume.tiebreaker == Some(index) {
-            ("clone", "unpromoted", role.as_str())
-        } else {
-            ("clone", "not", never)
-        };
-        for (kind, relation, more) in [clone, ("group", "not", never)] {
-            let resource = format!("{}-{kind}", volume.name);
-            xml += &cib::ban(&format!("{resource}-{relation}-on-{}", node.name), &resource, &node.name, more);
-        }
-    }
-    xml
-}
-
-/// The configuration of a service, to be merged by id. The checked values of a specification need no quoting.
-fn configuration(planner: &Planner<'_>, volume: &Volume) -> String {
-    let pacemaker = planner.machines[0].packages.get("pacemaker");
-    // Pacemaker 2.1 renamed the roles.
-    let is_old = pacemaker.is_some_and(|version| version.starts_with("2.0.") || version.starts_with("1."));
-    let [promoted, unpromoted] = if is_old { ["Master", "Slave"] } else { ["Promoted", "Unpromoted"] };
-    let (members, bans) = (members(volume, &resource_file::device(planner, volume)), bans(planner, volume, promoted));
-    // After a kernel update without the module, the start then fails with a clear reason.
-    let required = storage::uses_drbd9(planner, volume).then_some(("require_drbd_module_version_ge", "9.0.0"));
-    let (count, volume) = (volume.members().len().to_string(), volume.name.as_str());
-    let parameters: Vec<_> = [("drbd_resource", volume)].into_iter().chain(required).collect();
-    let meta = [("promotable", "true"), ("notify", "true"), ("clone-max", count.as_str()), ("interleave", "true")];
-    let meta = cib::pairs(&format!("{volume}-clone-meta_attributes"), meta);
-    // DRBD's fence-peer handler can take 90 s, and the promotion waits for it.
-    let operations = [
-        ("start", 0, 240, ""),
-        ("stop", 0, 100, ""),
-        ("promote", 0, 120, ""),
-        ("demote", 0, 90, ""),
-        ("notify", 0, 90, ""),
-        // A timeout restarts the service: a busy node needs a reserve.
-        ("monitor", 10, 60, promoted),
-        ("monitor", 20, 60, unpromoted),
-    ];
-    let agent = r#"class="ocf" provider="linbit" type="drbd""#;
-    let drbd = primitive(&format!("{volume}-drbd"), agent, &parameters, &operations);
-    format!(
-        r#"<configuration>
-<resources>
-<clone id="{volume}-clone">
-<meta_attributes id="{volume}-clone-meta_attributes">
-{meta}</meta_attributes>
-{drbd}</clone>
-<group id="{volume}-group">
-{members}</group>
-</resources>
-<constraints>
-<rsc_colocation id="{volume}-with-promoted" rsc="{volume}-group" with-rsc="{volume}-clone" with-rsc-role="{promoted}" score="INFINITY"/>
-<rsc_order id="{volume}-after-promote" first="{volume}-clone" first-action="promote" then="{volume}-group" then-action="start"/>
-{bans}</constraints>
-</configuration>
-"#
-    )
-}
-
-/// The members of the group, in the order of their start.
-fn members(volume: &Volume, device: &str) -> String {
-    let limit = |default: u32| volume.service.timeout.unwrap_or(default);
-    let parameters = [("device", device), ("directory", volume.mount.as_str()), ("fstype", volume.filesystem.word())];
-    // A mount can wait for the fence-peer handler.
-    let operations = [("start", 0, limit(0).max(120), ""), ("stop", 0, limit(60), ""), ("monitor", 20, 40, "")];
-    let agent = r#"class="ocf" provider="heartbeat" type="Filesystem""#;
-    let mut members = primitive(&format!("{}-fs", volume.name), agent, &parameters, &operations);
-    if let Some(net) = volume.service.address {
-        let (ip, prefix) = (net.address.to_string(), net.prefix.to_string());
-        let parameters = [("ip", ip.as_str()), ("cidr_netmask", prefix.as_str())];
-        let operations = [("start", 0, limit(60), ""), ("stop", 0, limit(60), ""), ("monitor", 10, 60, "")];
-        let agent = r#"class="ocf" provider="heartbeat" type="IPaddr2""#;
-        members += &primitive(&format!("{}-ip", volume.name), agent, &parameters, &operations);
-    }
-    for unit in &volume.service.units {
-        let name = unit.trim_end_matches(".service");
-        let operations = [("start", 0, limit(100), ""), ("stop", 0, limit(100), ""), ("monitor", 30, 100, "")];
-        let agent = format!(r#"class="systemd" type="{name}""#);
-        members += &primitive(&unit_id(volume, unit), &agent, &[], &operations);
-    }
-    members
-}
-
-fn primitive(id: &str, agent: &str, parameters: &[(&str, &str)], operations: &[OperationSpec<'_>]) -> String {
-    let mut xml = format!("<primitive id=\"{id}\" {agent}>\n");
-    if !parameters.is_empty() {
-        let set = format!("{id}-instance_attributes");
-        let pairs = cib::pairs(&set, parameters.iter().copied());
-        let _ = writeln!(xml, "<instance_attributes id=\"{set}\">\n{pairs}</instance_attributes>");
-    }
-    xml += "<operations>\n";
-    for (name, interval, timeout, role) in operations {
-        let role = if role.is_empty() { String::new() } else { format!(" role=\"{role}\"") };
-        let (id, times) =
-            (format!("{id}-{name}-{interval}s"), format!("interval=\"{interval}s\" timeout=\"{timeout}s\""));
-        let _ = writeln!(xml, "<op id=\"{id}\" name=\"{name}\" {times}{role}/>");
-    }
-    xml + "</operations>\n</primitive>\n"
 }

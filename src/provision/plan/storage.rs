@@ -4,11 +4,12 @@
 //! complete one.
 
 mod checks;
+mod start;
 
 use core::time::Duration;
 
 use super::disks::{choose, gib};
-use super::{Level, Planner, erase, module, resource_file};
+use super::{Level, Planner, erase, machines, module, resource_file};
 use crate::provision::{Disk, DrbdCopy, ExpectedDisk, Filesystem, Job, MachineId, Volume};
 use crate::wire::Argv;
 
@@ -59,9 +60,6 @@ pub(super) fn uses_drbd9(planner: &Planner<'_>, volume: &Volume) -> bool {
 
 pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
     for volume in volumes {
-        if !check_readable(planner, volume) {
-            continue;
-        }
         let mut copies = Vec::new();
         for &node_index in &volume.nodes {
             match NodeCopy::of(planner, volume, node_index) {
@@ -75,19 +73,6 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
     }
 }
 
-/// Reports the nodes of a volume whose disks or copy cannot be read. Returns whether there are none.
-fn check_readable(planner: &mut Planner<'_>, volume: &Volume) -> bool {
-    let (name, before) = (&volume.name, planner.plan().checks.len());
-    let is_of_copy = |what: &str| matches!(what, "drbd" | "disks") || what.strip_prefix("replica-") == Some(name);
-    for node_index in volume.members() {
-        if let Some((what, why)) = planner.machines[node_index].unread.iter().find(|(what, _)| is_of_copy(what)) {
-            let what = format!("{what} cannot be read ({why}): its copy of {name} may be the newest");
-            planner.check(Level::Unread, Some(&planner.spec.nodes[node_index].name), what, "repair it, then try again");
-        }
-    }
-    planner.plan().checks.len() == before
-}
-
 fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
     let (spec, steps) = (planner.spec, planner.plan().steps.len());
     if let Some((node_index, what, fix)) = checks::obstacle(planner, volume, copies) {
@@ -99,11 +84,13 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
         );
     }
     note_choices(planner, volume, copies);
-    let disks: Vec<_> = copies.iter().map(|copy| copy.disk.lasting_name()).collect();
+    start::check_network(planner, volume);
+    let disks: Vec<_> = copies.iter().map(|copy| name_in_file(planner, volume, copy)).collect();
     let text = resource_file::text(planner, volume, &disks, uses_drbd9(planner, volume));
     for node_index in volume.members() {
         prepare(planner, volume, node_index, copies.iter().find(|copy| copy.node_index == node_index), &text);
     }
+    start::steps(planner, volume);
     if !planner.manages(&volume.name) {
         initialize(planner, volume, copies);
     } else if planner.plan().steps.len() == steps
@@ -114,7 +101,27 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
     }
 }
 
-/// Waits until each new copy of a volume in use has all data.
+/// The name of a disk for the resource file. One that is in use stays: for another name, DRBD would detach the disk.
+fn name_in_file(planner: &mut Planner<'_>, volume: &Volume, copy: &NodeCopy) -> String {
+    let (node, disk) = (&planner.spec.nodes[copy.node_index], &copy.disk);
+    let configured = planner.inventory.resource(copy.node_index, &volume.name).and_then(|file| file.disk(&node.name));
+    let configured =
+        configured.filter(|name| disk.is_named(name) && (copy.replica.is_up() || !disk.is_kernel_name(name)));
+    let named = node.disks.get(&volume.name).filter(|name| disk.link.is_empty() && !disk.is_kernel_name(name));
+    let name = configured.or(named.map(String::as_str)).unwrap_or(disk.lasting_name());
+    if disk.is_kernel_name(name) {
+        let what = format!("{} is on {name}, a name that a reboot can give to another disk", volume.name);
+        let fix = if disk.lasting_name() == name {
+            "give the disk a serial number, or use a partition or an LVM volume".to_owned()
+        } else {
+            format!("hatui run node standby {0}; hatui provision apply; hatui run node online {0}", node.name)
+        };
+        planner.check(Level::Warning, Some(&node.name), what, fix);
+    }
+    name.to_owned()
+}
+
+/// Waits until each new copy of a volume in use has all data. Only then an old disk that was set aside is deleted.
 pub(super) fn wait_for_resync(planner: &mut Planner<'_>, volume: &Volume) {
     if planner.is_refused() || !planner.manages(&volume.name) {
         return;
@@ -125,7 +132,15 @@ pub(super) fn wait_for_resync(planner: &mut Planner<'_>, volume: &Volume) {
             let seconds = 10 + copy.disk.size / RESYNC_RATE;
             let argv = Argv::new("sh").args(["-c", IS_SYNCED, "synced", &volume.name]);
             let job = Job::Await(Duration::from_secs(seconds * 30), argv);
-            planner.step(MachineId::Node(node_index), format!("wait for the resync of {}", volume.name), job, seconds);
+            let synced = planner.step(
+                MachineId::Node(node_index),
+                format!("wait for the resync of {}", volume.name),
+                job,
+                seconds,
+            );
+            machines::delete_set_aside(planner, node_index, &volume.name, &[synced]);
+        } else if copy.replica.is_up_to_date() && copy.replica.is_connected() {
+            machines::delete_set_aside(planner, node_index, &volume.name, &[]);
         }
     }
 }
@@ -148,11 +163,11 @@ fn note_choices(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
     }
 }
 
-/// Configures a volume on a node, creates its metadata and starts it. The tiebreaker has no `copy`.
+/// Configures a volume on a node, and creates its metadata. The tiebreaker has no `copy`.
 fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, copy: Option<&NodeCopy>, text: &str) {
-    let (spec, place, name) = (planner.spec, MachineId::Node(node_index), volume.name.as_str());
+    let (place, name) = (MachineId::Node(node_index), volume.name.as_str());
     let (is_drbd9, replica) = (uses_drbd9(planner, volume), planner.machines[node_index].replica(name));
-    let (path, marker) = (resource_file::path(name), format!("adjust-{name}"));
+    let (path, marker) = (resource_file::path(name), start::marker(name));
     // With a resource file, old metadata would look like a copy of this cluster.
     if let Some(copy) = copy {
         erase::wipe_if_permitted(planner, node_index, &copy.disk.path);
@@ -173,11 +188,10 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, copy: 
     if is_changed && (replica.is_up() || is_online) {
         planner.mark_due(node_index, &marker);
     }
-    let is_due = planner.is_due(node_index, &marker);
     if replica.is_up() {
         forget_peers(planner, name, node_index);
     }
-    planner.ensure_file(node_index, &path, text);
+    planner.ensure_file_with_mode(node_index, &path, text, resource_file::mode(text));
     if let Some(disk) = disk.filter(|_| is_blank) {
         // Room for more copies would cost a downtime later.
         let argv =
@@ -191,20 +205,6 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, copy: 
         planner.barrier();
         planner.step(place, format!("convert the metadata of {name} for DRBD 9"), job, 2);
     }
-    let (id, node) = (format!("{name}-drbd"), &spec.nodes[node_index].name);
-    let start = match (replica.is_up(), is_managed) {
-        (true, _) if is_due => Some(("apply the configuration of", Job::run("drbdadm", &["adjust", name]))),
-        (false, false) => Some(("start", Job::run("drbdadm", &["up", name]))),
-        // Pacemaker gave up while there was no metadata.
-        (false, true) if is_due && is_online => {
-            Some(("let Pacemaker start", Job::run("crm_resource", &["--refresh", "--resource", &id, "--node", node])))
-        }
-        _ => None,
-    };
-    if let Some((verb, job)) = start {
-        planner.step(place, format!("{verb} {name}"), job, 2);
-    }
-    planner.clear_marker(node_index, &marker);
 }
 
 /// Lets DRBD 9 forget the removed nodes, while the file still has their numbers. They would count in its quorum for ever.

@@ -3,7 +3,7 @@
 use core::fmt::Write as _;
 
 use super::disks::choose;
-use super::{Level, Planner, cluster, module};
+use super::{Level, Planner, cluster, identity, module, service};
 use crate::format::NODE_RECORD;
 use crate::provision::inventory::{NodeRecord, RECORD, RecordedDisk};
 use crate::provision::os::{Need, RESTART_GUARDS, RestartGuard};
@@ -20,6 +20,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         // The record comes first: it lists what hatui did here, and what `destroy` purges. It omits the service: some packages
         // delete their data when purged.
         write_record(planner, index, &missing);
+        service::mount_point::before_installation(planner, index);
         missing.retain(|name| !module::from_vendor(spec).contains(name));
         missing.extend(
             spec.volumes_on(index).flat_map(|volume| &volume.service.packages).filter(|name| is_missing(name)).cloned(),
@@ -30,10 +31,8 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
                 if missing.is_empty() { "complete an interrupted installation" } else { "install packages" };
             planner.step(MachineId::Node(index), description, Job::Install(missing), 90);
         }
-        // drbd.service would start DRBD outside Pacemaker, and wait for the other node at boot.
         if is_drbd_new || machine.unit("drbd").enabled {
-            let job = Job::run("systemctl", &["disable", "drbd.service"]);
-            planner.step(MachineId::Node(index), "leave DRBD to Pacemaker", job, 1);
+            disable_drbd_service(planner, index);
         }
         cluster::remove_default(planner, index);
         write_hosts(planner, index, &machine);
@@ -47,6 +46,19 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
     }
 }
 
+/// drbd.service would start DRBD outside Pacemaker, and wait for the other node at boot. It stays for a resource that needs it.
+fn disable_drbd_service(planner: &mut Planner<'_>, node_index: usize) {
+    let resources = planner.inventory.node(node_index).into_iter().flat_map(|node| &node.resources);
+    let mut others = resources.filter(|resource| !resource.is_own && !planner.manages(&resource.name));
+    if let Some(name) = others.next().map(|resource| &resource.name) {
+        let what = format!("drbd.service stays enabled for {name}: at boot it also starts the volumes of this cluster");
+        let fix = format!("enable drbd@{name}.target for each such resource, then disable drbd.service");
+        return planner.check(Level::Warning, Some(&planner.spec.nodes[node_index].name), what, fix);
+    }
+    let job = Job::run("systemctl", &["disable", "drbd.service"]);
+    planner.step(MachineId::Node(node_index), "leave DRBD to Pacemaker", job, 1);
+}
+
 /// The packages of a node.
 fn packages(planner: &Planner<'_>, node_index: usize) -> Vec<String> {
     let (spec, machine) = (planner.spec, &planner.machines[node_index]);
@@ -54,6 +66,8 @@ fn packages(planner: &Planner<'_>, node_index: usize) -> Vec<String> {
     needs.extend(spec.volumes_on(node_index).any(|volume| volume.filesystem == Filesystem::Xfs).then_some(Need::Xfs));
     needs.extend(spec.corosync.qdevice.map(|_| Need::Qdevice));
     needs.extend(spec.sbd.as_ref().map(|_| Need::Sbd));
+    let monitors_card = spec.volumes_on(node_index).any(|volume| service::card::monitored(planner, volume).is_some());
+    needs.extend(monitors_card.then(|| Need::CardMonitor { has_arping: machine.packages.contains_key("arping") }));
     needs.extend(spec.agents().map(Need::ToolOf));
     // An agent that is there may be from a vendor.
     let missing = spec.agents().filter(|agent| !machine.agents.contains_key(&agent.name));
@@ -79,6 +93,9 @@ fn write_record(planner: &mut Planner<'_>, node_index: usize, missing: &[String]
         ..NodeRecord::default()
     });
     (record.cluster, record.node) = (spec.name.clone(), spec.nodes[node_index].name.clone());
+    if planner.upgrades() {
+        record.id = Some(identity::id(planner));
+    }
     let new: Vec<String> = missing.iter().filter(|name| !record.packages.contains(name)).cloned().collect();
     record.packages.extend(new);
     for volume in spec.volumes_on(node_index) {

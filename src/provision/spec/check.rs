@@ -6,41 +6,56 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use super::{
-    Corosync, Filesystem, Machines, Module, Net, Node, Sbd, Service, Spec, SpecError, Volume, options, reserved, size,
+    Corosync, Failover, Filesystem, Machines, Module, Net, Node, Origin, Sbd, Service, Spec, SpecError, Volume,
+    objection, options,
 };
+use crate::input::{quoted, value};
 use crate::provision::{Draft, NodeDraft, ServiceDraft};
 
-/// Collects the errors of a draft, and the values that may be used only once.
-pub(super) struct Checker(Vec<SpecError>, BTreeSet<String>);
+/// Collects the errors of a draft.
+#[derive(Default)]
+pub(super) struct Checker {
+    errors: Vec<SpecError>,
+    /// The values that may be used only once, each after its kind.
+    used: BTreeSet<String>,
+}
 
 impl Checker {
     pub(super) fn report(&mut self, key: impl Into<String>, why: impl Into<String>) {
-        self.0.push(SpecError { key: key.into(), node: String::new(), why: why.into() });
+        self.errors.push(SpecError { key: key.into(), node: String::new(), why: why.into() });
     }
 
-    /// A value that `read` accepts; otherwise `why` is reported.
+    /// A value that `read` accepts; otherwise its error is reported. `expected`: what to write if the value is missing.
     pub(super) fn read<T>(
         &mut self,
         key: &str,
         text: &str,
-        why: &str,
-        read: impl FnOnce(&str) -> Option<T>,
+        expected: &str,
+        read: impl FnOnce(&str) -> Result<T, String>,
     ) -> Option<T> {
-        let value = read(text);
-        if value.is_none() {
-            self.report(key, if text.is_empty() { format!("missing: {why}") } else { format!("`{text}`: {why}") });
-        }
-        value
+        let value = if text.is_empty() {
+            Err(format!("missing: {expected}"))
+        } else {
+            read(text).map_err(|why| format!("{}: {why}", quoted(text)))
+        };
+        value.map_err(|why| self.report(key, why)).ok()
+    }
+
+    pub(super) fn name(&mut self, key: &str, text: &str) -> Option<String> {
+        self.read(key, text, "a name of letters, digits, `-` and `_`", value::name)
     }
 
     fn size(&mut self, key: &str, text: &str) -> Option<u64> {
-        let is_number = text.trim().parse::<f64>().is_ok();
-        let why = if is_number { "unit missing, for example `4 GiB`" } else { "a size such as `4 GiB`" };
-        self.read(key, text, why, size)
+        self.read(key, text, "a size such as `4 GiB`", value::size)
     }
 
     pub(super) fn size_or(&mut self, key: &str, text: Option<&str>, default: u64) -> u64 {
         text.and_then(|text| self.size(key, text)).unwrap_or(default)
+    }
+
+    /// One of some words; the first is the default.
+    pub(super) fn choice(&mut self, key: &str, text: Option<&str>, words: &[&'static str]) -> Option<&'static str> {
+        self.read(key, text.unwrap_or(words[0]), &words.join(" or "), |text| value::choice(text, words))
     }
 
     pub(super) fn within(
@@ -51,37 +66,36 @@ impl Checker {
         range: RangeInclusive<u32>,
     ) -> Option<u32> {
         if number.is_some_and(|number| !range.contains(&number)) {
-            self.report(key, format!("{unit}, {} to {}", range.start(), range.end()));
+            self.report(key, format!("out of range: write {} to {}{unit}", range.start(), range.end()));
         }
         number
     }
 
     pub(super) fn device(&mut self, key: &str, text: &str) -> Option<String> {
-        let device = |text: &str| path(text).filter(|path| path.starts_with("/dev/"));
-        self.read(key, text, "a device such as `/dev/disk/by-id/...`", device)
+        let expected = "a device such as `/dev/disk/by-id/...`";
+        self.read(key, text, expected, |text| {
+            if text.starts_with("/dev/") {
+                value::plain_path(text)
+            } else {
+                Err(format!("not below /dev: write {expected}"))
+            }
+        })
     }
 
     pub(super) fn packages(&mut self, key: &str, names: &[String]) -> Vec<String> {
-        // `apt-get install NAME-` removes a package.
+        // A final `-` would remove the package.
         let package = |text: &str| {
-            let plain = text.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "+-.".contains(c));
-            (plain && text.len() > 1 && !text.starts_with(['+', '-', '.']) && !text.ends_with('-'))
-                .then(|| text.to_owned())
+            let name = value::plain(text, "+-.")?.to_ascii_lowercase();
+            let is_valid = name.len() > 1 && !name.starts_with(['+', '-', '.']) && !name.ends_with('-');
+            if is_valid { Ok(name) } else { Err("not a package: write for example `nginx`".to_owned()) }
         };
-        names.iter().filter_map(|text| self.read(key, text, "a Debian package such as `nginx`", package)).collect()
-    }
-
-    /// Reports a name that a tool reads as something else. An adopted cluster is only read, whatever its names are.
-    fn not_reserved(&mut self, file: &Draft, key: &str, name: &str, meaning: fn(&str) -> Option<&'static str>) {
-        if let Some(meaning) = meaning(name).filter(|_| !file.adopted) {
-            self.report(key, format!("`{name}`: {meaning}; choose another name"));
-        }
+        names.iter().filter_map(|text| self.read(key, text, "a package such as `nginx`", package)).collect()
     }
 
     /// Reports a value that was used before for the same kind of thing.
     pub(super) fn check_unique(&mut self, key: &str, kind: &str, value: impl core::fmt::Display) {
-        if !self.1.insert(format!("{kind} {value}")) {
-            self.report(key, format!("`{value}`: used twice in this file"));
+        if !self.used.insert(format!("{kind} {value}")) {
+            self.report(key, format!("{}: used twice in this file", quoted(&value.to_string())));
         }
     }
 
@@ -91,39 +105,24 @@ impl Checker {
     }
 
     pub(super) fn ip(&mut self, key: &str, text: &str) -> Option<IpAddr> {
-        let why = if text.is_empty() { "an IP address" } else { "not a valid IP address" };
-        self.read(key, text, why, |text| text.parse().ok())
+        self.read(key, text, "an IP address", value::address)
     }
 }
 
-/// A name for files, DRBD and Pacemaker: letters, digits, `-` and `_`, starting with a letter.
-pub(super) fn identifier(text: &str) -> Option<String> {
-    let is_valid = text.len() <= 32
-        && text.starts_with(|c: char| c.is_ascii_alphabetic())
-        && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
-    is_valid.then(|| text.to_owned())
-}
-
-/// A host name.
-fn host_name(text: &str) -> Option<String> {
-    let is_label = |label: &str| {
-        !label.is_empty()
-            && label.trim_matches('-') == label
-            && label.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
-    };
-    let is_valid =
-        text.len() <= 64 && text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.split('.').all(is_label);
-    is_valid.then(|| text.to_owned())
-}
-
-/// An absolute path of plain characters.
-pub(super) fn path(text: &str) -> Option<String> {
-    let is_valid = text.len() > 1
-        && text.starts_with('/')
-        && !text.ends_with('/')
-        && text.split('/').skip(1).all(|part| !part.is_empty() && part != "." && part != "..")
-        && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:+@=".contains(c));
-    is_valid.then(|| text.to_owned())
+/// The position of a name among those that the file has; the error names the nearest one.
+pub(super) fn position_among<'n>(
+    name: &str,
+    known: impl Iterator<Item = &'n String>,
+    kind: &str,
+) -> Result<usize, String> {
+    let known: Vec<&String> = known.collect();
+    known.iter().position(|own| *own == name).ok_or_else(|| {
+        let nearest = known.iter().filter(|_| name.len() <= 64).min_by_key(|own| strsim::levenshtein(own, name));
+        format!(
+            "no such {kind} in this file{}",
+            nearest.map(|own| format!("; did you mean {}?", quoted(own))).unwrap_or_default()
+        )
+    })
 }
 
 /// Whether a volume on this directory would hide files of the system.
@@ -131,14 +130,13 @@ fn is_system_path(path: &str) -> bool {
     let trees = ["/bin", "/boot", "/dev", "/etc", "/lib", "/proc", "/run", "/sbin", "/sys", "/usr"];
     let folders = ["/", "/home", "/opt", "/root", "/srv", "/tmp", "/var"];
     let of_var = ["cache", "lib", "log", "spool", "tmp"];
+    // Software keeps its data in directories such as /usr/local/pgsql.
+    let of_local = ["bin", "etc", "include", "lib", "man", "sbin", "share", "src"];
+    let is_local_data = path.strip_prefix("/usr/local/").is_some_and(|name| !of_local.contains(&name));
     folders.contains(&path)
-        || trees.iter().any(|tree| Path::new(path).starts_with(tree))
+        || (trees.iter().any(|tree| Path::new(path).starts_with(tree)) && !is_local_data)
         || path.strip_prefix("/var/").is_some_and(|name| of_var.contains(&name))
 }
-
-pub(super) const IDENTIFIER: &str = "1 to 32 letters, digits, `-` or `_`, starting with a letter";
-const HOST_NAME: &str = "the host name, as `uname -n` prints it";
-const NET: &str = "an address with its prefix length, such as `192.168.122.230/24`";
 
 impl Spec {
     /// Parses and checks the text of a cluster file.
@@ -161,8 +159,8 @@ impl Spec {
     }
 
     fn checked(draft: &Draft) -> Result<Self, Vec<SpecError>> {
-        let checker = &mut Checker(Vec::new(), BTreeSet::new());
-        let name = checker.read("name", &draft.name, IDENTIFIER, identifier).unwrap_or_default();
+        let checker = &mut Checker::default();
+        let name = checker.name("name", &draft.name).unwrap_or_default();
         let machines = draft.machines.as_ref().map(|machines| Machines::of(draft, machines, checker));
         let (mut nodes, mut leaving) = (Vec::new(), Vec::new());
         for (index, node) in draft.nodes.iter().enumerate() {
@@ -180,23 +178,12 @@ impl Spec {
         let mut removed = Vec::new();
         for (index, volume) in draft.volumes.iter().enumerate() {
             let key = format!("volume.{index}.name");
-            removed.extend(checker.read(&key, &volume.name, IDENTIFIER, identifier).filter(|_| volume.remove));
-            checker.not_reserved(draft, &key, &volume.name, reserved::volume_name_conflict);
+            removed.extend(checker.name(&key, &volume.name).filter(|_| volume.remove));
             // The serial number of a virtual disk is not longer.
             checker.check_unique(&key, "volume", format_args!("{:.20}", volume.name));
         }
-        for (index, service) in draft.services.iter().enumerate() {
-            let (key, checked) = (format!("service.{index}.volume"), Service::of(index, service, checker));
-            let only =
-                draft.volumes.first().filter(|_| draft.volumes.len() == 1 || index == 0).map(|volume| &volume.name);
-            let name = service.volume.as_ref().or(only).map_or("", String::as_str);
-            if !draft.volumes.is_empty() && volume_name(draft, &key, name, checker).is_some() {
-                checker.check_unique(&key, "service of", name);
-            }
-            if let Some(volume) = volumes.iter_mut().find(|volume| volume.name == name) {
-                volume.service = checked;
-            }
-        }
+        let mut origin = Origin::default();
+        assign_services(draft, &mut volumes, &mut origin, checker);
         let corosync = Corosync::of(draft, checker);
         let (fencing, fences) = options::fencing(draft, checker);
         let sbd = draft.sbd.as_ref().map(|sbd| Sbd::of(sbd, corosync.qdevice.is_some(), checker));
@@ -204,9 +191,15 @@ impl Spec {
         if !draft.adopted && !draft.other.is_empty() {
             checker.report("other", "only for an adopted cluster");
         }
-        if !checker.0.is_empty() {
-            return Err(core::mem::take(&mut checker.0));
+        let failover = Failover::of(draft, checker);
+        if !checker.errors.is_empty() {
+            return Err(core::mem::take(&mut checker.errors));
         }
+        origin.objections = objection::find(draft);
+        let without_nodes = draft.volumes.iter().filter(|volume| volume.nodes.is_empty());
+        origin.with_default_copies = without_nodes.map(|volume| volume.name.clone()).collect();
+        let with_disk = |node: &NodeDraft| Some((node.name.clone(), volume_of_disk(draft, node)?.clone()));
+        origin.unnamed_disks = draft.nodes.iter().filter_map(with_disk).collect();
         let is_adopted = draft.adopted;
         Ok(Self {
             name,
@@ -222,6 +215,8 @@ impl Spec {
             sbd,
             module,
             other: draft.other.clone(),
+            failover,
+            origin,
         })
     }
 }
@@ -232,17 +227,41 @@ pub(super) fn remaining_nodes(draft: &Draft) -> impl Iterator<Item = &NodeDraft>
 }
 
 fn volume_name(draft: &Draft, key: &str, name: &str, checker: &mut Checker) -> Option<String> {
-    let known = |name: &str| draft.volumes.iter().any(|volume| volume.name == name).then(|| name.to_owned());
-    checker.read(key, name, "the name of a volume in this file", known)
+    let known = |name: &str| position_among(name, draft.volumes.iter().map(|volume| &volume.name), "volume");
+    checker.read(key, name, "the name of a volume in this file", known).map(|_| name.to_owned())
+}
+
+/// Gives each volume its service. One service may name no volume: it gets the first one that no other service names.
+fn assign_services(draft: &Draft, volumes: &mut [Volume], origin: &mut Origin, checker: &mut Checker) {
+    origin.with_named_service = draft.services.iter().filter_map(|service| service.volume.clone()).collect();
+    let mut unnamed =
+        draft.volumes.iter().map(|volume| &volume.name).find(|name| !origin.with_named_service.contains(name));
+    for (index, service) in draft.services.iter().enumerate() {
+        let (key, checked) = (format!("service.{index}.volume"), Service::of(index, service, checker));
+        if service.volume.is_none() {
+            origin.with_unnamed_service = unnamed.cloned();
+        }
+        let name = service.volume.as_ref().or_else(|| unnamed.take()).map_or("", String::as_str);
+        if !draft.volumes.is_empty() && volume_name(draft, &key, name, checker).is_some() {
+            checker.check_unique(&key, "service of", name);
+        }
+        if let Some(volume) = volumes.iter_mut().find(|volume| volume.name == name) {
+            volume.service = checked;
+        }
+    }
+}
+
+/// The volume that the `disk` of a node is for: the first one that its `disks` does not name.
+fn volume_of_disk<'d>(file: &'d Draft, node: &NodeDraft) -> Option<&'d String> {
+    file.volumes.iter().map(|volume| &volume.name).find(|name| node.disk.is_some() && !node.disks.contains_key(*name))
 }
 
 impl Node {
     fn of(file: &Draft, index: usize, checker: &mut Checker) -> Option<Self> {
         let (draft, key) = (&file.nodes[index], |name: &str| format!("node.{index}.{name}"));
-        let name = checker.read(&key("name"), &draft.name, HOST_NAME, host_name);
+        let name = checker.read(&key("name"), &draft.name, "the host name, as `uname -n` prints it", value::host_name);
         if let Some(name) = &name {
             checker.check_unique(&key("name"), "node", name);
-            checker.not_reserved(file, &key("name"), name, reserved::node_name_conflict);
         }
         let address = checker.unique_ip(&key("address"), &draft.address);
         let link = draft.link.as_ref().and_then(|link| checker.unique_ip(&key("link"), link));
@@ -251,7 +270,7 @@ impl Node {
         {
             checker.report(key("link"), "the second link needs an address on all nodes");
         }
-        let first = file.volumes.first().map(|volume| &volume.name).zip(draft.disk.as_ref());
+        let first = volume_of_disk(file, draft).zip(draft.disk.as_ref());
         let mut disks = BTreeMap::new();
         for (volume, disk) in first.into_iter().chain(&draft.disks) {
             checker.check_unique(&key("disk"), &key("disk"), disk);
@@ -260,14 +279,15 @@ impl Node {
         if draft.libvirt.is_some() && file.machines.is_none() {
             checker.report(key("libvirt"), "only for machines that hatui makes: add [machines]");
         }
-        let is_host = |text: &str| options::ssh_host(text).filter(|_| file.machines.is_none());
-        let ssh = draft
-            .ssh
-            .as_ref()
-            .and_then(|text| checker.read(&key("ssh"), text, "`[USER@]HOST[:PORT]` of a machine that exists", is_host));
+        let is_host = |text: &str| match file.machines {
+            None => options::ssh_host(text),
+            Some(_) => Err("only for a machine that exists: leave it out".to_owned()),
+        };
+        let ssh = draft.ssh.as_ref().and_then(|text| checker.read(&key("ssh"), text, "[USER@]HOST[:PORT]", is_host));
         let connection = options::connection(file, draft);
         let host = options::connections(file).iter().position(|host| Some(*host) == connection).unwrap_or_default();
-        let user = checker.read(&key("user"), draft.user.as_deref().unwrap_or("root"), IDENTIFIER, identifier);
+        let user =
+            checker.read(&key("user"), draft.user.as_deref().unwrap_or("root"), "the name of a user", value::user);
         Some(Self { name: name?, address: address?, user: user?, ssh, link, disks, host })
     }
 }
@@ -275,32 +295,37 @@ impl Node {
 impl Volume {
     fn of(file: &Draft, index: usize, checker: &mut Checker) -> Option<Self> {
         let (draft, key) = (&file.volumes[index], |name: &str| format!("volume.{index}.{name}"));
-        let hides_system = is_system_path(&draft.mount) && !file.adopted;
-        let why = if hides_system {
-            "the volume would hide files of the system; use a directory such as `/srv/store`"
-        } else {
-            "an absolute path such as `/srv/store`"
-        };
-        let mount = checker.read(&key("mount"), &draft.mount, why, |text| path(text).filter(|_| !hides_system));
+        let mount = checker.read(&key("mount"), &draft.mount, "an absolute path such as `/srv/store`", |text| {
+            let path = value::plain_path(text)?;
+            if is_system_path(&path) && !file.adopted {
+                return Err(
+                    "the volume would hide files of the system: use a directory such as `/srv/store`".to_owned()
+                );
+            }
+            Ok(path)
+        });
         let is_nested =
             |other: &str| Path::new(other).starts_with(&draft.mount) || Path::new(&draft.mount).starts_with(other);
         if let Some(other) = file.volumes[..index].iter().find(|other| !file.adopted && is_nested(&other.mount)) {
-            checker.report(key("mount"), format!("`{}`: overlaps with the mount point of {}", draft.mount, other.name));
+            checker.report(
+                key("mount"),
+                format!("{}: overlaps with the mount point of {}", quoted(&draft.mount), quoted(&other.name)),
+            );
         }
         let size = match &draft.size {
             Some(text) => checker.size(&key("size"), text),
             None if file.machines.is_some() => checker.size(&key("size"), ""),
             None => None,
         };
-        let kind = |text: &str| [Filesystem::Ext4, Filesystem::Xfs].into_iter().find(|kind| kind.word() == text);
-        let filesystem = draft.filesystem.as_deref().unwrap_or("ext4");
-        let filesystem = checker.read(&key("filesystem"), filesystem, "`ext4` or `xfs`", kind);
+        let filesystem = checker.choice(&key("filesystem"), draft.filesystem.as_deref(), &["ext4", "xfs"]);
+        let filesystem = filesystem.map(|word| if word == "xfs" { Filesystem::Xfs } else { Filesystem::Ext4 });
         if !matches!(draft.nodes.len(), 0 | 2..=4) {
             checker.report(key("nodes"), "a volume has 2 to 4 copies");
         }
         let mut node = |part: &str, name: &str| {
             checker.check_unique(&key(part), &key("nodes"), name);
-            let position = |name: &str| remaining_nodes(file).position(|node| node.name == name);
+            let position =
+                |name: &str| position_among(name, remaining_nodes(file).map(|node| &node.name), "remaining node");
             checker.read(&key(part), name, "the name of a node that stays in the cluster", position)
         };
         let nodes: Vec<_> = draft.nodes.iter().filter_map(|name| node("nodes", name)).collect();
@@ -318,20 +343,25 @@ impl Volume {
 impl Service {
     fn of(index: usize, draft: &ServiceDraft, checker: &mut Checker) -> Self {
         let key = |name: &str| format!("service.{index}.{name}");
-        let address = draft.address.as_ref().and_then(|text| checker.read(&key("address"), text, NET, Net::parse));
+        let net = |text: &str| match value::address_with_prefix(text)? {
+            (address, Some(prefix)) => Ok(Net { address, prefix }),
+            (address, None) => Err(format!("prefix length missing: write for example `{address}/24`")),
+        };
+        let address = draft.address.as_ref().and_then(|text| checker.read(&key("address"), text, "an IP address", net));
         if let Some(net) = address {
             checker.check_unique(&key("address"), "address", net.address);
         }
-        let unit = |text: &str| {
-            let plain = text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@:\\".contains(c));
-            (plain && text.ends_with(".service") && !text.starts_with(['-', '.'])).then(|| text.to_owned())
-        };
         let mut units = Vec::new();
         for text in &draft.units {
-            checker.check_unique(&key("units"), "unit", text);
-            units.extend(checker.read(&key("units"), text, "a unit such as `nginx.service`", unit));
+            let unit = checker.read(&key("units"), text, "a unit such as `nginx`", value::unit);
+            units.extend(unit.inspect(|unit| checker.check_unique(&key("units"), "unit", unit)));
         }
         let packages = checker.packages(&key("packages"), &draft.packages);
-        Self { address, units, packages, timeout: checker.within(&key("timeout"), draft.timeout, "seconds", 20..=3600) }
+        Self {
+            address,
+            units,
+            packages,
+            timeout: checker.within(&key("timeout"), draft.timeout, " seconds", 20..=3600),
+        }
     }
 }

@@ -3,8 +3,9 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::check::{Checker, IDENTIFIER, identifier, path, remaining_nodes};
-use super::{Agent, Corosync, Fence, Machines, Module, ModuleSource, Sbd, Secret, Value};
+use super::check::{Checker, position_among, remaining_nodes};
+use super::{Agent, Corosync, Failover, Fence, Machines, Module, ModuleSource, Sbd, Secret, Value};
+use crate::input::{is_secret, quoted, value};
 use crate::provision::{Draft, DrbdDraft, MachinesDraft, NodeDraft, SbdDraft};
 
 /// The parameters of fence agents that name a file with a key.
@@ -24,27 +25,52 @@ fn host(text: &str, checker: &mut Checker) -> Option<String> {
     if text == "qemu:///system" {
         return None;
     }
-    checker.read("machines.libvirt", text, "`qemu:///system`, or `qemu+ssh://USER@HOST/system`", |text| {
-        ssh_host(text.strip_prefix("qemu+ssh://")?.strip_suffix("/system")?)
+    let expected = "`qemu:///system`, or `qemu+ssh://USER@HOST/system`";
+    checker.read("machines.libvirt", text, expected, |text| {
+        let host = text.strip_prefix("qemu+ssh://").and_then(|rest| rest.strip_suffix("/system"));
+        ssh_host(host.ok_or_else(|| format!("not supported: write {expected}"))?)
     })
 }
 
-pub(super) fn ssh_host(host: &str) -> Option<String> {
-    let is_valid = !host.starts_with('-') && host.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@:[]".contains(c));
-    (is_valid && !host.is_empty()).then(|| host.to_owned())
+pub(super) fn ssh_host(text: &str) -> Result<String, String> {
+    if text.rsplit_once('@').is_some_and(|(login, _)| login.contains(':')) {
+        return Err("a password does not belong here: ssh logs in with a key".to_owned());
+    }
+    let host = value::plain(text, "-_.@:[]")?;
+    if host.is_empty() || host.starts_with('-') { Err("write [USER@]HOST[:PORT]".to_owned()) } else { Ok(host) }
+}
+
+impl Failover {
+    pub(super) fn of(file: &Draft, checker: &mut Checker) -> Self {
+        let draft = file.failover.clone().unwrap_or_default();
+        let network = checker.choice("failover.replication", draft.replication.as_deref(), &["link", "address"]);
+        let expected = "the path of a program on the nodes";
+        Self {
+            migration_threshold: draft.migration_threshold,
+            failure_timeout: checker.within(
+                "failover.failure-timeout",
+                draft.failure_timeout,
+                " seconds",
+                0..=2_000_000,
+            ),
+            write_check: draft.write_check.unwrap_or(true),
+            replicates_over_link: network == Some("link"),
+            alert: draft.alert.and_then(|text| checker.read("failover.alert", &text, expected, value::plain_path)),
+        }
+    }
 }
 
 impl Machines {
     pub(super) fn of(file: &Draft, draft: &MachinesDraft, checker: &mut Checker) -> Self {
         let hosts: Vec<_> = connections(file).into_iter().map(|text| host(text, checker)).collect();
         let image = |text: &str| {
-            if text.contains('/') { path(text) } else { path(&format!("/{text}")).map(|_| text.to_owned()) }
+            if text.contains('/') { value::path(text) } else { value::plain(text, "-_.:+@=") }
         };
         let (mut installer, key) = (None, "machines.installer");
         let image = if let Some(text) = &draft.installer {
-            installer = checker.read(key, text, "an absolute path on the host", path);
+            installer = checker.read(key, text, "an absolute path on the host", value::plain_path);
             if !draft.image.is_empty() {
-                checker.report(key, "either `image` or `installer`");
+                checker.report(key, "write either `image` or `installer`");
             }
             // The image is deleted with its cluster, and another cluster on that host can have the same name.
             Some(format!("hatui_{}_{}.qcow2", file.name, file.nodes.first().map_or("", |node| &node.name)))
@@ -56,8 +82,7 @@ impl Machines {
             checker.report("machines.network", "several hosts need a bridged `network` and its `gateway`");
         }
         let mut named = |key: &str, text: Option<&String>| {
-            text.map_or(Some("default".to_owned()), |text| checker.read(key, text, IDENTIFIER, identifier))
-                .unwrap_or_default()
+            text.map_or(Some("default".to_owned()), |text| checker.name(key, text)).unwrap_or_default()
         };
         let (network, pool) =
             (named("machines.network", draft.network.as_ref()), named("machines.pool", draft.pool.as_ref()));
@@ -78,11 +103,8 @@ impl Machines {
 impl Corosync {
     pub(super) fn of(file: &Draft, checker: &mut Checker) -> Self {
         let draft = file.corosync.clone().unwrap_or_default();
-        let transport = draft.transport.as_deref();
-        if !matches!(transport, None | Some("knet" | "udpu")) {
-            checker.report("corosync.transport", "`knet` (encrypted) or `udpu` (not encrypted)");
-        }
-        let token = checker.within("corosync.token", draft.token, "milliseconds", 1000..=60_000).unwrap_or(5000);
+        let transport = checker.choice("corosync.transport", draft.transport.as_deref(), &["knet", "udpu"]);
+        let token = checker.within("corosync.token", draft.token, " milliseconds", 1000..=60_000).unwrap_or(5000);
         let qdevice = draft.qdevice.and_then(|text| checker.unique_ip("corosync.qdevice", &text));
         if qdevice.is_some() && remaining_nodes(file).count() % 2 == 1 && !file.adopted {
             checker.report("corosync.qdevice", "only for an even number of nodes");
@@ -102,11 +124,12 @@ pub(super) fn fencing(file: &Draft, checker: &mut Checker) -> (Option<Agent>, Ve
     let mut fences: Vec<Fence> = Vec::new();
     for (index, draft) in file.fences.iter().enumerate() {
         let key = format!("fence.{index}");
-        let name = checker.read(&format!("{key}.name"), &draft.name, IDENTIFIER, identifier);
+        let name = checker.name(&format!("{key}.name"), &draft.name);
         checker.check_unique(&format!("{key}.name"), "fence", &draft.name);
-        checker.within(&format!("{key}.level"), draft.level.map(u32::from), "a level", 1..=8);
-        for name in draft.nodes.keys().filter(|name| file.nodes.iter().all(|node| node.name != **name)) {
-            checker.report(format!("{key}.node"), format!("`{name}`: no such node"));
+        checker.within(&format!("{key}.level"), draft.level.map(u32::from), "", 1..=8);
+        for name in draft.nodes.keys() {
+            let known = |name: &str| position_among(name, file.nodes.iter().map(|node| &node.name), "node");
+            checker.read(&format!("{key}.node"), name, "the name of a node", known);
         }
         let own = |index: usize| {
             let node = &file.nodes[index].name;
@@ -128,7 +151,10 @@ fn agent(
     own: impl Fn(usize) -> (String, Texts),
     checker: &mut Checker,
 ) -> Option<Agent> {
-    let is_agent = |text: &str| identifier(text).filter(|name| name.starts_with("fence_"));
+    let is_agent = |text: &str| match value::name(text.strip_prefix("stonith:").unwrap_or(text))? {
+        name if name.starts_with("fence_") => Ok(name),
+        name => Err(format!("not a fence agent; did you mean `fence_{}`?", name.trim_start_matches("fence-"))),
+    };
     let name = checker.read(&format!("{key}.agent"), name, "the name of a fence agent: `fence_ipmilan`", is_agent)?;
     let mut agent = Agent { name, parameters: values(key, shared, checker), nodes: BTreeMap::new() };
     let nodes =
@@ -184,7 +210,7 @@ impl Sbd {
         }
         let devices: Vec<_> = draft.devices.iter().filter_map(|text| checker.device("sbd.devices", text)).collect();
         // Corosync blocks for up to 30 s while it waits for the qdevice.
-        let (least, unit) = if has_qdevice { (35, "with a qdevice: seconds") } else { (5, "seconds") };
+        let (least, unit) = if has_qdevice { (35, " seconds, with a qdevice") } else { (5, " seconds") };
         let timeout = checker.within("sbd.timeout", draft.timeout, unit, least..=120).unwrap_or(least);
         Self { devices, timeout, softdog: draft.softdog }
     }
@@ -194,26 +220,39 @@ impl Module {
     pub(super) fn of(draft: &DrbdDraft, checker: &mut Checker) -> Option<Self> {
         let plain = |more: &'static str| {
             move |text: &str| {
-                let is_valid = text.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c) || more.contains(c));
-                (is_valid && text.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '/')).then(|| text.to_owned())
+                if text.starts_with(['-', '.']) {
+                    Err("must begin with a letter or a digit".to_owned())
+                } else {
+                    value::plain(text, more)
+                }
             }
         };
-        let number = |text: &str| plain("")(text).filter(|text| text.starts_with("9.") || text.starts_with("8.4."));
+        let number = |text: &str| match text.strip_prefix("drbd-").unwrap_or(text) {
+            text if text.starts_with("9.") || text.starts_with("8.4.") => plain("-._")(text),
+            _ => Err("not a version of DRBD: write for example `9.2.12`".to_owned()),
+        };
         let version = checker.read("drbd.version", &draft.version, "a version such as `9.2.12`", number)?;
-        // Without `@`: a password in a URL would be in the plan and in the list of processes.
-        let location = |text: &str| plain("/:~+%")(text).filter(|text| text.starts_with('/') || text.contains("://"));
         let why = "a URL without a login, or an absolute path on the nodes";
+        // Without `@`: a password in a URL would be in the plan and in the list of processes.
+        let location = |text: &str| {
+            if !text.contains('@') && (text.starts_with('/') || text.contains("://")) {
+                plain("-._/:~+%")(text)
+            } else {
+                Err(format!("write {why}"))
+            }
+        };
         let source = match (&draft.git, &draft.tarball, draft.packages.as_slice()) {
             (Some(git), None, []) => {
                 let tag = draft.tag.clone().unwrap_or_else(|| format!("drbd-{version}"));
                 ModuleSource::Git(
                     checker.read("drbd.git", git, why, location)?,
-                    checker.read("drbd.tag", &tag, "a tag", plain("/"))?,
+                    checker.read("drbd.tag", &tag, "a tag", plain("-._/"))?,
                 )
             }
             (None, Some(tarball), []) => {
                 let sum = |text: &str| {
-                    (text.len() == 64 && text.chars().all(|c| c.is_ascii_hexdigit())).then(|| text.to_owned())
+                    let is_sum = text.len() == 64 && text.chars().all(|c| c.is_ascii_hexdigit());
+                    if is_sum { Ok(text.to_owned()) } else { Err("not a SHA-256 sum: write its 64 digits".to_owned()) }
                 };
                 let sum = checker.read(
                     "drbd.sha256",
@@ -225,7 +264,7 @@ impl Module {
             }
             (None, None, names @ [_, ..]) => ModuleSource::Packages(checker.packages("drbd.packages", names)),
             _ => {
-                checker.report("drbd", "exactly one of `git`, `tarball` and `packages`");
+                checker.report("drbd", "write exactly one of `git`, `tarball` and `packages`");
                 return None;
             }
         };
@@ -242,7 +281,7 @@ fn values(key: &str, parameters: &Texts, checker: &mut Checker) -> BTreeMap<Stri
         } else if let Some(variable) = text.strip_prefix("env:") {
             Value::Secret(Secret::Env(variable.to_owned()))
         } else {
-            if crate::provision::draft::is_secret(name) {
+            if is_secret(name) {
                 checker.report(
                     format!("{key}.{name}"),
                     "a secret does not belong into this file: use `file:PATH` or `env:NAME`",
@@ -250,8 +289,13 @@ fn values(key: &str, parameters: &Texts, checker: &mut Checker) -> BTreeMap<Stri
             }
             Value::Plain(text.clone())
         };
-        if identifier(name).is_none() || text.chars().any(char::is_control) {
-            checker.report(format!("{key}.{name}"), "not a parameter of a fence agent");
+        if value::name(name).is_err() {
+            checker.report(key, format!("{}: not a parameter of a fence agent", quoted(name)));
+        } else if text.chars().any(char::is_control) {
+            checker.report(
+                format!("{key}.{name}"),
+                "its value contains a control character, such as a line break: remove it",
+            );
         }
         values.insert(name.clone(), value);
     }

@@ -44,11 +44,12 @@ pub(super) fn volume_name_conflict(name: &str) -> Option<&'static str> {
     DrbdName::other_meaning(name).or_else(|| node_name_conflict(name))
 }
 
-/// Whether a name is a keyword only with this version of the module. A cluster with the other version may have it.
+/// Whether a name is a keyword with this version of the module. A cluster with the other version may have it.
 pub(in crate::provision) fn is_keyword_of(module: &str, name: &str) -> bool {
-    match module.split('.').next() {
-        Some("8") => contains(KEYWORDS_OF_8, name),
-        Some("9") => contains(KEYWORDS_OF_9, name),
-        _ => false,
-    }
+    contains(KEYWORDS, name)
+        || match module.split('.').next() {
+            Some("8") => contains(KEYWORDS_OF_8, name),
+            Some("9") => contains(KEYWORDS_OF_9, name),
+            _ => false,
+        }
 }

@@ -3,7 +3,6 @@
 use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -12,8 +11,10 @@ use tokio::sync::OnceCell;
 use tokio::time::sleep;
 
 use super::access::{Access, Purpose};
+use super::known_hosts::KnownHosts;
 use super::local_host::secret_sums;
 use super::new_keys;
+use crate::app::{App, ClusterKind};
 use crate::config::NodeAddress;
 use crate::error::UserError;
 use crate::model::{ConnectionError, ConnectionErrorKind, Text};
@@ -23,12 +24,13 @@ use crate::provision::{
     read_host, read_machine,
 };
 use crate::runtime::Clock;
+use crate::runtime::headless::HeadlessSession;
 use crate::runtime::node_task::{MonitoredNode, nonce};
 use crate::runtime::select::{HostPaths, prepare_ssh};
+use crate::runtime::state::StateDir;
 use crate::sim::machines::HOST;
 use crate::transport::{
-    Connection, Lane, SharedMachines, SimulatedCluster, SshOptions, SshTarget, Transport, private_file,
-    runtime_directory,
+    Connection, Lane, SharedMachines, SimulatedCluster, SshOptions, SshTarget, Transport, runtime_directory,
 };
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
@@ -199,8 +201,18 @@ impl Connections {
         names.filter(|name| is_image(name)).map(|name| Text::new(name).to_string()).collect()
     }
 
+    /// Starts to monitor the cluster, and waits for the first data.
+    pub(crate) async fn monitor(&self, cluster: &str, state: StateDir) -> HeadlessSession {
+        let nodes = self.watched();
+        let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
+        let app = App::new(ClusterKind::Real, Some(cluster), &keys, self.clock.now()).read_only(self.is_read_only());
+        let mut session = HeadlessSession::start(app, nodes, self.clock, state);
+        session.gather(Duration::from_secs(15)).await;
+        session
+    }
+
     /// The nodes for the monitor.
-    pub(crate) fn watched(&self) -> Vec<MonitoredNode> {
+    pub(super) fn watched(&self) -> Vec<MonitoredNode> {
         let watched = |(name, target): (&String, &Endpoint)| MonitoredNode {
             key: NodeKey::new(name),
             transport: target.transport.clone(),
@@ -231,6 +243,12 @@ impl Connections {
         };
         let mut facts = Facts { hosts, fresh: self.new_keys.get().cloned().unwrap_or_default(), ..Facts::default() };
         facts.secrets = self.spec.as_deref().filter(|_| !self.is_simulated()).map(secret_sums).unwrap_or_default();
+        let known = KnownHosts::read(&self.known_hosts);
+        for host in &mut facts.hosts {
+            if let Probe::Read(host) = host {
+                host.recall_addresses(|key| known.address_of(key));
+            }
+        }
         self.write_known_hosts(&facts);
         let probes = join_all(others.iter().map(|place| self.read_machine(*place, &facts, waits))).await;
         others.into_iter().zip(probes).for_each(|(place, probes)| facts.add(place, probes));
@@ -365,19 +383,20 @@ impl Connections {
     /// Writes the host keys of the machines that hatui makes. Without a report of their host, the file stays as it is.
     fn write_known_hosts(&self, facts: &Facts) {
         let Some(spec) = self.spec.as_ref().filter(|_| self.known_hosts != Path::new("")) else { return };
-        let keys = spec
-            .nodes
-            .iter()
-            .chain(&spec.leaving)
-            .map(|node| Some(known_host(node.address, host_key(spec, facts, node)?)));
-        let Some(keys) = keys.collect::<Option<String>>() else { return };
-        let written = private_file(&self.known_hosts).and_then(|mut file| {
-            file.set_len(0)?;
-            file.write_all(keys.as_bytes())
-        });
-        if let Err(error) = written {
-            log::error!("cannot write {}: {error}", self.known_hosts.display());
+        let mut known = KnownHosts::read(&self.known_hosts);
+        for node in spec.nodes.iter().chain(&spec.leaving) {
+            let Some(key) = host_key(spec, facts, node) else { return };
+            let exists = facts.host(node.host).is_some_and(|host| host.domains.contains_key(&node.name));
+            // The key for a machine that does not exist is new in each run, and must not replace that of a running one.
+            if exists {
+                known.set(node.address, key, false);
+            } else if facts.host(node.host).is_some_and(|host| !host.machine.taken.contains(&node.address))
+                && self.purpose == Purpose::Change
+            {
+                known.set(node.address, key, true);
+            }
         }
+        known.write(&self.known_hosts);
     }
 
     /// Closes all connections.
@@ -436,15 +455,6 @@ fn known_hosts_options(path: &Path) -> Vec<(String, String)> {
     ]
 }
 
-/// A line of a known hosts file; empty without a key.
-fn known_host(address: IpAddr, key: &str) -> String {
-    let mut tokens = key.split_whitespace();
-    match (tokens.next(), tokens.next()) {
-        (Some(kind), Some(key)) => format!("{address} {kind} {key}\n"),
-        _ => String::new(),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -460,12 +470,5 @@ mod tests {
         assert_eq!(command("qemu+ssh://root@kvm-1:2222/system", None).as_deref(), Some(expected));
         let expected = "ssh -o BatchMode=yes -W '[%h]:%p' -F '/x/my config' -- kvm-1";
         assert_eq!(command("qemu+ssh://kvm-1/system", Some(Path::new("/x/my config"))).as_deref(), Some(expected));
-    }
-
-    #[test]
-    fn host_key_cannot_inject_lines() {
-        let address = IpAddr::from([192, 168, 122, 220]);
-        assert_eq!(known_host(address, "ssh-ed25519 AAAA\n* ssh-rsa evil"), "192.168.122.220 ssh-ed25519 AAAA\n");
-        assert_eq!(known_host(address, ""), "");
     }
 }

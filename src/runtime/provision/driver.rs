@@ -1,4 +1,4 @@
-//! Runs a plan on the machines: performs the orders of [`Apply`], shows the progress, and handles Ctrl-C.
+//! Runs a plan on the machines: performs the orders of a [`Session`], shows the progress, and handles Ctrl-C.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -10,10 +10,11 @@ use super::connections::Connections;
 use super::log::Log;
 use super::progress::ProgressLines;
 use super::step;
+use crate::app::cut;
 use crate::app::units::format_seconds;
 use crate::model::Text;
-use crate::provision::{Apply, ApplyOrder, Facts, Spec, Step, step_argv};
-use crate::report::progress_lines;
+use crate::provision::{ApplyOrder, Facts, Session, SessionEvent, SessionOrder, SessionStage, Step, step_argv};
+use crate::report::{progress_bar, progress_lines};
 use crate::runtime::Clock;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::steps::RunTag;
@@ -26,11 +27,14 @@ pub(super) enum DriverEvent {
     Ended { tag: RunTag, description: String, took: Duration, exit: Exit, output: Vec<u8> },
 }
 
-/// Runs `apply` to its end, starting with `facts`. Without an outcome afterwards, the user left while steps were running.
-pub(crate) async fn run_apply(
-    apply: &mut Apply,
-    facts: &Facts,
-    (spec, connections): (&Spec, &Arc<Connections>),
+/// The number of lines of its output that are shown when a step fails.
+const FAILURE_LINES: usize = 12;
+
+/// Performs the first orders of a confirmed session, and the later ones until its steps have ended or the user has left.
+pub(crate) async fn run_steps(
+    session: &mut Session,
+    mut orders: Vec<SessionOrder>,
+    connections: &Arc<Connections>,
     clock: Clock,
     log: &Log,
     lines: &mut ProgressLines,
@@ -39,47 +43,60 @@ pub(crate) async fn run_apply(
     let (events, mut receiver) = unbounded_channel();
     let mut tick = interval(Duration::from_millis(500));
     tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-    let mut is_cancelled = false;
-    let mut orders = apply.read(facts, clock.now());
-    while apply.outcome().is_none() {
+    while session.stage() == SessionStage::Applying {
         for order in orders {
-            if let ApplyOrder::Run { step, .. } = &order {
-                report_start(step, log, lines);
-            }
-            perform(order, connections, clock, events.clone());
-        }
-        orders = tokio::select! {
-            Some(event) = receiver.recv() => match event {
-                DriverEvent::Read(facts) => apply.read(&facts, clock.now()),
-                DriverEvent::Output(tag, bytes) => {
-                    apply.push_output(tag, &bytes);
-                    Vec::new()
-                }
-                DriverEvent::Ended { tag, description, took, exit, output } => {
-                    let result = result_line(&description, took, &exit);
-                    let last = log_output(&output, &result, Some(log));
-                    if lines.width().is_none() {
-                        lines.print(&result);
+            match order {
+                SessionOrder::Apply(order) => {
+                    if let ApplyOrder::Run { step, .. } = &order {
+                        report_start(step, log, lines);
                     }
-                    apply.ended(tag, &exit, &last, clock.now())
+                    perform(order, connections, clock, events.clone());
                 }
-            },
-            interrupt = interrupts.next() => {
-                if is_cancelled && interrupt == Interrupt::Key {
-                    break;
-                }
-                if !core::mem::replace(&mut is_cancelled, true) {
+                SessionOrder::AnnounceWait => {
                     lines.print("interrupted: waiting for the running steps (interrupt again to leave now)");
                 }
-                apply.cancel(clock.now())
+                _ => {}
             }
-            _ = tick.tick() => apply.tick(clock.now()),
+        }
+        let event = tokio::select! {
+            Some(event) = receiver.recv() => session_event(event, log, lines),
+            interrupt = interrupts.next() => SessionEvent::Interrupt { is_key: interrupt == Interrupt::Key },
+            _ = tick.tick() => SessionEvent::Tick,
         };
+        orders = session.handle(event, clock.now());
         if let Some(width) = lines.width() {
-            lines.refresh(&progress_lines(spec, apply, clock.now(), width));
+            let mut shown = progress_lines(session.spec(), session.apply(), clock.now(), width);
+            shown.extend(progress_bar(session.apply(), clock.now()).map(|bar| cut(&bar, width)));
+            lines.refresh(&shown);
         }
     }
     Ok(())
+}
+
+/// The event for the session. The end of a step is logged and shown.
+fn session_event(event: DriverEvent, log: &Log, lines: &mut ProgressLines) -> SessionEvent {
+    match event {
+        DriverEvent::Read(facts) => SessionEvent::Read(facts),
+        DriverEvent::Output(tag, bytes) => SessionEvent::Output(tag, bytes),
+        DriverEvent::Ended { tag, description, took, exit, output } => {
+            let result = result_line(&description, took, &exit);
+            let has_failed = matches!(exit, Exit::Code(1..));
+            if lines.width().is_none() || has_failed {
+                lines.print(&result);
+            }
+            for line in last_lines(&output).iter().filter(|_| has_failed) {
+                lines.print(&format!("  {line}"));
+            }
+            SessionEvent::Ended { tag, exit, last: log_output(&output, &result, Some(log)).to_string() }
+        }
+    }
+}
+
+/// The end of the output of a step.
+fn last_lines(output: &[u8]) -> Vec<Text> {
+    let output = String::from_utf8_lossy(output);
+    let lines: Vec<_> = output.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+    lines[lines.len().saturating_sub(FAILURE_LINES)..].iter().map(|line| Text::new(line)).collect()
 }
 
 /// The result of a step in one line.
@@ -90,11 +107,10 @@ pub(super) fn result_line(description: &str, took: Duration, exit: &Exit) -> Str
 
 /// Logs the output and the result of a step. Returns the last line of the output.
 pub(super) fn log_output(output: &[u8], result: &str, log: Option<&Log>) -> Text {
-    let output = String::from_utf8_lossy(output);
     if let Some(log) = log {
-        log.write(&format!("{output}\n{result}"));
+        log.write(&format!("{}\n{result}", String::from_utf8_lossy(output)));
     }
-    Text::new(output.lines().map(str::trim).rfind(|line| !line.is_empty()).unwrap_or_default())
+    last_lines(output).pop().unwrap_or_else(|| Text::new(""))
 }
 
 fn report_start(step: &Step, log: &Log, lines: &mut ProgressLines) {

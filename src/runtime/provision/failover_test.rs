@@ -9,18 +9,17 @@ use tokio::task::JoinHandle;
 
 use super::connections::{Connections, describe_error};
 use super::log::Log;
-use super::progress::ProgressLines;
 use super::step;
+use super::test_view::TestView;
 use crate::action::{Outcome, RemarkLevel};
+use crate::app::Stage;
 use crate::app::units::format_seconds;
-use crate::app::{Stage, cut};
 use crate::model::Text;
 use crate::observe::tool_path;
 use crate::provision::{FailoverTest, MachineId, Step, TestEvent, TestOrder, writer_argv};
-use crate::report::passed_lines;
 use crate::runtime::Clock;
 use crate::runtime::headless::{self, HeadlessSession};
-use crate::runtime::interrupts::Interrupt;
+use crate::steps::Cancel;
 use crate::transport::Lane;
 use crate::wire::{Exit, Output, Stamp};
 
@@ -36,31 +35,28 @@ const STEP_TIMEOUT: Duration = Duration::from_mins(2);
 type StampedEvent = (TestEvent, Stamp);
 
 /// Runs a failover test to its end. Without an outcome afterwards, the user left during a test.
-pub(crate) async fn test_failover(
+pub(super) async fn test_failover(
     failover_test: &mut FailoverTest,
     session: &mut HeadlessSession,
     connections: &Arc<Connections>,
     clock: Clock,
     log: Option<&Log>,
-    lines: &mut ProgressLines,
+    view: &mut TestView,
 ) {
     let (events, mut receiver) = unbounded_channel();
     let mut writer: Option<JoinHandle<()>> = None;
-    let (mut is_acting, mut is_cancelled) = (false, false);
+    let mut is_acting = false;
     let mut shown = [String::new(), String::new()];
     while failover_test.outcome().is_none() {
         match session.step().await {
             headless::StepResult::Handled => {}
             headless::StepResult::Ended => break,
-            headless::StepResult::Interrupted(interrupt) => {
-                if is_cancelled && interrupt == Interrupt::Key {
-                    break;
-                }
-                if !core::mem::replace(&mut is_cancelled, true) {
-                    lines.print("interrupted: stopping after this test (interrupt again to leave now)");
-                }
-                failover_test.cancel();
-            }
+            headless::StepResult::Interrupted(interrupt) => view.on_signal(interrupt),
+        }
+        match view.cancel() {
+            Cancel::No => {}
+            Cancel::Waiting => failover_test.cancel(),
+            Cancel::Leaving => break,
         }
         while let Ok((event, at)) = receiver.try_recv() {
             failover_test.handle(event, at);
@@ -87,7 +83,7 @@ pub(crate) async fn test_failover(
             None => {}
         }
         if failover_test.outcome().is_none() {
-            show(failover_test, &mut shown, clock.now(), log, lines);
+            show(failover_test, &mut shown, clock.now(), log, view);
         }
     }
     if let Some(writer) = writer {
@@ -101,26 +97,18 @@ fn show(
     [last_test, last_missing]: &mut [String; 2],
     now: Stamp,
     log: Option<&Log>,
-    lines: &mut ProgressLines,
+    view: &mut TestView,
 ) {
     let (test, since, missing) = failover_test.progress();
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
-    if let Some(width) = lines.width() {
-        let waited = format_seconds(now.since(since).as_secs());
-        // On a terminal, the report at the end has the passed tests.
-        let mut shown = if lines.is_page() { passed_lines(failover_test) } else { Vec::new() };
-        shown.push(test.to_owned());
-        shown.extend((!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}")));
-        lines.refresh(&shown.iter().map(|line| cut(&Text::new(line), width)).collect::<Vec<_>>());
-    }
+    let waited = format_seconds(now.since(since).as_secs());
+    let waiting = (!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}"));
+    view.show(failover_test, test, waiting, test != last_test.as_str());
     if let Some(log) = log.filter(|_| test != last_test || !missing.is_empty() && missing != last_missing) {
         log.write(&if test == last_test { format!("  waiting: {missing}") } else { test.to_owned() });
         missing.clone_into(last_missing);
     }
     if test != last_test.as_str() {
-        if lines.width().is_none() {
-            lines.print(&format!("{test} …"));
-        }
         test.clone_into(last_test);
     }
 }
@@ -140,7 +128,7 @@ fn perform(order: TestOrder, connections: &Arc<Connections>, clock: Clock, event
 }
 
 /// Runs steps one after the other, until one fails.
-pub(crate) async fn run_all(connections: &Connections, steps: impl IntoIterator<Item = Step>) -> Result<(), String> {
+pub(super) async fn run_all(connections: &Connections, steps: impl IntoIterator<Item = Step>) -> Result<(), String> {
     for step in steps {
         run(connections, &step).await.map_err(|why| format!("{}: {why}", step.words))?;
     }

@@ -2,11 +2,17 @@
 #![expect(clippy::disallowed_methods, reason = "secrets are in files and variables that the cluster file names")]
 
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use sha2::{Digest as _, Sha256};
 
+use crate::input::value::expand_home;
 use crate::provision::{Facts, Plan, Request, Secret, Spec, Workstation};
 use crate::runtime::select::is_local_host;
+use crate::runtime::user_file::read_bytes;
+
+/// The largest file with a secret, in bytes.
+const MAX_SECRET: u64 = 64 << 10;
 
 /// The identity of this host.
 #[derive(Debug, Clone, Default)]
@@ -46,19 +52,28 @@ pub(super) fn secret_sums(spec: &Spec) -> BTreeMap<Secret, String> {
     spec.secrets().filter_map(sum).collect()
 }
 
+/// The first line of a file, without a byte order mark.
+fn password(bytes: &[u8], path: &str) -> Result<Vec<u8>, String> {
+    let text = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+    if text.contains(&0) {
+        return Err(format!("the secret in the file {path} has NUL bytes, as in UTF-16: save it as UTF-8"));
+    }
+    Ok(text.split(|byte| b"\r\n".contains(byte)).next().unwrap_or_default().to_vec())
+}
+
 /// Reads a secret of the cluster file.
 pub(super) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
     let (name, value) = match secret {
         Secret::File(path) | Secret::Key(path) => {
-            let mut bytes = std::fs::read(path).map_err(|error| format!("cannot read the secret {path}: {error}"))?;
-            if let (Secret::File(_), Some(end)) = (secret, bytes.iter().position(|byte| b"\r\n".contains(byte))) {
-                bytes.truncate(end);
-            }
+            let whole = expand_home(Path::new(path), std::env::home_dir().as_deref());
+            let bytes = read_bytes(&whole, MAX_SECRET)
+                .map_err(|error| format!("cannot read the secret {path}: {}", error.cause))?;
+            let bytes = if let Secret::File(_) = secret { password(&bytes, path)? } else { bytes };
             (format!("file {path}"), bytes)
         }
         Secret::Env(name) => (format!("variable {name}"), std::env::var(name).unwrap_or_default().into_bytes()),
     };
-    if value.is_empty() { Err(format!("the secret in the {name} is missing")) } else { Ok(value) }
+    if value.is_empty() { Err(format!("the {name} has no secret")) } else { Ok(value) }
 }
 
 #[cfg(test)]
@@ -97,8 +112,10 @@ mod tests {
         let secret = Secret::File(path.display().to_string());
         assert!(read_secret(&secret).unwrap_err().starts_with("cannot read the secret "));
         std::fs::write(&path, "\n").unwrap();
-        assert!(read_secret(&secret).unwrap_err().ends_with("is missing"));
-        std::fs::write(&path, "hush\nmore\n").unwrap();
+        assert!(read_secret(&secret).unwrap_err().ends_with("has no secret"));
+        std::fs::write(&path, b"\xff\xfeh\0\n\0").unwrap();
+        assert!(read_secret(&secret).unwrap_err().ends_with("save it as UTF-8"));
+        std::fs::write(&path, "\u{feff}hush\r\nmore\n").unwrap();
         assert_eq!(read_secret(&secret), Ok(b"hush".to_vec()));
         let text = crate::provision::EXAMPLE.replace("#[fencing]", "[fencing]").replace("#agent", "agent");
         let text =

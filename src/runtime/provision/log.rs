@@ -20,13 +20,18 @@ pub(crate) struct Log {
 
 impl Log {
     /// Opens the log to add to it. Fails if another hatui on this host changes or tests the same cluster.
-    pub(crate) fn open(path: &Path, clock: Clock) -> Result<Self, UserError> {
+    fn open(path: &Path, clock: Clock) -> Result<Self, UserError> {
         let file = private_file(path)?;
         file.try_lock().map_err(|_| {
             let (what, log) = ("another hatui is changing this cluster", path.display());
             UserError::outside(what, String::new(), format!("wait for its end; its log: {log}"))
         })?;
         Ok(Self { file, path: path.to_owned(), clock })
+    }
+
+    /// Opens the log of a cluster in the state directory.
+    pub(crate) fn of(cluster: &str, folder: &Path, clock: Clock) -> Result<Self, UserError> {
+        Self::open(&folder.join(format!("{cluster}.log")), clock)
     }
 
     /// The path of the log.
@@ -40,6 +45,13 @@ impl Log {
         let lines: Vec<String> = text.lines().map(|line| format!("{now} {}\n", Text::new(line))).collect();
         // The steps go on if the disk is full.
         let _ = (&self.file).write_all(lines.concat().as_bytes());
+    }
+}
+
+impl Drop for Log {
+    /// Closing the file is not enough: a child process of another thread shares it between fork and exec.
+    fn drop(&mut self) {
+        let _ = self.file.unlock();
     }
 }
 

@@ -111,7 +111,8 @@ async fn connect(
             Ok(_) => return Exit::Code(0),
             Err(why) => output.extend(format!("{why}\n").bytes()),
         }
-        on_output(output);
+        // Until the timeout, the error is that of any machine that boots.
+        on_output(b"booting\n");
         sleep(PAUSE).await;
     }
 }

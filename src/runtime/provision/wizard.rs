@@ -9,21 +9,24 @@ use std::sync::Arc;
 
 use crossterm::event::{Event as Raw, EventStream};
 use futures_util::Stream;
-use rustix::process::{Signal, getpid, kill_process};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
+use tokio::sync::watch;
 use tokio::time::{MissedTickBehavior, interval};
 
 use super::demo::Demo;
 use super::driver::{self, log_output, log_start, perform};
-use super::{Access, Connections, Log, ProgressLines, Purpose};
+use super::{Access, Connections, Log, Purpose, TestRun, TestView};
 use crate::app::{FaultOffer, Key};
 use crate::cli::Options;
 use crate::error::UserError;
-use crate::provision::{ApplyOrder, Spec};
+use crate::provision::{ApplyOrder, Draft, Spec, TestPart};
+use crate::report::failover_test_text;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::select::HostPaths;
+use crate::runtime::state::StateDir;
 use crate::runtime::terminal::TerminalGuard;
-use crate::runtime::{Clock, input};
+use crate::runtime::{Clock, input, user_file};
+use crate::steps::Cancel;
 use crate::ui::{Appearance, draw_wizard};
 use crate::wire::Exit;
 use crate::wizard::{Discovery, Wizard, WizardEffect, WizardEvent};
@@ -31,8 +34,8 @@ use crate::wizard::{Discovery, Wizard, WizardEffect, WizardEvent};
 /// The time between two frames without an event.
 const TICK: Duration = Duration::from_millis(250);
 
-/// A test of the failover, with its report.
-pub(crate) type FailoverTestFn<'a> = Pin<Box<dyn Future<Output = String> + 'a>>;
+/// A failover test that runs, and ends with its report.
+type RunningTest = Pin<Box<dyn Future<Output = String>>>;
 
 /// Real machines, and the files on this host.
 #[derive(Debug)]
@@ -43,6 +46,8 @@ pub(crate) struct WizardFiles {
     pub(crate) paths: HostPaths,
     /// The directory for host keys and logs.
     pub(crate) folder: PathBuf,
+    /// Where a failover test records its actions.
+    pub(crate) state: StateDir,
     /// The cluster file.
     pub(crate) file: PathBuf,
     /// The content of the cluster file that may be overwritten: what the wizard read or wrote.
@@ -185,7 +190,7 @@ impl EffectRunner {
                 if self.log.is_none()
                     && let (ApplyOrder::Run { tag, step, .. }, Some(spec)) = (&order, connections.spec())
                 {
-                    match Log::open(&files.folder.join(format!("{}.log", spec.name)), self.clock) {
+                    match Log::of(&spec.name, &files.folder, self.clock) {
                         Ok(log) => self.log = Some(log),
                         Err(error) => {
                             let output = format!("{}; {}", error.what, error.hint).into_bytes();
@@ -203,6 +208,29 @@ impl EffectRunner {
             log_start(step, log);
         }
         perform(order, connections, self.clock, self.events.clone());
+    }
+
+    /// Starts the failover test of the cluster that was made.
+    fn test_failover(&mut self, view: TestView) -> Option<RunningTest> {
+        // The test opens and locks the log itself.
+        self.log = None;
+        let (connections, clock) = (self.connections.clone()?, self.clock);
+        let spec = Arc::clone(connections.spec()?);
+        let real = match &self.backend {
+            Backend::Real(files) => Some((files.folder.clone(), files.state.clone())),
+            Backend::Simulated(_) => None,
+        };
+        Some(Box::pin(async move {
+            let run = TestRun { spec: Arc::clone(&spec), facts: connections.read().await, clock, view };
+            let ended = match real {
+                Some((folder, state)) => Box::pin(run.on_machines(&connections, &TestPart::ALL, &folder, state)).await,
+                None => Box::pin(run.simulated()).await,
+            };
+            match ended {
+                Ok(ended) => failover_test_text(&spec, &ended.test, clock.now(), false) + &ended.errors.join("\n"),
+                Err(error) => error.to_string(),
+            }
+        }))
     }
 
     /// The event for the wizard. The output of steps is logged.
@@ -243,43 +271,38 @@ fn failed(error: &UserError) -> WizardEvent {
     WizardEvent::Failed(parts.into_iter().filter(|parts| !parts.is_empty()).collect::<Vec<_>>().join("; "))
 }
 
-/// Writes the cluster file, unless someone else changed it.
-#[expect(clippy::disallowed_methods, reason = "this writes the cluster file")]
+/// Writes the answers into the cluster file, unless someone else changed it. Its comments stay.
 fn save(files: &mut WizardFiles, text: String, overwrite: bool) -> Option<WizardEvent> {
-    let failed = |error: &io::Error| WizardEvent::Failed(format!("cannot save {}: {error}", files.file.display()));
-    match std::fs::read_to_string(&files.file) {
-        Ok(now) if !overwrite && files.known_content.as_ref() != Some(&now) => return Some(WizardEvent::Differs),
-        Err(error) if error.kind() != io::ErrorKind::NotFound => return Some(failed(&error)),
-        _ => {}
-    }
-    // A crash leaves the old file or the new one.
-    let new = files.file.with_extension("toml.new");
-    if let Err(error) = std::fs::write(&new, &text).and_then(|()| std::fs::rename(&new, &files.file)) {
-        return Some(failed(&error));
+    let failed = |cause: String| Some(WizardEvent::Failed(format!("cannot save {}: {cause}", files.file.display())));
+    let text = match user_file::read_text(&files.file) {
+        Err(error) if error.is_missing => text,
+        Err(error) => return failed(error.cause),
+        Ok(now) => match Draft::parse(&text).ok().and_then(|draft| draft.written_into(&now)) {
+            Some(edited) if overwrite || files.known_content.as_ref() == Some(&now) => edited,
+            None if overwrite => text,
+            _ => return Some(WizardEvent::Differs),
+        },
+    };
+    if let Err(error) = user_file::replace(&files.file, &text) {
+        return failed(error.to_string());
     }
     files.known_content = Some(text);
     None
 }
 
-/// Runs the wizard until the user leaves it. Returns whether the monitor is next. `test_failover` tests the failover of a new cluster.
-pub(crate) async fn run<'a>(
-    wizard: &mut Wizard,
-    mut performer: EffectRunner,
-    appearance: Appearance,
-    test_failover: &dyn Fn(Arc<Connections>, ProgressLines) -> FailoverTestFn<'a>,
-) -> io::Result<bool> {
+/// Runs the wizard until the user leaves it. Returns whether the monitor is next.
+pub(crate) async fn run(wizard: &mut Wizard, mut performer: EffectRunner, appearance: Appearance) -> io::Result<bool> {
     let mut guard = TerminalGuard::take(false)?;
-    let outcome = event_loop(wizard, &mut performer, appearance, test_failover, &mut guard).await;
+    let outcome = event_loop(wizard, &mut performer, appearance, &mut guard).await;
     drop(guard);
     performer.close().await;
     outcome
 }
 
-async fn event_loop<'a>(
+async fn event_loop(
     wizard: &mut Wizard,
     performer: &mut EffectRunner,
     appearance: Appearance,
-    test_failover: &dyn Fn(Arc<Connections>, ProgressLines) -> FailoverTestFn<'a>,
     guard: &mut TerminalGuard,
 ) -> io::Result<bool> {
     let mut keys = EventStream::new();
@@ -289,7 +312,8 @@ async fn event_loop<'a>(
     let size = guard.terminal.size()?;
     let mut event = Some(WizardEvent::Resize { columns: size.width, rows: size.height });
     let (page, mut progress) = unbounded_channel();
-    let mut running_test: Option<FailoverTestFn<'a>> = None;
+    let mut running_test: Option<RunningTest> = None;
+    let (cancel, _) = watch::channel(Cancel::No);
     // Whether hatui has to end. A failover test leaves a healthy cluster first.
     let mut must_quit = false;
     while !must_quit || running_test.is_some() {
@@ -300,36 +324,28 @@ async fn event_loop<'a>(
                     WizardEffect::Quit => return Ok(false),
                     WizardEffect::Monitor => return Ok(true),
                     WizardEffect::Prove => {
-                        // The failover test opens and locks the log itself.
-                        performer.log = None;
-                        let connections = performer.connections.clone();
-                        running_test = connections
-                            .map(|connections| test_failover(connections, ProgressLines::on_page(page.clone())));
+                        running_test =
+                            performer.test_failover(TestView::Page { lines: page.clone(), cancel: cancel.subscribe() });
                     }
                     effect => performer.perform(effect),
                 }
             }
             event = performer.receiver.try_recv().ok().map(|loop_event| performer.event(loop_event));
         }
+        cancel.send_replace(if must_quit { Cancel::Waiting } else { wizard.cancel() });
         if !must_quit {
             must_quit = guard.terminal.draw(|frame| draw_wizard(frame, wizard, &appearance)).is_err();
         }
         event = tokio::select! {
             biased;
             interrupt = interrupts.next() => {
-                // Steps run to their end on their machines. A failover test handles signals itself.
+                // Steps run to their end on their machines.
                 must_quit |= interrupt != Interrupt::Key;
-                (interrupt == Interrupt::Key && running_test.is_none()).then_some(WizardEvent::Key(Key::Ctrl('c')))
+                (interrupt == Interrupt::Key).then_some(WizardEvent::Key(Key::Ctrl('c')))
             }
             raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !must_quit => match raw {
                 Some(Ok(Raw::Resize(columns, rows))) => Some(WizardEvent::Resize { columns, rows }),
-                Some(Ok(raw)) => match input::key(&raw) {
-                    Some(Key::Ctrl('c')) if running_test.is_some() => {
-                        let _ = kill_process(getpid(), Signal::INT);
-                        None
-                    }
-                    key => key.map(WizardEvent::Key),
-                },
+                Some(Ok(raw)) => input::key(&raw).map(WizardEvent::Key),
                 Some(Err(_)) | None => {
                     must_quit = true;
                     None
@@ -348,7 +364,7 @@ async fn event_loop<'a>(
 }
 
 /// Waits for the report of a failover test.
-async fn report(running_test: &mut Option<FailoverTestFn<'_>>) -> String {
+async fn report(running_test: &mut Option<RunningTest>) -> String {
     match running_test {
         Some(running_test) => running_test.await,
         None => pending().await,

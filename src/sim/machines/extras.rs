@@ -49,8 +49,17 @@ impl SimulatedMachines {
 
     /// `/etc/hatui/drbd-module`.
     pub(super) fn module(&mut self, at: usize, args: &[&str]) -> CommandOutput {
-        if let ["convert", path] = args {
+        if let [verb @ ("convert" | "check"), path] = *args {
+            let machine = &self.machines[at];
+            let data = machine.disk(path).and_then(|disk| machine.disks[disk].data.as_ref());
+            let is_ahead = data.is_some_and(|data| self.is_ahead(data));
+            if verb == "check" {
+                return CommandOutput::failed(u8::from(is_ahead), "");
+            }
             self.check_erasing(at, path);
+            if is_ahead {
+                self.record_violation(5, format!("{path}: the conversion loses the record of what another copy lacks"));
+            }
         }
         let machine = &mut self.machines[at];
         let has = |package: &str| machine.packages.contains(package);

@@ -6,31 +6,18 @@ use std::collections::BTreeMap;
 use roxmltree::{Document, Node};
 
 use super::machine::{Power, SimDisk, SimMachine};
+use super::pool::{self, PoolVolume, missing};
 use super::{CommandOutput, SimulatedMachines};
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct SimHost {
     /// The addresses that machines get at their first boot.
     pub(super) addresses: BTreeMap<String, IpAddr>,
+    /// The files in the pools, by path.
     pub(super) volumes: BTreeMap<String, PoolVolume>,
     pub(super) domains: BTreeMap<String, SimDomain>,
     /// The keys that may fence, by node.
     pub(super) keys: BTreeMap<String, String>,
-}
-
-#[derive(Debug, Clone, Copy)]
-pub(super) struct PoolVolume {
-    pub(super) size: u64,
-    /// Whether its content was uploaded.
-    is_written: bool,
-    /// Whether no machine used it yet.
-    is_new: bool,
-}
-
-impl PoolVolume {
-    pub(super) fn new(size: u64) -> Self {
-        Self { size, is_written: false, is_new: true }
-    }
 }
 
 /// The description of a machine.
@@ -40,8 +27,12 @@ pub(super) struct SimDomain {
     /// The cluster that the machine was created for; empty: hatui did not create it.
     pub(super) cluster: String,
     pub(super) key: String,
-    /// The device, volume and serial number of each disk.
+    /// The id of its cluster, and its address; empty: not recorded.
+    pub(super) id: String,
+    pub(super) address: String,
+    /// The device, path and serial number of each disk.
     pub(super) disks: Vec<[String; 3]>,
+    pub(super) snapshots: Vec<String>,
 }
 
 /// The text of the first element with this name.
@@ -52,37 +43,40 @@ fn text(document: &Document<'_>, name: &str) -> String {
 
 impl SimDomain {
     fn from_xml(document: &Document<'_>) -> Self {
-        let own = document.descendants().find(|node| node.has_attribute("host-key"));
-        let own = |name: &str| own.and_then(|node| node.attribute(name)).unwrap_or_default().to_owned();
         let disk = |disk: Node<'_, '_>| {
             let element = |name: &str| disk.children().find(|child| child.has_tag_name(name));
             let attribute =
                 |name: &str, key: &str| element(name).and_then(|child| child.attribute(key).map(str::to_owned));
             let serial = element("serial").and_then(|serial| serial.text()).unwrap_or_default().to_owned();
-            let volume = attribute("source", "file")?.rsplit('/').next().unwrap_or_default().to_owned();
-            Some([attribute("target", "dev")?, volume, serial])
+            Some([attribute("target", "dev")?, attribute("source", "file")?, serial])
         };
         let disks = document.descendants().filter(|node| node.has_tag_name("disk")).filter_map(disk).collect();
-        Self { uuid: text(document, "uuid"), cluster: own("cluster"), key: own("host-key"), disks }
+        Self { uuid: text(document, "uuid"), disks, ..Self::default() }.with_metadata(document)
+    }
+
+    fn with_metadata(self, document: &Document<'_>) -> Self {
+        let own = document.descendants().find(|node| node.has_attribute("host-key"));
+        let own = |name: &str| own.and_then(|node| node.attribute(name)).unwrap_or_default().to_owned();
+        Self { cluster: own("cluster"), key: own("host-key"), id: own("id"), address: own("address"), ..self }
     }
 }
 
 impl SimHost {
-    /// Attaches or enlarges a disk. Returns its serial number and size.
-    fn change_disk(&mut self, verb: &str, args: &[&str]) -> Option<(String, u64)> {
+    /// Attaches or enlarges a disk. Returns it as its machine sees it.
+    fn change_disk(&mut self, verb: &str, args: &[&str]) -> Option<SimDisk> {
         let disks = &mut self.domains.get_mut(*args.first()?)?.disks;
         match (verb, args) {
             ("attach-disk", [_, path, device, "--subdriver", "qcow2", "--serial", serial, "--persistent"]) => {
-                let volume = path.rsplit('/').next().filter(|_| disks.iter().all(|[own, ..]| own != device))?;
+                let volume = Some(*path).filter(|_| disks.iter().all(|[own, ..]| own != device))?;
                 let size = self.volumes.get(volume)?.size;
                 disks.push([device, volume, serial].map(str::to_owned));
-                Some(((*serial).to_owned(), size))
+                Some(SimDisk { file: volume.to_owned(), ..SimDisk::new("", serial, size) })
             }
             ("blockresize", [_, device, size]) => {
                 let ([_, volume, serial], size) =
                     (disks.iter().find(|[own, ..]| own == device)?, size.strip_suffix('B')?.parse().ok()?);
                 self.volumes.get_mut(volume)?.size = size;
-                Some((serial.clone(), size))
+                Some(SimDisk::new("", serial, size))
             }
             _ => None,
         }
@@ -136,35 +130,34 @@ impl SimulatedMachines {
         let plain = positional(rest);
         let failed = |why: String| CommandOutput::failed(1, format!("error: {why}\n"));
         let input = core::str::from_utf8(input).unwrap_or_default();
+        let option = |name: &str| rest.iter().position(|word| *word == name).and_then(|at| rest.get(at + 1).copied());
+        let in_pool = |name: &str| pool::path(option("--pool").unwrap_or_default(), name);
         match (verb, plain.as_slice()) {
-            ("vol-create-as", [_, name, size]) => {
-                let backing = rest.iter().position(|word| *word == "--backing-vol").and_then(|at| rest.get(at + 1));
-                if let Some(backing) = backing.filter(|backing| !host.volumes.contains_key(**backing)) {
-                    return failed(format!("no storage vol with matching name '{backing}'"));
+            ("vol-create-as", [pool, name, size]) => {
+                let backing = option("--backing-vol").map(|name| pool::path(pool, name));
+                if let Some(backing) = backing.as_ref().filter(|backing| !host.volumes.contains_key(*backing)) {
+                    return missing(backing);
                 }
-                create(host, name, size)
-            }
-            ("vol-create", [_, _]) => {
-                let Ok(document) = Document::parse(input) else {
-                    return failed("(storage_volume_definition)".to_owned());
-                };
-                create(host, &text(&document, "name"), &text(&document, "capacity"))
+                let volume = PoolVolume { backing, ..PoolVolume::new(size.parse().unwrap_or_default()) };
+                host.create(&pool::path(pool, name), volume)
             }
             ("vol-list", []) => {
-                let names = host.volumes.keys().map(|name| format!(" {name}   /var/lib/libvirt/images/{name}\n"));
-                CommandOutput::ok(format!(" Name   Path\n-----------\n{}", names.collect::<String>()), 1)
+                let line = |path: &String| Some(format!(" {}   {path}\n", path.strip_prefix(&in_pool(""))?));
+                let lines: String = host.volumes.keys().filter_map(line).collect();
+                CommandOutput::ok(format!(" Name   Path\n-----------\n{lines}"), 1)
             }
-            ("vol-upload", [name, _]) => match host.volumes.get_mut(*name) {
+            ("vol-upload", [name, _]) => match host.volumes.get_mut(&in_pool(name)) {
                 Some(volume) => {
                     volume.is_written = true;
                     CommandOutput::ok("", 2)
                 }
-                None => failed(format!("no storage vol with matching name '{name}'")),
+                None => missing(name),
             },
-            ("vol-delete", [name]) => match host.volumes.remove(*name) {
-                Some(_) => CommandOutput::ok(format!("Vol {name} deleted\n"), 1),
-                None => failed(format!("no storage vol with matching name '{name}'")),
-            },
+            ("vol-delete", [name]) if host.volumes.contains_key(&in_pool(name)) => {
+                self.delete_volume(at, &in_pool(name));
+                CommandOutput::ok(format!("Vol {name} deleted\n"), 1)
+            }
+            ("vol-delete", [name]) => missing(name),
             ("define", [_]) => {
                 let Ok(document) = Document::parse(input) else { return failed("(domain_definition)".to_owned()) };
                 let (name, domain) = (text(&document, "name"), SimDomain::from_xml(&document));
@@ -177,13 +170,27 @@ impl SimulatedMachines {
                 CommandOutput::ok(output, 1)
             }
             ("attach-disk" | "blockresize", [name, ..]) => match host.change_disk(verb, rest) {
-                Some((serial, size)) => {
-                    self.add_disk(name, &serial, size);
+                Some(new) => {
+                    self.add_disk(name, &new.serial, new.size);
+                    let machines = self.machines.iter_mut().filter(|machine| machine.name == *name);
+                    let mut disks = machines.flat_map(|machine| &mut machine.disks);
+                    if let Some(disk) = disks.find(|disk| disk.serial == new.serial && disk.file.is_empty()) {
+                        disk.file = new.file;
+                    }
                     CommandOutput::ok("", 1)
                 }
                 None => failed("no such disk, or the target exists already".to_owned()),
             },
-            ("autostart", [_]) => CommandOutput::ok("", 1),
+            ("metadata", [name, ..]) => {
+                let (Some(domain), Some(Ok(document))) =
+                    (host.domains.get_mut(*name), option("--set").map(Document::parse))
+                else {
+                    return failed(format!("failed to get domain '{name}'"));
+                };
+                *domain = domain.clone().with_metadata(&document);
+                CommandOutput::ok("Metadata modified\n", 1)
+            }
+            ("autostart" | "pool-refresh", [_]) => CommandOutput::ok("", 1),
             ("start" | "destroy" | "undefine", [name]) => match host.domains.get(*name).cloned() {
                 Some(domain) => self.control(at, verb, name, &domain),
                 None => failed(format!("failed to get domain '{name}'")),
@@ -211,6 +218,9 @@ impl SimulatedMachines {
                 }
                 CommandOutput::ok(format!("Domain '{name}' destroyed\n"), 1)
             }
+            _ if !domain.snapshots.is_empty() => {
+                CommandOutput::failed(1, "error: cannot delete inactive domain with snapshots\n")
+            }
             _ => {
                 if let Some(host) = self.hosts.get_mut(&host) {
                     host.domains.remove(name);
@@ -222,7 +232,8 @@ impl SimulatedMachines {
 
     fn start_domain(&mut self, host: usize, name: &str, domain: &SimDomain, known: Option<usize>) -> CommandOutput {
         let Some(host) = self.hosts.get_mut(&host) else { return CommandOutput::failed(1, "") };
-        if let Some([_, missing, _]) = domain.disks.iter().find(|[_, volume, _]| !host.volumes.contains_key(volume)) {
+        let mut files = domain.disks.iter().flat_map(|[_, path, _]| host.chain(path)).collect::<Vec<_>>().into_iter();
+        if let Some(missing) = files.find(|path| !host.volumes.contains_key(path)) {
             let why = format!("no storage vol with matching name '{missing}'");
             return CommandOutput::failed(
                 1,
@@ -231,17 +242,23 @@ impl SimulatedMachines {
         }
         let volume = |device: &str| {
             let disk = domain.disks.iter().find(|[target, ..]| target == device)?;
-            Some((host.volumes.get(&disk[1]).copied()?, disk))
+            Some((host.volumes.get(&disk[1])?.clone(), disk))
         };
         let is_new = known.is_none() || volume("vda").is_some_and(|(volume, _)| volume.is_new);
         if is_new {
             let address = host.addresses.get(name).copied().unwrap_or(IpAddr::from([0, 0, 0, 0]));
             let mut machine = SimMachine::new(name, address, self.now);
             machine.power = Power::Off;
-            for (data, [device, _, serial]) in
+            if let Some(at) = known {
+                self.shelf.extend(self.machines[at].disks.drain(..).filter(|disk| !disk.file.is_empty()));
+            }
+            for (data, [device, file, serial]) in
                 domain.disks.iter().filter(|[.., serial]| !serial.is_empty()).filter_map(|[device, ..]| volume(device))
             {
-                machine.disks.push(SimDisk::new(&format!("/dev/{device}"), serial, data.size));
+                let blank =
+                    SimDisk { file: file.clone(), ..SimDisk::new(&format!("/dev/{device}"), serial, data.size) };
+                let used = self.shelf.extract_if(.., |disk| disk.file == *file).next();
+                machine.disks.push(used.unwrap_or(blank));
             }
             // Without its cloud-init seed, the machine has no address and no key.
             if volume("vdz").is_some_and(|(seed, _)| seed.is_written) {
@@ -264,15 +281,4 @@ impl SimulatedMachines {
         }
         CommandOutput::ok(format!("Domain '{name}' started\n"), 2)
     }
-}
-
-fn create(host: &mut SimHost, name: &str, size: &str) -> CommandOutput {
-    if host.volumes.contains_key(name) {
-        return CommandOutput::failed(
-            1,
-            format!("error: Failed to create vol {name}\nerror: storage volume '{name}' exists already\n"),
-        );
-    }
-    host.volumes.insert(name.to_owned(), PoolVolume::new(size.parse().unwrap_or_default()));
-    CommandOutput::ok(format!("Vol {name} created\n"), 1)
 }

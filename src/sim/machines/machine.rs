@@ -10,7 +10,7 @@ use super::config::ConfigSection;
 use super::packages;
 use super::replica::{ActiveResource, CopyData};
 use super::step::DetachedStep;
-use super::{InitialMachine, PriorCluster, StepFault};
+use super::{InitialMachine, PriorCluster, ReadFault, StepFault};
 use crate::sim::xml::Element;
 use crate::wire::Stamp;
 
@@ -21,6 +21,10 @@ const DEFAULT_COROSYNC: &str = "totem {\n\tversion: 2\n\tcluster_name: debian\n\
 
 /// The index of the disk of a tiebreaker.
 pub(super) const NO_DISK: usize = usize::MAX;
+
+/// The secret for DRBD, and what stands for it in the text of a resource file.
+pub(super) const SECRET_FILE: &str = "/etc/hatui/drbd-secret";
+pub(super) const SECRET_MARK: &str = "(in /etc/hatui/drbd-secret)";
 
 pub(super) const COROSYNC: &str = "/etc/corosync/corosync.conf";
 
@@ -57,6 +61,8 @@ pub(super) struct SimMachine {
     /// `/etc/hatui/files`: the sums of the files that hatui wrote.
     pub(super) record: BTreeMap<String, String>,
     pub(super) folders: BTreeSet<String>,
+    /// The folders with files of someone else.
+    pub(super) used_folders: BTreeSet<String>,
     pub(super) disks: Vec<SimDisk>,
     pub(super) ring: Option<Ring>,
     /// Pacemaker's configuration on its system disk.
@@ -66,6 +72,8 @@ pub(super) struct SimMachine {
     pub(super) detached_step: Option<DetachedStep>,
     /// The fault to inject during the next step.
     pub(super) fault: Option<StepFault>,
+    /// The read that fails in each report.
+    pub(super) read_fault: Option<ReadFault>,
     /// Whether the machine had a cluster that hatui did not create.
     pub(super) is_foreign: bool,
 }
@@ -96,6 +104,8 @@ pub(super) struct SimDisk {
     pub(super) filled: u64,
     /// The mount points of the disk, or the devices on it.
     pub(super) used: Vec<String>,
+    /// The path of its file on the libvirt host; empty: it has none.
+    pub(super) file: String,
     /// The copy of a replicated volume, with DRBD's metadata.
     pub(super) data: Option<CopyData>,
 }
@@ -170,6 +180,8 @@ impl SimMachine {
             replicas: BTreeMap::new(),
             detached_step: None,
             fault: None,
+            read_fault: None,
+            used_folders: BTreeSet::new(),
             is_foreign: false,
         };
         machine.put("/etc/hosts", 0o644, hosts.as_bytes());

@@ -10,7 +10,9 @@ mod config;
 mod extras;
 mod host;
 mod machine;
+mod mishaps;
 mod packages;
+mod pool;
 mod replica;
 mod report;
 mod service;
@@ -25,8 +27,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::xml::Element;
 use crate::wire::{Argv, Exit, Stamp};
-use host::{PoolVolume, SimHost};
+use host::SimHost;
 use machine::{Power, SimDisk, SimMachine};
+pub use mishaps::{ReadFault, SavedMachine};
+use pool::PoolVolume;
 
 pub use crate::compat::sim_machines::*;
 
@@ -134,6 +138,8 @@ pub struct SimulatedMachines {
     /// The machines that are libvirt hosts, by their index.
     hosts: BTreeMap<usize, SimHost>,
     machines: Vec<SimMachine>,
+    /// The disks that are in no machine, but still exist.
+    shelf: Vec<SimDisk>,
     /// The machine that runs the service of each volume, and the reason if a service does not run.
     active: BTreeMap<String, usize>,
     idle_reason: String,
@@ -155,6 +161,7 @@ impl SimulatedMachines {
             last_duration: Duration::ZERO,
             hosts: BTreeMap::new(),
             machines: Vec::new(),
+            shelf: Vec::new(),
             active: BTreeMap::new(),
             outages: 0,
             idle_reason: String::new(),
@@ -192,7 +199,7 @@ impl SimulatedMachines {
     /// are made.
     pub fn with_hosts(names: &[&str], image: &str, addresses: BTreeMap<String, IpAddr>, now: Stamp) -> Self {
         let since = now.before(Duration::from_hours(24));
-        let volumes = BTreeMap::from([(image.to_owned(), PoolVolume::new(3 << 30))]);
+        let volumes = pool::paths(image).map(|path| (path, PoolVolume::new(3 << 30))).collect();
         let host = SimHost { addresses, volumes, ..SimHost::default() };
         let mut world = Self::empty(now);
         for (name, number) in names.iter().zip(1..=u8::MAX) {
@@ -279,7 +286,8 @@ impl SimulatedMachines {
         let Some(disk) = self.machines[at].disk("/dev/vdb").filter(|_| is_spare) else { return false };
         self.power_off(at);
         let disk = &mut self.machines[at].disks[disk];
-        *disk = SimDisk::new("/dev/vdb", &format!("{}-new", disk.serial), disk.size);
+        *disk =
+            SimDisk { file: disk.file.clone(), ..SimDisk::new("/dev/vdb", &format!("{}-new", disk.serial), disk.size) };
         self.power_on(at);
         true
     }
@@ -321,12 +329,12 @@ impl SimulatedMachines {
         self.acknowledged.entry(volume.to_owned()).or_default().insert(0);
     }
 
-    /// Puts a foreign signature such as `LVM2_member` on a disk. `false`: there is no such disk, or it is not blank.
+    /// Puts a foreign signature such as `LVM2_member`, or several with commas, on a disk. `false`: there is no such disk, or it is not blank.
     pub fn add_signature(&mut self, hostname: &str, path: &str, signature: &str) -> bool {
         let machine = self.machines.iter_mut().find(|machine| machine.name == hostname);
         let disk = machine.and_then(|machine| machine.disk(path).map(|at| &mut machine.disks[at]));
         disk.filter(|disk| disk.detected_signatures().is_empty())
-            .map(|disk| disk.signatures.push(signature.to_owned()))
+            .map(|disk| disk.signatures.extend(signature.split(',').map(str::to_owned)))
             .is_some()
     }
 
@@ -385,7 +393,7 @@ impl SimulatedMachines {
     /// Whether each volume has a complete copy with all its writes, without the disks of this machine.
     fn has_all_writes(&self, without: Option<usize>) -> bool {
         let machines = self.machines.iter().enumerate().filter(|(at, _)| Some(*at) != without);
-        let disks: Vec<_> = machines.flat_map(|(_, machine)| &machine.disks).collect();
+        let disks: Vec<_> = machines.flat_map(|(_, machine)| &machine.disks).chain(&self.shelf).collect();
         self.acknowledged.values().all(|writes| {
             // Files from before the cluster are the write 0.
             let is_untouched =
@@ -407,6 +415,7 @@ impl SimulatedMachines {
         self.finish_detached_steps();
         self.join();
         self.resync();
+        self.count_votes();
         self.schedule();
     }
 

@@ -55,6 +55,7 @@ pub(super) fn find(name: &str) -> Option<&'static Package> {
         "python3",
         "curl",
         "snmp",
+        "bc",
         "sg3-utils",
         "fence-virt",
     ];

@@ -49,6 +49,8 @@ pub(super) struct ActiveResource {
     pub(super) is_primary: bool,
     /// Whether the connection is StandAlone, because both copies have writes that the other lacks.
     is_standalone: bool,
+    /// With the quorum of DRBD 9: whether it may be Primary.
+    pub(super) has_quorum: bool,
 }
 
 impl SimMachine {
@@ -59,6 +61,11 @@ impl SimMachine {
 
     pub(super) fn copy_mut(&mut self, name: &str) -> Option<&mut CopyData> {
         self.disks.get_mut(self.replicas.get(name)?.disk)?.data.as_mut()
+    }
+
+    /// Whether a resource has the quorum of DRBD 9 instead of fence handlers.
+    pub(super) fn uses_quorum(&self, name: &str) -> bool {
+        self.text(&format!("/etc/drbd.d/{name}.res")).contains("majority")
     }
 
     /// A keyword of DRBD 9 in the configuration that the loaded DRBD 8.4 cannot parse.
@@ -144,9 +151,34 @@ impl SimulatedMachines {
             None => "",
             Some(data) if !data.is_complete => "Inconsistent",
             Some(_) if is_primary || !self.peers(at, name).is_empty() => "UpToDate",
+            // Without a fencing policy, DRBD has no doubt about a copy.
+            Some(_) if machine.uses_quorum(name) => "UpToDate",
             // This copy may be older than that of the unreachable peer.
             Some(_) => "Consistent",
         }
+    }
+
+    /// Gives the quorum to each majority of the disks, complete or not. A node without a disk can only keep it for one half.
+    pub(super) fn count_votes(&mut self) {
+        for at in 0..self.machines.len() {
+            let machine = &self.machines[at];
+            for name in machine.replicas.keys().filter(|name| machine.uses_quorum(name)).cloned().collect::<Vec<_>>() {
+                let has_disk = |at: &usize| self.machines[*at].copy(&name).is_some();
+                let (copies, tiebreakers): (Vec<_>, Vec<_>) =
+                    self.peers(at, &name).into_iter().chain([at]).partition(has_disk);
+                let diskless = self.machines[at].text(&format!("/etc/drbd.d/{name}.res")).matches(" none;").count();
+                let Some(up) = self.machines[at].replicas.get_mut(&name) else { continue };
+                let all = up.hosts.len().saturating_sub(diskless);
+                up.has_quorum =
+                    2 * copies.len() > all || (2 * copies.len() == all && up.has_quorum && !tiebreakers.is_empty());
+            }
+        }
+    }
+
+    /// Whether the copy on a disk has writes that another copy of its file system lacks. Only its bitmap records which.
+    pub(super) fn is_ahead(&self, data: &CopyData) -> bool {
+        let mut copies = self.machines.iter().flat_map(|machine| &machine.disks).filter_map(|disk| disk.data.as_ref());
+        copies.any(|other| other.uuid == data.uuid && !other.writes.is_superset(&data.writes))
     }
 
     /// Synchronizes connected copies, and disconnects those that both have writes of their own.
@@ -310,7 +342,15 @@ impl SimulatedMachines {
             // drbdadm moves the metadata on a disk that has grown.
             data.end = disk.size;
         }
-        let up = ActiveResource { since: self.now, hosts, disk, device, is_primary: false, is_standalone: false };
+        let up = ActiveResource {
+            since: self.now,
+            hosts,
+            disk,
+            device,
+            is_primary: false,
+            is_standalone: false,
+            has_quorum: false,
+        };
         self.machines[at].replicas.insert(name.to_owned(), up);
         CommandOutput::ok("", 1)
     }

@@ -1,15 +1,25 @@
 //! The facts of a machine, in the frames of `hatui-facts` and `hatui-host`.
 
-use super::machine::{is_resource, sum};
-use super::{SimulatedMachines, packages};
+use super::machine::{SECRET_FILE, SECRET_MARK, is_resource, sum};
+use super::{ReadFault, SimulatedMachines, packages, pool};
 
 /// Collects frames: `@hatui NONCE KIND KEY=VALUE… [bytes=N]`, and the payload.
 struct Report {
     nonce: String,
     out: Vec<u8>,
+    fault: Option<ReadFault>,
 }
 
 impl Report {
+    /// Whether a read fails. Then it is reported as `what`.
+    fn fails(&mut self, fault: ReadFault, what: &str) -> bool {
+        let fails = self.fault == Some(fault);
+        if fails {
+            self.payload(&format!("unread what={what}"), b"no answer within 45 s");
+        }
+        fails
+    }
+
     fn line(&mut self, line: &str) {
         self.out.extend_from_slice(format!("@hatui {} {line}\n", self.nonce).as_bytes());
     }
@@ -31,7 +41,7 @@ impl SimulatedMachines {
         let arg = |at: usize| args.get(at).map_or("", String::as_str);
         let list = |at: usize| arg(at).split(',').filter(|arg| !arg.is_empty());
         let machine = &self.machines[at];
-        let mut report = Report { nonce: arg(0).to_owned(), out: Vec::new() };
+        let mut report = Report { nonce: arg(0).to_owned(), out: Vec::new(), fault: machine.read_fault };
         let (name, id) = (&machine.name, sum(machine.name.as_bytes()));
         report.line(&format!(
             "system id=debian version=12 kernel=6.1.0-28-cloud-amd64 name={name} machine={id:.32} boot={name}-{} root=yes \
@@ -61,7 +71,8 @@ impl SimulatedMachines {
         for address in list(2).filter(|address| self.is_address_taken(at, address)) {
             report.line(&format!("taken address={address}"));
         }
-        for (name, unit) in &machine.units {
+        let are_units_read = !report.fails(ReadFault::Units, "units");
+        for (name, unit) in machine.units.iter().filter(|_| are_units_read) {
             let (enabled, active) = (yes_no(unit.is_enabled), yes_no(unit.since.is_some()));
             report.line(&format!("unit name={name} enabled={enabled} active={active}"));
         }
@@ -71,9 +82,34 @@ impl SimulatedMachines {
         self.report_disks(at, &mut report);
         self.report_files(at, &mut report);
         self.report_cluster(at, &mut report);
-        self.report_host(at, &mut report);
-        report.line(&format!("bye now={}", self.now.micros()));
+        self.report_host(at, arg(6), &mut report);
+        for path in args.iter().skip(9) {
+            self.report_path(at, path, &mut report);
+        }
+        if report.fault != Some(ReadFault::Truncated) {
+            report.line(&format!("bye now={}", self.now.micros()));
+        }
         report.out
+    }
+
+    fn report_path(&self, at: usize, path: &str, report: &mut Report) {
+        let machine = &self.machines[at];
+        let kind = if self.mounted(at, path).is_some() {
+            "mounted"
+        } else if machine.used_folders.contains(path) {
+            "used"
+        } else if machine.folders.contains(path) {
+            "empty"
+        } else if machine.files.get(path).is_some_and(|file| file.mode & 0o001 != 0) {
+            "program"
+        } else if machine.files.contains_key(path)
+            || self.hosts.get(&at).is_some_and(|host| host.volumes.contains_key(path))
+        {
+            "file"
+        } else {
+            "missing"
+        };
+        report.payload(&format!("path kind={kind}"), path.as_bytes());
     }
 
     fn is_address_taken(&self, at: usize, address: &str) -> bool {
@@ -85,9 +121,15 @@ impl SimulatedMachines {
 
     fn report_disks(&self, at: usize, report: &mut Report) {
         let machine = &self.machines[at];
-        for (index, disk) in machine.disks.iter().enumerate() {
-            let (signatures, used) = (disk.detected_signatures().join(","), self.disk_users(at, index).join(","));
-            let content = disk.content().join(",");
+        let are_listed = !report.fails(ReadFault::Disks, "disks");
+        let is_content_read = report.fault != Some(ReadFault::DiskContent);
+        for (index, disk) in machine.disks.iter().enumerate().filter(|_| are_listed) {
+            let used = self.disk_users(at, index).join(",");
+            let [signatures, content] = if is_content_read || disk.serial.is_empty() {
+                [disk.detected_signatures().join(","), disk.content().join(",")]
+            } else {
+                ["unreadable"; 2].map(str::to_owned)
+            };
             report.line(&format!(
                 "disk path={} link={} serial={} size={} kind={} signatures={signatures} used={used} content={content} filled={}",
                 disk.path, disk.link, disk.serial, disk.size, disk.kind, disk.filled
@@ -95,21 +137,28 @@ impl SimulatedMachines {
         }
         report.line(&format!("drbd module={}", machine.module));
         report.line(&format!("module kernel=6.1.0-28-cloud-amd64 version={}", machine.built));
+        if report.fails(ReadFault::Drbd, "drbd") {
+            return;
+        }
         for name in machine.resources() {
-            let data = machine.data(&name);
+            let data = machine.data(&name).filter(|_| is_content_read);
+            // Copies with the same writes have the same generation.
+            let generation = data.map(|data| format!("{:016x}", 6 + 2 * data.writes.iter().sum::<usize>()));
             let role = match machine.replicas.get(&name) {
                 None => "",
                 Some(up) if up.is_primary => "Primary",
                 Some(_) => "Secondary",
             };
             report.line(&format!(
-                "replica name={name} format={} size={} new={} role={role} disk={} connection={} filesystem={}",
+                "replica name={name} format={} size={} new={} role={role} disk={} connection={} filesystem={} generation={} clean={}",
                 data.map_or(0, |data| 8 + u8::from(data.is_drbd_9)),
                 machine.copy(&name).map_or(0, |data| data.size),
                 yes_no(data.is_some_and(|data| data.is_new)),
                 self.disk_state(at, &name),
                 self.connection(at, &name),
                 data.and_then(|data| data.filesystem.as_deref()).unwrap_or_default(),
+                generation.unwrap_or_default(),
+                yes_no(data.is_some_and(|data| data.is_complete && !self.is_ahead(data))),
             ));
         }
     }
@@ -126,9 +175,19 @@ impl SimulatedMachines {
         ];
         let matters = |path: &str| is_resource(path) || known.contains(&path) || machine.record.contains_key(path);
         for (path, file) in machine.files.iter().filter(|(path, _)| matters(path)) {
+            if machine.record.contains_key(path) && report.fails(ReadFault::Files, path) {
+                continue;
+            }
             let written = machine.record.get(path).map_or("", String::as_str);
             let line = format!("file path={path} sum={} written={written}", sum(&file.content));
-            if file.mode & 0o004 == 0 { report.line(&line) } else { report.payload(&line, &file.content) }
+            if is_resource(path) {
+                let secret = format!("\"{}\"", machine.text(SECRET_FILE).trim());
+                report.payload(&line, machine.text(path).replace(&secret, &format!("\"{SECRET_MARK}\"")).as_bytes());
+            } else if file.mode & 0o004 == 0 {
+                report.line(&line);
+            } else {
+                report.payload(&line, &file.content);
+            }
         }
     }
 
@@ -138,15 +197,18 @@ impl SimulatedMachines {
             rings.map(field).collect::<Vec<_>>().join(",")
         };
         let members = names(self.members(at), |ring| ring.number.to_string());
-        if !members.is_empty() {
+        if !members.is_empty() && report.fault != Some(ReadFault::Corosync) {
             report.line(&format!(
                 "corosync members={members} quorate={} vote={}",
                 yes_no(self.is_quorate(at)),
                 yes_no(self.has_vote(at))
             ));
         }
+        if report.fails(ReadFault::Cib, "cib") {
+            return;
+        }
         let online = names(self.online(at), |ring| ring.name.clone());
-        if !online.is_empty() {
+        if !online.is_empty() && !report.fails(ReadFault::Pacemaker, "pacemaker") {
             report.line(&format!("pacemaker online={online}"));
         }
         if let Some(configuration) = self.machines[at].cib.as_ref().and_then(|cib| cib.child("configuration")) {
@@ -154,24 +216,40 @@ impl SimulatedMachines {
         }
     }
 
-    fn report_host(&self, at: usize, report: &mut Report) {
+    fn report_host(&self, at: usize, pool: &str, report: &mut Report) {
         let Some(host) = self.hosts.get(&at) else { return };
-        report.payload("pool", b"/var/lib/libvirt/images");
+        if let Some(folder) = pool::folder(pool) {
+            report.payload(&format!("pool free={}", pool::FREE_SPACE), folder.as_bytes());
+        }
         report.line("kvm works=yes");
         report.line(&format!("network net={}/24", self.machines[at].address));
-        for (name, volume) in &host.volumes {
+        for (path, volume) in &host.volumes {
+            let Some(name) = path.strip_prefix(&pool::path(pool, "")) else { continue };
             report.line(&format!("volume name={name} size={}", volume.size));
         }
         for (name, domain) in &host.domains {
             let is_on = (0..self.machines.len()).any(|at| self.machines[at].name == *name && self.has_power(at));
-            let disks: Vec<_> = domain.disks.iter().map(|[device, volume, _]| format!("{device}:{volume}")).collect();
+            let disks: Vec<_> = domain
+                .disks
+                .iter()
+                .map(|[device, path, _]| format!("{device}:{}", path.rsplit('/').next().unwrap_or_default()))
+                .collect();
             let line = format!(
-                "domain name={name} running={} cluster={} disks={}",
+                "domain name={name} running={} cluster={} id={} address={} snapshots={} disks={}",
                 yes_no(is_on),
                 domain.cluster,
+                domain.id,
+                domain.address,
+                domain.snapshots.join(","),
                 disks.join(",")
             );
             report.payload(&line, domain.key.as_bytes());
+            for [device, path, _] in &domain.disks {
+                for layer in host.chain(path) {
+                    let exists = yes_no(host.volumes.contains_key(&layer));
+                    report.payload(&format!("layer domain={name} device={device} exists={exists}"), layer.as_bytes());
+                }
+            }
         }
         for (name, key) in &host.keys {
             report.payload(&format!("key node={name}"), key.as_bytes());

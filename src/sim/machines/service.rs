@@ -97,7 +97,9 @@ impl SimulatedMachines {
         }
         let mut active = BTreeMap::new();
         let mut idle = Vec::new();
-        if let Some((at, cib)) = quorate.first().and_then(|at| Some((*at, self.configuration(*at)?))) {
+        // A node that is still joining has its own, older configuration.
+        let joined = quorate.iter().find(|at| self.online(**at).contains(at));
+        if let Some((at, cib)) = joined.and_then(|at| Some((*at, self.configuration(*at)?))) {
             for (name, clone) in volumes(cib) {
                 match self.choose_node(at, cib, name, clone) {
                     Ok(at) => drop(active.insert(name.to_owned(), at)),
@@ -113,6 +115,10 @@ impl SimulatedMachines {
         }
         for (name, at) in active {
             self.set_role(at, &name, true);
+            let hidden = self.machines[at].used_folders.iter().find(|folder| self.mounted(at, folder).is_some());
+            if let Some(folder) = hidden {
+                self.record_violation(4, format!("{}: a volume hides the files in {folder}", self.machines[at].name));
+            }
         }
     }
 
@@ -225,9 +231,13 @@ impl SimulatedMachines {
     fn may_promote(&self, at: usize, name: &str, data: &CopyData) -> bool {
         let text = self.machines[at].text(&format!("/etc/drbd.d/{name}.res"));
         let is_fenced = text.contains("resource-and-stonith") && text.contains("crm-fence-peer");
-        let has_votes = text.contains("majority");
+        if self.machines[at].uses_quorum(name) {
+            let has_quorum = self.machines[at].replicas.get(name).is_some_and(|up| up.has_quorum);
+            let mut peers = self.peers(at, name).into_iter().filter_map(|peer| self.machines[peer].copy(name));
+            return data.is_complete && has_quorum && peers.all(|peer| data.writes.is_superset(&peer.writes));
+        }
         let is_current = self.acknowledged.get(name).is_none_or(|writes| data.writes.is_superset(writes));
-        data.is_complete && (is_current || !(is_fenced || has_votes)) && !(has_votes && self.peers(at, name).is_empty())
+        data.is_complete && (is_current || !is_fenced)
     }
 
     /// The service writes a record, which is acknowledged when all connected copies have it.

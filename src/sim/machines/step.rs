@@ -3,7 +3,7 @@
 use core::fmt::Write as _;
 use core::time::Duration;
 
-use super::machine::{Power, sum};
+use super::machine::{Power, SECRET_FILE, SECRET_MARK, is_resource, sum};
 use super::tools::strip_wrappers;
 use super::{CommandOutput, SimulatedMachines, StepCompletion, StepFault, packages};
 use crate::wire::{Exit, Stamp};
@@ -182,8 +182,16 @@ impl SimulatedMachines {
         if machine.is_full {
             return CommandOutput::failed(1, "cat: write error: No space left on device\n");
         }
-        machine.put(path, u32::from_str_radix(mode, 8).unwrap_or_default(), input);
-        machine.record.insert(path.to_owned(), sum(input));
+        let mut input = input.to_vec();
+        if is_resource(path) && String::from_utf8_lossy(&input).contains(SECRET_MARK) {
+            let secret = machine.text(SECRET_FILE).trim();
+            if secret.is_empty() {
+                return CommandOutput::failed(1, format!("{SECRET_FILE}: No such file or directory\n"));
+            }
+            input = String::from_utf8_lossy(&input).replace(SECRET_MARK, secret).into_bytes();
+        }
+        machine.put(path, u32::from_str_radix(mode, 8).unwrap_or_default(), &input);
+        machine.record.insert(path.to_owned(), sum(&input));
         CommandOutput::ok("", 1)
     }
 

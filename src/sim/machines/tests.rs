@@ -120,7 +120,8 @@ fn manual_setup_starts_service() {
         "corosync members=1,2 quorate=yes vote=no",
         "pacemaker online=n1,n2",
         "name of=n2 is=127.0.1.1",
-        "replica name=store format=8 size=4294799360 new=no role=Secondary disk=UpToDate connection=Connected filesystem=ext4",
+        "replica name=store format=8 size=4294799360 new=no role=Secondary disk=UpToDate connection=Connected filesystem=ext4 \
+         generation=000000000000000c clean=yes",
     ];
     for line in lines {
         assert!(report.contains(&format!("@hatui 00000000 {line}\n")), "{line}:\n{report}");
@@ -247,8 +248,8 @@ fn libvirt_host_boots_machine_from_seed() {
     let mut world =
         SimulatedMachines::with_hosts(&[HOST], "debian-12.qcow2", addresses, Stamp::from_secs(1_800_000_000));
     let xml = "<domain><name>n1</name><uuid>1</uuid><metadata><m cluster=\"c\" host-key=\"ssh-ed25519 A\"/></metadata><devices>\
-        <disk><source file=\"/images/n1.qcow2\"/><target dev=\"vda\"/></disk>\
-        <disk><source file=\"/images/n1-seed.iso\"/><target dev=\"vdz\"/></disk></devices></domain>";
+        <disk><source file=\"/var/lib/libvirt/images/n1.qcow2\"/><target dev=\"vda\"/></disk>\
+        <disk><source file=\"/var/lib/libvirt/images/n1-seed.iso\"/><target dev=\"vdz\"/></disk></devices></domain>";
     let mut virsh = |command: &str, input: &str| {
         let argv = Argv::new("virsh").args(["-c", "qemu:///system"]).args(command.split(' '));
         let (exit, output) = world.run(HOST, &argv, input.as_bytes());

@@ -51,14 +51,14 @@ impl SimulatedMachines {
             "bash" if has("/etc/hatui/install-image") => {
                 self.virsh(at, &[&["vol-create-as"], args.get(2..5).unwrap_or_default()].concat(), b"")
             }
-            "sh" if has("votes") => CommandOutput::failed(u8::from(!self.has_vote(at)), ""),
-            "sh" if has("grown") => CommandOutput::ok("", 1),
+            "sh" => self.run_script(at, args),
             "resize2fs" => self.grow_filesystem(at, args.last().unwrap_or(&"")),
             "xfs_growfs" => {
                 let device = self.mounted(at, args.last().unwrap_or(&"")).unwrap_or_default().to_owned();
                 self.grow_filesystem(at, &device)
             }
             "rm" => {
+                self.delete_volume(at, args.last().unwrap_or(&""));
                 self.machines[at].files.retain(|path, _| args.last().is_none_or(|folder| !path.starts_with(folder)));
                 CommandOutput::ok("", 0)
             }
@@ -67,12 +67,7 @@ impl SimulatedMachines {
                 CommandOutput::ok("", 10)
             }
             "crm_node" => self.remove_node(at, args),
-            "sh" if has("forget") => self.remove_node(at, &["--remove", args.last().unwrap_or(&"")]),
             "drbdadm" => self.drbdadm(at, args),
-            "sh" if has("synced") => {
-                let state = self.disk_state(at, args.last().copied().unwrap_or_default());
-                CommandOutput::failed(u8::from(state != "UpToDate"), "")
-            }
             "mkfs.ext4" => self.mkfs(at, "ext4", args),
             "mkfs.xfs" => self.mkfs(at, "xfs", args),
             "wipefs" if has("--all") || has("-a") => self.wipe(at, args.last().copied().unwrap_or_default()),
@@ -111,6 +106,27 @@ impl SimulatedMachines {
             }
             "modprobe" | "true" => CommandOutput::ok("", 0),
             _ => CommandOutput::unknown(name, args),
+        }
+    }
+
+    /// A short program for `sh -c`, known by the name after its text.
+    fn run_script(&mut self, at: usize, args: &[&str]) -> CommandOutput {
+        let has = |word: &str| args.contains(&word);
+        match *args {
+            _ if has("votes") => CommandOutput::failed(u8::from(!self.has_vote(at)), ""),
+            [_, _, "copy-image", image, _, path, size, _] => self.copy_image(at, image, path, size),
+            [_, _, "set-aside", from, to, _] => self.rename_volume(at, from, to),
+            _ if has("grown") => CommandOutput::ok("", 1),
+            _ if has("forget") => self.remove_node(at, &["--remove", args.last().unwrap_or(&"")]),
+            [_, _, "reachable", address, _] => {
+                CommandOutput::failed(u8::from(address.parse().ok().and_then(|ip| self.name_at(ip)).is_none()), "")
+            }
+            [_, _, "in-sync", name] => CommandOutput::failed(u8::from(self.connection(at, name) != "Connected"), ""),
+            _ if has("synced") => {
+                let state = self.disk_state(at, args.last().copied().unwrap_or_default());
+                CommandOutput::failed(u8::from(state != "UpToDate"), "")
+            }
+            _ => CommandOutput::unknown("sh", args),
         }
     }
 

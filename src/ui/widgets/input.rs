@@ -31,7 +31,8 @@ pub(in crate::ui) fn draw_input(
         from -= 1;
     }
     let shown: String = line.text().chars().skip(from).collect();
-    put(buffer, room, &shown, theme.tone(Tone::Plain));
+    let style = theme.tone(Tone::Plain);
+    put(buffer, room, &shown, if line.is_proposed() { style.reversed() } else { style });
     let x = room.x + u16::try_from(used).unwrap_or(0);
     (room.width > 0).then_some(Position { x: x.min(room.x + room.width - 1), y: room.y })
 }

@@ -1,6 +1,8 @@
-//! Invalid values in the cluster file.
+//! Values in the cluster file: their forms, and the mistakes in them.
 
-use hatui::provision::{Draft, EXAMPLE, FencingDraft, Spec, VolumeDraft};
+use hatui::provision::{Draft, EXAMPLE, FencingDraft, Level, Spec, plan};
+
+use crate::support::provision_fixtures::{EXISTING, blank, facts};
 
 /// The errors in the example file after a change.
 fn errors_after(change: impl Fn(&mut Draft)) -> String {
@@ -50,11 +52,14 @@ fn each_node_has_its_own_fence_device() {
 #[test]
 fn invalid_value_error_names_node_and_reason() {
     let address = |text: &str| errors_after(|draft| text.clone_into(&mut draft.nodes[1].address));
-    assert_eq!(address("10.0.0.300"), "ha-node-2: address: `10.0.0.300`: not a valid IP address");
+    assert_eq!(
+        address("10.0.0.300"),
+        "ha-node-2: address: `10.0.0.300`: not an IP address: write for example `192.168.122.220`"
+    );
     assert_eq!(address(""), "ha-node-2: address: missing: an IP address");
     let size = |text: &str| errors_after(|draft| draft.volumes[0].size = Some(text.to_owned()));
-    assert_eq!(size("4"), "volume.0.size: `4`: unit missing, for example `4 GiB`");
-    assert_eq!(size("big"), "volume.0.size: `big`: a size such as `4 GiB`");
+    assert_eq!(size("4"), "volume.0.size: `4`: unit missing: write for example `4 GiB`");
+    assert_eq!(size("big"), "volume.0.size: `big`: not a size: write for example `4 GiB`");
 }
 
 #[test]
@@ -78,7 +83,7 @@ fn a_parameter_that_defeats_fencing_is_refused() {
         ("action = 'off'", "fencing.action: Pacemaker sets the action"),
         ("pcmk_reboot_action = 'monitor'", "would not stop the node"),
         ("pasword = 'hunter2'", "a secret does not belong into this file"),
-        ("delay = 1.5", "`delay`: a text in quotes"),
+        ("delay = 1.5", "delay: write a text in quotes"),
     ] {
         assert!(with(line).contains(why), "{line}: {}", with(line));
     }
@@ -96,25 +101,79 @@ fn numbers_and_switches_of_a_fence_agent_need_no_quotes() {
     assert_eq!([file("1"), file("true")], [file("'1'"), file("'1'")]);
 }
 
+/// The refusals of the plan for blank machines, after a change of their file.
+fn refusals_after(change: impl Fn(&mut Draft)) -> String {
+    let mut draft = Draft::parse(EXISTING).unwrap();
+    change(&mut draft);
+    let spec = Spec::of(&draft).unwrap();
+    let plan = plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
+    let refusals = plan.checks.iter().filter(|check| check.level == Level::Refused);
+    refusals.map(|check| check.what.clone()).collect::<Vec<_>>().join("\n")
+}
+
 #[test]
 fn names_with_another_meaning_for_drbd_are_refused() {
-    let volume = |name: &str| errors_after(|draft| name.clone_into(&mut draft.volumes[0].name));
-    assert_eq!(
-        volume("all"),
-        "volume.0.name: `all`: drbdadm reads it as all resources of the node; choose another name"
-    );
+    let volume = |name: &str| refusals_after(|draft| name.clone_into(&mut draft.volumes[0].name));
+    assert_eq!(volume("all"), "name `all`: drbdadm reads it as all resources of the node; choose another name");
     assert!(volume("minor-1").contains("the device with that minor number"));
     assert!(volume("disk").contains("a keyword"));
-    assert!(errors_after(|draft| "net".clone_into(&mut draft.nodes[0].name)).contains("a keyword"));
+    assert!(refusals_after(|draft| "net".clone_into(&mut draft.nodes[0].name)).contains("a keyword"));
     for name in ["All", "all-data", "minor-data", "drbd0", "data"] {
         assert_eq!(volume(name), "", "{name}");
     }
-    // `drbdadm down all` would stop the other volumes too.
-    let removed = VolumeDraft { name: "all".to_owned(), remove: true, ..VolumeDraft::default() };
-    assert!(errors_after(|draft| draft.volumes.push(removed.clone())).contains("all resources"));
-    let adopt = |draft: &mut Draft| {
-        draft.adopted = true;
-        "all".clone_into(&mut draft.volumes[0].name);
+}
+
+#[test]
+fn values_that_cannot_work_are_refused() {
+    let text = |text: &str| Some(text.to_owned());
+    let size = |size: &str| refusals_after(|draft| draft.volumes[0].size = text(size));
+    assert!(size("4.000 MB").contains("decimal point") && size("4 MB").contains("too small"));
+    for address in ["127.0.0.1/8", "224.0.0.1/24", "192.168.122.0/24", "192.168.122.255/24"] {
+        assert!(refusals_after(|draft| draft.services[0].address = text(address)).contains(address), "{address}");
+    }
+    for unit in ["ssh", "sshd.service", "corosync", "pacemaker.service", "systemd-networkd"] {
+        let refusal = refusals_after(|draft| draft.services[0].units = vec![unit.to_owned()]);
+        assert!(refusal.contains("each node needs this unit"), "{unit}: {refusal}");
+    }
+    assert!(
+        refusals_after(|draft| "/var/lib/pacemaker".clone_into(&mut draft.volumes[0].mount)).contains("its own files")
+    );
+    assert!(refusals_after(|draft| "HA-NODE-1".clone_into(&mut draft.nodes[1].name)).contains("case does not count"));
+}
+
+#[test]
+fn usual_forms_of_values_mean_the_same() {
+    let file = |[address, user, size, filesystem, units, timeout, token]: [&str; 7]| {
+        Spec::parse(&format!(
+            "name = 'c'\n[[node]]\nname = 'a'\naddress = {address}\nuser = {user}\n[[node]]\nname = 'b'\naddress = '10.0.0.2'\n\
+             [[volume]]\nname = 'v'\nmount = '/srv/v'\nsize = {size}\nfilesystem = {filesystem}\n\
+             [[service]]\nunits = {units}\ntimeout = {timeout}\n[corosync]\ntoken = {token}"
+        ))
+        .unwrap()
     };
-    assert_eq!(errors_after(adopt), "");
+    let plain = file(["'10.0.0.1'", "'first.last'", "'4 GiB'", "'xfs'", "['nginx.service']", "90", "3000"]);
+    assert_eq!(file(["'10.0.0.1/24'", "'first.last'", "'4Gi'", "'XFS'", "['nginx']", "'90s'", "'3s'"]), plain);
+    assert_eq!(file(["'10.0.0.1'", "'first.last'", "'4096m'", "'Xfs'", "'nginx'", "'1min 30s'", "'3000'"]), plain);
+}
+
+#[test]
+fn mistake_is_marked_in_its_line_and_a_password_is_not() {
+    let error = |text: &str| Draft::parse(text).unwrap_err().why;
+    let unknown = error("name = 'c'\n[[volume]]\nname = 'v'\nmount = '/v'\nfilesytem = 'xfs'");
+    assert!(unknown.contains("cluster.toml:5:1") && unknown.contains("did you mean `filesystem`"), "{unknown}");
+    let mistyped = error("fencing = 'fence_ipmilan'\n[corosync]\ntoken = 'soon'");
+    assert!(mistyped.contains("^^^^^^") && !mistyped.contains("u32") && !mistyped.contains("struct"), "{mistyped}");
+    for line in ["password = hunter2", "password = 'hunter2", "pasword = hunter2", "node = { passwd = hunter2 }"] {
+        let error = error(&format!("[fencing]\nagent = 'fence_ipmilan'\n{line}"));
+        assert!(error.contains("cluster.toml:3:") && !error.contains("hunter"), "{error}");
+    }
+}
+
+#[test]
+fn long_line_and_long_list_get_a_short_error() {
+    let nodes = "[[node]]\nname = 'a'\naddress = '10.0.0.1'\n".repeat(3000);
+    assert!(Draft::parse(&nodes).unwrap_err().why.contains("256"));
+    for text in [format!("name = {}", "x".repeat(400_000)), format!("{} = 1", "x".repeat(400_000))] {
+        assert!(Draft::parse(&text).unwrap_err().why.len() < 2000);
+    }
 }

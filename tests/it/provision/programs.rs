@@ -299,7 +299,7 @@ cat >/usr/sbin/wipefs <<'END'
 #!/bin/sh
 printf '%s\n' 'vda   gpt' 'vda   gpt' 'vda   PMBR' 'vda1  ext4' 'vdb   drbd' 'vdc   iso9660' 'vdd   LVM2_member' 'vde   LVM2_member'
 END
-printf '#!/bin/sh\necho $* >/run/flushed\n' >/usr/sbin/blockdev
+printf '#!/bin/sh\necho $* >>/run/flushed\n' >/usr/sbin/blockdev
 chmod 755 /usr/sbin/lsblk /usr/sbin/wipefs /usr/sbin/blockdev"#;
 
 #[test]
@@ -318,13 +318,14 @@ fn disk_report_lists_signatures_and_users() {
         "vdb disk: drbd; /dev/drbd0",
         "vdc disk: iso9660; read-only",
         "vdd disk: LVM2_member; /dev/mapper/vg-store",
-        "mapper/vg-store lvm: ; ",
+        // There is no such device here, so that its first block cannot be read.
+        "mapper/vg-store lvm: unreadable; ",
         "vde disk: LVM2_member; /dev/mapper/vg-store",
     ];
     assert_eq!(shown.collect::<Vec<_>>(), expected);
     assert_eq!(disks[3].serial, "disk_one");
     // The buffers are flushed: the cached content of the disk would be stale.
-    assert_eq!(sandbox.shell("cat /run/flushed"), "--flushbufs /dev/vdb\n");
+    assert!(sandbox.shell("cat /run/flushed").contains("--flushbufs /dev/vdb\n"));
 }
 
 #[test]
@@ -488,7 +489,8 @@ fn machine_report_is_parsed() {
         (vec!["nginx.service".to_owned()], vec!["nginx".to_owned()]);
     let argv = facts_argv(NONCE, Some(&spec));
     let args = [NONCE, "ha-node-1,ha-node-2", "192.168.122.230", "nginx.service", "nginx", "fence_ipmilan"];
-    assert!(argv.as_slice().ends_with(&args.map(str::to_owned)));
+    assert!(argv.as_slice().windows(args.len()).any(|words| words == args));
+    assert_eq!(argv.as_slice().last(), Some(&spec.volumes[0].mount));
 }
 
 #[test]
@@ -512,4 +514,51 @@ fn the_parameters_of_a_fence_device_are_checked_by_the_metadata_of_its_agent() {
     let unknown = "fence_apc has no parameter `lanplus`";
     assert_eq!(refusals("fence_apc", None, "username"), [unknown, "fence_apc needs the parameter `username`"]);
     assert_eq!(refusals("fence_apc", Some("login"), "username"), [unknown], "its old name");
+}
+
+#[test]
+fn secret_of_drbd_is_added_on_the_node_and_never_read_back() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let (path, text) = ("/etc/drbd.d/store.res", "net { shared-secret \"(in /etc/hatui/drbd-secret)\"; }\n");
+    assert_ne!(sandbox.step(&write(path, 0o600), text).0, Some(0), "there is no secret yet");
+    assert_eq!(sandbox.step(&write("/etc/hatui/drbd-secret", 0o600), "0123abcd\n"), DONE);
+    assert_eq!(sandbox.step(&write(path, 0o600), text), DONE);
+    assert_eq!(sandbox.shell(&format!("cat {path}")), "net { shared-secret \"0123abcd\"; }\n");
+    let file = sandbox.facts().files.remove(path).unwrap();
+    assert_eq!((file.text.as_deref(), file.written), (Some(text), Some(file.sum)));
+
+    sandbox.shell(&format!("sed -i s/0123abcd/by-hand/ {path}"));
+    assert_eq!(sandbox.facts().files[path].text.as_deref(), Some("net { shared-secret \"***\"; }\n"));
+}
+
+#[test]
+fn mount_point_is_refused_unless_it_is_missing_or_empty() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let mut spec = existing();
+    "/run/point".clone_into(&mut spec.volumes[0].mount);
+    for (change, refusal) in [
+        ("true", None),
+        ("mkdir -p /run/point/lost+found", None),
+        ("touch /run/point/.hidden", Some("is not empty")),
+        ("mount -t tmpfs none /run/point", Some("has a file system mounted")),
+        ("mount -o remount,ro /run/point", Some("has a file system mounted")),
+        ("umount /run/point; rm -r /run/point; touch /run/point", Some("is a file")),
+    ] {
+        sandbox.shell(change);
+        let mut machines = [blank(&spec, 0), blank(&spec, 1)];
+        machines[0].details = sandbox.facts_within(Some(&spec), 10).details;
+        let checks = plan(&spec, &facts(machines)).checks;
+        let found = checks.iter().find_map(|check| check.what.strip_prefix("/run/point ")?.split(':').next());
+        assert_eq!(found, refusal, "{change}");
+    }
+}
+
+#[test]
+fn disk_whose_first_block_cannot_be_read_is_not_blank() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let Some(path) = sandbox.disk() else { return };
+    sandbox.shell("printf '#!/bin/sh\\necho Input/output error >&2; exit 1\\n' >/run/dd; chmod 755 /run/dd; mount --bind /run/dd $(command -v dd)");
+    let blank = ExpectedDisk { path, size: 32 << 20, serial: String::new(), signatures: Vec::new(), is_kept: false };
+    let (code, output) = sandbox.step(&Job::Erase(blank, Argv::new("true")), "");
+    assert!(code == Some(76) && output.contains("signatures unreadable"), "{output}");
 }

@@ -57,6 +57,7 @@ fn the_real_tools_accept_each_kind_of_cluster() {
         let plan = plan(&spec, &bare(&spec));
         assert!(!plan.is_refused(), "{}", refusals(plan));
         sandbox.shell("cibadmin --empty >/run/cib.xml; head -c 256 /dev/urandom >/etc/corosync/authkey");
+        sandbox.shell("mkdir -p /etc/hatui; echo 0123456789abcdef >/etc/hatui/drbd-secret");
         for step in &plan.steps {
             let (job, Input::Text(text)) = (&step.job, step.job.input()) else { continue };
             let (code, output) = match job {
@@ -147,7 +148,14 @@ fn metadata_is_converted_once_and_keeps_its_generation() {
         |version: &str, args: &str| sandbox.shell(&format!("drbdmeta --force 9 {version} {disk} internal {args}"));
     sandbox.shell(&format!("mkdir -p /run/lock && mkfs.ext4 -q {disk} 16M"));
     meta("v08", "create-md");
-    meta("v08", "set-gi 00000000000ABCD0:0:0:0:1:1");
+    let check = || sandbox.run(&Argv::new("bash").args(["-c", MODULE, "module", "check", &disk]), b"");
+    // Changes for the peer, and a Primary that crashed.
+    for generations in ["00000000000ABCD0:00000000000ABCC0:0:0:1:1:0", "00000000000ABCD0:0:0:0:1:1:1"] {
+        meta("v08", &format!("set-gi {generations}"));
+        assert!(check().1.contains("is not equal to the other copy"), "{generations}");
+    }
+    meta("v08", "set-gi 00000000000ABCD0:0:0:0:1:1:0");
+    assert_eq!(check(), (Some(0), String::new()));
     let convert = || sandbox.run(&Argv::new("bash").args(["-c", MODULE, "module", "convert", &disk]), b"");
     let (code, output) = convert();
     assert_eq!(code, Some(0), "{output}");
@@ -179,4 +187,18 @@ fn source_from_git_and_from_a_tarball_is_laid_out_for_dkms() {
     let found = sandbox
         .shell("cd /usr/src && test -s drbd-9.1/src/drbd/.drbd_git_revision && ls -A && grep -h VERSION */dkms.conf");
     assert_eq!(found, "drbd-9.1\ndrbd-9.2\ndrbd-9.3\nPACKAGE_VERSION=\"9.1\"\nPACKAGE_VERSION=\"9.2\"\n");
+}
+
+#[test]
+fn failed_build_ends_with_the_first_error_of_its_log() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    sandbox.shell(
+        "mount -t tmpfs none /var/lib && mkdir -p /var/lib/dkms/drbd/9.2/build && ln -sf /bin/false /usr/sbin/dkms && \
+         printf '%s\\n' 'CC a.o' 'a.c:1: fatal error: stdio.h: No such file' 'make: *** Error 1' >/var/lib/dkms/drbd/9.2/build/make.log",
+    );
+    let (code, output) = sandbox.run(&Argv::new("bash").args(["-c", MODULE, "module", "build", "9.2", "6.1"]), b"");
+    assert!(
+        code != Some(0) && output.ends_with("build failed: a.c:1: fatal error: stdio.h: No such file\n"),
+        "{output}"
+    );
 }

@@ -9,7 +9,7 @@ use crate::support::provision_fixtures::{blank, existing, facts, golden};
 /// The plan with only those checks that are about the volume.
 fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {
     let mut plan = hatui::provision::plan(spec, &facts(machines));
-    plan.checks.retain(|check| ["store", "disk", "DRBD"].iter().any(|word| check.what.contains(word)));
+    plan.checks.retain(|check| ["store", "disk", "DRBD", "drbd"].iter().any(|word| check.what.contains(word)));
     plan
 }
 

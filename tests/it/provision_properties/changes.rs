@@ -68,13 +68,17 @@ fn parse_draft(text: &str) -> Draft {
 }
 
 pub(super) fn spec(features: &str) -> Spec {
+    Spec::parse(&draft(features).text()).unwrap()
+}
+
+pub(super) fn draft(features: &str) -> Draft {
     let is_made = features.contains("made");
     let mut file =
         parse_draft(if is_made { include_str!("../../libvirt/cluster.toml") } else { provision_fixtures::EXISTING });
     let text = |text: &str| Some(text.to_owned());
     for feature in features.split_whitespace() {
         match feature {
-            "made" | "password" => {}
+            "made" | "password" | "used" => {}
             "softdog" => file.sbd.get_or_insert_default().softdog = true,
             "third" | "fourth" => {
                 let n = file.nodes.len() + 1;
@@ -156,7 +160,7 @@ pub(super) fn spec(features: &str) -> Spec {
             other => panic!("no feature {other}"),
         }
     }
-    Spec::parse(&file.text()).unwrap()
+    file
 }
 
 /// Edits the file, and gives the machines the addresses and disks that it names.
@@ -191,7 +195,7 @@ fn edit(deployment: &mut Deployment, features: &str) {
 }
 
 /// The machines with the cluster of one file, and another file.
-fn simulate(before: &str, after: &str, order: u64) -> Deployment {
+pub(super) fn simulate(before: &str, after: &str, order: u64) -> Deployment {
     let machine = |(name, n): (&str, u8)| InitialMachine {
         name: name.to_owned(),
         address: [192, 168, 122, 218 + 2 * n].into(),
@@ -219,7 +223,7 @@ fn simulate(before: &str, after: &str, order: u64) -> Deployment {
 }
 
 /// Applies the file; then laws 1, 3, 4 and 5 hold.
-fn apply_and_check(deployment: &mut Deployment) {
+pub(super) fn apply_and_check(deployment: &mut Deployment) {
     let end = deployment.apply(None);
     deployment.world.advance(Duration::from_mins(2));
     assert!(
@@ -347,14 +351,14 @@ proptest! {
 }
 
 /// The plan after a change of the facts instead of the file.
-fn replanned(before: &str, after: &str, change: impl FnOnce(&mut Facts)) -> Plan {
+pub(super) fn replanned(before: &str, after: &str, change: impl FnOnce(&mut Facts)) -> Plan {
     let mut deployment = simulate(before, after, 0);
     let mut facts = deployment.read();
     change(&mut facts);
     plan(&deployment.spec, &facts)
 }
 
-fn node(facts: &mut Facts, at: usize) -> &mut Machine {
+pub(super) fn node(facts: &mut Facts, at: usize) -> &mut Machine {
     let Probe::Read(machine) = &mut facts.nodes[at] else { panic!("it was read") };
     machine
 }

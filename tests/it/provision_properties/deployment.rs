@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use hatui::provision::{
-    Check, Erasure, Facts, Input, Job, Level, Machine, MachineId, NewKeys, Phase, Plan, Probe, Spec, Step, destroy,
-    facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
+    Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Node, Phase, Plan, Probe, Spec, Step,
+    destroy, facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
 };
 use hatui::report::provision_text;
 use hatui::sim::machines::{HOST, SimulatedMachines, StepFault};
@@ -57,6 +57,8 @@ pub(crate) struct Deployment {
     pub task: Task,
     /// The value of each secret in the file.
     pub secret: &'static [u8],
+    /// Whether a virtual machine that runs and does not answer counts as booting, as in `apply` and `destroy`.
+    pub waits_for_boot: bool,
     new_keys: NewKeys,
     /// Decides which step runs first where several can.
     order: u64,
@@ -81,6 +83,7 @@ impl Deployment {
             allowed: Vec::new(),
             task: Task::Apply,
             secret: b"a secret",
+            waits_for_boot: false,
             new_keys,
             order,
             had_fault: false,
@@ -178,7 +181,7 @@ impl Deployment {
         ready.get(number.checked_rem(ready.len())?).copied()
     }
 
-    fn run(&mut self, step: &Step) -> (Exit, String) {
+    pub(crate) fn run(&mut self, step: &Step) -> (Exit, String) {
         let place = self.machine_name(step.place);
         let Some(argv) = step_argv(&step.words, &step.job) else { return (self.connect(&place), String::new()) };
         let input = match &step.job {
@@ -207,15 +210,17 @@ impl Deployment {
         Exit::TimedOut
     }
 
+    /// The machine that answers for a place: a node is reached by its address, whatever its name is.
     fn machine_name(&self, machine: MachineId) -> String {
-        machine.name(&self.spec).to_owned()
+        let at_address = |node: &Node| self.world.name_at(node.address).unwrap_or("nowhere");
+        machine.node(&self.spec).map_or(machine.name(&self.spec), at_address).to_owned()
     }
 
     /// The names of all machines.
     pub(crate) fn machine_names(&self) -> Vec<String> {
         // A removed virtual machine may be gone.
         let exists = |place: &MachineId| self.spec.machines.is_none() || !matches!(place, MachineId::Leaving(_));
-        self.spec.machine_ids().into_iter().filter(exists).map(|place| self.machine_name(place)).collect()
+        self.spec.machine_ids().into_iter().filter(exists).map(|place| place.name(&self.spec).to_owned()).collect()
     }
 
     /// Reads all machines when no step runs any more. A machine that cannot be read may be starting.
@@ -253,7 +258,9 @@ impl Deployment {
         for place in self.spec.machine_ids().into_iter().skip(facts.hosts.len()) {
             let (name, now) = (self.machine_name(place), self.world.now());
             let host = place.node(&self.spec).and_then(|node| facts.host(node.host));
-            let is_off = host.is_some_and(|host| !host.domains.get(&name).is_some_and(|domain| domain.running));
+            let runs = |host: &Host| host.domains.get(place.name(&self.spec)).is_some_and(|domain| domain.running);
+            let is_off =
+                host.is_some_and(|host| !runs(host) || (self.waits_for_boot && !self.world.is_reachable(&name)));
             facts.add(
                 place,
                 if is_off {
@@ -269,6 +276,9 @@ impl Deployment {
     /// Another run of hatui has other random keys.
     pub(crate) fn renew_keys(&mut self) {
         self.new_keys.host_keys.values_mut().for_each(|pair| pair.public.push('x'));
+        if let Input::Hidden(key) = &mut self.new_keys.authkey {
+            key[0] = key[0].wrapping_add(1);
+        }
     }
 
     /// The number of steps that were run.

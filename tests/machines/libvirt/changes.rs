@@ -83,7 +83,7 @@ fn fence(host: &Host) {
 }
 
 fn remove_service(host: &Host) {
-    assert!(change(host, "downtime: db and", |file| file.volumes[1].remove = true));
+    assert!(change(host, "interrupts:  db and", |file| file.volumes[1].remove = true));
     host.on(1, "! cibadmin -Q -o configuration | grep '\"db' && wipefs /dev/disk/by-id/virtio-db | grep ext4");
 }
 
@@ -97,7 +97,7 @@ fn readdress(host: &Host) {
     host.add_address(1, "192.168.122.122");
     // hatui will write only the new address to its own file.
     host.run(&["sh", "-c", &format!("cat {KNOWN_HOSTS} >>/etc/ssh/ssh_known_hosts")]);
-    change(host, "downtime: store down for", |file| {
+    change(host, "interrupts:  store down for", |file| {
         file.nodes.truncate(2);
         file.volumes.truncate(1);
         file.services.truncate(1);

@@ -1,15 +1,19 @@
 //! What keeps machines from being made: all that cannot work, and all that hatui did not make.
 
-use super::{Guest, first_new};
+use core::net::IpAddr;
+
+use super::{Guest, first_new, storage};
+use crate::provision::facts::PathContent;
 use crate::provision::os::{self, INSTALLER_PACKAGES, Image};
 use crate::provision::plan::{Level, Planner, Section};
+use crate::provision::spec::network_flaw;
 use crate::provision::{MachineId, Machines, Net, Probe, Spec, pool};
 
 /// The fix if a libvirt host cannot be read.
 const LIBVIRT_FIX: &str = "`virsh -c qemu:///system list --all` must work on the libvirt host";
 
 /// The name of a host for a check; `None`: it is the only one.
-fn label(spec: &Spec, host_index: usize) -> Option<&str> {
+pub(super) fn label(spec: &Spec, host_index: usize) -> Option<&str> {
     (spec.hosts().len() > 1).then(|| MachineId::Host(host_index).name(spec))
 }
 
@@ -47,9 +51,17 @@ pub(super) fn check(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
         check_host(planner, guest);
     }
     for guest in guests {
+        if !guest.check_pool(planner) {
+            continue;
+        }
         check_owner(planner, guest);
+        guest.check_backing(planner);
+        if guest.is_new {
+            guest.check_snapshots(planner, "complete its first boot");
+        }
         planner.section(Section::Network, |planner| check_machine(planner, guest));
     }
+    planner.section(Section::Storage, |planner| storage::check_space(planner, guests));
     for guest in guests.iter().filter(|guest| !guest.is_new && !guest.is_running()) {
         planner.check(Level::Note, Some(guest.name), "the machine is off: the rest is planned when it runs", "");
     }
@@ -65,6 +77,14 @@ fn check_host(planner: &mut Planner<'_>, &Guest { spec, machines, host, node, ..
             let make = format!("virsh pool-define-as {pool} dir --target /var/lib/libvirt/images");
             let fix = format!("`virsh pool-start {pool}`; if there is no such pool, first `{make}`");
             planner.check(Level::Refused, label, format!("the libvirt pool {pool} is missing or off"), fix);
+        }
+        _ if host.machine.details.paths.get(image) == Some(&PathContent::Missing) => {
+            planner.check(
+                Level::Refused,
+                label,
+                format!("no image {image} on the libvirt host"),
+                "correct `image` under [machines]",
+            );
         }
         _ if image.starts_with('/') => {}
         Some(size) if size > disk => {
@@ -115,11 +135,11 @@ fn check_host(planner: &mut Planner<'_>, &Guest { spec, machines, host, node, ..
 
 /// Refuses what has the name of the machine, but was not made by hatui for this cluster.
 fn check_owner(planner: &mut Planner<'_>, guest: &Guest<'_>) {
-    let Guest { spec, machines, host, .. } = *guest;
+    let Guest { spec, host, .. } = *guest;
     let other_name = "use another node name";
     let mut names = match guest.domain {
         None => pool::volumes_of(spec, guest.name),
-        Some(_) => guest.disks().iter().map(|(volume, ..)| pool::data(guest.name, &volume.name)).collect(),
+        Some(_) => guest.disks().iter().map(|disk| pool::data(guest.name, &disk.volume.name)).collect(),
     };
     names.retain(|volume| host.volumes.contains_key(volume) && !guest.owns(volume));
     match guest.found.filter(|_| guest.domain.is_none()) {
@@ -132,10 +152,9 @@ fn check_owner(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         }
         None => {
             if let Some(volume) = names.first() {
-                let pool = &machines.pool;
                 let what = format!("volume {volume} exists, but no machine of hatui uses it");
                 let other_name = if guest.domain.is_some() { "use another volume name" } else { other_name };
-                let fix = format!("{other_name}; if its data is not needed: `virsh vol-delete --pool {pool} {volume}`");
+                let fix = format!("{other_name}; {}", guest.deletion_hint(volume));
                 planner.check(Level::Refused, Some(guest.name), what, fix);
             }
         }
@@ -164,16 +183,21 @@ fn check_machine(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         refuse(format!("{address} is the address of the libvirt host"), free());
     } else if !host.network.is_empty() && network_of(guest).is_none() {
         refuse(format!("{address} is not in the libvirt network {}", machines.network), free());
+    } else if let Some(flaw) =
+        network_of(guest).and_then(|net| network_flaw(Net { address, ..net })).filter(|_| !guest.is_made)
+    {
+        refuse(format!("{address} is {flaw}"), free());
     } else if !guest.is_running() && host.machine.taken.contains(&address) {
         // With another name in the file, that machine is not found any more.
-        let renamed = "if an earlier run made it: write its name into the file, then `hatui provision destroy`";
+        let renamed = "if an earlier run made it: write its name into the file, then plan again";
         refuse(format!("{address} is in use by another machine"), format!("{}; {renamed}", free()));
     }
-    let data = guest
-        .disks()
-        .into_iter()
-        .filter(|(.., is_attached)| *is_attached)
-        .map(|(volume, ..)| pool::data(guest.name, &volume.name));
+    let is_outside = |gateway: &IpAddr| !guest.is_made && network_of(guest).is_some_and(|net| !net.contains(*gateway));
+    if let Some(gateway) = machines.gateway.filter(is_outside) {
+        refuse(format!("the gateway {gateway} is not in the network of {address}"), "correct `gateway`".to_owned());
+    }
+    let data =
+        guest.disks().into_iter().filter(|disk| disk.is_attached).map(|disk| pool::data(guest.name, &disk.volume.name));
     let missing = [pool::system(guest.name)].into_iter().chain(data).find(|volume| !host.volumes.contains_key(volume));
     if let Some(volume) = missing.filter(|_| guest.is_running()) {
         let pool = &machines.pool;

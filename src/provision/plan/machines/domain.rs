@@ -1,9 +1,12 @@
 //! The description of a machine for libvirt.
 
-use super::Guest;
+use super::{DataDisk, Guest};
 use crate::format::MACHINE_METADATA;
 use crate::provision::pool::{data, seed, system};
 use crate::provision::{Machines, Node, Spec};
+
+/// The XML namespace of hatui's metadata.
+pub(super) const NAMESPACE: &str = "https://hatui.dev/provision";
 
 /// A hash that identifies a machine: the same in each run, different in each cluster (FNV-1a).
 fn machine_hash(spec: &Spec, node: &Node) -> String {
@@ -36,11 +39,21 @@ pub(super) fn console(node: &str) -> String {
     format!("/var/log/libvirt/qemu/{node}-console.log")
 }
 
+/// The attributes of hatui's metadata. `id`: that of the cluster.
+pub(super) fn metadata(Guest { spec, node, host_key, .. }: &Guest<'_>, id: &str) -> String {
+    // A key that the host reports can contain anything.
+    let host_key: String = host_key.chars().filter(|c| c.is_ascii_alphanumeric() || " -+/=".contains(*c)).collect();
+    let (version, cluster, Node { name, address, .. }) = (MACHINE_METADATA.version, &spec.name, node);
+    format!(
+        r#"version="{version}" cluster="{cluster}" id="{id}" node="{name}" address="{address}" host-key="{host_key}""#
+    )
+}
+
 /// The description. The seed is left out after the first boot. The disks are named by their files: `AppArmor`, which protects the
 /// hosts of Debian and Ubuntu, does not find volumes of a pool, and the machine would not start. Some boot loaders need a
 /// video card. A `q35` machine would have room for only one more disk while it runs.
-pub(super) fn xml(guest: &Guest<'_>, with_seed: bool) -> String {
-    let Guest { spec, machines, host, host_key, name: node, .. } = *guest;
+pub(super) fn xml(guest: &Guest<'_>, id: &str, with_seed: bool) -> String {
+    let Guest { spec, machines, host, name: node, .. } = *guest;
     let Machines { memory, cpus, network, .. } = machines;
     let folder: String = host.pool.chars().filter(|c| !"\"<>".contains(*c)).collect();
     let (kind, cpu) = if host.kvm { ("kvm", "host-passthrough") } else { ("qemu", "maximum") };
@@ -57,7 +70,7 @@ pub(super) fn xml(guest: &Guest<'_>, with_seed: bool) -> String {
         )
     };
     let mut disks = disk(&system(node), "qcow2", "vda", "");
-    for (volume, device, _) in guest.disks() {
+    for DataDisk { volume, device, .. } in guest.disks() {
         disks += &disk(
             &data(node, &volume.name),
             "qcow2",
@@ -68,15 +81,12 @@ pub(super) fn xml(guest: &Guest<'_>, with_seed: bool) -> String {
     if with_seed {
         disks += &disk(&seed(node), "raw", "vdz", "\n      <readonly/>");
     }
-    // A key that the host reports can contain anything.
-    let host_key: String = host_key.chars().filter(|c| c.is_ascii_alphanumeric() || " -+/=".contains(*c)).collect();
-    let version = MACHINE_METADATA.version;
     format!(
         r#"<domain type="{kind}">
   <name>{node}</name>
   <uuid>{uuid}</uuid>
   <metadata>
-    <hatui:machine xmlns:hatui="https://hatui.dev/provision" version="{version}" cluster="{cluster}" node="{node}" host-key="{host_key}"/>
+    <hatui:machine xmlns:hatui="{NAMESPACE}" {metadata}/>
   </metadata>
   <memory unit="b">{memory}</memory>
   <vcpu>{cpus}</vcpu>
@@ -109,7 +119,7 @@ pub(super) fn xml(guest: &Guest<'_>, with_seed: bool) -> String {
 </domain>
 "#,
         uuid = uuid(spec, guest.node),
-        cluster = spec.name,
+        metadata = metadata(guest, id),
         mac = mac(spec, guest.node),
         console = console(node),
     )

@@ -1,5 +1,6 @@
 //! Fencing over the libvirt host: the nodes have a key for it that can turn their machines on and off, and nothing else.
 
+use super::Guest;
 use std::collections::BTreeSet;
 
 use super::Planner;
@@ -54,7 +55,14 @@ pub(super) fn allow(planner: &mut Planner<'_>, booted: &[usize]) {
 /// Removes what [`allow`] left on a host.
 pub(super) fn forbid(planner: &mut Planner<'_>, host_index: usize, host: &Host) {
     let spec = planner.spec;
-    let names: Vec<_> = spec.nodes.iter().chain(&spec.leaving).map(|node| node.name.clone()).collect();
+    let is_foreign =
+        |guest: Guest<'_>| guest.found.is_some() && (guest.domain.is_none() || guest.has_other_id(planner));
+    let own = spec
+        .nodes
+        .iter()
+        .chain(&spec.leaving)
+        .filter(|node| !Guest::of(spec, planner.facts, node).is_some_and(is_foreign));
+    let names: Vec<_> = own.map(|node| node.name.clone()).collect();
     if names.iter().any(|name| host.keys.contains_key(name)) {
         install(planner, host_index, host);
         let argv = Argv::new(PATH).args(["forbid", &spec.name]).args(names.clone());

@@ -1,6 +1,6 @@
 //! An image from an installer. It runs once on each host; the machines are copies, each with an identity of its own.
 
-use super::{Guest, Planner, checks, virsh};
+use super::{Guest, Planner, checks, layers, virsh};
 use crate::provision::{Host, Input, Job, MachineId, Machines};
 use crate::wire::Argv;
 
@@ -38,7 +38,7 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     }
 }
 
-/// Deletes the image after its machines.
+/// Deletes the image after its machines, unless another machine needs it.
 pub(super) fn remove(planner: &mut Planner<'_>, machines: &Machines, host_index: usize, host: &Host) {
     if host.machine.files.contains_key(PATH) {
         planner.step(
@@ -48,7 +48,9 @@ pub(super) fn remove(planner: &mut Planner<'_>, machines: &Machines, host_index:
             1,
         );
     }
-    if machines.installer.is_some() && host.volumes.contains_key(&machines.image) {
+    let is_shared = layers::users(host, &machines.image)
+        .any(|user| planner.spec.nodes.iter().chain(&planner.spec.leaving).all(|node| node.name != user));
+    if machines.installer.is_some() && host.volumes.contains_key(&machines.image) && !is_shared {
         let argv = virsh(&["vol-delete", "--pool", &machines.pool, &machines.image]);
         planner.step(MachineId::Host(host_index), "delete the installed image", Job::Run(argv, Input::Empty), 1);
     }

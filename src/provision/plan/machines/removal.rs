@@ -24,6 +24,7 @@ pub(in crate::provision::plan) fn facts_without(spec: &Spec, facts: &Facts, node
     let mut after = facts.clone();
     if let (Some(guest), Some(Probe::Read(host))) = (Guest::of(spec, facts, node), after.hosts.get_mut(node.host)) {
         host.domains.remove(guest.name);
+        host.details.layers.retain(|layer| layer.domain != guest.name);
         let is_deleted = |file: &String| {
             guest.owns(file) || [pool::system, pool::seed].map(|file_name| file_name(guest.name)).contains(file)
         };
@@ -35,33 +36,73 @@ pub(in crate::provision::plan) fn facts_without(spec: &Spec, facts: &Facts, node
 /// Removes the machine of a node, and reports the data that stays.
 pub(in crate::provision::plan) fn remove_node<'a>(planner: &mut Planner<'a>, node: &'a Node, data: &[String]) {
     let Some(guest) = Guest::of(planner.spec, planner.facts, node) else { return };
-    if guest.domain.is_some() {
-        remove(planner, &guest, data);
+    if guest.has_other_id(planner) {
+        return planner.check(
+            Level::Note,
+            Some(guest.name),
+            "the machine of this name belongs to another cluster, and stays",
+            "",
+        );
+    }
+    if !guest.check_pool(planner) {
+        return;
     }
     for name in guest.spec.volume_names() {
-        let volume = pool::data(guest.name, name);
-        let (level, what) = match (data.iter().any(|deleted| deleted == name), guest.owns(&volume)) {
+        let (volume, is_deleted) = (pool::data(guest.name, name), data.iter().any(|deleted| deleted == name));
+        for file in guest.disks_aside(name) {
+            if is_deleted {
+                guest.delete_aside(planner, &file, &[]);
+            } else {
+                planner.check(Level::Note, Some(guest.name), format!("older data stays in the volume {file}"), "");
+                guest.clear_marker(planner, &file);
+            }
+        }
+        let (level, what, fix) = match (is_deleted, guest.owns(&volume)) {
             _ if !guest.host.volumes.contains_key(&volume) => continue,
-            (false, true) => (Level::Note, format!("the data stays in the volume {volume}")),
-            (true, false) => (Level::Refused, format!("volume {volume} belongs to no machine of hatui: not deleted")),
+            (false, true) => (
+                Level::Note,
+                format!("the data stays in the volume {volume}"),
+                format!("to delete it too: --delete-data {name}"),
+            ),
+            (true, false) => (
+                Level::Refused,
+                format!("volume {volume} belongs to no machine of hatui: not deleted"),
+                guest.deletion_hint(&volume),
+            ),
             _ => continue,
         };
-        let fix = format!("if its data is not needed: virsh vol-delete --pool {} {volume}", guest.machines.pool);
         planner.check(level, Some(guest.name), what, fix);
     }
+    if guest.domain.is_some() && turn_off(planner, &guest) {
+        remove(planner, &guest, data);
+    }
+}
+
+/// Turns a machine off before its removal. `false`: the removal is refused.
+fn turn_off(planner: &mut Planner<'_>, guest: &Guest<'_>) -> bool {
+    if !guest.check_snapshots(planner, "delete it") {
+        return false;
+    }
+    if guest.is_running() {
+        guest.step(planner, "turn the machine off", &["destroy", guest.name]);
+    }
+    true
 }
 
 fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
     let name = guest.name;
-    if guest.is_running() {
-        guest.step(planner, "turn the machine off", &["destroy", name]);
-    }
     let data = data.iter().map(|volume| (pool::data(name, volume), format!("disk for {volume}")));
     let data = data.filter(|(file, _)| guest.owns(file));
     let own =
         [(pool::system(name), "system disk".to_owned()), (pool::seed(name), "disk for its first boot".to_owned())];
     for (volume, label) in own.into_iter().chain(data).filter(|(volume, _)| guest.host.volumes.contains_key(volume)) {
-        guest.step(planner, &format!("delete the {label}"), &["vol-delete", "--pool", &guest.machines.pool, &volume]);
+        if check_unshared(planner, guest, &volume) {
+            guest.step(
+                planner,
+                &format!("delete the {label}"),
+                &["vol-delete", "--pool", &guest.machines.pool, &volume],
+            );
+        }
     }
     for file in guest.spec.volume_names().map(|volume| pool::data(name, volume)) {
         if guest.is_attaching(&file) {
@@ -74,7 +115,19 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
     guest.step(planner, "delete the machine", &["undefine", name]);
 }
 
-/// Removes the old machine of a dead node, with all its copies. The machine that this run made in its place has the new host key;
+/// Refuses to take away a volume that another machine needs. Returns whether none does.
+fn check_unshared(planner: &mut Planner<'_>, guest: &Guest<'_>, volume: &str) -> bool {
+    let Some(user) = guest.other_user(volume) else { return true };
+    planner.check(
+        Level::Refused,
+        Some(guest.name),
+        format!("the machine {user} needs the volume {volume}"),
+        "give that machine a copy first",
+    );
+    false
+}
+
+/// Removes the old machine of a dead node, and sets its copies aside. The machine that this run made in its place has the new host key;
 /// that of an interrupted run may be in its first boot.
 pub(in crate::provision::plan) fn discard(planner: &mut Planner<'_>, node_index: usize) {
     let (spec, facts) = (planner.spec, planner.facts);
@@ -87,9 +140,18 @@ pub(in crate::provision::plan) fn discard(planner: &mut Planner<'_>, node_index:
         return;
     }
     if guest.is_running() {
-        let fix = format!("`virsh destroy {}`; if it is the new machine, leave out --replace", guest.name);
+        let fix = format!(
+            "if it is the new machine, leave out --replace; to lose what it has not saved: virsh destroy {}",
+            guest.name
+        );
         planner.refuse(node_index, "the machine still runs", fix);
-    } else {
-        remove(planner, &guest, &spec.volumes_on(node_index).map(|volume| volume.name.clone()).collect::<Vec<_>>());
+    } else if guest.check_pool(planner) && turn_off(planner, &guest) {
+        for volume in spec.volumes_on(node_index) {
+            let file = pool::data(guest.name, &volume.name);
+            if guest.owns(&file) && guest.host.volumes.contains_key(&file) && check_unshared(planner, &guest, &file) {
+                guest.set_aside(planner, &volume.name);
+            }
+        }
+        remove(planner, &guest, &[]);
     }
 }

@@ -1,6 +1,6 @@
 //! Why nothing may be written to the disks of a volume.
 
-use super::{NodeCopy, uses_drbd9};
+use super::{NodeCopy, start, uses_drbd9};
 use crate::provision::plan::{Planner, grow, replace};
 use crate::provision::spec::reserved;
 use crate::provision::{Erasure, Volume, os};
@@ -17,7 +17,8 @@ pub(super) fn obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCop
         .node_indexes()
         .find_map(|index| machine_obstacle(planner, volume, index).map(|(what, fix)| (Some(index), what, fix)));
     of_machine
-        .or_else(|| copies_obstacle(&volume.name, copies))
+        .or_else(|| copies_obstacle(planner, &volume.name, copies))
+        .or_else(|| content_obstacle(planner, volume, copies))
         .or_else(|| lost_copy_obstacle(planner, &volume.name, copies))
         .or_else(|| quorum_obstacle(planner, volume))
         .or_else(|| filesystem_obstacle(planner, volume, copies))
@@ -70,6 +71,27 @@ fn machine_obstacle(planner: &Planner<'_>, volume: &Volume, node_index: usize) -
     })
 }
 
+/// The disks must have the data of this volume: not none at all, and not that of two volumes.
+fn content_obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCopy]) -> Option<Obstacle> {
+    let name = &volume.name;
+    let was_set_up = planner.manages(name) && planner.inventory.resources(name).next().is_some();
+    if was_set_up && !copies.iter().any(|copy| copy.has_data() || copy.disk.is_imported) {
+        let what = format!("{name} is in service, but no disk has its data");
+        return Some((
+            None,
+            what,
+            "attach its disks again; to start empty, remove the volume and add it again".to_owned(),
+        ));
+    }
+    let apart =
+        copies.iter().filter(|copy| copy.has_data() && !copy.replica.is_connected() && !copy.replica.is_inconsistent());
+    let mut uuids = apart.filter_map(|copy| copy.disk.uuids.get(volume.filesystem.word()));
+    let first = uuids.next()?;
+    let other = uuids.find(|uuid| *uuid != first)?;
+    let what = format!("the copies of {name} have different file systems: {first} and {other}");
+    Some((None, what, "check which disks the nodes have: lsblk --fs".to_owned()))
+}
+
 /// A blank disk in the place of a copy would be filled from another copy, which may be older than the lost one.
 fn lost_copy_obstacle(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     copies.iter().filter(|copy| copy.has_data()).find_map(|source| {
@@ -78,7 +100,7 @@ fn lost_copy_obstacle(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) ->
         let blank = copies.iter().filter(|copy| !copy.disk.has_metadata());
         let mut lost =
             blank.map(|copy| &planner.spec.nodes[copy.node_index].name).filter(|node| file.disk(node).is_some());
-        let (what, fix) = lost.find_map(|node| replace::dead_copy_obstacle(machine, name, node))?;
+        let (what, fix) = lost.find_map(|node| replace::dead_copy_obstacle(planner, machine, name, node))?;
         Some((Some(source.node_index), what, fix))
     })
 }
@@ -98,7 +120,7 @@ fn quorum_obstacle(planner: &Planner<'_>, volume: &Volume) -> Option<Obstacle> {
     })
 }
 
-fn copies_obstacle(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
+fn copies_obstacle(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     let is_shared = |copy: &&NodeCopy| {
         let link = &copy.disk.link;
         WORLD_WIDE.iter().any(|start| link.starts_with(start))
@@ -123,7 +145,10 @@ fn copies_obstacle(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
         let what = format!("{} is too small for {name}: {} of {needed} bytes", copy.disk.path, copy.disk.size);
         return Some((Some(copy.node_index), what, "use a larger disk".to_owned()));
     }
-    if let Some(copy) = copies.iter().find(|copy| copy.replica.is_standalone()) {
+    // An interrupted change of the secret or of the addresses separates the copies until it is completed.
+    let is_separated =
+        |copy: &&NodeCopy| copy.replica.is_standalone() && !planner.is_due(copy.node_index, &start::marker(name));
+    if let Some(copy) = copies.iter().find(is_separated) {
         let what = format!("{name} is StandAlone: split brain, or disconnected by hand");
         return Some((Some(copy.node_index), what, "hatui status".to_owned()));
     }

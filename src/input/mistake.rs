@@ -1,0 +1,135 @@
+//! A mistake in a file, shown with its line. Secrets and control characters are left out, and the length is limited.
+
+use core::ops::Range;
+
+use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
+
+/// The most mistakes that are shown.
+pub(crate) const MAX_SHOWN: usize = 10;
+
+/// The most characters that are shown of a value, and of a line on each side of the mark.
+const MAX_CHARS: usize = 60;
+
+const HIDDEN: &str = "***";
+
+/// What is wrong at one place of a file.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Mistake {
+    /// What is wrong, and what to write.
+    pub(crate) message: String,
+    /// The bytes of the file to mark; `None`: it is about the whole file.
+    pub(crate) span: Option<Range<usize>>,
+}
+
+/// Whether a key is that of a secret, or `password` with a typing error.
+pub(crate) fn is_secret(key: &str) -> bool {
+    hatui_parsers::cib::is_secret(key) || (key.len() < 12 && strsim::damerau_levenshtein(key, "password") <= 2)
+}
+
+/// A value for a message.
+pub(crate) fn quoted(value: &str) -> String {
+    let shown = secret_start(value).map_or_else(|| value.to_owned(), |start| format!("{}{HIDDEN}", &value[..start]));
+    let escape = |c: char| if is_invisible(c) { c.escape_default().to_string() } else { c.to_string() };
+    let more = if shown.chars().nth(MAX_CHARS).is_some() { "..." } else { "" };
+    format!("`{}{more}`", shown.chars().take(MAX_CHARS).map(escape).collect::<String>())
+}
+
+fn is_invisible(c: char) -> bool {
+    c.is_control()
+        || matches!(c, '\u{a0}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202f}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
+}
+
+/// Where the first secret of a line begins: after a secret key, or after the user of a login or a URL.
+fn secret_start(line: &str) -> Option<usize> {
+    let mut end = 0;
+    let after_key = line.split_inclusive(|c: char| !c.is_alphanumeric() && c != '-' && c != '_').find_map(|word| {
+        end += word.len();
+        let rest = line[end..].trim_start_matches(['"', '\'', ' ', '\t', '=', ':']);
+        let is_reference = ["file:", "env:"].iter().any(|start| rest.starts_with(start)) && !rest.contains(',');
+        let key = word.trim_end_matches(|c: char| !c.is_alphanumeric());
+        (!rest.is_empty() && !is_reference && is_secret(key)).then_some(line.len() - rest.len())
+    });
+    let in_login = line.match_indices('@').find_map(|(at, _)| {
+        let start = line[..at].rfind(['/', '"', '\'', ' ']).map_or(0, |before| before + 1);
+        Some(start + line[start..at].find(':')? + 1)
+    });
+    let in_url = line.split_once("://").and_then(|(scheme, rest)| {
+        let login = rest.split_once('@')?.0;
+        Some(scheme.len() + "://".len() + login.find(':').filter(|at| !login[..*at].contains('/'))? + 1)
+    });
+    after_key.into_iter().chain(in_login).chain(in_url).min()
+}
+
+/// The mistakes in the text of the file `name`, each with its line.
+pub(crate) fn render(mistakes: &[Mistake], text: &str, name: &str) -> String {
+    let mut parts: Vec<_> = mistakes.iter().take(MAX_SHOWN).map(|mistake| mistake.render(text, name)).collect();
+    parts.extend((mistakes.len() > MAX_SHOWN).then(|| format!("and {} more", mistakes.len() - MAX_SHOWN)));
+    parts.join("\n")
+}
+
+impl Mistake {
+    fn render(&self, text: &str, name: &str) -> String {
+        let Some(span) = &self.span else { return self.message.clone() };
+        let start = text.floor_char_boundary(span.start);
+        let line_start = text[..start].rfind('\n').map_or(0, |end| end + 1);
+        let line = text[line_start..].lines().next().unwrap_or_default();
+        // A secret can continue below its key.
+        let above = text[..line_start].lines().rfind(|line| !line.trim().is_empty()).unwrap_or_default();
+        let is_open = above.trim_end().ends_with(['=', '\\']) || above.matches(['"', '\'']).count() % 2 == 1;
+        let hidden_from =
+            if is_open && secret_start(&format!("{above} x")).is_some() { Some(0) } else { secret_start(line) };
+        let line = hidden_from.map_or_else(|| line.to_owned(), |from| format!("{}{HIDDEN}", &line[..from]));
+        let mark_start = line.floor_char_boundary((start - line_start).min(hidden_from.unwrap_or(usize::MAX)));
+        let mark_end = line.floor_char_boundary(span.end.saturating_sub(line_start)).max(mark_start);
+
+        let visible = |part: &str| {
+            part.chars().take(MAX_CHARS).map(|c| if is_invisible(c) && c != '\t' { '?' } else { c }).collect::<String>()
+        };
+        let cut = line[..mark_start].char_indices().nth_back(MAX_CHARS - 1).map_or(0, |(at, _)| at);
+        let [before, marked, after] =
+            [&line[cut..mark_start], &line[mark_start..mark_end], &line[mark_end..]].map(visible);
+        let source = format!("{before}{marked}{after}");
+        let snippet = Snippet::source(&source)
+            .line_start(text[..line_start].matches('\n').count() + 1)
+            .path(name)
+            .annotation(AnnotationKind::Primary.span(before.len()..before.len() + marked.len()));
+        let report = Level::ERROR.no_name().primary_title(&self.message).element(snippet);
+        Renderer::plain().render(&[report])
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shown(text: &str, at: usize) -> String {
+        render(&[Mistake { message: "wrong".to_owned(), span: Some(at..at + 2) }], text, "a.toml")
+    }
+
+    #[test]
+    fn no_place_of_a_mark_shows_a_secret() {
+        for text in [
+            "password = hunter2",
+            "pasword: hunter2 # mine",
+            "password hunter2",
+            "\"passwd\"='hunter2",
+            "fence = { ip = 10.0.0.1, password = \"hunter2\" }",
+            "password =\n\nhunter2\n",
+            "password = \"a\nhunter2\"",
+            "ssh = \"root:hunter2@n1\"",
+            "git = \"https://me:hunter2@example.org/drbd\"",
+        ] {
+            for at in 0..=text.len() {
+                assert!(!shown(text, at).contains("hunter2"), "{}", shown(text, at));
+            }
+        }
+        assert!(shown("password = \"file:/root/ipmi\"", 11).contains("file:/root/ipmi"));
+    }
+
+    #[test]
+    fn long_and_hostile_lines_are_tamed() {
+        let text = format!("a = 1\nb = \"{}\u{1b}[2J{}\"", "ü".repeat(100_000), "x".repeat(100_000));
+        let shown = shown(&text, 200_012);
+        assert!(shown.len() < 600 && shown.contains("a.toml:2:") && !shown.contains('\u{1b}'), "{shown}");
+    }
+}

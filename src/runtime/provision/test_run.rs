@@ -1,0 +1,84 @@
+//! A whole failover test: the monitor for it, the test, and what it leaves on the nodes.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use super::failover_test::{run_all, test_failover};
+use super::{Connections, Log, TestView};
+use crate::app::clock::rfc3339;
+use crate::app::{App, ClusterKind};
+use crate::error::UserError;
+use crate::model::{headline, verdict_word};
+use crate::provision::{Facts, FailoverTest, Spec, TestPart, record_failover_test};
+use crate::runtime::Clock;
+use crate::runtime::headless::HeadlessSession;
+use crate::runtime::state::StateDir;
+use crate::sim::{Scenario, Sim};
+use crate::transport::SimulatedCluster;
+
+/// A failover test that is about to run.
+pub(crate) struct TestRun {
+    pub(crate) spec: Arc<Spec>,
+    pub(crate) facts: Facts,
+    pub(crate) clock: Clock,
+    pub(crate) view: TestView,
+}
+
+/// A failover test that has ended.
+pub(crate) struct EndedTest {
+    pub(crate) test: FailoverTest,
+    /// The state of the cluster afterwards, in one line.
+    pub(crate) state: String,
+    /// Why the test records or the time of the test could not be removed or written.
+    pub(crate) errors: Vec<String>,
+}
+
+impl TestRun {
+    /// Runs parts of the test on real machines. `folder`: where the log is.
+    pub(crate) async fn on_machines(
+        self,
+        connections: &Arc<Connections>,
+        parts: &[TestPart],
+        folder: &Path,
+        state: StateDir,
+    ) -> Result<EndedTest, UserError> {
+        let Self { spec, facts, clock, mut view } = self;
+        let log = Log::of(&spec.name, folder, clock)?;
+        let mut session = connections.monitor(&spec.name, state).await;
+        let mut test = FailoverTest::new(Arc::clone(&spec), facts.clone(), parts, clock.now());
+        Box::pin(test_failover(&mut test, &mut session, connections, clock, Some(&log), &mut view)).await;
+        let cluster = session.app.live();
+        let state = format!("{}: {}", verdict_word(cluster), headline(cluster, session.app.now()));
+        session.stop().await;
+        let mut errors = Vec::new();
+        for step in test.cleaning() {
+            errors.extend(run_all(connections, [step]).await.err());
+        }
+        if test.has_failed_over() {
+            errors.extend(run_all(connections, record_failover_test(&spec, &facts, &rfc3339(clock.now()))).await.err());
+        }
+        Ok(EndedTest { test, state, errors })
+    }
+
+    /// Runs the test of the demo: a move and two fencings on a simulated cluster.
+    pub(super) async fn simulated(self) -> Result<EndedTest, UserError> {
+        let Self { spec, facts, clock, mut view } = self;
+        let cluster = SimulatedCluster::new(Sim::new(&scenario_from_spec(&spec)?, 1, clock.now()), move || clock.now());
+        let connections = Arc::new(Connections::simulated_cluster(&cluster, spec.names(), clock));
+        let app = App::new(ClusterKind::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
+        let mut session = HeadlessSession::start(app, connections.watched(), clock, StateDir::nowhere());
+        let parts = [TestPart::Move, TestPart::FenceSecondary, TestPart::FencePrimary];
+        let mut test = FailoverTest::new(spec, facts, &parts, clock.now());
+        Box::pin(test_failover(&mut test, &mut session, &connections, clock, None, &mut view)).await;
+        session.stop().await;
+        Ok(EndedTest { test, state: String::new(), errors: Vec::new() })
+    }
+}
+
+/// The cluster that the wizard built.
+pub(crate) fn scenario_from_spec(spec: &Spec) -> Result<Scenario, UserError> {
+    let nodes = [0, 1].map(|index| spec.nodes[index].name.as_str());
+    let address = spec.volumes[0].service.address.map(|net| net.address.to_string());
+    Scenario::two_nodes(&spec.name, nodes, address.as_deref(), &spec.volumes[0].mount)
+        .map_err(|error| UserError::outside("cannot simulate this cluster", error.to_string(), "hatui demo two-nodes"))
+}

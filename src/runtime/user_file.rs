@@ -1,0 +1,65 @@
+//! The files that users write: they are read up to a size, and replaced at once.
+#![expect(clippy::disallowed_methods, reason = "this reads and writes files")]
+
+use std::io::{ErrorKind, Read as _};
+use std::path::Path;
+
+use crate::input;
+
+/// The largest cluster file or configuration, in bytes.
+const MAX_TEXT: u64 = 512 << 10;
+
+/// Why a file cannot be used.
+#[derive(Debug)]
+pub(crate) struct FileError {
+    pub(crate) cause: String,
+    pub(crate) fix: &'static str,
+    pub(crate) is_missing: bool,
+}
+
+/// The content of a file of at most `limit` bytes.
+pub(crate) fn read_bytes(path: &Path, limit: u64) -> Result<Vec<u8>, FileError> {
+    let mut bytes = Vec::new();
+    std::fs::File::open(path).and_then(|file| file.take(limit + 1).read_to_end(&mut bytes)).map_err(|error| {
+        FileError {
+            cause: error.to_string(),
+            fix: "check the path and its permissions",
+            is_missing: error.kind() == ErrorKind::NotFound,
+        }
+    })?;
+    if bytes.len() as u64 > limit {
+        let cause = format!("it is larger than {} KiB", limit >> 10);
+        return Err(FileError { cause, fix: "check that this is the right file", is_missing: false });
+    }
+    Ok(bytes)
+}
+
+/// The text of a cluster file or of the configuration.
+pub(crate) fn read_text(path: &Path) -> Result<String, FileError> {
+    input::decode(&read_bytes(path, MAX_TEXT)?).map_err(|cause| FileError {
+        cause,
+        fix: "save it as UTF-8",
+        is_missing: false,
+    })
+}
+
+/// Replaces the text of a file, or creates it. Its permissions and a link to it stay. A crash leaves the old file or the new one.
+pub(crate) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
+    let path = path.canonicalize().unwrap_or_else(|_| path.to_owned());
+    let new = path.with_extension("toml.new");
+    if path.exists() {
+        std::fs::copy(&path, &new)?;
+    }
+    std::fs::write(&new, text)?;
+    std::fs::rename(&new, &path)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn endless_file_is_refused() {
+        assert_eq!(read_text(Path::new("/dev/zero")).unwrap_err().cause, "it is larger than 512 KiB");
+    }
+}
