@@ -50,6 +50,10 @@ pub(super) fn check_after_stop(planner: &mut Planner<'_>) {
     let steps = planner.plan().steps.len();
     for volume in &planner.spec.volumes {
         for index in unconverted(planner, volume) {
+            // The check leaves no trace: without the change of the module, it would be planned again and again.
+            if !module::needs_change(planner.spec, &planner.machines[index]) {
+                continue;
+            }
             let Some(node) = planner.inventory.node(index).filter(|node| !node.report.replica(&volume.name).is_new)
             else {
                 continue;
