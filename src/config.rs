@@ -123,13 +123,22 @@ impl NodeAddress {
         if user.as_deref().is_some_and(is_invalid) {
             return bad("the user name is empty or invalid");
         }
-        Ok(Self { user, host: host.to_owned(), port })
+        if has_password(text) {
+            return bad("ssh takes no password there, use a key");
+        }
+        let without_prefix = input::value::address(host).ok().filter(|_| host.contains('/'));
+        Ok(Self { user, host: without_prefix.map_or_else(|| host.to_owned(), |address| address.to_string()), port })
     }
 
     /// Whether both have the same host and port.
     pub(crate) fn is_same_machine(&self, other: &Self) -> bool {
         self.host.eq_ignore_ascii_case(&other.host) && self.port.unwrap_or(22) == other.port.unwrap_or(22)
     }
+}
+
+/// Whether an address has the form `USER:PASSWORD@HOST`.
+fn has_password(address: &str) -> bool {
+    address.rsplit_once('@').is_some_and(|(user, _)| user.contains(':'))
 }
 
 impl fmt::Display for NodeAddress {
@@ -164,7 +173,9 @@ impl ClusterConfig {
         if self.nodes.is_empty() {
             add("nodes", "no nodes: write for example nodes = [\"ha-node-1\"]".to_owned());
         }
-        for error in self.nodes.iter().filter_map(|node| NodeAddress::parse(node).err()) {
+        for error in
+            self.nodes.iter().filter(|node| !has_password(node)).filter_map(|node| NodeAddress::parse(node).err())
+        {
             add("nodes", format!("{}; {}", error.what, error.hint));
         }
         let is_option_name = |name: &String| !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric());
@@ -242,6 +253,11 @@ impl Config {
             let what = format!("invalid cluster `{name}` in the clusters file");
             return Err(UserError::config(what, "port = 0", "write a port from 1 to 65535, or leave the key out"));
         }
+        for node in self.clusters.get(name).into_iter().flat_map(|cluster| &cluster.nodes) {
+            NodeAddress::parse(node).map_err(|error| {
+                UserError::config(format!("invalid cluster `{name}` in the clusters file"), error.what, error.hint)
+            })?;
+        }
         self.clusters.get(name).ok_or_else(|| {
             let known: Vec<_> = self.clusters.keys().map(String::as_str).collect();
             let hint = if known.is_empty() {
@@ -286,6 +302,29 @@ mod tests {
         assert!(parse(invalid).unwrap_err().to_string().contains("ssh-options"));
         let error = parse("[cluster.shop]\nnodes = [\"a:0\"]\n").unwrap_err().to_string();
         assert!(error.contains("port"), "{error}");
+    }
+
+    #[test]
+    fn prefix_length_of_a_node_is_dropped() {
+        for (text, address) in [("root@10.0.0.1/24", "root@10.0.0.1"), ("fd00::1/64", "fd00::1")] {
+            assert_eq!(NodeAddress::parse(text).unwrap().to_string(), address);
+        }
+    }
+
+    #[test]
+    fn password_in_a_node_refuses_only_its_cluster() {
+        let config = parse("[cluster.shop]\nnodes = [\"root:hunter2@a\"]\n[cluster.lab]\nnodes = [\"b\"]").unwrap();
+        let error = config.cluster("shop").unwrap_err().to_string();
+        assert!(error.contains("password") && !error.contains("hunter2"), "{error}");
+        assert!(config.cluster("lab").is_ok());
+    }
+
+    #[test]
+    fn syntax_errors_name_their_cause() {
+        for (text, cause) in [("theme = \"dark\n", "closing quote"), ("theme\u{a0}= \"dark\"", "invisible")] {
+            let error = parse(text).unwrap_err().to_string();
+            assert!(error.contains(cause), "{error}");
+        }
     }
 
     #[test]

@@ -1,8 +1,10 @@
-//! The text of a file as editors save it: UTF-8 with or without a byte order mark, or UTF-16.
+//! The text of a file as editors save it: UTF-8 with or without a byte order mark, UTF-16 or UTF-32.
 
 /// The text of these bytes. The error says where they are none, and what to do.
 pub(crate) fn decode(bytes: &[u8]) -> Result<String, String> {
     let text = match bytes {
+        [0xff, 0xfe, 0, 0, rest @ ..] => utf32(rest, u32::from_le_bytes)?,
+        [0, 0, 0xfe, 0xff, rest @ ..] => utf32(rest, u32::from_be_bytes)?,
         [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes)?,
         [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes)?,
         [1..=255, 0, ..] => utf16(bytes, u16::from_le_bytes)?,
@@ -24,6 +26,12 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, String> {
         .ok_or_else(|| "it is neither UTF-8 nor UTF-16".to_owned())
 }
 
+fn utf32(bytes: &[u8], unit: fn([u8; 4]) -> u32) -> Result<String, String> {
+    let (units, rest) = bytes.as_chunks();
+    let text: Option<String> = units.iter().copied().map(unit).map(char::from_u32).collect();
+    text.filter(|_| rest.is_empty()).ok_or_else(|| "it begins as UTF-32, but is damaged".to_owned())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -38,7 +46,9 @@ mod tests {
             [&[0xfe, 0xff], &big[..]].concat(),
             format!("\u{feff}{text}").into(),
         ];
-        for bytes in [text.into(), little, big].iter().chain(&marked) {
+        let wide =
+            |bytes: fn(u32) -> [u8; 4]| format!("\u{feff}{text}").chars().map(u32::from).flat_map(bytes).collect();
+        for bytes in [text.into(), little, big, wide(u32::to_le_bytes), wide(u32::to_be_bytes)].iter().chain(&marked) {
             assert_eq!(decode(bytes).as_deref(), Ok(text));
         }
         assert_eq!(decode(b"a = 1\n# B\xfcro\n"), Err("line 2 is not UTF-8".to_owned()));

@@ -34,7 +34,7 @@ pub(crate) fn quoted(value: &str) -> String {
     format!("`{}{more}`", shown.chars().take(MAX_CHARS).map(escape).collect::<String>())
 }
 
-fn is_invisible(c: char) -> bool {
+pub(super) fn is_invisible(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{a0}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202f}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }

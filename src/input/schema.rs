@@ -7,6 +7,7 @@ use serde::de::DeserializeOwned;
 use toml::de::{DeTable, DeValue};
 use toml::{Spanned, Table, Value};
 
+use super::mistake::is_invisible;
 use super::{Mistake, quoted, value};
 use crate::format::{Format, NewerFormat};
 
@@ -126,6 +127,10 @@ fn syntax_mistake(text: &str, error: &toml::de::Error) -> Mistake {
     };
     let message = if line.contains(['“', '”', '„', '‘', '’']) {
         "typographic quotes: write \" or '"
+    } else if line.contains(|c: char| is_invisible(c) && c != '\t') {
+        "an invisible character, shown as `?`: delete it, or type a space"
+    } else if error.message().contains(" string, expected `") {
+        "the closing quote is missing"
     } else if error.message().contains("duplicate") {
         "defined twice: remove one of them"
     } else if value_start.is_some_and(is_bare) {

@@ -120,6 +120,11 @@ pub(crate) fn name(text: &str) -> Read<String> {
     word(text, "-_", 32)
 }
 
+/// The name of a network or a pool in libvirt.
+pub(crate) fn libvirt_name(text: &str) -> Read<String> {
+    word(text, "-_.", 64)
+}
+
 /// A host name.
 pub(crate) fn host_name(text: &str) -> Read<String> {
     let is_label = |label: &str| !label.is_empty() && label.trim_matches('-') == label;
@@ -212,6 +217,7 @@ mod tests {
                 && address("10.0.0.1/33").is_err()
                 && address("10.0.0.1/255.0.255.0").is_err()
         );
+        assert_eq!(libvirt_name("br0.100").as_deref(), Ok("br0.100"));
         assert_eq!(path("/srv//./store/").as_deref(), Ok("/srv/store"));
         assert_eq!(["php8.2-fpm", "php8.2-fpm.service"].map(unit), [0, 1].map(|_| Ok("php8.2-fpm.service".to_owned())));
         assert_eq!(expand_home(Path::new("~/a"), Some(Path::new("/home/me"))), Path::new("/home/me/a"));

@@ -22,7 +22,7 @@ use crate::provision::{
     Draft, Erasure, Facts, Level, MachinesDraft, Plan, Section, Session, SessionEvent, SessionStage, Spec, SpecError,
 };
 use crate::wire::Stamp;
-use fields::{Field, complete};
+use fields::{Field, FieldChoice, complete};
 use run::RunOutput;
 
 pub use crate::compat::wizard::*;
@@ -97,6 +97,8 @@ pub struct Wizard {
     /// The index of the selected field, and its text. On the review page, the text that starts the run.
     field: usize,
     line: LineEdit,
+    /// What was typed into a field with choices.
+    prefix: String,
     /// Whether the selected field is explained.
     shows_help: bool,
     dialog: Option<Dialog>,
@@ -163,6 +165,7 @@ impl Wizard {
             page: WizardPage::Machines,
             field: 0,
             line: LineEdit::default(),
+            prefix: String::new(),
             shows_help: false,
             dialog: None,
             notice: String::new(),
@@ -297,6 +300,7 @@ impl Wizard {
 
     fn select(&mut self, field: usize) {
         self.field = field;
+        self.prefix.clear();
         self.line = match self.fields().get(field) {
             Some(field) if self.is_unanswered(self.page, *field) => LineEdit::proposed(&field.get(&self.draft)),
             Some(field) => LineEdit::new(&field.get(&self.draft)),
@@ -320,7 +324,11 @@ impl Wizard {
             let next = match key {
                 Key::Right | Key::Char(' ') => current.map_or(0, |current| (current + 1) % choices.len()),
                 Key::Left => current.unwrap_or(choices.len()).checked_sub(1).unwrap_or(choices.len() - 1),
-                _ => return,
+                Key::Char(c) => match self.type_ahead(c, &choices) {
+                    Some(found) => found,
+                    None => return "no such choice: Space shows the next one".clone_into(&mut self.notice),
+                },
+                _ => return self.prefix.clear(),
             };
             let Some(choice) = choices.into_iter().nth(next) else { return };
             field.set(&mut self.draft, &choice.value);
@@ -336,6 +344,20 @@ impl Wizard {
         }
         self.typed.insert(field);
         self.plan = None;
+    }
+
+    /// The first choice that begins with what was typed, or else with its last character. Typing never chooses to erase a disk.
+    fn type_ahead(&mut self, typed: char, choices: &[FieldChoice]) -> Option<usize> {
+        let find = |prefix: &str| {
+            choices
+                .iter()
+                .position(|choice| choice.erasure.is_none() && choice.label.to_lowercase().starts_with(prefix))
+        };
+        self.prefix.extend(typed.to_lowercase());
+        if find(&self.prefix).is_none() {
+            self.prefix = typed.to_lowercase().collect();
+        }
+        find(&self.prefix)
     }
 
     /// Whether a field of a page is unanswered, so that the report of the machines may fill it in.

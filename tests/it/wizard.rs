@@ -429,3 +429,21 @@ fn fault_keys_work_only_in_demo() {
         assert_eq!(keys.collect::<String>(), if is_demo { "k" } else { "" });
     }
 }
+
+#[test]
+fn typing_selects_a_choice_but_never_a_disk_with_data() {
+    let mut session = Session::new(false);
+    session.change = with_data;
+    session.text(ADDRESSES);
+    (0..2).for_each(|_| session.key(Key::Enter));
+    session.key(Key::Tab);
+    session.text("/dev/vdb");
+    assert!(!session.shows("ERASE"));
+    (0..2).for_each(|_| session.key(Key::Tab));
+    session.text("XFS");
+    assert!(session.shows("File system xfs"));
+    session.text("ext4");
+    assert!(session.shows("File system ext4"));
+    session.text("b");
+    assert!(session.shows("File system ext4") && session.shows("no such choice"));
+}

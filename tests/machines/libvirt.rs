@@ -116,6 +116,7 @@ impl Host {
     /// Builds the cluster without the failover test. A second run has no steps.
     fn build(&self) {
         let text = assert_success(self.provision(&["apply", "--yes", "--no-proof"]));
+        assert!(!text.contains("No route to host"), "{text}");
         eprintln!("       {}", text.lines().find(|line| line.starts_with("my_cluster: done")).unwrap());
         let again = assert_success(self.provision(&["apply", "--yes"]));
         assert!(again.contains("nothing to do"), "{again}");

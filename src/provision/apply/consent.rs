@@ -4,7 +4,7 @@ use crate::provision::{Check, Job, Level, MachineId, Plan, Section, Step, pool};
 
 /// What the first plan of a run announced.
 pub(super) struct Consent {
-    has_downtime: bool,
+    downtimes: Vec<Check>,
     /// Its steps that cannot be undone.
     steps: Vec<Step>,
     /// The paths of the disks that it sets aside, to delete them after the resync.
@@ -14,7 +14,7 @@ pub(super) struct Consent {
 impl Consent {
     pub(super) fn of(plan: &Plan) -> Self {
         Self {
-            has_downtime: plan.checks.iter().any(|check| check.level == Level::Downtime),
+            downtimes: downtimes(plan).cloned().collect(),
             steps: plan.steps.iter().filter(|step| step.needs_consent()).cloned().collect(),
             set_aside: plan.steps.iter().filter_map(disk_aside).cloned().collect(),
         }
@@ -22,8 +22,7 @@ impl Consent {
 
     /// Why a later plan needs a confirmation of its own; `None`: it does not.
     pub(super) fn refusal(&self, plan: &Plan) -> Option<Check> {
-        let downtime = plan.checks.iter().find(|check| check.level == Level::Downtime && !self.has_downtime);
-        if let Some(check) = downtime {
+        if let Some(check) = downtimes(plan).find(|check| !self.downtimes.contains(check)) {
             let fix = "this downtime was not in the plan: apply again to confirm it".to_owned();
             return Some(Check { level: Level::Refused, fix, ..check.clone() });
         }
@@ -45,6 +44,10 @@ impl Consent {
         let may_move = matches!((&step.job, step.place), (Job::Run(..), MachineId::Node(_)));
         self.steps.iter().any(|confirmed| confirmed.job == step.job && (may_move || confirmed.place == step.place))
     }
+}
+
+fn downtimes(plan: &Plan) -> impl Iterator<Item = &Check> {
+    plan.checks.iter().filter(|check| check.level == Level::Downtime)
 }
 
 /// The path of the disk that a step sets aside or deletes.

@@ -18,6 +18,18 @@ const SECRET_FILE: &str = "/etc/hatui/drbd-secret";
 /// What stands for the secret in the text of a resource file. The programs on the node put it in, and take it out again.
 const SECRET_MARK: &str = "(in /etc/hatui/drbd-secret)";
 
+/// The option of DRBD 9 for the least number of complete copies that a Primary needs.
+const REDUNDANCY: &str = "quorum-minimum-redundancy";
+
+/// What the file depends on, besides the cluster file.
+pub(super) struct Storage {
+    /// The disks of the copies, in their order.
+    pub(super) disks: Vec<String>,
+    pub(super) is_drbd9: bool,
+    /// Whether two copies are complete when the file takes effect.
+    pub(super) has_two_complete_copies: bool,
+}
+
 /// The path of the file that hatui writes for a volume.
 pub(super) fn path(volume: &str) -> String {
     format!("/etc/drbd.d/{volume}.res")
@@ -95,12 +107,19 @@ fn section(name: &str, lines: &[String]) -> String {
     if lines.is_empty() { String::new() } else { format!("    {name} {{\n{body}    }}\n") }
 }
 
+/// Whether each write must reach two complete copies. DRBD's quorum also counts a copy that is being filled: with its vote, one
+/// complete copy could take writes and fail, and then an older one could take over.
+fn requires_redundancy(planner: &Planner<'_>, volume: &Volume, storage: &Storage) -> bool {
+    let is_set = planner.inventory.resources(&volume.name).any(|file| file.option(REDUNDANCY).is_some());
+    volume.nodes.len() > 2 && (is_set || (storage.has_two_complete_copies && is_upgraded(planner, volume)))
+}
+
 /// The options: fencing with DRBD 8.4 or 9, or from three votes on the quorum that replaces it.
-fn options(planner: &Planner<'_>, volume: &Volume, is_drbd9: bool) -> String {
+fn options(planner: &Planner<'_>, volume: &Volume, storage: &Storage) -> String {
     let lines = |texts: &[&str]| texts.iter().map(ToString::to_string).collect::<Vec<_>>();
     let mut net = lines(&["protocol   C", "verify-alg sha256"]);
     let (mut options, mut disk, mut handlers) = (Vec::new(), Vec::new(), Vec::new());
-    if !is_drbd9 {
+    if !storage.is_drbd9 {
         disk = lines(&["fencing resource-and-stonith"]);
         handlers = lines(&[
             r#"fence-peer          "bash /etc/hatui/crm-fence-peer.sh""#,
@@ -115,6 +134,7 @@ fn options(planner: &Planner<'_>, volume: &Volume, is_drbd9: bool) -> String {
         ]);
     } else {
         options = lines(&["auto-promote no", "quorum       majority", "on-no-quorum io-error"]);
+        options.extend(requires_redundancy(planner, volume, storage).then(|| format!("{REDUNDANCY} 2")));
     }
     if is_upgraded(planner, volume) {
         net.extend(["cram-hmac-alg sha256".to_owned(), format!("shared-secret \"{SECRET_MARK}\"")]);
@@ -124,16 +144,16 @@ fn options(planner: &Planner<'_>, volume: &Volume, is_drbd9: bool) -> String {
         .concat()
 }
 
-/// The resource file, which is the same on all nodes. `disks`: those of the copies, in their order.
-pub(super) fn text(planner: &Planner<'_>, volume: &Volume, disks: &[String], is_drbd9: bool) -> String {
+/// The resource file, which is the same on all nodes.
+pub(super) fn text(planner: &Planner<'_>, volume: &Volume, storage: &Storage) -> String {
     let files: Vec<_> = planner.inventory.resources(&volume.name).collect();
     let members = volume.members().into_iter().map(|index| &planner.spec.nodes[index]);
-    let mut members: Vec<_> = members.zip(disks.iter().map(String::as_str).chain(["none"])).collect();
+    let mut members: Vec<_> = members.zip(storage.disks.iter().map(String::as_str).chain(["none"])).collect();
     // The nodes keep their order, whatever that of the cluster file is.
     let position = |node: &Node| files.first()?.hosts().position(|host| host == node.name);
     members.sort_by_key(|(node, _)| position(node).unwrap_or(usize::MAX));
     let (nodes, disks): (Vec<&Node>, Vec<&str>) = members.into_iter().unzip();
-    let options = options(planner, volume, is_drbd9);
+    let options = options(planner, volume, storage);
     let minor = minor(planner, volume);
     let mut text = format!(
         "# Written by hatui.\nresource {} {{\n    device    /dev/drbd{minor};\n    meta-disk internal;\n    startup {{\n        \
@@ -144,7 +164,7 @@ pub(super) fn text(planner: &Planner<'_>, volume: &Volume, disks: &[String], is_
         nodes.iter().map(|node| files.iter().find_map(|file| file.number(&node.name, "node-id"))).collect();
     for ((node, id), disk) in nodes.iter().zip(assign_numbers(&ids, 0, &[])).zip(disks) {
         // Without it DRBD 9 derives the number from the addresses.
-        let id = if is_drbd9 { format!("        node-id {id};\n") } else { String::new() };
+        let id = if storage.is_drbd9 { format!("        node-id {id};\n") } else { String::new() };
         let address = endpoint(planner, volume, node);
         let family = if address.is_ipv6() { "ipv6 " } else { "" };
         let _ = write!(

@@ -84,9 +84,14 @@ pub(super) fn stop_resources(planner: &mut Planner<'_>) {
     planner.machines.stop_resources();
 }
 
+/// Whether an earlier run has stopped all resources, and not let them start again.
+pub(super) fn was_interrupted(planner: &Planner<'_>) -> bool {
+    planner.cib().find(STOP_OPTION_ID).is_some()
+}
+
 /// Lets the resources start again. Returns whether hatui had stopped them.
 pub(super) fn resume(planner: &mut Planner<'_>) -> bool {
-    let was_interrupted = planner.cib().find(STOP_OPTION_ID).is_some();
+    let was_interrupted = was_interrupted(planner);
     if was_interrupted {
         planner.check(
             Level::Warning,

@@ -31,7 +31,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
         let runs = planner.active_node(name).is_some();
         // After a restart of the cluster the service runs again, and is then stopped a second time.
         let ran = planner.facts.nodes.iter().filter_map(Probe::read).any(|machine| machine.replica(name).is_primary());
-        if ran && !stops.is_empty() {
+        if (ran || restart::was_interrupted(planner)) && !stops.is_empty() {
             restart::require_managed(planner);
             let what = format!("{name} down for about 30 s: the change stops {}", stops.join(", "));
             planner.check(Level::Downtime, None, what, "");

@@ -85,8 +85,12 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
     }
     note_choices(planner, volume, copies);
     start::check_network(planner, volume);
-    let disks: Vec<_> = copies.iter().map(|copy| name_in_file(planner, volume, copy)).collect();
-    let text = resource_file::text(planner, volume, &disks, uses_drbd9(planner, volume));
+    let storage = resource_file::Storage {
+        disks: copies.iter().map(|copy| name_in_file(planner, volume, copy)).collect(),
+        is_drbd9: uses_drbd9(planner, volume),
+        has_two_complete_copies: has_two_complete(copies),
+    };
+    let text = resource_file::text(planner, volume, &storage);
     for node_index in volume.members() {
         prepare(planner, volume, node_index, copies.iter().find(|copy| copy.node_index == node_index), &text);
     }
@@ -99,6 +103,15 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
         let what = format!("{} is not connected: not all copies get new writes", volume.name);
         planner.check(Level::Warning, None, what, "hatui status");
     }
+}
+
+/// Whether the Primary reaches two complete copies. Those of a new volume are complete at once, unless one is imported.
+fn has_two_complete(copies: &[NodeCopy]) -> bool {
+    let is_new = !copies.iter().any(|copy| copy.has_data() || copy.disk.is_imported);
+    let complete = copies.iter().filter(|copy| copy.replica.is_up_to_date()).count();
+    // Otherwise the Primary may be connected only to that one.
+    let is_one_filled_apart = copies.iter().any(|copy| copy.replica.is_inconsistent() && !copy.replica.is_connected());
+    is_new || (complete >= 2 && !is_one_filled_apart)
 }
 
 /// The name of a disk for the resource file. One that is in use stays: for another name, DRBD would detach the disk.

@@ -82,7 +82,9 @@ impl Machines {
             checker.report("machines.network", "several hosts need a bridged `network` and its `gateway`");
         }
         let mut named = |key: &str, text: Option<&String>| {
-            text.map_or(Some("default".to_owned()), |text| checker.name(key, text)).unwrap_or_default()
+            checker
+                .read(key, text.map_or("default", String::as_str), "its name in libvirt", value::libvirt_name)
+                .unwrap_or_default()
         };
         let (network, pool) =
             (named("machines.network", draft.network.as_ref()), named("machines.pool", draft.pool.as_ref()));

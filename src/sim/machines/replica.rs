@@ -158,6 +158,16 @@ impl SimulatedMachines {
         }
     }
 
+    /// Whether enough copies that are UpToDate are connected for `quorum-minimum-redundancy`.
+    fn has_redundancy(&self, at: usize, name: &str, connected: &[usize]) -> bool {
+        let resource = self.machines[at].resource(name);
+        let mut options = resource.iter().flat_map(|(resource, _)| resource.all("options"));
+        let least = options.find_map(|options| options.get("quorum-minimum-redundancy").parse().ok());
+        let complete =
+            || connected.iter().filter_map(|at| self.machines[*at].copy(name)).filter(|data| data.is_complete);
+        complete().filter(|data| complete().all(|other| data.covers(other))).count() >= least.unwrap_or(0)
+    }
+
     /// Gives the quorum to each majority of the disks, complete or not. A node without a disk can only keep it for one half.
     pub(super) fn count_votes(&mut self) {
         for at in 0..self.machines.len() {
@@ -167,10 +177,12 @@ impl SimulatedMachines {
                 let (copies, tiebreakers): (Vec<_>, Vec<_>) =
                     self.peers(at, &name).into_iter().chain([at]).partition(has_disk);
                 let diskless = self.machines[at].text(&format!("/etc/drbd.d/{name}.res")).matches(" none;").count();
+                let has_redundancy = self.has_redundancy(at, &name, &copies);
                 let Some(up) = self.machines[at].replicas.get_mut(&name) else { continue };
                 let all = up.hosts.len().saturating_sub(diskless);
-                up.has_quorum =
+                let has_votes =
                     2 * copies.len() > all || (2 * copies.len() == all && up.has_quorum && !tiebreakers.is_empty());
+                up.has_quorum = has_votes && has_redundancy;
             }
         }
     }

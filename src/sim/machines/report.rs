@@ -196,7 +196,9 @@ impl SimulatedMachines {
             let rings = machines.into_iter().filter_map(|at| self.machines[at].ring.as_ref());
             rings.map(field).collect::<Vec<_>>().join(",")
         };
-        let members = names(self.members(at), |ring| ring.number.to_string());
+        let mut members = self.members(at);
+        members.sort_by_key(|member| self.machines[*member].ring.as_ref().map(|ring| ring.number));
+        let members = names(members, |ring| ring.number.to_string());
         if !members.is_empty() && report.fault != Some(ReadFault::Corosync) {
             report.line(&format!(
                 "corosync members={members} quorate={} vote={}",

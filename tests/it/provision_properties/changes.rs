@@ -7,11 +7,11 @@ use hatui::provision::{
     Spec, Step, adopt, destroy, plan, plan_erasing, replace,
 };
 use hatui::report::{provision_summary, provision_text};
-use hatui::sim::machines::{InitialMachine, PriorCluster, SimulatedMachines};
+use hatui::sim::machines::{InitialMachine, PriorCluster, SimulatedMachines, StepCompletion, StepFault};
 use hatui::wire::Exit;
 use proptest::prelude::*;
 
-use super::deployment::{Deployment, End, HOSTS};
+use super::deployment::{Deployment, End, HOSTS, Interruption};
 use super::{START, interruption, provision_fixtures, repair};
 
 /// The name, the features before (`-`: no cluster yet), the features afterwards, and whether a service is interrupted.
@@ -291,6 +291,61 @@ fn implicit_or_unsafe_change_is_refused() {
     provision_fixtures::golden("change-refused", text.join("\n"));
 }
 
+/// Law 2: interrupts a change at one of its steps, and completes it.
+fn assert_resumed(before: &str, after: &str, order: u64, step: usize, interruption: Interruption) {
+    let mut deployment = simulate(before, after, order);
+    let mut other = deployment.copy();
+    apply_and_check(&mut other);
+    deployment.apply(Some((step % other.steps(), interruption)));
+    repair(&mut deployment, interruption);
+    // Until the copy of a restarted node is connected again, some changes are refused. A minute later none may be.
+    let end = deployment.apply(None);
+    assert!(matches!(end, End::Done | End::Refused(_)), "{}", deployment.history(&end));
+    deployment.world.advance(Duration::from_mins(1));
+    apply_and_check(&mut deployment);
+    let (found, expected) = (deployment.final_state(), other.final_state());
+    // SBD that is not wanted any more runs until the next boot.
+    let differs = |line: &&String| {
+        !(found.contains(line) && expected.contains(line) || line.contains("sbd.service: enabled: false"))
+    };
+    let different: Vec<_> = found.iter().chain(&expected).filter(differs).collect();
+    assert!(different.is_empty(), "{}\n{different:#?}", deployment.history(&End::Done));
+}
+
+/// An interrupted run: the node that also loses power, the step, and the interruption.
+type Accident = (Option<usize>, (usize, Interruption));
+
+/// Laws 4 and 5: a change with accidents, in which one of the new disks may be used by someone else.
+fn assert_no_loss(before: &str, after: &str, order: u64, disk: Option<usize>, accidents: &[Accident]) {
+    let mut deployment = simulate(before, after, order);
+    let facts = deployment.read();
+    let steps = plan_erasing(&deployment.spec, &facts, &deployment.allowed).steps;
+    let disks: Vec<_> = steps
+        .iter()
+        .filter_map(|step| match &step.job {
+            Job::Erase(blank, _) => Some((step.place.name(&deployment.spec).to_owned(), blank.path.as_str())),
+            _ => None,
+        })
+        .collect();
+    let used = disk.and_then(|at| disks.get(at.checked_rem(disks.len())?));
+    if used.is_some_and(|(node, path)| deployment.world.add_signature(node, path, "LVM2_member")) {
+        let end = deployment.apply(None);
+        assert!(matches!(end, End::Refused(_)), "{used:?}: {}", deployment.history(&end));
+    }
+    for &(node, (step, interruption)) in accidents {
+        deployment.apply(Some((step % steps.len(), interruption)));
+        if let Some(at) = node {
+            deployment.world.cut_power(&deployment.spec.nodes[at % deployment.spec.nodes.len()].name);
+        }
+        // The service writes.
+        deployment.world.advance(Duration::from_mins(1));
+        deployment.read();
+        repair(&mut deployment, interruption);
+    }
+    let end = deployment.apply(None);
+    assert!(deployment.world.violations().is_empty(), "{}", deployment.history(&end));
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { max_shrink_iters: 0, ..super::cases() })]
 
@@ -300,54 +355,36 @@ proptest! {
         (order, step) in any::<(u64, usize)>(),
         (_, interruption) in interruption(),
     ) {
-        let mut deployment = simulate(before, after, order);
-        let mut other = deployment.copy();
-        apply_and_check(&mut other);
-        deployment.apply(Some((step % other.steps(), interruption)));
-        repair(&mut deployment, interruption);
-        // Until the copy of a restarted node is connected again, some changes are refused. A minute later none may be.
-        let end = deployment.apply(None);
-        prop_assert!(matches!(end, End::Done | End::Refused(_)), "{}", deployment.history(&end));
-        deployment.world.advance(Duration::from_mins(1));
-        apply_and_check(&mut deployment);
-        let (found, expected) = (deployment.final_state(), other.final_state());
-        // SBD that is not wanted any more runs until the next boot.
-        let differs = |line: &&String| !(found.contains(line) && expected.contains(line) || line.contains("sbd.service: enabled: false"));
-        let different: Vec<_> = found.iter().chain(&expected).filter(differs).collect();
-        prop_assert!(different.is_empty(), "{}\n{different:#?}", deployment.history(&End::Done));
+        assert_resumed(before, after, order, step, interruption);
     }
 
     #[test]
     fn laws_4_and_5_hold_in_a_change_with_a_used_disk_and_power_cuts(
         (_, before, after, _) in proptest::sample::select(CHANGES),
         (order, disk) in any::<(u64, Option<usize>)>(),
-        events in proptest::collection::vec((any::<Option<usize>>(), interruption()), 1..3),
+        accidents in proptest::collection::vec((any::<Option<usize>>(), interruption()), 1..3),
     ) {
-        let mut deployment = simulate(before, after, order);
-        let facts = deployment.read();
-        let steps = plan_erasing(&deployment.spec, &facts, &deployment.allowed).steps;
-        let disks: Vec<_> = steps.iter().filter_map(|step| match &step.job {
-            Job::Erase(blank, _) => Some((step.place.name(&deployment.spec).to_owned(), blank.path.as_str())),
-            _ => None,
-        }).collect();
-        let used = disk.and_then(|at| disks.get(at.checked_rem(disks.len())?));
-        if used.is_some_and(|(node, path)| deployment.world.add_signature(node, path, "LVM2_member")) {
-            let end = deployment.apply(None);
-            prop_assert!(matches!(end, End::Refused(_)), "{used:?}: {}", deployment.history(&end));
-        }
-        for (node, (step, interruption)) in events {
-            deployment.apply(Some((step % steps.len(), interruption)));
-            if let Some(at) = node {
-                deployment.world.cut_power(&deployment.spec.nodes[at % deployment.spec.nodes.len()].name);
-            }
-            // The service writes.
-            deployment.world.advance(Duration::from_mins(1));
-            deployment.read();
-            repair(&mut deployment, interruption);
-        }
-        let end = deployment.apply(None);
-        prop_assert!(deployment.world.violations().is_empty(), "{}", deployment.history(&end));
+        assert_no_loss(before, after, order, disk, &accidents);
     }
+}
+
+#[test]
+fn conversion_goes_on_after_a_failure_while_the_cluster_is_stopped() {
+    for (order, step, fault) in [
+        (3_274_858_481_549_480_883, 8_901_681_576_053_898_800, StepFault::Fails),
+        (9_379_813_649_514_622_644, 11_149_798_546_833_151_952, StepFault::FullDisk),
+    ] {
+        assert_resumed("", "nine-tarball", order, step, Interruption::Fault(fault));
+    }
+}
+
+/// Both complete copies lose power, one after the other, and the older one returns first.
+#[test]
+fn incomplete_third_copy_gives_no_quorum() {
+    let cut = |completion| Interruption::Fault(StepFault::PowerCut(completion));
+    let accidents =
+        [(Some(1_617_444_970_439_996_800), (21, cut(StepCompletion::No))), (None, (61, cut(StepCompletion::Half)))];
+    assert_no_loss("third nine", "third nine copies", 5_832_844_642_045_817_941, None, &accidents);
 }
 
 /// The plan after a change of the facts instead of the file.

@@ -95,6 +95,7 @@ impl Deployment {
     pub(crate) fn apply(&mut self, mut interruption: Option<(usize, Interruption)>) -> End {
         self.had_fault = false;
         let mut done = Vec::new();
+        let mut announced = None;
         for _ in 0..20 {
             let facts = self.wait();
             let first = match self.task {
@@ -110,10 +111,17 @@ impl Deployment {
                 provision_text(&self.spec, &facts, &plan)
             );
             let (phase, steps) = (plan.steps.iter().map(|step| step.phase).min(), plan.steps.clone());
+            let downtimes: Vec<_> =
+                plan.checks.iter().filter(|check| check.level == Level::Downtime).cloned().collect();
             let refused = plan.is_refused().then(|| plan.checks.clone());
             self.rounds.push(Round { facts, plan, ran: String::new(), steps: 0 });
             if let Some(checks) = refused {
                 return End::Refused(checks);
+            }
+            // Like `Apply`, stops before a downtime that the first plan did not name.
+            let announced: &Vec<_> = announced.get_or_insert_with(|| downtimes.clone());
+            if let Some(new) = downtimes.iter().find(|check| !announced.contains(check)) {
+                return End::Refused(vec![new.clone()]);
             }
             let Some(phase) = phase else { return End::Done };
             // Like `Apply`, fails if a completed step is planned again.

@@ -1,10 +1,18 @@
 //! Ordinary mistakes, one at a time: what hatui answers. The laws only show that nothing is lost.
 
-use hatui::provision::{ApplyOutcome, Draft, Input, Job, Level, Plan, PlanState, Spec, destroy, plan, plan_erasing};
-use hatui::report::{checks_text, overview_text, provision_text};
-use hatui::sim::machines::ReadFault;
+use std::sync::Arc;
 
+use hatui::provision::{
+    Apply, ApplyOrder, ApplyOutcome, Draft, Facts, File, Input, Job, Level, Plan, PlanState, Spec, destroy, plan,
+    plan_erasing,
+};
+use hatui::report::{checks_text, overview_text, provision_text};
+use hatui::sim::machines::{HOST, ReadFault};
+use hatui::wire::{Argv, Exit};
+
+use super::START;
 use super::changes::{apply_and_check, draft, node, replanned, simulate};
+use super::deployment::{End, Interruption, Task};
 use super::operator::{Mishap, Move, Operator, Round, Slip, Transcript};
 
 /// The first node is the subject.
@@ -57,6 +65,42 @@ fn old_disk_of_a_replaced_node_is_deleted_only_after_the_resync() {
     let position = |text: &str| ran.iter().position(|step| step.words.contains(text)).expect(text);
     let order = ["aside as ha-node-1-store.replaced-", "start the machine", "delete its old disk"].map(position);
     assert!(order.is_sorted(), "{order:?}");
+}
+
+#[test]
+fn old_disk_that_another_machine_uses_stays() {
+    let mut deployment = Operator::of("made").deployment;
+    deployment.world.cut_power("ha-node-1");
+    deployment.world.advance(std::time::Duration::from_mins(1));
+    deployment.renew_keys();
+    deployment.task = Task::Replace(0);
+    assert_eq!(deployment.apply(Some((20, Interruption::Killed))), End::Interrupted);
+    let facts = deployment.read();
+    let aside = facts.host(0).unwrap().volumes.keys().find(|name| name.contains(".replaced-")).unwrap();
+    let path = format!("/var/lib/libvirt/images/{aside}");
+    let attach = Argv::new("virsh").args(["-c", "qemu:///system", "attach-disk", "ha-node-2", &path, "vdx"]);
+    let attach = attach.args(["--subdriver", "qcow2", "--serial", "look", "--persistent"]);
+    assert_eq!(deployment.world.run(HOST, &attach, b"").0, Exit::Code(0));
+    deployment.task = Task::Apply;
+    let end = deployment.apply(None);
+    assert!(deployment.history(&end).contains("stays: ha-node-2 uses it"), "{}", deployment.history(&end));
+    assert!(deployment.read().host(0).unwrap().volumes.contains_key(aside));
+}
+
+#[test]
+fn confirmed_downtime_covers_no_other() {
+    let mut first = replanned("", "mount", |_| ());
+    first.steps.truncate(1);
+    let second = replanned("", "moved", |_| ());
+    let mut apply = Apply::new(
+        Vec::new(),
+        Arc::new(move |facts| if facts.nodes.is_empty() { first.clone() } else { second.clone() }),
+    );
+    let [ApplyOrder::Run { tag, .. }] = apply.read(&Facts::default(), START)[..] else { panic!("one step runs") };
+    apply.ended(tag, &Exit::Code(0), "", START);
+    apply.read(&simulate("-", "", 0).read(), START);
+    let Some(ApplyOutcome::Refused(checks)) = apply.outcome() else { panic!("{:?}", apply.outcome()) };
+    assert!(checks_text(checks).contains("this downtime was not in the plan"));
 }
 
 #[test]
@@ -155,6 +199,47 @@ fn unit_that_runs_already_is_a_downtime() {
         machine.packages.insert("nginx".to_owned(), "1.22".to_owned());
     });
     assert_has(&plan, Level::Downtime, "nginx.service runs");
+}
+
+#[test]
+fn unit_that_runs_on_a_joining_node_is_stopped_first() {
+    let plan = replanned("third nine unit", "third nine unit copies", |facts| {
+        let machine = node(facts, 2);
+        let running = machine.units["ssh.service"];
+        machine.units.insert("nginx.service".to_owned(), running);
+        machine.packages.insert("nginx".to_owned(), "1.22".to_owned());
+        machine.online.clear();
+    });
+    assert_has(&plan, Level::Downtime, "nginx.service runs");
+    let stops = Job::Run(Argv::new("systemctl").args(["disable", "--now", "nginx.service"]), Input::Empty);
+    assert!(plan.steps.iter().any(|step| step.job == stops));
+}
+
+#[test]
+fn drbd_service_stays_for_a_foreign_resource() {
+    let text = "resource old { device /dev/drbd5; disk /dev/vdx; on ha-node-1 { address 10.1.1.1:7000; } }";
+    let plan = replanned("-", "", |facts| {
+        let file = File { text: Some(text.to_owned()), ..File::default() };
+        node(facts, 0).files.insert("/etc/drbd.d/old.res".to_owned(), file);
+    });
+    assert_has(&plan, Level::Warning, "drbd.service stays enabled for old");
+    let disabled: Vec<_> =
+        plan.steps.iter().filter_map(|step| step.words.strip_suffix(": leave DRBD to Pacemaker")).collect();
+    assert_eq!(disabled, ["ha-node-2"]);
+}
+
+#[test]
+fn three_copies_write_only_to_two_complete_ones() {
+    let option = "quorum-minimum-redundancy 2";
+    assert!(written("third nine copies", |_| ()).contains(option));
+    assert!(!written("third nine tiebreaker", |_| ()).contains(option));
+    // With one complete copy, the service could not start before the end of the first resync.
+    let mut deployment = simulate("-", "third nine copies import", 0);
+    let facts = deployment.read();
+    let first = plan_erasing(&deployment.spec, &facts, &deployment.allowed);
+    assert!(!provision_text(&deployment.spec, &facts, &first).contains(option));
+    apply_and_check(&mut deployment);
+    assert!(node(&mut deployment.read(), 0).files["/etc/drbd.d/store.res"].text.as_ref().unwrap().contains(option));
 }
 
 #[test]

@@ -111,11 +111,13 @@ fn quorum_obstacle(planner: &Planner<'_>, volume: &Volume) -> Option<Obstacle> {
     let active = planner.active_node(name)?;
     let (primary, file) = (&planner.machines[active], planner.inventory.resource(active, name)?);
     let old = members.iter().filter(|index| file.hosts().any(|host| host == planner.spec.nodes[**index].name)).count();
+    let is_resyncing = volume.nodes.iter().any(|index| planner.machines[*index].replica(name).is_inconsistent());
+    let is_whole = primary.replica(name).is_connected() && !is_resyncing;
     let is_safe = members.len() == 2
         || old == members.len()
-        || (2 * old > members.len() && old == file.hosts().count() && primary.replica(name).is_connected());
+        || (2 * old > members.len() && old == file.hosts().count() && is_whole);
     (!is_safe).then(|| {
-        let fix = "add one node to it at a time, while all its copies are connected";
+        let fix = "add one node to it at a time, while all its copies are connected and UpToDate";
         (None, format!("{name} would lose its DRBD quorum during the change"), fix.to_owned())
     })
 }
