@@ -333,7 +333,8 @@ impl Deployment {
                 add("cib", line.trim().to_owned());
             }
             add("packages", machine.packages.keys().cloned().collect::<Vec<_>>().join(" "));
-            add("members", format!("{:?} {:?}", machine.members, machine.online));
+            let online: std::collections::BTreeSet<_> = machine.online.iter().collect();
+            add("members", format!("{:?} {online:?}", machine.members));
         }
         lines.sort_unstable();
         lines
