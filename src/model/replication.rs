@@ -241,6 +241,8 @@ pub struct DrbdPolicies {
     /// `after-sb-0pri`, `after-sb-1pri` and `after-sb-2pri`: the policies after a split brain with 0, 1 and 2
     /// Primaries. `None`: DRBD's default, `disconnect`.
     pub after_split: [Option<Text>; 3],
+    /// `quorum-minimum-redundancy`; `None`: DRBD's default, `off`.
+    pub minimum_redundancy: Option<Text>,
 }
 
 /// Replaces a value unless the new one is unknown.

@@ -27,6 +27,7 @@ pub(super) fn policies(payload: &[u8]) -> BTreeMap<DrbdName, DrbdPolicies> {
         let slot = match key {
             "fencing" => &mut policies.fencing,
             "quorum" => &mut policies.quorum,
+            "quorum-minimum-redundancy" => &mut policies.minimum_redundancy,
             "fence-peer" => &mut policies.fence_peer,
             "after-sb-0pri" => none,
             "after-sb-1pri" => one,

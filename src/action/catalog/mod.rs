@@ -342,9 +342,25 @@ fn warn_of_copies(draft: &mut PlanDraft<'_>, node: &NodeName) {
     for (name, why, fix) in situation.dependent_replicas(node) {
         draft.remark(RemarkLevel::Raise, format!("{name} on {node}: {why}"), fix);
     }
+    warn_of_too_few_copies(draft, core::slice::from_ref(node));
     for (name, progress) in situation.incoming_resyncs(node) {
         let message = format!("{name} on {node}: target of a resync{progress}, which resumes when the node is back");
         draft.remark(RemarkLevel::Warn, message, "wait for the resync");
+    }
+}
+
+/// Warns if copies stay UpToDate without these nodes, but fewer than DRBD's quorum needs.
+fn warn_of_too_few_copies(draft: &mut PlanDraft<'_>, nodes: &[NodeName]) {
+    let situation = draft.situation;
+    for replica in &situation.cluster.state().replicas {
+        let is_short = |volume: &crate::model::ReplicaVolume| {
+            let (needed, left) = (replica.copies_needed(volume), replica.without(volume, nodes).current.len());
+            volume.up_to_date() >= needed && (1..needed).contains(&left)
+        };
+        if replica.volumes.iter().any(is_short) {
+            let message = format!("{} would stop: too few UpToDate copies (quorum-minimum-redundancy)", replica.name);
+            draft.remark(RemarkLevel::Raise, message, "keep another node with an UpToDate copy online");
+        }
     }
 }
 

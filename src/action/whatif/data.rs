@@ -55,6 +55,11 @@ fn volume_reasons(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost
             let message = format!("no UpToDate copy of {name} would be left: {}", list(&states));
             reasons.push(AnswerReason::new(Outlook::Down, message).help("wait until another copy is UpToDate"));
         }
+        few if few.len() < replica.copies_needed(volume) => {
+            let (needed, left) = (replica.copies_needed(volume), list(few));
+            let message = format!("{name} needs {needed} UpToDate copies (quorum-minimum-redundancy), left: {left}");
+            reasons.push(AnswerReason::new(Outlook::Down, message).help("wait until another copy is UpToDate"));
+        }
         [one] => {
             reasons.push(AnswerReason::new(Outlook::Fine, format!("1 UpToDate copy of {name} left: {one}")));
         }

@@ -22,7 +22,9 @@ impl Consent {
 
     /// Why a later plan needs a confirmation of its own; `None`: it does not.
     pub(super) fn refusal(&self, plan: &Plan) -> Option<Check> {
-        if let Some(check) = downtimes(plan).find(|check| !self.downtimes.contains(check)) {
+        if let Some(check) =
+            downtimes(plan).find(|check| !self.downtimes.iter().any(|confirmed| is_part_of(check, confirmed)))
+        {
             let fix = "this downtime was not in the plan: apply again to confirm it".to_owned();
             return Some(Check { level: Level::Refused, fix, ..check.clone() });
         }
@@ -50,8 +52,35 @@ fn downtimes(plan: &Plan) -> impl Iterator<Item = &Check> {
     plan.checks.iter().filter(|check| check.level == Level::Downtime)
 }
 
+/// Whether a downtime is the confirmed one, or what is left of it: with fewer services, once some have stopped.
+fn is_part_of(downtime: &Check, confirmed: &Check) -> bool {
+    let is_separator = |character: char| matches!(character, ' ' | ',' | ':');
+    let is_confirmed = |word: &str| confirmed.what.split(is_separator).any(|known| known == word);
+    downtime.node == confirmed.node && downtime.what.split(is_separator).all(is_confirmed)
+}
+
 /// The path of the disk that a step sets aside or deletes.
 fn disk_aside(step: &Step) -> Option<&String> {
     let Job::Run(argv, _) = &step.job else { return None };
     argv.as_slice().iter().find(|word| pool::is_set_aside(word))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rest_of_a_confirmed_downtime_needs_no_second_confirmation() {
+        let downtime = |what: &str| Check {
+            level: Level::Downtime,
+            section: Section::Storage,
+            node: None,
+            what: what.to_owned(),
+            fix: String::new(),
+        };
+        let confirmed = downtime("db, web down for about 60 s: the cluster stops to change its links");
+        assert!(is_part_of(&downtime("web down for about 60 s: the cluster stops to change its links"), &confirmed));
+        assert!(!is_part_of(&downtime("mail down for about 60 s: the cluster stops to change its links"), &confirmed));
+        assert!(!is_part_of(&downtime("web down for about 30 s: the change stops web-ip"), &confirmed));
+    }
 }

@@ -55,7 +55,13 @@ pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
             if !planner.inventory.resources(&volume.name).any(|file| file.disk(name).is_some()) {
                 continue;
             }
-            if !volume.nodes.iter().any(|index| planner.machines[*index].replica(&volume.name).is_current()) {
+            let is_current = |index: &&usize| planner.machines[**index].replica(&volume.name).is_current();
+            let current = volume.nodes.iter().filter(is_current).count();
+            let is_needed_for_quorum = current == 1 && is_member && resource_file::has_redundancy(planner, volume);
+            if is_needed_for_quorum {
+                let what = format!("{} needs two UpToDate copies, and would keep one", volume.name);
+                planner.check(Level::Refused, Some(name), what, "wait until another copy is UpToDate: hatui status");
+            } else if current == 0 {
                 let what = format!("may have the newest copy of {}", volume.name);
                 planner.check(Level::Refused, Some(name), what, "wait until another copy is UpToDate: hatui status");
             } else if planner.active_node(&volume.name).is_none() {

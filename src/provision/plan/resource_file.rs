@@ -107,10 +107,15 @@ fn section(name: &str, lines: &[String]) -> String {
     if lines.is_empty() { String::new() } else { format!("    {name} {{\n{body}    }}\n") }
 }
 
+/// Whether the file on the nodes lets the Primary write only with two complete copies.
+pub(super) fn has_redundancy(planner: &Planner<'_>, volume: &Volume) -> bool {
+    planner.inventory.resources(&volume.name).any(|file| file.option(REDUNDANCY).is_some())
+}
+
 /// Whether each write must reach two complete copies. DRBD's quorum also counts a copy that is being filled: with its vote, one
 /// complete copy could take writes and fail, and then an older one could take over.
 fn requires_redundancy(planner: &Planner<'_>, volume: &Volume, storage: &Storage) -> bool {
-    let is_set = planner.inventory.resources(&volume.name).any(|file| file.option(REDUNDANCY).is_some());
+    let is_set = has_redundancy(planner, volume);
     volume.nodes.len() > 2 && (is_set || (storage.has_two_complete_copies && is_upgraded(planner, volume)))
 }
 

@@ -94,6 +94,14 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
     for node_index in volume.members() {
         prepare(planner, volume, node_index, copies.iter().find(|copy| copy.node_index == node_index), &text);
     }
+    // The quorum was turned off by hand: `drbdadm adjust` puts that of the file into force again.
+    let is_adjusted =
+        planner.active_node(&volume.name).is_some_and(|active| planner.is_due(active, &start::marker(&volume.name)));
+    let complete = copies.iter().filter(|copy| copy.replica.is_up_to_date()).count();
+    if is_adjusted && copies.len() > 2 && complete < 2 && resource_file::has_redundancy(planner, volume) {
+        let what = format!("{} down until a second copy is UpToDate: its DRBD quorum is in force again", volume.name);
+        planner.check(Level::Downtime, None, what, "");
+    }
     start::steps(planner, volume);
     if !planner.manages(&volume.name) {
         initialize(planner, volume, copies);

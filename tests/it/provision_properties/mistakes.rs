@@ -398,3 +398,26 @@ fn first_screen_of_a_new_cluster_fits_a_terminal() {
     assert!(rows <= 24 && !summary.contains('<'), "{rows} rows:\n{summary}");
     crate::support::provision_fixtures::golden("first-screen", summary);
 }
+
+/// The facts of three copies, of which those on these nodes are being filled.
+fn filling(nodes: &[usize], facts: &mut Facts) {
+    for at in nodes {
+        "Inconsistent".clone_into(&mut node(facts, *at).drbd.replicas.get_mut("store").unwrap().disk);
+    }
+}
+
+#[test]
+fn second_complete_copy_of_three_is_not_removed() {
+    let (before, after) = ("third nine copies", "third nine copies without-third");
+    assert_has(&replanned(before, after, |facts| filling(&[1], facts)), Level::Refused, "needs two UpToDate copies");
+    assert!(!checks_text(&replanned(before, after, |_| ()).checks).contains("needs two UpToDate copies"));
+}
+
+#[test]
+fn quorum_that_is_in_force_again_is_a_downtime() {
+    let plan = replanned("third nine copies", "third nine copies", |facts| {
+        filling(&[1, 2], facts);
+        node(facts, 0).files.get_mut("/etc/drbd.d/store.res").unwrap().text.as_mut().unwrap().push_str("# by hand\n");
+    });
+    assert_has(&plan, Level::Downtime, "store down until a second copy is UpToDate");
+}

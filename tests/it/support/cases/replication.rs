@@ -19,6 +19,7 @@ pub(crate) fn policies(options: &BTreeMap<String, String>) -> DrbdPolicies {
         fence_peer: option("fence-peer"),
         quorum: option("quorum"),
         after_split: ["after-sb-0pri", "after-sb-1pri", "after-sb-2pri"].map(option),
+        minimum_redundancy: option("quorum-minimum-redundancy"),
     }
 }
 
