@@ -53,6 +53,8 @@ impl LineEdit {
 
     /// Handles a key; `false` if the field does not use it.
     pub fn press(&mut self, key: Key) -> bool {
+        // A pasted line feed arrives as Ctrl-J. It separates values, as a space does.
+        let key = if key == Key::Ctrl('j') { Key::Char(' ') } else { key };
         // A space begins the next item of a list.
         if core::mem::take(&mut self.is_proposed) && matches!(key, Key::Char(c) if c != ' ') {
             *self = Self::default();

@@ -403,6 +403,16 @@ impl Net {
         (prefix <= if address.is_ipv4() { 32 } else { 128 }).then_some(Self { address, prefix })
     }
 
+    /// The network itself: `10.0.0.0/24` for `10.0.0.1/24`.
+    pub(crate) fn network(self) -> Self {
+        let prefix = u32::from(self.prefix);
+        let address = match self.address {
+            IpAddr::V4(own) => IpAddr::V4((own.to_bits() & !u32::MAX.checked_shr(prefix).unwrap_or(0)).into()),
+            IpAddr::V6(own) => IpAddr::V6((own.to_bits() & !u128::MAX.checked_shr(prefix).unwrap_or(0)).into()),
+        };
+        Self { address, ..self }
+    }
+
     /// Whether an address is in this network.
     pub fn contains(self, other: IpAddr) -> bool {
         let (own, other, bits) = match (self.address, other) {

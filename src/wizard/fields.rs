@@ -193,8 +193,13 @@ impl Field {
             Self::Devices => Some(devices.as_str()),
             _ => None,
         };
-        if let Some(what) = missing.filter(|_| self.get(draft).split_whitespace().count() < 2) {
-            return Some(format!("missing: {what}"));
+        let values = self.get(draft).split_whitespace().count();
+        match missing {
+            Some(what) if values < 2 => return Some(format!("missing: {what}")),
+            Some(what) if values > draft.nodes.len().max(2) => {
+                return Some(format!("{values} values, expected: {what}"));
+            }
+            _ => {}
         }
         if self == Self::Password && self.get(draft).is_empty() && !Self::User.get(draft).is_empty() {
             return Some("missing: file:PATH or env:NAME".to_owned());

@@ -447,3 +447,14 @@ fn typing_selects_a_choice_but_never_a_disk_with_data() {
     session.text("b");
     assert!(session.shows("File system ext4") && session.shows("no such choice"));
 }
+
+#[test]
+fn pasted_lines_are_values_and_a_third_one_is_named() {
+    let mut session = Session::new(false);
+    for address in ["192.0.2.1", "192.0.2.2", "192.0.2.3"] {
+        session.text(address);
+        session.key(Key::Ctrl('j'));
+    }
+    session.key(Key::Enter);
+    assert!(session.shows("3 values, expected: two IP addresses"));
+}

@@ -16,10 +16,16 @@ use crate::runtime::Clock;
 use crate::runtime::provision::{Connections, Endpoint};
 use crate::runtime::select::{prepare_ssh, requested_nodes};
 
+/// The command that plans a file, quoted for a shell.
+fn plan_command(cluster: Option<&str>, file: &Path) -> crate::wire::Argv {
+    let cluster = cluster.into_iter().flat_map(|name| ["--cluster", name]);
+    crate::wire::Argv::new("hatui").args(["provision", "plan"]).args(cluster).arg(file.to_string_lossy().as_ref())
+}
+
 /// Writes the example.
 pub(super) fn init(file: &Path) -> Result<ExitCode, UserError> {
     if write(file, EXAMPLE, "init")? {
-        print(&format!("{0} written. Edit it, then run `hatui provision plan {0}`.\n", file.display()))?;
+        print(&format!("{} written. Edit it, then run `{}`.\n", file.display(), plan_command(None, file)))?;
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -70,8 +76,7 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     if !write(file, &format!("{head}{}", draft.text()), "adopt")? {
         return Ok(ExitCode::SUCCESS);
     }
-    let cluster = options.cluster.as_ref().map(|name| format!("--cluster {name} ")).unwrap_or_default();
-    let path = file.display();
-    print(&format!("{path} written. `hatui provision plan {cluster}{path}` compares the cluster with it.\n\n"))?;
+    let (path, command) = (file.display(), plan_command(options.cluster.as_deref(), file));
+    print(&format!("{path} written. `{command}` compares the cluster with it.\n\n"))?;
     super::plan(context, &ClusterFile { file: file.to_owned() }, false, &UsedDisks::default()).await
 }

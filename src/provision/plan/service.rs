@@ -158,6 +158,6 @@ fn check_missing(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, 
         (Level::Warning, format!("{unit} does not exist on a new machine, unless its image contains it"))
     };
     let package = unit.split(['.', '@']).next().unwrap_or_default();
-    let fix = format!("add its package to the packages of the service, for example: {package}");
+    let fix = format!("check its name; add its package to the packages of the service, for example: {package}");
     planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
 }

@@ -176,7 +176,7 @@ fn check_machine(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         refuse("machines that hatui makes have no user but root".to_owned(), "remove `user`".to_owned());
     }
     let free = || {
-        let networks: Vec<_> = host.network.iter().map(ToString::to_string).collect();
+        let networks: Vec<_> = host.network.iter().map(|net| net.network().to_string()).collect();
         format!("use a free address in {}", networks.join(" or "))
     };
     if host.network.iter().any(|net| net.address == address) {
