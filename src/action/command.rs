@@ -174,6 +174,11 @@ pub mod native {
         tool("stonith_admin", &["--query", id.as_str()])
     }
 
+    /// Asks the fencer of a node for the devices with which it can fence another one.
+    pub(crate) fn fence_devices(target: &NodeName) -> Argv {
+        tool("stonith_admin", &["--list", target.as_str()])
+    }
+
     /// Queries the configuration of the address resources. Their agent has no secret parameters.
     pub fn addresses() -> Argv {
         tool("cibadmin", &["-Q", "--xpath", "//primitive[@type='IPaddr2']"])

@@ -4,17 +4,10 @@ use core::time::Duration;
 
 use super::situation::Situation;
 
-impl<'a> Situation<'a> {
-    /// The value of a cluster option, by any of its names.
-    pub(super) fn option(&self, names: &[&str]) -> Option<&'a str> {
-        let reports = self.cluster.views().values().filter_map(|view| view.options.as_ref());
-        let mut options = reports.flat_map(|report| &report.value);
-        options.find(|(name, _)| names.contains(&name.as_str())).map(|(_, value)| value.as_str())
-    }
-
+impl Situation<'_> {
     /// The timeout for fencing: the cluster's own, at least a minute.
     pub(super) fn fencing_limit(&self) -> Duration {
-        let configured = self.option(&["stonith-timeout", "fencing-timeout"]).and_then(parse_duration);
+        let configured = self.cluster.option("stonith-timeout").and_then(|value| parse_duration(value));
         configured.unwrap_or(MIN_FENCING_TIMEOUT).clamp(MIN_FENCING_TIMEOUT, MAX_FENCING_TIMEOUT)
     }
 }

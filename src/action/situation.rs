@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{
     Cluster, Count, Dc, DrbdName, Fact, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Item, Location, Member,
-    NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, ReplicaSet, ResourceId, Resync, Role, Score, Text, View,
+    NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, Relations, ReplicaSet, ResourceId, Resync, Role, Score, Text, View,
     VolumeCopy, placements_of,
 };
 use crate::wire::{NodeKey, Stamp};
@@ -91,7 +91,7 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether the Pacemaker status is current.
-    pub(super) fn is_fresh(&self) -> bool {
+    pub(crate) fn is_fresh(&self) -> bool {
         self.cluster.state().source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
     }
 
@@ -203,7 +203,7 @@ impl<'a> Situation<'a> {
     }
 
     /// The key of a node, if it is connected.
-    pub(super) fn key_of(&self, node: &NodeName) -> Option<NodeKey> {
+    pub(crate) fn key_of(&self, node: &NodeName) -> Option<NodeKey> {
         let row = self.cluster.state().node(node)?;
         row.key.clone().filter(|_| row.sight.is_fresh())
     }
@@ -237,6 +237,21 @@ impl<'a> Situation<'a> {
         let locations_of = |view: &'a View| view.locations.as_ref().map(|report| report.value.as_slice());
         let mut fresh = views.values().filter(|view| view.feed_freshness(Feed::Pacemaker, self.now) <= Freshness::Late);
         self.cluster.source().and_then(locations_of).or_else(|| fresh.find_map(locations_of))
+    }
+
+    /// The constraints between resources; `None`: unknown.
+    pub(super) fn relations(&self) -> Option<&'a Relations> {
+        let mut views = self.cluster.source().into_iter().chain(self.cluster.views().values());
+        views.find_map(|view| Some(&view.relations.as_ref()?.value))
+    }
+
+    /// Whether the status is current, and shows no election, no fencing and no running operation.
+    pub(crate) fn is_cluster_idle(&self) -> bool {
+        let is_busy = |part: &Primitive| part.role.is_moving() || part.pending.as_ref().is_some_and(|task| task != "Monitoring");
+        self.is_fresh()
+            && self.status().is_some_and(|status| status.dc.name().is_some() && !status.primitives().any(is_busy))
+            && self.unclean().is_empty()
+            && self.being_fenced().is_empty()
     }
 
     /// The ids of the location constraints; `None`: unknown.
@@ -354,6 +369,10 @@ impl<'a> Situation<'a> {
         let replicas = &self.cluster.state().replicas;
         if !is_drbd(primitive) {
             return None;
+        }
+        let configured = self.cluster.readiness().rules().and_then(|rules| rules.drbd_resources.get(&primitive.id));
+        if let Some(name) = configured {
+            return self.replica(name);
         }
         if let Some(same) = replicas.iter().find(|replica| replica.name.as_str() == primitive.id.as_str()) {
             return Some(same);

@@ -45,7 +45,9 @@ impl AppContext {
 
     /// The version of the CIB.
     pub(super) fn cib(&self) -> Option<CibVersion> {
-        self.cluster.state().partitions.first().and_then(|partition| partition.cib)
+        // A user who may not ask Corosync sees no partitions.
+        let of_source = || Some(self.cluster.source()?.cib.as_ref()?.value.version);
+        self.cluster.state().partitions.first().and_then(|partition| partition.cib).or_else(of_source)
     }
 
     /// Whether the configuration has changed since this version.

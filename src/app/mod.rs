@@ -31,6 +31,8 @@ pub use line::LineEdit;
 pub use pages::{Line, Page, Tone, action_to_copy, page};
 pub(crate) use pages::{PageBuilder, PageContext, cut, padded, source_note};
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
+#[doc(hidden)]
+pub use queries::CheckScope;
 pub use queries::{CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
 pub use screen::{KeyTarget, MIN_SIZE, Overlay, Screen};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
@@ -265,6 +267,7 @@ impl App {
         if self.context.finish_run(run, ended) {
             self.actions.on_run_ended(run, ended, &mut self.context);
             self.feeds.stale |= self.queries.on_copies_ended(run, ended, &mut self.context);
+            self.feeds.stale |= self.queries.on_readiness_ended(run, ended, &mut self.context);
             if self.queries.on_run_ended(run, ended, &mut self.context) {
                 self.poll_rolling();
             }
@@ -275,6 +278,10 @@ impl App {
     fn refresh(&mut self) {
         let before = self.marked_or_selected();
         self.context.cluster.refresh(self.context.now);
+        // The answers follow from the state, and findings from the answers.
+        if self.queries.poll_readiness(&mut self.context) {
+            self.context.cluster.refresh(self.context.now);
+        }
         let now = self.marked_or_selected();
         // A resource is the same at any place in the tree.
         let same = |(before, now): (&Subject, &Subject)| match (before, now) {

@@ -5,8 +5,8 @@ use std::process::ExitCode;
 
 use super::confirmation::{confirmation_error, is_stated};
 use super::{Context, print, print_json_error, require_status};
-use crate::action::{Outcome, Refusal, SyntaxError, nearest, parse};
-use crate::app::{CopiesQuery, Event, Key, Stage};
+use crate::action::{Intent, Outcome, Refusal, SyntaxError, nearest, parse};
+use crate::app::{CheckScope, CopiesQuery, Event, Key, Stage};
 use crate::cli::{ConfirmArgs, QueryArgs};
 use crate::error::UserError;
 use crate::report;
@@ -53,6 +53,9 @@ async fn act_in_session(
         return Err(error);
     }
     let intent = parse(action, session.app.situation()).map_err(|error| invalid_action_error(error, action))?;
+    if matches!(intent, Intent::Fence(..)) {
+        session.check(CheckScope::Fencing).await;
+    }
     let effects = session.app.plan_action(&intent);
     session.perform(effects);
     // The end of a split brain is planned after the copies are read.

@@ -3,6 +3,7 @@
 use std::process::ExitCode;
 
 use super::{Context, print};
+use crate::app::CheckScope;
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::model::{Text, Verdict};
@@ -12,6 +13,7 @@ use crate::report::{self, TextOptions};
 pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, false).await?;
     session.settle().await;
+    session.check(CheckScope::Failover).await;
     let (app, cluster) = (&session.app, session.app.live());
     let title = app.title().map(Text::as_str);
     let simulated = args.demo.is_some();

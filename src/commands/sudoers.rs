@@ -81,12 +81,13 @@ const WATCHING: Rules = &[
             "/usr/sbin/cibadmin -Q --xpath //primitive\\[@type\\='IPaddr2'\\]",
         ],
     ),
+    ("Pacemaker: the devices that can fence a node (sudo 1.9.10 or later)", &["/usr/sbin/stonith_admin ^--list NAME$"]),
 ];
 
 /// The rules for reading the whole configuration: the scheduler needs all of it, and the tools cannot leave out secrets.
 const PREVIEWING: Rules = &[
     (
-        "Pacemaker: previews, what-if, why, parameters, fencing board. With these rules the user can read the passwords of fence devices",
+        "Pacemaker: the next failover, previews, what-if, why, parameters, fencing board. With these rules the user can read the passwords of fence devices",
         &[
             "/usr/sbin/cibadmin -Q",
             "/usr/sbin/cibadmin -Q -o resources",

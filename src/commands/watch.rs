@@ -7,7 +7,7 @@ use color_eyre::eyre::{self, WrapErr as _};
 
 use super::context::SelectedCluster;
 use super::{Context, test_panic};
-use crate::app::Event;
+use crate::app::{CheckScope, Event};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::state::StateDir;
@@ -46,6 +46,7 @@ pub(super) fn session(context: &Context, target: SelectedCluster) -> Result<Sess
     let options = &context.options;
     let appearance = context.appearance(&config, app.utc_offset_s());
     let mouse = !options.no_mouse && config.mouse.unwrap_or(true);
+    let app = app.checking(CheckScope::Failover);
     Ok(Session { app, crew: pool, seen: receiver, demo, look: appearance, clock, mouse, state })
 }
 

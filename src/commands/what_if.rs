@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use super::{Context, print, print_json_error, require_status};
 use crate::action::whatif::{self, Outlook, Question};
-use crate::app::{App, QueryKind};
+use crate::app::{App, CheckScope, QueryKind};
 use crate::cli::{QueryArgs, WhatIf};
 use crate::error::UserError;
 use crate::model::{NodeName, ResourceId};
@@ -87,6 +87,7 @@ pub(super) async fn query(
     questions: Vec<Question>,
     ellipsis: &str,
 ) -> Outlook {
+    session.check(CheckScope::Fencing).await;
     let effects = session.app.query(kind, questions);
     session.perform(effects);
     let mut progress = ProgressLine { is_enabled: std::io::stderr().is_terminal(), last_message: String::new() };

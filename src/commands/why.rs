@@ -3,6 +3,7 @@
 use std::process::ExitCode;
 
 use super::{Context, print, print_json_error, require_status};
+use crate::app::CheckScope;
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::model::ResourceId;
@@ -33,6 +34,7 @@ async fn print_explanation(
         print_json_error(args, &error, |failed| report::why_json(&session.app, resource, Some(failed)));
         return Err(error);
     }
+    session.check(CheckScope::Fencing).await;
     let effects = session.app.query_why(resource);
     session.perform(effects);
     while session.app.explanation().is_some_and(|explanation| !explanation.is_over())

@@ -10,6 +10,7 @@ use super::cluster_state::host_names;
 use super::facts::differing;
 use super::findings::{self, Finding, FindingKey, Verdict};
 use super::history;
+use super::readiness::Readiness;
 use super::replication_history::ReplicationHistory;
 use super::traffic::Meters;
 use super::{
@@ -52,6 +53,7 @@ pub struct Cluster {
     log: EventLog,
     /// Whether the log already contains the history.
     history_loaded: bool,
+    readiness: Readiness,
 }
 
 impl Cluster {
@@ -77,6 +79,16 @@ impl Cluster {
     /// The combined cluster state, as of the last [`refresh`](Self::refresh).
     pub fn state(&self) -> &ClusterState {
         &self.state
+    }
+
+    /// What is known about the next failover.
+    pub(crate) fn readiness(&self) -> &Readiness {
+        &self.readiness
+    }
+
+    /// The same, to add results. The findings change with the next [`refresh`](Self::refresh).
+    pub(crate) fn readiness_mut(&mut self) -> &mut Readiness {
+        &mut self.readiness
     }
 
     /// The traffic of a DRBD volume on a node, oldest first: a point every 2 s for the last 2 minutes.

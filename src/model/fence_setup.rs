@@ -44,7 +44,7 @@ pub struct FenceDevice {
 /// A fencing level: all its devices must succeed, else the next level is tried.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FenceLevel {
-    /// Its node; `None`: those that match a pattern or an attribute.
+    /// Its node; `None`: those that match a pattern that hatui cannot read.
     pub target: Option<NodeName>,
     /// Its number, 1 to 9.
     pub index: u8,
@@ -62,13 +62,18 @@ impl FenceDevice {
     pub fn serves(&self, user: &NodeName) -> bool {
         !self.is_disabled && !self.banned.contains(user)
     }
+
+    /// Whether it is configured for a node; `None`: Pacemaker asks the device.
+    pub(super) fn lists(&self, target: &NodeName) -> Option<bool> {
+        Some(self.targets.as_ref()?.iter().any(|name| name.eq_ignore_ascii_case(target)))
+    }
 }
 
 impl FenceSetup {
     /// The ways to fence a node: its levels, or each device alone without a number. A level with a missing device is none.
     pub fn fence_methods(&self, target: &NodeName) -> Vec<(Option<u8>, Vec<&FenceDevice>)> {
         let capable =
-            || self.devices.iter().filter(|device| device.targets.as_ref().is_none_or(|all| all.contains(target)));
+            || self.devices.iter().filter(|device| device.lists(target) != Some(false));
         let levels: Vec<_> = self.levels_of(target).collect();
         if levels.is_empty() {
             return capable().map(|device| (None, vec![device])).collect();
@@ -86,7 +91,7 @@ impl FenceSetup {
         levels.map(|level| level.index).filter(|index| methods.iter().all(|(own, _)| *own != Some(*index))).collect()
     }
 
-    fn levels_of<'s>(&'s self, target: &'s NodeName) -> impl Iterator<Item = &'s FenceLevel> {
+    pub(super) fn levels_of<'s>(&'s self, target: &'s NodeName) -> impl Iterator<Item = &'s FenceLevel> {
         self.levels.iter().filter(move |level| level.target.as_ref() == Some(target))
     }
 

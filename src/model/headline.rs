@@ -2,7 +2,7 @@
 
 use super::units::{count, list};
 use super::{
-    Cluster, Feed, FenceStatus, Finding, Item, NodeName, Primitive, ReplicaSet, ResourceId, Severity, Text, Verdict,
+    Cluster, Failovers, Feed, FenceStatus, Finding, Item, NodeName, Primitive, ReplicaSet, ResourceId, Severity, Text, Verdict,
 };
 use crate::wire::Stamp;
 
@@ -35,6 +35,15 @@ fn actionable_findings(cluster: &Cluster) -> Vec<&Finding> {
 
 /// The line beside the verdict at `now`. `(+2 more)`: there are two more warnings or critical findings.
 pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
+    let (line, failovers) = (summary(cluster, now), &cluster.readiness().failovers);
+    match cluster.verdict() {
+        Verdict::Healthy if *failovers == Failovers::Pending => Text::from(format!("{line}; failover not checked yet")),
+        Verdict::Healthy | Verdict::Degraded if failovers.missing().is_some() => Text::from(format!("{line}; failover not checked")),
+        _ => line,
+    }
+}
+
+fn summary(cluster: &Cluster, now: Stamp) -> Text {
     let actionable = actionable_findings(cluster);
     let [worst, others @ ..] = actionable.as_slice() else { return without_findings(cluster, now) };
     let line = if is_lost(worst) { lost_line(cluster, &actionable, worst) } else { worst.words.to_string() };

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 
 use super::state_macros::{named_states, states};
-use super::{Count, Item, Member, NodeName, Primitive, ResourceId, Role, Text};
+use super::{Count, Item, Member, NodeName, Primitive, ResourceId, Text};
 
 /// The status of the cluster, as one node reports it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -27,6 +27,8 @@ pub struct PacemakerStatus {
     pub resources: Vec<Item>,
     /// Failed operations that were not cleaned up.
     pub failures: Vec<Failure>,
+    /// Probes that found the agent missing or its parameters invalid. Pacemaker does not count them as failures.
+    pub failed_probes: Vec<Failure>,
     /// Fail counts and thresholds by node and resource.
     pub fail_counts: Vec<FailCount>,
     /// The fence history, newest first; `None`: unknown.
@@ -49,16 +51,7 @@ impl PacemakerStatus {
 
     /// The services that run on this node and on no other. Of a clone only the promoted instance counts.
     pub fn services_only_on(&self, node: &NodeName) -> Vec<&Item> {
-        let serves = |item: &Item, part: &Primitive| match item {
-            Item::Clone(_) => part.role == Role::Promoted,
-            Item::Primitive(_) | Item::Group(_) | Item::Bundle(_) => !part.is_fence_device(),
-        };
-        let only_there = |item: &&Item| {
-            let parts = item.primitives().filter(|part| serves(item, part));
-            let mut nodes = parts.flat_map(|part| &part.on).peekable();
-            nodes.peek().is_some() && nodes.all(|place| place == node)
-        };
-        self.resources.iter().filter(only_there).collect()
+        self.resources.iter().filter(|item| item.only_node() == Some(node)).collect()
     }
 
     /// The last failed fencing of a node, if none succeeded after it: by time where known, else by order.
@@ -158,11 +151,36 @@ pub struct Failure {
     pub exec_ms: Option<u64>,
 }
 
+/// The exit code of an agent, with its meaning by the OCF standard: `rc 5 (not installed)`.
+pub(crate) fn exit_code_label(code: u32) -> String {
+    let meaning = match code {
+        0 => "ok",
+        1 => "error",
+        2 => "invalid parameter",
+        3 => "unimplemented feature",
+        4 => "insufficient privileges",
+        5 => "not installed",
+        6 => "not configured",
+        7 => "not running",
+        8 => "promoted",
+        9 => "promoted, failed",
+        190 => "degraded",
+        191 => "promoted, degraded",
+        _ => return format!("rc {code}"),
+    };
+    format!("rc {code} ({meaning})")
+}
+
 impl Failure {
-    /// The operation, its node and its exit code: `start on ha-node-2, rc 1`.
+    /// Whether it belongs to a resource, or to a numbered instance of it (`db:0`).
+    pub(crate) fn is_of(&self, id: &ResourceId) -> bool {
+        self.resource == *id || self.resource.split_once(':').is_some_and(|(base, _)| base == id.as_str())
+    }
+
+    /// The operation, its node and its exit code: `start on ha-node-2, rc 1 (error)`.
     pub fn summary(&self) -> String {
         let task = self.task.as_deref().unwrap_or("operation");
-        let code = self.code.map_or_else(String::new, |code| format!(", rc {code}"));
+        let code = self.code.map_or_else(String::new, |code| format!(", {}", exit_code_label(code)));
         format!("{task} on {}{code}", self.node)
     }
 

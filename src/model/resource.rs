@@ -69,6 +69,17 @@ impl Item {
         }
     }
 
+    /// The node of a service that runs on exactly one. Of a clone only the promoted instance counts.
+    pub(crate) fn only_node(&self) -> Option<&NodeName> {
+        let serves = |part: &&Primitive| match self {
+            Self::Clone(_) => part.role == Role::Promoted,
+            Self::Primitive(_) | Self::Group(_) | Self::Bundle(_) => !part.is_fence_device(),
+        };
+        let mut nodes = self.primitives().filter(serves).flat_map(|part| &part.on);
+        let first = nodes.next()?;
+        nodes.all(|node| node == first).then_some(first)
+    }
+
     /// Its direct primitives, without those in instances or replicas.
     fn direct_primitives(&self) -> &[Primitive] {
         match self {

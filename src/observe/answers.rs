@@ -1,5 +1,7 @@
 //! The output of single commands → the model's types.
 
+use std::collections::BTreeSet;
+
 use hatui_parsers::{cib, why};
 
 use super::pacemaker;
@@ -28,6 +30,12 @@ pub fn read_parameters(output: &[u8]) -> Result<Parameters, Text> {
         ))
     };
     Ok(found.iter().filter_map(entry).collect())
+}
+
+/// The devices in the output of `stonith_admin --list NODE`: one on each line, and a sentence with their number.
+pub(crate) fn read_fence_devices(output: &[u8]) -> BTreeSet<ResourceId> {
+    let text = String::from_utf8_lossy(output);
+    text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.contains(' ')).map(ResourceId::new).collect()
 }
 
 /// The reasons in the output of `crm_resource --why --output-as=xml`, each without a full stop.
@@ -60,6 +68,12 @@ pub fn read_why(output: &[u8]) -> Vec<Text> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn number_of_fence_devices_is_no_device() {
+        assert_eq!(read_fence_devices(b"bmc\n pdu\n2 fence devices found\n"), ["bmc", "pdu"].map(ResourceId::new).into());
+        assert!(read_fence_devices(b"0 fence devices found\n").is_empty());
+    }
 
     #[test]
     fn why_reports_only_forbidden_promotion() {

@@ -67,10 +67,14 @@ fn tool_hint(tool: &str, kind: ConnectionErrorKind) -> &'static str {
     }
 }
 
+/// Whether this error output of a tool means that the user may not run it.
+pub(crate) fn is_denied(stderr: &[u8]) -> bool {
+    tool_error("", None, stderr).kind == ConnectionErrorKind::Denied
+}
+
 /// The fix to append to an error of `cibadmin` that read the whole configuration; empty if no permission is missing.
 pub fn read_permission_hint(output: &[u8]) -> &'static str {
-    let denied = tool_error("cibadmin", None, output).kind == ConnectionErrorKind::Denied;
-    if denied { "; fix: install the rules of `hatui sudoers --preview` on each node" } else { "" }
+    if is_denied(output) { "; fix: install the rules of `hatui sudoers --preview` on each node" } else { "" }
 }
 
 /// Classifies the error of ssh for a failed or lost connection to `host`.

@@ -2,31 +2,53 @@
 
 use hatui_parsers::cib::{Entry, configuration};
 use hatui_parsers::skeleton::parse_bool;
+use regex_lite::Regex;
 
-use crate::model::{FenceDevice, FenceLevel, FenceSetup, NodeName, ResourceId, Text, is_nonzero};
+use crate::model::{FenceDevice, FenceLevel, FenceSetup, NodeName, ResourceId, Text, is_nonzero, option_names};
 
 /// Reads the output of `cibadmin -Q`. No parameter that can be secret is kept.
 pub fn read_fence_setup(output: &[u8]) -> Result<FenceSetup, Text> {
     let cib = configuration(output).map_err(|error| Text::from(error.to_string()))?;
-    // Pacemaker 3.0.2 has new names.
-    let option = |name: &str| cib.option(&format!("fencing-{name}")).or_else(|| cib.option(&format!("stonith-{name}")));
-    let level = |level: &Entry<'_>| FenceLevel {
-        target: level.attributes.get("target").map(|name| NodeName::new(name)),
-        index: level.get("index").parse().unwrap_or_default(),
-        devices: level.get("devices").split(',').map(ResourceId::new).collect(),
-    };
-    let mut levels: Vec<_> = cib.all("fencing-level").into_iter().map(level).collect();
-    levels.sort_by_key(|level| level.index);
+    Ok(fence_setup(&cib))
+}
+
+pub(super) fn fence_setup(cib: &Entry<'_>) -> FenceSetup {
+    let option = |name: &str| option_names(name).find_map(|name| cib.option(name));
     let is_ranked =
         cib.all("nvpair").iter().any(|pair| pair.get("name") == "priority" && is_nonzero(pair.get("value")));
     let devices = cib.all("primitive").into_iter().filter(|primitive| primitive.get("class") == "stonith");
-    Ok(FenceSetup {
-        is_enabled: option("enabled").and_then(parse_bool) != Some(false),
-        has_watchdog: option("watchdog-timeout").is_some_and(is_nonzero),
+    FenceSetup {
+        is_enabled: option("stonith-enabled").and_then(parse_bool) != Some(false),
+        has_watchdog: option("stonith-watchdog-timeout").is_some_and(is_nonzero),
         has_priority: is_ranked && cib.option("priority-fencing-delay").is_some_and(is_nonzero),
-        devices: devices.map(|primitive| device(&cib, primitive)).collect(),
-        levels,
-    })
+        devices: devices.map(|primitive| device(cib, primitive)).collect(),
+        levels: levels(cib),
+    }
+}
+
+/// The levels, each with its node. Those by pattern or attribute count for a node that has none by name.
+fn levels(cib: &Entry<'_>) -> Vec<FenceLevel> {
+    let (entries, mut levels) = (cib.all("fencing-level"), Vec::new());
+    let is_named = |node: &&Entry<'_>| entries.iter().any(|entry| entry.get("target") == node.get("uname"));
+    let unnamed: Vec<_> = cib.all("node").into_iter().filter(|node| !is_named(node)).collect();
+    for entry in &entries {
+        let level = |target: Option<&str>| FenceLevel {
+            target: target.map(NodeName::new),
+            index: entry.get("index").parse().unwrap_or_default(),
+            devices: entry.get("devices").split(',').map(ResourceId::new).collect(),
+        };
+        let mut add_for = |matches: &dyn Fn(&Entry<'_>) -> bool| {
+            levels.extend(unnamed.iter().filter(|node| matches(node)).map(|node| level(Some(node.get("uname")))));
+        };
+        match (entry.get("target"), entry.get("target-attribute"), Regex::new(entry.get("target-pattern"))) {
+            ("", "", Ok(pattern)) => add_for(&|node| pattern.is_match(node.get("uname"))),
+            ("", "", Err(_)) => levels.push(level(None)),
+            ("", attribute, _) => add_for(&|node| node.value(attribute) == Some(entry.get("target-value"))),
+            (target, ..) => levels.push(level(Some(target))),
+        }
+    }
+    levels.sort_by_key(|level| level.index);
+    levels
 }
 
 fn device(cib: &Entry<'_>, primitive: &Entry<'_>) -> FenceDevice {

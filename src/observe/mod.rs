@@ -3,6 +3,7 @@
 //! Pure: bytes and times in, [`Observation`]s out. Unreadable data becomes an observation too.
 
 mod answers;
+mod configuration;
 mod copies;
 mod corosync;
 mod decode;
@@ -30,6 +31,10 @@ pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
 pub use redact::without_secrets;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
+
+pub(crate) use answers::read_fence_devices;
+pub(crate) use configuration::read_configuration;
+pub(crate) use errors::is_denied;
 
 pub use crate::model::Observation;
 

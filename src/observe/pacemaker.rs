@@ -44,6 +44,7 @@ pub(super) fn status(status: &crm_mon::Status<'_>) -> PacemakerStatus {
         members,
         resources: status.resources.iter().flatten().filter_map(item).collect(),
         failures: status.failures.iter().flatten().filter_map(failure).collect(),
+        failed_probes: history().filter_map(failed_probe).collect(),
         fail_counts: history().filter_map(fail_count).collect(),
         fencing: Some(status.fence_history.iter().flatten().filter_map(fence_event).collect()),
         bans: status.bans.iter().flatten().filter_map(ban).collect(),
@@ -86,6 +87,24 @@ fn operations(history: &crm_mon::ResourceHistory<'_>) -> impl Iterator<Item = Co
             began_epoch: epoch(operation.last_rc_change.as_ref()?)?,
             took: Duration::from_millis(operation.exec_ms.unwrap_or_default()),
         })
+    })
+}
+
+/// A probe whose result keeps the resource off the node: an invalid parameter, or a missing agent.
+fn failed_probe(history: &crm_mon::ResourceHistory<'_>) -> Option<Failure> {
+    let mut probes = history.operations.iter().filter(|operation| operation.task.as_deref() == Some("probe"));
+    let probe = probes.find(|probe| matches!(probe.rc, Some(2 | 5)))?;
+    Some(Failure {
+        resource: ResourceId::new(history.id.as_ref()?),
+        task: text(probe.task.as_ref()),
+        interval_ms: Some(0),
+        node: name(history.node.as_ref())?,
+        code: probe.rc.and_then(|code| u32::try_from(code).ok()),
+        code_words: None,
+        status: None,
+        reason: None,
+        last_change: probe.last_rc_change.as_ref().and_then(|time| text(Some(&time.text))),
+        exec_ms: probe.exec_ms,
     })
 }
 

@@ -6,6 +6,7 @@ mod applying;
 mod current;
 mod events;
 mod exit;
+mod failover;
 mod failover_test;
 mod json;
 mod json_error;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{current, lines};
+use super::{current, failover, lines};
 use crate::app::clock::{date, span, time, zone};
 use crate::app::{Branch, Line, PageBuilder, PageContext, Tone, labels, units};
 use crate::model::{
@@ -39,6 +39,7 @@ pub fn text(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOp
     findings(&context, &mut page);
     nodes(&context, &mut page);
     resources(&context, &mut page);
+    failover::text(cluster, &mut page);
     replication(&context, &mut page);
     quorum(&context, &mut page);
     missing_data(&context, &mut page);

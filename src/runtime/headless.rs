@@ -13,13 +13,16 @@ use super::node_pool::NodePool;
 use super::node_task::MonitoredNode;
 use super::once;
 use super::state::StateDir;
-use crate::app::{App, Effect, Event};
+use crate::app::{App, CheckScope, Effect, Event};
 
 /// The timeout for reading the journal and the times from disk.
 const STATE_READ_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The longest wait for findings. Most need 3 s or less.
 const SETTLE_TIMEOUT: Duration = Duration::from_millis(3500);
+
+/// The longest wait for the check of fencing and failover.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A session without a screen.
 #[derive(Debug)]
@@ -72,8 +75,19 @@ impl HeadlessSession {
 
     /// Waits until each problem is a finding or has passed, at most [`SETTLE_TIMEOUT`]: the state may be read only once.
     pub(crate) async fn settle(&mut self) {
-        let end = instant() + SETTLE_TIMEOUT;
-        while self.app.live().is_settling() && instant() < end {
+        self.wait_while(SETTLE_TIMEOUT, |app| app.live().is_settling()).await;
+    }
+
+    /// Checks this once, for at most [`CHECK_TIMEOUT`].
+    pub(crate) async fn check(&mut self, scope: CheckScope) {
+        let effects = self.app.check(scope);
+        self.perform(effects);
+        self.wait_while(CHECK_TIMEOUT, App::is_checking).await;
+    }
+
+    async fn wait_while(&mut self, limit: Duration, is_open: impl Fn(&App) -> bool) {
+        let end = instant() + limit;
+        while is_open(&self.app) && instant() < end {
             let event = tokio::select! {
                 event = self.events.recv() => event,
                 _ = self.tick.tick() => Some(Event::Tick),

@@ -7,6 +7,7 @@
 mod action_faults;
 mod agreement;
 mod cluster_identity;
+mod failover;
 mod failures;
 mod faults;
 mod leftovers;
@@ -89,16 +90,22 @@ fn main() -> ExitCode {
         test("acting_on_a_real_cluster", ACTING, leftovers::assert_no_leftovers, leftovers::heal),
         test("measuring_a_real_cluster", MEASURING, leftovers::assert_no_leftovers, leftovers::heal)
             .with_ignored_flag(true),
+        on_labs("some_failovers_are_as_answered", failover::some_answers_come_true),
+        on_labs("all_failovers_are_as_answered", failover::all_answers_come_true).with_ignored_flag(true),
     ];
     libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
 }
 
 fn test(name: &str, scenes: &'static [Scene], check: fn(&Lab), heal: fn(&Lab)) -> Trial {
+    on_labs(name, move || scenes::play(env!("CARGO_BIN_EXE_hatui"), lab::NAMESPACES, scenes, check, heal))
+}
+
+fn on_labs(name: &str, run: impl FnOnce() + Send + 'static) -> Trial {
     Trial::ignorable_test(name, move || {
         if let Some(obstacle) = lab::missing_requirement(lab::NAMESPACES).filter(|_| may_skip()) {
             return Ok(Completion::ignored_with(obstacle));
         }
-        scenes::play(env!("CARGO_BIN_EXE_hatui"), lab::NAMESPACES, scenes, check, heal);
+        run();
         Ok(Completion::Completed)
     })
 }

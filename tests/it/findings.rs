@@ -80,7 +80,9 @@ fn every_rule_fires_in_some_case() {
         .flat_map(|(_, case)| case.findings)
         .filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()))
         .collect();
-    let silent: Vec<&str> = hatui::model::findings::rule_names().filter(|rule| !fired.contains(*rule)).collect();
+    // These need the answers to queries: see `failover`.
+    let rules = hatui::model::findings::rule_names().filter(|rule| !["unfenceable", "no-failover"].contains(rule));
+    let silent: Vec<&str> = rules.filter(|rule| !fired.contains(*rule)).collect();
     assert!(silent.is_empty(), "no case shows: {silent:?}");
 }
 

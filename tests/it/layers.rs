@@ -36,6 +36,7 @@ const CRATES: &[&str] = &[
     "toml_edit",
     "annotate_snippets",
     "sha2",
+    "regex_lite",
     "tokio",
     "openssh",
     "openssh_mux_client_error",
@@ -60,7 +61,7 @@ const CRATES: &[&str] = &[
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
     "intent", "command", "lease", "situation", "expect", "change", "basis", "danger", "remark", "journal", "plan",
-    "preview", "whatif", "rolling", "why", "catalog", "verdict", "execution",
+    "preview", "why", "whatif", "rolling", "catalog", "verdict", "execution",
     "downtime", "evidence", "service_snapshot", "stopwatch", "options", "syntax",
 ];
 

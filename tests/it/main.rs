@@ -10,6 +10,7 @@ mod action_screens;
 mod command_syntax;
 mod docs;
 mod executions;
+mod failover;
 mod feed_throttling;
 mod feeds;
 mod fencing;

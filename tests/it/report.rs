@@ -150,9 +150,11 @@ fn keys(value: &Value, path: &str, found: &mut BTreeSet<String>) {
     }
 }
 
-#[test]
-fn the_documentation_lists_exactly_the_keys() {
+#[tokio::test(start_paused = true)]
+async fn the_documentation_lists_exactly_the_keys() {
     let mut written = BTreeSet::new();
+    let checked = crate::failover::checked("two-nodes").await;
+    keys(&crate::failover::status(&checked.app)["failover"], "failover", &mut written);
     let mut situations = all();
     let mut more = named("a split that both sides tell of");
     let status = more.cluster.state().status.clone().expect("a status");

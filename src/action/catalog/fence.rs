@@ -11,7 +11,7 @@ use super::{
     ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo, Votes,
     warn_of_copies,
 };
-use crate::model::{FactKey, Feed, FenceStatus, Freshness, NodeState, Role};
+use crate::model::{Fenceability, FactKey, Feed, FenceStatus, Freshness, NodeState, Role};
 
 /// Fences a node.
 pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceAction) -> Result<ActionPlan, Refusal> {
@@ -145,10 +145,10 @@ fn failed_device(situation: super::Situation<'_>, node: &NodeName) -> Option<Str
 
 /// Checks the fence devices.
 fn check_devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
-    let by_watchdog = draft
-        .situation
-        .option(&["stonith-watchdog-timeout", "fencing-watchdog-timeout"])
-        .is_some_and(crate::model::is_nonzero);
+    let cluster = draft.situation.cluster;
+    let by_watchdog = cluster.has_watchdog_fencing();
+    let fenceability = cluster.fenceability(node, &[]);
+    let is_possible = matches!(fenceability, Fenceability::Possible { .. });
     let devices: Vec<_> = draft.situation.primitives().filter(|primitive| primitive.is_fence_device()).collect();
     let enabled = |primitive: &&crate::model::Primitive| primitive.target != Some(Role::Stopped);
     if by_watchdog {
@@ -157,7 +157,9 @@ fn check_devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
         draft.refuse("no fence device configured", "configure one for each node");
     } else if let (Some(first), None) = (devices.first(), devices.iter().copied().find(enabled)) {
         draft.refuse("all fence devices are disabled (target-role=Stopped)", format!("resource start {}", first.id));
-    } else if !devices.iter().any(|device| device.failed != Some(true) && device.on.iter().any(|on| on != node)) {
+    } else if let Some(obstacle) = fenceability.device_obstacle() {
+        draft.remark(RemarkLevel::Raise, format!("fencing would fail: {}", obstacle.description(node)), obstacle.fix(node));
+    } else if !is_possible && !devices.iter().any(|device| device.failed != Some(true) && device.on.iter().any(|on| on != node)) {
         draft.remark(
             RemarkLevel::Raise,
             format!("no working fence device on any other node than {node}: fencing may fail"),

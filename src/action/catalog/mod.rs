@@ -371,6 +371,11 @@ fn unmanaged_reason(situation: Situation<'_>, found: &FoundResource<'_>, id: &Re
     if !parts.iter().any(|part| part.managed == Some(false) || part.maintenance == Some(true)) {
         return None;
     }
+    // The status shows a blocked resource as unmanaged too.
+    if let Some(blocked) = parts.iter().find(|part| part.blocked == Some(true)) {
+        let id = &blocked.id;
+        return Some((format!("{id} is blocked: a stop failed"), format!("repair the cause, then: resource cleanup {id}")));
+    }
     let maintained = |node: &&NodeName| {
         matches!(situation.state(node), Some(NodeState::Maintenance | NodeState::OfflineMaintenance))
     };

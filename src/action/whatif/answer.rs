@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 
 use super::super::intent::list;
 use super::super::preview::{Preview, promotions};
-use super::super::remark::Remark;
+use super::super::remark::{Remark, RemarkLevel};
 use super::super::situation::Situation;
 use super::outcome::{outcome, placements_after, serving};
-use super::reasons::{blocked, fencing, fewer_instances, services_down, unhandled_failure};
-use super::{Question, Votes, data};
-use crate::model::{Change, CibVersion, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Text, states};
+use super::reasons::{blocked, fencing, fewer_instances, services_down, unchecked_fencing, unhandled_failure, without_scheduler};
+use super::takeover::{self, Loss};
+use super::{Question, Votes};
+use crate::model::{Change, CibVersion, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Takeovers, Text, states};
 
 states! {
     /// The result, from good to bad.
@@ -152,76 +153,10 @@ impl Answer {
         let message = format!("no simulation from the cluster: {why}");
         let votes = Votes::without(situation, question.lost());
         let mut reasons = vec![AnswerReason::new(Outlook::Unknown, message)];
-        // Votes and copies do not need the simulation.
-        if !question.lost().is_empty() {
-            reasons.push(votes.reason());
-            reasons.extend(data::reasons_without(situation, question.lost()));
-        }
+        reasons.extend(without_scheduler(&question, &votes, situation));
         let mut answer = Self::of_reasons(question, situation, reasons);
         answer.quorum = votes.kept.filter(|_| !answer.question.lost().is_empty());
         answer
-    }
-
-    /// The answer from the output of the preview program.
-    pub(in crate::action) fn of(
-        question: Question,
-        previewed: PreviewOutput,
-        skeleton: &Skeleton,
-        situation: Situation<'_>,
-    ) -> Self {
-        let revision = previewed.revision;
-        let mut preview = Preview::of(previewed);
-        if preview.skeleton.resources.is_empty() {
-            preview.skeleton = skeleton.clone();
-        }
-        if let Some(why) = &preview.missing {
-            return Self { revision, ..Self::unknown(question, situation, why) };
-        }
-        let Some(simulation) = &preview.simulation else {
-            return Self::unknown(question, situation, "no output from crm_simulate");
-        };
-        let lost: &[NodeName] = match &question {
-            Question::NodesDown(nodes) => nodes,
-            _ => &[],
-        };
-        let now = situation.placements();
-        let after = placements_after(simulation, &now, lost);
-        let changes = simulation.changes.clone().unwrap_or_default();
-        let roots = situation.status().into_iter().flat_map(|status| &status.resources);
-        let services: Vec<ServiceOutcome> = roots
-            .map(|root| ServiceOutcome { fate: outcome(root, &now, &after, &changes), ..service(root, &now) })
-            .collect();
-        let votes = Votes::without(situation, question.lost());
-        let mut reasons = Vec::new();
-        if !question.lost().is_empty() {
-            reasons.push(votes.reason());
-            reasons.extend(data::reasons_without(situation, question.lost()));
-        }
-        reasons.extend(fencing(&question, simulation, &votes, situation));
-        reasons.extend(services_down(&question, &services, situation));
-        reasons.extend(fewer_instances(&services, &now, &after, &question, situation));
-        reasons.extend(blocked(&changes, lost));
-        reasons.extend(promotions(&changes, situation).into_iter().map(|(_, remark)| AnswerReason {
-            level: Outlook::Down,
-            words: remark.words,
-            helps: remark.helps,
-        }));
-        if let Question::ResourceFails(id, node) = &question {
-            reasons.extend(unhandled_failure(id, node, simulation));
-        }
-        reasons.extend(simulation.troubles.iter().map(|error| AnswerReason::new(Outlook::Fine, error.to_string())));
-        let answer = Self {
-            outlook: Outlook::Fine,
-            fences: simulation.nodes.clone(),
-            services,
-            quorum: votes.kept.filter(|_| !question.lost().is_empty()),
-            reasons: Vec::new(),
-            budget: preview.budget(situation),
-            revision,
-            changes,
-            question,
-        };
-        answer.with(reasons)
     }
 
     /// The answer with more reasons.
@@ -229,15 +164,17 @@ impl Answer {
     pub(in crate::action) fn with(mut self, reasons: Vec<AnswerReason>) -> Self {
         self.reasons.extend(reasons);
         self.reasons.sort_by_key(|reason| core::cmp::Reverse(reason.level));
+        let mut known = BTreeSet::new();
+        self.reasons.retain(|reason| known.insert(reason.words.clone()));
         self.outlook = self.reasons.first().map_or(Outlook::Fine, |reason| reason.level);
         self
     }
 
-    /// The top-level resources that would stay down.
+    /// The services that would stay down, without fence devices.
     pub fn stays_down(&self) -> Vec<&ResourceId> {
         self.services
             .iter()
-            .filter(|service| service.fate == ResourceOutcome::Down)
+            .filter(|service| service.fate == ResourceOutcome::Down && !service.fence_device)
             .map(|service| &service.id)
             .collect()
     }
@@ -261,6 +198,71 @@ impl Answer {
             _ => moved.join(", "),
         }
     }
+}
+
+/// An answer, with what becomes of each service if the question is about lost nodes.
+pub(super) struct Assessment {
+    pub(super) answer: Answer,
+    pub(super) takeovers: Takeovers,
+}
+
+impl Assessment {
+    /// Evaluates the output of the preview program. `skeleton` stands in if it contains none.
+    pub(super) fn of(question: Question, previewed: &PreviewOutput, skeleton: &Skeleton, situation: Situation<'_>) -> Self {
+        let mut preview = Preview::of(previewed.clone());
+        if preview.skeleton.resources.is_empty() {
+            preview.skeleton = skeleton.clone();
+        }
+        let votes = Votes::without(situation, question.lost());
+        let loss = Loss { question: &question, situation, previewed, changes: preview.changes(), votes: &votes };
+        let (None, Some(simulation)) = (&preview.missing, &preview.simulation) else {
+            let why = preview.missing.as_deref().unwrap_or("no output from crm_simulate");
+            let mut answer = Answer { revision: previewed.revision, ..Answer::unknown(question.clone(), situation, why) };
+            let takeovers = loss.judge(&mut answer.services, Some(&format!("no simulation: {why}")));
+            return Self { answer: answer.with(takeover::reasons(&takeovers)), takeovers };
+        };
+        let lost: &[NodeName] = if let Question::NodesDown(nodes) = &question { nodes } else { &[] };
+        let now = situation.placements();
+        let after = placements_after(simulation, &now, lost);
+        let changes = preview.changes().to_vec();
+        let roots = situation.status().into_iter().flat_map(|status| &status.resources);
+        let mut services: Vec<ServiceOutcome> = roots
+            .map(|root| ServiceOutcome { fate: outcome(root, &now, &after, &changes), ..service(root, &now) })
+            .collect();
+        let mut reasons = without_scheduler(&question, &votes, situation);
+        let promotion_reasons: Vec<_> = promotions(&changes, situation).into_iter().map(|(_, remark)| promotion_reason(remark)).collect();
+        let unknown = reasons.iter().chain(&promotion_reasons).find(|reason| reason.level == Outlook::Unknown);
+        let missing = unknown.map(|reason| reason.words.clone()).or_else(|| unchecked_fencing(&question, situation));
+        let takeovers = loss.judge(&mut services, missing.as_deref());
+        reasons.extend(fencing(&question, simulation, &votes, situation));
+        reasons.extend(services_down(&question, &services, situation));
+        reasons.extend(takeover::reasons(&takeovers));
+        reasons.extend(fewer_instances(&services, &now, &after, &question, situation));
+        reasons.extend(blocked(&changes, lost));
+        reasons.extend(promotion_reasons);
+        if let Question::ResourceFails(id, node) = &question {
+            reasons.extend(unhandled_failure(id, node, simulation));
+        }
+        reasons.extend(simulation.troubles.iter().map(|error| AnswerReason::new(Outlook::Fine, error.to_string())));
+        let answer = Answer {
+            outlook: Outlook::Fine,
+            fences: simulation.nodes.clone(),
+            services,
+            quorum: votes.kept.filter(|_| !question.lost().is_empty()),
+            reasons: Vec::new(),
+            budget: preview.budget(situation),
+            revision: previewed.revision,
+            changes,
+            question,
+        };
+        Self { answer: answer.with(reasons), takeovers }
+    }
+}
+
+/// A remark against a promotion as a reason. A mere warning means that the state of the copy is unknown.
+fn promotion_reason(remark: Remark) -> AnswerReason {
+    let level = if remark.level > RemarkLevel::Warn { Outlook::Down } else { Outlook::Unknown };
+    AnswerReason { level, words: remark.words, helps: remark.helps }
 }
 
 /// A top-level resource in its current state.

@@ -99,7 +99,7 @@ impl Matrix {
             PendingQuestion::Row(at) => {
                 let skeleton = self.skeleton.clone().unwrap_or_default();
                 if let Some(row) = self.rows.get_mut(at) {
-                    row.answer = Some(super::build_answer(&row.question, previewed, &skeleton, situation));
+                    row.answer = Some(super::build_answer(&row.question, &previewed, &skeleton, situation));
                 }
             }
         }

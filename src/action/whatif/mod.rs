@@ -8,10 +8,12 @@ mod matrix;
 mod outcome;
 mod reasons;
 mod reboot;
+mod takeover;
 mod votes;
 
 use std::collections::BTreeSet;
 
+use answer::Assessment;
 pub use answer::{Answer, AnswerReason, Outlook, ResourceOutcome, ServiceOutcome};
 pub use matrix::{Matrix, MatrixRow};
 pub use reboot::interrupted;
@@ -21,7 +23,7 @@ use super::change::ConfigChange;
 use super::intent::list;
 use super::preview::PreviewStep;
 use super::situation::Situation;
-use crate::model::{Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton};
+use crate::model::{Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton, Takeover, Takeovers, Text};
 use crate::wire::NodeKey;
 
 pub use crate::compat::action_whatif::*;
@@ -72,17 +74,7 @@ impl Question {
     /// The way to answer the question; `skeleton` is the configuration of the resources.
     pub(super) fn method(&self, situation: Situation<'_>, skeleton: &Skeleton) -> AnswerMethod {
         match self {
-            Self::NodesDown(nodes) => {
-                let mut args: Vec<String> = Vec::new();
-                for node in nodes {
-                    args.extend(["--node-fail".to_owned(), node.to_string()]);
-                }
-                // The scheduler does not count votes, and would use the current quorum state of the CIB.
-                if let Some(kept) = Votes::without(situation, nodes).kept {
-                    args.extend(["--quorum".to_owned(), if kept { "1" } else { "0" }.to_owned()]);
-                }
-                AnswerMethod::Simulated(vec![PreviewStep::Plan(args)])
-            }
+            Self::NodesDown(nodes) => AnswerMethod::Simulated(vec![loss_step(situation, nodes)]),
             Self::LinkDown(number) => AnswerMethod::Known(Box::new(links::answer(*number, situation))),
             Self::ResourceFails(resource, node) => match monitor_interval(situation, skeleton, resource, node) {
                 Ok(ms) => {
@@ -94,10 +86,55 @@ impl Question {
                 }
             },
             Self::Reboot(node) => {
-                AnswerMethod::Simulated(vec![ConfigChange::standby(node, true).on_copy, PreviewStep::Plan(Vec::new())])
+                AnswerMethod::Simulated(vec![ConfigChange::standby(node, true).on_copy, PreviewStep::Plan(vec![SCORES.to_owned()])])
             }
         }
     }
+}
+
+/// The option of `crm_simulate` for the scores. They show why a service has no node.
+const SCORES: &str = "--show-scores";
+
+/// The simulation of the loss of nodes.
+fn loss_step(situation: Situation<'_>, nodes: &[NodeName]) -> PreviewStep {
+    let mut args: Vec<String> = Vec::new();
+    for node in nodes {
+        args.extend(["--node-fail".to_owned(), node.to_string()]);
+    }
+    // The scheduler does not count votes, and would use the current quorum state of the CIB.
+    if let Some(kept) = Votes::without(situation, nodes).kept {
+        args.extend(["--quorum".to_owned(), if kept { "1" } else { "0" }.to_owned()]);
+    }
+    args.push(SCORES.to_owned());
+    PreviewStep::Plan(args)
+}
+
+/// The input of the preview program for the loss of a node.
+pub(crate) fn loss_arguments(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
+    loss_step(situation, core::slice::from_ref(node)).args()
+}
+
+/// What becomes of each service if a node is lost, from the output for [`loss_arguments`].
+pub(crate) fn takeovers(situation: Situation<'_>, node: &NodeName, previewed: &PreviewOutput) -> Takeovers {
+    Assessment::of(Question::NodesDown(vec![node.clone()]), previewed, &previewed.skeleton, situation).takeovers
+}
+
+/// What [`takeovers`] depends on and the CIB does not contain. While it stays the same, so do they.
+pub(crate) fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<AnswerReason> {
+    let question = Question::NodesDown(vec![node.clone()]);
+    let mut reasons = reasons::without_scheduler(&question, &Votes::without(situation, question.lost()), situation);
+    let findings = situation.cluster.findings().iter().map(|finding| &finding.key);
+    let of_drbd = findings.filter(|key| key.rule.starts_with("drbd-") || key.rule == "failover-hangs");
+    reasons.extend(of_drbd.map(|key| AnswerReason::new(Outlook::Degraded, format!("{} {}", key.rule, key.subject))));
+    reasons
+}
+
+/// The services on Remote nodes. `crm_simulate` cannot let such a node fail: its state follows from its connection.
+pub(crate) fn remote_takeovers(situation: Situation<'_>) -> Vec<(NodeName, Takeovers)> {
+    let Some(status) = situation.status() else { return Vec::new() };
+    let unchecked = |service: &Resource| (service.id().clone(), Takeover::NotChecked(Text::new("the loss of a Remote node is not simulated")));
+    let remotes = status.members.iter().filter(|member| member.kind == NodeKind::Remote).map(|member| &member.name);
+    remotes.map(|node| (node.clone(), status.services_only_on(node).into_iter().map(unchecked).collect())).collect()
 }
 
 /// The interval, in milliseconds, of the monitor that would detect the failure of a primitive on a node.
@@ -251,11 +288,11 @@ pub fn link_down(situation: Situation<'_>, number: u32) -> Result<Question, Stri
 /// The answer from the output of the preview program, with additional checks for a reboot.
 fn build_answer(
     question: &Question,
-    previewed: PreviewOutput,
+    previewed: &PreviewOutput,
     skeleton: &Skeleton,
     situation: Situation<'_>,
 ) -> Answer {
-    let answer = Answer::of(question.clone(), previewed, skeleton, situation);
+    let answer = Assessment::of(question.clone(), previewed, skeleton, situation).answer;
     match question {
         Question::Reboot(node) => reboot::add_reasons(answer, node, situation),
         _ => answer,

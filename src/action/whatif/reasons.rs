@@ -6,8 +6,8 @@ use super::super::intent::list;
 use super::super::preview::phrase;
 use super::super::situation::Situation;
 use super::outcome::active;
-use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
-use crate::model::{Change, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
+use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
+use crate::model::{Change, Fenceability, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
 
 /// Reasons about fencing: which nodes would be fenced, and whether it works.
 pub(super) fn fencing(
@@ -31,27 +31,44 @@ pub(super) fn fencing(
     if enabled == Some(false) {
         let message = "fencing disabled: if a lost node still runs, services run twice";
         reasons.push(AnswerReason::new(Outlook::Degraded, message).help("configure fencing"));
-    } else if votes.kept != Some(false) {
+    } else if !votes.stops_recovery() {
         let spared: Vec<&NodeName> =
             lost.iter().filter(|node| !simulation.nodes.iter().any(|(fenced, ..)| fenced == *node)).collect();
         if !spared.is_empty() {
             let message = format!("{} would not be fenced", list(&spared));
             reasons.push(AnswerReason::new(Outlook::Degraded, message));
         }
-        let failed: BTreeSet<&ResourceId> = situation
-            .primitives()
-            .filter(|primitive| primitive.is_fence_device() && is_broken(primitive))
-            .map(|primitive| &primitive.id)
-            .collect();
-        if !failed.is_empty() {
-            let message = format!(
-                "{} not working: if fencing fails, nothing is recovered",
-                list(&failed.into_iter().collect::<Vec<_>>())
-            );
+    }
+    reasons
+}
+
+/// The reasons for the loss of nodes that need no simulation: votes, DRBD copies, and fence devices.
+pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: Situation<'_>) -> Vec<AnswerReason> {
+    if question.lost().is_empty() {
+        return Vec::new();
+    }
+    let mut reasons = vec![votes.reason()];
+    reasons.extend(data::reasons_without(situation, question.lost()));
+    if let Some(obstacle) = takeover::fence_obstacle(question, situation) {
+        reasons.push(takeover::as_reason(&obstacle, Outlook::Degraded));
+    } else if let Some(what) = unchecked_fencing(question, situation).filter(|_| !votes.stops_recovery()) {
+        let devices = situation.primitives().filter(|primitive| primitive.is_fence_device() && is_broken(primitive));
+        let broken: Vec<_> = devices.map(|device| &device.id).collect::<BTreeSet<_>>().into_iter().collect();
+        if !broken.is_empty() {
+            let message = format!("{} not working: if fencing fails, nothing is recovered", list(&broken));
             reasons.push(AnswerReason::new(Outlook::Degraded, message).help("repair it first"));
+        } else if situation.cluster.readiness().configuration.is_some() {
+            reasons.push(AnswerReason::new(Outlook::Fine, what));
         }
     }
     reasons
+}
+
+/// What is unknown about the fencing of the lost nodes.
+pub(super) fn unchecked_fencing(question: &Question, situation: Situation<'_>) -> Option<String> {
+    let Question::NodesDown(lost) = question else { return None };
+    let node = lost.iter().find(|node| situation.cluster.fenceability(node, lost) == Fenceability::Unknown)?;
+    Some(format!("fence devices of {node} unknown"))
 }
 
 fn is_broken(device: &Primitive) -> bool {
@@ -74,11 +91,10 @@ pub(super) fn services_down(
     if !services_down.is_empty() {
         reasons.push(AnswerReason::new(Outlook::Down, format!("stays down: {}", list(&services_down))));
     }
-    if !devices.is_empty() {
-        let left = super::members(situation).into_iter().filter(|node| !question.lost().contains(node)).count();
-        // With one node left, there is no node to fence.
-        let outlook = if left > 1 { Outlook::Degraded } else { Outlook::Fine };
-        reasons.push(AnswerReason::new(outlook, format!("fence devices stay down: {}", list(&devices))));
+    // With one node left, there is no node to fence.
+    let left = super::members(situation).into_iter().filter(|node| !question.lost().contains(node)).count();
+    if !devices.is_empty() && left > 1 {
+        reasons.push(AnswerReason::new(Outlook::Degraded, format!("fence devices stay down: {}", list(&devices))));
     }
     reasons
 }

@@ -16,15 +16,26 @@ pub(in crate::action) struct Votes {
     pub(in crate::action) kept: Option<bool>,
     /// Why it is unknown, or what decides besides the count; empty: only the count.
     pub(in crate::action) why: String,
+    /// Whether the cluster goes on without quorum.
+    is_ignored: bool,
 }
 
 impl Votes {
     fn unknown(why: impl Into<String>) -> Self {
-        Self { left: None, needed: None, kept: None, why: why.into() }
+        Self { left: None, needed: None, kept: None, why: why.into(), is_ignored: false }
     }
 
     /// The votes of the shown partition without these nodes.
     pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Self {
+        Self { is_ignored: situation.cluster.ignores_quorum(), ..Self::count(situation, lost) }
+    }
+
+    /// Whether the remaining nodes would certainly recover nothing.
+    pub(super) fn stops_recovery(&self) -> bool {
+        self.kept == Some(false) && !self.is_ignored
+    }
+
+    fn count(situation: Situation<'_>, lost: &[NodeName]) -> Self {
         if situation.has_quorum() == Some(false) {
             return Self { kept: Some(false), ..Self::unknown("no quorum even now") };
         }
@@ -52,10 +63,9 @@ impl Votes {
             !lost.contains(&voter.name) && row.is_none_or(|row| !lost.contains(&row.name))
         });
         if present.count() == 0 {
-            let why = "no node left".to_owned();
-            return Self { left: Some(left), needed: Some(needed), kept: Some(false), why };
+            return Self { left: Some(left), needed: Some(needed), kept: Some(false), ..Self::unknown("no node left") };
         }
-        let mut votes = Self { left: Some(left), needed: Some(needed), kept: Some(left >= needed), why: String::new() };
+        let mut votes = Self { left: Some(left), needed: Some(needed), kept: Some(left >= needed), ..Self::unknown("") };
         if quorum.has_flag("2Node") {
             "1 of 2 nodes is enough (two_node)".clone_into(&mut votes.why);
         } else if left >= needed && quorum.qdevice_votes.is_some_and(|device| left.saturating_sub(device) < needed) {
@@ -89,6 +99,9 @@ impl Votes {
         };
         match self.kept {
             Some(true) => AnswerReason::new(Outlook::Fine, format!("quorum kept{count}{besides}")),
+            Some(false) if self.is_ignored => {
+                AnswerReason::new(Outlook::Fine, format!("quorum lost{count}, but no-quorum-policy is ignore"))
+            }
             Some(false) => AnswerReason::new(Outlook::Down, format!("quorum lost{count}{besides}"))
                 .help("bring more nodes online first"),
             None => {

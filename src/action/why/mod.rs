@@ -3,13 +3,17 @@
 //! The scores of the scheduler decide. The configuration and the status explain them. A reason that contradicts a score is
 //! dropped, and a score without a known reason is shown as unexplained.
 
+mod cause;
+mod exclusion;
 mod reasons;
+mod requirements;
 mod text;
 
 use std::collections::BTreeSet;
 
 use reasons::WhyContext;
-pub use reasons::{Cause, Reason};
+pub use cause::{Cause, Reason};
+pub(super) use exclusion::Exclusions;
 
 use super::preview::PreviewStep;
 use super::situation::{FoundResource, Situation};
@@ -149,7 +153,9 @@ fn node_answer<'a>(
     } else {
         found.member.is_some_and(|member| context.is_placed(&member.id, node))
     };
-    let missing = order.iter().copied().find(|id| !is_there && !context.is_placed(id, node));
+    let absent = || order.iter().copied().filter(|id| !is_there && !context.is_placed(id, node));
+    // A member that is kept off all nodes decides, also if an earlier one only runs elsewhere.
+    let missing = absent().find(|id| context.is_kept_down(found.root, id)).or_else(|| absent().next());
     let about = missing.or_else(|| order.last().copied())?;
     let score = context.score(about, node, false);
     let reasons = missing.map_or_else(Vec::new, |missing| context.reasons(found.root, missing, node, score));

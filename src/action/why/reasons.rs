@@ -1,186 +1,16 @@
 //! The reasons why a primitive does not run on a node, from the configuration and the status, checked against the scores.
 
-use core::time::Duration;
 use std::collections::BTreeSet;
 
+use super::cause::{Cause, Reason, reason};
 use crate::action::situation::Situation;
 use crate::model::{
-    Ban, ChangeKind, Colocation, Count, Item, LeftoverKind, Location, Member, NodeName, NodeScore, NodeState,
-    Placement, PreviewOutput, Relations, ResourceId, Role, Score, SimulatedStatus, Simulation, Stamped, Text, View,
+    Ban, Colocation, Item, LeftoverKind, Location, Member, NodeName, NodeScore, NodeState,
+    Placement, PreviewOutput, Relations, ResourceId, Role, Score, SimulatedStatus, Simulation, Stamped,
 };
 
-/// A reason why a resource does not run on a node.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Reason {
-    /// The affected resource: the requested one, or one that must run on the same node.
-    pub resource: ResourceId,
-    /// The cause.
-    pub cause: Cause,
-}
-
-/// The cause of a reason, most important first.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Cause {
-    /// `stop-all-resources` is set.
-    StopAll,
-    /// Its target role is Stopped.
-    Stopped,
-    /// It is unmanaged.
-    Unmanaged,
-    /// It is blocked after a failed stop, until a cleanup.
-    Blocked,
-    /// It must run with another resource, which is not on this node.
-    With {
-        /// The constraint.
-        constraint: Text,
-        /// The other resource.
-        with: ResourceId,
-        /// The required role of the other resource; `None`: any.
-        role: Option<Role>,
-        /// The nodes of the other resource in that role.
-        on: Vec<NodeName>,
-    },
-    /// It must not run with another resource, which is on this node.
-    Apart {
-        /// The constraint.
-        constraint: Text,
-        /// The other resource.
-        with: ResourceId,
-    },
-    /// Another resource must run with it, and cannot run on this node.
-    Follower {
-        /// The constraint.
-        constraint: Text,
-        /// The reason of the other resource.
-        because: Box<Reason>,
-    },
-    /// It starts after another resource, which does not run.
-    After {
-        /// The constraint.
-        constraint: Text,
-        /// The other resource.
-        first: ResourceId,
-        /// Whether the other resource must be promoted.
-        promoted: bool,
-    },
-    /// A location constraint with a negative score for this node.
-    Ban {
-        /// The constraint.
-        constraint: Text,
-        /// Its score, negative.
-        score: Score,
-        /// Whether it applies to the promoted role only.
-        promoted: bool,
-        /// Who left it behind; `None`: an administrator.
-        origin: Option<LeftoverKind>,
-        /// Its minimum age; `None`: unknown.
-        age: Option<Duration>,
-    },
-    /// A location constraint with a positive score for another node.
-    Prefers {
-        /// The constraint.
-        constraint: Text,
-        /// The other node.
-        node: NodeName,
-        /// Its score, positive.
-        score: Score,
-        /// Who left it behind; `None`: an administrator.
-        origin: Option<LeftoverKind>,
-    },
-    /// Its stickiness keeps it on its current node.
-    Sticks {
-        /// The current node.
-        node: NodeName,
-        /// Its `resource-stickiness`.
-        stickiness: Text,
-    },
-    /// Its fail count there reached the threshold.
-    Failures {
-        /// The fail count.
-        count: Count,
-        /// The `migration-threshold`; `None`: unknown.
-        threshold: Option<Count>,
-    },
-    /// A node in this state runs no resources.
-    Node(NodeState),
-    /// The node is shutting down.
-    ShuttingDown,
-    /// There is no quorum.
-    NoQuorum,
-    /// All instances of the clone are placed on other nodes.
-    Instances {
-        /// The maximum number (`clone-max`).
-        limit: usize,
-    },
-    /// A blocked change.
-    CannotChange {
-        /// The change.
-        kind: ChangeKind,
-        /// Pacemaker's reason.
-        reason: Option<Text>,
-    },
-    /// Its target role is Unpromoted.
-    NotToPromote,
-    /// The agent gives the instance no promotion score.
-    NoPromotionScore,
-    /// Another instance is promoted.
-    PromotedOn {
-        /// The other node.
-        node: NodeName,
-        /// The promotion score there.
-        score: Option<Score>,
-        /// The promotion score here.
-        here: Option<Score>,
-    },
-    /// A constraint that hatui does not evaluate contains it: a resource set or a ticket.
-    Named {
-        /// The constraint.
-        constraint: Text,
-    },
-    /// Another node has a better or equal score.
-    Better {
-        /// The other node.
-        node: NodeName,
-        /// Its score.
-        score: Option<Score>,
-    },
-    /// No known reason for the scheduler's score.
-    Unexplained(Option<Score>),
-}
-
-impl Cause {
-    /// Whether it only prefers another node.
-    pub fn is_preference(&self) -> bool {
-        matches!(self, Self::Prefers { .. } | Self::Sticks { .. } | Self::Better { .. })
-    }
-
-    /// Its sort order, most important first.
-    fn rank(&self) -> u8 {
-        match self {
-            Self::StopAll => 0,
-            Self::Stopped | Self::NotToPromote => 1,
-            Self::Unmanaged | Self::Blocked => 2,
-            // What keeps the resource itself away, before what only follows from other resources.
-            Self::Ban { score: Score::MinusInfinity, .. } => 3,
-            Self::Failures { .. } => 4,
-            Self::With { .. } | Self::Apart { .. } | Self::Follower { .. } => 5,
-            Self::After { .. } => 6,
-            Self::Ban { .. } | Self::Prefers { .. } => 7,
-            Self::Sticks { .. } => 8,
-            Self::Node(_) | Self::ShuttingDown => 9,
-            Self::NoQuorum => 10,
-            Self::Instances { .. } | Self::NoPromotionScore | Self::PromotedOn { .. } => 11,
-            Self::CannotChange { .. } | Self::Named { .. } | Self::Better { .. } | Self::Unexplained(_) => 12,
-        }
-    }
-}
-
-fn reason(resource: &ResourceId, cause: Cause) -> Reason {
-    Reason { resource: resource.clone(), cause }
-}
-
 /// All ids in a top-level resource, to match constraints and failures.
-fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
+pub(super) fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
     let mut ids = BTreeSet::from([root.id()]);
     if let Item::Clone(set) = root {
         ids.extend(set.instances.iter().map(Item::id));
@@ -193,11 +23,11 @@ fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
 
 /// The data in which the reasons are searched.
 pub(super) struct WhyContext<'a> {
-    situation: Situation<'a>,
+    pub(super) situation: Situation<'a>,
     previewed: &'a PreviewOutput,
     simulation: Option<&'a Simulation>,
     relations: Option<&'a Relations>,
-    locations: Option<&'a Stamped<Vec<Location>>>,
+    pub(super) locations: Option<&'a Stamped<Vec<Location>>>,
     /// The placements of all resources after the simulation; if unknown, the current ones.
     after: Placement,
 }
@@ -207,12 +37,11 @@ impl<'a> WhyContext<'a> {
         let (cluster, simulation) = (situation.cluster, previewed.simulations.first());
         let after = simulation.and_then(|simulation| simulation.after.as_ref());
         let views = || cluster.source().into_iter().chain(cluster.views().values());
-        let relations = |view: &'a View| view.relations.as_ref().map(|report| &report.value);
         Self {
             situation,
             previewed,
             simulation,
-            relations: views().find_map(relations),
+            relations: situation.relations(),
             locations: views().find_map(|view| view.locations.as_ref()),
             after: after.map_or_else(|| situation.placements(), SimulatedStatus::placements),
         }
@@ -234,7 +63,7 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The nodes and roles of a primitive after the simulation.
-    fn placements(&self, id: &ResourceId) -> impl Iterator<Item = &(NodeName, Role)> {
+    pub(super) fn placements(&self, id: &ResourceId) -> impl Iterator<Item = &(NodeName, Role)> {
         self.after.get(id).into_iter().flatten()
     }
 
@@ -257,9 +86,13 @@ impl<'a> WhyContext<'a> {
         let is_unclean = self.situation.state(node).is_some_and(NodeState::is_unclean);
         if !is_unclean && score.is_none_or(|score| score < Score::Of(0)) {
             found.extend(self.scored_reasons(root, node, &mut BTreeSet::from([root.id()])));
+            found.extend(self.opt_in(root, node));
             if found.is_empty() && score.is_some() {
-                found.extend(self.other_constraints(root));
+                found.extend(self.missing_ticket(root, id).map_or_else(|| self.other_constraints(root), |ticket| vec![ticket]));
             }
+        }
+        if found.is_empty() {
+            found.extend(self.lacking_capacity(root, node));
         }
         if found.is_empty() {
             found.extend(self.blocked_change(id));
@@ -275,6 +108,11 @@ impl<'a> WhyContext<'a> {
         found
     }
 
+    /// Whether a setting keeps a primitive from running on any node.
+    pub(super) fn is_kept_down(&self, root: &Item, id: &ResourceId) -> bool {
+        self.placements(id).next().is_none() && !self.settings(root, id).is_empty()
+    }
+
     /// The reasons in the settings of the resource, for all nodes.
     fn settings(&self, root: &Item, id: &ResourceId) -> Vec<Reason> {
         let mut found = Vec::new();
@@ -282,6 +120,11 @@ impl<'a> WhyContext<'a> {
         if options.is_some_and(|options| options.stop_all_resources == Some(true)) {
             found.push(reason(id, Cause::StopAll));
         }
+        if self.situation.cluster.lacks_fence_device() && self.placements(id).next().is_none() {
+            found.push(reason(id, Cause::NoFenceDevice));
+        }
+        let lock = root.primitives().filter(|part| part.id == *id).find_map(|part| part.locked_to.clone());
+        found.extend(lock.map(|node| reason(id, Cause::Locked(node))));
         let instances = if let Item::Clone(set) = root { set.instances.as_slice() } else { &[] };
         let (mut stopped, mut unmanaged, mut blocked) = (false, false, false);
         root.each_primitive(&mut |primitive| {
@@ -373,6 +216,8 @@ impl<'a> WhyContext<'a> {
                 found.push(reason(&ban.resource, self.ban(ban)));
             }
         }
+        found.extend(self.hard_failure(root, node));
+        found.extend(self.bad_health(root, node));
         for failed in status.into_iter().flat_map(|status| &status.fail_counts) {
             if failed.is_reached() && failed.node == *node && contained.contains(&failed.resource) {
                 let cause = Cause::Failures { count: failed.count, threshold: failed.threshold };
@@ -390,6 +235,9 @@ impl<'a> WhyContext<'a> {
     }
 
     fn ban(&self, ban: &Ban) -> Cause {
+        if let Some(cause) = self.attribute_ban(ban) {
+            return cause;
+        }
         let began = self.locations.and_then(|report| {
             let own = report.value.iter().find(|location| location.id == ban.id)?;
             // The creation time of a constraint is unknown, but the list has been unchanged since then.
@@ -453,7 +301,9 @@ impl<'a> WhyContext<'a> {
         if rule.score != Score::Infinity || !self.has_scores() || !visited.insert(root.id()) {
             return None;
         }
-        let because = Box::new(self.scored_reasons(root, node, visited).into_iter().next()?);
+        // That it must run with this resource explains nothing.
+        let is_circular = |reason: &Reason| matches!(&reason.cause, Cause::With { constraint, .. } if *constraint == rule.id);
+        let because = Box::new(self.scored_reasons(root, node, visited).into_iter().find(|reason| !is_circular(reason))?);
         Some(reason(&rule.with, Cause::Follower { constraint, because }))
     }
 

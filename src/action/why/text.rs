@@ -2,9 +2,11 @@
 
 use core::time::Duration;
 
+use super::requirements::FATAL_CODE;
 use super::{Cause, Reason};
 use crate::action::intent::list;
-use crate::model::{LeftoverKind, NodeName, NodeState, Role, Score, Text};
+use crate::model::findings::ADD_FENCE_DEVICE;
+use crate::model::{LeftoverKind, NodeName, NodeState, Role, Score, Text, exit_code_label};
 
 impl Reason {
     /// The reason as text: `web must run with db (Promoted), which is on ha-node-1`.
@@ -66,6 +68,22 @@ impl Reason {
                 let score = score.map_or_else(String::new, |score| format!(": score {score}"));
                 format!("{node} is preferred{score}")
             }
+            Cause::NoFenceDevice => "no fence device: with fencing enabled, nothing starts".to_owned(),
+            Cause::HardFailure(failure) if failure.code == Some(FATAL_CODE) => {
+                format!("{id} cannot run on any node: {}", failure.summary())
+            }
+            Cause::HardFailure(failure) => {
+                let code = failure.code.map(exit_code_label).unwrap_or_default();
+                format!("{} of {id} returned {code}", failure.task.as_deref().unwrap_or("an operation"))
+            }
+            Cause::Attribute { name, value, .. } => {
+                format!("{id} is banned there by a rule: {name} is {}", value.as_deref().unwrap_or("not set"))
+            }
+            Cause::NodeHealth => "node health red".to_owned(),
+            Cause::NotEnabled => format!("no constraint allows {id} there: symmetric-cluster is false"),
+            Cause::Ticket { ticket, .. } => format!("{id} needs the ticket {ticket}: not granted, or in standby"),
+            Cause::Capacity { name, needed, free } => format!("{id} needs {needed} of {name}, {free} left there"),
+            Cause::Locked(node) => format!("{id} waits for {node}, which was shut down: shutdown-lock"),
             Cause::Unexplained(Some(score)) => format!("the scheduler gives no reason: score {score}"),
             Cause::Unexplained(None) => "the scheduler gives no reason".to_owned(),
         }
@@ -80,10 +98,10 @@ impl Reason {
             Cause::Blocked => "blocked",
             Cause::With { .. } | Cause::Apart { .. } | Cause::Follower { .. } => "colocation",
             Cause::After { .. } => "order",
-            Cause::Ban { score: Score::MinusInfinity, .. } => "ban",
+            Cause::Ban { score: Score::MinusInfinity, .. } | Cause::Attribute { .. } => "ban",
             Cause::Ban { .. } | Cause::Prefers { .. } => "location",
             Cause::Sticks { .. } => "stickiness",
-            Cause::Failures { .. } => "failures",
+            Cause::Failures { .. } | Cause::HardFailure(_) => "failures",
             Cause::Node(_) | Cause::ShuttingDown => "node",
             Cause::NoQuorum => "quorum",
             Cause::Instances { .. } => "clone-max",
@@ -92,6 +110,12 @@ impl Reason {
             Cause::NoPromotionScore | Cause::PromotedOn { .. } => "promotion-score",
             Cause::Named { .. } => "constraint",
             Cause::Better { .. } => "score",
+            Cause::NoFenceDevice => "fencing",
+            Cause::NodeHealth => "node-health",
+            Cause::NotEnabled => "opt-in",
+            Cause::Ticket { .. } => "ticket",
+            Cause::Capacity { .. } => "utilization",
+            Cause::Locked(_) => "shutdown-lock",
             Cause::Unexplained(_) => "unexplained",
         }
     }
@@ -105,6 +129,8 @@ impl Reason {
             | Cause::After { constraint, .. }
             | Cause::Ban { constraint, .. }
             | Cause::Prefers { constraint, .. }
+            | Cause::Attribute { constraint, .. }
+            | Cause::Ticket { constraint, .. }
             | Cause::Named { constraint } => Some(constraint),
             _ => None,
         }
@@ -123,13 +149,19 @@ impl Reason {
         if let Cause::Ban { age, .. } = &self.cause { *age } else { None }
     }
 
-    /// The command that removes the reason on a node; `None`: no command is safe without more knowledge.
+    /// The command or the steps that remove the reason on a node; `None`: none is safe without more knowledge.
     pub fn fix(&self, node: &NodeName) -> Option<String> {
         let id = &self.resource;
         Some(match &self.cause {
             Cause::StopAll => "crm_attribute -n stop-all-resources -D".to_owned(),
             Cause::Stopped | Cause::NotToPromote => format!("crm_resource -r {id} --meta -d target-role"),
-            Cause::Blocked | Cause::Failures { .. } => format!("crm_resource --cleanup -r {id} -N {node}"),
+            // The failed stop can be on another node.
+            Cause::Blocked => format!("crm_resource --cleanup -r {id}"),
+            Cause::Failures { .. } => format!("crm_resource --cleanup -r {id} -N {node}"),
+            // Only a refresh repeats a probe.
+            Cause::HardFailure(failure) => format!("repair the cause, then: crm_resource --refresh -r {id} -N {}", failure.node),
+            Cause::NoFenceDevice => ADD_FENCE_DEVICE.to_owned(),
+            Cause::Locked(node) => format!("crm_resource --refresh -r {id} -N {node}"),
             Cause::Follower { because, .. } => return because.fix(node),
             Cause::Ban { constraint, origin: Some(LeftoverKind::Ban | LeftoverKind::Lease), .. }
             | Cause::Prefers { constraint, origin: Some(LeftoverKind::Prefer | LeftoverKind::Lease), .. } => {

@@ -5,7 +5,7 @@ use crate::app::App;
 use crate::app::clock::moment;
 use crate::app::queries::fencing::CheckFailure;
 use crate::model::units::list;
-use crate::model::{FenceDevice, FenceSetup, FenceStatus, NodeName, PacemakerStatus};
+use crate::model::{FenceDevice, FenceSetup, FenceStatus, Fenceability, NodeName, PacemakerStatus};
 use crate::wire::Stamp;
 
 /// The page of the fencing board.
@@ -23,7 +23,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     board.page.note("A check only logs in. A drill shows that the right node is fenced.");
     // The nodes that need attention come first.
     let mut targets = board.nodes.clone();
-    targets.sort_by_key(|target| (!board.able_peers(target).is_empty(), status.failed_fencing(target).is_none()));
+    targets.sort_by_key(|target| (board.is_fenceable(target), status.failed_fencing(target).is_none()));
     for target in targets {
         board.node(target);
     }
@@ -49,7 +49,7 @@ impl<'a> FencingBoard<'a> {
         if !self.setup.is_enabled {
             return self.page.put(Line::of(Tone::Bad, "fencing disabled: the cluster fences no lost node"));
         }
-        let (tone, risk, fix) = match (self.needs_majority(), self.nodes.as_slice()) {
+        let (tone, risk, fix) = match (self.context.cluster.fencing_needs_majority(), self.nodes.as_slice()) {
             (None, _) => (Tone::Warn, "unknown: no votes reported".to_owned(), None),
             (Some(true), _) => (Tone::Good, "none: only a majority of the votes can fence".to_owned(), None),
             (_, &[first, other]) if let Some(guard) = self.setup.race_guard([first, other]) => {
@@ -66,15 +66,8 @@ impl<'a> FencingBoard<'a> {
             self.page.fix(4, &[fix.into()]);
         }
         if self.setup.levels.iter().any(|level| level.target.is_none()) {
-            self.page.note("levels by pattern or attribute are not shown: cibadmin -Q -o fencing-topology");
+            self.page.note("levels with an unreadable pattern are not shown: cibadmin -Q -o fencing-topology");
         }
-    }
-
-    /// Whether only a majority of the votes can fence; `None`: unknown.
-    fn needs_majority(&self) -> Option<bool> {
-        let quorum = self.context.cluster.state().quorum.as_ref()?;
-        let is_ignored = self.status.options.no_quorum_policy.as_ref().is_some_and(|policy| policy == "ignore");
-        Some(quorum.quorum? > quorum.expected_votes? / 2 && !is_ignored)
     }
 
     /// The other nodes that are up.
@@ -83,34 +76,36 @@ impl<'a> FencingBoard<'a> {
         self.nodes.iter().copied().filter(|user| *user != target && is_up(user)).collect()
     }
 
-    /// The other nodes that are up and can fence the target, without a failed check.
-    fn able_peers(&self, target: &NodeName) -> Vec<&'a NodeName> {
-        let levels = self.setup.fence_methods(target);
-        let works = |user: &NodeName| {
-            levels.iter().any(|(_, devices)| {
-                devices.iter().all(|device| device.serves(user) && self.check(device, user).0 != Tone::Bad)
-            })
+    fn is_fenceable(&self, target: &NodeName) -> bool {
+        matches!(self.context.cluster.fenceability(target, &[]), Fenceability::Possible { .. })
+    }
+
+    /// The nodes that can fence the target, or why none can.
+    fn fenceable_by(&mut self, target: &NodeName) {
+        let fenceability = self.context.cluster.fenceability(target, &[]);
+        let line = match &fenceability {
+            Fenceability::Disabled => Line::of(Tone::Bad, "no node: fencing disabled"),
+            Fenceability::Unknown => Line::of(Tone::Warn, "unknown: no node was asked for its devices"),
+            Fenceability::Impossible(_) => Line::of(Tone::Bad, "no node: if it fails now, its resources stay down"),
+            Fenceability::Possible { users, .. } if users.is_empty() => Line::of(Tone::Good, "its own watchdog"),
+            Fenceability::Possible { users, .. } if self.status.failed_fencing(target).is_some() => {
+                Line::of(Tone::Warn, format!("{}, but the last attempt failed", list(users)))
+            }
+            Fenceability::Possible { users, has_watchdog } => {
+                Line::of(Tone::Good, list(users)).then(if *has_watchdog { "; its own watchdog" } else { "" })
+            }
         };
-        self.peers(target).into_iter().filter(|user| works(user)).collect()
+        self.page.field("fenceable by", line);
+        if let Fenceability::Impossible(obstacle) = fenceability {
+            self.page.field("cause", Line::plain(obstacle.description(target)));
+            self.page.fix(4, &[obstacle.fix(target).into()]);
+        }
     }
 
     fn node(&mut self, target: &NodeName) {
         self.page.heading(target.as_str());
-        let (peers, able_peers, levels) =
-            (self.peers(target), self.able_peers(target), self.setup.fence_methods(target));
-        // A node resets itself only after it has lost its quorum.
-        let resets = self.setup.relies_on_watchdog(target) && self.needs_majority() != Some(false);
-        let line = match (able_peers.is_empty(), resets) {
-            (true, false) => Line::of(Tone::Bad, "no node: if it fails now, its resources stay down"),
-            (true, true) => Line::of(Tone::Good, "its own watchdog"),
-            (false, _) if self.status.failed_fencing(target).is_some() => {
-                Line::of(Tone::Warn, format!("{}, but the last attempt failed", list(&able_peers)))
-            }
-            (false, has_watchdog) => {
-                Line::of(Tone::Good, list(&able_peers)).then(if has_watchdog { "; its own watchdog" } else { "" })
-            }
-        };
-        self.page.field("fenceable by", line);
+        let (peers, levels) = (self.peers(target), self.setup.fence_methods(target));
+        self.fenceable_by(target);
         self.history(target);
         for index in self.setup.broken_levels(target) {
             self.page
@@ -163,8 +158,7 @@ impl<'a> FencingBoard<'a> {
         let runs = self.status.primitives().any(|primitive| {
             primitive.id == device.id && primitive.on.contains(user) && primitive.failed != Some(true)
         });
-        let has_failed =
-            !runs && self.status.failures.iter().any(|failure| failure.resource == device.id && failure.node == *user);
+        let has_failed = self.status.has_device_failed(&device.id, user);
         match board.checked.get(&key).map(|(at, result)| (self.context.time(*at), result)) {
             _ if board.is_checking(&key) => (Tone::Dim, "running".to_owned()),
             Some((at, Ok(()))) if has_failed => (Tone::Warn, format!("ok at {at}, but failed in Pacemaker")),

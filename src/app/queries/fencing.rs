@@ -2,14 +2,15 @@
 
 use core::time::Duration;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use super::parameters::{ConfigQuery, refresh};
 use crate::action::{FenceAction, Intent, native};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, Key, NodeJob, Offer, Overlay};
-use crate::model::{Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
-use crate::observe::{read_fence_setup, sudo_refused};
+use crate::model::{Configuration, Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
+use crate::observe::{is_denied, read_configuration, sudo_refused};
 use crate::wire::{RunId, Stamp};
 
 /// The timeout of a check.
@@ -29,7 +30,7 @@ pub(in crate::app) enum CheckFailure {
 /// What the board shows besides the cluster status.
 #[derive(Debug, Default)]
 pub(in crate::app) struct FencingQuery {
-    setup: Option<ConfigQuery<FenceSetup>>,
+    setup: Option<ConfigQuery<Arc<Configuration>>>,
     /// The checks that are still to run. One runs at a time: many devices allow only one login.
     waiting: Vec<DeviceOnNode>,
     running: Option<(RunId, DeviceOnNode)>,
@@ -39,8 +40,31 @@ pub(in crate::app) struct FencingQuery {
 
 impl FencingQuery {
     /// The configuration, or why it is unknown; `None`: not read yet.
-    pub(in crate::app) fn setup(&self) -> Option<&Result<FenceSetup, Text>> {
-        self.setup.as_ref()?.result.as_ref()
+    pub(in crate::app) fn setup(&self) -> Option<Result<&FenceSetup, &Text>> {
+        Some(self.setup.as_ref()?.result.as_ref()?.as_ref().map(|configuration| &configuration.fencing))
+    }
+
+    /// Whether the configuration is being read.
+    pub(super) fn is_reading(&self) -> bool {
+        self.setup.as_ref().is_some_and(|query| query.is_running)
+    }
+
+    /// Keeps the configuration current while the board is open, or if `is_wanted`. One that is not kept current is dropped.
+    pub(super) fn poll_configuration(&mut self, is_wanted: bool, context: &mut AppContext) {
+        let was_denied = self.setup().is_some_and(|setup| setup.is_err_and(|why| is_denied(why.as_bytes())));
+        if is_open(context) || (is_wanted && !was_denied) {
+            refresh(&mut self.setup, native::whole_cib, context);
+        } else if !was_denied && self.setup.take_if(|query| query.is_outdated(context)).is_some() {
+            self.publish(context);
+        }
+    }
+
+    /// Passes the configuration and the failed checks to the model.
+    fn publish(&self, context: &mut AppContext) {
+        let readiness = context.cluster.readiness_mut();
+        readiness.configuration = self.setup.as_ref().and_then(|query| query.result.clone()?.ok());
+        let failed = self.checked.iter().filter(|(_, (_, result))| matches!(result, Err(CheckFailure::Device(_))));
+        readiness.failed_checks = failed.map(|(key, _)| key.clone()).collect();
     }
 
     /// Whether a check runs or waits.
@@ -48,12 +72,11 @@ impl FencingQuery {
         self.waiting.contains(key) || self.running.as_ref().is_some_and(|(_, running)| running == key)
     }
 
-    /// Reads the configuration while the board is open, and starts the next check. Closing the board cancels the waiting checks.
+    /// Starts the next check. Closing the board cancels the waiting checks.
     pub(super) fn poll(&mut self, context: &mut AppContext) {
-        if !matches!(context.screen.overlays.last(), Some(Overlay::Fencing { .. })) {
+        if !is_open(context) {
             return self.waiting.clear();
         }
-        refresh(&mut self.setup, native::whole_cib, context);
         while self.running.is_none()
             && let Some(check) = self.waiting.pop()
         {
@@ -67,20 +90,27 @@ impl FencingQuery {
         }
     }
 
-    /// Handles the end of a command.
-    pub(super) fn on_run_ended(&mut self, run: RunId, output: &CommandResult, context: &mut AppContext) {
-        if self.setup.as_mut().is_some_and(|setup| setup.on_run_ended(run, output, read_fence_setup)) {
+    /// Handles the end of a command. Returns whether it was one of these.
+    pub(super) fn on_run_ended(&mut self, run: RunId, output: &CommandResult, context: &mut AppContext) -> bool {
+        let read = |output: &[u8]| read_configuration(output).map(Arc::new);
+        if self.setup.as_mut().is_some_and(|setup| setup.on_run_ended(run, output, read)) {
             // The devices may have other parameters now.
             self.checked.retain(|_, (_, result)| result.is_err());
-        }
-        if let Some((_, key)) = self.running.take_if(|(own, _)| *own == run) {
+        } else if let Some((_, key)) = self.running.take_if(|(own, _)| *own == run) {
             // The agent's own "permission denied" is a wrong password.
             let failure = if sudo_refused(&output.stderr) { CheckFailure::Denied } else { CheckFailure::Device };
             let result = if output.exit.success() { Ok(()) } else { Err(failure(Text::from(output.error_message()))) };
             self.checked.insert(key, (context.now, result));
-            self.poll(context);
+        } else {
+            return false;
         }
+        self.publish(context);
+        true
     }
+}
+
+fn is_open(context: &AppContext) -> bool {
+    matches!(context.screen.overlays.last(), Some(Overlay::Fencing { .. }))
 }
 
 impl App {
@@ -96,7 +126,7 @@ impl App {
 
     pub(in crate::app) fn open_fencing(&mut self) {
         self.context.screen.open(Overlay::Fencing { scroll: 0 });
-        self.queries.fencing.poll(&mut self.context);
+        self.queries.fencing.poll_configuration(true, &mut self.context);
     }
 
     /// Handles a key on the board; `false`: it has its usual meaning.

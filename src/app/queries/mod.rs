@@ -2,6 +2,7 @@
 
 mod copies;
 mod drbd;
+mod failover;
 pub(super) mod fencing;
 mod logs;
 mod parameters;
@@ -21,6 +22,7 @@ use crate::model::{FindingKey, NodeName, Text};
 use crate::wire::{RunId, Stamp};
 
 pub use copies::CopiesQuery;
+pub use failover::CheckScope;
 pub use logs::{LogSubject, Logs};
 pub use why::Explanation;
 
@@ -83,6 +85,8 @@ pub struct Queries {
     addresses: Option<parameters::ConfigQuery>,
     /// The configuration of fencing, and the checks of its devices.
     fencing: fencing::FencingQuery,
+    /// The check of the next failover.
+    failover: failover::FailoverCheck,
     /// The options of a DRBD resource, for the details page.
     drbd: Option<drbd::DrbdOptionsQuery>,
 }
@@ -143,13 +147,23 @@ impl Queries {
         self.poll_why(context);
     }
 
+    /// Continues the check of the next failover. Returns whether its answers changed.
+    pub(super) fn poll_readiness(&mut self, context: &mut AppContext) -> bool {
+        self.fencing.poll_configuration(self.failover.scope != CheckScope::Nothing, context);
+        self.failover.poll(context)
+    }
+
+    /// Handles the end of a command; whether it was about fencing or the next failover.
+    pub(super) fn on_readiness_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
+        self.fencing.on_run_ended(run, ended, context) || self.failover.on_run_ended(run, ended, context)
+    }
+
     /// Handles the end of a command; whether it belonged to a series.
     pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
         self.on_clear_preview_ended(run, ended);
         self.on_why_ended(run, ended, context);
         self.on_logs_ended(run, ended, context);
         self.on_parameters_ended(run, ended);
-        self.fencing.on_run_ended(run, ended, context);
         self.on_drbd_ended(run, ended, context);
         let Some((_, kind)) = self.running.take_if(|(running, _)| *running == run) else { return false };
         if let Some(query) = kind.and_then(|kind| self.all.get_mut(&kind)) {

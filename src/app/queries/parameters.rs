@@ -29,9 +29,14 @@ pub(super) struct ConfigQuery<T = Parameters> {
     revision: CibVersion,
     /// The answer, or the error; `None`: no answer yet.
     pub(super) result: Option<Result<T, Text>>,
+    pub(super) is_running: bool,
 }
 
 impl<T> ConfigQuery<T> {
+    pub(super) fn is_outdated(&self, context: &AppContext) -> bool {
+        context.is_reconfigured(Some(self.revision))
+    }
+
     /// Parses the output if `run` is the command of this query. Returns whether it is.
     pub(super) fn on_run_ended(
         &mut self,
@@ -40,6 +45,7 @@ impl<T> ConfigQuery<T> {
         read: fn(&[u8]) -> Result<T, Text>,
     ) -> bool {
         if self.run == run {
+            self.is_running = false;
             let error = || Err(Text::from(output.error_message() + read_permission_hint(&output.stderr)));
             self.result = Some(if output.exit.success() { read(&output.stdout) } else { error() });
         }
@@ -52,14 +58,14 @@ pub(super) fn refresh<T>(query: &mut Option<ConfigQuery<T>>, command: fn() -> Ar
     if let Some(query) = query {
         let failed = matches!(query.result, Some(Err(_)));
         let pause = if failed { RETRY_INTERVAL } else { MIN_INTERVAL };
-        if context.now.since(query.since) < pause || !(failed || context.is_reconfigured(Some(query.revision))) {
+        if context.now.since(query.since) < pause || !(failed || query.is_outdated(context)) {
             return;
         }
     }
     let (Some(revision), Some((node, _))) = (context.cib(), whatif::command_node(context.situation())) else { return };
     let run = context.run_query(node, NodeJob::Ask(command()), TIMEOUT);
     let result = query.take().and_then(|before| before.result);
-    *query = Some(ConfigQuery { run, since: context.now, revision, result });
+    *query = Some(ConfigQuery { run, since: context.now, revision, result, is_running: true });
 }
 
 impl Queries {

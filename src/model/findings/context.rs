@@ -1,6 +1,7 @@
 //! The data that the rules check, and the queries that several rules share.
 
 use super::Finding;
+use crate::model::options::option_in;
 use crate::model::{
     Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Freshness, LinkState, Member, NodeConnection, NodeKind,
     NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, Text, View,
@@ -127,8 +128,7 @@ impl<'a> RuleContext<'a> {
 
     /// The value of a cluster option in the CIB.
     pub(super) fn option(&self, name: &str) -> Option<&'a Text> {
-        let (_, options) = self.options()?;
-        options.iter().find(|(option, _)| *option == name).map(|(_, value)| value)
+        option_in(self.options()?.1, name)
     }
 
     /// The cluster options in the CIB, with their source.

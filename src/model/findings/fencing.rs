@@ -4,23 +4,25 @@ use super::context::{RuleContext, in_maintenance};
 use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, unknown, warning};
 use crate::model::{FenceStatus, Member, NodeName, PacemakerStatus, Primitive, Role, Score, is_nonzero};
 
-/// Whether a lost node can be fenced.
+pub(crate) const ADD_FENCE_DEVICE: &str = "configure a fence device for each node; check: stonith_admin --list-registered";
+
+/// Whether the cluster fences at all.
 pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(options) = context.status_options() else { return Vec::new() };
     let Some(enabled) = options.fencing_enabled else {
         return vec![unknown("fencing-disabled", "cluster", "stonith-enabled missing in the cluster status")];
     };
-    let by_watchdog = context.option("stonith-watchdog-timeout").is_some_and(|value| is_nonzero(value));
     let nodes = context.full_members().count();
     // A single node has no other node that could run its resources too.
-    if context.members().len() < 2 || (enabled && (by_watchdog || nodes < 2 || !context.fence_devices().is_empty())) {
+    let is_unfenced = !enabled && context.members().len() > 1;
+    if !is_unfenced && !context.cluster.lacks_fence_device() {
         return Vec::new();
     }
     let (title, meaning, help, evidence) = if enabled {
         (
-            "no fence device: resources of a lost node are not recovered",
-            "The cluster waits for fencing before it starts them elsewhere",
-            "configure a fence device for each node; check: stonith_admin --list-registered",
+            "no fence device: no resource starts or recovers",
+            "With fencing enabled, Pacemaker starts nothing until a fence device is configured",
+            ADD_FENCE_DEVICE,
             "no stonith resource",
         )
     } else {

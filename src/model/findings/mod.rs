@@ -20,12 +20,13 @@ mod links;
 mod nodes;
 mod operations;
 mod quorum;
+mod readiness;
 mod replication;
 mod resources;
 mod rules;
 
 use context::RuleContext;
-pub(crate) use fencing::manual_fencing_steps;
+pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
 pub use rules::names as rule_names;
 
 pub use crate::compat::model_findings::*;

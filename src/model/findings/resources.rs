@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, count, in_maintenance, list, on};
+use super::fencing::ADD_FENCE_DEVICE;
 use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{CloneSet, Failure, Item, NodeName, NodeState, Primitive, ResourceId, Role};
 
@@ -32,14 +33,9 @@ fn active_nodes<'a>(context: &RuleContext<'_>, instances: &[&'a Primitive]) -> V
     nodes
 }
 
-/// Whether a failure belongs to a resource, or to a numbered instance of it (`db:0`).
-fn is_of(failure: &Failure, id: &ResourceId) -> bool {
-    failure.resource == *id || failure.resource.split_once(':').is_some_and(|(base, _)| base == id.as_str())
-}
-
 /// Whether a resource has a finding about a failure.
 fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
-    is_set(part.failed) || is_set(part.blocked) || context.failures().iter().any(|failure| is_of(failure, &part.id))
+    is_set(part.failed) || is_set(part.blocked) || context.failures().iter().any(|failure| failure.is_of(&part.id))
 }
 
 /// Failed and blocked resources.
@@ -49,7 +45,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let instances = instances(context);
     let devices = context.fence_devices();
     let listed = |failure: &Failure| {
-        instances.keys().any(|id| is_of(failure, id)) || devices.iter().any(|device| is_of(failure, &device.id))
+        instances.keys().any(|id| failure.is_of(id)) || devices.iter().any(|device| failure.is_of(&device.id))
     };
     for failure in failures.iter().filter(|failure| !listed(failure)) {
         let id = &failure.resource;
@@ -59,7 +55,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
         results.push(raise(context.with_status_evidence(finding, "failure not cleaned up")));
     }
     for (id, instances) in instances {
-        let own_failures: Vec<&Failure> = failures.iter().filter(|failure| is_of(failure, id)).collect();
+        let own_failures: Vec<&Failure> = failures.iter().filter(|failure| failure.is_of(id)).collect();
         let what = own_failures
             .first()
             .map_or_else(String::new, |failure| format!(" on {} ({})", failure.node, failure.description()));
@@ -161,11 +157,15 @@ fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleResult> {
             let title = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
             let severity = if stopped.len() == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
             let finding = Finding::new("resource-stopped", &bundle.id, severity, title)
-                .help(format!("crm_resource --why -r {}", first.id));
+                .help(why_fix(&first.id));
             context.with_status_evidence(finding, "Stopped")
         }
     };
     Some(raise_after(finding, down_delay(context)))
+}
+
+fn why_fix(id: &ResourceId) -> String {
+    format!("find the cause: hatui why {id}")
 }
 
 /// A service that is down, with the state of its first stopped resource.
@@ -178,11 +178,15 @@ fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Pri
         None if starting => "Starting".to_owned(),
         None => "Stopped".to_owned(),
     };
+    if context.cluster.lacks_fence_device() && !starting {
+        let finding = critical("resource-down", service, format!("{service} DOWN: nothing starts without a fence device"));
+        return context.with_status_evidence(finding.help(ADD_FENCE_DEVICE), state);
+    }
     let title = match waits_for(context, service, id).filter(|_| !starting) {
         Some(first) => format!("{service} DOWN: waits for {first}"),
         None => format!("{service} DOWN: {part}{state}"),
     };
-    let finding = critical("resource-down", service, title).help(format!("crm_resource --why -r {id}"));
+    let finding = critical("resource-down", service, title).help(why_fix(id));
     context.with_status_evidence(finding, state)
 }
 
@@ -243,12 +247,15 @@ fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleResu
     } else if clone.promotable && promoted == 0 && running > 0 && clone.target != Some(Role::Unpromoted) {
         (Severity::Critical, format!("{id}: no instance promoted"))
     } else if running < all.min(up) && !banned && !has_finding {
-        (Severity::Warning, format!("{id}: {running} of {all} instances running"))
+        let mut probes = context.status().into_iter().flat_map(|status| &status.failed_probes);
+            let probe = probes.find(|probe| parts().any(|part| probe.is_of(&part.id)));
+            let cause = probe.map_or_else(String::new, |probe| format!("; {}", probe.summary()));
+        (Severity::Warning, format!("{id}: {running} of {all} instances running{cause}"))
     } else {
         return None;
     };
     let finding = Finding::new("resource-stopped", id, severity, title)
-        .help(format!("crm_resource --why -r {id}; scores: crm_simulate -sL"));
+        .help(why_fix(id));
     let delay = if severity == Severity::Critical { down_delay(context) } else { context.delay(&finding, 3) };
     Some(raise_after(
         context.with_status_evidence(finding, format!("{running} of {all} running, {promoted} promoted")),

@@ -2,7 +2,7 @@
 
 use super::context::RuleContext;
 use super::{
-    Rule, RuleResult, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, replication,
+    Rule, RuleResult, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, readiness, replication,
     resources, unknown,
 };
 use crate::model::{Cluster, DrbdMode, Feed};
@@ -55,6 +55,7 @@ const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
     ),
     (&["fencing-failed", "fencing-pending"], STATUS, fencing::history),
     (&["two-without-fencing", "fencing-disabled", "no-fence-device"], STATUS, fencing::available),
+    (&["unfenceable"], STATUS, readiness::unfenceable),
     (&["failover-hangs", "drbd-unfenced"], STATUS, failover::drbd_fencing),
     (&["stop-all-resources", "maintenance-mode", "quorum-ignored"], STATUS, config::modes),
     (&["no-dc"], STATUS, quorum::no_dc),
@@ -98,6 +99,7 @@ const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
     (&["left-over", "handler-constraint"], STATUS, config::left_over),
     (&["node-health"], STATUS, nodes::health),
     (&["node-shutdown"], STATUS, nodes::shutdown),
+    (&["no-failover"], STATUS, readiness::no_failover),
     (&["dc-restless"], STATUS, quorum::dc_flapping),
     (&["versions-mixed"], STATUS, nodes::versions),
     (&["drbd-service"], STATUS, hosts::drbd_service),

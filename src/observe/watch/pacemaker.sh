@@ -5,7 +5,7 @@ mon="-1 $options"
 start() {
   exec 4</dev/null
   free=0 used=0 price=0 dirty=1 turn=0 sure= others= moving=0 resting=0 header_at=0 header_free=0 safe_at=0 waker_at=0
-  config_at= epoch= config_epoch= well= busy= streams=1 waker= taken= lead=0 brought= brought_at=0 bustle=
+  config_at=0 epoch= config_epoch= well= busy= streams=1 waker= taken= lead=0 brought= brought_at=0 bustle=
   header
 }
 # cost: CPU time of the tools since the last call, in hundredths of a second.

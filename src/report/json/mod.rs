@@ -3,7 +3,7 @@
 //! Every key is always present; unknown values are `null`. States of the cluster are spelled as by the tools; hatui's own
 //! (`verdict`, `severity`, `freshness`, …) are lower case.
 
-use super::{current, exit_code};
+use super::{current, exit_code, failover};
 use crate::app::clock::rfc3339;
 use crate::format::{Document, with_deprecated_keys};
 use crate::model::{Cluster, NodeName, Text, headline};
@@ -39,6 +39,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
         "disagreements": findings::disagreements(cluster, now),
         "nodes": nodes::nodes(cluster, now),
         "resources": status.map(resources::resources),
+        "failover": failover::json(cluster),
         "failures": status.map(resources::failures),
         "fail_counts": status.map(resources::fail_counts),
         "fencing": status.and_then(resources::fencing),

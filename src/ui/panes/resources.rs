@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::widest;
 use crate::app::units::{count, joined};
 use crate::app::{Branch, Line, ResourcePath, Row, Subject, Tone};
-use crate::model::{Item, NodeName, NodeState, Primitive, Role};
+use crate::model::{Item, NodeName, NodeState, Primitive, Role, Takeover};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::width;
@@ -43,10 +43,29 @@ impl ResourceColumns {
 /// The start of the note with the other nodes of a resource that is active on several.
 const ALSO: &str = "also on ";
 
-/// The line of a resource.
+/// The line of a resource; of a service, with where it would go if its node were lost.
 pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, room: usize, scene: &Scene<'_>) -> Line {
     let resources = scene.state.status.as_ref().map_or(&[][..], |status| &status.resources);
     let Some(branch) = Branch::at(resources, &path.place) else { return Line::of(Tone::Dim, path.id.as_str()) };
+    let cells = state_line(branch, row, columns, room, scene);
+    let takeover = match branch {
+        Branch::Item(service) if row.depth == 0 => scene.cluster.readiness().failovers.of_service(service),
+        _ => None,
+    };
+    let (tone, notes) = match takeover {
+        Some(Takeover::On(nodes)) => (Tone::Dim, ["failover to ", "→ "].map(|start| start.to_owned() + &joined(nodes, " ")).into()),
+        Some(Takeover::Impossible(_)) => (Tone::Warn, vec!["no failover".to_owned()]),
+        Some(Takeover::Confined) => (Tone::Dim, vec!["only this node".to_owned()]),
+        Some(Takeover::NotChecked(_)) | None => (Tone::Dim, Vec::new()),
+    };
+    let gap = if cells.text().ends_with("  ") { 0 } else { 2 };
+    match notes.into_iter().find(|note| cells.columns() + gap + width(note) <= room) {
+        Some(note) => cells.space(gap).and(tone, note),
+        None => cells,
+    }
+}
+
+fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: usize, scene: &Scene<'_>) -> Line {
     let indent = usize::from(row.depth) * 2;
     let name_room = columns.name.saturating_sub(indent);
     if let Some(primitive) = branch.primitive() {

@@ -23,6 +23,10 @@ pub struct Kind {
 }
 
 pub const NAMESPACES: Kind = Kind { check: &["check"], up: &["up", "--nodes", "3", "--set", "demo"], nodes: &NODES };
+/// Two and three nodes with nothing but fence devices.
+pub const EMPTY_PAIR: Kind =
+    Kind { check: &["check"], up: &["up", "--nodes", "2", "--set", "empty"], nodes: NODES.first_chunk::<2>().unwrap() };
+pub const EMPTY_TRIO: Kind = Kind { check: &["check"], up: &["up", "--nodes", "3", "--set", "empty"], nodes: &NODES };
 pub const MACHINES: Kind =
     Kind { check: &["check", "--machines"], up: &["up", "--machines"], nodes: NODES.first_chunk::<2>().unwrap() };
 

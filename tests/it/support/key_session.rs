@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui::action::Danger;
-use hatui::app::{App, ClusterKind, Effect, Event, Key, KeyTarget, Stage};
+use hatui::app::{App, ClusterKind, Effect, Event, Key, KeyTarget, NodeJob, Stage};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::effects::perform;
@@ -12,7 +12,7 @@ use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{SimulatedCluster, Transport};
-use hatui::wire::Stamp;
+use hatui::wire::{Argv, RunId, Stamp};
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
 
@@ -89,6 +89,12 @@ impl Session {
             Ok(None) => {}
             Err(effect) => self.quit |= matches!(*effect, Effect::Quit),
         }
+    }
+
+    /// Starts a command that hatui knows nothing of.
+    pub(crate) fn run_on_first_node(&mut self, argv: Argv) {
+        let (run, node, job) = (RunId(u64::MAX), self.demo.nodes().remove(0), NodeJob::Ask(argv));
+        self.perform(Effect::Run { run, node, job, deadline: Duration::from_secs(10), for_action: false, first: None });
     }
 
     pub(crate) fn press(&mut self, keys: &[Key]) {

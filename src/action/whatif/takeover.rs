@@ -1,0 +1,188 @@
+//! What becomes of each service when nodes are lost. The scheduler's result holds only if the nodes can be fenced, the others
+//! keep their quorum, and DRBD can promote a copy.
+
+use std::collections::BTreeMap;
+
+use super::super::preview::promotions;
+use super::super::remark::RemarkLevel;
+use super::super::situation::Situation;
+use super::super::why::{Cause, Exclusions, Reason};
+use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
+use crate::model::{
+    Change, FailoverObstacle, FenceObstacle, Fenceability, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput, ResourceId, Score,
+    Takeover, Takeovers, Text,
+};
+
+/// The loss of nodes, with its simulation.
+pub(super) struct Loss<'a> {
+    pub(super) question: &'a Question,
+    pub(super) situation: Situation<'a>,
+    pub(super) previewed: &'a PreviewOutput,
+    pub(super) changes: &'a [Change],
+    pub(super) votes: &'a Votes,
+}
+
+/// Obstacles by top-level resource.
+type Blocked = BTreeMap<ResourceId, FailoverObstacle>;
+
+fn obstacle(kind: ObstacleKind, description: impl Into<Text>, fix: Option<String>) -> FailoverObstacle {
+    FailoverObstacle { kind, description: description.into(), fix: fix.map(Text::from) }
+}
+
+/// Why one of the nodes of a question could not be fenced. A reboot needs no fencing, and without another node nothing is
+/// recovered anyway.
+pub(super) fn fence_obstacle(question: &Question, situation: Situation<'_>) -> Option<FailoverObstacle> {
+    let Question::NodesDown(lost) = question else { return None };
+    lost.iter().find_map(|node| match situation.cluster.fenceability(node, lost) {
+        Fenceability::Impossible(why) if why != FenceObstacle::NoNode => {
+            let description = format!("{node} cannot be fenced: {}", why.description(node));
+            Some(obstacle(ObstacleKind::Fencing, description, Some(why.fix(node))))
+        }
+        _ => None,
+    })
+}
+
+/// A reason for each cause that votes and copies do not name themselves.
+pub(super) fn reasons(takeovers: &Takeovers) -> Vec<AnswerReason> {
+    let mut reasons = Vec::new();
+    for (service, takeover) in takeovers {
+        let reason = match takeover {
+            Takeover::Confined => AnswerReason::new(Outlook::Down, format!("{service} is allowed on no other node")),
+            Takeover::Impossible(obstacle) if !matches!(obstacle.kind, ObstacleKind::Quorum | ObstacleKind::Copies) => {
+                as_reason(obstacle, Outlook::Down)
+            }
+            Takeover::On(_) | Takeover::Impossible(_) | Takeover::NotChecked(_) => continue,
+        };
+        if !reasons.contains(&reason) {
+            reasons.push(reason);
+        }
+    }
+    reasons
+}
+
+pub(super) fn as_reason(obstacle: &FailoverObstacle, level: Outlook) -> AnswerReason {
+    AnswerReason { level, words: obstacle.description.to_string(), helps: obstacle.fix.as_ref().map(Text::to_string) }
+}
+
+impl Loss<'_> {
+    /// The answer for each service that is affected. One that the scheduler would recover in vain is marked as down.
+    /// `missing`: why a recovery is not certain.
+    pub(super) fn judge(&self, services: &mut [ServiceOutcome], missing: Option<&str>) -> Takeovers {
+        if self.question.lost().is_empty() {
+            return Takeovers::new();
+        }
+        let mut blocked = Blocked::new();
+        for root in self.situation.status().into_iter().flat_map(|status| &status.resources) {
+            blocked.extend(self.storage_obstacle(root).map(|obstacle| (root.id().clone(), obstacle)));
+        }
+        if let Some(obstacle) = fence_obstacle(self.question, self.situation) {
+            let waiting = services.iter().filter(|service| self.is_hit(service) && self.needs_fencing(&service.id));
+            blocked.extend(waiting.map(|service| (service.id.clone(), obstacle.clone())));
+        }
+        self.add_dependents(&mut blocked);
+        let exclusions = Exclusions::new(self.situation, self.previewed);
+        let mut takeovers = Takeovers::new();
+        for service in services.iter_mut().filter(|service| !service.fence_device) {
+            let takeover = match (&service.fate, blocked.remove(&service.id)) {
+                (ResourceOutcome::Unchanged | ResourceOutcome::Fewer(..), _) => continue,
+                // It does not run now either.
+                _ if service.now.is_empty() => continue,
+                (ResourceOutcome::Unknown, _) if !self.is_hit(service) => continue,
+                (ResourceOutcome::Down, _) => self.cause(&service.id, &exclusions),
+                (_, Some(obstacle)) => {
+                    service.fate = ResourceOutcome::Down;
+                    Takeover::Impossible(obstacle)
+                }
+                (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes), None) if missing.is_none() => {
+                    Takeover::On(nodes.clone())
+                }
+                _ => Takeover::NotChecked(Text::new(missing.unwrap_or("no simulation"))),
+            };
+            takeovers.insert(service.id.clone(), takeover);
+        }
+        takeovers
+    }
+
+    /// Whether a service runs only on lost nodes.
+    fn is_hit(&self, service: &ServiceOutcome) -> bool {
+        !service.now.is_empty() && service.now.iter().all(|node| self.question.lost().contains(node))
+    }
+
+    /// Whether the cluster waits for the fencing before it recovers a resource.
+    fn needs_fencing(&self, root: &ResourceId) -> bool {
+        let requires = |id: &ResourceId| self.previewed.skeleton.own_meta(id, "requires");
+        let parts = self.situation.find(root).map(|found| found.primitives()).unwrap_or_default();
+        parts.iter().any(|part| {
+            !requires(&part.id).or(requires(root)).is_some_and(|what| matches!(what.as_str(), "quorum" | "nothing"))
+        })
+    }
+
+    /// Why DRBD would not carry out a promotion of this resource.
+    fn storage_obstacle(&self, root: &Item) -> Option<FailoverObstacle> {
+        let situation = self.situation;
+        let disk = root.primitives().find(|part| part.is_drbd())?;
+        let own = self.changes.iter().filter(|change| change.resource == disk.id);
+        let mut remarks = promotions(own, situation).into_iter().map(|(_, remark)| remark);
+        if let Some(remark) = remarks.find(|remark| remark.level > RemarkLevel::Warn) {
+            return Some(obstacle(ObstacleKind::Copies, remark.words, remark.helps));
+        }
+        let is_lost = |node: &NodeName| matches!(self.question, Question::NodesDown(lost) if lost.contains(node));
+        let replica = situation.replica_of(disk).filter(|_| root.only_node().is_some_and(is_lost))?;
+        let mut findings = situation.cluster.findings().iter();
+        let hangs = findings.find(|finding| finding.key.rule == "failover-hangs" && finding.key.subject == replica.name.as_str())?;
+        Some(obstacle(ObstacleKind::Handler, hangs.words.clone(), hangs.help.first().map(Text::to_string)))
+    }
+
+    /// Gives an obstacle also to the resources that must wait for the one that has it.
+    fn add_dependents(&self, blocked: &mut Blocked) {
+        let Some(relations) = self.situation.relations().filter(|_| !blocked.is_empty()) else { return };
+        let colocated = relations.colocations.iter().filter(|rule| rule.score == Score::Infinity);
+        let mut pairs: Vec<_> = colocated.map(|rule| (&rule.resource, &rule.with)).collect();
+        pairs.extend(relations.orders.iter().map(|order| (&order.then, &order.first)));
+        // The direction within a set is unknown.
+        for (_, ids) in &relations.others {
+            pairs.extend(ids.windows(2).flat_map(|pair| [(&pair[0], &pair[1]), (&pair[1], &pair[0])]));
+        }
+        let root = |id: &ResourceId| self.situation.find(id).map(|found| found.root.id());
+        let pairs: Vec<_> = pairs.into_iter().filter_map(|(dependent, needed)| root(dependent).zip(root(needed))).collect();
+        while let Some((dependent, obstacle)) = pairs
+            .iter()
+            .filter(|(dependent, _)| !blocked.contains_key(*dependent))
+            .find_map(|(dependent, needed)| Some(((*dependent).clone(), blocked.get(*needed)?.clone())))
+        {
+            blocked.insert(dependent, obstacle);
+        }
+    }
+
+    /// Why the scheduler would leave a service down.
+    fn cause(&self, service: &ResourceId, exclusions: &Exclusions<'_>) -> Takeover {
+        let members = self.situation.status().into_iter().flat_map(|status| &status.members);
+        let others = members.filter(|member| !matches!(member.kind, NodeKind::Guest(_))).map(|member| &member.name);
+        let others: Vec<&NodeName> = others.filter(|node| !self.question.lost().contains(node)).collect();
+        let reasons: Vec<_> = others.iter().map(|node| (*node, exclusions.of(service, node))).collect();
+        let is_intended = |reason: Option<&Reason>| reason.is_some_and(|reason| exclusions.is_intended(reason));
+        let mut unintended: Vec<_> = reasons.into_iter().filter(|(_, reason)| !is_intended(reason.as_ref())).collect();
+        // A node that is only offline is the weakest cause.
+        unintended.sort_by_key(|(_, reason)| reason.as_ref().map_or(2, |reason| u8::from(is_node_state(reason))));
+        let Some((node, reason)) = unintended.into_iter().next() else { return Takeover::Confined };
+        Takeover::Impossible(match reason {
+            _ if self.votes.stops_recovery() => {
+                let votes = self.votes.reason();
+                obstacle(ObstacleKind::Quorum, votes.words, votes.helps)
+            }
+            Some(reason) => {
+                let kind = match reason.cause {
+                    Cause::NoFenceDevice => ObstacleKind::Fencing,
+                    _ if is_node_state(&reason) => ObstacleKind::Nodes,
+                    _ => ObstacleKind::Placement,
+                };
+                obstacle(kind, format!("{node}: {}", reason.description()), reason.fix(node))
+            }
+            None => obstacle(ObstacleKind::Placement, format!("{service} has no other node"), Some(format!("hatui why {service}"))),
+        })
+    }
+}
+
+fn is_node_state(reason: &Reason) -> bool {
+    matches!(reason.cause, Cause::Node(_) | Cause::ShuttingDown)
+}

@@ -1,0 +1,210 @@
+//! The causes for which a resource does not run on a node.
+
+use core::time::Duration;
+
+use crate::model::{ChangeKind, Count, Failure, LeftoverKind, NodeName, NodeState, ResourceId, Role, Score, Text};
+
+/// A reason why a resource does not run on a node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Reason {
+    /// The affected resource: the requested one, or one that must run on the same node.
+    pub resource: ResourceId,
+    /// The cause.
+    pub cause: Cause,
+}
+
+/// The cause of a reason, most important first.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Cause {
+    /// `stop-all-resources` is set.
+    StopAll,
+    /// Its target role is Stopped.
+    Stopped,
+    /// It is unmanaged.
+    Unmanaged,
+    /// It is blocked after a failed stop, until a cleanup.
+    Blocked,
+    /// It must run with another resource, which is not on this node.
+    With {
+        /// The constraint.
+        constraint: Text,
+        /// The other resource.
+        with: ResourceId,
+        /// The required role of the other resource; `None`: any.
+        role: Option<Role>,
+        /// The nodes of the other resource in that role.
+        on: Vec<NodeName>,
+    },
+    /// It must not run with another resource, which is on this node.
+    Apart {
+        /// The constraint.
+        constraint: Text,
+        /// The other resource.
+        with: ResourceId,
+    },
+    /// Another resource must run with it, and cannot run on this node.
+    Follower {
+        /// The constraint.
+        constraint: Text,
+        /// The reason of the other resource.
+        because: Box<Reason>,
+    },
+    /// It starts after another resource, which does not run.
+    After {
+        /// The constraint.
+        constraint: Text,
+        /// The other resource.
+        first: ResourceId,
+        /// Whether the other resource must be promoted.
+        promoted: bool,
+    },
+    /// A location constraint with a negative score for this node.
+    Ban {
+        /// The constraint.
+        constraint: Text,
+        /// Its score, negative.
+        score: Score,
+        /// Whether it applies to the promoted role only.
+        promoted: bool,
+        /// Who left it behind; `None`: an administrator.
+        origin: Option<LeftoverKind>,
+        /// Its minimum age; `None`: unknown.
+        age: Option<Duration>,
+    },
+    /// A location constraint with a positive score for another node.
+    Prefers {
+        /// The constraint.
+        constraint: Text,
+        /// The other node.
+        node: NodeName,
+        /// Its score, positive.
+        score: Score,
+        /// Who left it behind; `None`: an administrator.
+        origin: Option<LeftoverKind>,
+    },
+    /// Its stickiness keeps it on its current node.
+    Sticks {
+        /// The current node.
+        node: NodeName,
+        /// Its `resource-stickiness`.
+        stickiness: Text,
+    },
+    /// Its fail count there reached the threshold.
+    Failures {
+        /// The fail count.
+        count: Count,
+        /// The `migration-threshold`; `None`: unknown.
+        threshold: Option<Count>,
+    },
+    /// A node in this state runs no resources.
+    Node(NodeState),
+    /// The node is shutting down.
+    ShuttingDown,
+    /// There is no quorum.
+    NoQuorum,
+    /// All instances of the clone are placed on other nodes.
+    Instances {
+        /// The maximum number (`clone-max`).
+        limit: usize,
+    },
+    /// A blocked change.
+    CannotChange {
+        /// The change.
+        kind: ChangeKind,
+        /// Pacemaker's reason.
+        reason: Option<Text>,
+    },
+    /// Its target role is Unpromoted.
+    NotToPromote,
+    /// The agent gives the instance no promotion score.
+    NoPromotionScore,
+    /// Another instance is promoted.
+    PromotedOn {
+        /// The other node.
+        node: NodeName,
+        /// The promotion score there.
+        score: Option<Score>,
+        /// The promotion score here.
+        here: Option<Score>,
+    },
+    /// A constraint that hatui does not evaluate contains it: a resource set or a ticket.
+    Named {
+        /// The constraint.
+        constraint: Text,
+    },
+    /// Another node has a better or equal score.
+    Better {
+        /// The other node.
+        node: NodeName,
+        /// Its score.
+        score: Option<Score>,
+    },
+    /// No known reason for the scheduler's score.
+    Unexplained(Option<Score>),
+    /// Fencing is enabled, and there is no fence device: nothing starts.
+    NoFenceDevice,
+    /// The result of an operation excludes its node until a cleanup; `not configured` excludes all nodes.
+    HardFailure(Box<Failure>),
+    /// A rule bans it because of a node attribute that an agent sets.
+    Attribute {
+        /// The constraint.
+        constraint: Text,
+        /// The name of the attribute.
+        name: Text,
+        /// Its value on this node; `None`: not set.
+        value: Option<Text>,
+    },
+    /// The health of the node is red.
+    NodeHealth,
+    /// In an opt-in cluster, no constraint allows it on this node.
+    NotEnabled,
+    /// It needs a ticket that is not granted.
+    Ticket {
+        /// The constraint.
+        constraint: Text,
+        /// The ticket.
+        ticket: Text,
+    },
+    /// The node has too little of a utilization attribute left.
+    Capacity {
+        /// The attribute.
+        name: Text,
+        /// What the resource needs.
+        needed: u64,
+        /// What the other resources leave.
+        free: u64,
+    },
+    /// It waits for this node, which was shut down (`shutdown-lock`).
+    Locked(NodeName),
+}
+
+impl Cause {
+    /// Whether it only prefers another node.
+    pub fn is_preference(&self) -> bool {
+        matches!(self, Self::Prefers { .. } | Self::Sticks { .. } | Self::Better { .. })
+    }
+
+    /// Its sort order, most important first.
+    pub(super) fn rank(&self) -> u8 {
+        match self {
+            Self::StopAll | Self::NoFenceDevice => 0,
+            Self::Stopped | Self::NotToPromote => 1,
+            Self::Unmanaged | Self::Blocked | Self::Locked(_) | Self::NodeHealth => 2,
+            // What keeps the resource itself away, before what only follows from other resources.
+            Self::Ban { score: Score::MinusInfinity, .. } | Self::NotEnabled => 3,
+            Self::HardFailure(_) | Self::Attribute { .. } | Self::Failures { .. } | Self::Ticket { .. } => 4,
+            Self::With { .. } | Self::Apart { .. } | Self::Follower { .. } => 5,
+            Self::After { .. } => 6,
+            Self::Ban { .. } | Self::Prefers { .. } => 7,
+            Self::Sticks { .. } => 8,
+            Self::Node(_) | Self::ShuttingDown => 9,
+            Self::NoQuorum => 10,
+            Self::Instances { .. } | Self::Capacity { .. } | Self::NoPromotionScore | Self::PromotedOn { .. } => 11,
+            Self::CannotChange { .. } | Self::Named { .. } | Self::Better { .. } | Self::Unexplained(_) => 12,
+        }
+    }
+}
+
+pub(super) fn reason(resource: &ResourceId, cause: Cause) -> Reason {
+    Reason { resource: resource.clone(), cause }
+}

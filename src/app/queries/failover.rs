@@ -1,0 +1,302 @@
+//! Checks the next failover by itself: asks the fencer of each node, and simulates the loss of each node.
+//!
+//! A round starts when the cluster is idle and has changed since the last one. Votes, copies and fence devices can change
+//! without that: then the answers are derived again from the same simulations.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::action::whatif::{self, AnswerReason};
+use crate::action::{Situation, native};
+use crate::app::context::AppContext;
+use crate::app::runs::CommandResult;
+use crate::app::{App, Effect, NodeJob};
+use crate::model::{
+    CibVersion, Configuration, Failovers, FencePair, NodeName, NodeState, PacemakerStatus, PreviewOutput, Text,
+    placements_of,
+};
+use crate::observe::{is_denied, read_fence_devices};
+use crate::wire::{RunId, Stamp};
+
+/// How long the CIB must be unchanged before a further round.
+const QUIET: Duration = Duration::from_secs(2);
+
+/// The pause after a round, as a multiple of its duration.
+const PAUSE_FACTOR: u32 = 10;
+
+/// When a round is repeated without a change: rules can depend on the time, and devices on what they list.
+const REPEAT: Duration = Duration::from_mins(15);
+
+/// The same after a round that failed, or that found no device for a node.
+const RETRY: Duration = Duration::from_mins(1);
+
+/// The timeout of `stonith_admin --list`, which may log in to a device.
+const LIST_TIMEOUT: Duration = Duration::from_secs(20);
+
+const NOT_PERMITTED: &str = "no permission to read the whole configuration: see hatui sudoers --preview";
+
+/// What a session checks by itself.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum CheckScope {
+    /// Nothing.
+    #[default]
+    Nothing,
+    /// The configuration, and the devices that each fencer lists.
+    Fencing,
+    /// These, and the loss of each node.
+    Failover,
+}
+
+/// The state of the check.
+#[derive(Debug, Default)]
+pub(super) struct FailoverCheck {
+    pub(super) scope: CheckScope,
+    running: Option<CheckRound>,
+    /// The last complete round, and when it ended.
+    last: Option<(CheckRound, Stamp)>,
+    /// The version of the CIB, and since when it is that.
+    cib: Option<(CibVersion, Stamp)>,
+    /// What was refused once is not asked again: each attempt adds a line to a log of the node.
+    denied: DeniedQueries,
+    /// The inputs of the present answers besides the simulations; `None`: they must be derived again.
+    derived_from: Option<LiveInputs>,
+}
+
+#[derive(Debug, Default)]
+struct DeniedQueries {
+    lists: bool,
+    simulations: bool,
+}
+
+/// What the simulations depend on.
+#[derive(Debug, PartialEq, Eq)]
+struct RoundBasis {
+    cib: Option<CibVersion>,
+    /// The arguments of the preview program for the loss of each node.
+    losses: BTreeMap<NodeName, Vec<String>>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+struct LiveInputs {
+    reasons: Vec<AnswerReason>,
+    configuration: Option<Arc<Configuration>>,
+}
+
+/// The queries for one state of the cluster. A node gets one of each kind at a time.
+#[derive(Debug)]
+struct CheckRound {
+    basis: RoundBasis,
+    began: Stamp,
+    /// The latest status in which nodes and resources are as they were simulated.
+    status: Arc<PacemakerStatus>,
+    waiting_lists: Vec<FencePair>,
+    running_lists: BTreeMap<RunId, FencePair>,
+    waiting_losses: Vec<NodeName>,
+    running_loss: Option<(RunId, NodeName)>,
+    simulations: BTreeMap<NodeName, PreviewOutput>,
+}
+
+impl RoundBasis {
+    fn of(context: &AppContext) -> Self {
+        let situation = context.situation();
+        let with_arguments = |node: NodeName| {
+            let arguments = whatif::loss_arguments(situation, &node);
+            (node, arguments)
+        };
+        Self { cib: context.cib(), losses: whatif::members(situation).into_iter().map(with_arguments).collect() }
+    }
+
+    /// Whether the same devices would be listed.
+    fn has_same_fencers(&self, other: &Self) -> bool {
+        let epoch = |basis: &Self| basis.cib.map(|version| (version.admin_epoch, version.epoch));
+        epoch(self) == epoch(other) && self.losses.keys().eq(other.losses.keys())
+    }
+}
+
+impl CheckRound {
+    fn start_queries(&mut self, context: &mut AppContext) {
+        for pair in core::mem::take(&mut self.waiting_lists) {
+            if self.running_lists.values().any(|running| running.user == pair.user) {
+                self.waiting_lists.push(pair);
+            } else if let Some(key) = context.situation().key_of(&pair.user) {
+                let job = NodeJob::Ask(native::fence_devices(&pair.target));
+                self.running_lists.insert(context.run_query(key, job, LIST_TIMEOUT), pair);
+            } else {
+                context.cluster.readiness_mut().listed.remove(&pair);
+            }
+        }
+        if self.running_loss.is_none()
+            && let Some((key, _)) = whatif::command_node(context.situation())
+            && let Some(node) = self.waiting_losses.pop()
+        {
+            let arguments = self.basis.losses.get(&node).cloned().unwrap_or_default();
+            self.running_loss = Some((context.run_preview(key, arguments), node));
+        }
+    }
+
+    fn is_complete(&self) -> bool {
+        self.waiting_lists.is_empty()
+            && self.running_lists.is_empty()
+            && self.waiting_losses.is_empty()
+            && self.running_loss.is_none()
+    }
+
+    /// Whether nodes and resources are still as they were simulated.
+    fn applies_to(&mut self, status: &Arc<PacemakerStatus>) -> bool {
+        let states = |status: &PacemakerStatus| -> Vec<(NodeName, NodeState)> {
+            status.members.iter().map(|member| (member.name.clone(), member.state())).collect()
+        };
+        let applies = Arc::ptr_eq(&self.status, status)
+            || (states(&self.status) == states(status)
+                && placements_of(&self.status.resources) == placements_of(&status.resources));
+        if applies {
+            self.status = Arc::clone(status);
+        }
+        applies
+    }
+}
+
+impl FailoverCheck {
+    /// Starts what is due, and updates the answers. Returns whether they changed.
+    pub(super) fn poll(&mut self, context: &mut AppContext) -> bool {
+        if self.scope == CheckScope::Nothing {
+            return false;
+        }
+        if self.cib.map(|(version, _)| version) != context.cib() {
+            self.cib = context.cib().map(|version| (version, context.now));
+        }
+        let situation = context.situation();
+        if !situation.is_cluster_idle() || whatif::command_node(situation).is_none() {
+            self.running = None;
+        } else if self.running.is_none() && self.is_due(context) {
+            self.running = self.new_round(context);
+        }
+        if let Some(round) = &mut self.running {
+            round.start_queries(context);
+        }
+        if let Some(round) = self.running.take_if(|round| round.is_complete()) {
+            (self.last, self.derived_from) = (Some((round, context.now)), None);
+        }
+        let Some(failovers) = self.new_answers(context) else { return false };
+        let old = core::mem::replace(&mut context.cluster.readiness_mut().failovers, failovers);
+        old != context.cluster.readiness().failovers
+    }
+
+    fn is_due(&self, context: &AppContext) -> bool {
+        let Some((round, ended)) = &self.last else { return true };
+        let age = context.now.since(*ended);
+        let is_quiet = self.cib.is_none_or(|(_, since)| context.now.since(since) >= QUIET);
+        if !is_quiet || age < ended.since(round.began) * PAUSE_FACTOR {
+            return false;
+        }
+        let has_failed = round.simulations.values().any(|output| output.failed.is_some());
+        let is_in_doubt = has_failed || round.basis.losses.keys().any(|node| is_unfenceable(context, node));
+        age >= if is_in_doubt { RETRY } else { REPEAT } || round.basis != RoundBasis::of(context)
+    }
+
+    fn new_round(&self, context: &AppContext) -> Option<CheckRound> {
+        let basis = RoundBasis::of(context);
+        let are_lists_current = self.last.as_ref().is_some_and(|(round, ended)| {
+            round.basis.has_same_fencers(&basis) && context.now.since(*ended) < REPEAT
+        });
+        let nodes = || basis.losses.keys();
+        // A fencer that has just started lists nothing yet.
+        let targets = nodes().filter(|target| !self.denied.lists && (!are_lists_current || is_unfenceable(context, target)));
+        let pairs = targets.flat_map(|target| {
+            nodes().filter(move |user| *user != target).map(|user| FencePair { user: user.clone(), target: target.clone() })
+        });
+        let simulates = self.scope == CheckScope::Failover && !self.denied.simulations;
+        let (waiting_lists, waiting_losses) = (pairs.collect(), nodes().rev().filter(|_| simulates).cloned().collect());
+        Some(CheckRound {
+            began: context.now,
+            status: context.cluster.state().status.clone()?,
+            waiting_lists,
+            running_lists: BTreeMap::new(),
+            waiting_losses,
+            running_loss: None,
+            simulations: BTreeMap::new(),
+            basis,
+        })
+    }
+
+    /// The answers; `None`: they are as before.
+    fn new_answers(&mut self, context: &AppContext) -> Option<Failovers> {
+        if self.scope != CheckScope::Failover {
+            return None;
+        }
+        if self.denied.simulations {
+            return Some(Failovers::Unchecked(Text::new(NOT_PERMITTED)));
+        }
+        let (situation, status) = (context.situation(), context.cluster.state().status.as_ref());
+        let round = self.last.as_mut().map(|(round, _)| round).filter(|_| situation.is_fresh());
+        let Some(round) = round.zip(status).and_then(|(round, status)| round.applies_to(status).then_some(round)) else {
+            self.derived_from = None;
+            return Some(Failovers::Pending);
+        };
+        let inputs = LiveInputs {
+            reasons: round.simulations.keys().flat_map(|node| whatif::live_reasons(situation, node)).collect(),
+            configuration: context.cluster.readiness().configuration.clone(),
+        };
+        if self.derived_from.as_ref() == Some(&inputs) {
+            return None;
+        }
+        self.derived_from = Some(inputs);
+        Some(derive(situation, &round.simulations))
+    }
+
+    /// Handles the end of a command. Returns whether it belonged to the check.
+    pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
+        let Some(round) = &mut self.running else { return false };
+        if let Some(pair) = round.running_lists.remove(&run) {
+            let listed = &mut context.cluster.readiness_mut().listed;
+            if ended.exit.success() {
+                listed.insert(pair, read_fence_devices(&ended.stdout));
+            } else {
+                listed.remove(&pair);
+                self.denied.lists |= is_denied(&ended.stderr);
+            }
+            round.waiting_lists.retain(|_| !self.denied.lists);
+            return true;
+        }
+        let Some((_, node)) = round.running_loss.take_if(|(running, _)| *running == run) else { return false };
+        let output = ended.preview_output();
+        self.denied.simulations |= output.failed.as_ref().is_some_and(|why| is_denied(why.as_bytes()));
+        round.waiting_losses.retain(|_| !self.denied.simulations);
+        round.simulations.insert(node, output);
+        true
+    }
+}
+
+fn is_unfenceable(context: &AppContext, node: &NodeName) -> bool {
+    context.cluster.fenceability(node, &[]).device_obstacle().is_some()
+}
+
+fn derive(situation: Situation<'_>, simulations: &BTreeMap<NodeName, PreviewOutput>) -> Failovers {
+    let of_members = simulations.iter().map(|(node, output)| (node.clone(), whatif::takeovers(situation, node, output)));
+    Failovers::Checked(of_members.chain(whatif::remote_takeovers(situation)).collect())
+}
+
+impl App {
+    /// Lets the session check this by itself from now on.
+    #[doc(hidden)]
+    pub fn check(&mut self, scope: CheckScope) -> Vec<Effect> {
+        self.queries.failover.scope = scope;
+        self.refresh();
+        self.take_effects()
+    }
+
+    /// The same for a session that has not begun.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn checking(mut self, scope: CheckScope) -> Self {
+        self.queries.failover.scope = scope;
+        self
+    }
+
+    /// Whether a query of the check runs.
+    pub(crate) fn is_checking(&self) -> bool {
+        self.queries.failover.running.is_some() || self.queries.fencing.is_reading()
+    }
+}

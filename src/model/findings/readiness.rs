@@ -1,0 +1,70 @@
+//! The next failover: nodes that cannot be fenced, and services without a node to go to.
+
+use std::collections::BTreeMap;
+
+use super::context::{RuleContext, list};
+use super::{RuleResult, Severity, raise, unknown, warning};
+use crate::model::{FailoverObstacle, NodeName, ObstacleKind, ResourceId};
+
+/// Nodes that run, and that no other node could fence.
+pub(super) fn unfenceable(context: &RuleContext<'_>) -> Vec<RuleResult> {
+    let mut results = Vec::new();
+    for node in context.full_members().filter(|member| member.state().is_up()).map(|member| &member.name) {
+        let Some(obstacle) = context.cluster.fenceability(node, &[]).device_obstacle() else { continue };
+        let has_services = context.status().is_some_and(|status| !status.services_only_on(node).is_empty());
+        let state = if has_services { format!("no failover from {node}") } else { format!("{node} cannot be fenced") };
+        let finding = warning("unfenceable", node, format!("{state}: {}", obstacle.description(node)))
+            .meaning("If this node is lost, the cluster waits for its fencing, and its resources stay down")
+            .help(obstacle.fix(node));
+        results.push(raise(finding));
+    }
+    results
+}
+
+/// Services that would stay down after the loss of a node: one finding for each node.
+pub(super) fn no_failover(context: &RuleContext<'_>) -> Vec<RuleResult> {
+    let failovers = &context.cluster.readiness().failovers;
+    let mut blocked: BTreeMap<&NodeName, Vec<(&ResourceId, &FailoverObstacle)>> = BTreeMap::new();
+    for (node, service, takeover) in failovers.answers() {
+        if let Some(obstacle) = takeover.obstacle().filter(|obstacle| !has_own_finding(context, obstacle)) {
+            blocked.entry(node).or_default().push((service, obstacle));
+        }
+    }
+    let mut results: Vec<_> = blocked.iter().filter_map(|(node, services)| node_finding(node, services)).collect();
+    results.extend(failovers.missing().map(|why| unknown("no-failover", "cluster", why)));
+    results
+}
+
+/// Whether the cause is reported already, by the findings of the previous refresh.
+fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bool {
+    let rules: &[&str] = match obstacle.kind {
+        ObstacleKind::Fencing => &["unfenceable", "no-fence-device", "two-without-fencing"],
+        ObstacleKind::Quorum => &["quorum-fragile", "no-quorum"],
+        ObstacleKind::Handler => &["failover-hangs"],
+        ObstacleKind::Copies => &["drbd-"],
+        ObstacleKind::Nodes => &["node-offline", "node-standby", "node-maintenance", "node-pending", "node-shutdown"],
+        ObstacleKind::Placement => &[],
+    };
+    let mut findings = context.cluster.findings().iter().filter(|finding| finding.severity > Severity::Info);
+    findings.any(|finding| rules.iter().any(|rule| finding.key.rule.starts_with(rule)))
+}
+
+fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -> Option<RuleResult> {
+    let services: Vec<_> = blocked.iter().map(|(service, _)| *service).collect();
+    let mut obstacles: Vec<&FailoverObstacle> = Vec::new();
+    for (_, obstacle) in blocked {
+        if !obstacles.contains(obstacle) {
+            obstacles.push(obstacle);
+        }
+    }
+    let (first, others) = obstacles.split_first()?;
+    let title = format!("no failover for {}: {}", list(&services), first.description);
+    let others: Vec<_> = others.iter().map(|obstacle| obstacle.description.as_str()).collect();
+    let more = if others.is_empty() { String::new() } else { format!(". Further causes: {}", list(&others)) };
+    let fixes = obstacles.iter().filter_map(|obstacle| obstacle.fix.as_ref()).take(3).map(ToString::to_string);
+    let finding = warning("no-failover", node, title)
+        .meaning(format!("The loss of {node} is not recovered{more}"))
+        .steps(fixes)
+        .help(format!("all causes: press W, or: hatui what-if node-down {node}"));
+    Some(raise(finding))
+}

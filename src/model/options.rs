@@ -1,0 +1,34 @@
+//! The cluster options, under their old and new names.
+
+use super::{Cluster, ClusterOption, Text, is_nonzero};
+
+/// The options that Pacemaker 3.0.2 renamed: old name, new name.
+const RENAMED: [(&str, &str); 3] = [
+    ("stonith-enabled", "fencing-enabled"),
+    ("stonith-timeout", "fencing-timeout"),
+    ("stonith-watchdog-timeout", "fencing-watchdog-timeout"),
+];
+
+/// The names of the option with this old name, in the order in which Pacemaker looks for them.
+pub(crate) fn option_names(name: &str) -> impl Iterator<Item = &str> {
+    let renamed = RENAMED.into_iter().find(|(old, _)| *old == name);
+    renamed.map(|(_, new)| new).into_iter().chain([name])
+}
+
+/// The value of the option with this old name.
+pub(super) fn option_in<'a>(options: &'a [ClusterOption], name: &str) -> Option<&'a Text> {
+    option_names(name).find_map(|name| options.iter().find(|(own, _)| *own == name)).map(|(_, value)| value)
+}
+
+impl Cluster {
+    /// The value of a cluster option in the CIB, by its old name; `None`: it is not set, or the options are unknown.
+    pub(crate) fn option(&self, name: &str) -> Option<&Text> {
+        let options = self.source().into_iter().chain(self.views().values()).find_map(|view| view.options.as_ref())?;
+        option_in(&options.value, name)
+    }
+
+    /// Whether a lost node counts as reset by its watchdog after a time: diskless SBD.
+    pub(crate) fn has_watchdog_fencing(&self) -> bool {
+        self.option("stonith-watchdog-timeout").is_some_and(|value| is_nonzero(value))
+    }
+}

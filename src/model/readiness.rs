@@ -1,0 +1,137 @@
+//! Whether the next failover will work: what hatui has asked the nodes, and the answer for each service.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use serde::Serialize;
+
+use super::{FenceSetup, Item, NodeName, PlacementRules, ResourceId, Text};
+
+/// The results of the queries about the next failover.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Readiness {
+    /// `None`: not read, or not permitted.
+    pub(crate) configuration: Option<Arc<Configuration>>,
+    /// The devices that the fencer of one node lists for another node.
+    pub(crate) listed: BTreeMap<FencePair, BTreeSet<ResourceId>>,
+    /// The devices and nodes for which hatui's last check has failed.
+    pub(crate) failed_checks: BTreeSet<(ResourceId, NodeName)>,
+    pub(crate) failovers: Failovers,
+}
+
+/// What only the whole CIB contains.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct Configuration {
+    pub(crate) fencing: FenceSetup,
+    pub(crate) rules: PlacementRules,
+}
+
+/// A node that would fence another one.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct FencePair {
+    pub(crate) user: NodeName,
+    pub(crate) target: NodeName,
+}
+
+/// What becomes of the services if a node is lost, by their top-level resources. Those that keep running are left out.
+pub(crate) type Takeovers = BTreeMap<ResourceId, Takeover>;
+
+/// The answers for all nodes.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) enum Failovers {
+    /// This session does not check them.
+    #[default]
+    NotWanted,
+    /// No answers for the present state yet: the check runs, or waits until the cluster is idle.
+    Pending,
+    /// No answers, with the reason.
+    Unchecked(Text),
+    Checked(BTreeMap<NodeName, Takeovers>),
+}
+
+/// The answer for one service and one lost node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Takeover {
+    /// It is recovered on these nodes.
+    On(BTreeSet<NodeName>),
+    /// It stays down, because the configuration allows it no other node.
+    Confined,
+    Impossible(FailoverObstacle),
+    /// Unknown, with what is missing.
+    NotChecked(Text),
+}
+
+/// Why a service would stay down.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct FailoverObstacle {
+    pub(crate) kind: ObstacleKind,
+    pub(crate) description: Text,
+    pub(crate) fix: Option<Text>,
+}
+
+/// The part of the cluster that prevents a failover.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum ObstacleKind {
+    /// The lost node cannot be fenced.
+    Fencing,
+    /// The remaining nodes have no quorum.
+    Quorum,
+    /// No DRBD copy can be promoted.
+    Copies,
+    /// The fence-peer handler of DRBD hangs.
+    Handler,
+    /// No other node is online.
+    Nodes,
+    /// The scheduler allows no other node.
+    Placement,
+}
+
+impl Takeover {
+    /// The value in JSON.
+    pub(crate) fn word(&self) -> &'static str {
+        match self {
+            Self::On(_) => "yes",
+            Self::Confined => "confined",
+            Self::Impossible(_) => "no",
+            Self::NotChecked(_) => "not-checked",
+        }
+    }
+
+    pub(crate) fn obstacle(&self) -> Option<&FailoverObstacle> {
+        if let Self::Impossible(obstacle) = self { Some(obstacle) } else { None }
+    }
+}
+
+impl Failovers {
+    /// Each answer, with the lost node and the service.
+    pub(crate) fn answers(&self) -> impl Iterator<Item = (&NodeName, &ResourceId, &Takeover)> {
+        let by_node = if let Self::Checked(by_node) = self { Some(by_node) } else { None };
+        let nodes = by_node.into_iter().flatten();
+        nodes.flat_map(|(node, takeovers)| takeovers.iter().map(move |(service, takeover)| (node, service, takeover)))
+    }
+
+    /// The answer for a service if the one node on which it runs is lost.
+    pub(crate) fn of_service(&self, service: &Item) -> Option<&Takeover> {
+        let Self::Checked(by_node) = self else { return None };
+        by_node.get(service.only_node()?)?.get(service.id())
+    }
+
+    /// Why some answers are missing for longer than a moment.
+    pub(crate) fn missing(&self) -> Option<&Text> {
+        if let Self::Unchecked(why) = self {
+            return Some(why);
+        }
+        self.answers().find_map(|(.., takeover)| if let Takeover::NotChecked(why) = takeover { Some(why) } else { None })
+    }
+}
+
+impl Readiness {
+    pub(crate) fn fence_setup(&self) -> Option<&FenceSetup> {
+        self.configuration.as_deref().map(|configuration| &configuration.fencing)
+    }
+
+    pub(crate) fn rules(&self) -> Option<&PlacementRules> {
+        self.configuration.as_deref().map(|configuration| &configuration.rules)
+    }
+}

@@ -1,0 +1,129 @@
+//! The check of the next failover on the simulated cluster: header, findings, pane, what-if and board give one answer.
+
+use std::time::Duration;
+
+use crate::support::key_session::Session;
+use crate::support::paint;
+use hatui::action::whatif::Outlook;
+use hatui::app::{App, CheckScope, Key, QueryKind};
+use hatui::model::Verdict;
+use hatui::ui::{Appearance, Symbols, Theme};
+use hatui::wire::Argv;
+use serde_json::Value;
+
+/// A session that checks the failover, with its first answers.
+pub(crate) async fn checked(scenario: &str) -> Session {
+    let mut session = Session::start(scenario).await;
+    for effect in session.app.check(CheckScope::Failover) {
+        session.perform(effect);
+    }
+    wait(&mut session, "the answers", |app| status(app)["failover"].is_array() && !app.headline().contains("not checked")).await;
+    session
+}
+
+pub(crate) fn status(app: &App) -> Value {
+    serde_json::from_str(&hatui::report::json(app.live(), None, true, app.now())).unwrap()
+}
+
+async fn wait(session: &mut Session, what: &str, wanted: impl Fn(&App) -> bool) {
+    session.until(what, Duration::from_mins(2), wanted).await;
+}
+
+fn has_finding(app: &App, rule: &str) -> bool {
+    app.live().findings().iter().any(|finding| finding.key.rule == rule)
+}
+
+fn screen(session: &mut Session, columns: u16, rows: u16) -> String {
+    let appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
+    paint::screen_text(&paint::painted(&mut session.app, appearance, columns, rows))
+}
+
+/// The answer for `web`.
+fn answer(app: &App) -> Value {
+    let status = status(app);
+    let mut answers = status["failover"].as_array().into_iter().flatten();
+    answers.find(|answer| answer["service"] == "web").cloned().unwrap_or_default()
+}
+
+/// Runs a command on the first node, as an administrator would.
+fn run(session: &mut Session, program: &str, arguments: &[&str]) {
+    session.run_on_first_node(Argv::new(program).args(arguments.iter().copied()));
+}
+
+#[tokio::test(start_paused = true)]
+async fn healthy_cluster_shows_where_each_service_goes() {
+    let mut session = checked("two-nodes").await;
+    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    assert_eq!((&answer(&session.app)["node"], &answer(&session.app)["to"][0]), (&"ha-node-1".into(), &"ha-node-2".into()));
+    for (columns, rows) in [(80, 24), (140, 40)] {
+        let screen = screen(&mut session, columns, rows);
+        assert!(screen.contains("failover to ha-node-2") || screen.contains("→ ha-node-2"), "{screen}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn quiet_cluster_is_not_asked_again() {
+    let mut session = checked("three-nodes").await;
+    let (commands, start) = (session.app.commands().count(), session.app.now());
+    session.until("ten minutes", Duration::from_mins(11), |app| app.now().since(start) > Duration::from_mins(10)).await;
+    assert_eq!(session.app.commands().count(), commands);
+}
+
+#[tokio::test(start_paused = true)]
+async fn nothing_is_simulated_while_a_node_is_unclean() {
+    let mut session = checked("two-nodes").await;
+    session.demo.inject('1').unwrap();
+    session.demo.inject('k').unwrap();
+    wait(&mut session, "the lost node", |app| has_finding(app, "node-unclean")).await;
+    let (commands, start) = (session.app.commands().count(), session.app.now());
+    wait(&mut session, "a minute", |app| app.now().since(start) > Duration::from_mins(1)).await;
+    let new = session.app.commands().count() - commands;
+    let mut lines = session.app.commands().take(new).map(|(_, line)| &line.words);
+    assert!(lines.all(|line| !line.contains("--node-fail")) && status(&session.app)["failover"].is_null());
+}
+
+#[tokio::test(start_paused = true)]
+async fn failed_check_of_a_device_changes_every_answer() {
+    let mut session = checked("two-nodes").await;
+    session.demo.inject('1').unwrap();
+    session.press(&[Key::Char('B'), Key::Char('r')]);
+    wait(&mut session, "the finding", |app| has_finding(app, "unfenceable")).await;
+    assert_eq!(session.app.live().verdict(), Verdict::Degraded);
+    assert!(screen(&mut session, 120, 40).contains("its resources stay down"));
+    wait(&mut session, "the answer", |app| answer(app)["obstacle"] == "fencing").await;
+    session.press(&[Key::Esc, Key::Char('W')]);
+    wait(&mut session, "the matrix", |app| app.queries().is_over(QueryKind::Matrix)).await;
+    let rows = session.app.queries().of(QueryKind::Matrix).unwrap().matrix.rows();
+    let outlooks: Vec<_> = rows.iter().take(2).map(|row| row.answer.as_ref().unwrap().outlook).collect();
+    assert_eq!(outlooks, [Outlook::Down, Outlook::Fine]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn service_without_another_node_is_a_finding_until_its_fix_has_run() {
+    let mut session = checked("two-nodes").await;
+    run(&mut session, "crm_resource", &["--ban", "-r", "web", "-N", "ha-node-2"]);
+    wait(&mut session, "the finding", |app| has_finding(app, "no-failover")).await;
+    assert!(screen(&mut session, 120, 40).contains("no failover"));
+    let answer = answer(&session.app);
+    assert_eq!(answer["cause"], "ha-node-2: web is banned there");
+    assert!(answer["fix"].as_str().unwrap().contains("cli-ban-web-on-ha-node-2"));
+    let ban = r#"<rsc_location id="cli-ban-web-on-ha-node-2"/>"#;
+    run(&mut session, "cibadmin", &["--delete", "--scope", "constraints", "--xml-text", ban]);
+    wait(&mut session, "a healthy cluster", |app| app.live().verdict() == Verdict::Healthy && self::answer(app)["answer"] == "yes").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn confined_service_is_no_finding() {
+    let mut session = checked("two-nodes").await;
+    let ban = r#"<rsc_location id="licence" rsc="web" node="ha-node-2" score="-INFINITY"/>"#;
+    run(&mut session, "cibadmin", &["--create", "--scope", "constraints", "--xml-text", ban]);
+    wait(&mut session, "the answer", |app| answer(app)["answer"] == "confined").await;
+    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+}
+
+#[tokio::test(start_paused = true)]
+async fn disconnected_copy_prevents_the_failover_of_its_service() {
+    let mut session = checked("two-nodes").await;
+    session.demo.inject('d').unwrap();
+    wait(&mut session, "the answer", |app| answer(app)["answer"] == "no").await;
+}
