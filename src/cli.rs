@@ -128,6 +128,9 @@ pub struct Options {
     /// Disable mouse support.
     #[arg(long, global = true, help_heading = "Display")]
     pub no_mouse: bool,
+    /// Start on the stage: the cluster as a picture, for an audience.
+    #[arg(long, global = true, help_heading = "Display")]
+    pub stage: bool,
 }
 
 /// A colour theme.

@@ -37,6 +37,7 @@ impl App {
             Some(Overlay::Rolling { .. }) => self.press_rolling(key),
             Some(Overlay::Raw { .. }) => self.press_raw(key),
             Some(Overlay::Copies { .. }) => self.press_copies(key),
+            Some(Overlay::Stage) => Self::moves_hidden_selection(key),
             _ => false,
         };
         // Hidden rows are not changed.
@@ -115,6 +116,7 @@ impl App {
             Command::Action if self.actions.current().is_some() => screen.open(Overlay::Action { scroll: 0 }),
             Command::Action => self.context.notify("no action running"),
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
+            Command::Stage => self.toggle_stage(),
             Command::Matrix => self.open_matrix(),
             Command::Fencing => self.open_fencing(),
             Command::Reboots => self.open_reboots(),
@@ -139,7 +141,11 @@ impl App {
         if self.live().state().status.is_none() {
             return self.context.notify("no cluster status yet");
         }
-        if self.hides_target() {
+        let is_on_stage = self.context.screen.overlays.last() == Some(&Overlay::Stage);
+        if is_on_stage && command == Command::Failover && self.targets().is_empty() {
+            return self.context.notify("no running service to move");
+        }
+        if self.hides_target() || (is_on_stage && command != Command::Failover) {
             return self.context.notify("close this page first (Esc)");
         }
         if self.context.paused.take().is_some() {

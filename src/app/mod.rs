@@ -22,6 +22,7 @@ mod queries;
 mod rolling;
 mod runs;
 mod screen;
+mod stage;
 mod subject;
 
 pub use actions::{Actions, Audit, CurrentAction, DurationRecord, Offer, Stage, StatusLine};
@@ -35,6 +36,7 @@ pub use palette::{Completion, MAX_COMPLETIONS, completions};
 pub use queries::CheckScope;
 pub use queries::{CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
 pub use screen::{KeyTarget, MIN_SIZE, Overlay, Screen};
+pub(crate) use stage::{PlacedService, Presence, Recovery, RecoveryState};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
 
 pub use crate::model::units;

@@ -224,6 +224,8 @@ pub enum Overlay {
         /// The error.
         words: String,
     },
+    /// The stage: the cluster as a picture.
+    Stage,
 }
 
 impl Overlay {

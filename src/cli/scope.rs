@@ -13,11 +13,11 @@ struct Scope {
 }
 
 /// The options of the full screen.
-const SCREEN: &[&str] = &["theme", "no_mouse"];
+const SCREEN: &[&str] = &["theme", "no_mouse", "stage"];
 
 /// The options of commands that connect to a cluster or draw a screen.
 const CLUSTER_AND_SCREEN: &[&str] =
-    &["node", "cluster", "sudo", "read_only", "config", "ssh_config", "theme", "ascii", "no_mouse"];
+    &["node", "cluster", "sudo", "read_only", "config", "ssh_config", "theme", "ascii", "no_mouse", "stage"];
 
 const SCOPES: &[Scope] = &[
     Scope { command: "demo", unused: &["node", "cluster", "sudo", "ssh_config"], refused: &[] },
@@ -35,7 +35,7 @@ const SCOPES: &[Scope] = &[
     Scope { command: "provision apply", unused: SCREEN, refused: &[] },
     Scope { command: "provision test", unused: SCREEN, refused: &[] },
     Scope { command: "provision destroy", unused: SCREEN, refused: &[] },
-    Scope { command: "connect", unused: &["sudo", "theme", "no_mouse"], refused: &[] },
+    Scope { command: "connect", unused: &["sudo", "theme", "no_mouse", "stage"], refused: &[] },
     Scope { command: "sudoers", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "completions", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "man", unused: CLUSTER_AND_SCREEN, refused: &[] },

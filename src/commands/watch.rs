@@ -46,7 +46,7 @@ pub(super) fn session(context: &Context, target: SelectedCluster) -> Result<Sess
     let options = &context.options;
     let appearance = context.appearance(&config, app.utc_offset_s());
     let mouse = !options.no_mouse && config.mouse.unwrap_or(true);
-    let app = app.checking(CheckScope::Failover);
+    let app = app.checking(CheckScope::Failover).on_stage(options.stage);
     Ok(Session { app, crew: pool, seen: receiver, demo, look: appearance, clock, mouse, state })
 }
 

@@ -68,7 +68,7 @@ fn rank(entry: &CommandEntry) -> usize {
         (HelpGroup::Program, _) => 0,
         (_, Command::Open | Command::Compare) => 1,
         (HelpGroup::Act, _) => 2,
-        (_, Command::Filter | Command::Zoom) => 3,
+        (_, Command::Stage | Command::Filter | Command::Zoom) => 3,
         _ => 4,
     }
 }
@@ -173,7 +173,8 @@ fn action_line(status: &StatusLine, scene: &Scene<'_>) -> Line {
         .and(Tone::Dim, "  (press a)")
 }
 
-fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
+/// Draws the pause, the action whose page is closed, and the filter.
+pub(super) fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let filter = &scene.app.screen().filter;
     let mut rest = area;
     if let Some(since) = scene.app.paused_since() {

@@ -7,7 +7,7 @@ use super::scene::Scene;
 use super::symbols;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, fit, put, put_line, width};
-use crate::app::{Branch, ClusterKind, Line, Tone, clock, labels};
+use crate::app::{Branch, ClusterKind, Line, RecoveryState, Tone, clock, labels};
 use crate::model::{Dc, Equality, Feed, FenceStatus, Freshness, NodeConnection, Primitive, Severity, verdict_word};
 
 /// The widest name of a DRBD resource.
@@ -84,6 +84,7 @@ fn facts(scene: &Scene<'_>, room: usize) -> Line {
         (version(scene), 5),
         (fencing(scene), 1),
         (monitoring(scene), 3),
+        (last_downtime(scene), 3),
     ];
     for gap in [3, 2] {
         for most in (0..=5).rev() {
@@ -140,6 +141,14 @@ fn copies(scene: &Scene<'_>) -> Line {
     let others = if others > 0 { format!(" (+{others} more)") } else { String::new() };
     let text = labels::divergence(replica, scene.now).unwrap_or_default();
     Line::of(Tone::Dim, format!("{}: ", fit(&replica.name, MAX_NAME_WIDTH))).and(Tone::Warn, format!("{text}{others}"))
+}
+
+/// The downtime of the last outage, once it is over.
+fn last_downtime(scene: &Scene<'_>) -> Line {
+    match scene.app.recovery().map(|recovery| recovery.state) {
+        Some(RecoveryState::Recovered(downtime)) => Line::of(Tone::Dim, "last downtime ").and(Tone::Plain, format!("{downtime} (T)")),
+        _ => Line::default(),
+    }
 }
 
 fn dc(scene: &Scene<'_>) -> Line {

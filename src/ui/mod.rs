@@ -10,6 +10,7 @@ mod layout;
 mod overlays;
 mod panes;
 mod scene;
+mod stage;
 mod symbols;
 mod theme;
 mod widgets;

@@ -1,7 +1,7 @@
 //! The input for drawing: the app, the cluster and the time that are shown.
 
 use super::theme::{ScreenPart, Theme};
-use super::{Appearance, symbols};
+use super::{Appearance, Symbols, symbols};
 use crate::app::clock::moment;
 use crate::app::{App, Tone, units};
 use crate::model::{Cluster, ClusterState, Feed, Freshness, NodeName, NodeState};
@@ -17,6 +17,7 @@ pub(super) struct Scene<'a> {
     /// The time that is shown.
     pub(super) now: Stamp,
     pub(super) theme: Theme,
+    pub(super) symbols: Symbols,
     /// How far local time is ahead of UTC, in seconds.
     pub(super) utc_offset_s: i32,
 }
@@ -36,6 +37,7 @@ impl<'a> Scene<'a> {
             state: cluster.state(),
             now: app.shown_at(),
             theme: appearance.theme,
+            symbols: appearance.symbols,
             utc_offset_s: appearance.clock,
         }
     }

@@ -61,6 +61,9 @@ pub(super) const FULL: &str = "▓";
 /// The remaining part of a bar.
 pub(super) const EMPTY: &str = "░";
 
+/// A part of a large digit; [`FULL`] replaces it in ASCII.
+pub(super) const BLOCK: &str = "█";
+
 /// The frame of a pane.
 pub(super) const FRAME: border::Set<'static> = border::ROUNDED;
 /// The frame of the focused pane.

@@ -30,6 +30,7 @@ mod report;
 mod screens;
 mod session;
 mod split_brain;
+mod stage;
 mod steps;
 mod support;
 mod times;

@@ -29,6 +29,10 @@ impl Actions {
                 (Danger::Statement, Key::Tab | Key::BackTab) => current.stated = !current.stated,
                 (_, Key::Enter) if plan.confirmation.is_given(current.typed.text(), current.stated) => {
                     self.confirm(context);
+                    // An action that was started on the stage runs there.
+                    if let [.., Overlay::Stage, Overlay::Action { .. }] = context.screen.overlays.as_slice() {
+                        context.screen.overlays.pop();
+                    }
                 }
                 (Danger::Statement, Key::Enter) if !current.stated => {
                     context.notify("type the name and confirm the statement (Tab)");
@@ -50,6 +54,10 @@ impl Actions {
                 Key::Esc | Key::Char('q') => {
                     context.screen.overlays.pop();
                     context.notify("action still running (press a)");
+                }
+                Key::Char('S') => {
+                    context.screen.overlays.pop();
+                    context.screen.open(Overlay::Stage);
                 }
                 Key::Char('x') => self.advance(context, Execution::cancel),
                 _ => return false,

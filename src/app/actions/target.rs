@@ -10,6 +10,7 @@ impl App {
         match self.screen().overlays.last() {
             None => self.marked_or_selected(),
             Some(Overlay::Details { subject, .. }) => vec![subject.clone()],
+            Some(Overlay::Stage) => self.movable_services(),
             Some(_) => self.matrix_targets(),
         }
     }

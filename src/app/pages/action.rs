@@ -120,7 +120,7 @@ fn running(
     let Some(leftovers) = &progress.cancel_leaves else { return COPY };
     page.heading("If you cancel now (x):");
     page.note(leftovers);
-    &[("x", "cancel"), ("Y", "copy")]
+    &[("x", "cancel"), ("S", "stage"), ("Y", "copy")]
 }
 
 /// How to undo an ended action now: not by an action that would be refused.

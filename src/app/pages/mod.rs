@@ -162,7 +162,7 @@ impl<'a> PageContext<'a> {
     }
 }
 
-/// The page of an overlay, in lines of at most `width` columns; `None`: it is a menu or an input line.
+/// The page of an overlay, in lines of at most `width` columns; `None`: it is a menu, an input line or the stage.
 pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
     let filter = app.screen().page_filter.as_str();
     let context = PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter };
@@ -192,6 +192,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
         Overlay::Rolling { .. } => Some(rolling::page(app, width)),
         Overlay::Choose { .. }
         | Overlay::Faults
+        | Overlay::Stage
         | Overlay::Palette { .. }
         | Overlay::FilterInput { .. }
         | Overlay::Failure { .. } => None,

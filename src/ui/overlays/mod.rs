@@ -41,6 +41,10 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
         cursor = match overlay {
             Overlay::FilterInput { line } => filter::draw(buffer, place, line, scene),
             Overlay::Palette { line, chosen, .. } => palette::draw(buffer, place, line, *chosen, scene),
+            Overlay::Stage => {
+                keys = Some(super::stage::draw(buffer, place, scene));
+                None
+            }
             other => {
                 if let Some((title, lines)) = boxes::small_content(other, boxes::inside(place), scene) {
                     let inner = boxes::draw(buffer, place, (&title, &Line::default()), scene);
@@ -72,7 +76,7 @@ pub(super) fn area(overlay: &Overlay, regions: &Regions, scene: &Scene<'_>) -> R
 }
 
 /// Keys, with their labels.
-type KeyLabels = Vec<(&'static str, &'static str)>;
+pub(super) type KeyLabels = Vec<(&'static str, &'static str)>;
 
 /// The keys of an overlay; `None`: it uses the footer itself, or returns its keys when drawn.
 fn keys_of(overlay: &Overlay) -> Option<KeyLabels> {

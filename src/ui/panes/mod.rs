@@ -9,6 +9,9 @@ mod replication;
 mod resources;
 pub(super) mod summary;
 
+pub(super) use nodes::state as node_label;
+pub(super) use replication::head as replica_line;
+
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 

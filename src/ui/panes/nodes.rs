@@ -63,7 +63,7 @@ pub(super) fn line(name: &NodeName, columns: &NodeColumns, scene: &Scene<'_>) ->
 }
 
 /// The state in the cluster status: tone, text and sign.
-fn state(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String, &'static str) {
+pub(in crate::ui) fn state(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String, &'static str) {
     let (tone, sign) = match row.state {
         NodeState::Online => (Tone::Good, symbols::GOOD),
         state if state.is_unclean() => (Tone::Bad, symbols::BAD),

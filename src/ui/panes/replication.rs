@@ -58,7 +58,7 @@ pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize
 }
 
 /// The line of a DRBD resource: name, size, copies that are UpToDate, suspended I/O.
-fn head(replica: &ReplicaSet) -> Line {
+pub(in crate::ui) fn head(replica: &ReplicaSet) -> Line {
     let mut line = Line::of(Tone::Title, replica.name.as_str());
     let known: Option<u64> = replica.volumes.iter().map(|volume| volume.size_kib).sum();
     if let Some(kib) = known.filter(|_| !replica.volumes.is_empty()) {

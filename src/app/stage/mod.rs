@@ -1,0 +1,128 @@
+//! What the stage shows: the services on each node, and the last outage.
+
+mod recovery;
+
+pub(crate) use recovery::{Recovery, RecoveryState};
+
+use super::{App, Command, Key, Overlay, ResourcePath, Subject, navigate};
+use crate::model::{Freshness, Item, NodeName, Primitive, ResourceId, Role, Takeover};
+
+/// A service on one node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct PlacedService<'a> {
+    pub(crate) id: &'a ResourceId,
+    pub(crate) presence: Presence,
+}
+
+/// The state of a service on one node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Presence {
+    Running,
+    Starting,
+    Stopping,
+    /// Only some members of a group run.
+    Partly {
+        running: usize,
+        members: usize,
+    },
+    Failed,
+    /// It ran there when the node was lost, or when the last status came.
+    Unknown,
+    /// It runs elsewhere, and would fail over to this node.
+    Next,
+}
+
+/// Whether a resource serves users. Fence devices and measurements do not, and DRBD is shown by its copies.
+fn is_service(item: &Item) -> bool {
+    item.primitives().any(|part| !part.is_fence_device() && !part.is_drbd() && !part.measures_its_node())
+}
+
+/// The state of a service by its parts on a node; `None`: it has none there.
+fn presence(service: &Item, node: &NodeName) -> Option<Presence> {
+    let is_promotable = matches!(service, Item::Clone(set) if set.promotable);
+    let serves = |part: &&Primitive| !is_promotable || matches!(part.role, Role::Promoted | Role::Promoting | Role::Demoting);
+    let parts: Vec<&Primitive> = service.primitives().filter(|part| part.on.contains(node)).filter(serves).collect();
+    let is_changing = |roles: [Role; 2]| {
+        let has_role = |part: &Primitive, role: &Role| part.role == *role || part.pending.as_deref() == Some(role.word());
+        parts.iter().any(|part| roles.iter().any(|role| has_role(part, role)))
+    };
+    let members = if let Item::Group(group) = service { group.members.len() } else { 0 };
+    Some(if parts.is_empty() {
+        return None;
+    } else if parts.iter().any(|part| part.has_failed()) {
+        Presence::Failed
+    } else if is_changing([Role::Stopping, Role::Demoting]) {
+        Presence::Stopping
+    } else if is_changing([Role::Starting, Role::Promoting]) {
+        Presence::Starting
+    } else if parts.len() < members {
+        Presence::Partly { running: parts.len(), members }
+    } else {
+        Presence::Running
+    })
+}
+
+impl App {
+    /// Opens the stage at the start.
+    #[must_use]
+    pub(crate) fn on_stage(mut self, is_wanted: bool) -> Self {
+        if is_wanted {
+            self.toggle_stage();
+        }
+        self
+    }
+
+    pub(super) fn toggle_stage(&mut self) {
+        let screen = &mut self.context.screen;
+        if screen.overlays.pop_if(|overlay| *overlay == Overlay::Stage).is_none() {
+            screen.open(Overlay::Stage);
+        }
+    }
+
+    /// Whether a key would move the selection of a pane that the stage hides.
+    pub(super) fn moves_hidden_selection(key: Key) -> bool {
+        Command::of_key(key).is_some_and(|command| navigate::delta(command, 1).is_some())
+    }
+
+    /// The services of the cluster, in the order of the configuration.
+    pub(crate) fn services(&self) -> impl Iterator<Item = &Item> {
+        self.cluster().state().status.iter().flat_map(|status| &status.resources).filter(|item| is_service(item))
+    }
+
+    /// The services that run on one node, as targets of a failover.
+    pub(super) fn movable_services(&self) -> Vec<Subject> {
+        let resources = self.cluster().state().status.iter().flat_map(|status| &status.resources);
+        let movable = resources.enumerate().filter(|(_, item)| is_service(item) && item.only_node().is_some());
+        movable.map(|(at, item)| Subject::Resource(ResourcePath { place: vec![at], id: item.id().clone() })).collect()
+    }
+
+    /// Whether a node is lost, also before the cluster status shows it.
+    pub(crate) fn is_lost(&self, node: &NodeName) -> bool {
+        let mut findings = self.cluster().findings().iter();
+        self.cluster().state().node(node).is_some_and(|row| row.state.is_unclean())
+            || findings.any(|finding| finding.key.rule == "node-unreachable" && finding.key.subject == node.as_str())
+    }
+
+    /// The services on a node, then those that would fail over to it.
+    pub(crate) fn services_on(&self, node: &NodeName) -> Vec<PlacedService<'_>> {
+        let cluster = self.cluster();
+        let is_fresh = cluster.state().source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late);
+        let is_known = is_fresh && !self.is_lost(node);
+        let is_next = |service: &Item| {
+            let takeover = cluster.readiness().failovers.of_service(service);
+            is_known && matches!(takeover, Some(Takeover::On(nodes)) if nodes.contains(node))
+        };
+        let placed = self.services().filter_map(|service| {
+            let presence = match presence(service, node) {
+                Some(_) if !is_known => Presence::Unknown,
+                Some(presence) => presence,
+                None if is_next(service) => Presence::Next,
+                None => return None,
+            };
+            Some(PlacedService { id: service.id(), presence })
+        });
+        let mut placed: Vec<PlacedService<'_>> = placed.collect();
+        placed.sort_by_key(|service| service.presence == Presence::Next);
+        placed
+    }
+}

@@ -1,0 +1,103 @@
+//! The last outage as the stage shows it: its downtime so far, and its phases.
+
+use super::is_service;
+use crate::action::{Downtime, OutagePhase, OutageTimeline, ServiceOutage, TimeRange};
+use crate::app::App;
+use crate::model::{Item, ResourceId, Text};
+use crate::wire::Stamp;
+
+/// An outage at the time that is shown.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Recovery<'a> {
+    /// The first event, or the title of the action.
+    pub(crate) title: &'a Text,
+    pub(crate) began: Stamp,
+    pub(crate) state: RecoveryState,
+    /// The interrupted services; while some are down, only these.
+    pub(crate) services: Vec<&'a ResourceId>,
+    pub(crate) phases: Vec<PhaseTick>,
+}
+
+/// How far a recovery is, with the longest downtime of a service.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RecoveryState {
+    /// A node without services was lost.
+    Uninterrupted,
+    Down(Downtime),
+    Recovered(Downtime),
+}
+
+/// A phase that has happened, or that must still happen.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct PhaseTick {
+    pub(crate) word: &'static str,
+    pub(crate) is_done: bool,
+}
+
+/// While the display is paused, the stopwatch goes on: what happened after `now` does not count.
+fn is_down(service: &ServiceOutage, now: Stamp) -> bool {
+    service.back.is_none_or(|back| back.latest > now)
+}
+
+fn downtime(service: &ServiceOutage, now: Stamp) -> Downtime {
+    if is_down(service, now) { service.before + Downtime::of(service.from, TimeRange::at(now)) } else { service.span(now) }
+}
+
+fn is_open(outage: &OutageTimeline, now: Stamp) -> bool {
+    outage.ended.is_none_or(|ended| ended > now)
+}
+
+fn has_happened(outage: &OutageTimeline, phase: OutagePhase, now: Stamp) -> bool {
+    outage.marks.iter().any(|mark| mark.phase == phase && mark.at <= now)
+}
+
+fn is_promotable(item: &Item) -> bool {
+    matches!(item, Item::Clone(set) if set.promotable)
+}
+
+impl App {
+    /// The last outage that interrupted a service, or the present loss of a node; `None`: there was none.
+    pub(crate) fn recovery(&self) -> Option<Recovery<'_>> {
+        let (stopwatch, now) = (self.actions().stopwatch(), self.shown_at());
+        let is_shown = |outage: &&OutageTimeline| {
+            let is_present_loss = is_open(outage, now) && has_happened(outage, OutagePhase::Lost, now);
+            is_present_loss || outage.down.values().any(|service| service.from.latest <= now)
+        };
+        let outage = stopwatch.over().iter().chain(stopwatch.running()).rfind(is_shown)?;
+        let down = self.interrupted(outage, |service| is_down(service, now));
+        let state = match outage.down.values().map(|service| downtime(service, now)).max_by_key(|down| down.most()) {
+            None => RecoveryState::Uninterrupted,
+            Some(downtime) if outage.down.values().any(|service| is_down(service, now)) => RecoveryState::Down(downtime),
+            Some(downtime) => RecoveryState::Recovered(downtime),
+        };
+        let phases = self.phases(outage, &down, now);
+        let mut named = if down.is_empty() { self.interrupted(outage, |_| true) } else { down };
+        // A DRBD disk is named only if nothing else is affected.
+        if named.iter().any(|item| is_service(item)) {
+            named.retain(|item| is_service(item));
+        }
+        let services = named.into_iter().map(Item::id).collect();
+        Some(Recovery { title: &outage.title, began: outage.began, state, services, phases })
+    }
+
+    /// The top-level resources with a part in the outage that matches.
+    fn interrupted(&self, outage: &OutageTimeline, matches: impl Fn(&ServiceOutage) -> bool) -> Vec<&Item> {
+        let resources = self.cluster().state().status.iter().flat_map(|status| &status.resources);
+        resources.filter(|item| item.primitives().any(|part| outage.down.get(&part.id).is_some_and(&matches))).collect()
+    }
+
+    /// The phases that have happened, and those that the resources which are `down` still wait for.
+    fn phases(&self, outage: &OutageTimeline, down: &[&Item], now: Stamp) -> Vec<PhaseTick> {
+        let is_awaited = |phase: OutagePhase| match phase {
+            OutagePhase::Fenced => self.cluster().state().nodes.iter().any(|row| row.state.is_unclean()) && is_open(outage, now),
+            OutagePhase::Promoted => down.iter().any(|item| is_promotable(item)),
+            OutagePhase::Started => down.iter().any(|item| !is_promotable(item)),
+            _ => false,
+        };
+        // What was on a lost node is not stopped; other resources are, and would only confuse.
+        let beginning = if has_happened(outage, OutagePhase::Lost, now) { OutagePhase::Lost } else { OutagePhase::Stopped };
+        let order = [OutagePhase::Failed, beginning, OutagePhase::Fenced, OutagePhase::Promoted, OutagePhase::Started];
+        let shown = order.into_iter().filter(|phase| is_awaited(*phase) || has_happened(outage, *phase, now));
+        shown.map(|phase| PhaseTick { word: phase.word(), is_done: !is_awaited(phase) }).collect()
+    }
+}

@@ -1,0 +1,111 @@
+//! The DRBD resources: a box for each copy, arrows in the direction of the data, and a line with the state of the replication.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Margin, Rect};
+
+use super::{Lane, at_most, put_centred, put_centred_lines};
+use crate::app::{Line, Tone, labels, units};
+use crate::model::{DrbdConnection, NodeName, ReplicaSet, Resync};
+use crate::ui::panes::replica_line;
+use crate::ui::scene::Scene;
+use crate::ui::symbols;
+use crate::ui::widgets::chart::bar;
+use crate::ui::widgets::frame::frame;
+
+/// The frame, the role and the disk state.
+const BOX_HEIGHT: u16 = 4;
+const MAX_LINES: u16 = 3;
+const BAR_WIDTH: usize = 20;
+
+pub(super) fn height(as_boxes: bool, scene: &Scene<'_>) -> u16 {
+    let resources = scene.state.replicas.len();
+    if as_boxes { at_most(resources, u16::from(u8::MAX)) * (BOX_HEIGHT + 1) } else { at_most(resources, MAX_LINES) }
+}
+
+/// Without lanes there are no boxes, and the resources with a problem come first.
+pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[Lane<'_>], scene: &Scene<'_>) {
+    let mut replicas: Vec<&ReplicaSet> = scene.state.replicas.iter().collect();
+    if lanes.is_empty() {
+        replicas.sort_by_key(|replica| replica.is_in_sync());
+        let lines: Vec<Line> = replicas.iter().map(|replica| summary(replica, area, scene)).collect();
+        return put_centred_lines(buffer, area, &lines, scene);
+    }
+    for (replica, y) in replicas.into_iter().zip((area.y..).step_by(usize::from(BOX_HEIGHT + 1))) {
+        let boxes = Rect { y, height: BOX_HEIGHT, ..area }.intersection(area);
+        let holders: Vec<&Lane<'_>> = lanes.iter().filter(|lane| replica.copies_on(&lane.node.name).next().is_some()).collect();
+        for lane in &holders {
+            draw_copy(buffer, lane.within(boxes), replica, &lane.node.name, scene);
+        }
+        for (left, right) in holders.iter().zip(holders.iter().skip(1)) {
+            let x = left.x + left.width;
+            let gap = Rect { x, width: right.x - x, ..boxes }.inner(Margin::new(0, 1));
+            let lines = connection(replica, [&left.node.name, &right.node.name], usize::from(gap.width), scene);
+            put_centred_lines(buffer, gap, &lines, scene);
+        }
+        let below = Rect { y: y + BOX_HEIGHT, height: 1, ..area }.intersection(area);
+        put_centred(buffer, below, &summary(replica, area, scene), scene);
+    }
+}
+
+fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeName, scene: &Scene<'_>) {
+    let is_current = !scene.app.is_lost(node);
+    // Of several volumes, the first that is not UpToDate.
+    let copy = replica.copies_on(node).min_by_key(|copy| copy.is_good());
+    let (mut disk_tone, disk) = labels::state(copy.and_then(|copy| copy.disk.as_ref()).filter(|_| is_current), labels::disk_tone, |disk| disk.word());
+    if copy.is_some_and(|copy| copy.client) {
+        disk_tone = Tone::Dim;
+    } else if disk_tone == Tone::Good && replica.may_be_old(node) {
+        disk_tone = Tone::Warn;
+    }
+    let role = replica.roles.get(node).filter(|_| is_current);
+    let (role_tone, role) = labels::state(role, labels::drbd_role_tone, |role| role.word());
+    let is_primary = is_current && replica.is_primary(node);
+    let border = if is_primary { (symbols::FOCUS, scene.tone(Tone::Accent)) } else { (symbols::FRAME, scene.tone(Tone::Dim)) };
+    frame(buffer, (area, true), border, (&Line::of(Tone::Title, format!(" {} ", replica.name)), &Line::default()), scene);
+    let lines = if role.eq_ignore_ascii_case(&disk) { vec![Line::of(disk_tone, disk)] } else { vec![Line::of(role_tone, role), Line::of(disk_tone, disk)] };
+    put_centred_lines(buffer, area.inner(Margin::new(1, 1)), &lines, scene);
+}
+
+/// The arrow between two copies in `room` columns, and its label if that fits.
+fn connection(replica: &ReplicaSet, [left, right]: [&NodeName; 2], room: usize, scene: &Scene<'_>) -> Vec<Line> {
+    let tie = replica.ends(left).find(|end| end.peer == right).map(|end| end.tie);
+    let is_lost = scene.app.is_lost(left) || scene.app.is_lost(right);
+    let is_connected = tie.is_some_and(DrbdConnection::is_connected) && !is_lost;
+    let resync = replica.resyncs().find(|resync| resync.is_of(left) && resync.is_of(right)).filter(|_| is_connected);
+    let state = tie.and_then(DrbdConnection::state).filter(|_| is_connected || !is_lost);
+    let (tone, word) = match resync {
+        Some(_) => (Tone::Accent, "resync".to_owned()),
+        None => labels::state(state, labels::connection_tone, |state| state.word()),
+    };
+    let sends = |node: &NodeName| resync.map_or_else(|| replica.is_primary(node), |resync| resync.source == *node);
+    let (stroke, length) = (symbols::FOCUS.horizontal_top, if room > 4 { room - 2 } else { room });
+    let arrow = if is_connected {
+        let (start, end) = (if sends(right) { "<" } else { stroke }, if sends(left) { ">" } else { stroke });
+        format!("{start}{}{end}", stroke.repeat(length.saturating_sub(2)))
+    } else {
+        let half = symbols::PAUSED.horizontal_top.repeat(length.saturating_sub(1) / 2);
+        format!("{half}{}{half}", if tie.is_some() { symbols::BAD } else { symbols::UNKNOWN })
+    };
+    let label = (word.len() <= length && state.is_some()).then(|| Line::of(tone, word));
+    [Line::of(if is_lost { Tone::Bad } else { tone }, arrow)].into_iter().chain(label).collect()
+}
+
+/// A running resync; else the line of the resource in the overview.
+fn summary(replica: &ReplicaSet, area: Rect, scene: &Scene<'_>) -> Line {
+    let Some(resync) = replica.resyncs().next() else { return replica_line(replica) };
+    let start = Line::of(Tone::Title, replica.name.as_str()).and(Tone::Plain, format!("  resync to {}  ", resync.target));
+    let end = progress(resync, scene);
+    let room = usize::from(area.width).saturating_sub(start.columns() + end.columns()).min(BAR_WIDTH);
+    let (full, empty) = bar(resync.done.unwrap_or_default(), if resync.done.is_some() { room } else { 0 });
+    start.and(Tone::Accent, full).and(Tone::Dim, empty).joined(end)
+}
+
+fn progress(resync: &Resync, scene: &Scene<'_>) -> Line {
+    let line = Line::of(Tone::Accent, format!(" {}", resync.done.map_or_else(|| "progress unknown".to_owned(), units::percent)));
+    match resync.eta_s {
+        _ if resync.is_paused() => line.and(Tone::Warn, ", paused"),
+        _ if resync.stalled(scene.now).is_some() => line.and(Tone::Warn, ", stalled"),
+        Some(eta) => line.and(Tone::Plain, format!(", {} left", units::format_seconds(eta))),
+        None => line,
+    }
+}

@@ -1,0 +1,145 @@
+//! The stage: the cluster as a picture for an audience.
+//!
+//! From top to bottom: the nodes with their services, the Corosync links, the DRBD copies, the last outage. Each part keeps
+//! its place during a failover. Nodes that do not fit into one row become tiles, and links and copies become lines of text.
+
+mod copies;
+mod digits;
+mod links;
+mod nodes;
+mod outage;
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Constraint, Flex, Layout, Margin, Rect};
+
+use super::footer;
+use super::overlays::KeyLabels;
+use super::scene::Scene;
+use super::widgets::line::{columns, put_line};
+use crate::app::{Command, Line};
+use crate::model::NodeRow;
+
+/// The narrowest box of a node: `Inconsistent` fits into it.
+const MIN_BOX_WIDTH: u16 = 14;
+const MAX_BOX_WIDTH: u16 = 44;
+const MIN_GAP: u16 = 2;
+/// The widest gap between two boxes: it has room for an arrow and its label.
+const MAX_GAP: u16 = 20;
+/// The frame, the state and two services.
+const MIN_BOX_HEIGHT: u16 = 5;
+const MAX_BOX_HEIGHT: u16 = 12;
+
+/// The columns of a node; everything of this node is drawn in them.
+#[derive(Debug, Clone, Copy)]
+struct Lane<'a> {
+    node: &'a NodeRow,
+    x: u16,
+    width: u16,
+}
+
+impl Lane<'_> {
+    fn within(self, rows: Rect) -> Rect {
+        Rect { x: self.x, width: self.width, ..rows }
+    }
+
+    fn centre(self) -> u16 {
+        self.x + self.width / 2
+    }
+}
+
+/// The number of boxes that fit side by side.
+fn boxes_per_row(area: Rect) -> usize {
+    usize::from((area.width + MIN_GAP) / (MIN_BOX_WIDTH + MIN_GAP)).max(1)
+}
+
+/// The lanes of nodes in a row that has `places` places, centred.
+fn lanes<'a>(nodes: &[&'a NodeRow], places: usize, area: Rect) -> Vec<Lane<'a>> {
+    let count = u16::try_from(places).unwrap_or(u16::MAX).max(1);
+    let gaps = count - 1;
+    let spare = area.width.saturating_sub(count.saturating_mul(MIN_BOX_WIDTH));
+    let gap = (spare / (2 * gaps + 1)).clamp(MIN_GAP, MAX_GAP);
+    let width = (area.width.saturating_sub(gap * gaps) / count).min(MAX_BOX_WIDTH);
+    let left = area.x + area.width.saturating_sub(width * count + gap * gaps) / 2;
+    (0..count).zip(nodes).map(|(at, node)| Lane { node, x: left + at * (width + gap), width }).collect()
+}
+
+/// The rows of each part, and whether the larger forms fit.
+struct Heights {
+    nodes: u16,
+    links: u16,
+    copies: u16,
+    outage: u16,
+    copies_are_boxes: bool,
+}
+
+impl Heights {
+    /// Boxes for copies are given up first, then the large counter.
+    fn fitting(room: u16, is_one_row: bool, scene: &Scene<'_>) -> Self {
+        let links = links::height(scene);
+        let with = |copies_are_boxes: bool, outage: u16| {
+            let copies = copies::height(copies_are_boxes, scene);
+            let rest = room.saturating_sub(links + copies + outage);
+            let nodes = if is_one_row { rest.min(MAX_BOX_HEIGHT) } else { rest };
+            Self { nodes, links, copies, outage, copies_are_boxes }
+        };
+        [with(is_one_row, outage::LARGE), with(false, outage::LARGE)]
+            .into_iter()
+            .find(|heights| heights.nodes >= MIN_BOX_HEIGHT)
+            .unwrap_or_else(|| with(false, outage::SMALL))
+    }
+}
+
+/// Draws the stage; returns its keys.
+pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLabels {
+    let [picture, status] = Layout::vertical([Constraint::Fill(1), Constraint::Length(1)]).areas(area);
+    let picture = picture.inner(Margin::new(1, 0));
+    let all: Vec<&NodeRow> = scene.state.nodes.iter().collect();
+    let is_one_row = all.len() <= boxes_per_row(picture);
+    let heights = Heights::fitting(picture.height, is_one_row, scene);
+    let parts = [heights.nodes, heights.links, heights.copies, heights.outage].map(Constraint::Length);
+    let [for_nodes, for_links, for_copies, for_outage] = Layout::vertical(parts).flex(Flex::Center).areas(picture);
+    let row = if is_one_row { lanes(&all, all.len(), picture) } else { Vec::new() };
+    if is_one_row {
+        for lane in &row {
+            nodes::draw(buffer, lane.within(for_nodes), lane.node, scene);
+        }
+    } else {
+        nodes::draw_tiles(buffer, for_nodes, all, scene);
+    }
+    links::draw(buffer, for_links, &row, scene);
+    copies::draw(buffer, for_copies, if heights.copies_are_boxes { &row } else { &[] }, scene);
+    outage::draw(buffer, for_outage, scene);
+    footer::draw_status(buffer, status, scene);
+    keys(scene)
+}
+
+fn keys(scene: &Scene<'_>) -> KeyLabels {
+    let app = scene.app;
+    let all = [
+        ("f", "failover", !app.offers(Command::Failover).is_empty()),
+        ("!", "break", app.is_simulated()),
+        ("a", "action and its commands", app.actions().current().is_some()),
+        ("T", "times", app.recovery().is_some()),
+        ("P", "pause", true),
+        ("Esc", "back", true),
+    ];
+    all.into_iter().filter(|(.., applies)| *applies).map(|(key, label, _)| (key, label)).collect()
+}
+
+/// Writes a line into the middle of the first row of `area`.
+fn put_centred(buffer: &mut Buffer, area: Rect, line: &Line, scene: &Scene<'_>) {
+    let indent = area.width.saturating_sub(columns(line)) / 2;
+    put_line(buffer, Rect { x: area.x + indent, width: area.width - indent, ..area }, line, scene);
+}
+
+/// Writes lines below each other, each in the middle of its row.
+fn put_centred_lines(buffer: &mut Buffer, area: Rect, lines: &[Line], scene: &Scene<'_>) {
+    for (row, line) in area.rows().zip(lines) {
+        put_centred(buffer, row, line, scene);
+    }
+}
+
+/// A count of rows, of which there are at most `most`.
+fn at_most(count: usize, most: u16) -> u16 {
+    u16::try_from(count).unwrap_or(most).min(most)
+}

@@ -1,0 +1,93 @@
+//! The last outage: a large counter with its phases. Before the first one: where each service would go.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
+
+use super::{digits, put_centred, put_centred_lines};
+use crate::app::{Line, Recovery, RecoveryState, Tone, units};
+use crate::model::{Item, Takeover};
+use crate::ui::scene::Scene;
+use crate::ui::symbols::{self, Symbols};
+use crate::ui::widgets::line::{put, put_lines, width};
+
+/// An empty row, the counter, an empty row, the phases.
+pub(super) const LARGE: u16 = 8;
+/// The result, and the phases.
+pub(super) const SMALL: u16 = 2;
+
+/// The columns for the text beside the counter, if the screen has them.
+const TEXT_WIDTH: usize = 28;
+const GAP: usize = 4;
+
+pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
+    let is_large = area.height >= LARGE;
+    let margin = if is_large { 1 } else { 0 };
+    let main = Rect { y: area.y + margin, height: area.height.saturating_sub(2 * margin + 1), ..area };
+    let Some(recovery) = scene.app.recovery() else {
+        let lines: Vec<Line> = scene.app.services().filter_map(|service| outlook(service, scene)).collect();
+        return put_centred_lines(buffer, Rect { y: main.y + margin, height: area.height - 2 * margin, ..area }, &lines, scene);
+    };
+    let cause = Line::of(Tone::Plain, format!("{} at {}", recovery.title, scene.event_time(recovery.began)));
+    let services = units::list(&recovery.services);
+    let (tone, result, downtime) = match recovery.state {
+        RecoveryState::Uninterrupted => (Tone::Good, "no service interrupted".to_owned(), None),
+        RecoveryState::Down(downtime) => (Tone::Bad, format!("{services} down {downtime}"), Some(downtime)),
+        RecoveryState::Recovered(downtime) => (Tone::Good, format!("{services} recovered in {downtime}"), Some(downtime)),
+    };
+    let text = [Line::of(tone, result), Line::default(), cause];
+    match downtime.filter(|_| is_large) {
+        Some(downtime) => draw_counter(buffer, main, (tone, &downtime.to_string()), &text, scene),
+        None => put_centred_lines(buffer, main, &text, scene),
+    }
+    put_centred(buffer, area.rows().next_back().unwrap_or_default(), &phases(&recovery), scene);
+}
+
+/// Draws a downtime such as `7.2 s` in large digits, with text beside it.
+fn draw_counter(buffer: &mut Buffer, area: Rect, (tone, downtime): (Tone, &str), text: &[Line], scene: &Scene<'_>) {
+    let (number, unit) = downtime.split_once(' ').unwrap_or((downtime, ""));
+    let ink = if scene.symbols == Symbols::Ascii { symbols::FULL } else { symbols::BLOCK };
+    let room = usize::from(area.width);
+    let width_of = |rows: &[String]| rows.first().map_or(0, |row| width(row));
+    let wide = digits::rows(number, ink, 2);
+    let rows = if width_of(&wide) + GAP + TEXT_WIDTH <= room { wide } else { digits::rows(number, ink, 1) };
+    let text_width = text.iter().map(Line::columns).max().unwrap_or(0).max(TEXT_WIDTH);
+    let indent = room.saturating_sub(width_of(&rows) + GAP + text_width) / 2;
+    let from = |columns: usize| {
+        let columns = u16::try_from(columns).unwrap_or(area.width).min(area.width);
+        Rect { x: area.x + columns, width: area.width - columns, ..area }
+    };
+    for (at, (place, row)) in from(indent).rows().zip(&rows).enumerate() {
+        let unit = if at + 1 == digits::HEIGHT { unit } else { "" };
+        put(buffer, place, &format!("{row} {unit}"), scene.tone(tone));
+    }
+    let beside = from(indent + width_of(&rows) + GAP);
+    put_lines(buffer, Rect { y: beside.y + 1, height: beside.height.saturating_sub(2), ..beside }, text, scene);
+}
+
+fn phases(recovery: &Recovery<'_>) -> Line {
+    let mut line = Line::default();
+    for (at, phase) in recovery.phases.iter().enumerate() {
+        let (tone, sign) = if phase.is_done { (Tone::Good, symbols::GOOD) } else { (Tone::Dim, symbols::INACTIVE) };
+        if at > 0 {
+            line = line.and(tone, format!(" {} ", symbols::FRAME.horizontal_top.repeat(2)));
+        }
+        line = line.and(tone, format!("{sign} ")).and(if phase.is_done { Tone::Title } else { tone }, phase.word);
+    }
+    line
+}
+
+/// What the loss of its node would do to a service; `None`: it runs on several nodes.
+fn outlook(service: &Item, scene: &Scene<'_>) -> Option<Line> {
+    let id = service.id();
+    if service.primitives().all(|part| part.on.is_empty()) {
+        return Some(Line::of(Tone::Warn, format!("{id} is stopped")));
+    }
+    let node = service.only_node()?;
+    let start = Line::of(Tone::Plain, format!("if {node} is lost: "));
+    Some(match scene.cluster.readiness().failovers.of_service(service) {
+        Some(Takeover::On(nodes)) => start.and(Tone::Good, format!("{id} recovers on {}", units::joined(nodes, ", "))),
+        Some(Takeover::Confined) => start.and(Tone::Plain, format!("{id} stays down, as configured")),
+        Some(Takeover::Impossible(obstacle)) => start.and(Tone::Bad, format!("{id} stays down: {}", obstacle.description)),
+        Some(Takeover::NotChecked(_)) | None => Line::of(Tone::Dim, format!("{id}: failover not checked")),
+    })
+}

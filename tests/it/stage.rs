@@ -1,0 +1,126 @@
+//! The stage on the simulated cluster, and in every situation at every size.
+
+use std::time::Duration;
+
+use crate::failover::checked;
+use crate::support::key_session::{Session, stage};
+use crate::support::paint::{golden, painted, screen_text};
+use crate::support::world::World;
+use hatui::app::{App, ClusterKind, Event, Key, Overlay, Stage};
+use hatui::ui::{Appearance, Symbols, Theme};
+
+const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
+const ASCII: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
+
+async fn on_stage(scenario: &str) -> Session {
+    let mut session = checked(scenario).await;
+    session.press(&[Key::Char('S')]);
+    session
+}
+
+fn text(session: &mut Session) -> String {
+    screen_text(&painted(&mut session.app, DARK, 100, 28))
+}
+
+/// Waits until the stage shows a text; returns all screens until then.
+async fn until_shown(session: &mut Session, wanted: &str) -> Vec<String> {
+    let mut screens = vec![text(session)];
+    while !screens.last().unwrap().contains(wanted) {
+        assert!(screens.len() < 600, "never shown: {wanted}\n{}", screens.last().unwrap());
+        let before = session.app.now();
+        session.until("a moment", Duration::from_secs(5), |app| app.now().since(before) >= Duration::from_millis(400)).await;
+        screens.push(text(session));
+    }
+    screens
+}
+
+fn snapshot(session: &mut Session, name: &str) {
+    let (large, plain) = (painted(&mut session.app, DARK, 100, 28), painted(&mut session.app, ASCII, 80, 24));
+    insta::with_settings!({ snapshot_path => "../../snapshots/stage", prepend_module_to_snapshot => false, omit_expression => true }, {
+        insta::assert_snapshot!(format!("{name}-100x28"), golden(&large));
+        insta::assert_snapshot!(format!("{name}-80x24-ascii"), screen_text(&plain));
+    });
+}
+
+#[tokio::test(start_paused = true)]
+async fn power_loss_is_shown_phase_by_phase() {
+    let mut session = on_stage("two-nodes").await;
+    assert!(text(&mut session).contains("if ha-node-1 is lost: web recovers on ha-node-2"));
+    snapshot(&mut session, "healthy");
+    session.demo.inject('k').unwrap();
+    let screens = until_shown(&mut session, "● lost ── ○ fenced ── ○ promoted ── ○ started").await;
+    assert!(screens.last().unwrap().contains("? web unknown"));
+    snapshot(&mut session, "lost");
+    until_shown(&mut session, "● lost ── ● fenced ── ● promoted ── ○ started").await;
+    until_shown(&mut session, "web recovered in").await;
+    let now = session.app.now();
+    let (_, downtime) = session.app.actions().stopwatch().latest().unwrap().longest(now).unwrap();
+    assert!(text(&mut session).contains(&format!("web recovered in {downtime}")));
+    snapshot(&mut session, "recovered");
+    until_shown(&mut session, " left").await;
+    snapshot(&mut session, "resync");
+}
+
+#[tokio::test(start_paused = true)]
+async fn pause_holds_the_counter() {
+    let mut session = on_stage("two-nodes").await;
+    session.demo.inject('k').unwrap();
+    until_shown(&mut session, "web down").await;
+    session.press(&[Key::Char('P')]);
+    let picture = |screen: String| screen.lines().skip(2).take(24).collect::<Vec<_>>().join("\n");
+    let paused = picture(text(&mut session));
+    let is_over = |app: &App| app.actions().stopwatch().latest().is_some_and(|outage| !outage.is_down());
+    session.until("the recovery", Duration::from_mins(2), is_over).await;
+    assert_eq!(picture(text(&mut session)), paused);
+}
+
+#[tokio::test(start_paused = true)]
+async fn failover_from_the_stage_runs_on_the_stage() {
+    let mut session = on_stage("two-nodes").await;
+    session.press(&[Key::Char('f')]);
+    session.confirm("the move").await;
+    assert_eq!(session.app.screen().overlays, [Overlay::Stage]);
+    assert!(text(&mut session).contains("a action and its commands"));
+    let screens = until_shown(&mut session, "web recovered in").await;
+    assert!(screens.iter().any(|screen| screen.contains("web stopping")));
+    assert!(screens.iter().any(|screen| screen.contains("web starting")));
+    session.until("the verdict", Duration::from_mins(2), |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
+    session.press(&[Key::Char('a')]);
+    assert!(matches!(session.app.screen().overlays.last(), Some(Overlay::Action { .. })));
+}
+
+#[tokio::test(start_paused = true)]
+async fn running_action_has_a_key_for_the_stage() {
+    let mut session = checked("two-nodes").await;
+    session.press(&[Key::Char('s')]);
+    session.confirm("the standby").await;
+    assert!(text(&mut session).contains("S stage"));
+    session.press(&[Key::Char('S')]);
+    assert_eq!(session.app.screen().overlays, [Overlay::Stage]);
+    until_shown(&mut session, "recovered in").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn other_keys_reach_no_hidden_row() {
+    let mut session = on_stage("three-nodes").await;
+    snapshot(&mut session, "three-nodes");
+    session.press(&"jGFsmct".chars().map(Key::Char).collect::<Vec<_>>());
+    assert!(session.app.actions().current().is_none() && session.app.screen().selected.is_empty());
+    assert_eq!(session.app.screen().overlays, [Overlay::Stage]);
+    session.press(&[Key::Char('S')]);
+    assert!(session.app.screen().overlays.is_empty());
+}
+
+#[test]
+fn every_situation_shows_its_nodes_at_every_size() {
+    for world in World::all() {
+        let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
+        app.update(Event::Key(Key::Char('S')), world.now);
+        for (columns, rows) in [(60, 16), (80, 24), (250, 70)] {
+            let screen = screen_text(&painted(&mut app, ASCII, columns, rows));
+            let picture: String = screen.lines().skip(2).collect();
+            let mut nodes = app.cluster().state().nodes.iter();
+            assert!(columns < 80 || nodes.all(|node| picture.contains(node.name.as_str())), "{}\n{screen}", world.name);
+        }
+    }
+}
