@@ -40,16 +40,24 @@ Screenshot docs/per-node.png
 Sleep 1500ms
 Escape
 Wait+Screen /q quit/
-Wait+Screen /fenced by ha-node-2/
 
-# The downtime of the service.
+# The recovery on the stage.
+Type "S"
+Wait+Screen /● fenced/
+Wait+Screen /web recovered in \d/
+Sleep 1s
+Screenshot docs/stage.png
+Sleep 2s
+
+# The downtime of each resource.
 Type "T"
-Wait+Screen /promoted/
-Sleep 1700ms
-Screenshot docs/times.png
+Wait+Screen /Y copy/
 Wait+Screen /web-app down \d/
 Sleep 2s
+Screenshot docs/times.png
 Escape
+Wait+Screen /P pause  Esc back/
+Type "S"
 Wait+Screen /q quit/
 Wait+Screen /store +Promoted +ha-node-2/
 Wait+Screen /web-app +Started +ha-node-2/

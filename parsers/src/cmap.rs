@@ -1,4 +1,4 @@
-//! `corosync-cmapctl -m stats` (Corosync ≥ 3.0): the statistics of the knet links.
+//! `corosync-cmapctl`: the statistics of the knet links (`-m stats`, Corosync ≥ 3.0), and the addresses of the node list.
 
 use std::collections::BTreeMap;
 
@@ -25,6 +25,29 @@ pub struct LinkStats {
     pub latency_samples: Option<u32>,
     /// How often the link went down since the start of Corosync.
     pub down_count: Option<u32>,
+}
+
+/// An address of a node in Corosync's node list.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct NodeAddress<'a> {
+    /// The node id.
+    pub id: u32,
+    /// The address or host name of one of its links.
+    pub address: &'a str,
+}
+
+/// Parses the lines of `corosync-cmapctl nodelist.node.`. Other lines, and nodes without an id, are ignored.
+pub fn node_addresses(text: &str) -> Vec<NodeAddress<'_>> {
+    let entries = || {
+        text.lines().filter_map(|line| {
+            let (place, rest) = line.strip_prefix("nodelist.node.")?.split_once('.')?;
+            Some((place, rest.split_once(' ')?.0, rest.split_once(") = ")?.1))
+        })
+    };
+    let ids = entries().filter(|(_, key, _)| *key == "nodeid");
+    let ids: BTreeMap<&str, u32> = ids.filter_map(|(place, _, id)| Some((place, id.parse().ok()?))).collect();
+    let addresses = entries().filter(|(_, key, _)| key.ends_with("_addr"));
+    addresses.filter_map(|(place, _, address)| Some(NodeAddress { id: *ids.get(place)?, address })).collect()
 }
 
 /// Parses the links, ordered by node and number. Fails if there are lines, but none with `key (type) = value`.

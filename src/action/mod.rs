@@ -44,6 +44,7 @@ pub use remark::{Refusal, Remark, RemarkLevel};
 pub use service_snapshot::OutagePhase;
 pub use situation::{RemainingResource, Situation};
 pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
+pub(crate) use syntax::refused_edit;
 pub use syntax::{SyntaxError, completions, nearest, parse};
 pub use verdict::{ActionVerdict, Outcome};
 pub use whatif::interrupted;

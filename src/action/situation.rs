@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{
     Cluster, Count, Dc, DrbdName, Fact, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Item, Location, Member,
-    NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, Relations, ReplicaSet, ResourceId, Resync, Role, Score, Text, View,
-    VolumeCopy, placements_of,
+    NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, Relations, ReplicaSet, ResourceId, Resync, Role, Score,
+    Text, View, VolumeCopy, placements_of,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -247,7 +247,8 @@ impl<'a> Situation<'a> {
 
     /// Whether the status is current, and shows no election, no fencing and no running operation.
     pub(crate) fn is_cluster_idle(&self) -> bool {
-        let is_busy = |part: &Primitive| part.role.is_moving() || part.pending.as_ref().is_some_and(|task| task != "Monitoring");
+        let is_busy =
+            |part: &Primitive| part.role.is_moving() || part.pending.as_ref().is_some_and(|task| task != "Monitoring");
         self.is_fresh()
             && self.status().is_some_and(|status| status.dc.name().is_some() && !status.primitives().any(is_busy))
             && self.unclean().is_empty()

@@ -201,7 +201,7 @@ pub const COMMANDS: &[CommandEntry] = &[
     entry(Command::Rolling, &[Char('R')], "rolling", "rolling maintenance, one node at a time", Act, ""),
     entry(Command::LeftOver, &[Char('U')], "left-over", "undo what an earlier session left over", Act, ""),
     entry(Command::Open, &[Key::Enter], "details", "show details of the selection", Look, "details"),
-    entry(Command::Stage, &[Char('S')], "stage", "show the cluster as a picture, for an audience", Look, "stage"),
+    entry(Command::Stage, &[Char('S')], "stage", "show the cluster as a picture", Look, "stage"),
     entry(Command::Why, &[Char('w')], "why", "show why a resource runs where it does", Look, "why"),
     entry(Command::Logs, &[Char('L')], "logs", "show the last log lines of a node or resource", Look, "logs"),
     entry(Command::PerNode, &[Char('v')], "per-node", "compare what each node reports", Look, "per-node"),

@@ -212,11 +212,24 @@ impl App {
     /// Handles a key on the page of the action.
     fn press_action(&mut self, key: Key) {
         if self.is_copy_key(key) {
-            self.copy();
-        } else if !self.actions.press(key, &mut self.context)
-            && let Some(command) = Command::of_key(key)
-        {
-            self.step(command);
+            return self.copy();
+        }
+        if self.actions.press(key, &mut self.context) {
+            return;
+        }
+        match Command::of_key(key) {
+            Some(Command::Cleanup) => self.clean_up_instead(),
+            Some(command) => self.step(command),
+            None => {}
+        }
+    }
+
+    /// The fix on the page of an action can name the key of the cleanup. The cleanup replaces that action.
+    fn clean_up_instead(&mut self) {
+        let offers = self.cleanups_of_failures();
+        let is_running = self.actions.current().is_some_and(|current| current.stage.is_running());
+        if !is_running && !offers.is_empty() {
+            self.context.screen.open(Overlay::Choose { title: "cleanup".to_owned(), offers, chosen: 0 });
         }
     }
 

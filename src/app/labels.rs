@@ -1,10 +1,12 @@
 //! States of Pacemaker, Corosync and DRBD: a short explanation and a tone for each.
 
+use std::collections::BTreeSet;
+
 use super::clock::{span, time};
 use super::pages::Tone;
 use crate::model::units::format_seconds;
 use crate::model::{
-    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, NodeConnection,
+    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, NodeConnection, NodeName,
     NodeState, ReplicaSet, Replication, Role, Score, Severity, View, VolumeCopy,
 };
 use crate::wire::Stamp;
@@ -162,7 +164,7 @@ pub(crate) fn explain_replication(state: &Replication) -> &'static str {
     }
 }
 
-/// Describes unequal copies of a DRBD resource, with the duration: `copies differ for 12 min`; `None`: they are equal.
+/// Describes unequal copies of a DRBD resource, with the duration: `ha-node-2 behind for 12 min`; `None`: they are equal.
 pub(crate) fn divergence(replica: &ReplicaSet, now: Stamp) -> Option<String> {
     let since = match replica.equality() {
         Equality::Equal => return None,
@@ -174,7 +176,15 @@ pub(crate) fn divergence(replica: &ReplicaSet, now: Stamp) -> Option<String> {
         .volumes
         .iter()
         .any(|volume| volume.out_of_sync_kib.is_some_and(|kib| kib > 0) || volume.copies.iter().any(old));
-    Some(format!("{}{since}", if differ { "copies differ" } else { "not replicated" }))
+    let copies = || replica.volumes.iter().flat_map(|volume| &volume.copies).filter(|copy| !copy.client);
+    let behind: BTreeSet<&NodeName> = copies().filter(|copy| !copy.is_good()).map(|copy| &copy.node).collect();
+    let has_source = copies().any(VolumeCopy::is_good) && replica.split().is_none();
+    Some(match behind.first() {
+        _ if !differ => format!("not replicated{since}"),
+        Some(node) if has_source && behind.len() == 1 => format!("{node} behind{since}"),
+        Some(_) if has_source => format!("{} copies behind{since}", behind.len()),
+        _ => format!("copies differ{since}"),
+    })
 }
 
 /// The tone of a link's state.

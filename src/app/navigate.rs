@@ -75,7 +75,7 @@ impl App {
 
     /// The commands that the footer does not show for the current target; their keys still work.
     pub fn not_advertised(&self) -> Vec<Command> {
-        let targets = self.targets();
+        let targets = self.targets_of(Command::Fence);
         let state = self.cluster().state();
         let critical = |name: &NodeName| {
             let mut findings =

@@ -175,6 +175,9 @@ impl App {
             Some(("show", name)) if self.show(name) => return,
             _ => {}
         }
+        if let Some(refusal) = action::refused_edit(input) {
+            return self.context.notify(refusal);
+        }
         let near = ranked(self, input, distance);
         let best = near.first().map_or(0, |(distance, _)| *distance);
         let near = near.into_iter().filter(|(distance, _)| *distance <= best + 1).map(|(_, offer)| offer.words);

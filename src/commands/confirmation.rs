@@ -29,9 +29,12 @@ pub(super) fn confirmation_error(options: &ConfirmArgs, required: &Confirmation)
     if !is_wrong_name && required.is_given(name, stated) {
         return None;
     }
-    let message = if is_wrong_name {
-        format!("the name to confirm is {}, not {name}", required.name)
-    } else if name.is_empty() {
+    // Either name can be the typo: a ready-made option could confirm the wrong node.
+    if is_wrong_name {
+        let message = format!("not started: the action affects {}, but --confirm names {name}", required.name);
+        return Some(UserError::usage(message, "check which one is meant, and correct the other"));
+    }
+    let message = if name.is_empty() {
         format!("confirm it with the name {}", required.name)
     } else {
         format!("confirm the statement \"{}\"", required.statement)
@@ -48,6 +51,16 @@ pub(super) fn confirmation_error(options: &ConfirmArgs, required: &Confirmation)
 mod tests {
     use super::*;
     use crate::model::NodeName;
+
+    #[test]
+    fn mismatch_names_both_and_offers_neither() {
+        let statement = Statement::KnowWhatThisDoes;
+        let required = Confirmation { danger: Danger::Statement, name: "ha-node-1".to_owned(), statement };
+        let options = ConfirmArgs { yes: true, confirm: Some("ha-node-2".to_owned()), ..ConfirmArgs::default() };
+        let error = confirmation_error(&options, &required).unwrap();
+        assert!(error.what.contains("ha-node-1") && error.what.contains("ha-node-2"), "{error}");
+        assert!(!error.hint.contains("ha-node"), "{error}");
+    }
 
     #[test]
     fn name_alone_does_not_confirm_statement() {

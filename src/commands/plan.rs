@@ -122,6 +122,9 @@ async fn act_in_session(
 
 /// The error for arguments that are not an action, with the usage of the command or of the closest one.
 fn invalid_action_error(error: SyntaxError, action: &str) -> UserError {
+    if let (SyntaxError::NoAction, Some(refusal)) = (&error, crate::action::refused_edit(action)) {
+        return UserError::usage(refusal, "run this command with pcs or crm on a node");
+    }
     let (what, usage) = match error {
         SyntaxError::Wrong { what, usage } => (what, Some(usage)),
         SyntaxError::NoAction => (SyntaxError::NoAction.to_string(), nearest(action)),

@@ -43,7 +43,7 @@ async fn print_answers(
     let text = if args.json {
         report::what_if_json(&session.app, Ok(kind))
     } else {
-        report::what_if_text(&session.app, kind, 100, context.is_ascii())
+        report::what_if_text(&session.app, kind, text_width(), context.is_ascii())
     };
     print(&text)?;
     Ok(ExitCode::from(outlook.exit_code()))
@@ -140,4 +140,12 @@ impl ProgressLine {
             self.last_message.clear();
         }
     }
+}
+
+/// The columns of the text: those of the terminal. In a pipe nothing is folded or cut.
+fn text_width() -> usize {
+    const UNLIMITED: usize = 4000;
+    let is_terminal = std::io::IsTerminal::is_terminal(&std::io::stdout());
+    let columns = crossterm::terminal::size().ok().filter(|_| is_terminal).map(|(columns, _)| usize::from(columns));
+    columns.filter(|columns| *columns >= usize::from(crate::app::MIN_SIZE.0)).unwrap_or(UNLIMITED)
 }

@@ -346,11 +346,19 @@ fn nodes(
         }
     };
     let members = status.map(|status| status.members.as_slice()).unwrap_or_default();
-    // Until a node reports its name, its address is compared with the names in the cluster.
+    // Until a node reports its name, its address is compared with the names in the cluster, and with Corosync's node list.
     let by_host = |name: &NodeName| views.keys().find(|key| key.as_str() == name.as_str());
-    let key = |name: &NodeName| named.get(name).copied().or_else(|| by_host(name));
-    let mut rows: Vec<NodeRow> =
-        members.iter().map(|member| row(&member.name, key(&member.name), Some(member))).collect();
+    let by_node_list = |id: NodeId| {
+        let has_id = |key: &NodeKey| {
+            let address = key.as_str().rsplit('@').next().unwrap_or_default();
+            views.values().any(|view| view.node_list.as_ref().is_some_and(|list| list.value.get(address) == Some(&id)))
+        };
+        views.iter().find(|(key, view)| view.name().is_none() && has_id(key)).map(|(key, _)| key)
+    };
+    let key = |member: &Member| {
+        named.get(&member.name).copied().or_else(|| by_host(&member.name)).or_else(|| by_node_list(member.id?))
+    };
+    let mut rows: Vec<NodeRow> = members.iter().map(|member| row(&member.name, key(member), Some(member))).collect();
     for (key, view) in views {
         if !rows.iter().any(|row| row.key.as_ref() == Some(key)) {
             rows.push(row(view.name().unwrap_or(&NodeName::new(key.as_str())), Some(key), None));

@@ -72,8 +72,7 @@ impl FenceDevice {
 impl FenceSetup {
     /// The ways to fence a node: its levels, or each device alone without a number. A level with a missing device is none.
     pub fn fence_methods(&self, target: &NodeName) -> Vec<(Option<u8>, Vec<&FenceDevice>)> {
-        let capable =
-            || self.devices.iter().filter(|device| device.lists(target) != Some(false));
+        let capable = || self.devices.iter().filter(|device| device.lists(target) != Some(false));
         let levels: Vec<_> = self.levels_of(target).collect();
         if levels.is_empty() {
             return capable().map(|device| (None, vec![device])).collect();

@@ -97,10 +97,14 @@ impl FenceObstacle {
             Self::NotListed(Some(SimilarTarget { device, .. })) => {
                 format!("write {target} in pcmk_host_list or pcmk_host_map of {device}; {check}")
             }
-            Self::Disabled(device) => format!(":resource start {device}, or: crm_resource -r {device} --meta -d target-role"),
+            Self::Disabled(device) => {
+                format!(":resource start {device}, or: crm_resource -r {device} --meta -d target-role")
+            }
             Self::Banned(device) => format!("remove its constraint, shown by: crm_resource --constraints -r {device}"),
             Self::Failed { device, .. } => {
-                format!("repair it, then :resource cleanup {device}, or: crm_resource --cleanup -r {device}; B and r check it")
+                format!(
+                    "repair it, then :resource cleanup {device}, or: crm_resource --cleanup -r {device}; B and r check it"
+                )
             }
             Self::Level(_) => "correct the levels, shown by: cibadmin -Q -o fencing-topology".to_owned(),
         }
@@ -115,7 +119,8 @@ impl Cluster {
             return Fenceability::Disabled;
         }
         let members = status.members.iter().filter(|member| member.kind == NodeKind::Member && member.state().is_up());
-        let users: Vec<_> = members.map(|member| &member.name).filter(|name| *name != target && !lost.contains(name)).collect();
+        let users: Vec<_> =
+            members.map(|member| &member.name).filter(|name| *name != target && !lost.contains(name)).collect();
         if users.is_empty() {
             return Fenceability::Impossible(FenceObstacle::NoNode);
         }
@@ -182,7 +187,11 @@ impl<'a> FenceQuestion<'a> {
             let users = self.able_users(&methods);
             return if knows_levels { Fenceability::Possible { users, has_watchdog } } else { Fenceability::Unknown };
         }
-        if best == Some(Usability::Unknown) { Fenceability::Unknown } else { Fenceability::Impossible(self.obstacle(&methods)) }
+        if best == Some(Usability::Unknown) {
+            Fenceability::Unknown
+        } else {
+            Fenceability::Impossible(self.obstacle(&methods))
+        }
     }
 
     /// The sets of devices that Pacemaker tries: the levels of the target, or else each device alone.
@@ -192,7 +201,8 @@ impl<'a> FenceQuestion<'a> {
         if !levels.is_empty() {
             return levels;
         }
-        let devices: BTreeSet<_> = self.status.primitives().filter(|part| part.is_fence_device()).map(|part| &part.id).collect();
+        let devices: BTreeSet<_> =
+            self.status.primitives().filter(|part| part.is_fence_device()).map(|part| &part.id).collect();
         devices.into_iter().map(|device| vec![device]).collect()
     }
 
@@ -229,7 +239,8 @@ impl<'a> FenceQuestion<'a> {
         let works = !self.readiness.failed_checks.contains(&(device.clone(), user.clone()))
             && !self.status.has_device_failed(device, user);
         // A device that does not answer cannot be asked for its nodes.
-        let is_asked = || self.configured_devices().any(|own| own.id == *device && own.targets.is_none() && own.serves(user));
+        let is_asked =
+            || self.configured_devices().any(|own| own.id == *device && own.targets.is_none() && own.serves(user));
         match is_listed {
             Some(false) if works || !is_asked() => Usability::NotListed,
             _ if !works => Usability::Failed,
@@ -245,7 +256,9 @@ impl<'a> FenceQuestion<'a> {
             }
         }
         let is_tried = |device: &&FenceDevice| methods.iter().flatten().any(|id| **id == device.id);
-        for device in self.configured_devices().filter(is_tried).filter(|device| device.lists(self.target) != Some(false)) {
+        for device in
+            self.configured_devices().filter(is_tried).filter(|device| device.lists(self.target) != Some(false))
+        {
             if device.is_disabled {
                 return FenceObstacle::Disabled(device.id.clone());
             }
@@ -254,13 +267,15 @@ impl<'a> FenceQuestion<'a> {
             }
         }
         let first_level = self.readiness.fence_setup().and_then(|setup| setup.levels_of(self.target).next());
-        first_level.map_or_else(|| FenceObstacle::NotListed(self.similar_target()), |level| FenceObstacle::Level(level.index))
+        first_level
+            .map_or_else(|| FenceObstacle::NotListed(self.similar_target()), |level| FenceObstacle::Level(level.index))
     }
 
     fn similar_target(&self) -> Option<SimilarTarget> {
         let host = |name: &NodeName| name.split('.').next().unwrap_or_default().to_ascii_lowercase();
         self.configured_devices().find_map(|device| {
-            let name = device.targets.iter().flatten().find(|name| *name != self.target && host(name) == host(self.target))?;
+            let name =
+                device.targets.iter().flatten().find(|name| *name != self.target && host(name) == host(self.target))?;
             Some(SimilarTarget { device: device.id.clone(), name: name.clone() })
         })
     }

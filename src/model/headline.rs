@@ -2,7 +2,8 @@
 
 use super::units::{count, list};
 use super::{
-    Cluster, Failovers, Feed, FenceStatus, Finding, Item, NodeName, Primitive, ReplicaSet, ResourceId, Severity, Text, Verdict,
+    Cluster, Failovers, Feed, FenceStatus, Finding, Item, NodeName, Primitive, ReplicaSet, ResourceId, Severity, Text,
+    Verdict,
 };
 use crate::wire::Stamp;
 
@@ -37,8 +38,11 @@ fn actionable_findings(cluster: &Cluster) -> Vec<&Finding> {
 pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
     let (line, failovers) = (summary(cluster, now), &cluster.readiness().failovers);
     match cluster.verdict() {
+        _ if cluster.state().status.is_none() => line,
         Verdict::Healthy if *failovers == Failovers::Pending => Text::from(format!("{line}; failover not checked yet")),
-        Verdict::Healthy | Verdict::Degraded if failovers.missing().is_some() => Text::from(format!("{line}; failover not checked")),
+        Verdict::Healthy | Verdict::Degraded if failovers.missing().is_some() => {
+            Text::from(format!("{line}; failover not checked"))
+        }
         _ => line,
     }
 }
@@ -113,7 +117,10 @@ fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
     if let Some(replica) = cluster.state().replicas.iter().find(|replica| !replica.is_in_sync()) {
         return Text::from(format!("DRBD {}: not all copies connected and UpToDate", replica.name));
     }
-    let Some(status) = &cluster.state().status else { return Text::from("cluster status unknown") };
+    let Some(status) = &cluster.state().status else {
+        let state = cluster.findings().iter().find(|finding| finding.key.rule == "without-pacemaker");
+        return state.map_or_else(|| Text::from("cluster status unknown"), |finding| finding.words.clone());
+    };
     let running = status.primitives().filter(|primitive| !primitive.on.is_empty()).count();
     let (nodes, resources) = (count(status.members.len(), "node"), count(running, "resource"));
     let fenced = status.fencing.iter().flatten().filter(|event| event.status == FenceStatus::Success).count();

@@ -121,6 +121,8 @@ facts! {
     Corosync latency: Latency(Latencies),
     /// The token timeout of Corosync (`runtime.config.totem.token`).
     Corosync token: Token(Duration),
+    /// The node ids by the addresses in Corosync's node list.
+    Corosync node_list: NodeList(BTreeMap<Text, super::NodeId>),
     /// The state of `drbd.service` in systemd (`enabled`, `disabled`, `masked`, …).
     Corosync drbd_service: DrbdService(Text),
     /// The configuration of all DRBD resources.

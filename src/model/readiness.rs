@@ -122,7 +122,8 @@ impl Failovers {
         if let Self::Unchecked(why) = self {
             return Some(why);
         }
-        self.answers().find_map(|(.., takeover)| if let Takeover::NotChecked(why) = takeover { Some(why) } else { None })
+        self.answers()
+            .find_map(|(.., takeover)| if let Takeover::NotChecked(why) = takeover { Some(why) } else { None })
     }
 }
 

@@ -38,6 +38,8 @@ pub struct View {
     pub contact: Stamped<Contact>,
     /// The identity of the node.
     pub identity: Option<Identity>,
+    /// The host name of its identity.
+    host: Option<NodeName>,
     /// The last update of each feed.
     pub updated: BTreeMap<Feed, Stamp>,
     /// Feeds that ended, with the reason.
@@ -91,13 +93,26 @@ impl View {
         Self { contact: Stamped { value: contact, since: at }, ..Self::default() }
     }
 
-    /// Its cluster node name, from Pacemaker, or from Corosync if Pacemaker is not running.
+    /// Its cluster node name, from Pacemaker, or from Corosync if Pacemaker is not running. Without both it is the host name.
     pub fn name(&self) -> Option<&NodeName> {
         let by_corosync = || {
             let quorum = &self.quorum.as_ref()?.value;
             quorum.members.iter().find(|voter| Some(voter.id) == quorum.local).map(|voter| &voter.name)
         };
-        self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or_else(by_corosync)
+        let has_no_stack =
+            matches!(self.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing));
+        let by_host = || self.host.as_ref().filter(|_| has_no_stack);
+        self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or_else(by_corosync).or_else(by_host)
+    }
+
+    /// Why there is no Pacemaker status; `None`: there is one, or no answer yet.
+    pub(crate) fn no_status(&self) -> Option<ConnectionErrorKind> {
+        Some(self.pacemaker.as_ref()?.value.as_ref().err()?.kind)
+    }
+
+    /// Whether a component (`pacemaker`, `corosync`) is installed; `None`: no versions reported.
+    pub(crate) fn has_installed(&self, component: &str) -> Option<bool> {
+        (!self.versions.is_empty()).then(|| self.versions.iter().any(|(known, _)| *known == component))
     }
 
     /// The last update of any feed.
@@ -178,6 +193,7 @@ impl View {
             Observed::Contact(contact) if self.contact.value == *contact => {}
             Observed::Contact(contact) => self.contact = Stamped { value: contact.clone(), since: at },
             Observed::Hello(feed, identity) => {
+                self.host = Some(NodeName::new(&identity.host)).filter(|host| !host.is_empty());
                 self.ended.remove(feed);
                 self.unreadable.remove(feed);
                 self.clear_failures(*feed, |_, _| true);

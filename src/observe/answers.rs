@@ -71,7 +71,10 @@ mod tests {
 
     #[test]
     fn number_of_fence_devices_is_no_device() {
-        assert_eq!(read_fence_devices(b"bmc\n pdu\n2 fence devices found\n"), ["bmc", "pdu"].map(ResourceId::new).into());
+        assert_eq!(
+            read_fence_devices(b"bmc\n pdu\n2 fence devices found\n"),
+            ["bmc", "pdu"].map(ResourceId::new).into()
+        );
         assert!(read_fence_devices(b"0 fence devices found\n").is_empty());
     }
 

@@ -25,7 +25,11 @@ fn placement_rules(cib: &Entry<'_>) -> PlacementRules {
         locations: locations(cib),
         tickets: cib.all("rsc_ticket").into_iter().map(ticket).collect(),
         needs: needs.collect(),
-        capacities: cib.all("node").into_iter().map(|node| (NodeName::new(node.get("uname")), utilization(node))).collect(),
+        capacities: cib
+            .all("node")
+            .into_iter()
+            .map(|node| (NodeName::new(node.get("uname")), utilization(node)))
+            .collect(),
         drbd_resources: primitives.iter().filter_map(drbd).collect(),
     }
 }
@@ -39,7 +43,10 @@ fn locations(cib: &Entry<'_>) -> BTreeMap<Text, LocationRule> {
         for part in location.children.iter().filter(|child| child.name == "rule").chain([location]) {
             let mut attributes = part.all("expression").into_iter().map(|expression| expression.get("attribute"));
             let variable = attributes.find(is_variable).map(Text::new);
-            locations.insert(Text::new(part.get("id")), LocationRule { constraint: Text::new(location.get("id")), variable });
+            locations.insert(
+                Text::new(part.get("id")),
+                LocationRule { constraint: Text::new(location.get("id")), variable },
+            );
         }
     }
     locations

@@ -418,7 +418,14 @@ fn units(payload: &[u8]) -> Vec<Observed> {
         output_of("token ").and_then(|millis| millis.trim().parse().ok()).map(core::time::Duration::from_millis);
     let mut facts: Vec<Observed> = token.map(Observed::Token).into_iter().collect();
     facts.extend(output_of("systemctl ").map(|word| Observed::DrbdService(Text::new(word))));
-    facts.push(Observed::Versions(text.lines().take(16).filter_map(version).collect()));
+    let addresses = cmap::node_addresses(&text);
+    if !addresses.is_empty() {
+        facts.push(Observed::NodeList(
+            addresses.into_iter().map(|node| (Text::new(node.address), crate::model::NodeId(node.id))).collect(),
+        ));
+    }
+    let of_tools = text.lines().filter(|line| !line.starts_with("nodelist."));
+    facts.push(Observed::Versions(of_tools.take(16).filter_map(version).collect()));
     facts
 }
 
@@ -440,4 +447,18 @@ fn version(line: &str) -> Option<(Text, Text)> {
     let is_version = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) && word.contains('.');
     let version = rest.split([' ', ',', '\'', '"', '=']).find(is_version)?;
     Some((Text::new(component), Text::new(version)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn units_have_the_node_list_and_no_version_from_it() {
+        let payload = "pacemakerd Pacemaker 2.1.5\nnodelist.node.0.nodeid (u32) = 7\nnodelist.node.0.ring0_addr (str) = 192.0.2.1\n\
+                       nodelist.node.1.ring0_addr (str) = without-id";
+        let list = [(Text::new("192.0.2.1"), crate::model::NodeId(7))].into();
+        let versions = vec![(Text::new("pacemaker"), Text::new("2.1.5"))];
+        assert_eq!(units(payload.as_bytes()), [Observed::NodeList(list), Observed::Versions(versions)]);
+    }
 }

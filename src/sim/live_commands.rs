@@ -27,7 +27,9 @@ impl World {
                     self.fence_broken.iter().any(|target| self.device_of(*target).as_deref() == args.last().copied());
                 return Some(ToolOutput::error("", u8::from(is_broken), 400));
             }
-            "stonith_admin" if args.first() == Some(&"--list") => Some(self.list_devices(node, args.last().copied().unwrap_or_default())),
+            "stonith_admin" if args.first() == Some(&"--list") => {
+                Some(self.list_devices(node, args.last().copied().unwrap_or_default()))
+            }
             "stonith_admin" => return self.stonith_admin(id, node, &args),
             "drbdadm" => self.drbdadm(node, &args),
             _ => None,
@@ -157,9 +159,11 @@ impl World {
         };
         let configuration = &partition.configuration;
         let is_registered = |id: &&str| {
-            configuration.primitive(id).is_some_and(|(top, _)| !top.is_disabled()) && !configuration.is_banned(id, self.name(node))
+            configuration.primitive(id).is_some_and(|(top, _)| !top.is_disabled())
+                && !configuration.is_banned(id, self.name(node))
         };
-        let devices = self.scenario.fence.iter().filter(|device| device.target == target).map(|device| device.device.as_str());
+        let devices =
+            self.scenario.fence.iter().filter(|device| device.target == target).map(|device| device.device.as_str());
         let devices: Vec<&str> = devices.filter(is_registered).collect();
         let lines: String = devices.iter().flat_map(|device| [device, "\n"]).collect();
         let plural = if devices.len() == 1 { "" } else { "s" };

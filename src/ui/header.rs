@@ -13,6 +13,9 @@ use crate::model::{Dc, Equality, Feed, FenceStatus, Freshness, NodeConnection, P
 /// The widest name of a DRBD resource.
 const MAX_NAME_WIDTH: usize = 20;
 
+/// The rank of the fact that is left out first.
+const LEAST_IMPORTANT: u8 = 6;
+
 /// Draws the header.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let first = Rect { height: 1, ..area };
@@ -80,18 +83,18 @@ fn facts(scene: &Scene<'_>, room: usize) -> Line {
     let facts = [
         (quorum(scene), 0),
         (copies(scene), 2),
-        (dc(scene), 4),
-        (version(scene), 5),
+        (dc(scene), 5),
+        (version(scene), LEAST_IMPORTANT),
         (fencing(scene), 1),
         (monitoring(scene), 3),
-        (last_downtime(scene), 3),
+        (last_downtime(scene), 4),
     ];
     for gap in [3, 2] {
-        for most in (0..=5).rev() {
+        for most in (0..=LEAST_IMPORTANT).rev() {
             let kept: Vec<&Line> =
                 facts.iter().filter(|(fact, rank)| *rank <= most && !fact.0.is_empty()).map(|(fact, _)| fact).collect();
             let needed = 1 + kept.iter().map(|fact| fact.columns() + gap).sum::<usize>();
-            if needed <= room + gap && (gap == 2 || most == 5) || (gap == 2 && most == 0) {
+            if needed <= room + gap && (gap == 2 || most == LEAST_IMPORTANT) || (gap == 2 && most == 0) {
                 let mut line = Line::of(Tone::Plain, " ");
                 for (at, fact) in kept.into_iter().enumerate() {
                     if at > 0 {
@@ -146,7 +149,9 @@ fn copies(scene: &Scene<'_>) -> Line {
 /// The downtime of the last outage, once it is over.
 fn last_downtime(scene: &Scene<'_>) -> Line {
     match scene.app.recovery().map(|recovery| recovery.state) {
-        Some(RecoveryState::Recovered(downtime)) => Line::of(Tone::Dim, "last downtime ").and(Tone::Plain, format!("{downtime} (T)")),
+        Some(RecoveryState::Recovered(downtime)) => {
+            Line::of(Tone::Dim, "last downtime ").and(Tone::Plain, format!("{downtime} (T)"))
+        }
         _ => Line::default(),
     }
 }

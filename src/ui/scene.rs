@@ -4,7 +4,7 @@ use super::theme::{ScreenPart, Theme};
 use super::{Appearance, Symbols, symbols};
 use crate::app::clock::moment;
 use crate::app::{App, Tone, units};
-use crate::model::{Cluster, ClusterState, Feed, Freshness, NodeName, NodeState};
+use crate::model::{Cluster, ClusterState, Feed, Freshness, NodeConnection, NodeName, NodeRow, NodeState};
 use crate::wire::Stamp;
 use ratatui::style::Style;
 use ratatui::symbols::border;
@@ -82,6 +82,12 @@ impl<'a> Scene<'a> {
             return None;
         }
         self.cluster.views().values().filter_map(|view| view.updated.get(&feed).copied()).max()
+    }
+
+    /// Whether a node is lost, and no longer reports: its last data is still there.
+    pub(super) fn is_silent(&self, node: &NodeName) -> bool {
+        let is_live = |row: &NodeRow| matches!(row.sight, NodeConnection::Connected(Freshness::Live, _));
+        self.app.is_lost(node) && !self.state.node(node).is_some_and(is_live)
     }
 
     /// The state of a node in the cluster status.

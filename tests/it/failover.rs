@@ -17,7 +17,10 @@ pub(crate) async fn checked(scenario: &str) -> Session {
     for effect in session.app.check(CheckScope::Failover) {
         session.perform(effect);
     }
-    wait(&mut session, "the answers", |app| status(app)["failover"].is_array() && !app.headline().contains("not checked")).await;
+    wait(&mut session, "the answers", |app| {
+        status(app)["failover"].is_array() && !app.headline().contains("not checked")
+    })
+    .await;
     session
 }
 
@@ -54,7 +57,10 @@ fn run(session: &mut Session, program: &str, arguments: &[&str]) {
 async fn healthy_cluster_shows_where_each_service_goes() {
     let mut session = checked("two-nodes").await;
     assert_eq!(session.app.live().verdict(), Verdict::Healthy);
-    assert_eq!((&answer(&session.app)["node"], &answer(&session.app)["to"][0]), (&"ha-node-1".into(), &"ha-node-2".into()));
+    assert_eq!(
+        (&answer(&session.app)["node"], &answer(&session.app)["to"][0]),
+        (&"ha-node-1".into(), &"ha-node-2".into())
+    );
     for (columns, rows) in [(80, 24), (140, 40)] {
         let screen = screen(&mut session, columns, rows);
         assert!(screen.contains("failover to ha-node-2") || screen.contains("→ ha-node-2"), "{screen}");
@@ -109,7 +115,10 @@ async fn service_without_another_node_is_a_finding_until_its_fix_has_run() {
     assert!(answer["fix"].as_str().unwrap().contains("cli-ban-web-on-ha-node-2"));
     let ban = r#"<rsc_location id="cli-ban-web-on-ha-node-2"/>"#;
     run(&mut session, "cibadmin", &["--delete", "--scope", "constraints", "--xml-text", ban]);
-    wait(&mut session, "a healthy cluster", |app| app.live().verdict() == Verdict::Healthy && self::answer(app)["answer"] == "yes").await;
+    wait(&mut session, "a healthy cluster", |app| {
+        app.live().verdict() == Verdict::Healthy && self::answer(app)["answer"] == "yes"
+    })
+    .await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -126,4 +135,16 @@ async fn disconnected_copy_prevents_the_failover_of_its_service() {
     let mut session = checked("two-nodes").await;
     session.demo.inject('d').unwrap();
     wait(&mut session, "the answer", |app| answer(app)["answer"] == "no").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn data_of_a_dead_node_is_last_known_from_the_moment_it_is_lost() {
+    let mut session = checked("two-nodes").await;
+    session.demo.inject('k').unwrap();
+    wait(&mut session, "the lost node", |app| has_finding(app, "node-unclean")).await;
+    let first = screen(&mut session, 140, 44);
+    assert!(first.contains("ha-node-1 was Connected") && !first.contains("ha-node-1: connected"), "{first}");
+    wait(&mut session, "the new ring", |app| app.live().state().is_partitioned()).await;
+    let second = screen(&mut session, 140, 44);
+    assert!(second.contains("partition 2  last known"), "{second}");
 }

@@ -351,6 +351,7 @@ fn rules_of_one_node(options: &str, resources: &str) -> Vec<&'static str> {
 #[test]
 fn a_single_node_needs_no_fencing() {
     assert_eq!(rules_of_one_node("stonith-enabled=\"false\"", ""), [""; 0]);
+    assert_eq!(rules_of_one_node("stonith-enabled=\"true\"", ""), ["no-fence-device"], "nothing would start");
 }
 
 #[test]
@@ -359,7 +360,7 @@ fn an_unmanaged_group_is_one_finding_with_the_command_for_the_group() {
         format!("<resource id=\"{id}\" role=\"Started\" managed=\"false\"><node name=\"a\" id=\"1\"/></resource>")
     };
     let group = format!("<group id=\"web\" managed=\"false\">{}{}</group>", member("web-fs"), member("web-ip"));
-    let cluster = one_node("stonith-enabled=\"true\"", &group);
+    let cluster = one_node("stonith-enabled=\"false\"", &group);
     let [finding] = cluster.findings() else { panic!("{:?}", cluster.findings()) };
     assert_eq!(finding.key.subject, "web");
     // Pacemaker 2.1.5 does not report which of the two is set.
@@ -381,7 +382,7 @@ fn a_clone_instance_above_clone_max_is_not_orphaned_and_hides_nothing() {
     };
     let runs = "<resource id=\"cache\" role=\"Started\" orphaned=\"false\"><node name=\"a\" id=\"1\"/></resource>";
     let stopped = "<resource id=\"cache\" role=\"Stopped\" orphaned=\"false\"/>";
-    let rules = |first: &str| rules_of_one_node("stonith-enabled=\"true\"", &clone(first));
+    let rules = |first: &str| rules_of_one_node("stonith-enabled=\"false\"", &clone(first));
     assert_eq!(rules(runs), [""; 0]);
     assert_eq!(rules(stopped), ["resource-stopped"]);
 }

@@ -80,8 +80,9 @@ fn every_rule_fires_in_some_case() {
         .flat_map(|(_, case)| case.findings)
         .filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()))
         .collect();
-    // These need the answers to queries: see `failover`.
-    let rules = hatui::model::findings::rule_names().filter(|rule| !["unfenceable", "no-failover"].contains(rule));
+    // These need other data than the cases have: see `failover` and `ordinary_states`.
+    let elsewhere = ["unfenceable", "no-failover", "without-pacemaker", "link-on-loopback"];
+    let rules = hatui::model::findings::rule_names().filter(|rule| !elsewhere.contains(rule));
     let silent: Vec<&str> = rules.filter(|rule| !fired.contains(*rule)).collect();
     assert!(silent.is_empty(), "no case shows: {silent:?}");
 }
@@ -93,6 +94,7 @@ fn without_data_every_rule_is_unknown() {
     // Rules about hatui's own connections need no data.
     let own = [
         "cluster-down",
+        "without-pacemaker",
         "blind",
         "views-differ",
         "other-cluster",

@@ -92,6 +92,15 @@ const TABLE: &[(&str, &str, Expected)] = &[
     (LOST, "6L", Shows("logs: ha-node-1")),
     (HEALTHY, "P", Shows("PAUSED")),
     (HEALTHY, "PP", Hides("PAUSED")),
+    // A key that a fix names acts on the subject of that fix.
+    (LOST, "6F", Shows("reboot ha-node-1")),
+    (LOST, "6<enter>F", Shows("power off ha-node-1")),
+    (HEALTHY, "2wt", Shows("restart web")),
+    (
+        HEALTHY,
+        ":pcs resource update web-ip ip=10.0.0.9<enter>",
+        Shows("does not edit the configuration; it runs resource move,"),
+    ),
     // Navigation.
     (HEALTHY, "2", Shows(">2 Resources")),
     (HEALTHY, "3", Shows(">3 Replication")),

@@ -192,7 +192,7 @@ fn replication_page_lists_worst_volumes_and_connections_first() {
     let text = replication("many", &situation);
     let at = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("no `{needle}`: {text}"));
     assert!(at("\n  9 ") < at("\n  0-8, 10-15 "), "{text}");
-    assert!(at("⇒ ha-node-3") < at(" Connected ") && at("copies differ for 7 s") < at("Volumes:"), "{text}");
+    assert!(at("⇒ ha-node-3") < at(" Connected ") && at("behind for 7 s") < at("Volumes:"), "{text}");
     assert!(text.contains("volume 9: 62.5 % done, 1.5 GiB left"), "{text}");
 }
 

@@ -235,21 +235,24 @@ fn promotion_is_refused_in_likely_split_brain() {
         let intent = parse("resource move store-clone ha-node-2", world.situation()).expect("an action");
         let refusal = plan(&intent, world.situation()).expect_err(situation);
         let fix = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref());
-        let commands = "ha-node-2# drbdadm secondary store; ha-node-2# drbdadm connect --discard-my-data store";
-        assert!(fix.into_iter().any(|fix| fix.contains(commands)), "{situation}: {refusal:?}");
+        assert!(
+            fix.into_iter().any(|fix| fix.contains("hatui plan drbd resolve store --keep NODE")),
+            "{situation}: {refusal:?}"
+        );
     }
 }
 
 #[test]
-fn split_brain_fix_warns_of_after_sb_policies() {
+fn split_brain_fix_leads_to_the_comparison() {
     let fix = |situation: &str| {
         let world = World::named(situation);
         let replica = &world.cluster.state().replicas[0];
         replica.split_brain_fix(replica.split().expect("a split brain"))
     };
-    // The data of the Secondary is discarded in both cases.
-    assert!(fix("plans: a split brain, in which DRBD discards").starts_with("to keep the data of ha-node-1 ("));
-    assert!(fix("plans: a split brain, and no node tells").starts_with("first remove any after-sb-* policy"));
+    for situation in ["plans: a split brain, in which DRBD discards", "plans: a split brain, and no node tells"] {
+        let fix = fix(situation);
+        assert!(fix.contains("hatui plan drbd resolve store") && !fix.contains("discard-my-data"), "{fix}");
+    }
 }
 
 #[test]
@@ -259,6 +262,14 @@ fn cleanup_fix_names_key_and_shell_command() {
     let refusal = plan(&intent, world.situation()).expect_err("a refusal");
     let fixes: Vec<&str> = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref()).collect();
     assert!(fixes.contains(&"press c, or: crm_resource --cleanup -r web-ip -N ha-node-2"), "{fixes:?}");
+    // The key works on the page that names it.
+    let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
+    app.plan_action(&intent);
+    for key in [Key::Char('c'), Key::Down, Key::Down, Key::Enter] {
+        app.update(Event::Key(key), world.now);
+    }
+    let title = app.actions().current().and_then(|current| current.stage.plan()).map(|plan| plan.title.as_str());
+    assert_eq!(title, Some("clean up failures of web-ip"));
 }
 
 #[test]
@@ -270,7 +281,7 @@ fn a_failed_fencing_without_a_reason_names_the_failed_device() {
     );
     let intent = parse("stonith confirm ha-node-1", world.situation()).expect("an action");
     let remarks = plan(&intent, world.situation()).expect("a plan").remarks;
-    let expected = "fencing of ha-node-1 failed: fence device fence-ha-node-1 failed: start on ha-node-2, rc 1";
+    let expected = "fencing of ha-node-1 failed: fence device fence-ha-node-1 failed: start on ha-node-2, rc 1 (error)";
     assert!(remarks.iter().any(|remark| remark.words == expected), "{remarks:?}");
 }
 

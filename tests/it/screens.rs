@@ -197,11 +197,9 @@ fn header_shows_differing_copies_below_worst_finding() {
         let text = screen_text(&painted(&mut scene("a resync with the time"), DARK, columns, rows));
         let mut lines = text.lines();
         assert!(lines.next().is_some_and(|line| line.contains("DEGRADED") && line.contains("resync 62.5 %")), "{text}");
-        assert!(lines.next().is_some_and(|line| line.contains("store: copies differ")), "{text}");
+        assert!(lines.next().is_some_and(|line| line.contains("store: ha-node-2 behind")), "{text}");
     }
-    assert!(
-        !screen_text(&painted(&mut scene("two nodes with DRBD 9, healthy"), DARK, 120, 30)).contains("copies differ")
-    );
+    assert!(!screen_text(&painted(&mut scene("two nodes with DRBD 9, healthy"), DARK, 120, 30)).contains(" behind"));
 }
 
 #[test]

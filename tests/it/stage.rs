@@ -7,6 +7,7 @@ use crate::support::key_session::{Session, stage};
 use crate::support::paint::{golden, painted, screen_text};
 use crate::support::world::World;
 use hatui::app::{App, ClusterKind, Event, Key, Overlay, Stage};
+use hatui::model::{Member, NodeName};
 use hatui::ui::{Appearance, Symbols, Theme};
 
 const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
@@ -28,7 +29,9 @@ async fn until_shown(session: &mut Session, wanted: &str) -> Vec<String> {
     while !screens.last().unwrap().contains(wanted) {
         assert!(screens.len() < 600, "never shown: {wanted}\n{}", screens.last().unwrap());
         let before = session.app.now();
-        session.until("a moment", Duration::from_secs(5), |app| app.now().since(before) >= Duration::from_millis(400)).await;
+        session
+            .until("a moment", Duration::from_secs(5), |app| app.now().since(before) >= Duration::from_millis(400))
+            .await;
         screens.push(text(session));
     }
     screens
@@ -57,7 +60,7 @@ async fn power_loss_is_shown_phase_by_phase() {
     let (_, downtime) = session.app.actions().stopwatch().latest().unwrap().longest(now).unwrap();
     assert!(text(&mut session).contains(&format!("web recovered in {downtime}")));
     snapshot(&mut session, "recovered");
-    until_shown(&mut session, " left").await;
+    until_shown(&mut session, "▓").await;
     snapshot(&mut session, "resync");
 }
 
@@ -122,5 +125,27 @@ fn every_situation_shows_its_nodes_at_every_size() {
             let mut nodes = app.cluster().state().nodes.iter();
             assert!(columns < 80 || nodes.all(|node| picture.contains(node.name.as_str())), "{}\n{screen}", world.name);
         }
+    }
+}
+
+#[test]
+fn five_nodes_are_one_row_and_more_are_tiles() {
+    for (count, shown) in [(5, 5), (9, 9), (32, 10)] {
+        let mut world = World::named("three nodes, healthy");
+        world.status(|status| {
+            let online = status.members[0].clone();
+            let more = (4..=count).map(|number| Member {
+                name: NodeName::new(&format!("ha-node-{number}")),
+                id: None,
+                ..online.clone()
+            });
+            status.members.extend(more);
+        });
+        let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
+        app.update(Event::Key(Key::Char('S')), world.now);
+        let screen = screen_text(&painted(&mut app, ASCII, 80, 24));
+        assert_eq!(screen.matches("* online").count(), shown, "{screen}");
+        assert_eq!(screen.contains(&format!("+{} more nodes", count - shown)), shown < count, "{screen}");
+        assert_eq!(screen.lines().filter(|line| line.contains("* online")).count() == 1, count == 5, "{screen}");
     }
 }

@@ -61,7 +61,7 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
         "run|--demo|split-brain|--yes|--confirm|ha-node-1|drbd resolve store --keep ha-node-1",
         64,
         "drbdadm connect --discard-my-data store",
-        "the name to confirm is ha-node-2, not ha-node-1",
+        "the action affects ha-node-2, but --confirm names ha-node-1",
     ),
     ("plan|--demo|two-nodes|node online ha-node-1", 0, "nothing to do: ha-node-1 is not in standby", ""),
     ("plan|--demo|two-nodes|--ascii|node online ha-node-1", 0, "nothing to do: ha-node-1 is not in standby", ""),
@@ -131,7 +131,7 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
         "run|--demo|two-nodes|--yes|--confirm|ha-node-1|node fence ha-node-2",
         64,
         "  fence ha-node-2 (reboot)",
-        "the name to confirm is ha-node-2, not ha-node-1",
+        "the action affects ha-node-2, but --confirm names ha-node-1",
     ),
     (
         "run|--demo|two-nodes|--yes|--confirm|ha-node-2|node fence ha-node-2",

@@ -26,6 +26,7 @@ fn query_commands() -> Vec<Argv> {
         native::drbd_in_force(true),
         native::whole_cib(),
         native::check_device(&web),
+        Argv::new("stonith_admin").args(["--list", "ha-node-1"]),
     ]
 }
 

@@ -11,7 +11,7 @@ use super::{
     ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo, Votes,
     warn_of_copies,
 };
-use crate::model::{Fenceability, FactKey, Feed, FenceStatus, Freshness, NodeState, Role};
+use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Freshness, NodeState, Role};
 
 /// Fences a node.
 pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceAction) -> Result<ActionPlan, Refusal> {
@@ -158,8 +158,14 @@ fn check_devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
     } else if let (Some(first), None) = (devices.first(), devices.iter().copied().find(enabled)) {
         draft.refuse("all fence devices are disabled (target-role=Stopped)", format!("resource start {}", first.id));
     } else if let Some(obstacle) = fenceability.device_obstacle() {
-        draft.remark(RemarkLevel::Raise, format!("fencing would fail: {}", obstacle.description(node)), obstacle.fix(node));
-    } else if !is_possible && !devices.iter().any(|device| device.failed != Some(true) && device.on.iter().any(|on| on != node)) {
+        draft.remark(
+            RemarkLevel::Raise,
+            format!("fencing would fail: {}", obstacle.description(node)),
+            obstacle.fix(node),
+        );
+    } else if !is_possible
+        && !devices.iter().any(|device| device.failed != Some(true) && device.on.iter().any(|on| on != node))
+    {
         draft.remark(
             RemarkLevel::Raise,
             format!("no working fence device on any other node than {node}: fencing may fail"),
@@ -221,6 +227,10 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
         format!("if {node} still runs, services run twice and data is destroyed"),
         "check its power on site, or switch it off by hand",
     );
+    if draft.situation.has_quorum() == Some(false) {
+        let message = "no quorum: the confirmation alone recovers no service";
+        draft.remark(RemarkLevel::Warn, message, "start the missing nodes; votes: corosync-quorumtool -s");
+    }
     warn_if_fencing_failed(&mut draft, node);
     for copies in whatif::data::reasons_without(draft.situation, core::slice::from_ref(node)) {
         // The preview warns about the others.

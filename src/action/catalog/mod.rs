@@ -270,7 +270,14 @@ impl<'a> PlanDraft<'a> {
             } else {
                 format!("no connected node except {} has a current Pacemaker status", super::intent::list(&excluded))
             };
-            self.refuse(message, "connect one: `:watch NODE`, or see `:nodes`");
+            let members = self.situation.status().into_iter().flat_map(|status| &status.members);
+            let mut running = members.filter(|member| member.state().is_up()).map(|member| &member.name).peekable();
+            if !excluded.is_empty() && running.peek().is_some() && running.all(|node| excluded.contains(&node)) {
+                let message = format!("no other node is up: {} cannot act on itself", super::intent::list(&excluded));
+                self.refuse(message, "start another node first");
+            } else {
+                self.refuse(message, "connect one: `:watch NODE`, or see `:nodes`");
+            }
         }
         self.remarks.sort_by_key(|remark| core::cmp::Reverse(remark.level));
         let (reasons, remarks): (Vec<_>, Vec<_>) =
@@ -374,7 +381,10 @@ fn unmanaged_reason(situation: Situation<'_>, found: &FoundResource<'_>, id: &Re
     // The status shows a blocked resource as unmanaged too.
     if let Some(blocked) = parts.iter().find(|part| part.blocked == Some(true)) {
         let id = &blocked.id;
-        return Some((format!("{id} is blocked: a stop failed"), format!("repair the cause, then: resource cleanup {id}")));
+        return Some((
+            format!("{id} is blocked: a stop failed"),
+            format!("repair the cause, then: resource cleanup {id}"),
+        ));
     }
     let maintained = |node: &&NodeName| {
         matches!(situation.state(node), Some(NodeState::Maintenance | NodeState::OfflineMaintenance))

@@ -368,7 +368,13 @@ impl ActionPlan {
         } else {
             preview.remarks(&plan, situation)
         };
-        remarks.into_iter().fold(plan, ActionPlan::with)
+        let mut plan = remarks.into_iter().fold(plan, ActionPlan::with);
+        // Keeping the constraint helps only if nothing else refuses the move.
+        if plan.remarks.iter().filter(|remark| remark.level == RemarkLevel::Refuse).count() > 1 {
+            let returns = preview.returns(&plan, situation);
+            plan.remarks.retain(|remark| Some(remark) != returns.as_ref());
+        }
+        plan
     }
 
     /// Whether a remark refuses the plan.

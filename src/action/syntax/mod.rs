@@ -110,6 +110,43 @@ pub fn nearest(command: &str) -> Option<String> {
     near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage)
 }
 
+/// The verbs of pcs and crmsh that edit the configuration.
+const EDITS: [&str; 15] = [
+    "add",
+    "clone",
+    "colocation",
+    "configure",
+    "create",
+    "defaults",
+    "delete",
+    "edit",
+    "group",
+    "location",
+    "meta",
+    "op",
+    "order",
+    "set",
+    "update",
+];
+
+/// The answer to a command of pcs or crmsh that edits the configuration; `None`: it is no such command.
+pub(crate) fn refused_edit(command: &str) -> Option<String> {
+    let typed: Vec<&str> =
+        command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).take(2).collect();
+    let subject =
+        typed.first().filter(|word| ["configure", "constraint", "property", "resource", "stonith"].contains(*word))?;
+    typed.iter().find(|word| EDITS.contains(*word))?;
+    let verbs = VERBS.iter().filter_map(|(name, ..)| name.strip_prefix(*subject)?.split_whitespace().next());
+    let mut verbs: Vec<&str> = verbs.collect();
+    verbs.dedup();
+    let known = if verbs.is_empty() {
+        "resource, node, stonith and drbd actions".to_owned()
+    } else {
+        format!("{subject} {}", verbs.join(", "))
+    };
+    Some(format!("hatui does not edit the configuration; it runs {known}"))
+}
+
 /// Parses a typed command.
 ///
 /// # Errors

@@ -8,10 +8,14 @@ use super::super::preview::{Preview, promotions};
 use super::super::remark::{Remark, RemarkLevel};
 use super::super::situation::Situation;
 use super::outcome::{outcome, placements_after, serving};
-use super::reasons::{blocked, fencing, fewer_instances, services_down, unchecked_fencing, unhandled_failure, without_scheduler};
+use super::reasons::{
+    blocked, fencing, fewer_instances, services_down, unchecked_fencing, unhandled_failure, without_scheduler,
+};
 use super::takeover::{self, Loss};
 use super::{Question, Votes};
-use crate::model::{Change, CibVersion, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Takeovers, Text, states};
+use crate::model::{
+    Change, CibVersion, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Takeovers, Text, states,
+};
 
 states! {
     /// The result, from good to bad.
@@ -170,18 +174,25 @@ impl Answer {
         self
     }
 
-    /// The services that would stay down, without fence devices.
+    /// The services that would stay down: a fence device serves nobody.
+    pub(super) fn services_down(&self) -> Vec<&ResourceId> {
+        let down =
+            self.services.iter().filter(|service| service.fate == ResourceOutcome::Down && !service.fence_device);
+        down.map(|service| &service.id).collect()
+    }
+
+    /// The top-level resources that would stay down.
     pub fn stays_down(&self) -> Vec<&ResourceId> {
         self.services
             .iter()
-            .filter(|service| service.fate == ResourceOutcome::Down && !service.fence_device)
+            .filter(|service| service.fate == ResourceOutcome::Down)
             .map(|service| &service.id)
             .collect()
     }
 
     /// A summary: services that stay down, or the new nodes of the others.
     pub fn summary(&self) -> String {
-        let down = self.stays_down();
+        let down = self.services_down();
         if !down.is_empty() {
             return format!("down: {}", list(&down));
         }
@@ -208,7 +219,12 @@ pub(super) struct Assessment {
 
 impl Assessment {
     /// Evaluates the output of the preview program. `skeleton` stands in if it contains none.
-    pub(super) fn of(question: Question, previewed: &PreviewOutput, skeleton: &Skeleton, situation: Situation<'_>) -> Self {
+    pub(super) fn of(
+        question: Question,
+        previewed: &PreviewOutput,
+        skeleton: &Skeleton,
+        situation: Situation<'_>,
+    ) -> Self {
         let mut preview = Preview::of(previewed.clone());
         if preview.skeleton.resources.is_empty() {
             preview.skeleton = skeleton.clone();
@@ -217,7 +233,8 @@ impl Assessment {
         let loss = Loss { question: &question, situation, previewed, changes: preview.changes(), votes: &votes };
         let (None, Some(simulation)) = (&preview.missing, &preview.simulation) else {
             let why = preview.missing.as_deref().unwrap_or("no output from crm_simulate");
-            let mut answer = Answer { revision: previewed.revision, ..Answer::unknown(question.clone(), situation, why) };
+            let mut answer =
+                Answer { revision: previewed.revision, ..Answer::unknown(question.clone(), situation, why) };
             let takeovers = loss.judge(&mut answer.services, Some(&format!("no simulation: {why}")));
             return Self { answer: answer.with(takeover::reasons(&takeovers)), takeovers };
         };
@@ -230,7 +247,8 @@ impl Assessment {
             .map(|root| ServiceOutcome { fate: outcome(root, &now, &after, &changes), ..service(root, &now) })
             .collect();
         let mut reasons = without_scheduler(&question, &votes, situation);
-        let promotion_reasons: Vec<_> = promotions(&changes, situation).into_iter().map(|(_, remark)| promotion_reason(remark)).collect();
+        let promotion_reasons: Vec<_> =
+            promotions(&changes, situation).into_iter().map(|(_, remark)| promotion_reason(remark)).collect();
         let unknown = reasons.iter().chain(&promotion_reasons).find(|reason| reason.level == Outlook::Unknown);
         let missing = unknown.map(|reason| reason.words.clone()).or_else(|| unchecked_fencing(&question, situation));
         let takeovers = loss.judge(&mut services, missing.as_deref());

@@ -23,7 +23,10 @@ use super::change::ConfigChange;
 use super::intent::list;
 use super::preview::PreviewStep;
 use super::situation::Situation;
-use crate::model::{Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton, Takeover, Takeovers, Text};
+use crate::model::{
+    Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton, Takeover, Takeovers,
+    Text,
+};
 use crate::wire::NodeKey;
 
 pub use crate::compat::action_whatif::*;
@@ -85,9 +88,10 @@ impl Question {
                     AnswerMethod::Known(Box::new(Answer::unnoticed(self.clone(), resource, reason, situation)))
                 }
             },
-            Self::Reboot(node) => {
-                AnswerMethod::Simulated(vec![ConfigChange::standby(node, true).on_copy, PreviewStep::Plan(vec![SCORES.to_owned()])])
-            }
+            Self::Reboot(node) => AnswerMethod::Simulated(vec![
+                ConfigChange::standby(node, true).on_copy,
+                PreviewStep::Plan(vec![SCORES.to_owned()]),
+            ]),
         }
     }
 }
@@ -132,7 +136,9 @@ pub(crate) fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<Ans
 /// The services on Remote nodes. `crm_simulate` cannot let such a node fail: its state follows from its connection.
 pub(crate) fn remote_takeovers(situation: Situation<'_>) -> Vec<(NodeName, Takeovers)> {
     let Some(status) = situation.status() else { return Vec::new() };
-    let unchecked = |service: &Resource| (service.id().clone(), Takeover::NotChecked(Text::new("the loss of a Remote node is not simulated")));
+    let unchecked = |service: &Resource| {
+        (service.id().clone(), Takeover::NotChecked(Text::new("the loss of a Remote node is not simulated")))
+    };
     let remotes = status.members.iter().filter(|member| member.kind == NodeKind::Remote).map(|member| &member.name);
     remotes.map(|node| (node.clone(), status.services_only_on(node).into_iter().map(unchecked).collect())).collect()
 }

@@ -12,7 +12,7 @@ pub fn interrupted(answer: &Answer, situation: Situation<'_>) -> Vec<(ResourceId
         return Vec::new();
     }
     let mut services = preview::interrupted(&answer.changes, situation);
-    let down = answer.stays_down();
+    let down = answer.services_down();
     services.retain(|(id, _)| !down.contains(&id));
     services
 }

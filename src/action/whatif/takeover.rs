@@ -9,8 +9,8 @@ use super::super::situation::Situation;
 use super::super::why::{Cause, Exclusions, Reason};
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
 use crate::model::{
-    Change, FailoverObstacle, FenceObstacle, Fenceability, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput, ResourceId, Score,
-    Takeover, Takeovers, Text,
+    Change, FailoverObstacle, FenceObstacle, Fenceability, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
+    ResourceId, Score, Takeover, Takeovers, Text,
 };
 
 /// The loss of nodes, with its simulation.
@@ -88,7 +88,7 @@ impl Loss<'_> {
                 // It does not run now either.
                 _ if service.now.is_empty() => continue,
                 (ResourceOutcome::Unknown, _) if !self.is_hit(service) => continue,
-                (ResourceOutcome::Down, _) => self.cause(&service.id, &exclusions),
+                (ResourceOutcome::Down, obstacle) => self.cause(&service.id, &exclusions, obstacle),
                 (_, Some(obstacle)) => {
                     service.fate = ResourceOutcome::Down;
                     Takeover::Impossible(obstacle)
@@ -129,7 +129,8 @@ impl Loss<'_> {
         let is_lost = |node: &NodeName| matches!(self.question, Question::NodesDown(lost) if lost.contains(node));
         let replica = situation.replica_of(disk).filter(|_| root.only_node().is_some_and(is_lost))?;
         let mut findings = situation.cluster.findings().iter();
-        let hangs = findings.find(|finding| finding.key.rule == "failover-hangs" && finding.key.subject == replica.name.as_str())?;
+        let hangs = findings
+            .find(|finding| finding.key.rule == "failover-hangs" && finding.key.subject == replica.name.as_str())?;
         Some(obstacle(ObstacleKind::Handler, hangs.words.clone(), hangs.help.first().map(Text::to_string)))
     }
 
@@ -144,7 +145,8 @@ impl Loss<'_> {
             pairs.extend(ids.windows(2).flat_map(|pair| [(&pair[0], &pair[1]), (&pair[1], &pair[0])]));
         }
         let root = |id: &ResourceId| self.situation.find(id).map(|found| found.root.id());
-        let pairs: Vec<_> = pairs.into_iter().filter_map(|(dependent, needed)| root(dependent).zip(root(needed))).collect();
+        let pairs: Vec<_> =
+            pairs.into_iter().filter_map(|(dependent, needed)| root(dependent).zip(root(needed))).collect();
         while let Some((dependent, obstacle)) = pairs
             .iter()
             .filter(|(dependent, _)| !blocked.contains_key(*dependent))
@@ -154,8 +156,8 @@ impl Loss<'_> {
         }
     }
 
-    /// Why the scheduler would leave a service down.
-    fn cause(&self, service: &ResourceId, exclusions: &Exclusions<'_>) -> Takeover {
+    /// Why the scheduler would leave a service down. If no node is excluded, it waits for the `known` obstacle.
+    fn cause(&self, service: &ResourceId, exclusions: &Exclusions<'_>, known: Option<FailoverObstacle>) -> Takeover {
         let members = self.situation.status().into_iter().flat_map(|status| &status.members);
         let others = members.filter(|member| !matches!(member.kind, NodeKind::Guest(_))).map(|member| &member.name);
         let others: Vec<&NodeName> = others.filter(|node| !self.question.lost().contains(node)).collect();
@@ -178,7 +180,13 @@ impl Loss<'_> {
                 };
                 obstacle(kind, format!("{node}: {}", reason.description()), reason.fix(node))
             }
-            None => obstacle(ObstacleKind::Placement, format!("{service} has no other node"), Some(format!("hatui why {service}"))),
+            None => known.unwrap_or_else(|| {
+                obstacle(
+                    ObstacleKind::Placement,
+                    format!("{service} has no other node"),
+                    Some(format!("hatui why {service}")),
+                )
+            }),
         })
     }
 }

@@ -65,7 +65,8 @@ impl Votes {
         if present.count() == 0 {
             return Self { left: Some(left), needed: Some(needed), kept: Some(false), ..Self::unknown("no node left") };
         }
-        let mut votes = Self { left: Some(left), needed: Some(needed), kept: Some(left >= needed), ..Self::unknown("") };
+        let mut votes =
+            Self { left: Some(left), needed: Some(needed), kept: Some(left >= needed), ..Self::unknown("") };
         if quorum.has_flag("2Node") {
             "1 of 2 nodes is enough (two_node)".clone_into(&mut votes.why);
         } else if left >= needed && quorum.qdevice_votes.is_some_and(|device| left.saturating_sub(device) < needed) {

@@ -39,7 +39,8 @@ impl<'a> Exclusions<'a> {
     fn follow(&self, id: &ResourceId, node: &NodeName, depth: u8) -> Option<Reason> {
         let found = self.situation.find(id)?;
         let answer = node_answer(&self.context, &found, &in_order(&found), node)?;
-        let mut reason = answer.reasons.into_iter().chain(answer.unpromoted).find(|reason| !reason.cause.is_preference())?;
+        let mut reason =
+            answer.reasons.into_iter().chain(answer.unpromoted).find(|reason| !reason.cause.is_preference())?;
         while let Cause::Follower { because, .. } = reason.cause {
             reason = *because;
         }

@@ -11,9 +11,9 @@ mod text;
 
 use std::collections::BTreeSet;
 
-use reasons::WhyContext;
 pub use cause::{Cause, Reason};
 pub(super) use exclusion::Exclusions;
+use reasons::WhyContext;
 
 use super::preview::PreviewStep;
 use super::situation::{FoundResource, Situation};

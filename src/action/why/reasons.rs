@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use super::cause::{Cause, Reason, reason};
 use crate::action::situation::Situation;
 use crate::model::{
-    Ban, Colocation, Item, LeftoverKind, Location, Member, NodeName, NodeScore, NodeState,
-    Placement, PreviewOutput, Relations, ResourceId, Role, Score, SimulatedStatus, Simulation, Stamped,
+    Ban, Colocation, Item, LeftoverKind, Location, Member, NodeName, NodeScore, NodeState, Placement, PreviewOutput,
+    Relations, ResourceId, Role, Score, SimulatedStatus, Simulation, Stamped,
 };
 
 /// All ids in a top-level resource, to match constraints and failures.
@@ -88,7 +88,9 @@ impl<'a> WhyContext<'a> {
             found.extend(self.scored_reasons(root, node, &mut BTreeSet::from([root.id()])));
             found.extend(self.opt_in(root, node));
             if found.is_empty() && score.is_some() {
-                found.extend(self.missing_ticket(root, id).map_or_else(|| self.other_constraints(root), |ticket| vec![ticket]));
+                found.extend(
+                    self.missing_ticket(root, id).map_or_else(|| self.other_constraints(root), |ticket| vec![ticket]),
+                );
             }
         }
         if found.is_empty() {
@@ -302,8 +304,10 @@ impl<'a> WhyContext<'a> {
             return None;
         }
         // That it must run with this resource explains nothing.
-        let is_circular = |reason: &Reason| matches!(&reason.cause, Cause::With { constraint, .. } if *constraint == rule.id);
-        let because = Box::new(self.scored_reasons(root, node, visited).into_iter().find(|reason| !is_circular(reason))?);
+        let is_circular =
+            |reason: &Reason| matches!(&reason.cause, Cause::With { constraint, .. } if *constraint == rule.id);
+        let because =
+            Box::new(self.scored_reasons(root, node, visited).into_iter().find(|reason| !is_circular(reason))?);
         Some(reason(&rule.with, Cause::Follower { constraint, because }))
     }
 

@@ -25,7 +25,8 @@ impl WhyContext<'_> {
 
     pub(super) fn bad_health(&self, root: &Item, node: &NodeName) -> Option<Reason> {
         let counts = self.situation.cluster.option("node-health-strategy").is_some_and(|strategy| strategy != "none");
-        (counts && self.situation.member(node)?.health == Some(Health::Red)).then(|| reason(root.id(), Cause::NodeHealth))
+        (counts && self.situation.member(node)?.health == Some(Health::Red))
+            .then(|| reason(root.id(), Cause::NodeHealth))
     }
 
     /// The node attribute that decides about a ban, if an agent sets it.
@@ -33,7 +34,8 @@ impl WhyContext<'_> {
         let rule = self.situation.cluster.readiness().rules()?.locations.get(&ban.id)?;
         let name = rule.variable.clone().filter(|_| Score::new(ban.weight) == Score::MinusInfinity)?;
         let mut attributes = self.situation.status()?.attributes.iter();
-        let value = attributes.find(|(node, own, _)| *node == ban.node && *own == name).map(|(.., value)| value.clone());
+        let value =
+            attributes.find(|(node, own, _)| *node == ban.node && *own == name).map(|(.., value)| value.clone());
         Some(Cause::Attribute { constraint: rule.constraint.clone(), name, value })
     }
 
@@ -44,7 +46,8 @@ impl WhyContext<'_> {
         }
         let contained = contained_ids(root);
         let may_allow = self.locations?.value.iter().any(|location| {
-            location.resource.as_ref().is_none_or(|id| contained.contains(id)) && location.node.as_ref().is_none_or(|own| own == node)
+            location.resource.as_ref().is_none_or(|id| contained.contains(id))
+                && location.node.as_ref().is_none_or(|own| own == node)
         });
         (!may_allow).then(|| reason(root.id(), Cause::NotEnabled))
     }

@@ -159,7 +159,9 @@ impl Reason {
             Cause::Blocked => format!("crm_resource --cleanup -r {id}"),
             Cause::Failures { .. } => format!("crm_resource --cleanup -r {id} -N {node}"),
             // Only a refresh repeats a probe.
-            Cause::HardFailure(failure) => format!("repair the cause, then: crm_resource --refresh -r {id} -N {}", failure.node),
+            Cause::HardFailure(failure) => {
+                format!("repair the cause, then: crm_resource --refresh -r {id} -N {}", failure.node)
+            }
             Cause::NoFenceDevice => ADD_FENCE_DEVICE.to_owned(),
             Cause::Locked(node) => format!("crm_resource --refresh -r {id} -N {node}"),
             Cause::Follower { because, .. } => return because.fix(node),

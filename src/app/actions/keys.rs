@@ -45,7 +45,7 @@ impl Actions {
             },
             // Enter only starts another preview here.
             Stage::Ready { plan, preview }
-                if key == Key::Enter && preview.returns(plan, context.situation()).is_some() =>
+                if key == Key::Enter && preview.needs_lasting_constraint(plan, context.situation()) =>
             {
                 self.toggle_keep(context);
             }

@@ -35,7 +35,7 @@ impl App {
     pub fn offers(&self, command: Command) -> Vec<Offer> {
         let status = self.cluster().state().status.as_deref().filter(|_| !self.is_read_only());
         let Some(status) = status else { return Vec::new() };
-        let targets = self.targets();
+        let targets = self.targets_of(command);
         let nodes: Vec<NodeName> = targets
             .iter()
             .filter_map(|subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None })
@@ -180,17 +180,7 @@ impl App {
     }
 
     fn cleanup_offers(&self, targets: &[Subject], status: &PacemakerStatus) -> Vec<Offer> {
-        let failed = |id: &ResourceId| {
-            status.failures.iter().any(|failure| failure.resource == *id)
-                || status.fail_counts.iter().any(|count| count.resource == *id)
-        };
-        let mut scopes = self.scopes(targets, false);
-        for subject in targets {
-            if let Subject::Finding(key) = subject {
-                let id = ResourceId::new(key.subject.split_whitespace().next().unwrap_or_default());
-                scopes.extend(failed(&id).then_some(ActionTarget::Resource(id)));
-            }
-        }
+        let scopes = self.scopes(targets, false);
         let mut offers = Vec::new();
         if !scopes.is_empty() {
             let names = scopes.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
@@ -211,6 +201,19 @@ impl App {
             offers.push(offer(Intent::Refresh(scope.clone()), format!("refresh {scope}"), "checks its state again"));
         }
         offers
+    }
+
+    /// A cleanup for each resource that has failed.
+    pub(in crate::app) fn cleanups_of_failures(&self) -> Vec<Offer> {
+        let Some(status) = self.live().state().status.as_deref() else { return Vec::new() };
+        let counted = status.fail_counts.iter().map(|count| &count.resource);
+        let failed: BTreeSet<&ResourceId> =
+            status.failures.iter().map(|failure| &failure.resource).chain(counted).collect();
+        let cleanup = |id: &ResourceId| Intent::Cleanup(vec![ActionTarget::Resource(id.clone())]);
+        failed
+            .into_iter()
+            .map(|id| offer(cleanup(id), format!("clean up {id}"), "removes the failure history"))
+            .collect()
     }
 
     fn start_stop_offers(&self, subject: &Subject, _: &PacemakerStatus) -> Vec<Offer> {

@@ -1,7 +1,7 @@
 //! The target of an action key: the selection, the marked rows, or the subject of the page on top; never a hidden row.
 
-use crate::app::{App, Overlay, QueryKind, Subject};
-use crate::model::{Item, ResourceId};
+use crate::app::{App, Command, Overlay, QueryKind, ResourcePath, Subject};
+use crate::model::{Item, NodeName, ResourceId};
 
 impl App {
     /// The target of actions: the visible marked rows of the focused pane, else its selection; with a page on top, the subject
@@ -10,9 +10,48 @@ impl App {
         match self.screen().overlays.last() {
             None => self.marked_or_selected(),
             Some(Overlay::Details { subject, .. }) => vec![subject.clone()],
+            Some(Overlay::Why { .. }) => {
+                self.explanation().and_then(|shown| self.resource_row(&shown.resource)).into_iter().collect()
+            }
             Some(Overlay::Stage) => self.movable_services(),
             Some(_) => self.matrix_targets(),
         }
+    }
+
+    /// The targets of one key. A fix names keys: they act on the node or resource of its finding, or on what the why page names.
+    pub(in crate::app) fn targets_of(&self, command: Command) -> Vec<Subject> {
+        use Command::{Cleanup, Fence, Maintenance, Standby, StartStop, Why};
+        let mut targets = self.targets();
+        if matches!(command, Cleanup | Fence | Maintenance | Standby | StartStop | Why) {
+            targets = targets.into_iter().map(|target| self.subject_of_finding(&target).unwrap_or(target)).collect();
+        }
+        let is_on_why = matches!(self.screen().overlays.last(), Some(Overlay::Why { .. }));
+        let Some(why) = self.explanation().and_then(|shown| shown.why.as_ref()).filter(|_| is_on_why) else {
+            return targets;
+        };
+        match command {
+            Fence => targets.extend(why.fencing.clone().map(Subject::Node)),
+            Cleanup | StartStop => {
+                let reasons = why.nodes.iter().flat_map(|node| &node.reasons);
+                targets.extend(reasons.filter_map(|reason| self.resource_row(&reason.resource)));
+            }
+            _ => {}
+        }
+        targets
+    }
+
+    /// The node or resource that the subject of a finding begins with.
+    fn subject_of_finding(&self, subject: &Subject) -> Option<Subject> {
+        let Subject::Finding(key) = subject else { return None };
+        let name = key.subject.split_whitespace().next().filter(|name| !matches!(*name, "cluster" | "link"))?;
+        let node = self.cluster().state().node(&NodeName::new(name)).filter(|_| key.subject == name);
+        node.map(|row| Subject::Node(row.name.clone())).or_else(|| self.resource_row(&ResourceId::new(name)))
+    }
+
+    fn resource_row(&self, id: &ResourceId) -> Option<Subject> {
+        let (place, _) = ResourcePath { place: Vec::new(), id: id.clone() }
+            .find(&self.cluster().state().status.as_deref()?.resources)?;
+        Some(Subject::Resource(ResourcePath { place, id: id.clone() }))
     }
 
     /// The marked or selected rows of the focused pane, also below a page.

@@ -47,7 +47,7 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
         }
         Stage::Ready { plan, preview } => {
             fixed = confirmation(&mut page, current, plan);
-            let returns = plan.refused() && preview.returns(plan, app.situation()).is_some();
+            let returns = preview.needs_lasting_constraint(plan, app.situation());
             if returns {
                 let choice = Line::plain("  ").and(Tone::Title, "▸[ Keep the constraint ]");
                 page.verbatim(choice.and(Tone::Dim, "  (Enter)"));
@@ -117,7 +117,7 @@ fn running(
     }
     commands(page, plan, Some(progress.step), layout);
     changes(page, "The cluster would:", preview.simulation.as_ref());
-    let Some(leftovers) = &progress.cancel_leaves else { return COPY };
+    let Some(leftovers) = &progress.cancel_leaves else { return &[("S", "stage"), ("Y", "copy")] };
     page.heading("If you cancel now (x):");
     page.note(leftovers);
     &[("x", "cancel"), ("S", "stage"), ("Y", "copy")]
@@ -181,6 +181,9 @@ fn ready(
         });
         put_simulation(page, cleared);
     }
+    if refused {
+        return;
+    }
     commands(page, plan, None, layout);
     if let Some(budget) = preview.budget(app.situation()).filter(|budget| !budget.is_zero()) {
         page.heading("Time:");
@@ -226,6 +229,11 @@ fn confirmation(page: &mut PageBuilder, current: &CurrentAction, plan: &ActionPl
         return 0;
     }
     let confirmation = &plan.confirmation;
+    // The name in the title is the copy to keep: the one to type is the other.
+    let discards = matches!(plan.intent, Intent::Resolve { .. });
+    if discards {
+        page.verbatim(Line::of(Tone::Bad, format!("  discards the changes on {}", confirmation.name)));
+    }
     match confirmation.danger {
         Danger::Confirm => {
             let (no, yes) = if current.chosen { (Tone::Dim, Tone::Bad) } else { (Tone::Title, Tone::Dim) };
@@ -248,7 +256,7 @@ fn confirmation(page: &mut PageBuilder, current: &CurrentAction, plan: &ActionPl
             }
         }
     }
-    1 + usize::from(confirmation.danger == Danger::Statement)
+    1 + usize::from(discards) + usize::from(confirmation.danger == Danger::Statement)
 }
 
 fn ready_keys(current: &CurrentAction, plan: &ActionPlan) -> ActionKeys {

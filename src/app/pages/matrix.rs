@@ -124,6 +124,9 @@ fn state(app: &App, context: &PageContext<'_>, query: &Query, page: &mut PageBui
     }
 }
 
+/// The width to which the name of a service is cut if the table does not fit.
+const CUT_HEADING_WIDTH: usize = 14;
+
 /// The widths of the columns, and how names are shortened.
 struct Grid<'a> {
     prefix: &'a str,
@@ -140,17 +143,18 @@ impl<'a> Grid<'a> {
         }
         let widest =
             |prefix: &str| rows.iter().map(|row| columns(&short_title(&row.question, prefix))).max().unwrap_or(0);
-        let natural = |prefix: &str| -> Vec<usize> {
+        let natural = |prefix: &str, heading: usize| -> Vec<usize> {
             let column = |id: &ResourceId| {
                 let answers = rows.iter().filter_map(|row| row.answer.as_ref());
                 let cells = answers.map(|answer| columns(&cell(answer, id, prefix).1));
-                cells.chain([columns(id.as_str()).min(14)]).max().unwrap_or(MIN_COLUMN_WIDTH).max(MIN_COLUMN_WIDTH)
+                cells.chain([columns(id.as_str()).min(heading)]).max().unwrap_or(MIN_COLUMN_WIDTH).max(MIN_COLUMN_WIDTH)
             };
             services.iter().map(column).collect()
         };
         let room = |title: usize| width.saturating_sub(2 + title + 2 + VERDICT_WIDTH);
-        for prefix in ["", common_prefix(names)] {
-            let (title, widths) = (widest(prefix), natural(prefix));
+        for (prefix, heading) in [("", usize::MAX), ("", CUT_HEADING_WIDTH), (common_prefix(names), CUT_HEADING_WIDTH)]
+        {
+            let (title, widths) = (widest(prefix), natural(prefix, heading));
             if widths.iter().sum::<usize>() + widths.len() <= room(title) {
                 return Self { prefix, title, services: services.into_iter().zip(widths).collect() };
             }
@@ -164,11 +168,11 @@ impl<'a> Grid<'a> {
                 .map(|answer| columns(&cell(answer, id, prefix).1))
                 .max()
                 .unwrap_or(MIN_COLUMN_WIDTH)
-                .clamp(MIN_COLUMN_WIDTH, 14)
+                .clamp(MIN_COLUMN_WIDTH, CUT_HEADING_WIDTH)
         };
         let min_widths: Vec<usize> = services.iter().map(cells).collect();
         if min_widths.iter().sum::<usize>() + min_widths.len() <= room(title) {
-            let mut widths = fit_widths(natural(prefix), room(title));
+            let mut widths = fit_widths(natural(prefix, CUT_HEADING_WIDTH), room(title));
             if widths.iter().zip(&min_widths).any(|(width, min_widths)| width < min_widths)
                 || widths.iter().sum::<usize>() + widths.len() > room(title)
             {

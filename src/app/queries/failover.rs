@@ -198,14 +198,18 @@ impl FailoverCheck {
 
     fn new_round(&self, context: &AppContext) -> Option<CheckRound> {
         let basis = RoundBasis::of(context);
-        let are_lists_current = self.last.as_ref().is_some_and(|(round, ended)| {
-            round.basis.has_same_fencers(&basis) && context.now.since(*ended) < REPEAT
-        });
+        let are_lists_current = self
+            .last
+            .as_ref()
+            .is_some_and(|(round, ended)| round.basis.has_same_fencers(&basis) && context.now.since(*ended) < REPEAT);
         let nodes = || basis.losses.keys();
         // A fencer that has just started lists nothing yet.
-        let targets = nodes().filter(|target| !self.denied.lists && (!are_lists_current || is_unfenceable(context, target)));
+        let targets =
+            nodes().filter(|target| !self.denied.lists && (!are_lists_current || is_unfenceable(context, target)));
         let pairs = targets.flat_map(|target| {
-            nodes().filter(move |user| *user != target).map(|user| FencePair { user: user.clone(), target: target.clone() })
+            nodes()
+                .filter(move |user| *user != target)
+                .map(|user| FencePair { user: user.clone(), target: target.clone() })
         });
         let simulates = self.scope == CheckScope::Failover && !self.denied.simulations;
         let (waiting_lists, waiting_losses) = (pairs.collect(), nodes().rev().filter(|_| simulates).cloned().collect());
@@ -231,7 +235,8 @@ impl FailoverCheck {
         }
         let (situation, status) = (context.situation(), context.cluster.state().status.as_ref());
         let round = self.last.as_mut().map(|(round, _)| round).filter(|_| situation.is_fresh());
-        let Some(round) = round.zip(status).and_then(|(round, status)| round.applies_to(status).then_some(round)) else {
+        let Some(round) = round.zip(status).and_then(|(round, status)| round.applies_to(status).then_some(round))
+        else {
             self.derived_from = None;
             return Some(Failovers::Pending);
         };
@@ -274,7 +279,8 @@ fn is_unfenceable(context: &AppContext, node: &NodeName) -> bool {
 }
 
 fn derive(situation: Situation<'_>, simulations: &BTreeMap<NodeName, PreviewOutput>) -> Failovers {
-    let of_members = simulations.iter().map(|(node, output)| (node.clone(), whatif::takeovers(situation, node, output)));
+    let of_members =
+        simulations.iter().map(|(node, output)| (node.clone(), whatif::takeovers(situation, node, output)));
     Failovers::Checked(of_members.chain(whatif::remote_takeovers(situation)).collect())
 }
 

@@ -7,7 +7,7 @@ use crate::action::why::{self, WhyAnswer};
 use crate::action::{native, whatif};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
-use crate::app::{App, Effect, NodeJob, Overlay, Subject};
+use crate::app::{App, Command, Effect, NodeJob, Overlay, Subject};
 use crate::model::{NodeName, PreviewOutput, ResourceId, Text};
 use crate::observe::read_why;
 use crate::wire::{RunId, Stamp};
@@ -104,7 +104,7 @@ impl App {
     /// Opens the page for the selected resource; on the page itself, refreshes it.
     pub(in crate::app) fn open_why(&mut self) {
         let shown = self.queries.why.as_ref().map(|explanation| explanation.resource.clone());
-        let resource = match (self.context.screen.overlays.last(), self.targets().into_iter().next()) {
+        let resource = match (self.context.screen.overlays.last(), self.targets_of(Command::Why).into_iter().next()) {
             (Some(Overlay::Why { .. }), _) => shown,
             (_, Some(Subject::Resource(path))) => Some(path.id),
             _ => None,

@@ -40,10 +40,12 @@ fn is_service(item: &Item) -> bool {
 /// The state of a service by its parts on a node; `None`: it has none there.
 fn presence(service: &Item, node: &NodeName) -> Option<Presence> {
     let is_promotable = matches!(service, Item::Clone(set) if set.promotable);
-    let serves = |part: &&Primitive| !is_promotable || matches!(part.role, Role::Promoted | Role::Promoting | Role::Demoting);
+    let serves =
+        |part: &&Primitive| !is_promotable || matches!(part.role, Role::Promoted | Role::Promoting | Role::Demoting);
     let parts: Vec<&Primitive> = service.primitives().filter(|part| part.on.contains(node)).filter(serves).collect();
     let is_changing = |roles: [Role; 2]| {
-        let has_role = |part: &Primitive, role: &Role| part.role == *role || part.pending.as_deref() == Some(role.word());
+        let has_role =
+            |part: &Primitive, role: &Role| part.role == *role || part.pending.as_deref() == Some(role.word());
         parts.iter().any(|part| roles.iter().any(|role| has_role(part, role)))
     };
     let members = if let Item::Group(group) = service { group.members.len() } else { 0 };

@@ -40,7 +40,11 @@ fn is_down(service: &ServiceOutage, now: Stamp) -> bool {
 }
 
 fn downtime(service: &ServiceOutage, now: Stamp) -> Downtime {
-    if is_down(service, now) { service.before + Downtime::of(service.from, TimeRange::at(now)) } else { service.span(now) }
+    if is_down(service, now) {
+        service.before + Downtime::of(service.from, TimeRange::at(now))
+    } else {
+        service.span(now)
+    }
 }
 
 fn is_open(outage: &OutageTimeline, now: Stamp) -> bool {
@@ -67,7 +71,9 @@ impl App {
         let down = self.interrupted(outage, |service| is_down(service, now));
         let state = match outage.down.values().map(|service| downtime(service, now)).max_by_key(|down| down.most()) {
             None => RecoveryState::Uninterrupted,
-            Some(downtime) if outage.down.values().any(|service| is_down(service, now)) => RecoveryState::Down(downtime),
+            Some(downtime) if outage.down.values().any(|service| is_down(service, now)) => {
+                RecoveryState::Down(downtime)
+            }
             Some(downtime) => RecoveryState::Recovered(downtime),
         };
         let phases = self.phases(outage, &down, now);
@@ -89,13 +95,16 @@ impl App {
     /// The phases that have happened, and those that the resources which are `down` still wait for.
     fn phases(&self, outage: &OutageTimeline, down: &[&Item], now: Stamp) -> Vec<PhaseTick> {
         let is_awaited = |phase: OutagePhase| match phase {
-            OutagePhase::Fenced => self.cluster().state().nodes.iter().any(|row| row.state.is_unclean()) && is_open(outage, now),
+            OutagePhase::Fenced => {
+                self.cluster().state().nodes.iter().any(|row| row.state.is_unclean()) && is_open(outage, now)
+            }
             OutagePhase::Promoted => down.iter().any(|item| is_promotable(item)),
             OutagePhase::Started => down.iter().any(|item| !is_promotable(item)),
             _ => false,
         };
         // What was on a lost node is not stopped; other resources are, and would only confuse.
-        let beginning = if has_happened(outage, OutagePhase::Lost, now) { OutagePhase::Lost } else { OutagePhase::Stopped };
+        let beginning =
+            if has_happened(outage, OutagePhase::Lost, now) { OutagePhase::Lost } else { OutagePhase::Stopped };
         let order = [OutagePhase::Failed, beginning, OutagePhase::Fenced, OutagePhase::Promoted, OutagePhase::Started];
         let shown = order.into_iter().filter(|phase| is_awaited(*phase) || has_happened(outage, *phase, now));
         shown.map(|phase| PhaseTick { word: phase.word(), is_done: !is_awaited(phase) }).collect()

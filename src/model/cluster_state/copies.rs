@@ -360,10 +360,12 @@ impl ReplicaSet {
         steps
     }
 
-    /// The commands that resolve a split brain, in one line. They discard the changes of one node.
+    /// The way out of a split brain, in one line. It compares the copies, and takes a snapshot before it discards one.
     pub fn split_brain_fix(&self, connection: &DrbdConnection) -> String {
-        let (choice, commands) = self.discard_commands(connection);
-        format!("{choice}: {}", commands.join("; "))
+        let (name, a, b) = (&self.name, &connection.a, &connection.b);
+        format!(
+            "compare the copies of {a} and {b}: press d on the finding, or: hatui plan drbd resolve {name} --keep NODE"
+        )
     }
 
     /// The commands that discard the changes of one node, in order, and what is lost. They keep the copy of the Primary, if

@@ -50,8 +50,7 @@ impl<'a> RuleContext<'a> {
 
     /// The name of a node in texts: its cluster node name, else the address that the user gave.
     pub(super) fn name_of(&self, key: &'a NodeKey) -> &'a str {
-        let name = self.cluster.views().get(key).and_then(View::name);
-        name.map_or(key.as_str(), NodeName::as_str)
+        self.row(key).map_or(key.as_str(), |row| row.name.as_str())
     }
 
     /// The seconds that a finding must last: `seconds`, but 0 if it was there at the first status, which may be the only

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list, span};
-use super::{RuleResult, critical, info, raise, raise_after, warning};
+use super::{Finding, RuleResult, critical, info, raise, raise_after, warning};
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, OUTPUT_CUT,
     PERMIT, View,
@@ -18,8 +18,8 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if context.cluster.views().is_empty() || context.status_is_fresh() {
         return Vec::new();
     }
-    if let Some(down) = cluster_down(context) {
-        return vec![down];
+    if let Some(state) = cluster_down(context).or_else(|| without_pacemaker(context)) {
+        return vec![state];
     }
     // Without any data yet the verdict is UNKNOWN; for some seconds that is normal.
     let Some((_, view)) = context.source() else {
@@ -29,12 +29,12 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleResult> {
             Some(why) => format!("cluster status unknown: {why}"),
             None => "cluster status unknown: no data from any node yet".to_owned(),
         };
-        let denied = |view: &View| {
-            let error = view.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().err());
-            error.is_some_and(|error| error.kind == ConnectionErrorKind::Denied)
-        };
+        let denied = |view: &View| view.no_status() == Some(ConnectionErrorKind::Denied);
+        let lacks_tools = |view: &View| view.no_status() == Some(ConnectionErrorKind::Missing);
         let help = if context.cluster.views().values().any(denied) {
             PERMIT
+        } else if context.cluster.views().values().any(lacks_tools) {
+            "install Pacemaker with its command line tools, or check that these are the cluster's nodes"
         } else {
             "restore the connection to one node; its own finding shows how"
         };
@@ -81,6 +81,28 @@ fn cluster_down(context: &RuleContext<'_>) -> Option<RuleResult> {
         finding = finding.evidence(key, since, &*error.cause);
     }
     Some(raise(finding))
+}
+
+/// No node that answers has Pacemaker: Corosync alone, as under Proxmox VE, or DRBD alone.
+fn without_pacemaker(context: &RuleContext<'_>) -> Option<RuleResult> {
+    let views = || context.fresh(Feed::Pacemaker).map(|(_, view)| view);
+    // Debian has the tools in another package than the daemons.
+    let lacks_it = |view: &View| {
+        view.no_status() == Some(ConnectionErrorKind::Missing) && view.has_installed("pacemaker") == Some(false)
+    };
+    if context.source().is_some() || views().next().is_none() || !views().all(lacks_it) {
+        return None;
+    }
+    let running = match (context.state.quorum.is_some(), context.has_drbd()) {
+        (true, true) => "Corosync and DRBD",
+        (true, false) => "Corosync",
+        (false, true) => "DRBD",
+        (false, false) => return None,
+    };
+    let finding = info("without-pacemaker", "cluster", format!("{running} without Pacemaker: services not monitored"))
+        .meaning("hatui shows services and their failover only under Pacemaker");
+    let with_evidence = |finding: Finding, (key, _)| finding.evidence(key, context.now, "Pacemaker not installed");
+    Some(raise(context.fresh(Feed::Pacemaker).fold(finding, with_evidence)))
 }
 
 /// Why a node sends no Pacemaker status, if known.
@@ -197,6 +219,7 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if cluster_down(context).is_some() {
         return results;
     }
+    let needs_pacemaker = without_pacemaker(context).is_none();
     for (key, view) in context.cluster.views() {
         if view.freshness(context.now) > Freshness::Late || context.key_is_gone(key) {
             continue;
@@ -209,9 +232,12 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleResult> {
         {
             failing.push((Feed::Pacemaker, "crm_mon", error));
         }
-        let no_drbd = view.drbd_mode == Some(DrbdMode::Absent);
-        failing
-            .retain(|(feed, _, error)| !no_drbd || *feed != Feed::Drbd || error.kind != ConnectionErrorKind::Missing);
+        let is_needed = |feed: Feed| match feed {
+            Feed::Drbd => view.drbd_mode != Some(DrbdMode::Absent),
+            Feed::Pacemaker => needs_pacemaker,
+            Feed::Corosync => needs_pacemaker || context.state.quorum.is_some(),
+        };
+        failing.retain(|(feed, _, error)| is_needed(*feed) || error.kind != ConnectionErrorKind::Missing);
         let mut by_kind: BTreeMap<&str, Vec<FeedFailure<'_>>> = BTreeMap::new();
         for entry in failing {
             by_kind.entry(entry.2.kind.word()).or_default().push(entry);

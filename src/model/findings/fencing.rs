@@ -4,7 +4,8 @@ use super::context::{RuleContext, in_maintenance};
 use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, unknown, warning};
 use crate::model::{FenceStatus, Member, NodeName, PacemakerStatus, Primitive, Role, Score, is_nonzero};
 
-pub(crate) const ADD_FENCE_DEVICE: &str = "configure a fence device for each node; check: stonith_admin --list-registered";
+pub(crate) const ADD_FENCE_DEVICE: &str =
+    "configure a fence device for each node; check: stonith_admin --list-registered";
 
 /// Whether the cluster fences at all.
 pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleResult> {
@@ -136,8 +137,10 @@ fn waits_for_node(context: &RuleContext<'_>, device: &Primitive) -> bool {
 pub(crate) fn manual_fencing_steps(node: &NodeName) -> [String; 3] {
     [
         format!("if fencing fails, find the cause: stonith_admin --history {node} --verbose"),
-        format!("then retry: stonith_admin --reboot {node}"),
-        format!("only if {node} is powered off, else data can be corrupted: stonith_admin --confirm {node}"),
+        format!("then retry: press F, or: stonith_admin --reboot {node}"),
+        format!(
+            "only if {node} is powered off, else data can be corrupted: press F, or: stonith_admin --confirm {node}"
+        ),
     ]
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, count, list};
 use super::{Finding, RuleResult, critical, raise, raise_after, unknown, warning};
-use crate::model::{Feed, LinkRow, LinkState, NodeConnection, NodeName, View};
+use crate::model::{Feed, LinkRow, LinkState, NodeConnection, NodeName, Text, View};
 use crate::wire::NodeKey;
 
 /// The links between nodes that are up and in one partition: lost nodes and splits have findings of their own.
@@ -86,6 +86,31 @@ pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleResult> {
     }
     results.extend(faulty(context));
     results
+}
+
+/// The loopback address to which Corosync is bound on a node, if it expects other nodes.
+pub(super) fn loopback_address(view: &View) -> Option<&Text> {
+    let is_loopback = |address: &&Text| address.parse::<core::net::IpAddr>().is_ok_and(|address| address.is_loopback());
+    view.quorum.as_ref().filter(|quorum| quorum.value.expected_votes.is_some_and(|votes| votes > 1))?;
+    view.links.as_ref()?.value.iter().filter_map(|link| link.address.as_ref()).find(is_loopback)
+}
+
+/// Links on a loopback address. Debian and Ubuntu give the host name such an address in `/etc/hosts`.
+pub(super) fn on_loopback(context: &RuleContext<'_>) -> Vec<RuleResult> {
+    let results = context.fresh(Feed::Corosync).filter_map(|(key, view)| {
+        let (name, address) = (context.name_of(key), loopback_address(view)?);
+        let finding = critical(
+            "link-on-loopback",
+            name,
+            format!("{name}: Corosync bound to {address}, unreachable for other nodes"),
+        )
+        .meaning("The name of the node in corosync.conf resolves to a loopback address")
+        .evidence(key, context.now, format!("corosync-cfgtool -s: addr = {address}"))
+        .help(format!("on {name}: in /etc/hosts, replace {address} by the address of the node"))
+        .help("then there: systemctl restart corosync pacemaker");
+        Some(raise(finding))
+    });
+    results.collect()
 }
 
 /// Faulty links of Corosync 2, which reports no state per peer.

@@ -247,7 +247,7 @@ impl Verdict {
         if findings.iter().any(|finding| finding.key.rule == "cluster-down") {
             return Self::Critical;
         }
-        if !fresh {
+        if !fresh && !findings.iter().any(|finding| finding.key.rule == "without-pacemaker") {
             return Self::Unknown;
         }
         match findings.iter().map(|finding| finding.severity).max() {

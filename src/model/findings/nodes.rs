@@ -60,10 +60,10 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
                 .help(format!("repair the cause, then press c, or: crm_resource --cleanup -N {name}"))
         }
         NodeState::Standby => warning("node-standby", name, format!("{name} in standby: runs no resources"))
-            .help(format!("crm_standby -N {name} -D")),
+            .help(format!("press s, or: crm_standby -N {name} -D")),
         NodeState::Maintenance => {
             warning("node-maintenance", name, format!("{name} in maintenance: resources unmanaged, not monitored"))
-                .help(format!("crm_attribute -N {name} -n maintenance -D"))
+                .help(format!("press m, or: crm_attribute -N {name} -n maintenance -D"))
         }
     };
     let delay = context.delay(&finding, delay);
@@ -179,8 +179,10 @@ fn fenced(context: &RuleContext<'_>, name: &NodeName) -> Option<String> {
 fn stack_state(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static str, String)> {
     let key = context.state.node(name)?.key.as_ref()?;
     let (_, view) = context.fresh(Feed::Pacemaker).find(|(known, _)| *known == key)?;
-    let error = view.pacemaker.as_ref()?.value.as_ref().err()?;
-    match error.kind {
+    if let Some(address) = super::links::loopback_address(view) {
+        return Some(("not a member", format!("on {name}: bind Corosync to another address than {address}")));
+    }
+    match view.no_status()? {
         ConnectionErrorKind::Starting => {
             Some(("Pacemaker starting", format!("wait; log on {name}: journalctl -u pacemaker")))
         }

@@ -31,10 +31,15 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleResult> {
         "Each side sees the other as lost. Only a side with quorum may run resources, and only fencing ensures that the \
          other side has stopped"
     };
+    let repair = if context.fresh(Feed::Corosync).any(|(_, view)| super::links::loopback_address(view).is_some()) {
+        "bind Corosync to an address of the network, shown by: corosync-cfgtool -s"
+    } else {
+        "repair the network between the sides, shown by: corosync-cfgtool -s"
+    };
     let mut finding = critical("split-cluster", "cluster", title)
         .since(reports.iter().map(|(_, stamped)| stamped.since).max().unwrap_or(context.now))
         .meaning(meaning)
-        .help("repair the network between the sides, shown by: corosync-cfgtool -s")
+        .help(repair)
         .help("if fencing fails: power off the nodes of one side, then confirm that (F)");
     for (key, stamped) in reports {
         let ring = stamped.value.ring.as_ref().map_or("unknown", RingId::as_str);

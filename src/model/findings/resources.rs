@@ -156,8 +156,7 @@ fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleResult> {
             let first = stopped.first()?.members.iter().find(|member| is_down(context, member))?;
             let title = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
             let severity = if stopped.len() == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
-            let finding = Finding::new("resource-stopped", &bundle.id, severity, title)
-                .help(why_fix(&first.id));
+            let finding = Finding::new("resource-stopped", &bundle.id, severity, title).help(why_fix(&first.id));
             context.with_status_evidence(finding, "Stopped")
         }
     };
@@ -179,7 +178,8 @@ fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Pri
         None => "Stopped".to_owned(),
     };
     if context.cluster.lacks_fence_device() && !starting {
-        let finding = critical("resource-down", service, format!("{service} DOWN: nothing starts without a fence device"));
+        let finding =
+            critical("resource-down", service, format!("{service} DOWN: nothing starts without a fence device"));
         return context.with_status_evidence(finding.help(ADD_FENCE_DEVICE), state);
     }
     let title = match waits_for(context, service, id).filter(|_| !starting) {
@@ -248,14 +248,13 @@ fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleResu
         (Severity::Critical, format!("{id}: no instance promoted"))
     } else if running < all.min(up) && !banned && !has_finding {
         let mut probes = context.status().into_iter().flat_map(|status| &status.failed_probes);
-            let probe = probes.find(|probe| parts().any(|part| probe.is_of(&part.id)));
-            let cause = probe.map_or_else(String::new, |probe| format!("; {}", probe.summary()));
+        let probe = probes.find(|probe| parts().any(|part| probe.is_of(&part.id)));
+        let cause = probe.map_or_else(String::new, |probe| format!("; {}", probe.summary()));
         (Severity::Warning, format!("{id}: {running} of {all} instances running{cause}"))
     } else {
         return None;
     };
-    let finding = Finding::new("resource-stopped", id, severity, title)
-        .help(why_fix(id));
+    let finding = Finding::new("resource-stopped", id, severity, title).help(why_fix(id));
     let delay = if severity == Severity::Critical { down_delay(context) } else { context.delay(&finding, 3) };
     Some(raise_after(
         context.with_status_evidence(finding, format!("{running} of {all} running, {promoted} promoted")),

@@ -2,8 +2,8 @@
 
 use super::context::RuleContext;
 use super::{
-    Rule, RuleResult, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, readiness, replication,
-    resources, unknown,
+    Rule, RuleResult, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, readiness,
+    replication, resources, unknown,
 };
 use crate::model::{Cluster, DrbdMode, Feed};
 use crate::wire::Stamp;
@@ -36,7 +36,8 @@ fn has_fresh_status(context: &RuleContext<'_>) -> bool {
 
 /// The rules: the names of their findings, the data they need, and the check.
 const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
-    (&["cluster-down", "blind"], NOTHING, feeds::no_status),
+    (&["cluster-down", "without-pacemaker", "blind"], NOTHING, feeds::no_status),
+    (&["link-on-loopback"], LINKS, links::on_loopback),
     (&["split-cluster"], QUORUM, quorum::partitioned),
     (&["waits-for-all", "no-quorum"], QUORUM, quorum::no_quorum),
     (&["drbd-split-brain", "drbd-standalone", "drbd-two-primaries"], DRBD, replication::replication),

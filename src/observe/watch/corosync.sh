@@ -29,6 +29,10 @@ units() {
   if [ "$UID" = 0 ]; then
     run_optional units corosync-cmapctl -g runtime.config.totem.token
     [ -z "$out" ] || text+="token ${out##*= }$nl"
+    run_optional units corosync-cmapctl nodelist.node.
+    while IFS= read -r line; do
+      case $line in nodelist.node.*.nodeid\ *|nodelist.node.*_addr\ *) text+=$line$nl ;; esac
+    done </proc/self/fd/8
   fi
   units_at=$((now + slow * 6000))
   [ "$text" = "$units" ] || { units=$text; frame 'units rc=0' "${text%"$nl"}"; }
@@ -87,6 +91,8 @@ quorum() {
 }
 latency() {
   run_root latency corosync-cmapctl -m stats stats.knet.
+  # Without knet there are no such keys: the tool prints nothing, and exits with 1.
+  [ "$rc$out$err" != 1 ] || rc=0
   few=
   while IFS= read -r line; do
     case $line in

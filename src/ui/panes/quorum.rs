@@ -20,10 +20,12 @@ const MIN_SCALE_US: u32 = 1000;
 pub(super) fn lines(subject: &Subject, room: usize, scene: &Scene<'_>) -> Vec<Line> {
     match subject {
         Subject::Quorum => scene.state.quorum.as_ref().map(|quorum| votes(quorum, room, scene)),
-        Subject::Partition(at) => scene.state.partitions.get(*at).map(|part| partition(*at, part)),
+        Subject::Partition(at) => {
+            scene.state.partitions.get(*at).map(|part| partition(*at, part, scene.cluster.is_split()))
+        }
         Subject::Link(number, a, b) => {
             let found = scene.state.links.iter().find(|row| row.number == *number && row.a == *a && row.b == *b);
-            found.map(|row| vec![link(row, room)])
+            found.map(|row| vec![link(row, room, scene)])
         }
         _ => None,
     }
@@ -62,13 +64,21 @@ fn votes(quorum: &QuorumStatus, room: usize, scene: &Scene<'_>) -> Vec<Line> {
     folded(first, second, room + 1 >= ONE_LINE, 2)
 }
 
-fn partition(at: usize, partition: &Partition) -> Vec<Line> {
-    let (tone, sign, word) = quorum_label(partition.quorate);
+/// Without a split, another partition than the first is the ring that a lost node reported last.
+fn partition(at: usize, partition: &Partition, is_split: bool) -> Vec<Line> {
+    let is_old = !is_split && at > 0;
+    let (tone, sign, word) =
+        if is_old { (Tone::Dim, symbols::UNKNOWN, "last known") } else { quorum_label(partition.quorate) };
+    let members_tone = match (is_split, is_old) {
+        (true, _) => Tone::Differs,
+        (false, true) => Tone::Dim,
+        (false, false) => Tone::Plain,
+    };
     let first = Line::of(tone, format!("{sign} "))
         .and(Tone::Title, format!("partition {}", at + 1))
         .and(tone, format!("  {word}"))
         .and(Tone::Plain, "  ")
-        .and(Tone::Differs, units::joined(&partition.members, " "));
+        .and(members_tone, units::joined(&partition.members, " "));
     let ring = partition.ring.as_ref().map_or("?", |ring| ring.as_str());
     let dc = partition.dc.as_ref().map_or("unknown", NodeName::as_str);
     let mut second = Line::of(Tone::Dim, format!("  ring id {ring}  DC {dc}"));
@@ -78,7 +88,7 @@ fn partition(at: usize, partition: &Partition) -> Vec<Line> {
     vec![first, second]
 }
 
-fn link(row: &LinkRow, room: usize) -> Line {
+fn link(row: &LinkRow, room: usize, scene: &Scene<'_>) -> Line {
     let (tone, sign) = match row.state() {
         None => (Tone::Warn, symbols::UNKNOWN),
         Some(LinkState::Connected) => (Tone::Good, symbols::GOOD),
@@ -87,7 +97,8 @@ fn link(row: &LinkRow, room: usize) -> Line {
     };
     let ends = format!("{} {} {}", row.a, symbols::PAIR, row.b);
     let line = Line::of(tone, format!("{sign} ")).and(Tone::Plain, format!("link {}  ", row.number));
-    if row.disputed() {
+    // The last report of a lost node disputes nothing.
+    if row.disputed() && !scene.is_silent(&row.a) && !scene.is_silent(&row.b) {
         let describe = |name: &NodeName, state: Option<&LinkState>| {
             format!("{name}: {}", state.map_or("unknown", LinkState::word))
         };

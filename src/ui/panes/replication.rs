@@ -3,8 +3,8 @@
 use super::{folded, widest};
 use crate::app::{Line, Subject, Tone, units};
 use crate::model::{
-    ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, Freshness, NodeConnection, NodeName, ReplicaSet,
-    ReplicaVolume, Resync, VolumeCopy,
+    ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, Resync,
+    VolumeCopy,
 };
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -40,9 +40,7 @@ pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize
         Subject::Replica(name) => replica(name).map(|replica| vec![head(replica)]),
         Subject::Copy(name, number, node) => volume(name, *number).and_then(|(replica, volume)| {
             let volume_copy = volume.copies.iter().find(|volume_copy| volume_copy.node == *node)?;
-            let row = scene.state.node(node).filter(|row| row.state.is_unclean());
-            let is_silent = row.is_some_and(|row| !matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)));
-            Some(vec![copy(replica, volume, volume_copy, is_silent, columns)])
+            Some(vec![copy(replica, volume, volume_copy, scene.is_silent(node), columns)])
         }),
         Subject::Sync(name, number, from, to) => volume(name, *number).and_then(|(_, volume)| {
             let found = volume.syncs.iter().find(|resync| resync.source == *from && resync.target == *to)?;
@@ -50,7 +48,7 @@ pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize
         }),
         Subject::Tie(name, a, b) => replica(name).and_then(|replica| {
             let found = replica.ties.iter().find(|connection| connection.a == *a && connection.b == *b)?;
-            Some(vec![connection_line(replica, found, room)])
+            Some(vec![connection_line(replica, found, room, scene)])
         }),
         _ => None,
     }
@@ -100,7 +98,6 @@ pub(in crate::ui) fn head(replica: &ReplicaSet) -> Line {
     line
 }
 
-/// `is_silent`: its node is UNCLEAN, and no longer reports.
 fn copy(
     replica: &ReplicaSet,
     volume: &ReplicaVolume,
@@ -190,7 +187,7 @@ fn resync_lines(resync: &Resync, columns: &ReplicationColumns, room: usize, scen
     folded(first, second, room + 1 >= ONE_LINE, 3)
 }
 
-fn connection_line(replica: &ReplicaSet, connection: &DrbdConnection, room: usize) -> Line {
+fn connection_line(replica: &ReplicaSet, connection: &DrbdConnection, room: usize, scene: &Scene<'_>) -> Line {
     let is_ok = |report: Option<&ConnectionState>| report.is_none_or(|state| *state == ConnectionState::Connected);
     let both_silent = connection.a_report.is_none() && connection.b_report.is_none();
     let (tone, sign) = if both_silent {
@@ -211,6 +208,7 @@ fn connection_line(replica: &ReplicaSet, connection: &DrbdConnection, room: usiz
     let end = |line: Line, name: &NodeName, report: Option<&ConnectionState>| {
         let (word_tone, word) = match report {
             None => (Tone::Dim, "unknown"),
+            Some(ConnectionState::Connected) if scene.is_silent(name) => (Tone::Dim, "was Connected"),
             Some(ConnectionState::Connected) => (Tone::Good, "Connected"),
             Some(ConnectionState::StandAlone) => (Tone::Bad, "StandAlone"),
             Some(state) => (Tone::Warn, state.word()),

@@ -53,7 +53,9 @@ pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, ro
         _ => None,
     };
     let (tone, notes) = match takeover {
-        Some(Takeover::On(nodes)) => (Tone::Dim, ["failover to ", "→ "].map(|start| start.to_owned() + &joined(nodes, " ")).into()),
+        Some(Takeover::On(nodes)) => {
+            (Tone::Dim, ["failover to ", "→ "].map(|start| start.to_owned() + &joined(nodes, " ")).into())
+        }
         Some(Takeover::Impossible(_)) => (Tone::Warn, vec!["no failover".to_owned()]),
         Some(Takeover::Confined) => (Tone::Dim, vec!["only this node".to_owned()]),
         Some(Takeover::NotChecked(_)) | None => (Tone::Dim, Vec::new()),

@@ -32,7 +32,8 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[Lane<'_>], scene: &
     }
     for (replica, y) in replicas.into_iter().zip((area.y..).step_by(usize::from(BOX_HEIGHT + 1))) {
         let boxes = Rect { y, height: BOX_HEIGHT, ..area }.intersection(area);
-        let holders: Vec<&Lane<'_>> = lanes.iter().filter(|lane| replica.copies_on(&lane.node.name).next().is_some()).collect();
+        let holders: Vec<&Lane<'_>> =
+            lanes.iter().filter(|lane| replica.copies_on(&lane.node.name).next().is_some()).collect();
         for lane in &holders {
             draw_copy(buffer, lane.within(boxes), replica, &lane.node.name, scene);
         }
@@ -51,7 +52,10 @@ fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeN
     let is_current = !scene.app.is_lost(node);
     // Of several volumes, the first that is not UpToDate.
     let copy = replica.copies_on(node).min_by_key(|copy| copy.is_good());
-    let (mut disk_tone, disk) = labels::state(copy.and_then(|copy| copy.disk.as_ref()).filter(|_| is_current), labels::disk_tone, |disk| disk.word());
+    let (mut disk_tone, disk) =
+        labels::state(copy.and_then(|copy| copy.disk.as_ref()).filter(|_| is_current), labels::disk_tone, |disk| {
+            disk.word()
+        });
     if copy.is_some_and(|copy| copy.client) {
         disk_tone = Tone::Dim;
     } else if disk_tone == Tone::Good && replica.may_be_old(node) {
@@ -60,9 +64,20 @@ fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeN
     let role = replica.roles.get(node).filter(|_| is_current);
     let (role_tone, role) = labels::state(role, labels::drbd_role_tone, |role| role.word());
     let is_primary = is_current && replica.is_primary(node);
-    let border = if is_primary { (symbols::FOCUS, scene.tone(Tone::Accent)) } else { (symbols::FRAME, scene.tone(Tone::Dim)) };
-    frame(buffer, (area, true), border, (&Line::of(Tone::Title, format!(" {} ", replica.name)), &Line::default()), scene);
-    let lines = if role.eq_ignore_ascii_case(&disk) { vec![Line::of(disk_tone, disk)] } else { vec![Line::of(role_tone, role), Line::of(disk_tone, disk)] };
+    let border =
+        if is_primary { (symbols::FOCUS, scene.tone(Tone::Accent)) } else { (symbols::FRAME, scene.tone(Tone::Dim)) };
+    frame(
+        buffer,
+        (area, true),
+        border,
+        (&Line::of(Tone::Title, format!(" {} ", replica.name)), &Line::default()),
+        scene,
+    );
+    let lines = if role.eq_ignore_ascii_case(&disk) {
+        vec![Line::of(disk_tone, disk)]
+    } else {
+        vec![Line::of(role_tone, role), Line::of(disk_tone, disk)]
+    };
     put_centred_lines(buffer, area.inner(Margin::new(1, 1)), &lines, scene);
 }
 
@@ -93,7 +108,8 @@ fn connection(replica: &ReplicaSet, [left, right]: [&NodeName; 2], room: usize, 
 /// A running resync; else the line of the resource in the overview.
 fn summary(replica: &ReplicaSet, area: Rect, scene: &Scene<'_>) -> Line {
     let Some(resync) = replica.resyncs().next() else { return replica_line(replica) };
-    let start = Line::of(Tone::Title, replica.name.as_str()).and(Tone::Plain, format!("  resync to {}  ", resync.target));
+    let start =
+        Line::of(Tone::Title, replica.name.as_str()).and(Tone::Plain, format!("  resync to {}  ", resync.target));
     let end = progress(resync, scene);
     let room = usize::from(area.width).saturating_sub(start.columns() + end.columns()).min(BAR_WIDTH);
     let (full, empty) = bar(resync.done.unwrap_or_default(), if resync.done.is_some() { room } else { 0 });
@@ -101,7 +117,10 @@ fn summary(replica: &ReplicaSet, area: Rect, scene: &Scene<'_>) -> Line {
 }
 
 fn progress(resync: &Resync, scene: &Scene<'_>) -> Line {
-    let line = Line::of(Tone::Accent, format!(" {}", resync.done.map_or_else(|| "progress unknown".to_owned(), units::percent)));
+    let line = Line::of(
+        Tone::Accent,
+        resync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!(" {}", units::percent(done))),
+    );
     match resync.eta_s {
         _ if resync.is_paused() => line.and(Tone::Warn, ", paused"),
         _ if resync.stalled(scene.now).is_some() => line.and(Tone::Warn, ", stalled"),

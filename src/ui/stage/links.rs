@@ -78,13 +78,21 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[Lane<'_>], scene: &
         let at = |lane: &Lane<'_>, link: &LinkRow| link.a == lane.node.name || link.b == lane.node.name;
         let whole = Reach::of(pairs());
         let [first, second, ..] = lanes else {
-            put_centred(buffer, row, &Line::of(whole.tone(), format!("{} link {number}{}", whole.sign(), whole.note())), scene);
+            put_centred(
+                buffer,
+                row,
+                &Line::of(whole.tone(), format!("{} link {number}{}", whole.sign(), whole.note())),
+                scene,
+            );
             continue;
         };
-        let between = |left: &Lane<'_>, right: &Lane<'_>| Rect { x: left.centre(), width: right.centre() - left.centre(), ..row };
+        let between =
+            |left: &Lane<'_>, right: &Lane<'_>| Rect { x: left.centre(), width: right.centre() - left.centre(), ..row };
         for (left, right) in lanes.iter().zip(lanes.iter().skip(1)) {
-            let (reach, place) = (Reach::of(pairs().filter(|link| at(left, link) && at(right, link))), between(left, right));
-            let stroke = if reach == Reach::Connected { symbols::FRAME.horizontal_top } else { symbols::PAUSED.horizontal_top };
+            let (reach, place) =
+                (Reach::of(pairs().filter(|link| at(left, link) && at(right, link))), between(left, right));
+            let stroke =
+                if reach == Reach::Connected { symbols::FRAME.horizontal_top } else { symbols::PAUSED.horizontal_top };
             put(buffer, place, &stroke.repeat(usize::from(place.width)), scene.tone(reach.tone()));
         }
         // With more than two nodes, the signs show where it is down.

@@ -25,8 +25,11 @@ const MAX_BOX_WIDTH: u16 = 44;
 const MIN_GAP: u16 = 2;
 /// The widest gap between two boxes: it has room for an arrow and its label.
 const MAX_GAP: u16 = 20;
-/// The frame, the state and two services.
-const MIN_BOX_HEIGHT: u16 = 5;
+/// The frame and the state.
+const BOX_HEIGHT_WITHOUT_SERVICES: u16 = 3;
+const MIN_BOX_HEIGHT: u16 = BOX_HEIGHT_WITHOUT_SERVICES + 2;
+/// Up to this number, services get their rows before DRBD copies get boxes.
+const WANTED_SERVICES: u16 = 6;
 const MAX_BOX_HEIGHT: u16 = 12;
 
 /// The columns of a node; everything of this node is drawn in them.
@@ -82,10 +85,12 @@ impl Heights {
             let nodes = if is_one_row { rest.min(MAX_BOX_HEIGHT) } else { rest };
             Self { nodes, links, copies, outage, copies_are_boxes }
         };
-        [with(is_one_row, outage::LARGE), with(false, outage::LARGE)]
-            .into_iter()
-            .find(|heights| heights.nodes >= MIN_BOX_HEIGHT)
-            .unwrap_or_else(|| with(false, outage::SMALL))
+        // After a failover, one node can have all services.
+        let wanted =
+            (BOX_HEIGHT_WITHOUT_SERVICES + at_most(scene.app.services().count(), WANTED_SERVICES)).max(MIN_BOX_HEIGHT);
+        let with_boxes = Some(with(is_one_row, outage::LARGE)).filter(|heights| heights.nodes >= wanted);
+        let with_counter = Some(with(false, outage::LARGE)).filter(|heights| heights.nodes >= MIN_BOX_HEIGHT);
+        with_boxes.or(with_counter).unwrap_or_else(|| with(false, outage::SMALL))
     }
 }
 

@@ -26,7 +26,8 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, node: &NodeRow, scene: &Scen
     let border_tone = if tone == Tone::Good && !serves { Tone::Dim } else { tone };
     let name = Line::of(Tone::Title, format!(" {} ", node.name));
     let has_room = name.columns() + 5 <= usize::from(inside.width);
-    let dc = if node.is_dc && has_room && tone == Tone::Good { Line::of(Tone::Accent, " DC ") } else { Line::default() };
+    let dc =
+        if node.is_dc && has_room && tone == Tone::Good { Line::of(Tone::Accent, " DC ") } else { Line::default() };
     frame(buffer, (area, true), (border, scene.tone(border_tone)), (&name, &dc), scene);
     put_centred(buffer, inside, &Line::of(tone, state), scene);
     let below = Rect { y: inside.y + 1, height: inside.height.saturating_sub(1), ..inside };

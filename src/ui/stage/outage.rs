@@ -21,18 +21,25 @@ const GAP: usize = 4;
 
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let is_large = area.height >= LARGE;
-    let margin = if is_large { 1 } else { 0 };
+    let margin = u16::from(is_large);
     let main = Rect { y: area.y + margin, height: area.height.saturating_sub(2 * margin + 1), ..area };
     let Some(recovery) = scene.app.recovery() else {
         let lines: Vec<Line> = scene.app.services().filter_map(|service| outlook(service, scene)).collect();
-        return put_centred_lines(buffer, Rect { y: main.y + margin, height: area.height - 2 * margin, ..area }, &lines, scene);
+        return put_centred_lines(
+            buffer,
+            Rect { y: main.y + margin, height: area.height - 2 * margin, ..area },
+            &lines,
+            scene,
+        );
     };
     let cause = Line::of(Tone::Plain, format!("{} at {}", recovery.title, scene.event_time(recovery.began)));
     let services = units::list(&recovery.services);
     let (tone, result, downtime) = match recovery.state {
         RecoveryState::Uninterrupted => (Tone::Good, "no service interrupted".to_owned(), None),
         RecoveryState::Down(downtime) => (Tone::Bad, format!("{services} down {downtime}"), Some(downtime)),
-        RecoveryState::Recovered(downtime) => (Tone::Good, format!("{services} recovered in {downtime}"), Some(downtime)),
+        RecoveryState::Recovered(downtime) => {
+            (Tone::Good, format!("{services} recovered in {downtime}"), Some(downtime))
+        }
     };
     let text = [Line::of(tone, result), Line::default(), cause];
     match downtime.filter(|_| is_large) {
@@ -87,7 +94,9 @@ fn outlook(service: &Item, scene: &Scene<'_>) -> Option<Line> {
     Some(match scene.cluster.readiness().failovers.of_service(service) {
         Some(Takeover::On(nodes)) => start.and(Tone::Good, format!("{id} recovers on {}", units::joined(nodes, ", "))),
         Some(Takeover::Confined) => start.and(Tone::Plain, format!("{id} stays down, as configured")),
-        Some(Takeover::Impossible(obstacle)) => start.and(Tone::Bad, format!("{id} stays down: {}", obstacle.description)),
+        Some(Takeover::Impossible(obstacle)) => {
+            start.and(Tone::Bad, format!("{id} stays down: {}", obstacle.description))
+        }
         Some(Takeover::NotChecked(_)) | None => Line::of(Tone::Dim, format!("{id}: failover not checked")),
     })
 }

@@ -23,6 +23,8 @@ pub(in crate::ui) fn frame(
     Block::new().borders(borders).border_set(set).border_style(style).render(area, buffer);
     let row = Rect { x: area.x + 1, width: area.width.saturating_sub(2), height: area.height.min(1), ..area };
     let left_width = columns(left).min(row.width);
+    // The title must not inherit the dim style of the frame.
+    buffer.set_style(Rect { width: left_width, ..row }, Style::reset());
     put_line(buffer, Rect { width: left_width, ..row }, left, theme);
     let right_width = columns(right).min(row.width.saturating_sub(left_width + 1));
     put_line(buffer, Rect { x: row.x + row.width - right_width, width: right_width, ..row }, right, theme);

@@ -59,7 +59,11 @@ impl Case {
 }
 
 fn pairs(owner: &str, pairs: &[(&str, &str)]) -> String {
-    pairs.iter().map(|(name, value)| format!("<nvpair id='{owner}-{name}' name='{name}' value='{value}'/>")).collect::<Vec<_>>().concat()
+    pairs
+        .iter()
+        .map(|(name, value)| format!("<nvpair id='{owner}-{name}' name='{name}' value='{value}'/>"))
+        .collect::<Vec<_>>()
+        .concat()
 }
 
 fn set(kind: &str, owner: &str, name: &str, value: &str) -> String {
@@ -94,21 +98,25 @@ fn with_set(case: Case) -> Case {
 
 /// `app` needs 4 of `cpu`, and the second node has this much.
 fn with_capacity(case: Case, second: &str) -> Case {
-    let node = |n: u8, cpus| format!("<node id='{n}' uname='ha-node-{n}'>{}</node>", set("utilization", &format!("node-{n}"), "cpu", cpus));
+    let node = |n: u8, cpus| {
+        format!("<node id='{n}' uname='ha-node-{n}'>{}</node>", set("utilization", &format!("node-{n}"), "cpu", cpus))
+    };
     let sections = format!("<nodes>{}{}</nodes>", node(1, "4"), node(2, second));
     let resources = dummy("app", &set("utilization", "app", "cpu", "4"));
     Case { options: &[("placement-strategy", "utilization")], resources, sections, ..case }
 }
 
 fn with_levels(case: Case, target: &str, devices: &[&str]) -> Case {
-    let level = |(index, device)| format!("<fencing-level id='level-{index}' {target} index='{index}' devices='{device}'/>");
+    let level =
+        |(index, device)| format!("<fencing-level id='level-{index}' {target} index='{index}' devices='{device}'/>");
     let levels: Vec<String> = (1..).zip(devices).map(level).collect();
     Case { sections: format!("<fencing-topology>{}</fencing-topology>", levels.concat()), ..case }
 }
 
 /// `app` runs only where the attribute `pingd` is set.
 fn with_rule(case: Case, before: &'static str) -> Case {
-    let rule = "<rule id='no-net' score='-INFINITY'><expression id='unset' attribute='pingd' operation='not_defined'/></rule>";
+    let rule =
+        "<rule id='no-net' score='-INFINITY'><expression id='unset' attribute='pingd' operation='not_defined'/></rule>";
     Case { before, constraints: format!("<rsc_location id='needs-net' rsc='app'>{rule}</rsc_location>"), ..case }
 }
 
@@ -129,23 +137,35 @@ pub(super) fn all() -> Vec<Case> {
 fn sound() -> Vec<Case> {
     let case = |name| Case::new(name, Expected::Recovers);
     let ticket = "<rsc_ticket id='at-site' rsc='app' ticket='site'/>".to_owned();
-    let host_map = "crm_resource -r fence-1 -p pcmk_host_map -v ha-node-1:7 && crm_resource -r fence-1 -d pcmk_host_list";
+    let host_map =
+        "crm_resource -r fence-1 -p pcmk_host_map -v ha-node-1:7 && crm_resource -r fence-1 -d pcmk_host_list";
     let ignores_quorum = Case { options: &[("no-quorum-policy", "ignore")], ..case("quorum is ignored") };
     vec![
         case("one resource"),
-        Case { service: "web", resources: format!("<group id='web'>{}{}</group>", dummy("base", ""), dummy("app", "")), ..case("a group") },
+        Case {
+            service: "web",
+            resources: format!("<group id='web'>{}{}</group>", dummy("base", ""), dummy("app", "")),
+            ..case("a group")
+        },
         Case { is_quick: true, ..with_database(case("a promotable clone"), "pacemaker", "Stateful") },
         with_set(case("a resource set")),
         with_capacity(case("enough capacity"), "4"),
         Case { before: "crm_ticket --ticket site --grant --force", constraints: ticket, ..case("a granted ticket") },
-        with_rule(case("a rule that both nodes meet"), "attrd_updater -n pingd -U 1 && attrd_updater -n pingd -U 1 -N ha-node-1"),
+        with_rule(
+            case("a rule that both nodes meet"),
+            "attrd_updater -n pingd -U 1 && attrd_updater -n pingd -U 1 -N ha-node-1",
+        ),
         opt_in(Case { constraints: location("second", "app", 2, "0"), ..case("opt-in on both nodes") }),
         with_levels(case("a level by name"), BY_NAME, &["fence-1"]),
         with_levels(case("levels by pattern, of which the second works"), BY_PATTERN, &["fence-2", "fence-1"]),
         Case { after: host_map, ..case("a host map") },
         Case { after: "crm_resource -r fence-1 -d pcmk_host_list", ..case("a device that lists its nodes itself") },
         Case { options: &[("stonith-enabled", "false")], ..case("fencing is disabled") },
-        Case { after: LONG_NAME, resources: dummy("app", &set("meta_attributes", "app", "requires", "quorum")), ..case("a resource that needs no fencing") },
+        Case {
+            after: LONG_NAME,
+            resources: dummy("app", &set("meta_attributes", "app", "requires", "quorum")),
+            ..case("a resource that needs no fencing")
+        },
         Case { has_third_node: true, after: "crm_standby -N ha-node-2 -v on", ..case("one of three nodes in standby") },
         Case { has_third_node: true, stops_third_node: true, ..ignores_quorum },
     ]
@@ -157,14 +177,28 @@ fn unfenceable() -> Vec<Case> {
     let broken = "for a in reboot off monitor; do crm_resource -r fence-1 -p pcmk_${a}_action -v none; done";
     let deleted = "for n in 1 2; do cibadmin --delete --xml-text \"<primitive id='fence-$n'/>\"; done";
     vec![
-        Case { after: LONG_NAME, is_quick: true, ..case("a device with the long name", "fence-1 lists ha-node-1.example.net") },
+        Case {
+            after: LONG_NAME,
+            is_quick: true,
+            ..case("a device with the long name", "fence-1 lists ha-node-1.example.net")
+        },
         Case { after: other_map, ..case("a host map with another name", "no fence device lists ha-node-1") },
-        Case { after: "crm_resource -r fence-1 --meta -p target-role -v Stopped", ..case("a disabled device", "fence-1 disabled") },
-        Case { constraints: location("wrong-node", "fence-1", 2, "-INFINITY"), ..case("a banned device", "fence-1 banned") },
+        Case {
+            after: "crm_resource -r fence-1 --meta -p target-role -v Stopped",
+            ..case("a disabled device", "fence-1 disabled")
+        },
+        Case {
+            constraints: location("wrong-node", "fence-1", 2, "-INFINITY"),
+            ..case("a banned device", "fence-1 banned")
+        },
         Case { after: broken, ..case("a device that fails", "fence-1 failed on ha-node-2") },
         Case { after: deleted, ..case("no device", "no fence device") },
         with_levels(case("a level with the wrong device", "fencing level 1"), BY_NAME, &["fence-2"]),
-        with_levels(case("a level by pattern with the wrong device", "fencing level 1"), BY_PATTERN, &["fence-1,fence-2"]),
+        with_levels(
+            case("a level by pattern with the wrong device", "fencing level 1"),
+            BY_PATTERN,
+            &["fence-1,fence-2"],
+        ),
     ]
 }
 
@@ -174,20 +208,41 @@ fn without_a_node() -> Vec<Case> {
     let no_agent = "rm /usr/lib/ocf/resource.d/pacemaker/Stateful";
     let ban_base = "crm_resource --ban -r base -N ha-node-2";
     let after_base = location("base-start", "base", 1, "5000") + "<rsc_order id='after-base' first='base' then='app'/>";
-    let apart = location("base-start", "base", 2, "5000") + "<rsc_colocation id='apart' rsc='app' with-rsc='base' score='-INFINITY'/>";
+    let apart = location("base-start", "base", 2, "5000")
+        + "<rsc_colocation id='apart' rsc='app' with-rsc='base' score='-INFINITY'/>";
     let two = || dummy("base", "") + &dummy("app", "");
     let unhealthy = Case { after: "attrd_updater -n '#health-disk' -U red", ..case("a red node", "node health red") };
     vec![
-        with_database(Case { after: no_score, ..case("a standby without a promotion score", "no promotion score") }, "pacemaker", "Stateful"),
-        with_database(Case { before: no_agent, is_quick: true, ..case("a missing agent", "rc 5 (not installed)") }, "pacemaker", "Stateful"),
+        with_database(
+            Case { after: no_score, ..case("a standby without a promotion score", "no promotion score") },
+            "pacemaker",
+            "Stateful",
+        ),
+        with_database(
+            Case { before: no_agent, is_quick: true, ..case("a missing agent", "rc 5 (not installed)") },
+            "pacemaker",
+            "Stateful",
+        ),
         Case { after: "crm_resource --ban -r app -N ha-node-2", ..case("a ban that is left over", "app is banned") },
         with_rule(case("a rule that one node meets", "pingd is not set"), "attrd_updater -n pingd -U 1 -N ha-node-1"),
-        Case { after: "attrd_updater -n 'fail-count-app#start_0' -U INFINITY", ..case("a failed start", "fail count INFINITY") },
+        Case {
+            after: "crm_resource -r app -p fail_start_on -v ha-node-2 && crm_resource --move -r app -N ha-node-2 && \
+                    crm_resource --wait && crm_resource --clear -r app",
+            ..case("a failed start", "fail count INFINITY")
+        },
         with_capacity(case("too little capacity", "app needs 4 of cpu, 2 left"), "2"),
         with_set(Case { after: ban_base, ..case("a banned member of a resource set", "base is banned") }),
-        Case { resources: two(), constraints: after_base, after: ban_base, ..case("an order after a banned resource", "base is banned") },
+        Case {
+            resources: two(),
+            constraints: after_base,
+            after: ban_base,
+            ..case("an order after a banned resource", "base is banned")
+        },
         Case { resources: two(), constraints: apart, ..case("an anti-colocation", "must not run with base") },
-        Case { after: "crm_resource -r app --meta -p is-managed -v false", ..case("an unmanaged resource", "app is unmanaged") },
+        Case {
+            after: "crm_resource -r app --meta -p is-managed -v false",
+            ..case("an unmanaged resource", "app is unmanaged")
+        },
         Case { options: &[("node-health-strategy", "migrate-on-red")], ..unhealthy },
         Case { after: "crm_standby -N ha-node-2 -v on", ..case("the other node in standby", "node standby") },
         Case { has_third_node: true, stops_third_node: true, ..case("two of three nodes", "quorum lost") },
@@ -199,7 +254,10 @@ fn confined() -> Vec<Case> {
     let rule = "<rule id='elsewhere' score='-INFINITY'><expression id='other' attribute='#uname' operation='ne' value='ha-node-1'/></rule>";
     vec![
         Case { constraints: location("not-there", "app", 2, "-INFINITY"), ..case("a ban of the administrator") },
-        Case { constraints: format!("<rsc_location id='only-here' rsc='app'>{rule}</rsc_location>"), ..case("a rule with the name of the node") },
+        Case {
+            constraints: format!("<rsc_location id='only-here' rsc='app'>{rule}</rsc_location>"),
+            ..case("a rule with the name of the node")
+        },
         opt_in(case("opt-in on one node")),
     ]
 }

@@ -55,14 +55,22 @@ fn wrong_confirm_name_is_refused() {
         code_and_output(&hatui(&[&["run", "--demo", "two-nodes", "--yes"], confirm, &[command]].concat()))
     };
     for (confirm, command, expected) in [
-        (&["--confirm", "ha-node-2"][..], "node standby ha-node-1", "the name to confirm is ha-node-1, not ha-node-2"),
+        (
+            &["--confirm", "ha-node-2"][..],
+            "node standby ha-node-1",
+            "the action affects ha-node-1, but --confirm names ha-node-2",
+        ),
         (
             &["--confirm", "ha-node-1"],
             "node standby ha-node-1 ha-node-2",
-            "the name to confirm is ha-node-1 ha-node-2, not ha-node-1",
+            "the action affects ha-node-1 ha-node-2, but --confirm names ha-node-1",
         ),
         (&[], "node standby ha-node-1 ha-node-2", "confirm it with the name ha-node-1 ha-node-2"),
-        (&["--confirm", "ha-node-2"], "node fence ha-node-1", "the name to confirm is ha-node-1, not ha-node-2"),
+        (
+            &["--confirm", "ha-node-2"],
+            "node fence ha-node-1",
+            "the action affects ha-node-1, but --confirm names ha-node-2",
+        ),
         (&[], "node fence ha-node-1", "confirm it with the name ha-node-1"),
     ] {
         let (code, text, error) = run(confirm, command);

@@ -17,7 +17,7 @@ for at in /etc /usr/sbin /var/lib; do
 done
 : >/run/loops
 echo ready
-exec sleep 600
+exec cat
 "#;
 
 /// The namespace exists as long as this process.
@@ -26,7 +26,7 @@ pub(crate) struct Sandbox(Child);
 impl Sandbox {
     pub(crate) fn start() -> Option<Self> {
         let mut unshare = Command::new("unshare");
-        unshare.args(["--mount", "sh", "-c", START]).stdin(Stdio::null()).stdout(Stdio::piped());
+        unshare.args(["--mount", "sh", "-c", START]).stdin(Stdio::piped()).stdout(Stdio::piped());
         if let Ok(mut holder) = unshare.spawn() {
             let mut line = String::new();
             BufReader::new(holder.stdout.take().unwrap()).read_line(&mut line).unwrap();

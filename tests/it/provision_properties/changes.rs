@@ -128,7 +128,10 @@ pub(super) fn draft(features: &str) -> Draft {
             "scsi" => file.fences = parse_draft("[[fence]]\nname = 'san'\nlevel = 1\nagent = 'fence_scsi'").fences,
             "diskless" => file.sbd = parse_draft("[sbd]").sbd,
             "import" | "erase" => file.nodes[1].disk = text("/dev/vdb"),
-            "copies" => file.volumes[0].nodes = file.nodes.iter().map(|node| node.name.clone()).collect(),
+            "copies" => {
+                file.volumes[0].nodes =
+                    file.nodes.iter().filter(|node| !node.remove).map(|node| node.name.clone()).collect();
+            }
             "tiebreaker" => file.volumes[0].tiebreaker = text("ha-node-3"),
             "nine" => {
                 file.drbd = parse_draft("[drbd]\nversion = '9.2.12'\ngit = 'https://github.com/LINBIT/drbd'").drbd;

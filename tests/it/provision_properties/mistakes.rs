@@ -408,7 +408,7 @@ fn filling(nodes: &[usize], facts: &mut Facts) {
 
 #[test]
 fn second_complete_copy_of_three_is_not_removed() {
-    let (before, after) = ("third nine copies", "third nine copies without-third");
+    let (before, after) = ("third nine copies", "third nine without-third copies");
     assert_has(&replanned(before, after, |facts| filling(&[1], facts)), Level::Refused, "needs two UpToDate copies");
     assert!(!checks_text(&replanned(before, after, |_| ()).checks).contains("needs two UpToDate copies"));
 }

@@ -40,7 +40,7 @@ fn a_lost_node_is_fenced_and_its_services_are_recovered() {
     let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
     let queries = answer_all(&mut app, effects);
     assert_eq!(queries[0], ["plan", "0"], "first what it does anyway");
-    assert_eq!(queries[1], ["plan", "4", "--node-fail", "ha-node-1", "--quorum", "1"]);
+    assert_eq!(queries[1], ["plan", "5", "--node-fail", "ha-node-1", "--quorum", "1", "--show-scores"]);
     assert_eq!(queries.len(), 2);
     let query = app.queries().of(QueryKind::Matrix).unwrap();
     let answer = query.matrix.rows()[0].answer.as_ref().unwrap();
@@ -58,7 +58,10 @@ fn losing_two_of_three_nodes_loses_quorum_and_services() {
     let mut app = named(THREE).app();
     let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1", "ha-node-2"])]);
     let queries = answer_all(&mut app, effects);
-    assert_eq!(queries[1], ["plan", "6", "--node-fail", "ha-node-1", "--node-fail", "ha-node-2", "--quorum", "0"]);
+    assert_eq!(
+        queries[1],
+        ["plan", "7", "--node-fail", "ha-node-1", "--node-fail", "ha-node-2", "--quorum", "0", "--show-scores"]
+    );
     let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)));
     // Resources that still appear on an unfenced node do not count.
@@ -336,7 +339,7 @@ fn without_data_from_corosync_quorum_is_unknown() {
     let mut app = situation.app();
     let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
     let queries = answer_all(&mut app, effects);
-    assert_eq!(queries[1], ["plan", "2", "--node-fail", "ha-node-1"], "no claim about unknown quorum");
+    assert_eq!(queries[1], ["plan", "3", "--node-fail", "ha-node-1", "--show-scores"], "no claim about unknown quorum");
     let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.quorum, answer.outlook >= Outlook::Unknown), (None, true), "{:?}", answer.reasons);
     let answer = reboot_answer(&mut app, "ha-node-1");

@@ -54,7 +54,8 @@ impl World {
             target: None,
         };
         let web = Item::Primitive(running("web", Role::Started, "ha-node-1"));
-        let resources = vec![web, Item::Group(group), Item::Clone(clone)];
+        let device = Item::Primitive(Primitive::named("fence", "stonith:fence_ipmilan"));
+        let resources = vec![web, Item::Group(group), Item::Clone(clone), device];
         let status = PacemakerStatus { resources, bans: Vec::new(), fail_counts: Vec::new(), ..status.clone() };
         let mut world = Self {
             status,

@@ -48,6 +48,18 @@ fn each_source_is_sent_on_change() {
 }
 
 #[test]
+fn transport_without_knet_has_no_latencies_and_no_failure() {
+    under_each_shell(|node| {
+        healthy(node);
+        node.put("corosync-cmapctl.out", "");
+        node.put("corosync-cmapctl.rc", "1");
+        let watcher = node.watch("corosync");
+        assert_eq!(watcher.nth("latency", 1).text(), "");
+        assert!(watcher.frames_of("fail").is_empty());
+    });
+}
+
+#[test]
 fn clock_is_sent_periodically_and_boot_units_once() {
     under_each_shell(|node| {
         healthy(node);

@@ -522,12 +522,16 @@ fn assert_idle(watcher: &Watcher) {
 fn switch_to_header_mode_defers_pending_queries_and_idles() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
-        watcher.nth("document", 1);
+        watcher.nth("attributes", 1);
+        node.put("cibadmin.-Q_-o_nodes.out", "<nodes><changed/></nodes>\n");
+        node.set_cib_version(6, 0);
+        watcher.send("w");
+        watcher.nth("cib", 2);
         watcher.send("h");
         assert_idle(&watcher);
-        assert_eq!(node.calls("cibadmin -Q_-o_nodes"), 0, "asked for, after all");
+        assert_eq!(node.calls("cibadmin -Q_-o_nodes"), 1, "asked for, after all");
         watcher.send("d");
-        watcher.nth("attributes", 1);
+        watcher.nth("attributes", 2);
     });
 }
 
