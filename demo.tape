@@ -35,6 +35,7 @@ Sleep 400ms
 Screenshot docs/overview.png
 Type "v"
 Wait+Screen /per-node view/
+Wait+Screen /d only differences/
 Sleep 100ms
 Screenshot docs/per-node.png
 Sleep 1500ms

@@ -108,7 +108,10 @@ async fn failed_check_of_a_device_changes_every_answer() {
 async fn service_without_another_node_is_a_finding_until_its_fix_has_run() {
     let mut session = checked("two-nodes").await;
     run(&mut session, "crm_resource", &["--ban", "-r", "web", "-N", "ha-node-2"]);
+    wait(&mut session, "the end of the old answer", |app| status(app)["failover"].is_null()).await;
     wait(&mut session, "the finding", |app| has_finding(app, "no-failover")).await;
+    session.press(&[Key::Char('6'), Key::Char('s')]);
+    assert!(session.app.actions().current().is_none(), "its subject is the node that still runs the service");
     assert!(screen(&mut session, 120, 40).contains("no failover"));
     let answer = answer(&session.app);
     assert_eq!(answer["cause"], "ha-node-2: web is banned there");

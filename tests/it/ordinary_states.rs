@@ -97,3 +97,15 @@ fn node_that_is_dead_at_the_start_has_one_row() {
     let rows: Vec<_> = cluster.state().nodes.iter().map(|row| (row.name.as_str(), row.key.clone())).collect();
     assert_eq!(rows, [("ha-node-1", Some(NodeKey::new("ha-node-1"))), ("ha-node-2", Some(dead))]);
 }
+
+#[test]
+fn missing_vote_without_pacemaker_is_not_healthy() {
+    let (cluster, now) = pair(|mut observed| {
+        if let Observed::Quorum(quorum) = &mut observed {
+            quorum.total_votes = Some(1);
+        }
+        without_status(ConnectionErrorKind::Missing, true)(observed)
+    });
+    assert_eq!(cluster.verdict(), Verdict::Degraded);
+    assert!(headline(&cluster, now).contains("only 1 of 2 votes"));
+}

@@ -100,6 +100,8 @@ fn closed_terminal_causes_no_panic() {
 fn temporary_changes_are_undone_after_the_terminal_was_closed() {
     let file = std::env::temp_dir().join(format!("hatui-undone-{}", std::process::id()));
     let mut terminal = closable(&format!("exec {HATUI} demo two-nodes 2>{}", file.display()));
+    // Quorum data that came later would refresh the preview.
+    terminal.wait_for("quorum yes (2/2)", 20);
     terminal.wait_for("HEALTHY", 20);
     terminal.keys(":resource restart web\r");
     terminal.wait_for("Run it", 20);

@@ -10,7 +10,7 @@ use super::super::why::{Cause, Exclusions, Reason};
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
-    ResourceId, Score, Takeover, Takeovers, Text,
+    ReplicaVolume, ResourceId, Score, Takeover, Takeovers, Text,
 };
 
 /// The loss of nodes, with its simulation.
@@ -128,6 +128,18 @@ impl Loss<'_> {
         }
         let is_lost = |node: &NodeName| matches!(self.question, Question::NodesDown(lost) if lost.contains(node));
         let replica = situation.replica_of(disk).filter(|_| root.only_node().is_some_and(is_lost))?;
+        let is_short = |volume: &ReplicaVolume| {
+            let is_known = volume.copies.iter().all(|copy| copy.disk.is_some());
+            is_known && replica.without(volume, self.question.lost()).current.len() < replica.copies_needed(volume)
+        };
+        if replica.volumes.iter().any(is_short) {
+            let fix = "wait until another copy is connected and UpToDate".to_owned();
+            return Some(obstacle(
+                ObstacleKind::Copies,
+                format!("too few UpToDate copies of {} would be left", replica.name),
+                Some(fix),
+            ));
+        }
         let mut findings = situation.cluster.findings().iter();
         let hangs = findings
             .find(|finding| finding.key.rule == "failover-hangs" && finding.key.subject == replica.name.as_str())?;

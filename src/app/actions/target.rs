@@ -43,9 +43,16 @@ impl App {
     /// The node or resource that the subject of a finding begins with.
     fn subject_of_finding(&self, subject: &Subject) -> Option<Subject> {
         let Subject::Finding(key) = subject else { return None };
-        let name = key.subject.split_whitespace().next().filter(|name| !matches!(*name, "cluster" | "link"))?;
-        let node = self.cluster().state().node(&NodeName::new(name)).filter(|_| key.subject == name);
-        node.map(|row| Subject::Node(row.name.clone())).or_else(|| self.resource_row(&ResourceId::new(name)))
+        let name = key.subject.split_whitespace().next()?;
+        // The rule decides: a Remote node has the name of its resource.
+        let is_of = |kinds: &[&str]| kinds.iter().any(|kind| key.rule.starts_with(kind));
+        if is_of(&["node-", "fencing-failed", "fencing-pending"]) {
+            self.cluster().state().node(&NodeName::new(name)).map(|row| Subject::Node(row.name.clone()))
+        } else if is_of(&["resource-", "fail-count", "fence-device-"]) {
+            self.resource_row(&ResourceId::new(name))
+        } else {
+            None
+        }
     }
 
     fn resource_row(&self, id: &ResourceId) -> Option<Subject> {

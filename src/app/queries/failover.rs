@@ -108,10 +108,15 @@ impl RoundBasis {
         Self { cib: context.cib(), losses: whatif::members(situation).into_iter().map(with_arguments).collect() }
     }
 
+    /// Whether a version of the CIB has the configuration that was simulated.
+    fn has_configuration(&self, cib: Option<CibVersion>) -> bool {
+        let epoch = |version: CibVersion| (version.admin_epoch, version.epoch);
+        self.cib.map(epoch) == cib.map(epoch)
+    }
+
     /// Whether the same devices would be listed.
     fn has_same_fencers(&self, other: &Self) -> bool {
-        let epoch = |basis: &Self| basis.cib.map(|version| (version.admin_epoch, version.epoch));
-        epoch(self) == epoch(other) && self.losses.keys().eq(other.losses.keys())
+        self.has_configuration(other.cib) && self.losses.keys().eq(other.losses.keys())
     }
 }
 
@@ -234,7 +239,8 @@ impl FailoverCheck {
             return Some(Failovers::Unchecked(Text::new(NOT_PERMITTED)));
         }
         let (situation, status) = (context.situation(), context.cluster.state().status.as_ref());
-        let round = self.last.as_mut().map(|(round, _)| round).filter(|_| situation.is_fresh());
+        let round = self.last.as_mut().map(|(round, _)| round);
+        let round = round.filter(|round| situation.is_fresh() && round.basis.has_configuration(context.cib()));
         let Some(round) = round.zip(status).and_then(|(round, status)| round.applies_to(status).then_some(round))
         else {
             self.derived_from = None;

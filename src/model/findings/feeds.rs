@@ -99,8 +99,18 @@ fn without_pacemaker(context: &RuleContext<'_>) -> Option<RuleResult> {
         (false, true) => "DRBD",
         (false, false) => return None,
     };
-    let finding = info("without-pacemaker", "cluster", format!("{running} without Pacemaker: services not monitored"))
-        .meaning("hatui shows services and their failover only under Pacemaker");
+    // The rules about lost nodes need Pacemaker's status.
+    let votes = context.state.quorum.as_ref().and_then(|quorum| quorum.total_votes.zip(quorum.expected_votes));
+    let finding = match votes.filter(|(total, expected)| total < expected) {
+        Some((total, expected)) => warning(
+            "without-pacemaker",
+            "cluster",
+            format!("{running} without Pacemaker: only {total} of {expected} votes"),
+        )
+        .help("start the missing nodes; votes: corosync-quorumtool -s"),
+        None => info("without-pacemaker", "cluster", format!("{running} without Pacemaker: services not monitored")),
+    };
+    let finding = finding.meaning("hatui shows services and their failover only under Pacemaker");
     let with_evidence = |finding: Finding, (key, _)| finding.evidence(key, context.now, "Pacemaker not installed");
     Some(raise(context.fresh(Feed::Pacemaker).fold(finding, with_evidence)))
 }
