@@ -8,6 +8,7 @@ mod catalog;
 mod change;
 mod command;
 mod danger;
+mod dependencies;
 mod downtime;
 mod evidence;
 mod execution;

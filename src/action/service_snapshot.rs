@@ -160,7 +160,7 @@ pub(super) fn observe(situation: Situation<'_>) -> Option<ServiceSnapshot> {
         }
     }
     for item in &status.resources {
-        let promotable = matches!(item, Item::Clone(set) if set.promotable);
+        let promotable = item.is_promotable();
         let stopped = item.is_disabled();
         // A clone without roles runs on all nodes: one instance less is no interruption.
         if matches!(item, Item::Clone(set) if !set.promotable) {

@@ -43,7 +43,7 @@ impl<'a> FoundResource<'a> {
 
     /// Whether the top-level resource is a promotable clone.
     pub(super) fn is_promotable(&self) -> bool {
-        matches!(self.root, Item::Clone(set) if set.promotable)
+        self.root.is_promotable()
     }
 
     /// Whether the top-level resource is a clone without roles.
@@ -92,7 +92,7 @@ impl<'a> Situation<'a> {
 
     /// Whether the Pacemaker status is current.
     pub(crate) fn is_fresh(&self) -> bool {
-        self.cluster.state().source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
+        self.cluster.state().has_fresh_status()
     }
 
     /// Whether the Pacemaker status was confirmed within 3 s. The status of a lost node counts as fresh for longer.

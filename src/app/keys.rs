@@ -113,7 +113,10 @@ impl App {
             | Command::StartStop
             | Command::Unmove
             | Command::Drbd => self.start_action(command),
-            Command::Action if self.actions.current().is_some() => screen.open(Overlay::Action { scroll: 0 }),
+            Command::Action if self.actions.current().is_some() => {
+                self.actions.shows_commands = true;
+                screen.open(Overlay::Action { scroll: 0 });
+            }
             Command::Action => self.context.notify("no action running"),
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
             Command::Stage => self.toggle_stage(),

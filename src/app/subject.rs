@@ -24,9 +24,9 @@ pub enum Pane {
 }
 
 impl Pane {
-    /// All panes, in the order of Tab.
+    /// All panes, in the order of their numbers, of the screen, and of Tab.
     pub const ALL: [Self; 6] =
-        [Self::Nodes, Self::Resources, Self::Findings, Self::Replication, Self::Quorum, Self::Events];
+        [Self::Nodes, Self::Resources, Self::Replication, Self::Quorum, Self::Events, Self::Findings];
 
     /// The title.
     pub fn title(self) -> &'static str {

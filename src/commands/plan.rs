@@ -48,7 +48,9 @@ async fn act_in_session(
     args: &QueryArgs,
     confirming: Option<&ConfirmArgs>,
 ) -> Result<ExitCode, UserError> {
-    if let Err(error) = require_status(session) {
+    let is_for_drbd = session.app.live().is_without_pacemaker()
+        && matches!(parse(action, session.app.situation()), Ok(Intent::Drbd { .. } | Intent::Resolve { .. }));
+    if let (Err(error), false) = (require_status(session), is_for_drbd) {
         print_json_error(args, &error, |failed| report::plan_json(&session.app, Some(failed)));
         return Err(error);
     }

@@ -14,8 +14,8 @@ use super::readiness::Readiness;
 use super::replication_history::ReplicationHistory;
 use super::traffic::Meters;
 use super::{
-    ClusterState, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName, Observation, Observed,
-    PerNodeView, Reported, ResourceId, Text, Traffic, View, facts_of, per_node,
+    ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName,
+    Observation, Observed, PerNodeView, Reported, ResourceId, Text, Traffic, View, facts_of, per_node,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -133,6 +133,16 @@ impl Cluster {
         &self.log
     }
 
+    /// Whether Pacemaker is known to run on no monitored node: it is stopped, or not installed.
+    pub(crate) fn is_without_pacemaker(&self) -> bool {
+        let is_absent = |view: &View| {
+            matches!(view.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing))
+        };
+        let has_finding =
+            self.findings().iter().any(|finding| matches!(finding.key.rule, "cluster-down" | "without-pacemaker"));
+        has_finding && self.views().values().filter(|view| view.contact.value == Contact::Connected).all(is_absent)
+    }
+
     /// Whether the cluster is split. While a membership changes, the cluster state also has several partitions for a moment.
     pub fn is_split(&self) -> bool {
         self.findings.iter().any(|finding| finding.key.rule == "split-cluster")
@@ -177,7 +187,7 @@ impl Cluster {
             .entry(observation.node.clone())
             .or_insert_with(|| View::new(Contact::Connecting, observation.at));
         // Only a current status shows what ran a moment ago.
-        let current = self.state.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late);
+        let current = self.state.has_fresh_status();
         if let (Observed::Pacemaker(next), Some(shown)) = (&observation.seen, &self.state.status)
             && current
             && !view.headers_only

@@ -151,6 +151,11 @@ impl ClusterState {
         self.nodes.iter().find(|row| row.name == *name)
     }
 
+    /// Whether the Pacemaker status is current, or only a little late.
+    pub(crate) fn has_fresh_status(&self) -> bool {
+        self.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
+    }
+
     /// Whether the nodes report different rings: the cluster is split, or its membership changes.
     pub fn is_partitioned(&self) -> bool {
         self.partitions.iter().filter(|partition| partition.ring.is_some()).count() > 1

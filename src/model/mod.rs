@@ -30,6 +30,7 @@ mod readiness;
 mod replication;
 mod replication_history;
 mod resource;
+mod restrictions;
 mod simulation;
 mod split;
 mod state_macros;
@@ -69,6 +70,9 @@ pub use crate::compat::model::*;
 pub(crate) use fenceability::{FenceObstacle, Fenceability};
 pub(crate) use options::option_names;
 pub(crate) use pacemaker::exit_code_label;
-pub(crate) use placement_rules::{LocationRule, PlacementRules, TicketRule, Utilization};
+pub(crate) use placement_rules::{
+    AttributeColocation, Dependencies, ExclusiveLocation, LocationRule, PlacementRules, TicketRule, Utilization,
+};
 pub(crate) use readiness::{Configuration, FailoverObstacle, Failovers, FencePair, ObstacleKind, Takeover, Takeovers};
+pub(crate) use restrictions::{Meta, MetaAttributes, Restriction, RestrictionOrigin};
 pub(crate) use state_macros::states;

@@ -127,6 +127,8 @@ facts! {
     Corosync drbd_service: DrbdService(Text),
     /// The configuration of all DRBD resources.
     Corosync drbd_policies: DrbdPolicies(BTreeMap<DrbdName, DrbdPolicies>),
+    /// The LVM snapshots that keep the copy which the end of a split brain has discarded: `GROUP/VOLUME`.
+    Corosync snapshots: Snapshots(Vec<Text>),
     /// The DRBD status.
     Drbd drbd: Drbd(Arc<DrbdStatus>),
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{DrbdName, NodeName, ResourceId, Text};
+use super::{Colocation, DrbdName, MetaAttributes, NodeName, ResourceId, StartOrder, Text};
 
 /// Amounts by the name of a utilization attribute: `cpu`, `memory`.
 pub(crate) type Utilization = BTreeMap<Text, u64>;
@@ -18,6 +18,48 @@ pub(crate) struct PlacementRules {
     pub(crate) capacities: BTreeMap<NodeName, Utilization>,
     /// The DRBD resource that each primitive manages.
     pub(crate) drbd_resources: BTreeMap<ResourceId, DrbdName>,
+    pub(crate) meta: MetaAttributes,
+    /// The `on-fail` of each primitive, by the name of the operation.
+    pub(crate) on_fail: BTreeMap<ResourceId, BTreeMap<Text, Text>>,
+    /// The `on-fail` of `op_defaults`.
+    pub(crate) default_on_fail: Option<Text>,
+    pub(crate) exclusive: Vec<ExclusiveLocation>,
+    /// What the resource sets say about starts.
+    pub(crate) of_sets: Dependencies,
+    /// What must hold for a promotion.
+    pub(crate) of_promotions: Dependencies,
+    pub(crate) by_attribute: Vec<AttributeColocation>,
+}
+
+/// Constraints as pairs of resources.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct Dependencies {
+    pub(crate) colocations: Vec<Colocation>,
+    /// Of each list, one order is enough.
+    pub(crate) orders: Vec<Vec<StartOrder>>,
+}
+
+/// A mandatory colocation on nodes with the same value of an attribute.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct AttributeColocation {
+    pub(crate) rule: Colocation,
+    pub(crate) attribute: Text,
+}
+
+/// A location constraint with `resource-discovery=exclusive`: its resource runs only on nodes that have one.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ExclusiveLocation {
+    pub(crate) constraint: Text,
+    pub(crate) resource: ResourceId,
+    /// `None`: a rule selects the nodes.
+    pub(crate) node: Option<NodeName>,
+}
+
+impl PlacementRules {
+    /// What the cluster does after an operation has failed; `None`: Pacemaker's default.
+    pub(crate) fn on_fail_of(&self, id: &ResourceId, task: &str) -> Option<&Text> {
+        self.on_fail.get(id).and_then(|tasks| tasks.get(task)).or(self.default_on_fail.as_ref())
+    }
 }
 
 /// A location constraint, or one of its rules.
@@ -26,6 +68,8 @@ pub(crate) struct LocationRule {
     pub(crate) constraint: Text,
     /// A node attribute that it tests and that agents set while the cluster runs; `None`: it depends on the configuration only.
     pub(crate) variable: Option<Text>,
+    /// Its expressions: `site eq west or date gt 2030-01-01`; `None`: it names a node.
+    pub(crate) condition: Option<Text>,
 }
 
 /// A constraint that makes resources depend on a ticket.
@@ -34,4 +78,6 @@ pub(crate) struct TicketRule {
     pub(crate) constraint: Text,
     pub(crate) ticket: Text,
     pub(crate) resources: Vec<ResourceId>,
+    /// Whether only their promotion depends on it.
+    pub(crate) promoted: bool,
 }

@@ -69,6 +69,11 @@ impl Item {
         }
     }
 
+    /// Whether it is a clone whose instances can be promoted.
+    pub(crate) fn is_promotable(&self) -> bool {
+        matches!(self, Self::Clone(set) if set.promotable)
+    }
+
     /// The node of a service that runs on exactly one. Of a clone only the promoted instance counts.
     pub(crate) fn only_node(&self) -> Option<&NodeName> {
         let serves = |part: &&Primitive| match self {
@@ -179,6 +184,11 @@ impl Primitive {
     /// Whether it is a fence device.
     pub fn is_fence_device(&self) -> bool {
         self.agent.starts_with("stonith:")
+    }
+
+    /// Whether it is the connection to a Remote node, which has its name.
+    pub(crate) fn is_remote_connection(&self) -> bool {
+        self.agent == "ocf:pacemaker:remote"
     }
 
     /// Whether it is a DRBD disk.

@@ -239,6 +239,7 @@ impl FeedDecoder {
             "reach" => vec![Observed::Reach(corosync::reach(&cfgtool::neighbours(payload)?))],
             "latency" => vec![Observed::Latency(corosync::latencies(&cmap::parse(payload)?, self.local))],
             "policies" => vec![Observed::DrbdPolicies(policies(payload))],
+            "snapshots" => vec![Observed::Snapshots(snapshots(payload))],
             "units" => units(payload),
             other => vec![Observed::Unreadable(self.feed, Text::from(format!("unknown frame: {other}")))],
         })
@@ -408,6 +409,15 @@ impl FeedDecoder {
             }
         }
     }
+}
+
+/// The logical volumes in a payload of `snapshots`. Their names become part of a fix: only those that LVM allows count.
+fn snapshots(payload: &[u8]) -> Vec<Text> {
+    let is_name = |line: &&[u8]| {
+        line.first().is_some_and(u8::is_ascii_alphanumeric)
+            && line.iter().all(|byte| byte.is_ascii_alphanumeric() || b"+_.-/".contains(byte))
+    };
+    payload.split(|byte| *byte == b'\n').filter(is_name).take(RESOURCES).map(Text::from_bytes).collect()
 }
 
 /// The facts in a payload of `units`: lines with the name of a tool and its output.

@@ -7,6 +7,7 @@ mod configuration;
 mod copies;
 mod corosync;
 mod decode;
+mod dependencies;
 mod drbd;
 mod drbd_json;
 mod drbd_options;

@@ -338,8 +338,9 @@ pub(super) fn relations(constraints: &cib::Constraints<'_>) -> Relations {
     for rule in &constraints.colocations {
         let Some(id) = text(rule.id.as_ref()) else { continue };
         let given = rule.score.as_deref().map_or(Some(Score::Infinity), Score::parse);
-        // A colocation with a role for the dependent resource affects only its promotion, not where its instances run.
-        let plain = rule.node_attribute.is_none() && rule.rsc_role.is_none();
+        // With another role than Started, it affects only the promotion of the dependent resource, not where its instances run.
+        let plain = rule.node_attribute.as_deref().is_none_or(|name| name == "#uname")
+            && rule.rsc_role.as_deref().is_none_or(|role| role == "Started");
         match (&rule.rsc, &rule.with_rsc, given.filter(|_| plain)) {
             (Some(resource), Some(with), Some(score)) => result.colocations.push(Colocation {
                 id,
@@ -359,12 +360,7 @@ pub(super) fn relations(constraints: &cib::Constraints<'_>) -> Relations {
             result.others.push((id, resource_ids(&[], &rule.sets)));
             continue;
         };
-        let mandatory = match rule.kind.as_deref() {
-            Some(kind) => kind == "Mandatory",
-            None => {
-                rule.score.as_deref().is_none_or(|given| Score::parse(given).is_some_and(|score| score > Score::Of(0)))
-            }
-        };
+        let mandatory = super::dependencies::is_mandatory(rule.kind.as_deref(), rule.score.as_deref());
         let task = rule.first_action.as_deref().unwrap_or("start");
         let starts = rule.then_action.as_deref().unwrap_or(task) == "start";
         if mandatory && starts && matches!(task, "start" | "promote") {

@@ -109,6 +109,12 @@ impl Watch {
         if due(self.clock_at, 59_990) {
             self.clock_at = Some(world.now);
             text.extend(self.frame("clock", &format!("s={}", world.now.secs()), None));
+            let snapshots =
+                world.disks.iter().filter_map(|disk| Some(&disk.copies[disk.end(node)?].snapshots)).flatten();
+            let snapshots = snapshots.cloned().collect::<Vec<_>>().join("\n").into_bytes();
+            if self.sent.insert("snapshots", snapshots.clone()).unwrap_or_default() != snapshots {
+                text.extend(self.frame("snapshots", "rc=0", Some(&snapshots)));
+            }
         }
         text
     }

@@ -32,10 +32,19 @@ impl World {
             }
             "stonith_admin" => return self.stonith_admin(id, node, &args),
             "drbdadm" => self.drbdadm(node, &args),
+            "lvcreate" => self.take_snapshot(node, &args),
             _ => None,
         };
         // All other commands are queries.
         Some(answer.unwrap_or_else(|| answers::answer(self, node, program, &args)))
+    }
+
+    fn take_snapshot(&mut self, node: Ix, args: &[&str]) -> Option<ToolOutput> {
+        let [.., "--name", name, "--size", _, volume] = args else { return None };
+        let disk = self.disks.iter_mut().find(|disk| disk.spec.backing.strip_prefix("/dev/") == Some(volume))?;
+        let (end, (group, _)) = (disk.end(node)?, volume.split_once('/')?);
+        disk.copies[end].snapshots.push(format!("{group}/{name}"));
+        Some(ToolOutput::text(format!("  Logical volume \"{name}\" created.\n"), 300))
     }
 
     /// The writer of a failover test: adds `more` records to the first volume, and prints the last one.

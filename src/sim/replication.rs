@@ -69,6 +69,8 @@ pub(super) struct SimCopy {
     pub(super) written: u64,
     pub(super) sent: u64,
     pub(super) received: u64,
+    /// The LVM snapshots of its disk: `GROUP/VOLUME`.
+    pub(super) snapshots: Vec<String>,
 }
 
 /// A running resync or verify.

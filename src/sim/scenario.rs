@@ -113,9 +113,9 @@ impl Scenario {
             "two-nodes" => TWO_NODES,
             "three-nodes" => THREE_NODES,
             "split-brain" => {
-                let about =
-                    "The two nodes after a split brain: DRBD is StandAlone, Pacemaker shows no problem".to_owned();
-                let split_kib = Some([48 * 1024, 0]);
+                let about = "The two nodes after a split brain: both copies have changed, Pacemaker shows no problem"
+                    .to_owned();
+                let split_kib = Some([48 * 1024, 12 * 1024]);
                 return Self::from_toml(TWO_NODES).ok().map(|scenario| Self { about, split_kib, ..scenario });
             }
             _ => return None,

@@ -63,9 +63,10 @@ pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> 
 }
 
 /// The priority of a key; smaller is shown first.
-fn rank(entry: &CommandEntry) -> usize {
+fn rank(entry: &CommandEntry, is_demo: bool) -> usize {
     match (entry.group, entry.command) {
         (HelpGroup::Program, _) => 0,
+        (_, Command::Stage) if is_demo => 1,
         (_, Command::Open | Command::Compare) => 1,
         (HelpGroup::Act, _) => 2,
         (_, Command::Stage | Command::Filter | Command::Zoom) => 3,
@@ -98,7 +99,7 @@ fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<KeyHint> {
     let target = target.map_or_else(String::new, |name| format!(" {}", fit(&name, MAX_TARGET_WIDTH)));
     let mut free = (usize::from(columns) + gap).saturating_sub(1 + width(&target));
     let mut order = entries.clone();
-    order.sort_by_key(|entry| rank(entry));
+    order.sort_by_key(|entry| rank(entry, demo));
     let mut kept: Vec<Command> = Vec::new();
     for entry in order {
         if entry.group == HelpGroup::Program || wide(entry) + gap <= free {

@@ -5,11 +5,14 @@ use ratatui::layout::{Margin, Rect};
 use super::panes;
 use crate::app::{App, MIN_SIZE, Pane, Row};
 
-/// From this width on, the panes are in two columns.
+/// From this width on, the panes are in two columns, with the findings below both.
 const SIDE_BY_SIDE: u16 = 100;
 
 /// From this many unused rows on, they show details of the selection.
 const MIN_SPARE_ROWS: u16 = 8;
+
+/// The rows of the box around a pane.
+const BOX_FRAME: u16 = 2;
 
 /// The number of panes, by rank, that are always shown if there is room.
 const ALWAYS_SHOWN: usize = 3;
@@ -123,16 +126,19 @@ pub fn layout(size: (u16, u16), app: &App) -> Regions {
         return regions;
     }
     if columns >= SIDE_BY_SIDE {
-        let half = columns / 2;
-        let left = Rect { width: half, ..room };
-        let right = Rect { x: half, width: columns - half, ..room };
-        let needs = |panes: [Pane; 3], width: u16| panes.map(|pane| need(app, pane, width - 2)).into();
-        let needs_left = needs([Pane::Nodes, Pane::Resources, Pane::Findings], left.width);
-        let needs_right = needs([Pane::Replication, Pane::Quorum, Pane::Events], right.width);
-        place_column(app, &mut regions, left, needs_left, true);
-        place_column(app, &mut regions, right, needs_right, true);
+        let findings = need(app, Pane::Findings, columns - 2);
+        let most = if focus == Pane::Findings { room.height / 2 } else { room.height / 4 };
+        let height = (findings.wanted + BOX_FRAME).min(most.max(findings.min + BOX_FRAME));
+        let above = Rect { height: room.height - height, ..room };
+        let left = Rect { width: columns / 2, ..above };
+        let right = Rect { x: left.width, width: columns - left.width, ..above };
+        let needs =
+            |panes: &[Pane], column: Rect| panes.iter().map(|pane| need(app, *pane, column.width - 2)).collect();
+        place_column(app, &mut regions, left, needs(&[Pane::Nodes, Pane::Resources], left), true);
+        place_column(app, &mut regions, right, needs(&[Pane::Replication, Pane::Quorum, Pane::Events], right), true);
+        place_column(app, &mut regions, Rect { y: above.bottom(), height, ..room }, vec![findings], true);
     } else {
-        let needs = RANKS.map(|pane| need(app, pane, columns)).into();
+        let needs = Pane::ALL.map(|pane| need(app, pane, columns)).into();
         // The last line is reserved for the strip.
         let strip = Rect { y: room.y + room.height - 1, height: 1, ..room };
         let above = Rect { height: room.height - 1, ..room };
@@ -160,7 +166,7 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
 
 /// Places panes below each other: the focused one first, the others by rank, as many as fit.
 fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<PaneHeight>, boxed: bool) {
-    let frame: u16 = if boxed { 2 } else { 1 };
+    let frame: u16 = if boxed { BOX_FRAME } else { 1 };
     let focus = app.screen().focus;
     let place = |panes: &[Pane], need: &PaneHeight| panes.iter().position(|pane| *pane == need.pane);
     let order: Vec<Pane> = needs.iter().map(|need| need.pane).collect();

@@ -73,7 +73,7 @@ impl<'a> Scene<'a> {
 
     /// Whether the cluster status is up to date.
     pub(super) fn status_is_fresh(&self) -> bool {
-        self.state.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
+        self.state.has_fresh_status()
     }
 
     /// The last update of a kind of feed, if it is old; `None`: it is up to date, or there was none yet.

@@ -10,12 +10,15 @@ mod cluster_identity;
 mod failover;
 mod failures;
 mod faults;
+mod fixes;
 mod leftovers;
 mod logins;
 mod measure;
 mod missing_nodes;
 mod moves;
 mod nodes;
+mod ordinary_states;
+mod own_lab;
 mod placement;
 mod program;
 mod quit;
@@ -92,6 +95,9 @@ fn main() -> ExitCode {
             .with_ignored_flag(true),
         on_labs("some_failovers_are_as_answered", failover::some_answers_come_true),
         on_labs("all_failovers_are_as_answered", failover::all_answers_come_true).with_ignored_flag(true),
+        on_labs("ordinary_states_are_shown", ordinary_states::all_are_shown),
+        on_labs("some_fixes_work_as_printed", fixes::some_work),
+        on_labs("all_fixes_work_as_printed", fixes::all_work).with_ignored_flag(true),
     ];
     libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
 }

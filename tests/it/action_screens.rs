@@ -191,6 +191,47 @@ async fn confirming_a_fenced_node_needs_a_name_and_a_statement() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn confirmation_without_quorum_has_a_preview_and_says_that_nothing_recovers() {
+    let mut session = Session::start("three-nodes").await;
+    wait_for_data(&mut session).await;
+    session.demo.inject('k').unwrap();
+    session.demo.inject('k').unwrap();
+    let unclean =
+        |app: &App| app.live().state().nodes.iter().find(|row| row.state.is_unclean()).map(|row| row.name.clone());
+    session.until("an unclean node", MINUTE, |app| unclean(app).is_some()).await;
+    wait_for_data(&mut session).await;
+    let node = unclean(&session.app).unwrap();
+    expect_preview(&mut session, &format!("stonith confirm {node}"), Danger::Statement).await;
+    let Some(Stage::Ready { preview, .. }) = stage(&session.app) else { panic!("no preview") };
+    assert_eq!(preview.missing, None);
+    session.press(&keys(&node));
+    session.press(&[Key::Tab, Key::Enter]);
+    expect_verdict(&mut session, &Outcome::DoneWithWarnings).await;
+    let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
+    assert!(verdict.notes[0].starts_with("no quorum: no service is recovered; fix: "), "{verdict:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn move_to_a_node_in_resync_does_not_offer_to_keep_the_constraint() {
+    let mut session = Session::start("two-nodes").await;
+    wait_for_data(&mut session).await;
+    for fault in ['w', 'd'] {
+        session.demo.inject(fault).unwrap();
+        wait_for_data(&mut session).await;
+    }
+    session.demo.inject('c').unwrap();
+    session.until("the resync", MINUTE, |app| app.live().state().replicas[0].resyncs().next().is_some()).await;
+    type_command(&mut session, "resource move web ha-node-2");
+    let has_ended = |app: &App| matches!(stage(app), Some(Stage::Ready { .. } | Stage::Refused { .. }));
+    session.until("the refusal", MINUTE, has_ended).await;
+    let screen = golden(&painted(&mut session.app, DARK, 120, 30));
+    assert!(
+        screen.contains("resync") && !screen.contains("eep the constraint") && !screen.contains("cibadmin"),
+        "{screen}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
 async fn cancelled_move_screen_matches_golden() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
@@ -246,7 +287,8 @@ async fn split_brain_screens_match_goldens_from_finding_to_resync() {
     session.press(&keys("f"));
     session.until("the files", MINUTE, |app| app.copies().unwrap().files.values().all(Option::is_some)).await;
     assert_screen("split-brain-files", &mut session);
-    session.press(&[Key::Enter]);
+    // Both copies have changed: none is proposed.
+    session.press(&[Key::Tab, Key::Enter]);
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no plan") };
     assert_eq!((plan.confirmation.danger, plan.confirmation.name.as_str()), (Danger::Name, "ha-node-2"));
@@ -264,6 +306,9 @@ async fn split_brain_screens_match_goldens_from_finding_to_resync() {
     session.press(&[Key::Esc]);
     session.until("the copies, read again", MINUTE, |app| read(app) && app.copies().unwrap().files.is_empty()).await;
     assert_screen("split-brain-copies-after", &mut session);
+    let kept = |app: &App| app.live().findings().iter().find(|finding| finding.key.rule == "snapshot-kept").cloned();
+    session.until("the finding about the snapshot", MINUTE * 2, |app| kept(app).is_some()).await;
+    assert!(kept(&session.app).unwrap().help[0].contains("on ha-node-2: lvremove vg0/store-before-"));
 }
 
 #[tokio::test(start_paused = true)]

@@ -60,8 +60,8 @@ const CRATES: &[&str] = &[
 /// The modules of `action`, from the bottom up: each imports only those listed before it.
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
-    "intent", "command", "lease", "situation", "expect", "change", "basis", "danger", "remark", "journal", "plan",
-    "preview", "why", "whatif", "rolling", "catalog", "verdict", "execution",
+    "intent", "command", "lease", "situation", "dependencies", "expect", "change", "basis", "danger", "remark", "journal",
+    "plan", "preview", "why", "whatif", "rolling", "catalog", "verdict", "execution",
     "downtime", "evidence", "service_snapshot", "stopwatch", "options", "syntax",
 ];
 

@@ -93,14 +93,21 @@ async fn failover_from_the_stage_runs_on_the_stage() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn running_action_has_a_key_for_the_stage() {
+async fn running_action_shows_the_stage_with_its_commands_one_key_away() {
     let mut session = checked("two-nodes").await;
     session.press(&[Key::Char('s')]);
     session.confirm("the standby").await;
-    assert!(text(&mut session).contains("S stage"));
+    let stage = text(&mut session);
+    assert!(
+        stage.contains("a commands") && stage.contains("standby ha-node-1") && !stage.contains("crm_standby"),
+        "{stage}"
+    );
+    session.press(&[Key::Char('a')]);
+    assert!(text(&mut session).contains("crm_standby"));
     session.press(&[Key::Char('S')]);
-    assert_eq!(session.app.screen().overlays, [Overlay::Stage]);
-    until_shown(&mut session, "recovered in").await;
+    until_shown(&mut session, "down").await;
+    // The verdict follows by itself.
+    until_shown(&mut session, "u undo").await;
 }
 
 #[tokio::test(start_paused = true)]

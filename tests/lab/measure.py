@@ -211,6 +211,30 @@ def measure_start(rounds):
     print(f"  load average {min(loads):.1f} to {max(loads):.1f}")
 
 
+def measure_status(rounds: int) -> None:
+    """`hatui status` on all nodes, in turn with `crm_mon -1` over ssh and with the parts that it cannot do without."""
+    ssh = ["ssh", "-F", CONFIG]
+    # Each node sends its status, and simulates the loss of the next one.
+    least = "crm_mon -1 --output-as=xml && crm_simulate -LS --output-as=xml --node-fail"
+    at_once = {
+        "ssh node crm_mon -1": [[*ssh, NODES[0], "crm_mon", "-1"]],
+        "a login, crm_mon and crm_simulate on each node": [[*ssh, node, least, NODES[at - 1]] for at, node in enumerate(NODES)],
+        "hatui status": [[HATUI, "--ssh-config", CONFIG, "status", *(word for node in NODES for word in ("-n", node))]],
+    }
+    times: dict[str, list[float]] = {name: [] for name in at_once}
+    for _ in range(rounds):
+        for name, commands in at_once.items():
+            began = time.time()
+            started = [subprocess.Popen(["nsenter", f"--net=/proc/{SWITCH}/ns/net", *command], stdout=subprocess.DEVNULL) for command in commands]
+            if any([process.wait() for process in started]):
+                raise SystemExit(f"{name} failed")
+            times[name].append(time.time() - began)
+            time.sleep(0.5)
+    base = statistics.median(times["ssh node crm_mon -1"])
+    for name, values in times.items():
+        tell(f"{name}: {statistics.median(values) / base:.2f}", values)
+
+
 # --- event → screen -------------------------------------------------------------------------------------------------
 
 OPERATION = r"Result of (start|stop|promote|demote) operation for \S+ on \S+: ok"
@@ -539,4 +563,4 @@ def measure_load(count):
 
 if __name__ == "__main__":
     what, *numbers = sys.argv[1:]
-    {"start": measure_start, "events": measure_events, "quiet": measure_quiet, "payload": measure_payload, "load": measure_load}[what](*map(int, numbers))
+    {"start": measure_start, "status": measure_status, "events": measure_events, "quiet": measure_quiet, "payload": measure_payload, "load": measure_load}[what](*map(int, numbers))

@@ -218,6 +218,10 @@ fn refuse_if_managed(draft: &mut PlanDraft<'_>, name: &DrbdName) {
 
 fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     refuse_if_managed(draft, &replica.name);
+    if draft.situation.cluster.findings().iter().any(|finding| finding.key.rule == "cluster-down") {
+        let message = format!("Pacemaker is stopped, and may manage {}", replica.name);
+        draft.remark(RemarkLevel::Raise, message, "make it Secondary again before the cluster starts");
+    }
     if replica.is_primary(node) {
         draft.refuse_needless(&format!("{} is already Primary on {node}", replica.name));
     }

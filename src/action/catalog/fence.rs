@@ -11,6 +11,7 @@ use super::{
     ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo, Votes,
     warn_of_copies,
 };
+use crate::model::findings::START_MISSING;
 use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Freshness, NodeState, Role};
 
 /// Fences a node.
@@ -229,7 +230,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     );
     if draft.situation.has_quorum() == Some(false) {
         let message = "no quorum: the confirmation alone recovers no service";
-        draft.remark(RemarkLevel::Warn, message, "start the missing nodes; votes: corosync-quorumtool -s");
+        draft.remark(RemarkLevel::Warn, message, START_MISSING);
     }
     warn_if_fencing_failed(&mut draft, node);
     for copies in whatif::data::reasons_without(draft.situation, core::slice::from_ref(node)) {

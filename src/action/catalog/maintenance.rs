@@ -5,7 +5,7 @@ use super::{
     ActionPlan, ConfigChange, Expect, FoundResource, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId,
     Undo, root_id,
 };
-use crate::model::NodeState;
+use crate::model::{NodeState, Restriction};
 
 /// Starts or ends maintenance.
 pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switch) -> Result<ActionPlan, Refusal> {
@@ -49,7 +49,9 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switc
                 draft.keys.extend(situation.keys(&[&root]));
                 let description =
                     if enable { format!("start maintenance of {root}") } else { format!("end maintenance of {root}") };
-                let change = ConfigChange::meta(&root, "maintenance", enable.then_some("true"));
+                let value =
+                    if enable { Some("true") } else { situation.cluster.value_against(Restriction::Maintenance) };
+                let change = ConfigChange::meta(&root, "maintenance", value);
                 (Expect::ResourceMaintenance(root, enable), description, change)
             }
         };
@@ -134,11 +136,8 @@ pub(super) fn manage(mut draft: PlanDraft<'_>, resource: &ResourceId, on: Switch
         );
     }
     let description = format!("{} {root}", if enable { "manage" } else { "unmanage" });
-    draft.change(
-        description,
-        ConfigChange::meta(&root, "is-managed", (!enable).then_some("false")),
-        vec![expect.clone()],
-    );
+    let value = if enable { draft.situation.cluster.value_against(Restriction::Unmanaged) } else { Some("false") };
+    draft.change(description, ConfigChange::meta(&root, "is-managed", value), vec![expect.clone()]);
     draft.wait("until the status shows it", vec![expect.clone()], format!("{root} stays {state}"));
     draft.expected.push(expect);
     draft.request = draft.preview_request();

@@ -38,7 +38,7 @@ const WAIT: Duration = Duration::from_mins(3);
 /// A [`Refusal`] with all reasons, each with the next step.
 pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Refusal> {
     let title = intent.title();
-    if situation.status().is_none() {
+    if situation.status().is_none() && drbd_node(intent, situation).is_none() {
         let fix = "wait until a node reports, or see `:nodes`";
         return Err(Refusal::because(title, "cluster state unknown", fix));
     }
@@ -61,6 +61,12 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Ref
         Intent::Drbd { resource, node, task } => drbd::plan(draft, resource, node, *task),
         Intent::Resolve { resource, keep, snapshot } => resolve::plan(draft, resource, keep, *snapshot),
     }
+}
+
+/// The node of an action on DRBD alone, where no Pacemaker runs.
+fn drbd_node<'i>(intent: &'i Intent, situation: Situation<'_>) -> Option<&'i NodeName> {
+    let (Intent::Drbd { node, .. } | Intent::Resolve { keep: node, .. }) = intent else { return None };
+    situation.cluster.is_without_pacemaker().then_some(node)
 }
 
 impl ActionStep {
@@ -263,7 +269,10 @@ impl<'a> PlanDraft<'a> {
     fn finish(mut self, undo: Undo) -> Result<ActionPlan, Refusal> {
         let title = self.intent.title();
         let excluded: Vec<&NodeName> = self.excluded_nodes.iter().collect();
-        let command_node = self.situation.command_node(&excluded);
+        let of_drbd = || {
+            drbd_node(&self.intent, self.situation).and_then(|node| Some((self.situation.key_of(node)?, node.clone())))
+        };
+        let command_node = self.situation.command_node(&excluded).or_else(of_drbd);
         if command_node.is_none() {
             let message = if excluded.is_empty() {
                 "no connected node has a current Pacemaker status".to_owned()

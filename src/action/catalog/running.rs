@@ -8,7 +8,7 @@ use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, PlanDraft, PreviewRequest, Refusal,
     RemarkLevel, ResourceId, Text, Undo, root_id, unmanaged_reason,
 };
-use crate::model::{Item as Resource, Role};
+use crate::model::{Item as Resource, Restriction, Role};
 
 /// The resource that gets the target role: the whole group or clone, or a single member of a group.
 fn target(found: &FoundResource<'_>, resource: &ResourceId) -> ResourceId {
@@ -70,13 +70,14 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
         if runs {
             draft.refuse_needless(&format!("{id} already runs"));
         } else {
-            let fix = format!("check its failures, then press c, or: crm_resource --cleanup -r {id}");
+            let fix = format!("find the cause: hatui why {id}");
             draft.refuse(format!("{id} is enabled, but does not run"), fix);
         }
     }
     let enabled = Expect::ToldToStop(id.clone(), false);
     let runs = Expect::Runs(id.clone());
-    draft.change(format!("start {id}"), ConfigChange::meta(&id, TARGET_ROLE, None), vec![enabled.clone()]);
+    let role = draft.situation.cluster.value_against(Restriction::Stopped);
+    draft.change(format!("start {id}"), ConfigChange::meta(&id, TARGET_ROLE, role), vec![enabled.clone()]);
     draft.wait(format!("until {id} runs"), vec![enabled, runs.clone()], format!("{id} stays enabled"));
     draft.expected.push(runs);
     draft.request = draft.preview_request();

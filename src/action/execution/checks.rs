@@ -119,7 +119,8 @@ impl Checks<Argv> for StepChecks<'_> {
         if held.iter().all(|held| *held == ExpectResult::Yes) {
             return Some(true);
         }
-        let is_known = self.situation.is_fresh() && !held.iter().any(|held| matches!(held, ExpectResult::Unknown(_)));
+        let is_current = self.situation.is_fresh() || self.situation.cluster.is_without_pacemaker();
+        let is_known = is_current && !held.iter().any(|held| matches!(held, ExpectResult::Unknown(_)));
         is_known.then_some(false)
     }
 

@@ -295,6 +295,7 @@ impl Execution {
 
     fn finish(&mut self, situation: Situation<'_>) {
         let mut notes = core::mem::take(&mut self.run.notes);
+        notes.extend(self.verifier.recovery_without_quorum(situation).filter(|_| !self.run.is_stopped()));
         let outcome = if self.run.unknown {
             Outcome::Unknown
         } else if self.run.failed.is_some() {

@@ -11,6 +11,7 @@ use super::super::plan::ActionPlan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
 use super::SETTLE_TIMEOUT;
+use crate::model::findings::START_MISSING;
 use crate::model::{
     ConnectionState, Failure, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text, units,
 };
@@ -223,6 +224,13 @@ impl Verifier {
         let ignored = options.and_then(|options| options.no_quorum_policy.as_deref()) == Some("ignore");
         let lost = situation.has_quorum() == Some(false) && self.before.quorum != Some(false);
         (moves && lost && !ignored).then(|| "quorum lost: the cluster starts and moves nothing".to_owned())
+    }
+
+    /// That a fencing has recovered nothing, with the cause and the fix.
+    pub(super) fn recovery_without_quorum(&self, situation: Situation<'_>) -> Option<String> {
+        let is_fencing = matches!(self.plan.intent, Intent::Fence(..)) && self.plan.intent.victim().is_some();
+        let lacks_quorum = situation.has_quorum() == Some(false) && !situation.cluster.ignores_quorum();
+        (is_fencing && lacks_quorum).then(|| format!("no quorum: no service is recovered; fix: {START_MISSING}"))
     }
 
     /// The target node, if the action has one.

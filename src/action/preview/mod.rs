@@ -90,6 +90,13 @@ impl Preview {
         self.simulation.as_ref().and_then(|simulation| simulation.changes.as_deref()).unwrap_or_default()
     }
 
+    /// Whether the action is about where services run, and changes that.
+    pub(crate) fn moves_services(&self, plan: &ActionPlan) -> bool {
+        let may_move =
+            matches!(plan.intent, Intent::Move { .. } | Intent::Ban { .. }) || !plan.intent.emptied().is_empty();
+        may_move && !self.changes().is_empty()
+    }
+
     /// The placements of all resources in the end, by the last simulation.
     pub fn placements(&self) -> Option<Placement> {
         self.afterwards().map(SimulatedStatus::placements)

@@ -9,7 +9,8 @@ use super::super::remark::{Remark, RemarkLevel};
 use super::super::situation::Situation;
 use super::outcome::{outcome, placements_after, serving};
 use super::reasons::{
-    blocked, fencing, fewer_instances, services_down, unchecked_fencing, unhandled_failure, without_scheduler,
+    blocked, fencing, fewer_instances, services_down, unchecked_fencing, unhandled_failure, unmonitored_remote,
+    without_scheduler,
 };
 use super::takeover::{self, Loss};
 use super::{Question, Votes};
@@ -247,6 +248,10 @@ impl Assessment {
             .map(|root| ServiceOutcome { fate: outcome(root, &now, &after, &changes), ..service(root, &now) })
             .collect();
         let mut reasons = without_scheduler(&question, &votes, situation);
+        let unmonitored = unmonitored_remote(&question, &preview.skeleton, situation);
+        reasons.extend(
+            unmonitored.map(|why| AnswerReason::new(Outlook::Unknown, why).help("configure a recurring monitor")),
+        );
         let promotion_reasons: Vec<_> =
             promotions(&changes, situation).into_iter().map(|(_, remark)| promotion_reason(remark)).collect();
         let unknown = reasons.iter().chain(&promotion_reasons).find(|reason| reason.level == Outlook::Unknown);

@@ -24,8 +24,7 @@ use super::intent::list;
 use super::preview::PreviewStep;
 use super::situation::Situation;
 use crate::model::{
-    Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton, Takeover, Takeovers,
-    Text,
+    Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton, Takeovers,
 };
 use crate::wire::NodeKey;
 
@@ -77,7 +76,7 @@ impl Question {
     /// The way to answer the question; `skeleton` is the configuration of the resources.
     pub(super) fn method(&self, situation: Situation<'_>, skeleton: &Skeleton) -> AnswerMethod {
         match self {
-            Self::NodesDown(nodes) => AnswerMethod::Simulated(vec![loss_step(situation, nodes)]),
+            Self::NodesDown(nodes) => AnswerMethod::Simulated(loss_steps(situation, nodes)),
             Self::LinkDown(number) => AnswerMethod::Known(Box::new(links::answer(*number, situation))),
             Self::ResourceFails(resource, node) => match monitor_interval(situation, skeleton, resource, node) {
                 Ok(ms) => {
@@ -99,23 +98,28 @@ impl Question {
 /// The option of `crm_simulate` for the scores. They show why a service has no node.
 const SCORES: &str = "--show-scores";
 
-/// The simulation of the loss of nodes.
-fn loss_step(situation: Situation<'_>, nodes: &[NodeName]) -> PreviewStep {
-    let mut args: Vec<String> = Vec::new();
+/// The simulation of the loss of nodes. `crm_simulate` cannot let a Remote node fail; in standby its resources go the same way.
+fn loss_steps(situation: Situation<'_>, nodes: &[NodeName]) -> Vec<PreviewStep> {
+    let (mut steps, mut args) = (Vec::new(), Vec::new());
     for node in nodes {
-        args.extend(["--node-fail".to_owned(), node.to_string()]);
+        if situation.is_member(node) {
+            args.extend(["--node-fail".to_owned(), node.to_string()]);
+        } else {
+            steps.push(ConfigChange::standby(node, true).on_copy);
+        }
     }
     // The scheduler does not count votes, and would use the current quorum state of the CIB.
     if let Some(kept) = Votes::without(situation, nodes).kept {
         args.extend(["--quorum".to_owned(), if kept { "1" } else { "0" }.to_owned()]);
     }
     args.push(SCORES.to_owned());
-    PreviewStep::Plan(args)
+    steps.push(PreviewStep::Plan(args));
+    steps
 }
 
 /// The input of the preview program for the loss of a node.
 pub(crate) fn loss_arguments(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
-    loss_step(situation, core::slice::from_ref(node)).args()
+    loss_steps(situation, core::slice::from_ref(node)).iter().flat_map(PreviewStep::args).collect()
 }
 
 /// What becomes of each service if a node is lost, from the output for [`loss_arguments`].
@@ -131,16 +135,6 @@ pub(crate) fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<Ans
     let of_drbd = findings.filter(|key| key.rule.starts_with("drbd-") || key.rule == "failover-hangs");
     reasons.extend(of_drbd.map(|key| AnswerReason::new(Outlook::Degraded, format!("{} {}", key.rule, key.subject))));
     reasons
-}
-
-/// The services on Remote nodes. `crm_simulate` cannot let such a node fail: its state follows from its connection.
-pub(crate) fn remote_takeovers(situation: Situation<'_>) -> Vec<(NodeName, Takeovers)> {
-    let Some(status) = situation.status() else { return Vec::new() };
-    let unchecked = |service: &Resource| {
-        (service.id().clone(), Takeover::NotChecked(Text::new("the loss of a Remote node is not simulated")))
-    };
-    let remotes = status.members.iter().filter(|member| member.kind == NodeKind::Remote).map(|member| &member.name);
-    remotes.map(|node| (node.clone(), status.services_only_on(node).into_iter().map(unchecked).collect())).collect()
 }
 
 /// The interval, in milliseconds, of the monitor that would detect the failure of a primitive on a node.
@@ -181,17 +175,25 @@ pub fn command_node(situation: Situation<'_>) -> Option<(NodeKey, NodeName)> {
     situation.command_node(&[])
 }
 
-/// The active full members: the nodes that can be lost.
+/// The active full members.
 pub fn members(situation: Situation<'_>) -> Vec<NodeName> {
     let members = situation.status().into_iter().flat_map(|status| &status.members);
     let full = members.filter(|member| matches!(member.kind, NodeKind::Member | NodeKind::Other(_)));
     full.filter(|member| member.state().is_up()).map(|member| member.name.clone()).collect()
 }
 
+/// The nodes that can be lost: the active full members, then the active Remote nodes.
+pub(crate) fn machines(situation: Situation<'_>) -> Vec<NodeName> {
+    let all = situation.status().into_iter().flat_map(|status| &status.members);
+    let remotes = all.filter(|member| member.kind == NodeKind::Remote && member.state().is_up());
+    members(situation).into_iter().chain(remotes.map(|member| member.name.clone())).collect()
+}
+
 /// The loss of each node and, with three or more nodes, of each pair; and the failure of each resource.
 pub fn everything(situation: Situation<'_>) -> Vec<Question> {
     let nodes = members(situation);
-    let mut questions: Vec<Question> = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
+    let mut questions: Vec<Question> =
+        machines(situation).into_iter().map(|node| Question::NodesDown(vec![node])).collect();
     if nodes.len() >= 3 {
         for (at, one) in nodes.iter().enumerate() {
             let others = nodes.iter().skip(at + 1);
@@ -244,9 +246,9 @@ pub fn failures(situation: Situation<'_>, id: &ResourceId, on: Option<&NodeName>
 ///
 /// # Errors
 ///
-/// One of them is no active full member.
+/// One of them is not active, or is a guest node.
 pub fn nodes_down(situation: Situation<'_>, nodes: &[NodeName]) -> Result<Question, String> {
-    let known = members(situation);
+    let known = machines(situation);
     let mut lost: Vec<NodeName> = Vec::new();
     for node in nodes {
         if !known.contains(node) {

@@ -23,7 +23,7 @@ pub(super) fn active(root: &Item, placements: &Placement) -> BTreeSet<NodeName> 
 
 /// The nodes on which a top-level resource runs; of a promotable clone, where it is promoted.
 pub(super) fn serving(root: &Item, placements: &Placement) -> BTreeSet<NodeName> {
-    if !matches!(root, Item::Clone(set) if set.promotable) {
+    if !root.is_promotable() {
         return active(root, placements);
     }
     let placed = parts(root).into_iter().filter_map(|id| placements.get(id)).flatten();
@@ -47,11 +47,7 @@ pub(super) fn placements_after(simulation: &Simulation, now: &Placement, lost: &
 pub(super) fn outcome(root: &Item, now: &Placement, after: &Placement, changes: &[Change]) -> ResourceOutcome {
     let parts = parts(root);
     let (nodes_before, nodes_after) = (serving(root, now), serving(root, after));
-    let elsewhere = if matches!(root, Item::Clone(set) if set.promotable) {
-        ResourceOutcome::Promoted
-    } else {
-        ResourceOutcome::Recovered
-    };
+    let elsewhere = if root.is_promotable() { ResourceOutcome::Promoted } else { ResourceOutcome::Recovered };
     if nodes_before.is_empty() {
         return if nodes_after.is_empty() { ResourceOutcome::Unchanged } else { elsewhere(nodes_after) };
     }

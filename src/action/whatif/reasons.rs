@@ -7,7 +7,9 @@ use super::super::preview::phrase;
 use super::super::situation::Situation;
 use super::outcome::active;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
-use crate::model::{Change, Fenceability, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
+use crate::model::{
+    Change, Fenceability, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation, Skeleton,
+};
 
 /// Reasons about fencing: which nodes would be fenced, and whether it works.
 pub(super) fn fencing(
@@ -32,8 +34,10 @@ pub(super) fn fencing(
         let message = "fencing disabled: if a lost node still runs, services run twice";
         reasons.push(AnswerReason::new(Outlook::Degraded, message).help("configure fencing"));
     } else if !votes.stops_recovery() {
+        // The simulation has a Remote node in standby.
+        let members = lost.iter().filter(|node| situation.is_member(node));
         let spared: Vec<&NodeName> =
-            lost.iter().filter(|node| !simulation.nodes.iter().any(|(fenced, ..)| fenced == *node)).collect();
+            members.filter(|node| !simulation.nodes.iter().any(|(fenced, ..)| fenced == *node)).collect();
         if !spared.is_empty() {
             let message = format!("{} would not be fenced", list(&spared));
             reasons.push(AnswerReason::new(Outlook::Degraded, message));
@@ -69,6 +73,14 @@ pub(super) fn unchecked_fencing(question: &Question, situation: Situation<'_>) -
     let Question::NodesDown(lost) = question else { return None };
     let node = lost.iter().find(|node| situation.cluster.fenceability(node, lost) == Fenceability::Unknown)?;
     Some(format!("fence devices of {node} unknown"))
+}
+
+/// A lost Remote node whose loss the cluster may not notice.
+pub(super) fn unmonitored_remote(question: &Question, skeleton: &Skeleton, situation: Situation<'_>) -> Option<String> {
+    let has_monitor =
+        |node: &NodeName| skeleton.resources.get(&ResourceId::new(node)).is_some_and(|own| !own.monitors.is_empty());
+    let node = question.lost().iter().find(|node| !situation.is_member(node) && !has_monitor(node))?;
+    Some(format!("the connection to {node} has no monitor: its loss may not be detected"))
 }
 
 fn is_broken(device: &Primitive) -> bool {

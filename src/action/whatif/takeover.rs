@@ -83,8 +83,11 @@ impl Loss<'_> {
         let exclusions = Exclusions::new(self.situation, self.previewed);
         let mut takeovers = Takeovers::new();
         for service in services.iter_mut().filter(|service| !service.fence_device) {
-            let takeover = match (&service.fate, blocked.remove(&service.id)) {
-                (ResourceOutcome::Unchanged | ResourceOutcome::Fewer(..), _) => continue,
+            let obstacle = blocked.remove(&service.id);
+            // DRBD can also stop a service that stays on its node.
+            let lacks_copies = obstacle.as_ref().is_some_and(|obstacle| obstacle.kind == ObstacleKind::Copies);
+            let takeover = match (&service.fate, obstacle) {
+                (ResourceOutcome::Unchanged | ResourceOutcome::Fewer(..), _) if !lacks_copies => continue,
                 // It does not run now either.
                 _ if service.now.is_empty() => continue,
                 (ResourceOutcome::Unknown, _) if !self.is_hit(service) => continue,
@@ -117,7 +120,7 @@ impl Loss<'_> {
         })
     }
 
-    /// Why DRBD would not carry out a promotion of this resource.
+    /// Why DRBD would not carry out a promotion of this resource, or would not go on.
     fn storage_obstacle(&self, root: &Item) -> Option<FailoverObstacle> {
         let situation = self.situation;
         let disk = root.primitives().find(|part| part.is_drbd())?;
@@ -127,10 +130,13 @@ impl Loss<'_> {
             return Some(obstacle(ObstacleKind::Copies, remark.words, remark.helps));
         }
         let is_lost = |node: &NodeName| matches!(self.question, Question::NodesDown(lost) if lost.contains(node));
-        let replica = situation.replica_of(disk).filter(|_| root.only_node().is_some_and(is_lost))?;
+        let (replica, is_hit) = (situation.replica_of(disk)?, is_lost(root.only_node()?));
         let is_short = |volume: &ReplicaVolume| {
             let is_known = volume.copies.iter().all(|copy| copy.disk.is_some());
-            is_known && replica.without(volume, self.question.lost()).current.len() < replica.copies_needed(volume)
+            let loses_copy = is_hit || volume.copies.iter().any(|copy| is_lost(&copy.node) && !copy.client);
+            is_known
+                && loses_copy
+                && replica.without(volume, self.question.lost()).current.len() < replica.copies_needed(volume)
         };
         if replica.volumes.iter().any(is_short) {
             let fix = "wait until another copy is connected and UpToDate".to_owned();
@@ -140,7 +146,7 @@ impl Loss<'_> {
                 Some(fix),
             ));
         }
-        let mut findings = situation.cluster.findings().iter();
+        let mut findings = situation.cluster.findings().iter().filter(|_| is_hit);
         let hangs = findings
             .find(|finding| finding.key.rule == "failover-hangs" && finding.key.subject == replica.name.as_str())?;
         Some(obstacle(ObstacleKind::Handler, hangs.words.clone(), hangs.help.first().map(Text::to_string)))
@@ -148,21 +154,29 @@ impl Loss<'_> {
 
     /// Gives an obstacle also to the resources that must wait for the one that has it.
     fn add_dependents(&self, blocked: &mut Blocked) {
-        let Some(relations) = self.situation.relations().filter(|_| !blocked.is_empty()) else { return };
-        let colocated = relations.colocations.iter().filter(|rule| rule.score == Score::Infinity);
-        let mut pairs: Vec<_> = colocated.map(|rule| (&rule.resource, &rule.with)).collect();
-        pairs.extend(relations.orders.iter().map(|order| (&order.then, &order.first)));
-        // The direction within a set is unknown.
-        for (_, ids) in &relations.others {
-            pairs.extend(ids.windows(2).flat_map(|pair| [(&pair[0], &pair[1]), (&pair[1], &pair[0])]));
+        if blocked.is_empty() {
+            return;
+        }
+        // Each resource with those of which it needs one.
+        let colocated = self.situation.colocations().filter(|rule| rule.score == Score::Infinity);
+        let mut needs: Vec<_> = colocated.map(|rule| (&rule.resource, vec![&rule.with])).collect();
+        for any in self.situation.orders() {
+            needs.extend(any.first().map(|order| (&order.then, any.iter().map(|order| &order.first).collect())));
+        }
+        // Their direction is unknown.
+        for (_, ids) in self.situation.other_constraints() {
+            needs.extend(ids.windows(2).flat_map(|pair| [(&pair[0], vec![&pair[1]]), (&pair[1], vec![&pair[0]])]));
         }
         let root = |id: &ResourceId| self.situation.find(id).map(|found| found.root.id());
-        let pairs: Vec<_> =
-            pairs.into_iter().filter_map(|(dependent, needed)| root(dependent).zip(root(needed))).collect();
-        while let Some((dependent, obstacle)) = pairs
+        let of_roots =
+            |(dependent, any): (_, Vec<_>)| Some((root(dependent)?, any.into_iter().filter_map(root).collect()));
+        let needs: Vec<(_, Vec<_>)> = needs.into_iter().filter_map(of_roots).collect();
+        while let Some((dependent, obstacle)) = needs
             .iter()
-            .filter(|(dependent, _)| !blocked.contains_key(*dependent))
-            .find_map(|(dependent, needed)| Some(((*dependent).clone(), blocked.get(*needed)?.clone())))
+            .filter(|(dependent, any)| {
+                !blocked.contains_key(*dependent) && any.iter().all(|id| blocked.contains_key(*id))
+            })
+            .find_map(|(dependent, any)| Some(((*dependent).clone(), blocked.get(*any.first()?)?.clone())))
         {
             blocked.insert(dependent, obstacle);
         }
@@ -190,7 +204,7 @@ impl Loss<'_> {
                     _ if is_node_state(&reason) => ObstacleKind::Nodes,
                     _ => ObstacleKind::Placement,
                 };
-                obstacle(kind, format!("{node}: {}", reason.description()), reason.fix(node))
+                obstacle(kind, format!("{node}: {}", reason.description()), reason.fix_in_hatui(node))
             }
             None => known.unwrap_or_else(|| {
                 obstacle(
@@ -204,5 +218,5 @@ impl Loss<'_> {
 }
 
 fn is_node_state(reason: &Reason) -> bool {
-    matches!(reason.cause, Cause::Node(_) | Cause::ShuttingDown)
+    matches!(reason.cause, Cause::Node(_) | Cause::ShuttingDown | Cause::NoConnection(_))
 }

@@ -173,9 +173,75 @@ pub enum Cause {
         needed: u64,
         /// What the other resources leave.
         free: u64,
+        /// What they use.
+        used: u64,
     },
     /// It waits for this node, which was shut down (`shutdown-lock`).
     Locked(NodeName),
+    /// It is in maintenance.
+    Maintenance,
+    /// The whole cluster is in maintenance.
+    MaintenanceMode,
+    /// `rsc_defaults` disables it, or leaves it unmanaged.
+    Default {
+        /// The meta attribute.
+        name: Text,
+        /// Its value.
+        value: Text,
+    },
+    /// An operation failed, and its `on-fail` forbids a recovery.
+    OnFail {
+        /// The operation.
+        failure: Box<Failure>,
+        /// `stop` or `block`.
+        policy: Text,
+    },
+    /// The operation behind a fail count, or behind a blocked resource.
+    Failed(Box<Failure>),
+    /// It is active on these nodes, and `multiple-active` is `block`.
+    ActiveTwice(Vec<NodeName>),
+    /// A rule on the configuration or on the date bans it.
+    Rule {
+        /// The constraint.
+        constraint: Text,
+        /// The expressions of the rule.
+        condition: Text,
+    },
+    /// A constraint with `resource-discovery=exclusive` names another node, and none names this one.
+    Exclusive {
+        /// The constraint.
+        constraint: Text,
+    },
+    /// It must run on a node with the same value of an attribute as another resource.
+    SameAttribute {
+        /// The constraint.
+        constraint: Text,
+        /// The other resource.
+        with: ResourceId,
+        /// The attribute.
+        name: Text,
+    },
+    /// It starts after a clone that has fewer instances than its `clone-min`.
+    TooFewInstances {
+        /// The constraint.
+        constraint: Text,
+        /// The clone.
+        first: ResourceId,
+        /// Its running instances.
+        running: usize,
+        /// Its `clone-min`.
+        needed: usize,
+    },
+    /// A limit of its clone is 0: `clone-node-max`, `promoted-max` or `promoted-node-max`.
+    ZeroLimit(Text),
+    /// Only its promotion has this cause.
+    Promotion(Box<Self>),
+    /// The health of the node is yellow, and only green nodes run resources.
+    NodeHealthYellow,
+    /// Fence devices and connections run on cluster members only.
+    NotOnRemote,
+    /// The node is a Remote or guest node whose resource does not run.
+    NoConnection(ResourceId),
 }
 
 impl Cause {
@@ -184,20 +250,43 @@ impl Cause {
         matches!(self, Self::Prefers { .. } | Self::Sticks { .. } | Self::Better { .. })
     }
 
+    /// Whether the cluster leaves the resource alone after a failure.
+    pub(crate) fn is_block(&self) -> bool {
+        match self {
+            Self::OnFail { policy, .. } => policy == "block",
+            cause => matches!(cause, Self::Blocked | Self::ActiveTwice(_)),
+        }
+    }
+
     /// Its sort order, most important first.
     pub(super) fn rank(&self) -> u8 {
         match self {
-            Self::StopAll | Self::NoFenceDevice => 0,
-            Self::Stopped | Self::NotToPromote => 1,
-            Self::Unmanaged | Self::Blocked | Self::Locked(_) | Self::NodeHealth => 2,
+            Self::Promotion(cause) => cause.rank(),
+            Self::StopAll | Self::NoFenceDevice | Self::MaintenanceMode | Self::NotOnRemote => 0,
+            Self::Stopped | Self::NotToPromote | Self::Default { .. } | Self::ZeroLimit(_) => 1,
+            Self::Unmanaged
+            | Self::Maintenance
+            | Self::Blocked
+            | Self::ActiveTwice(_)
+            | Self::OnFail { .. }
+            | Self::Locked(_)
+            | Self::NodeHealth
+            | Self::NodeHealthYellow => 2,
             // What keeps the resource itself away, before what only follows from other resources.
-            Self::Ban { score: Score::MinusInfinity, .. } | Self::NotEnabled => 3,
-            Self::HardFailure(_) | Self::Attribute { .. } | Self::Failures { .. } | Self::Ticket { .. } => 4,
-            Self::With { .. } | Self::Apart { .. } | Self::Follower { .. } => 5,
-            Self::After { .. } => 6,
+            Self::Ban { score: Score::MinusInfinity, .. }
+            | Self::NotEnabled
+            | Self::Rule { .. }
+            | Self::Exclusive { .. } => 3,
+            Self::HardFailure(_)
+            | Self::Attribute { .. }
+            | Self::Failures { .. }
+            | Self::Failed(_)
+            | Self::Ticket { .. } => 4,
+            Self::With { .. } | Self::Apart { .. } | Self::Follower { .. } | Self::SameAttribute { .. } => 5,
+            Self::After { .. } | Self::TooFewInstances { .. } => 6,
             Self::Ban { .. } | Self::Prefers { .. } => 7,
             Self::Sticks { .. } => 8,
-            Self::Node(_) | Self::ShuttingDown => 9,
+            Self::Node(_) | Self::ShuttingDown | Self::NoConnection(_) => 9,
             Self::NoQuorum => 10,
             Self::Instances { .. } | Self::Capacity { .. } | Self::NoPromotionScore | Self::PromotedOn { .. } => 11,
             Self::CannotChange { .. } | Self::Named { .. } | Self::Better { .. } | Self::Unexplained(_) => 12,

@@ -28,7 +28,7 @@ impl<'a> Exclusions<'a> {
     pub(in crate::action) fn is_intended(&self, reason: &Reason) -> bool {
         let locations = self.situation.cluster.readiness().rules().map(|rules| &rules.locations);
         match &reason.cause {
-            Cause::NotEnabled => true,
+            Cause::NotEnabled | Cause::Rule { .. } | Cause::Exclusive { .. } | Cause::NotOnRemote => true,
             Cause::Ban { constraint, score: Score::MinusInfinity, origin: None, .. } => {
                 locations.and_then(|all| all.get(constraint)).is_some_and(|rule| rule.variable.is_none())
             }
@@ -44,11 +44,12 @@ impl<'a> Exclusions<'a> {
         while let Cause::Follower { because, .. } = reason.cause {
             reason = *because;
         }
-        let deeper = match &reason.cause {
+        let cause = if let Cause::Promotion(cause) = &reason.cause { cause } else { &reason.cause };
+        let deeper = match cause {
             _ if depth == 0 => None,
             Cause::With { with: other, .. } | Cause::After { first: other, .. } => self.follow(other, node, depth - 1),
             Cause::Named { constraint } => {
-                let mut others = self.situation.relations().into_iter().flat_map(|relations| &relations.others);
+                let mut others = self.situation.other_constraints().into_iter();
                 let named = others.find(|(own, _)| own == constraint).into_iter().flat_map(|(_, ids)| ids);
                 let mut reasons = named.filter(|other| *other != id).filter_map(|other| self.follow(other, node, 0));
                 reasons.find(|reason| !matches!(reason.cause, Cause::Named { .. }))

@@ -5,8 +5,11 @@
 
 mod cause;
 mod exclusion;
+mod fix;
+mod promotion;
 mod reasons;
 mod requirements;
+mod settings;
 mod text;
 
 use std::collections::BTreeSet;
@@ -47,7 +50,7 @@ pub struct NodeAnswer {
     pub about: ResourceId,
     /// The scheduler's score of the node for this primitive; `None`: unknown.
     pub score: Option<Score>,
-    /// Why it is not placed there, most important first. Empty: it is placed there, or the reasons are unknown.
+    /// Why it is not placed there, most important first. Where it is placed: why it is blocked.
     pub reasons: Vec<Reason>,
     /// Why its instance there is not promoted. Empty: it is promoted, or has no such role.
     pub unpromoted: Vec<Reason>,
@@ -114,7 +117,8 @@ fn awaited_fencing(situation: Situation<'_>, found: &FoundResource<'_>) -> Optio
         return None;
     }
     let on = found.serves_on();
-    situation.unclean().into_iter().find(|node| on.contains(*node)).cloned()
+    // Every start waits for every fencing.
+    situation.unclean().into_iter().find(|node| on.is_empty() || on.contains(*node)).cloned()
 }
 
 /// The primitives to check in order. The first one that is not placed on a node decides; a member of a group depends on those
@@ -134,6 +138,8 @@ fn in_order<'a>(found: &FoundResource<'a>) -> Vec<&'a ResourceId> {
             ids.push(&part.id);
         }
     }
+    // A clone can have no instance.
+    ids.extend(ids.is_empty().then(|| found.root.id()));
     ids
 }
 
@@ -158,7 +164,14 @@ fn node_answer<'a>(
     let missing = absent().find(|id| context.is_kept_down(found.root, id)).or_else(|| absent().next());
     let about = missing.or_else(|| order.last().copied())?;
     let score = context.score(about, node, false);
-    let reasons = missing.map_or_else(Vec::new, |missing| context.reasons(found.root, missing, node, score));
+    let reasons = match missing {
+        Some(missing) => context.reasons(found.root, missing, node, score),
+        None => order
+            .iter()
+            .flat_map(|id| context.settings(found.root, id))
+            .filter(|reason| reason.cause.is_block())
+            .collect(),
+    };
     let is_excluded = reasons.iter().any(|reason| !reason.cause.is_preference());
     let standing = match (role_on(found, node), missing) {
         (Some(role), _) => PlacementStatus::Runs(role),

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use super::cause::{Cause, Reason, reason};
 use crate::action::situation::Situation;
 use crate::model::{
-    Ban, Colocation, Item, LeftoverKind, Location, Member, NodeName, NodeScore, NodeState, Placement, PreviewOutput,
-    Relations, ResourceId, Role, Score, SimulatedStatus, Simulation, Stamped,
+    Ban, Colocation, Item, LeftoverKind, Location, Member, NodeKind, NodeName, NodeScore, NodeState, Placement,
+    PreviewOutput, ResourceId, Role, Score, SimulatedStatus, Simulation, Stamped, StartOrder,
 };
 
 /// All ids in a top-level resource, to match constraints and failures.
@@ -24,9 +24,8 @@ pub(super) fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
 /// The data in which the reasons are searched.
 pub(super) struct WhyContext<'a> {
     pub(super) situation: Situation<'a>,
-    previewed: &'a PreviewOutput,
+    pub(super) previewed: &'a PreviewOutput,
     simulation: Option<&'a Simulation>,
-    relations: Option<&'a Relations>,
     pub(super) locations: Option<&'a Stamped<Vec<Location>>>,
     /// The placements of all resources after the simulation; if unknown, the current ones.
     after: Placement,
@@ -41,7 +40,6 @@ impl<'a> WhyContext<'a> {
             situation,
             previewed,
             simulation,
-            relations: situation.relations(),
             locations: views().find_map(|view| view.locations.as_ref()),
             after: after.map_or_else(|| situation.placements(), SimulatedStatus::placements),
         }
@@ -87,10 +85,12 @@ impl<'a> WhyContext<'a> {
         if !is_unclean && score.is_none_or(|score| score < Score::Of(0)) {
             found.extend(self.scored_reasons(root, node, &mut BTreeSet::from([root.id()])));
             found.extend(self.opt_in(root, node));
+            found.extend(self.exclusive_elsewhere(root, node));
+            found.extend(self.not_on_remote(root, id, node));
             if found.is_empty() && score.is_some() {
-                found.extend(
-                    self.missing_ticket(root, id).map_or_else(|| self.other_constraints(root), |ticket| vec![ticket]),
-                );
+                let ticket = self.missing_ticket(root, false).filter(|_| self.placements(id).next().is_none());
+                let inferred = ticket.or_else(|| self.other_attribute_value(root));
+                found.extend(inferred.map_or_else(|| self.other_constraints(root), |reason| vec![reason]));
             }
         }
         if found.is_empty() {
@@ -110,48 +110,6 @@ impl<'a> WhyContext<'a> {
         found
     }
 
-    /// Whether a setting keeps a primitive from running on any node.
-    pub(super) fn is_kept_down(&self, root: &Item, id: &ResourceId) -> bool {
-        self.placements(id).next().is_none() && !self.settings(root, id).is_empty()
-    }
-
-    /// The reasons in the settings of the resource, for all nodes.
-    fn settings(&self, root: &Item, id: &ResourceId) -> Vec<Reason> {
-        let mut found = Vec::new();
-        let options = self.situation.status().map(|status| &status.options);
-        if options.is_some_and(|options| options.stop_all_resources == Some(true)) {
-            found.push(reason(id, Cause::StopAll));
-        }
-        if self.situation.cluster.lacks_fence_device() && self.placements(id).next().is_none() {
-            found.push(reason(id, Cause::NoFenceDevice));
-        }
-        let lock = root.primitives().filter(|part| part.id == *id).find_map(|part| part.locked_to.clone());
-        found.extend(lock.map(|node| reason(id, Cause::Locked(node))));
-        let instances = if let Item::Clone(set) = root { set.instances.as_slice() } else { &[] };
-        let (mut stopped, mut unmanaged, mut blocked) = (false, false, false);
-        root.each_primitive(&mut |primitive| {
-            if primitive.id == *id {
-                stopped |= primitive.target == Some(Role::Stopped);
-                unmanaged |= primitive.managed == Some(false);
-                blocked |= primitive.blocked == Some(true);
-            }
-        });
-        // The status also shows a clone as disabled if only its promotion is.
-        let may_run = |item: &Item| matches!(item, Item::Clone(set) if set.target == Some(Role::Unpromoted));
-        let mut sets = core::iter::once(root).chain(instances);
-        if let Some(set) = sets.find(|item| item.is_disabled() && !may_run(item)) {
-            found.push(reason(set.id(), Cause::Stopped));
-        } else if stopped {
-            found.push(reason(id, Cause::Stopped));
-        }
-        if blocked {
-            found.push(reason(id, Cause::Blocked));
-        } else if unmanaged {
-            found.push(reason(id, Cause::Unmanaged));
-        }
-        found
-    }
-
     /// The reasons that scores do not include: node state, quorum, order constraints, number of instances.
     fn unscored_reasons(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
         let mut found = Vec::new();
@@ -161,36 +119,47 @@ impl<'a> WhyContext<'a> {
                 found.push(reason(id, Cause::ShuttingDown));
             }
             None | Some(NodeState::Online | NodeState::Unknown) => {}
-            Some(state) => found.push(reason(id, Cause::Node(state))),
+            Some(state) => {
+                let connection = match member.filter(|_| state == NodeState::Offline).map(|member| &member.kind) {
+                    Some(NodeKind::Remote) => Some(ResourceId::new(node)),
+                    Some(NodeKind::Guest(container)) => Some(container.clone()),
+                    _ => None,
+                };
+                found.push(reason(id, connection.map_or(Cause::Node(state), Cause::NoConnection)));
+            }
         }
         if self.has_no_quorum() {
             found.push(reason(id, Cause::NoQuorum));
         }
         let contained = contained_ids(root);
-        for order in self.relations.into_iter().flat_map(|relations| &relations.orders) {
-            let role = order.promoted.then_some(Role::Promoted);
-            if contained.contains(&order.then)
-                && !contained.contains(&order.first)
-                && self.nodes_of(&order.first, role.as_ref(), true).is_some_and(|nodes| nodes.is_empty())
-            {
-                let (constraint, first) = (order.id.clone(), order.first.clone());
-                found.push(reason(&order.then, Cause::After { constraint, first, promoted: order.promoted }));
-            }
-        }
-        if let Item::Clone(set) = root {
-            let limit =
-                self.previewed.skeleton.own_meta(&set.id, "clone-max").and_then(|max| max.parse::<usize>().ok());
-            if let Some(limit) = limit.filter(|limit| self.placements(id).count() >= *limit) {
-                found.push(reason(&set.id, Cause::Instances { limit }));
-            }
-        }
+        found.extend(self.situation.orders().filter_map(|any| self.unmet_order(any, &contained)));
+        let limit = self.clone_limit(root.id(), "clone-max").filter(|limit| self.placements(id).count() >= *limit);
+        found.extend(limit.map(|limit| reason(root.id(), Cause::Instances { limit })));
         found
     }
 
-    fn has_no_quorum(&self) -> bool {
+    /// The reason if one of these resources waits for orders of which none is met.
+    pub(super) fn unmet_order(&self, any: &[StartOrder], contained: &BTreeSet<&ResourceId>) -> Option<Reason> {
+        let unmet = |order: &StartOrder| {
+            let is_outside = contained.contains(&order.then) && !contained.contains(&order.first);
+            let role = order.promoted.then_some(Role::Promoted);
+            let running = is_outside.then(|| self.nodes_of(&order.first, role.as_ref(), true))??.len();
+            let (constraint, first) = (order.id.clone(), order.first.clone());
+            let cause = if running == 0 {
+                Cause::After { constraint, first, promoted: order.promoted }
+            } else {
+                let needed =
+                    self.clone_limit(&first, "clone-min").filter(|needed| running < *needed && !order.promoted)?;
+                Cause::TooFewInstances { constraint, first, running, needed }
+            };
+            Some(reason(&order.then, cause))
+        };
+        any.iter().map(unmet).collect::<Option<Vec<_>>>()?.into_iter().next()
+    }
+
+    pub(super) fn has_no_quorum(&self) -> bool {
         let by_cib = || self.situation.cluster.source()?.cib.as_ref()?.value.have_quorum;
-        let policy = self.situation.status().and_then(|status| status.options.no_quorum_policy.as_deref());
-        policy != Some("ignore") && self.situation.has_quorum().or_else(by_cib) == Some(false)
+        !self.situation.cluster.ignores_quorum() && self.situation.has_quorum().or_else(by_cib) == Some(false)
     }
 
     /// The nodes of a resource after the simulation, in a role if one is given: `whole` requires all parts on the node. `None`: no
@@ -218,15 +187,20 @@ impl<'a> WhyContext<'a> {
                 found.push(reason(&ban.resource, self.ban(ban)));
             }
         }
-        found.extend(self.hard_failure(root, node));
+        let hard_failure = self.hard_failure(root, node);
+        let is_explained = hard_failure.is_some();
+        found.extend(hard_failure);
         found.extend(self.bad_health(root, node));
         for failed in status.into_iter().flat_map(|status| &status.fail_counts) {
             if failed.is_reached() && failed.node == *node && contained.contains(&failed.resource) {
                 let cause = Cause::Failures { count: failed.count, threshold: failed.threshold };
                 found.push(reason(&failed.resource, cause));
+                let mut failures = status.into_iter().flat_map(|status| &status.failures).filter(|_| !is_explained);
+                let last = failures.find(|failure| failure.is_of(&failed.resource) && failure.node == *node);
+                found.extend(last.map(|last| reason(&failed.resource, Cause::Failed(Box::new(last.clone())))));
             }
         }
-        for rule in self.relations.into_iter().flat_map(|relations| &relations.colocations) {
+        for rule in self.situation.colocations() {
             match (contained.contains(&rule.resource), contained.contains(&rule.with)) {
                 (true, false) => found.extend(self.leader(rule, node)),
                 (false, true) => found.extend(self.follower(rule, node, visited)),
@@ -236,17 +210,20 @@ impl<'a> WhyContext<'a> {
         found
     }
 
-    fn ban(&self, ban: &Ban) -> Cause {
-        if let Some(cause) = self.attribute_ban(ban) {
+    pub(super) fn ban(&self, ban: &Ban) -> Cause {
+        // The status can name a rule instead of its constraint.
+        let rule = self.situation.cluster.readiness().rules().and_then(|rules| rules.locations.get(&ban.id));
+        if let Some(cause) = rule.and_then(|rule| self.ban_by_rule(ban, rule)) {
             return cause;
         }
+        let constraint = rule.map_or(&ban.id, |rule| &rule.constraint);
         let began = self.locations.and_then(|report| {
-            let own = report.value.iter().find(|location| location.id == ban.id)?;
+            let own = report.value.iter().find(|location| location.id == *constraint)?;
             // The creation time of a constraint is unknown, but the list has been unchanged since then.
             Some(own.lease_began().unwrap_or(report.since))
         });
         Cause::Ban {
-            constraint: ban.id.clone(),
+            constraint: constraint.clone(),
             score: Score::new(ban.weight),
             promoted: ban.promoted_only,
             origin: LeftoverKind::of(&ban.id),
@@ -255,7 +232,7 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The reason from a colocation of the resource with another one.
-    fn leader(&self, rule: &Colocation, node: &NodeName) -> Option<Reason> {
+    pub(super) fn leader(&self, rule: &Colocation, node: &NodeName) -> Option<Reason> {
         let together = rule.score == Score::Infinity;
         let nodes = self.nodes_of(&rule.with, rule.with_role.as_ref(), together)?;
         let (constraint, with) = (rule.id.clone(), rule.with.clone());
@@ -265,29 +242,6 @@ impl<'a> WhyContext<'a> {
         }
         let apart = rule.score < Score::Of(0) && nodes.contains(node);
         apart.then(|| reason(&rule.resource, Cause::Apart { constraint, with }))
-    }
-
-    /// The resource whose promoted role is the only reason, if it could be promoted on this node.
-    pub(super) fn followed(&self, reasons: &[Reason], node: &NodeName) -> Option<ResourceId> {
-        let leader = |reason: &Reason| match &reason.cause {
-            Cause::With { with, role: Some(Role::Promoted), .. } if self.can_promote(with, node) => Some(with.clone()),
-            _ => None,
-        };
-        let leaders: Option<Vec<ResourceId>> = reasons.iter().map(leader).collect();
-        leaders?.into_iter().next()
-    }
-
-    /// Whether only the instance promoted elsewhere prevents a promotion on this node.
-    fn can_promote(&self, id: &ResourceId, node: &NodeName) -> bool {
-        let Some(found) = self.situation.find(id) else { return false };
-        found.is_promotable()
-            && found.parts().iter().all(|part| {
-                let against = self.unpromoted(found.root, &part.id, node);
-                let replica = self.situation.replica_of(part);
-                self.is_placed(&part.id, node)
-                    && against.iter().all(|reason| matches!(reason.cause, Cause::PromotedOn { .. }))
-                    && replica.is_none_or(|replica| replica.promotion_risk(node).is_none())
-            })
     }
 
     /// The reason from a colocation of another resource with this one.
@@ -314,8 +268,7 @@ impl<'a> WhyContext<'a> {
     /// Constraints that may be the reason, if no other was found.
     fn other_constraints(&self, root: &Item) -> Vec<Reason> {
         let contained = contained_ids(root);
-        let others = self.relations.into_iter().flat_map(|relations| &relations.others);
-        let naming = others.filter_map(|(constraint, ids)| {
+        let naming = self.situation.other_constraints().into_iter().filter_map(|(constraint, ids)| {
             let id = ids.iter().find(|id| contained.contains(*id))?;
             Some(reason(id, Cause::Named { constraint: constraint.clone() }))
         });
@@ -357,36 +310,6 @@ impl<'a> WhyContext<'a> {
         if found.is_empty() || score != self.score(id, node, false) {
             found.push(reason(id, Cause::Better { node: best.clone(), score }));
         }
-        found
-    }
-
-    /// Why the instance of a promotable clone on a node is not promoted; empty: it is.
-    pub(super) fn unpromoted(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
-        if self.placements(id).any(|(on, role)| on == node && *role == Role::Promoted) {
-            return Vec::new();
-        }
-        let mut found = Vec::new();
-        if matches!(root, Item::Clone(set) if set.target == Some(Role::Unpromoted)) {
-            found.push(reason(root.id(), Cause::NotToPromote));
-        }
-        let contained = contained_ids(root);
-        for ban in self.situation.status().into_iter().flat_map(|status| &status.bans) {
-            if ban.node == *node && ban.promoted_only && contained.contains(&ban.resource) {
-                found.push(reason(&ban.resource, self.ban(ban)));
-            }
-        }
-        let here = self.score(id, node, true);
-        if self.has_scores() && here.is_none_or(|score| score < Score::Of(0)) && found.is_empty() {
-            found.push(reason(id, Cause::NoPromotionScore));
-        }
-        if let Some((other, _)) = self.placements(id).find(|(_, role)| *role == Role::Promoted) {
-            let score = self.score(id, other, true);
-            found.push(reason(id, Cause::PromotedOn { node: other.clone(), score, here }));
-        }
-        if found.is_empty() && self.has_scores() {
-            found.push(reason(id, Cause::Unexplained(here)));
-        }
-        found.sort_by_key(|reason| reason.cause.rank());
         found
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::cause::{Cause, Reason, reason};
 use super::reasons::{WhyContext, contained_ids};
-use crate::model::{Ban, Failure, Health, Item, NodeName, ResourceId, Score, Text};
+use crate::model::{Ban, Failure, Health, Item, LeftoverKind, LocationRule, NodeName, ResourceId, Score, Text};
 
 /// The exit code `not configured`, with which a resource runs on no node.
 pub(super) const FATAL_CODE: u32 = 6;
@@ -24,19 +24,53 @@ impl WhyContext<'_> {
     }
 
     pub(super) fn bad_health(&self, root: &Item, node: &NodeName) -> Option<Reason> {
-        let counts = self.situation.cluster.option("node-health-strategy").is_some_and(|strategy| strategy != "none");
-        (counts && self.situation.member(node)?.health == Some(Health::Red))
-            .then(|| reason(root.id(), Cause::NodeHealth))
+        let cluster = self.situation.cluster;
+        let strategy = cluster.option("node-health-strategy").filter(|strategy| *strategy != "none")?;
+        let yellow = cluster.option("node-health-yellow").and_then(|score| Score::parse(score));
+        let shuns_yellow =
+            strategy == "only-green" || (strategy == "progressive" && yellow.is_some_and(|score| score < Score::Of(0)));
+        match self.situation.member(node)?.health? {
+            Health::Red => Some(reason(root.id(), Cause::NodeHealth)),
+            Health::Yellow if shuns_yellow => Some(reason(root.id(), Cause::NodeHealthYellow)),
+            Health::Yellow | Health::Green => None,
+        }
     }
 
-    /// The node attribute that decides about a ban, if an agent sets it.
-    pub(super) fn attribute_ban(&self, ban: &Ban) -> Option<Cause> {
-        let rule = self.situation.cluster.readiness().rules()?.locations.get(&ban.id)?;
-        let name = rule.variable.clone().filter(|_| Score::new(ban.weight) == Score::MinusInfinity)?;
+    /// What decides about a ban by an administrator's rule: the value of an attribute that an agent sets, or the expressions.
+    pub(super) fn ban_by_rule(&self, ban: &Ban, rule: &LocationRule) -> Option<Cause> {
+        if Score::new(ban.weight) != Score::MinusInfinity || LeftoverKind::of(&rule.constraint).is_some() {
+            return None;
+        }
+        let constraint = rule.constraint.clone();
+        let Some(name) = rule.variable.clone() else {
+            return Some(Cause::Rule { constraint, condition: rule.condition.clone()? });
+        };
         let mut attributes = self.situation.status()?.attributes.iter();
         let value =
             attributes.find(|(node, own, _)| *node == ban.node && *own == name).map(|(.., value)| value.clone());
-        Some(Cause::Attribute { constraint: rule.constraint.clone(), name, value })
+        Some(Cause::Attribute { constraint, name, value })
+    }
+
+    /// A constraint that allows the resource only on other nodes.
+    pub(super) fn exclusive_elsewhere(&self, root: &Item, node: &NodeName) -> Option<Reason> {
+        let (rules, contained) = (self.situation.cluster.readiness().rules()?, contained_ids(root));
+        let own: Vec<_> = rules.exclusive.iter().filter(|location| contained.contains(&location.resource)).collect();
+        let first = own.first().filter(|_| own.iter().all(|location| location.node.as_ref() != Some(node)))?;
+        Some(reason(&first.resource, Cause::Exclusive { constraint: first.constraint.clone() }))
+    }
+
+    pub(super) fn not_on_remote(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Option<Reason> {
+        let needs_member =
+            root.primitives().any(|part| part.id == *id && (part.is_fence_device() || part.is_remote_connection()));
+        (needs_member && !self.situation.is_member(node)).then(|| reason(id, Cause::NotOnRemote))
+    }
+
+    /// The colocation by a node attribute, of a resource that has no other reason.
+    pub(super) fn other_attribute_value(&self, root: &Item) -> Option<Reason> {
+        let (rules, contained) = (self.situation.cluster.readiness().rules()?, contained_ids(root));
+        let found = rules.by_attribute.iter().find(|found| contained.contains(&found.rule.resource))?;
+        let (constraint, with, name) = (found.rule.id.clone(), found.rule.with.clone(), found.attribute.clone());
+        Some(reason(&found.rule.resource, Cause::SameAttribute { constraint, with, name }))
     }
 
     /// In an opt-in cluster: that no constraint can allow the resource on a node.
@@ -52,12 +86,12 @@ impl WhyContext<'_> {
         (!may_allow).then(|| reason(root.id(), Cause::NotEnabled))
     }
 
-    /// The ticket of a resource that is placed nowhere without another reason.
-    pub(super) fn missing_ticket(&self, root: &Item, id: &ResourceId) -> Option<Reason> {
+    /// The ticket of a resource that is placed nowhere, or promoted nowhere, without another reason.
+    pub(super) fn missing_ticket(&self, root: &Item, promoted: bool) -> Option<Reason> {
         let (rules, contained) = (self.situation.cluster.readiness().rules()?, contained_ids(root));
-        let rule = rules.tickets.iter().find(|rule| rule.resources.iter().any(|id| contained.contains(id)))?;
-        let cause = Cause::Ticket { constraint: rule.constraint.clone(), ticket: rule.ticket.clone() };
-        self.placements(id).next().is_none().then(|| reason(root.id(), cause))
+        let mut tickets = rules.tickets.iter().filter(|rule| rule.promoted == promoted);
+        let rule = tickets.find(|rule| rule.resources.iter().any(|id| contained.contains(id)))?;
+        Some(reason(root.id(), Cause::Ticket { constraint: rule.constraint.clone(), ticket: rule.ticket.clone() }))
     }
 
     /// The first utilization attribute of which the other resources on a node leave too little.
@@ -73,7 +107,7 @@ impl WhyContext<'_> {
             let capacity = rules.capacities.get(node).and_then(|capacities| capacities.get(name)).copied().unwrap_or(0);
             let used = sum(name, &|id| !parts.contains(id) && self.is_placed(id, node));
             let (needed, free) = (sum(name, &|id| parts.contains(id)), capacity.saturating_sub(used));
-            (needed > free).then(|| reason(root.id(), Cause::Capacity { name: name.clone(), needed, free }))
+            (needed > free).then(|| reason(root.id(), Cause::Capacity { name: name.clone(), needed, free, used }))
         })
     }
 }

@@ -1,12 +1,12 @@
-//! Reasons as text, and the commands that remove them.
+//! Reasons as text.
 
 use core::time::Duration;
 
+use super::cause::reason;
 use super::requirements::FATAL_CODE;
 use super::{Cause, Reason};
 use crate::action::intent::list;
-use crate::model::findings::ADD_FENCE_DEVICE;
-use crate::model::{LeftoverKind, NodeName, NodeState, Role, Score, Text, exit_code_label};
+use crate::model::{Failure, LeftoverKind, Role, Score, Text, exit_code_label};
 
 impl Reason {
     /// The reason as text: `web must run with db (Promoted), which is on ha-node-1`.
@@ -72,17 +72,38 @@ impl Reason {
             Cause::HardFailure(failure) if failure.code == Some(FATAL_CODE) => {
                 format!("{id} cannot run on any node: {}", failure.summary())
             }
-            Cause::HardFailure(failure) => {
-                let code = failure.code.map(exit_code_label).unwrap_or_default();
-                format!("{} of {id} returned {code}", failure.task.as_deref().unwrap_or("an operation"))
+            Cause::HardFailure(failure) => format!("{} of {id} {}", task(failure), result(failure)),
+            Cause::Failed(failure) => format!("{} of {id} on {} {}", task(failure), failure.node, result(failure)),
+            Cause::OnFail { failure, policy } => format!("{id} failed, and on-fail is {policy}: {}", failure.summary()),
+            Cause::ActiveTwice(nodes) => format!("{id} is active on {}, and multiple-active is block", list(nodes)),
+            Cause::Maintenance => format!("{id} is in maintenance: the cluster neither starts nor stops it"),
+            Cause::MaintenanceMode => "maintenance-mode is set: the cluster starts and stops nothing".to_owned(),
+            Cause::Default { name, value } => format!("{id} has {name} {value} from rsc_defaults"),
+            Cause::Rule { condition, .. } => format!("{id} is banned there by a rule: {condition}"),
+            Cause::Exclusive { .. } => format!("{id} runs only on other nodes: resource-discovery is exclusive"),
+            Cause::SameAttribute { with, name, .. } => {
+                format!("{id} must run on a node with the same {name} as {with}")
             }
+            Cause::TooFewInstances { first, running, needed, .. } => {
+                format!("{id} starts after {first}, which runs on {running}: clone-min {needed}")
+            }
+            Cause::ZeroLimit(name) => format!("{id} has {name} 0"),
+            Cause::Promotion(cause) => {
+                let text = reason(id, (**cause).clone()).description();
+                let rest = text.strip_prefix(id.as_str()).unwrap_or(&text);
+                rest.strip_prefix(" starts")
+                    .map_or_else(|| format!("{id} (Promoted){rest}"), |rest| format!("{id} is promoted{rest}"))
+            }
+            Cause::NodeHealthYellow => "node health yellow: only green nodes run resources".to_owned(),
+            Cause::NotOnRemote => format!("{id} cannot run on a Remote node"),
+            Cause::NoConnection(resource) => format!("node OFFLINE: its resource {resource} does not run"),
             Cause::Attribute { name, value, .. } => {
                 format!("{id} is banned there by a rule: {name} is {}", value.as_deref().unwrap_or("not set"))
             }
             Cause::NodeHealth => "node health red".to_owned(),
             Cause::NotEnabled => format!("no constraint allows {id} there: symmetric-cluster is false"),
             Cause::Ticket { ticket, .. } => format!("{id} needs the ticket {ticket}: not granted, or in standby"),
-            Cause::Capacity { name, needed, free } => format!("{id} needs {needed} of {name}, {free} left there"),
+            Cause::Capacity { name, needed, free, .. } => format!("{id} needs {needed} of {name}, {free} left there"),
             Cause::Locked(node) => format!("{id} waits for {node}, which was shut down: shutdown-lock"),
             Cause::Unexplained(Some(score)) => format!("the scheduler gives no reason: score {score}"),
             Cause::Unexplained(None) => "the scheduler gives no reason".to_owned(),
@@ -91,49 +112,12 @@ impl Reason {
 
     /// The kind of reason in JSON.
     pub fn kind(&self) -> &'static str {
-        match &self.cause {
-            Cause::StopAll => "stop-all-resources",
-            Cause::Stopped => "disabled",
-            Cause::Unmanaged => "unmanaged",
-            Cause::Blocked => "blocked",
-            Cause::With { .. } | Cause::Apart { .. } | Cause::Follower { .. } => "colocation",
-            Cause::After { .. } => "order",
-            Cause::Ban { score: Score::MinusInfinity, .. } | Cause::Attribute { .. } => "ban",
-            Cause::Ban { .. } | Cause::Prefers { .. } => "location",
-            Cause::Sticks { .. } => "stickiness",
-            Cause::Failures { .. } | Cause::HardFailure(_) => "failures",
-            Cause::Node(_) | Cause::ShuttingDown => "node",
-            Cause::NoQuorum => "quorum",
-            Cause::Instances { .. } => "clone-max",
-            Cause::CannotChange { .. } => "blocked-action",
-            Cause::NotToPromote => "target-role",
-            Cause::NoPromotionScore | Cause::PromotedOn { .. } => "promotion-score",
-            Cause::Named { .. } => "constraint",
-            Cause::Better { .. } => "score",
-            Cause::NoFenceDevice => "fencing",
-            Cause::NodeHealth => "node-health",
-            Cause::NotEnabled => "opt-in",
-            Cause::Ticket { .. } => "ticket",
-            Cause::Capacity { .. } => "utilization",
-            Cause::Locked(_) => "shutdown-lock",
-            Cause::Unexplained(_) => "unexplained",
-        }
+        self.cause.kind()
     }
 
     /// The constraint that causes the reason.
     pub fn constraint(&self) -> Option<&Text> {
-        match &self.cause {
-            Cause::With { constraint, .. }
-            | Cause::Apart { constraint, .. }
-            | Cause::Follower { constraint, .. }
-            | Cause::After { constraint, .. }
-            | Cause::Ban { constraint, .. }
-            | Cause::Prefers { constraint, .. }
-            | Cause::Attribute { constraint, .. }
-            | Cause::Ticket { constraint, .. }
-            | Cause::Named { constraint } => Some(constraint),
-            _ => None,
-        }
+        self.cause.constraint()
     }
 
     /// The origin of a left-over constraint; `None`: set by an administrator, or there is none.
@@ -148,30 +132,71 @@ impl Reason {
     pub fn age(&self) -> Option<Duration> {
         if let Cause::Ban { age, .. } = &self.cause { *age } else { None }
     }
+}
 
-    /// The command or the steps that remove the reason on a node; `None`: none is safe without more knowledge.
-    pub fn fix(&self, node: &NodeName) -> Option<String> {
-        let id = &self.resource;
-        Some(match &self.cause {
-            Cause::StopAll => "crm_attribute -n stop-all-resources -D".to_owned(),
-            Cause::Stopped | Cause::NotToPromote => format!("crm_resource -r {id} --meta -d target-role"),
-            // The failed stop can be on another node.
-            Cause::Blocked => format!("crm_resource --cleanup -r {id}"),
-            Cause::Failures { .. } => format!("crm_resource --cleanup -r {id} -N {node}"),
-            // Only a refresh repeats a probe.
-            Cause::HardFailure(failure) => {
-                format!("repair the cause, then: crm_resource --refresh -r {id} -N {}", failure.node)
-            }
-            Cause::NoFenceDevice => ADD_FENCE_DEVICE.to_owned(),
-            Cause::Locked(node) => format!("crm_resource --refresh -r {id} -N {node}"),
-            Cause::Follower { because, .. } => return because.fix(node),
-            Cause::Ban { constraint, origin: Some(LeftoverKind::Ban | LeftoverKind::Lease), .. }
-            | Cause::Prefers { constraint, origin: Some(LeftoverKind::Prefer | LeftoverKind::Lease), .. } => {
-                format!("cibadmin --delete --xpath \"//rsc_location[@id='{constraint}']\"")
-            }
-            Cause::Node(NodeState::Standby) => format!("crm_standby -N {node} -D"),
-            Cause::Node(NodeState::Maintenance) => format!("crm_attribute -N {node} -n maintenance -D"),
-            _ => return None,
-        })
+impl Cause {
+    fn kind(&self) -> &'static str {
+        match self {
+            Self::Promotion(cause) => cause.kind(),
+            Self::StopAll => "stop-all-resources",
+            Self::Stopped => "disabled",
+            Self::Unmanaged | Self::Maintenance | Self::MaintenanceMode => "unmanaged",
+            Self::Default { .. } => "defaults",
+            Self::Blocked | Self::ActiveTwice(_) => "blocked",
+            Self::With { .. } | Self::Apart { .. } | Self::Follower { .. } | Self::SameAttribute { .. } => "colocation",
+            Self::After { .. } | Self::TooFewInstances { .. } => "order",
+            Self::Ban { score: Score::MinusInfinity, .. } | Self::Attribute { .. } | Self::Rule { .. } => "ban",
+            Self::Ban { .. } | Self::Prefers { .. } | Self::Exclusive { .. } => "location",
+            Self::Sticks { .. } => "stickiness",
+            Self::Failures { .. } | Self::HardFailure(_) | Self::Failed(_) | Self::OnFail { .. } => "failures",
+            Self::Node(_) | Self::ShuttingDown | Self::NotOnRemote | Self::NoConnection(_) => "node",
+            Self::NoQuorum => "quorum",
+            Self::Instances { .. } | Self::ZeroLimit(_) => "clone-max",
+            Self::CannotChange { .. } => "blocked-action",
+            Self::NotToPromote => "target-role",
+            Self::NoPromotionScore | Self::PromotedOn { .. } => "promotion-score",
+            Self::Named { .. } => "constraint",
+            Self::Better { .. } => "score",
+            Self::NoFenceDevice => "fencing",
+            Self::NodeHealth | Self::NodeHealthYellow => "node-health",
+            Self::NotEnabled => "opt-in",
+            Self::Ticket { .. } => "ticket",
+            Self::Capacity { .. } => "utilization",
+            Self::Locked(_) => "shutdown-lock",
+            Self::Unexplained(_) => "unexplained",
+        }
     }
+
+    fn constraint(&self) -> Option<&Text> {
+        match self {
+            Self::Promotion(cause) => cause.constraint(),
+            Self::With { constraint, .. }
+            | Self::Apart { constraint, .. }
+            | Self::Follower { constraint, .. }
+            | Self::SameAttribute { constraint, .. }
+            | Self::After { constraint, .. }
+            | Self::TooFewInstances { constraint, .. }
+            | Self::Ban { constraint, .. }
+            | Self::Rule { constraint, .. }
+            | Self::Prefers { constraint, .. }
+            | Self::Attribute { constraint, .. }
+            | Self::Ticket { constraint, .. }
+            | Self::Exclusive { constraint }
+            | Self::Named { constraint } => Some(constraint),
+            _ => None,
+        }
+    }
+}
+
+fn task(failure: &Failure) -> &str {
+    failure.task.as_deref().unwrap_or("an operation")
+}
+
+/// How an operation ended, with the agent's own words: `returned rc 5 (not installed): no psql`.
+fn result(failure: &Failure) -> String {
+    let is_timeout = failure.status.as_ref().is_some_and(|status| status.eq_ignore_ascii_case("timed out"));
+    let code = failure.code.map_or_else(|| "failed".to_owned(), |code| format!("returned {}", exit_code_label(code)));
+    let end = if is_timeout { "timed out" } else { &code };
+    let words = failure.reason.as_ref().filter(|words| !words.is_empty());
+    words.map_or_else(|| end.to_owned(), |words| format!("{end}: {words}"))
 }

@@ -179,6 +179,7 @@ impl Actions {
             return;
         }
         self.stopwatch.begin(&plan.title, context.now);
+        self.shows_commands = !preview.moves_services(plan);
         let (execution, orders) = Execution::start((**plan).clone(), preview, context.situation());
         let stage = Stage::Running { execution: Box::new(execution), preview: preview.clone() };
         self.set_stage(stage, context);

@@ -55,10 +55,8 @@ impl Actions {
                     context.screen.overlays.pop();
                     context.notify("action still running (press a)");
                 }
-                Key::Char('S') => {
-                    context.screen.overlays.pop();
-                    context.screen.open(Overlay::Stage);
-                }
+                Key::Char('S') if self.shows_commands => self.shows_commands = false,
+                Key::Char('a' | 'S') => self.shows_commands = true,
                 Key::Char('x') => self.advance(context, Execution::cancel),
                 _ => return false,
             },

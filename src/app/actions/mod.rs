@@ -45,6 +45,8 @@ pub struct Actions {
     quit_state: quit::QuitState,
     /// Whether the left-over changes of earlier sessions were offered for undo.
     leftovers_offered: bool,
+    /// Whether the page of the running action shows its commands instead of the stage.
+    pub(super) shows_commands: bool,
     times: VecDeque<DurationRecord>,
 }
 

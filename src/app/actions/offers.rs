@@ -33,8 +33,10 @@ fn titled(intent: Intent, doc: &str) -> Offer {
 impl App {
     /// The actions of a key for the current target; empty in read-only mode, or if there are none.
     pub fn offers(&self, command: Command) -> Vec<Offer> {
-        let status = self.cluster().state().status.as_deref().filter(|_| !self.is_read_only());
-        let Some(status) = status else { return Vec::new() };
+        let is_for_drbd = matches!(command, Command::Drbd | Command::Promote) && self.cluster().is_without_pacemaker();
+        let nothing = PacemakerStatus::default();
+        let status = self.cluster().state().status.as_deref().or(is_for_drbd.then_some(&nothing));
+        let Some(status) = status.filter(|_| !self.is_read_only()) else { return Vec::new() };
         let targets = self.targets_of(command);
         let nodes: Vec<NodeName> = targets
             .iter()
@@ -100,8 +102,9 @@ impl App {
     /// The promotable clone that manages a DRBD resource: the one that contains its name, else the only one.
     fn clone_of(&self, name: &DrbdName) -> Option<&Item> {
         let resources = &self.cluster().state().status.as_deref()?.resources;
-        let drbd =
-            |item: &&Item| is_promotable(item) && any_primitive(item, |primitive| primitive.agent == "ocf:linbit:drbd");
+        let drbd = |item: &&Item| {
+            item.is_promotable() && any_primitive(item, |primitive| primitive.agent == "ocf:linbit:drbd")
+        };
         let all: Vec<&Item> = resources.iter().filter(drbd).collect();
         let named = all.iter().find(|item| any_primitive(item, |primitive| primitive.id.as_str() == name.as_str()));
         named.or_else(|| all.first().filter(|_| all.len() == 1)).copied()
@@ -117,7 +120,7 @@ impl App {
             Subject::Sync(..) | Subject::Tie(..) => Vec::new(),
             _ => self.root_of(subject).into_iter().collect(),
         };
-        let promotable = roots.into_iter().filter(|item| is_promotable(item));
+        let promotable = roots.into_iter().filter(|item| item.is_promotable());
         let mut offers: Vec<Offer> = promotable.flat_map(|root| move_offers(root, status)).collect();
         if let Subject::Node(target_node) | Subject::Copy(_, _, target_node) = subject {
             offers.retain(|offer| matches!(&offer.intent, Intent::Move { to, .. } if to == target_node));
@@ -227,12 +230,12 @@ impl App {
         } else {
             offers.push(titled(Intent::Stop(id.clone()), "stays stopped until started"));
             offers.push(titled(Intent::Restart(id.clone()), ""));
-            if is_promotable(root)
+            if root.is_promotable()
                 && Expect::ToldToDemote(id.clone(), true).holds(self.situation()) == ExpectResult::Yes
             {
                 let label = format!("allow promotion of {id} again");
                 offers.push(offer(Intent::PutBack { resource: id, role: None }, label, ""));
-            } else if is_promotable(root) {
+            } else if root.is_promotable() {
                 offers.push(titled(Intent::Demote(id), "no promotion until allowed again"));
             }
         }
@@ -329,10 +332,6 @@ impl App {
     }
 }
 
-fn is_promotable(item: &Item) -> bool {
-    matches!(item, Item::Clone(set) if set.promotable)
-}
-
 /// Whether a primitive of the resource matches the predicate.
 fn any_primitive(item: &Item, predicate: impl Fn(&Primitive) -> bool) -> bool {
     let mut found = false;
@@ -342,7 +341,7 @@ fn any_primitive(item: &Item, predicate: impl Fn(&Primitive) -> bool) -> bool {
 
 /// Moves to each member where the resource does not run, or is not promoted.
 fn move_offers(root: &Item, status: &PacemakerStatus) -> Vec<Offer> {
-    let promotable = is_promotable(root);
+    let promotable = root.is_promotable();
     let mut on: Vec<&NodeName> = Vec::new();
     root.each_primitive(&mut |primitive| {
         if !promotable || primitive.role == Role::Promoted {

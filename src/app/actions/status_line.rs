@@ -19,9 +19,24 @@ pub struct StatusLine {
 }
 
 impl App {
+    /// Whether the page of the action shows the stage. It does so only while the action runs.
+    pub(crate) fn is_action_on_stage(&self) -> bool {
+        self.context.screen.shows_action() && self.actions.is_running() && !self.actions.shows_commands
+    }
+
+    /// Whether an action runs that can be cancelled now.
+    pub(crate) fn can_cancel(&self) -> bool {
+        let stage = self.actions.current.as_ref().map(|current| &current.stage);
+        matches!(stage, Some(Stage::Running { execution, .. }) if execution.progress(self.context.now).cancel_leaves.is_some())
+    }
+
     /// The action whose page is closed; `None`: no action, or its page is open.
     pub fn action_status(&self) -> Option<StatusLine> {
-        let current = self.actions.current.as_ref().filter(|_| !self.context.screen.shows_action())?;
+        let current = self
+            .actions
+            .current
+            .as_ref()
+            .filter(|_| !self.context.screen.shows_action() || self.is_action_on_stage())?;
         let title = current.stage.plan().map_or_else(String::new, |plan| plan.title.clone());
         let (tone, message, since) = match &current.stage {
             Stage::Running { execution, .. } => {

@@ -4,7 +4,7 @@
 
 use super::clock::{span, time};
 use super::{App, Overlay};
-use crate::model::{Cluster, Freshness, NodeName, NodeState, Primitive};
+use crate::model::{Cluster, NodeName, NodeState, Primitive};
 use crate::wire::{NodeKey, Stamp};
 
 mod action;
@@ -130,7 +130,7 @@ impl<'a> PageContext<'a> {
 
     /// Whether the cluster status is up to date.
     pub(crate) fn status_is_fresh(&self) -> bool {
-        self.cluster.state().source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
+        self.cluster.state().has_fresh_status()
     }
 
     /// Why the reported state of a resource is uncertain: its node is lost, or the status is old.

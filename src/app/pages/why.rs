@@ -68,6 +68,9 @@ fn standing(place: &NodeAnswer, why: &WhyAnswer) -> (Tone, String) {
             (Tone::Bad, format!("{role}, node must be fenced first"))
         }
         PlacementStatus::Runs(role) if place.reasons.is_empty() => (labels::role_tone(role), role.to_string()),
+        PlacementStatus::Runs(role) if place.reasons.iter().any(|reason| reason.cause.is_block()) => {
+            (Tone::Bad, format!("{role}, blocked"))
+        }
         PlacementStatus::Runs(role) => (Tone::Warn, format!("{role}, but would not stay here")),
         PlacementStatus::Starts if why.fencing.is_some() => (Tone::Warn, "would start here after fencing".to_owned()),
         PlacementStatus::Starts => (Tone::Good, "would start here".to_owned()),
@@ -86,7 +89,10 @@ fn put_reason(reason: &Reason, place: &NodeAnswer, page: &mut PageBuilder) {
         let age = reason.age().map_or_else(String::new, |age| format!(", at least {} old", span(age)));
         page.item(4, Line::of(Tone::Dim, format!("constraint {constraint}{origin}{age}")));
     }
-    if let Some(fix) = reason.fix(&place.node) {
+    // A node that can take over needs no fix.
+    if let Some(fix) =
+        reason.fix_in_hatui(&place.node).filter(|_| !matches!(place.standing, PlacementStatus::Follows(_)))
+    {
         page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
     }
 }

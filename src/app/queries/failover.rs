@@ -17,7 +17,7 @@ use crate::model::{
     placements_of,
 };
 use crate::observe::{is_denied, read_fence_devices};
-use crate::wire::{RunId, Stamp};
+use crate::wire::{NodeKey, RunId, Stamp};
 
 /// How long the CIB must be unchanged before a further round.
 const QUIET: Duration = Duration::from_secs(2);
@@ -94,8 +94,15 @@ struct CheckRound {
     waiting_lists: Vec<FencePair>,
     running_lists: BTreeMap<RunId, FencePair>,
     waiting_losses: Vec<NodeName>,
-    running_loss: Option<(RunId, NodeName)>,
+    running_losses: BTreeMap<RunId, RunningLoss>,
     simulations: BTreeMap<NodeName, PreviewOutput>,
+}
+
+/// The simulation of the loss of one node.
+#[derive(Debug)]
+struct RunningLoss {
+    lost: NodeName,
+    on: NodeName,
 }
 
 impl RoundBasis {
@@ -105,7 +112,7 @@ impl RoundBasis {
             let arguments = whatif::loss_arguments(situation, &node);
             (node, arguments)
         };
-        Self { cib: context.cib(), losses: whatif::members(situation).into_iter().map(with_arguments).collect() }
+        Self { cib: context.cib(), losses: whatif::machines(situation).into_iter().map(with_arguments).collect() }
     }
 
     /// Whether a version of the CIB has the configuration that was simulated.
@@ -132,20 +139,29 @@ impl CheckRound {
                 context.cluster.readiness_mut().listed.remove(&pair);
             }
         }
-        if self.running_loss.is_none()
-            && let Some((key, _)) = whatif::command_node(context.situation())
-            && let Some(node) = self.waiting_losses.pop()
+        while let Some((key, on)) = self.free_node(context)
+            && let Some(lost) = self.waiting_losses.pop()
         {
-            let arguments = self.basis.losses.get(&node).cloned().unwrap_or_default();
-            self.running_loss = Some((context.run_preview(key, arguments), node));
+            let arguments = self.basis.losses.get(&lost).cloned().unwrap_or_default();
+            self.running_losses.insert(context.run_preview(key, arguments), RunningLoss { lost, on });
         }
+    }
+
+    /// A node that runs no simulation. Beside the best one, only those count whose CIB is known to be the same.
+    fn free_node(&self, context: &AppContext) -> Option<(NodeKey, NodeName)> {
+        let busy: Vec<&NodeName> = self.running_losses.values().map(|running| &running.on).collect();
+        let has_same_cib = |key: &NodeKey| {
+            let header = context.cluster.views().get(key).and_then(|view| view.cib.as_ref());
+            header.map(|header| header.value.version) == context.cib()
+        };
+        context.situation().command_node(&busy).filter(|(key, _)| busy.is_empty() || has_same_cib(key))
     }
 
     fn is_complete(&self) -> bool {
         self.waiting_lists.is_empty()
             && self.running_lists.is_empty()
             && self.waiting_losses.is_empty()
-            && self.running_loss.is_none()
+            && self.running_losses.is_empty()
     }
 
     /// Whether nodes and resources are still as they were simulated.
@@ -211,8 +227,10 @@ impl FailoverCheck {
         // A fencer that has just started lists nothing yet.
         let targets =
             nodes().filter(|target| !self.denied.lists && (!are_lists_current || is_unfenceable(context, target)));
+        let users = whatif::members(context.situation());
         let pairs = targets.flat_map(|target| {
-            nodes()
+            users
+                .iter()
                 .filter(move |user| *user != target)
                 .map(|user| FencePair { user: user.clone(), target: target.clone() })
         });
@@ -224,7 +242,7 @@ impl FailoverCheck {
             waiting_lists,
             running_lists: BTreeMap::new(),
             waiting_losses,
-            running_loss: None,
+            running_losses: BTreeMap::new(),
             simulations: BTreeMap::new(),
             basis,
         })
@@ -271,7 +289,7 @@ impl FailoverCheck {
             round.waiting_lists.retain(|_| !self.denied.lists);
             return true;
         }
-        let Some((_, node)) = round.running_loss.take_if(|(running, _)| *running == run) else { return false };
+        let Some(RunningLoss { lost: node, .. }) = round.running_losses.remove(&run) else { return false };
         let output = ended.preview_output();
         self.denied.simulations |= output.failed.as_ref().is_some_and(|why| is_denied(why.as_bytes()));
         round.waiting_losses.retain(|_| !self.denied.simulations);
@@ -285,9 +303,8 @@ fn is_unfenceable(context: &AppContext, node: &NodeName) -> bool {
 }
 
 fn derive(situation: Situation<'_>, simulations: &BTreeMap<NodeName, PreviewOutput>) -> Failovers {
-    let of_members =
-        simulations.iter().map(|(node, output)| (node.clone(), whatif::takeovers(situation, node, output)));
-    Failovers::Checked(of_members.chain(whatif::remote_takeovers(situation)).collect())
+    let of_node = |(node, output): (&NodeName, _)| (node.clone(), whatif::takeovers(situation, node, output));
+    Failovers::Checked(simulations.iter().map(of_node).collect())
 }
 
 impl App {

@@ -5,7 +5,7 @@ mod recovery;
 pub(crate) use recovery::{Recovery, RecoveryState};
 
 use super::{App, Command, Key, Overlay, ResourcePath, Subject, navigate};
-use crate::model::{Freshness, Item, NodeName, Primitive, ResourceId, Role, Takeover};
+use crate::model::{Item, NodeName, Primitive, ResourceId, Role, Takeover};
 
 /// A service on one node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -39,9 +39,9 @@ fn is_service(item: &Item) -> bool {
 
 /// The state of a service by its parts on a node; `None`: it has none there.
 fn presence(service: &Item, node: &NodeName) -> Option<Presence> {
-    let is_promotable = matches!(service, Item::Clone(set) if set.promotable);
-    let serves =
-        |part: &&Primitive| !is_promotable || matches!(part.role, Role::Promoted | Role::Promoting | Role::Demoting);
+    let serves = |part: &&Primitive| {
+        !service.is_promotable() || matches!(part.role, Role::Promoted | Role::Promoting | Role::Demoting)
+    };
     let parts: Vec<&Primitive> = service.primitives().filter(|part| part.on.contains(node)).filter(serves).collect();
     let is_changing = |roles: [Role; 2]| {
         let has_role =
@@ -108,8 +108,7 @@ impl App {
     /// The services on a node, then those that would fail over to it.
     pub(crate) fn services_on(&self, node: &NodeName) -> Vec<PlacedService<'_>> {
         let cluster = self.cluster();
-        let is_fresh = cluster.state().source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late);
-        let is_known = is_fresh && !self.is_lost(node);
+        let is_known = cluster.state().has_fresh_status() && !self.is_lost(node);
         let is_next = |service: &Item| {
             let takeover = cluster.readiness().failovers.of_service(service);
             is_known && matches!(takeover, Some(Takeover::On(nodes)) if nodes.contains(node))

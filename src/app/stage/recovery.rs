@@ -55,10 +55,6 @@ fn has_happened(outage: &OutageTimeline, phase: OutagePhase, now: Stamp) -> bool
     outage.marks.iter().any(|mark| mark.phase == phase && mark.at <= now)
 }
 
-fn is_promotable(item: &Item) -> bool {
-    matches!(item, Item::Clone(set) if set.promotable)
-}
-
 impl App {
     /// The last outage that interrupted a service, or the present loss of a node; `None`: there was none.
     pub(crate) fn recovery(&self) -> Option<Recovery<'_>> {
@@ -98,8 +94,8 @@ impl App {
             OutagePhase::Fenced => {
                 self.cluster().state().nodes.iter().any(|row| row.state.is_unclean()) && is_open(outage, now)
             }
-            OutagePhase::Promoted => down.iter().any(|item| is_promotable(item)),
-            OutagePhase::Started => down.iter().any(|item| !is_promotable(item)),
+            OutagePhase::Promoted => down.iter().any(|item| item.is_promotable()),
+            OutagePhase::Started => down.iter().any(|item| !item.is_promotable()),
             _ => false,
         };
         // What was on a lost node is not stopped; other resources are, and would only confuse.

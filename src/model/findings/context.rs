@@ -39,7 +39,7 @@ impl<'a> RuleContext<'a> {
 
     /// Whether the status is current.
     pub(super) fn status_is_fresh(&self) -> bool {
-        self.state.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
+        self.state.has_fresh_status()
     }
 
     /// The nodes with current data of a feed.

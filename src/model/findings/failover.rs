@@ -1,8 +1,8 @@
-//! DRBD fencing under Pacemaker: mistakes that show only at the next failover.
+//! DRBD under Pacemaker: mistakes that show only at the next failover.
 
 use super::context::RuleContext;
 use super::{RuleResult, critical, raise, unknown, warning};
-use crate::model::{DrbdPolicies, Feed, NodeName, ReplicaSet, Text};
+use crate::model::{DrbdPolicies, Feed, Item, NodeName, Primitive, ReplicaSet, Text};
 
 /// The first version of Pacemaker that writes node states into the CIB as timestamps.
 const TIMESTAMPS: (u32, u32, u32) = (2, 1, 7);
@@ -42,6 +42,33 @@ pub(super) fn drbd_fencing(context: &RuleContext<'_>) -> Vec<RuleResult> {
         return Vec::new();
     }
     context.state.replicas.iter().filter_map(|replica| check_resource(context, replica)).collect()
+}
+
+/// DRBD resources that are used by hand, beside a Pacemaker that has no storage.
+pub(super) fn drbd_outside_pacemaker(context: &RuleContext<'_>) -> Vec<RuleResult> {
+    // DRBD 9 promotes a copy by itself when one of these opens it.
+    const OPENING_AGENTS: [&str; 4] = [":Filesystem", ":VirtualDomain", ":LVM-activate", ":iSCSILogicalUnit"];
+    let may_use_drbd =
+        |part: &Primitive| part.is_drbd() || OPENING_AGENTS.iter().any(|agent| part.agent.ends_with(agent));
+    // Any promotable clone can be another agent for DRBD.
+    let has_promotable = context.status().is_some_and(|status| status.resources.iter().any(Item::is_promotable));
+    if !context.status_is_fresh() || has_promotable || context.primitives().any(may_use_drbd) {
+        return Vec::new();
+    }
+    let results = context.state.replicas.iter().filter_map(|replica| {
+        let (name, node) = (&replica.name, replica.primaries().next()?);
+        let finding = warning(
+            "drbd-unmanaged",
+            name,
+            format!("no failover for DRBD {name}: Primary on {node}, outside Pacemaker"),
+        )
+        .meaning("If this node is lost, Pacemaker neither promotes nor mounts the other copy")
+        .help(format!("unmount its file system; then on {node}: drbdadm secondary {name}"))
+        .help(format!("then add a promotable clone of ocf:linbit:drbd with drbd_resource={name}"))
+        .help("and a Filesystem resource, colocated with the Promoted role and ordered after the promotion");
+        Some(raise(context.with_evidence(Feed::Drbd, finding, [(node, "role:Primary".to_owned())])))
+    });
+    results.collect()
 }
 
 fn check_resource(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResult> {

@@ -107,7 +107,7 @@ fn without_pacemaker(context: &RuleContext<'_>) -> Option<RuleResult> {
             "cluster",
             format!("{running} without Pacemaker: only {total} of {expected} votes"),
         )
-        .help("start the missing nodes; votes: corosync-quorumtool -s"),
+        .help("reconnect the missing nodes, or on each of them: systemctl start corosync"),
         None => info("without-pacemaker", "cluster", format!("{running} without Pacemaker: services not monitored")),
     };
     let finding = finding.meaning("hatui shows services and their failover only under Pacemaker");

@@ -100,7 +100,7 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleResult> {
             (finding, "Stopped, target-role Stopped".to_owned())
         } else if stopped {
             let title = format!("fence device {id} stopped: not monitored");
-            let finding = warning("fence-device-stopped", id, title).help(format!("crm_resource --why -r {id}"));
+            let finding = warning("fence-device-stopped", id, title).help(super::resources::why_fix(id));
             let delay = context.delay(&finding, 5);
             if !waits_for_node(context, device) {
                 results.push(raise_after(context.with_status_evidence(finding, "Stopped"), delay));

@@ -1,4 +1,4 @@
-//! Hosts: clocks that differ, and `drbd.service` enabled beside Pacemaker.
+//! Hosts: clocks that differ, `drbd.service` enabled beside Pacemaker, and snapshots that are kept.
 
 use super::context::{RuleContext, span};
 use super::{Finding, RuleResult, info, raise, unknown, warning};
@@ -81,4 +81,21 @@ pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<RuleResult> {
         Some(raise(finding))
     });
     results.collect()
+}
+
+/// The snapshots that the end of a split brain has left.
+pub(super) fn snapshots(context: &RuleContext<'_>) -> Vec<RuleResult> {
+    let mut results = Vec::new();
+    for (key, view) in context.fresh(Feed::Corosync) {
+        let (name, Some(report)) = (context.name_of(key), &view.snapshots) else { continue };
+        for volume in &report.value {
+            let title = format!("{name}: snapshot {volume} left from a split brain");
+            let finding = info("snapshot-kept", &format!("{volume} on {name}"), title)
+                .meaning("It keeps the discarded copy. It slows down writes to DRBD, and is lost when it is full")
+                .help(format!("when its data is no longer needed, on {name}: lvremove {volume}"))
+                .evidence(key, report.since, format!("/dev/{volume}"));
+            results.push(raise(finding));
+        }
+    }
+    results
 }

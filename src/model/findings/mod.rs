@@ -27,6 +27,8 @@ mod rules;
 
 use context::RuleContext;
 pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
+pub(crate) use nodes::SHOW_HEALTH;
+pub(crate) use quorum::START_MISSING;
 pub use rules::names as rule_names;
 
 pub use crate::compat::model_findings::*;
@@ -243,7 +245,7 @@ states! {
 impl Verdict {
     /// The verdict for a cluster state with these findings.
     pub fn of(state: &ClusterState, findings: &[Finding]) -> Self {
-        let fresh = state.source.as_ref().is_some_and(|(_, freshness)| *freshness <= super::Freshness::Late);
+        let fresh = state.has_fresh_status();
         if findings.iter().any(|finding| finding.key.rule == "cluster-down") {
             return Self::Critical;
         }

@@ -4,12 +4,17 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list};
 use super::fencing::manual_fencing_steps;
+use super::resources::why_fix;
 use super::{Finding, RuleResult, critical, info, raise, raise_after, unknown, warning};
 use crate::model::{
     ConnectionErrorKind, Feed, FenceStatus, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName,
-    NodeState, ResourceId,
+    NodeState, ResourceId, Role,
 };
 use crate::wire::NodeKey;
+
+/// `crm_mon` does not show the `#health` attributes.
+pub(crate) const SHOW_HEALTH: &str =
+    "repair the cause, shown by: cibadmin -Q --xpath \"//nvpair[starts-with(@name,'#health')]\"";
 
 /// Nodes that are not online, or that run no resources.
 pub(super) fn states(context: &RuleContext<'_>) -> Vec<RuleResult> {
@@ -74,8 +79,15 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
 fn how_to_start(context: &RuleContext<'_>, member: &Member) -> String {
     let name = &member.name;
     match &member.kind {
+        NodeKind::Remote
+            if context
+                .primitives()
+                .any(|part| part.id.as_str() == name.as_str() && part.target == Some(Role::Stopped)) =>
+        {
+            why_fix(name)
+        }
         NodeKind::Remote => format!("once it is up, on {name}: systemctl start pacemaker_remote"),
-        NodeKind::Guest(resource) => format!("crm_resource --why -r {resource}"),
+        NodeKind::Guest(resource) => why_fix(resource),
         // Its state is unknown: it may be up with a stopped cluster stack.
         NodeKind::Member | NodeKind::Other(_)
             if context.state.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored) =>
@@ -235,9 +247,7 @@ pub(super) fn health(context: &RuleContext<'_>) -> Vec<RuleResult> {
                 (warning("node-health", name, title), "health=red")
             }
         };
-        // crm_mon does not show the `#health` attributes.
-        let help = "repair the cause, shown by: cibadmin -Q --xpath \"//nvpair[starts-with(@name,'#health')]\"";
-        Some(raise(context.with_status_evidence(finding.help(help), evidence)))
+        Some(raise(context.with_status_evidence(finding.help(SHOW_HEALTH), evidence)))
     });
     results.collect()
 }

@@ -8,7 +8,8 @@ use super::{RuleResult, critical, raise, raise_after, warning};
 use crate::model::{Dc, Feed, Freshness, NodeName, Partition, QuorumStatus, RingId, Stamped};
 use crate::wire::NodeKey;
 
-const START_MISSING: &str = "start the missing nodes; votes: corosync-quorumtool -s";
+pub(crate) const START_MISSING: &str =
+    "reconnect the missing nodes, or on each of them: systemctl start corosync pacemaker";
 
 /// A cluster split: nodes in different memberships.
 pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleResult> {
@@ -178,7 +179,7 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let which = if fatal.len() < quorum.members.len() { fatal.join(" or ") } else { any.to_owned() };
     let title = format!("quorum at risk: lost if {which} fails ({votes}, {needed} needed)");
     let help = if missing {
-        "start the missing nodes"
+        START_MISSING
     } else if expected == 2 {
         "set two_node: 1 in corosync.conf on both nodes, then: corosync-cfgtool -R"
     } else {

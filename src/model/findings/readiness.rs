@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list};
 use super::{RuleResult, Severity, raise, unknown, warning};
-use crate::model::{FailoverObstacle, NodeName, ObstacleKind, ResourceId};
+use crate::model::{FailoverObstacle, NodeKind, NodeName, ObstacleKind, ResourceId};
 
 /// Nodes that run, and that no other node could fence.
 pub(super) fn unfenceable(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut results = Vec::new();
-    for node in context.full_members().filter(|member| member.state().is_up()).map(|member| &member.name) {
+    // A guest node is recovered by its own resource.
+    let machines = context.members().iter().filter(|member| !matches!(member.kind, NodeKind::Guest(_)));
+    for node in machines.filter(|member| member.state().is_up()).map(|member| &member.name) {
         let Some(obstacle) = context.cluster.fenceability(node, &[]).device_obstacle() else { continue };
         let has_services = context.status().is_some_and(|status| !status.services_only_on(node).is_empty());
         let state = if has_services { format!("no failover from {node}") } else { format!("{node} cannot be fenced") };
@@ -42,7 +44,9 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
         ObstacleKind::Quorum => &["quorum-fragile", "no-quorum"],
         ObstacleKind::Handler => &["failover-hangs"],
         ObstacleKind::Copies => &["drbd-"],
-        ObstacleKind::Nodes => &["node-offline", "node-standby", "node-maintenance", "node-pending", "node-shutdown"],
+        ObstacleKind::Nodes => {
+            &["node-offline", "node-standby", "node-maintenance", "node-pending", "node-shutdown", "no-pacemaker"]
+        }
         ObstacleKind::Placement => &[],
     };
     let mut findings = context.cluster.findings().iter().filter(|finding| finding.severity > Severity::Info);

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use super::context::{RuleContext, count, in_maintenance, list, on};
 use super::fencing::ADD_FENCE_DEVICE;
 use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, warning};
-use crate::model::{CloneSet, Failure, Item, NodeName, NodeState, Primitive, ResourceId, Role};
+use crate::model::{
+    CloneSet, Failure, Item, NodeName, NodeState, Primitive, ResourceId, Restriction, RestrictionOrigin, Role,
+};
 
 /// All instances of each resource, without fence devices.
 pub(super) fn instances<'a>(context: &RuleContext<'a>) -> BTreeMap<&'a ResourceId, Vec<&'a Primitive>> {
@@ -163,7 +165,7 @@ fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleResult> {
     Some(raise_after(finding, down_delay(context)))
 }
 
-fn why_fix(id: &ResourceId) -> String {
+pub(super) fn why_fix(id: &str) -> String {
     format!("find the cause: hatui why {id}")
 }
 
@@ -269,13 +271,13 @@ pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let disabled_items = items.filter(|item| match item {
         Item::Primitive(primitive) => !primitive.is_fence_device() && stopped(primitive),
         Item::Group(group) => is_set(group.disabled) || group.members.iter().all(stopped),
-        Item::Clone(_) | Item::Bundle(_) => item.is_disabled(),
+        Item::Clone(_) | Item::Bundle(_) => item.is_disabled() || item.primitives().map(stopped).min() == Some(true),
     });
     let results = disabled_items.map(|item| {
         let id = item.id();
         let title = format!("{id} disabled (target-role=Stopped)");
-        let help = format!("crm_resource -r {id} --meta -d target-role");
-        raise(context.with_status_evidence(info("resource-disabled", id, title).help(help), "target-role Stopped"))
+        let finding = info("resource-disabled", id, title).steps(context.cluster.lifting(item, Restriction::Stopped));
+        raise(context.with_status_evidence(finding, "target-role Stopped"))
     });
     results.collect()
 }
@@ -306,22 +308,29 @@ pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleResult> {
                 && !in_maintenance(context, &instance.on)
         });
         if unmanaged && !all_unmanaged {
-            let id = unmanaged_group(context, id).unwrap_or(id);
-            let maintenance = instances.iter().any(|instance| is_set(instance.maintenance));
-            let (why, attribute) =
-                if maintenance { ("in maintenance", "maintenance") } else { ("unmanaged", "is-managed") };
-            let title = format!("{id} {why}: the cluster does not start, stop or recover it");
-            let mut finding =
-                warning("resource-unmanaged", id, title).help(format!("crm_resource -r {id} --meta -d {attribute}"));
-            // Before 2.1.6 the status does not contain the maintenance of resources.
-            if instances.iter().all(|instance| instance.maintenance.is_none()) {
-                finding = finding.help(format!("if it stays unmanaged: crm_resource -r {id} --meta -d maintenance"));
-            }
-            results.push(raise(context.with_status_evidence(finding, why)));
+            results.push(raise(unmanaged_finding(context, id, &instances)));
         }
         results.extend(instances.iter().filter_map(|instance| active_twice(context, instance)));
     }
     results
+}
+
+fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Finding {
+    let kinds = [Restriction::Maintenance, Restriction::Unmanaged];
+    let configured = kinds.into_iter().find_map(|kind| Some((kind, context.cluster.meta()?.origin(id, kind)?)));
+    // Before 2.1.6 the status does not contain the maintenance of resources.
+    let is_certain = configured.is_some() || instances.iter().any(|instance| instance.maintenance.is_some());
+    let (restriction, origin) = configured.unwrap_or_else(|| {
+        let in_maintenance = instances.iter().any(|instance| is_set(instance.maintenance));
+        let owner = RestrictionOrigin::Resource(unmanaged_group(context, id).unwrap_or(id).clone());
+        (if in_maintenance { Restriction::Maintenance } else { Restriction::Unmanaged }, owner)
+    });
+    let (RestrictionOrigin::Resource(owner) | RestrictionOrigin::Defaults(owner)) = &origin;
+    let state = if restriction == Restriction::Maintenance { "in maintenance" } else { "unmanaged" };
+    let title = format!("{owner} {state}: the cluster does not start, stop or recover it");
+    let other = (!is_certain).then(|| format!("if it stays unmanaged: {}", Restriction::Maintenance.fix(&origin)));
+    let finding = warning("resource-unmanaged", owner, title).help(restriction.fix(&origin)).steps(other);
+    context.with_status_evidence(finding, state)
 }
 
 /// The group of a resource, if the whole group is unmanaged: then the setting is not on the resource.

@@ -179,7 +179,9 @@ watch() {
   exec 3<&-
   wake= fresh= key= root= most=$limit limit=3
   clock; beat_at=$((now + 1000))
-  run_root hello crm_node -n
+  # One watcher of a node is enough to ask for its name.
+  out= rc=0 cut= kind=hello tool=crm_node
+  [ $feed != pacemaker ] || run_root hello crm_node -n
   limit=$most node=${out%%"$nl"*}
   case $node in *[!A-Za-z0-9._-]*) node= ;; esac
   [ $rc = 0 ] || node=

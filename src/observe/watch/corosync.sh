@@ -2,7 +2,7 @@
 # from `corosync-quorumtool -m`, otherwise rarely.
 feed=corosync
 start() {
-  quorum_at=0 links_at=0 latency_at=0 clock_at=0 policies_at=0 waker= waker_at=0 well= units= policies= log= rested_at=0
+  quorum_at=0 links_at=0 latency_at=0 clock_at=0 policies_at=0 waker= waker_at=0 well= units= policies= snapshots= log= rested_at=0
   quiet=$((slow * 100)) seldom=$((slow * 600))
   # Each sudo adds a line to a log.
   [ "$sudo" = - ] || quiet=$((slow * 300))
@@ -116,6 +116,16 @@ policies() {
   fi
   [ "$text" = "$policies" ] || { policies=$text; frame 'policies rc=0' "${text%"$nl"}"; }
 }
+# The LVM snapshots that hatui keeps of a discarded copy. Their devices show them without a process, and without root.
+snapshots() {
+  text=
+  set +f
+  for device in /dev/*/*-before-[0-9]*; do
+    [ ! -b "$device" ] || text+=${device#/dev/}$nl
+  done
+  set -f
+  [ "$text" = "$snapshots" ] || { snapshots=$text; frame 'snapshots rc=0' "${text%"$nl"}"; }
+}
 policy_lines() {
   [ $rc != 124 ] && [ -z "$cut" ] || return
   while read -r line; do
@@ -138,7 +148,7 @@ step() {
   [ -z "$well" ] || [ "$now" -lt $latency_at ] || latency
   [ "$now" -lt $units_at ] || units
   [ "$now" -lt $clock_at ] || tell_time
-  [ "$now" -lt $policies_at ] || policies
+  [ "$now" -lt $policies_at ] || { policies; snapshots; }
   if [ -n "$well" ] && [ "$sudo" = - ] && [ "$now" -ge $waker_at ]; then
     waker_at=$((now + quiet))
     [ -n "$waker" ] && kill -0 "$waker" || waken

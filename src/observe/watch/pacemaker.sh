@@ -4,7 +4,9 @@ options='--output-as=xml -r -R --fence-history=3' most_kept=8000000 large=100000
 mon="-1 $options"
 start() {
   exec 4</dev/null
-  free=0 used=0 price=0 dirty=1 turn=0 sure= others= moving=0 resting=0 header_at=0 header_free=0 safe_at=0 waker_at=0
+  free=0 used=0 price=0 dirty=1 turn=0 sure= others= moving=0 resting=0 header_at=0 header_free=0 safe_at=0
+  # A short session, such as `hatui status`, ends before it needs the daemon.
+  waker_at=$((now + 150)) first=1
   config_at=0 epoch= config_epoch= well= busy= streams=1 waker= taken= lead=0 brought= brought_at=0 bustle=
   header
 }
@@ -198,6 +200,8 @@ step() {
       # The query then includes all changes up to this version.
       [ -z "$sure" ] || header
       look
+      # The first status is no change.
+      [ -z "$first" ] || first= moving=0 header_at=$((now + 100))
     fi
   fi
   [ "$now" -lt "$header_at" ] || header
@@ -229,5 +233,6 @@ step() {
   [ "$turn" -le "$at" ] || at=$turn
   [ -z "$dirty" ] || [ $pace = header ] || [ "$at" -ge $due ] || due=$at
   [ "${config_at:-$due}" -ge $due ] || due=$config_at
+  [ "$now" -ge $waker_at ] || [ $waker_at -ge $due ] || due=$waker_at
 }
 watch

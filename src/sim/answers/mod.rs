@@ -97,9 +97,6 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("timeout", [.., "hatui-logs", nonce]) => logs::logs(world, node, nonce),
         ("timeout", [.., "hatui-copies", nonce, _, name]) => copies::copies(world, node, nonce, name),
         ("sh", [.., "hatui-files", nonce, volume]) => copies::files(world, node, nonce, volume),
-        ("lvcreate", [.., "--name", name, "--size", _, _]) => {
-            ToolOutput::text(format!("  Logical volume \"{name}\" created.\n"), 300)
-        }
         ("crm_node", ["-n"]) if pacemaker(world, node).is_some() => {
             ToolOutput::text(format!("{}\n", world.name(node)), 20)
         }

@@ -53,7 +53,13 @@ pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Eleme
 }
 
 fn state<'a>(cib: &'a mut Element, name: &str) -> Option<&'a mut Element> {
+    let nodes = cib.child("configuration").and_then(|configuration| configuration.child("nodes"))?;
+    let configured = nodes.all("node").find(|node| node.get("uname") == Some(name)).map(|node| node.id().to_owned());
     let states = cib.child_mut("status");
+    // A configured node that has not been seen since the start gets a state.
+    if let Some(id) = configured.filter(|_| states.children.iter().all(|state| state.get("uname") != Some(name))) {
+        states.children.push(Element::new("node_state", &[("id", &id), ("uname", name)]));
+    }
     states.children.iter_mut().find(|state| state.get("uname") == Some(name))
 }
 

@@ -45,6 +45,10 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
                 keys = Some(super::stage::draw(buffer, place, scene));
                 None
             }
+            Overlay::Action { .. } if scene.app.is_action_on_stage() => {
+                keys = Some(super::stage::draw(buffer, place, scene));
+                None
+            }
             other => {
                 if let Some((title, lines)) = boxes::small_content(other, boxes::inside(place), scene) {
                     let inner = boxes::draw(buffer, place, (&title, &Line::default()), scene);

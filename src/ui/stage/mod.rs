@@ -120,6 +120,10 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
 
 fn keys(scene: &Scene<'_>) -> KeyLabels {
     let app = scene.app;
+    if app.is_action_on_stage() {
+        let cancel = app.can_cancel().then_some(("x", "cancel"));
+        return cancel.into_iter().chain([("a", "commands"), ("Esc", "back")]).collect();
+    }
     let all = [
         ("f", "failover", !app.offers(Command::Failover).is_empty()),
         ("!", "break", app.is_simulated()),

@@ -1,6 +1,10 @@
 //! Configurations that are sound, or broken in one way.
 
-/// What becomes of `app` when the first node is lost.
+use hatui_test_harness::lab::NODES;
+
+use crate::own_lab::Nodes;
+
+/// What becomes of `app` when its node is lost.
 #[derive(Clone, Copy)]
 pub(super) enum Expected {
     Recovers,
@@ -15,7 +19,8 @@ pub(super) struct Case {
     pub expected: Expected,
     /// The top-level resource that contains `app`.
     pub service: &'static str,
-    pub has_third_node: bool,
+    pub nodes: Nodes,
+    pub lost: &'static str,
     pub stops_third_node: bool,
     /// Shell commands on the second node: before the resources are configured, and when they run.
     pub before: &'static str,
@@ -34,7 +39,8 @@ impl Case {
             name,
             expected,
             service: "app",
-            has_third_node: false,
+            nodes: Nodes::Two,
+            lost: NODES[0],
             stops_third_node: false,
             before: "",
             after: "",
@@ -47,10 +53,10 @@ impl Case {
     }
 
     pub(super) fn configuration(&self) -> String {
-        let Self { service, resources, constraints, sections, .. } = self;
+        let Self { service, lost, resources, constraints, sections, .. } = self;
         let options = pairs("cib-bootstrap-options", &[self.options, &[("stonith-max-attempts", "1")]].concat());
         let options = format!("<cluster_property_set id='cib-bootstrap-options'>{options}</cluster_property_set>");
-        let start = location("start", service, 1, "5000");
+        let start = format!("<rsc_location id='start' rsc='{service}' node='{lost}' score='5000'/>");
         format!(
             "<configuration><crm_config>{options}</crm_config><resources>{resources}</resources>\
              <constraints>{start}{constraints}</constraints>{sections}</configuration>"
@@ -131,7 +137,7 @@ const BY_PATTERN: &str = "target-pattern='^ha-.*1$'";
 const LONG_NAME: &str = "crm_resource -r fence-1 -p pcmk_host_list -v ha-node-1.example.net";
 
 pub(super) fn all() -> Vec<Case> {
-    [sound(), unfenceable(), without_a_node(), confined()].into_iter().flatten().collect()
+    [sound(), unfenceable(), without_a_node(), confined(), remote()].into_iter().flatten().collect()
 }
 
 fn sound() -> Vec<Case> {
@@ -166,8 +172,8 @@ fn sound() -> Vec<Case> {
             resources: dummy("app", &set("meta_attributes", "app", "requires", "quorum")),
             ..case("a resource that needs no fencing")
         },
-        Case { has_third_node: true, after: "crm_standby -N ha-node-2 -v on", ..case("one of three nodes in standby") },
-        Case { has_third_node: true, stops_third_node: true, ..ignores_quorum },
+        Case { nodes: Nodes::Three, after: "crm_standby -N ha-node-2 -v on", ..case("one of three nodes in standby") },
+        Case { nodes: Nodes::Three, stops_third_node: true, ..ignores_quorum },
     ]
 }
 
@@ -245,7 +251,7 @@ fn without_a_node() -> Vec<Case> {
         },
         Case { options: &[("node-health-strategy", "migrate-on-red")], ..unhealthy },
         Case { after: "crm_standby -N ha-node-2 -v on", ..case("the other node in standby", "node standby") },
-        Case { has_third_node: true, stops_third_node: true, ..case("two of three nodes", "quorum lost") },
+        Case { nodes: Nodes::Three, stops_third_node: true, ..case("two of three nodes", "quorum lost") },
     ]
 }
 
@@ -259,5 +265,38 @@ fn confined() -> Vec<Case> {
             ..case("a rule with the name of the node")
         },
         opt_in(case("opt-in on one node")),
+    ]
+}
+
+/// The third node is a Remote node, and `app` runs there.
+fn with_remote(case: Case) -> Case {
+    let monitor = "<operations><op id='remote-monitor' name='monitor' interval='2s' timeout='4s'/>\
+        <op id='remote-start' name='start' interval='0' timeout='4s'/></operations>";
+    let connection =
+        format!("<primitive id='ha-node-3' class='ocf' provider='pacemaker' type='remote'>{monitor}</primitive>");
+    let constraints = case.constraints + &location("next", "app", 2, "100");
+    Case { nodes: Nodes::TwoAndRemote, lost: NODES[2], resources: connection + &case.resources, constraints, ..case }
+}
+
+fn remote() -> Vec<Case> {
+    let no_device = "cibadmin --delete --xml-text \"<primitive id='fence-3'/>\"";
+    let banned = location("not-1", "app", 1, "-INFINITY") + &location("not-2", "app", 2, "-INFINITY");
+    let only_remote = location("not-2", "app", 2, "-INFINITY") + &location("connection-start", "ha-node-3", 1, "5000");
+    let unfenceable = Expected::StaysDown("no fence device lists ha-node-3");
+    vec![
+        with_remote(Case::new("a Remote node", Expected::Recovers)),
+        with_remote(Case {
+            after: no_device,
+            is_quick: true,
+            ..Case::new("a Remote node without a device", unfenceable)
+        }),
+        with_remote(Case { constraints: banned, ..Case::new("only on a Remote node", Expected::Confined) }),
+        Case {
+            lost: NODES[0],
+            ..with_remote(Case {
+                constraints: only_remote,
+                ..Case::new("to a Remote node, whose connection moves too", Expected::Recovers)
+            })
+        },
     ]
 }

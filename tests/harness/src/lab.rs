@@ -27,6 +27,12 @@ pub const NAMESPACES: Kind = Kind { check: &["check"], up: &["up", "--nodes", "3
 pub const EMPTY_PAIR: Kind =
     Kind { check: &["check"], up: &["up", "--nodes", "2", "--set", "empty"], nodes: NODES.first_chunk::<2>().unwrap() };
 pub const EMPTY_TRIO: Kind = Kind { check: &["check"], up: &["up", "--nodes", "3", "--set", "empty"], nodes: &NODES };
+/// Two members, and a third node that runs `pacemaker-remoted`.
+pub const PAIR_AND_REMOTE: Kind = Kind {
+    check: &["check"],
+    up: &["up", "--nodes", "2", "--remote", "--set", "empty"],
+    nodes: NODES.first_chunk::<2>().unwrap(),
+};
 pub const MACHINES: Kind =
     Kind { check: &["check", "--machines"], up: &["up", "--machines"], nodes: NODES.first_chunk::<2>().unwrap() };
 

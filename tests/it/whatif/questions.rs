@@ -407,4 +407,8 @@ fn minimum_redundancy_counts_in_what_if_and_in_a_standby() {
     let mut app = App::new(hatui::app::ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
     let answer = answer_to(&mut app, lost(&["ha-node-2"]));
     assert!(answer.outlook == Outlook::Down && has_reason(&answer, "store needs 2 UpToDate copies"), "{answer:#?}");
+    // The service stops although its own node stays.
+    world.apply("resources = { 'disk-clone+/drbd-store' = ['Promoted ha-node-1', 'Unpromoted ha-node-2'] }");
+    let mut app = App::new(hatui::app::ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
+    assert_eq!(outcome(&answer_to(&mut app, lost(&["ha-node-2"])), "disk-clone"), &ResourceOutcome::Down);
 }

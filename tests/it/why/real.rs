@@ -96,7 +96,9 @@ impl Oracle {
 fn is_incorrect(place: &NodeAnswer, is_placed: bool, is_never: bool) -> bool {
     let kept_away = place.reasons.iter().any(|reason| !reason.cause.is_preference());
     let explained = !place.reasons.is_empty() && place.reasons.iter().all(|reason| reason.kind() != "unexplained");
-    (is_placed && kept_away) || (!is_placed && is_never && !explained)
+    // A blocked resource stays where it is.
+    let is_blocked = place.reasons.iter().all(|reason| reason.kind() == "blocked");
+    (is_placed && kept_away && !is_blocked) || (!is_placed && is_never && !explained)
 }
 
 /// The errors for the cluster with this number, and the number of checked nodes.

@@ -19,7 +19,7 @@ all_online() {
   local xml
   xml=$(crm_xml ha-node-1) || return 1
   [[ $xml == *'<current_dc present="true"'* ]] || return 1
-  [ "$(online_nodes <<<"$xml" | wc -l)" = "$(node_count)" ]
+  [ "$(online_nodes <<<"$xml" | wc -l)" = "$(member_count)" ]
 }
 # As the node itself and its DC see it: others may not have noticed yet that it was away.
 node_online() {

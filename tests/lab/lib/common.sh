@@ -23,6 +23,8 @@ have_lab() { [ -e "$MARK" ] && pid_lives switch; }
 need_lab() { have_lab || die "no lab runs in $LAB_DIR; start one: $LAB_HOME/lab up --dir $LAB_DIR"; }
 
 node_count() { cat "$RUN/nodes"; }
+member_count() { cat "$RUN/members"; } # without the Remote node, which is the last one
+REMOTED=/usr/local/lib/hatui-lab/pacemaker-remoted
 node_names() { local i; for ((i = 1; i <= $(node_count); i++)); do printf 'ha-node-%d\n' "$i"; done; }
 # Accepts ha-node-2 only, so that a mistyped name is an error before anything runs.
 need_node() {

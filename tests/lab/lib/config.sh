@@ -50,7 +50,7 @@ fence_devices() {
   local i extra
   for ((i = 1; i <= $(node_count); i++)); do
     extra=()
-    if [ "$i" = 1 ] && [ "$(node_count)" = 2 ]; then extra=(pcmk_delay_base=2s); fi
+    if [ "$i" = 1 ] && [ "$(member_count)" = 2 ]; then extra=(pcmk_delay_base=2s); fi
     printf '<primitive id="fence-%d" class="stonith" type="fence_hatuilab">' "$i"
     nvpairs instance_attributes "fence-$i" "plug=ha-node-$i" "pcmk_host_list=ha-node-$i" passwd=lab-fence-password "${extra[@]}"
     nvpairs meta_attributes "fence-$i" target-role=Started

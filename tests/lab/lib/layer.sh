@@ -27,9 +27,9 @@ logging {
 quorum {
   provider: corosync_votequorum
 END
-  [ "$(node_count)" != 2 ] || printf '  two_node: 1\n'
+  [ "$(member_count)" != 2 ] || printf '  two_node: 1\n'
   printf '}\nnodelist {\n'
-  for ((i = 1; i <= $(node_count); i++)); do
+  for ((i = 1; i <= $(member_count); i++)); do
     printf '  node {\n    name: ha-node-%d\n    nodeid: %d\n    ring0_addr: 10.77.1.1%d\n    ring1_addr: 10.77.2.1%d\n  }\n' \
       "$i" "$i" "$i" "$i"
   done
@@ -83,6 +83,8 @@ layer_common() {
   printf 'PCMK_logfile=/var/log/pacemaker/pacemaker.log\nPCMK_logfacility=none\n' >"$root/etc/default/pacemaker"
   install -m 755 "$LAB_HOME/node/fence_hatuilab" "$root/usr/sbin/fence_hatuilab"
   install -m 755 "$LAB_HOME/node/Stubborn" "$root/usr/lib/ocf/resource.d/lab/Stubborn"
+  install -m 755 "$LAB_HOME/node/Faulty" "$root/usr/lib/ocf/resource.d/lab/Faulty"
+  head -c 256 /dev/urandom | install -m 640 -g haclient /dev/stdin "$root/etc/pacemaker/authkey"
   install -m 755 "$LAB_HOME/node/lab-stack" "$root/usr/local/sbin/lab-stack"
   printf '127.0.0.1 localhost\n' >"$root/etc/hosts"
   for ((i = 1; i <= $(node_count); i++)); do printf '10.77.0.1%d ha-node-%d\n' "$i" "$i"; done >>"$root/etc/hosts"
@@ -95,6 +97,7 @@ layer_node() {
   umask 022
   mkdir -p "$(disks)/$name/work" "$upper/etc/ssh" "$upper/var/lib/pacemaker/cib" "$upper/var/lib/corosync"
   printf '%s\n' "$name" >"$upper/etc/hostname"
+  [ "$(number_of "$name")" -le "$(member_count)" ] || install -D -m 755 "$REMOTED" "$upper/usr/sbin/pacemaker-remoted"
   install -m 600 "$LAB_DIR/ssh/host_$name" "$upper/etc/ssh/ssh_host_ed25519_key"
   install -m 644 "$LAB_DIR/ssh/host_$name.pub" "$upper/etc/ssh/ssh_host_ed25519_key.pub"
   chown -R hacluster:haclient "$upper/var/lib/pacemaker"

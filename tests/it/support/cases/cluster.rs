@@ -27,6 +27,7 @@ pub(crate) struct NodeData {
     pub(crate) versions: BTreeMap<String, String>,
     pub(crate) ahead_ms: Option<i64>,
     pub(crate) drbd_service: Option<String>,
+    snapshots: Option<Vec<String>>,
     pub(crate) policies: Option<DrbdPolicies>,
     pub(crate) silent: BTreeSet<Feed>,
     pub(crate) named: bool,
@@ -131,6 +132,7 @@ fn healthy_node(case: &Case, id: u32, name: &str, nodes: &[(u32, &str)]) -> Node
         versions: BTreeMap::from([("corosync".to_owned(), "3.1.7".to_owned())]),
         ahead_ms: Some(0),
         drbd_service: (two && !case.untold).then(|| "disabled".to_owned()),
+        snapshots: None,
         policies: (two && !case.untold).then(|| DrbdPolicies {
             fencing: Some(text("resource-and-stonith")),
             fence_peer: Some(text("/usr/lib/drbd/crm-fence-peer.9.sh --timeout 60")),
@@ -204,6 +206,9 @@ impl NodeData {
         observed.extend(self.token.map(Observed::Token));
         observed.extend(self.ahead_ms.map(Observed::Clock));
         observed.extend(self.drbd_service.as_deref().map(|word| Observed::DrbdService(text(word))));
+        observed.extend(
+            self.snapshots.as_ref().map(|all| Observed::Snapshots(all.iter().map(|name| text(name)).collect())),
+        );
         let policies = self.policies.clone().map(|policies| BTreeMap::from([(DrbdName::new("store"), policies)]));
         observed.extend(policies.map(Observed::DrbdPolicies));
         if !self.latency.is_empty() {
@@ -255,6 +260,7 @@ impl NodeData {
         self.versions.extend(step.versions.clone());
         self.ahead_ms = step.ahead_ms.or(self.ahead_ms);
         self.drbd_service = step.drbd_service.clone().or(self.drbd_service.take());
+        self.snapshots = step.snapshots.clone().or(self.snapshots.take());
         self.policies = step.policies.as_ref().map(replication::policies).or(self.policies.take());
         if let Some(silent) = step.silent {
             self.silent = if silent { Feed::ALL.into() } else { BTreeSet::new() };

@@ -138,6 +138,8 @@ pub(crate) struct Step {
     pub(crate) ahead_ms: Option<i64>,
     /// The state of drbd.service in systemd.
     pub(crate) drbd_service: Option<String>,
+    /// The LVM snapshots of a discarded copy.
+    pub(crate) snapshots: Option<Vec<String>>,
     /// The configuration of the DRBD resource `store`.
     pub(crate) policies: Option<BTreeMap<String, String>>,
     /// The copies of DRBD resources, read on request.

@@ -1,0 +1,99 @@
+//! The settings and failures that keep a primitive from starting on any node.
+
+use super::cause::{Cause, Reason, reason};
+use super::reasons::WhyContext;
+use crate::model::{Item, Primitive, ResourceId, Restriction, RestrictionOrigin, Role, Text};
+
+impl WhyContext<'_> {
+    /// Whether a setting keeps a primitive from running on any node.
+    pub(super) fn is_kept_down(&self, root: &Item, id: &ResourceId) -> bool {
+        self.placements(id).next().is_none() && !self.settings(root, id).is_empty()
+    }
+
+    /// The reasons in the settings of the resource, for all nodes.
+    pub(super) fn settings(&self, root: &Item, id: &ResourceId) -> Vec<Reason> {
+        let parts: Vec<&Primitive> = root.primitives().filter(|part| part.id == *id).collect();
+        let mut found = Vec::new();
+        if self.situation.status().is_some_and(|status| status.options.stop_all_resources == Some(true)) {
+            found.push(reason(id, Cause::StopAll));
+        }
+        if self.situation.cluster.lacks_fence_device() && self.placements(id).next().is_none() {
+            found.push(reason(id, Cause::NoFenceDevice));
+        }
+        found.extend(parts.iter().find_map(|part| part.locked_to.clone()).map(|node| reason(id, Cause::Locked(node))));
+        found.extend(self.disabled(root, id, &parts));
+        found.extend(self.zero_limit(root, &["clone-node-max"]));
+        if let Some(on_fail) = self.on_fail(id) {
+            found.push(on_fail);
+        } else if let Some(blocked) = parts.iter().find(|part| part.blocked == Some(true)) {
+            found.extend(self.blocked(blocked));
+        } else if parts.iter().any(|part| part.managed == Some(false)) {
+            found.push(self.unmanaged(id));
+        }
+        found
+    }
+
+    /// A restriction of a primitive as a reason of the resource that sets it; `None`: the configuration shows none.
+    pub(super) fn restricted(&self, id: &ResourceId, restriction: Restriction) -> Option<Reason> {
+        let meta = self.situation.cluster.meta()?;
+        Some(match (meta.origin(id, restriction)?, restriction) {
+            (RestrictionOrigin::Resource(owner), Restriction::Stopped) => reason(&owner, Cause::Stopped),
+            (RestrictionOrigin::Resource(owner), Restriction::Unpromoted) => reason(&owner, Cause::NotToPromote),
+            (RestrictionOrigin::Resource(owner), Restriction::Unmanaged) => reason(&owner, Cause::Unmanaged),
+            (RestrictionOrigin::Resource(owner), Restriction::Maintenance) => reason(&owner, Cause::Maintenance),
+            (RestrictionOrigin::Defaults(root), _) => {
+                let (name, value) = meta.defaults.get_key_value(restriction.attribute())?;
+                reason(&root, Cause::Default { name: name.clone(), value: value.clone() })
+            }
+        })
+    }
+
+    /// The first of these limits of a clone that is 0.
+    pub(super) fn zero_limit(&self, root: &Item, names: &[&str]) -> Option<Reason> {
+        let name = names.iter().find(|name| self.clone_limit(root.id(), name) == Some(0))?;
+        Some(reason(root.id(), Cause::ZeroLimit(Text::new(name))))
+    }
+
+    pub(super) fn clone_limit(&self, clone: &ResourceId, name: &str) -> Option<usize> {
+        self.previewed.skeleton.own_meta(clone, name)?.parse().ok()
+    }
+
+    fn disabled(&self, root: &Item, id: &ResourceId, parts: &[&Primitive]) -> Option<Reason> {
+        let instances = if let Item::Clone(set) = root { set.instances.as_slice() } else { &[] };
+        // The status also shows a clone as disabled if only its promotion is.
+        let may_run = |item: &Item| matches!(item, Item::Clone(set) if set.target == Some(Role::Unpromoted));
+        let set = core::iter::once(root).chain(instances).find(|item| item.is_disabled() && !may_run(item));
+        let is_stopped = parts.iter().any(|part| part.target == Some(Role::Stopped));
+        let shown = set.map(Item::id).or(is_stopped.then_some(id))?;
+        Some(self.restricted(id, Restriction::Stopped).unwrap_or_else(|| reason(shown, Cause::Stopped)))
+    }
+
+    fn unmanaged(&self, id: &ResourceId) -> Reason {
+        if self.situation.status().is_some_and(|status| status.options.maintenance_mode == Some(true)) {
+            return reason(id, Cause::MaintenanceMode);
+        }
+        let set = self.restricted(id, Restriction::Maintenance).or_else(|| self.restricted(id, Restriction::Unmanaged));
+        set.unwrap_or_else(|| reason(id, Cause::Unmanaged))
+    }
+
+    /// A failure after which the cluster must not recover the primitive. A stop blocks by default.
+    fn on_fail(&self, id: &ResourceId) -> Option<Reason> {
+        let rules = self.situation.cluster.readiness().rules()?;
+        self.situation.status()?.failures.iter().filter(|failure| failure.is_of(id)).find_map(|failure| {
+            let policy = rules.on_fail_of(id, failure.task.as_deref().filter(|task| *task != "stop")?)?.clone();
+            let is_final = matches!(policy.as_str(), "stop" | "block");
+            is_final.then(|| reason(id, Cause::OnFail { failure: Box::new(failure.clone()), policy }))
+        })
+    }
+
+    fn blocked(&self, part: &Primitive) -> Vec<Reason> {
+        let policy = self.situation.cluster.meta().and_then(|meta| meta.value(&part.id, "multiple-active"));
+        if part.on.len() > 1 && policy.is_some_and(|policy| policy == "block") {
+            return vec![reason(&part.id, Cause::ActiveTwice(part.on.clone()))];
+        }
+        let mut failures = self.situation.status().into_iter().flat_map(|status| &status.failures);
+        let stop = failures.find(|failure| failure.is_of(&part.id) && failure.task.as_deref() == Some("stop"));
+        let causes = [Some(Cause::Blocked), stop.map(|stop| Cause::Failed(Box::new(stop.clone())))];
+        causes.into_iter().flatten().map(|cause| reason(&part.id, cause)).collect()
+    }
+}
