@@ -21,9 +21,8 @@ impl<'a> Situation<'a> {
 
     /// The constraints that are in neither, with their resources.
     pub(super) fn other_constraints(&self) -> Vec<&'a (Text, Vec<ResourceId>)> {
-        let is_known = |id: &Text| {
-            self.colocations().any(|rule| rule.id == *id) || self.orders().flatten().any(|order| order.id == *id)
-        };
-        self.relations().into_iter().flat_map(|relations| &relations.others).filter(|(id, _)| !is_known(id)).collect()
+        let of_sets = self.of_sets().map(|sets| &sets.constraints);
+        let others = self.relations().into_iter().flat_map(|relations| &relations.others);
+        others.filter(|(id, _)| of_sets.is_none_or(|known| !known.contains(id))).collect()
     }
 }

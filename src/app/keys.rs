@@ -171,7 +171,9 @@ impl App {
         let offers = self.offers(command);
         match offers.as_slice() {
             [] => {
-                let missing = command.entry().map_or("", |entry| entry.doc);
+                let doc = command.entry().map_or("", |entry| entry.doc);
+                let has_drbd = command == Command::Drbd && !self.cluster().state().replicas.is_empty();
+                let missing = if has_drbd { "select a DRBD resource (3), or its finding (6)" } else { doc };
                 self.context.notify(format!("not possible here: {missing}"));
             }
             // An action on the whole cluster always needs a choice, even if it is the only one.

@@ -133,14 +133,21 @@ impl Cluster {
         &self.log
     }
 
-    /// Whether Pacemaker is known to run on no monitored node: it is stopped, or not installed.
+    /// Whether Pacemaker is known to run on no node: it is stopped, or not installed.
     pub(crate) fn is_without_pacemaker(&self) -> bool {
         let is_absent = |view: &View| {
             matches!(view.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing))
         };
         let has_finding =
             self.findings().iter().any(|finding| matches!(finding.key.rule, "cluster-down" | "without-pacemaker"));
-        has_finding && self.views().values().filter(|view| view.contact.value == Contact::Connected).all(is_absent)
+        // It may run on a node that hatui does not see: a member of Corosync, or a peer of DRBD.
+        let views =
+            self.views().values().filter(|view| view.contact.value == Contact::Connected && is_absent(view)).count();
+        let members = self.state().quorum.iter().map(|quorum| quorum.members.len());
+        let resources =
+            self.views().values().flat_map(|view| &view.drbd).flat_map(|status| status.value.resources.values());
+        let peers = resources.map(|resource| resource.peers.len().max(1) + 1);
+        has_finding && members.chain(peers).chain([self.views().len()]).all(|nodes| nodes <= views)
     }
 
     /// Whether the cluster is split. While a membership changes, the cluster state also has several partitions for a moment.

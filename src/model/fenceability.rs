@@ -103,7 +103,7 @@ impl FenceObstacle {
             Self::Banned(device) => format!("remove its constraint, shown by: crm_resource --constraints -r {device}"),
             Self::Failed { device, .. } => {
                 format!(
-                    "repair it, then :resource cleanup {device}, or: crm_resource --cleanup -r {device}; B and r check it"
+                    "repair it; check it again (B, then r); then :resource cleanup {device}, or: crm_resource --cleanup -r {device}"
                 )
             }
             Self::Level(_) => "correct the levels, shown by: cibadmin -Q -o fencing-topology".to_owned(),
@@ -272,7 +272,8 @@ impl<'a> FenceQuestion<'a> {
     }
 
     fn similar_target(&self) -> Option<SimilarTarget> {
-        let host = |name: &NodeName| name.split('.').next().unwrap_or_default().to_ascii_lowercase();
+        let host =
+            |name: &NodeName| name.split('.').next().unwrap_or_default().to_ascii_lowercase().replace(['-', '_'], "");
         self.configured_devices().find_map(|device| {
             let name =
                 device.targets.iter().flatten().find(|name| *name != self.target && host(name) == host(self.target))?;

@@ -1,6 +1,6 @@
 //! The parts of the configuration that decide where resources run, and that the status does not show.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Colocation, DrbdName, MetaAttributes, NodeName, ResourceId, StartOrder, Text};
 
@@ -37,6 +37,8 @@ pub(crate) struct Dependencies {
     pub(crate) colocations: Vec<Colocation>,
     /// Of each list, one order is enough.
     pub(crate) orders: Vec<Vec<StartOrder>>,
+    /// The ids of the constraints that these come from.
+    pub(crate) constraints: BTreeSet<Text>,
 }
 
 /// A mandatory colocation on nodes with the same value of an attribute.
@@ -53,6 +55,13 @@ pub(crate) struct ExclusiveLocation {
     pub(crate) resource: ResourceId,
     /// `None`: a rule selects the nodes.
     pub(crate) node: Option<NodeName>,
+}
+
+impl Dependencies {
+    pub(crate) fn new(colocations: Vec<Colocation>, orders: Vec<Vec<StartOrder>>) -> Self {
+        let ids = colocations.iter().map(|rule| &rule.id).chain(orders.iter().flatten().map(|order| &order.id));
+        Self { constraints: ids.cloned().collect(), colocations, orders }
+    }
 }
 
 impl PlacementRules {

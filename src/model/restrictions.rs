@@ -32,6 +32,8 @@ pub(crate) enum RestrictionOrigin {
     Resource(ResourceId),
     /// `rsc_defaults`, for this top-level resource.
     Defaults(ResourceId),
+    /// This resource; without its value, a default would hold it back.
+    OverDefault(ResourceId),
 }
 
 impl Restriction {
@@ -70,7 +72,7 @@ impl Restriction {
         let name = self.attribute();
         match origin {
             RestrictionOrigin::Resource(id) => format!("crm_resource -r {id} --meta -d {name}"),
-            RestrictionOrigin::Defaults(id) => {
+            RestrictionOrigin::Defaults(id) | RestrictionOrigin::OverDefault(id) => {
                 format!("crm_resource -r {id} --meta -p {name} -v {}", self.normal_value())
             }
         }
@@ -97,7 +99,11 @@ impl MetaAttributes {
     pub(crate) fn origin(&self, id: &ResourceId, restriction: Restriction) -> Option<RestrictionOrigin> {
         let own = || self.outwards(id).filter_map(|id| Some((id, self.own.get(id)?)));
         if let Some((owner, _)) = own().find(|(_, meta)| restriction.is_in(meta)) {
-            return Some(RestrictionOrigin::Resource(owner.clone()));
+            let has_default = Restriction::ALL
+                .iter()
+                .any(|other| other.attribute() == restriction.attribute() && self.is_default(*other));
+            let origin = if has_default { RestrictionOrigin::OverDefault } else { RestrictionOrigin::Resource };
+            return Some(origin(owner.clone()));
         }
         let is_overridden = own().any(|(_, meta)| meta.contains_key(restriction.attribute()));
         let root = self.outwards(id).last()?.clone();

@@ -70,34 +70,28 @@ impl<'e, 'a> ResourceSet<'e, 'a> {
 
 /// What the resource sets say about starts.
 pub(super) fn of_sets(cib: &Entry<'_>) -> Dependencies {
-    Dependencies {
-        colocations: cib.all("rsc_colocation").into_iter().flat_map(|rule| set_colocations(rule, false)).collect(),
-        orders: mandatory_orders(cib).flat_map(|rule| set_orders(rule, "start")).collect(),
-    }
+    Dependencies::new(
+        cib.all("rsc_colocation").into_iter().flat_map(|rule| set_colocations(rule, false)).collect(),
+        mandatory_orders(cib).flat_map(|rule| set_orders(rule, "start")).collect(),
+    )
 }
 
 /// What must hold for a promotion.
 pub(super) fn of_promotions(cib: &Entry<'_>) -> Dependencies {
-    let mut all = Dependencies::default();
+    let (mut colocations, mut orders) = (Vec::new(), Vec::new());
     for rule in cib.all("rsc_colocation") {
-        all.colocations.extend(set_colocations(rule, true));
-        all.colocations
-            .extend(pair(rule).filter(|_| is_promoted(rule.get("rsc-role")) && node_attribute(rule).is_none()));
+        colocations.extend(set_colocations(rule, true));
+        colocations.extend(pair(rule).filter(|_| is_promoted(rule.get("rsc-role")) && node_attribute(rule).is_none()));
     }
     for rule in mandatory_orders(cib) {
-        all.orders.extend(set_orders(rule, "promote"));
+        orders.extend(set_orders(rule, "promote"));
         let task = attribute(rule, "first-action").unwrap_or("start");
         if attribute(rule, "then-action").unwrap_or(task) == "promote" && matches!(task, "start" | "promote") {
             let [first, then] = ["first", "then"].map(|name| ResourceId::new(rule.get(name)));
-            all.orders.push(vec![StartOrder {
-                id: Text::new(rule.get("id")),
-                first,
-                promoted: task == "promote",
-                then,
-            }]);
+            orders.push(vec![StartOrder { id: Text::new(rule.get("id")), first, promoted: task == "promote", then }]);
         }
     }
-    all
+    Dependencies::new(colocations, orders)
 }
 
 pub(super) fn by_attribute(cib: &Entry<'_>) -> Vec<AttributeColocation> {

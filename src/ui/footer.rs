@@ -87,8 +87,11 @@ fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<KeyHint> {
     let fits = |entry: &CommandEntry| !hidden.contains(&entry.command) && (entry.command != Command::Faults || demo);
     // The failover of a node is a standby: all its resources move away.
     let on_nodes = scene.app.screen().focus == Pane::Nodes;
-    let caption = |entry: &CommandEntry| {
-        if on_nodes && entry.command == Command::Failover { "move all away" } else { entry.footer }
+    let ends_standby = scene.app.ends_standby();
+    let caption = |entry: &CommandEntry| match entry.command {
+        Command::Failover if on_nodes => "move all away",
+        Command::Standby if ends_standby => "online",
+        _ => entry.footer,
     };
     let shown = |entry: &&CommandEntry| !entry.footer.is_empty() && fits(entry) && is_available(entry);
     let entries: Vec<&CommandEntry> = COMMANDS.iter().filter(shown).collect();

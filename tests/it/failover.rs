@@ -151,3 +151,11 @@ async fn data_of_a_dead_node_is_last_known_from_the_moment_it_is_lost() {
     let second = screen(&mut session, 140, 44);
     assert!(second.contains("partition 2  last known"), "{second}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn incomplete_group_does_not_count_as_recovered() {
+    let mut session = checked("two-nodes").await;
+    run(&mut session, "crm_resource", &["-r", "web-ip", "--meta", "-p", "target-role", "-v", "Stopped"]);
+    wait(&mut session, "the answer", |app| answer(app)["answer"] == "no").await;
+    assert!(answer(&session.app)["cause"].as_str().unwrap().contains("web-ip is disabled"), "{}", answer(&session.app));
+}

@@ -80,7 +80,7 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
     let what = if ids.len() == 1 { "the constraint is" } else { "the constraints are" };
     draft.wait(format!("until {what} removed"), until, "removed constraints stay removed");
     draft.request = draft.preview_request();
-    draft.finish(Undo::Words("add the constraint again by hand: see the notes".to_owned()))
+    draft.finish(Undo::Words("add the constraint again by hand".to_owned()))
 }
 
 /// Whether all DRBD resources are connected and UpToDate: then no outdated copy can be promoted.

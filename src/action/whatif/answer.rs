@@ -260,6 +260,8 @@ impl Assessment {
         reasons.extend(fencing(&question, simulation, &votes, situation));
         reasons.extend(services_down(&question, &services, situation));
         reasons.extend(takeover::reasons(&takeovers));
+        let undecided = services.iter().filter(|service| service.fate == ResourceOutcome::Unknown);
+        reasons.extend(undecided.filter_map(|service| takeover::undecided(takeovers.get(&service.id)?)));
         reasons.extend(fewer_instances(&services, &now, &after, &question, situation));
         reasons.extend(blocked(&changes, lost));
         reasons.extend(promotion_reasons);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::super::intent::list;
 use super::super::preview::phrase;
 use super::super::situation::Situation;
-use super::outcome::active;
+use super::outcome::{active, is_enabled};
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
 use crate::model::{
     Change, Fenceability, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation, Skeleton,
@@ -102,6 +102,16 @@ pub(super) fn services_down(
     let (services_down, devices) = (down(false), down(true));
     if !services_down.is_empty() {
         reasons.push(AnswerReason::new(Outlook::Down, format!("stays down: {}", list(&services_down))));
+    }
+    let roots = situation.status().into_iter().flat_map(|status| &status.resources);
+    let is_down_now = |(root, service): &(&Item, &ServiceOutcome)| {
+        let should_run = !service.fence_device && !root.is_disabled() && root.primitives().any(is_enabled);
+        should_run && service.now.is_empty() && service.fate == ResourceOutcome::Unchanged
+    };
+    let already: Vec<_> = roots.zip(services).filter(is_down_now).map(|(_, service)| &service.id).collect();
+    if let (Question::NodesDown(_), Some(first)) = (question, already.first()) {
+        let message = format!("down now, and afterwards too: {}", list(&already));
+        reasons.push(AnswerReason::new(Outlook::Degraded, message).help(format!("hatui why {first}")));
     }
     // With one node left, there is no node to fence.
     let left = super::members(situation).into_iter().filter(|node| !question.lost().contains(node)).count();

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::super::preview::promotions;
 use super::super::remark::RemarkLevel;
 use super::super::situation::Situation;
-use super::super::why::{Cause, Exclusions, Reason};
+use super::super::why::{Cause, Exclusions, Reason, contained_ids};
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
@@ -60,6 +60,12 @@ pub(super) fn reasons(takeovers: &Takeovers) -> Vec<AnswerReason> {
     reasons
 }
 
+/// The reason why the fate of a service is unknown.
+pub(super) fn undecided(takeover: &Takeover) -> Option<AnswerReason> {
+    let Takeover::NotChecked(why) = takeover else { return None };
+    Some(AnswerReason::new(Outlook::Unknown, why.to_string()))
+}
+
 pub(super) fn as_reason(obstacle: &FailoverObstacle, level: Outlook) -> AnswerReason {
     AnswerReason { level, words: obstacle.description.to_string(), helps: obstacle.fix.as_ref().map(Text::to_string) }
 }
@@ -91,7 +97,13 @@ impl Loss<'_> {
                 // It does not run now either.
                 _ if service.now.is_empty() => continue,
                 (ResourceOutcome::Unknown, _) if !self.is_hit(service) => continue,
-                (ResourceOutcome::Down, obstacle) => self.cause(&service.id, &exclusions, obstacle),
+                (ResourceOutcome::Down, obstacle) => {
+                    let takeover = self.cause(&service.id, &exclusions, obstacle);
+                    if let Takeover::NotChecked(_) = takeover {
+                        service.fate = ResourceOutcome::Unknown;
+                    }
+                    takeover
+                }
                 (_, Some(obstacle)) => {
                     service.fate = ResourceOutcome::Down;
                     Takeover::Impossible(obstacle)
@@ -158,16 +170,21 @@ impl Loss<'_> {
             return;
         }
         // Each resource with those of which it needs one.
-        let colocated = self.situation.colocations().filter(|rule| rule.score == Score::Infinity);
+        let of_promotions = self.situation.cluster.readiness().rules().map(|rules| &rules.of_promotions);
+        let colocations = self.situation.colocations().chain(of_promotions.iter().flat_map(|all| &all.colocations));
+        let colocated = colocations.filter(|rule| rule.score == Score::Infinity);
         let mut needs: Vec<_> = colocated.map(|rule| (&rule.resource, vec![&rule.with])).collect();
-        for any in self.situation.orders() {
+        for any in self.situation.orders().chain(of_promotions.iter().flat_map(|all| &all.orders).map(Vec::as_slice)) {
             needs.extend(any.first().map(|order| (&order.then, any.iter().map(|order| &order.first).collect())));
         }
         // Their direction is unknown.
         for (_, ids) in self.situation.other_constraints() {
             needs.extend(ids.windows(2).flat_map(|pair| [(&pair[0], vec![&pair[1]]), (&pair[1], vec![&pair[0]])]));
         }
-        let root = |id: &ResourceId| self.situation.find(id).map(|found| found.root.id());
+        let items = self.situation.status().into_iter().flat_map(|status| &status.resources);
+        let roots: BTreeMap<_, _> =
+            items.flat_map(|item| contained_ids(item).into_iter().map(|id| (id, item.id()))).collect();
+        let root = |id: &ResourceId| roots.get(id).copied();
         let of_roots =
             |(dependent, any): (_, Vec<_>)| Some((root(dependent)?, any.into_iter().filter_map(root).collect()));
         let needs: Vec<(_, Vec<_>)> = needs.into_iter().filter_map(of_roots).collect();
@@ -193,6 +210,17 @@ impl Loss<'_> {
         // A node that is only offline is the weakest cause.
         unintended.sort_by_key(|(_, reason)| reason.as_ref().map_or(2, |reason| u8::from(is_node_state(reason))));
         let Some((node, reason)) = unintended.into_iter().next() else { return Takeover::Confined };
+        // An agent offers an instance for promotion only once it runs.
+        let is_new = |reason: &Reason| {
+            !self.situation.primitives().any(|part| part.id == reason.resource && part.on.contains(node))
+        };
+        if let Some(new) = reason.as_ref().filter(|reason| reason.cause == Cause::NoPromotionScore && is_new(reason))
+            && known.is_none()
+            && !self.votes.stops_recovery()
+        {
+            let why = format!("{} would first start on {node}: its promotion score there is unknown", new.resource);
+            return Takeover::NotChecked(Text::from(why));
+        }
         Takeover::Impossible(match reason {
             _ if self.votes.stops_recovery() => {
                 let votes = self.votes.reason();

@@ -189,6 +189,13 @@ pub enum Cause {
         /// Its value.
         value: Text,
     },
+    /// It is held back by a meta attribute of its own, and would be by `rsc_defaults` without that.
+    Override {
+        /// The meta attribute.
+        name: Text,
+        /// Its own value.
+        value: Text,
+    },
     /// An operation failed, and its `on-fail` forbids a recovery.
     OnFail {
         /// The operation.
@@ -263,7 +270,7 @@ impl Cause {
         match self {
             Self::Promotion(cause) => cause.rank(),
             Self::StopAll | Self::NoFenceDevice | Self::MaintenanceMode | Self::NotOnRemote => 0,
-            Self::Stopped | Self::NotToPromote | Self::Default { .. } | Self::ZeroLimit(_) => 1,
+            Self::Stopped | Self::NotToPromote | Self::Default { .. } | Self::Override { .. } | Self::ZeroLimit(_) => 1,
             Self::Unmanaged
             | Self::Maintenance
             | Self::Blocked

@@ -2,6 +2,7 @@
 
 use super::cause::reason;
 use super::{Cause, Reason};
+use crate::action::command::native::is_id;
 use crate::model::findings::{ADD_FENCE_DEVICE, SHOW_HEALTH, START_MISSING};
 use crate::model::{LeftoverKind, NodeName, NodeState, ResourceId, Restriction, RestrictionOrigin, Text};
 
@@ -58,7 +59,7 @@ impl Reason {
             Cause::NotToPromote => lift(Restriction::Unpromoted),
             Cause::Unmanaged => lift(Restriction::Unmanaged).or_own(format!("resource manage {id}")),
             Cause::Maintenance => lift(Restriction::Maintenance).or_own(format!("resource maintenance {id} off")),
-            Cause::Default { name, .. } => {
+            Cause::Default { name, .. } | Cause::Override { name, .. } => {
                 let restriction = Restriction::ALL.into_iter().find(|restriction| *name == restriction.attribute())?;
                 Fix::run(restriction.fix(&RestrictionOrigin::Defaults(id.clone())))
             }
@@ -68,7 +69,7 @@ impl Reason {
                 .or_own(format!("resource cleanup {id} {node}")),
             // Only a refresh repeats a probe.
             Cause::HardFailure(failure) => refresh(id, &failure.node).after(AFTER_REPAIR),
-            Cause::ActiveTwice(nodes) => {
+            Cause::ActiveTwice(nodes) if nodes.contains(node) => {
                 let others: Vec<_> = nodes.iter().filter(|other| *other != node).map(NodeName::as_str).collect();
                 Fix::run(format!("crm_resource --force-stop -r {id} && crm_resource --refresh -r {id}"))
                     .after(format!("to keep it here, on {}:", others.join(" and ")))
@@ -84,7 +85,9 @@ impl Reason {
             Cause::NoPromotionScore => {
                 Fix::run(format!("hatui logs {id}")).after("repair what its agent waits for, such as replication; see:")
             }
-            Cause::Attribute { name, .. } => Fix::run(format!("repair what sets {name} on {node}")),
+            Cause::Attribute { name, constraint, .. } => {
+                Fix::run(format!("repair what sets {name} on {node}, or correct {constraint}"))
+            }
             Cause::NodeHealth | Cause::NodeHealthYellow => Fix::run(SHOW_HEALTH),
             Cause::NoFenceDevice => Fix::run(ADD_FENCE_DEVICE),
             Cause::NoQuorum => Fix::run(START_MISSING),
@@ -148,11 +151,11 @@ fn of_configuration(cause: &Cause, id: &ResourceId, node: &NodeName) -> Option<F
         Cause::Exclusive { .. } => allow(" resource-discovery='exclusive'"),
         Cause::Instances { limit } => set("clone-max", limit.saturating_add(1)).after("for one more:"),
         Cause::ZeroLimit(name) => set(name, 1),
-        Cause::Ticket { ticket, .. } => {
+        Cause::Ticket { ticket, .. } if is_id(ticket) => {
             Fix::run(format!("crm_ticket --ticket {ticket} --activate && crm_ticket --ticket {ticket} --grant --force"))
                 .after(format!("booth ticket grant {ticket}; without booth, only if no other site has it:"))
         }
-        Cause::Capacity { name, needed, used, .. } => {
+        Cause::Capacity { name, needed, used, .. } if is_id(name) => {
             Fix::run(format!("crm_attribute --utilization -N {node} -n {name} -v {}", used.saturating_add(*needed)))
                 .after("move other resources away; only if the node has that much:")
         }

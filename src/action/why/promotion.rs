@@ -23,7 +23,7 @@ impl WhyContext<'_> {
         found.extend(self.has_no_quorum().then(|| reason(id, Cause::NoQuorum)));
         let promoted = self.placements(id).find(|(_, role)| *role == Role::Promoted);
         let mut needs = self.promotion_dependencies(root, node);
-        if found.is_empty() && needs.is_empty() && promoted.is_none() {
+        if found.is_empty() && needs.is_empty() && promoted.is_none() && self.is_offered(id, node) {
             needs.extend(self.missing_ticket(root, true));
         }
         found.extend(needs.into_iter().map(|need| reason(&need.resource, Cause::Promotion(Box::new(need.cause)))));
@@ -40,6 +40,16 @@ impl WhyContext<'_> {
         }
         found.sort_by_key(|reason| reason.cause.rank());
         found
+    }
+
+    /// Whether the agent gives the instance on a node a score that allows its promotion.
+    fn is_offered(&self, id: &ResourceId, node: &NodeName) -> bool {
+        let mut attributes = self.situation.status().into_iter().flat_map(|status| &status.attributes);
+        attributes.any(|(own, name, value)| {
+            own == node
+                && name.strip_prefix("master-") == Some(id.as_str())
+                && Score::parse(value) >= Some(Score::Of(0))
+        })
     }
 
     /// The colocations and orders of the promoted role that do not hold.

@@ -10,7 +10,7 @@ use crate::model::{
 };
 
 /// All ids in a top-level resource, to match constraints and failures.
-pub(super) fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
+pub(in crate::action) fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
     let mut ids = BTreeSet::from([root.id()]);
     if let Item::Clone(set) = root {
         ids.extend(set.instances.iter().map(Item::id));
@@ -120,11 +120,12 @@ impl<'a> WhyContext<'a> {
             }
             None | Some(NodeState::Online | NodeState::Unknown) => {}
             Some(state) => {
-                let connection = match member.filter(|_| state == NodeState::Offline).map(|member| &member.kind) {
-                    Some(NodeKind::Remote) => Some(ResourceId::new(node)),
-                    Some(NodeKind::Guest(container)) => Some(container.clone()),
-                    _ => None,
-                };
+                let connection =
+                    match member.filter(|_| state.is_gone() && !state.is_unclean()).map(|member| &member.kind) {
+                        Some(NodeKind::Remote) => Some(ResourceId::new(node)),
+                        Some(NodeKind::Guest(container)) => Some(container.clone()),
+                        _ => None,
+                    };
                 found.push(reason(id, connection.map_or(Cause::Node(state), Cause::NoConnection)));
             }
         }

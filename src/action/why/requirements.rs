@@ -55,7 +55,8 @@ impl WhyContext<'_> {
     pub(super) fn exclusive_elsewhere(&self, root: &Item, node: &NodeName) -> Option<Reason> {
         let (rules, contained) = (self.situation.cluster.readiness().rules()?, contained_ids(root));
         let own: Vec<_> = rules.exclusive.iter().filter(|location| contained.contains(&location.resource)).collect();
-        let first = own.first().filter(|_| own.iter().all(|location| location.node.as_ref() != Some(node)))?;
+        let first =
+            own.first().filter(|_| own.iter().all(|location| location.node.as_ref().is_some_and(|own| own != node)))?;
         Some(reason(&first.resource, Cause::Exclusive { constraint: first.constraint.clone() }))
     }
 

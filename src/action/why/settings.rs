@@ -5,9 +5,9 @@ use super::reasons::WhyContext;
 use crate::model::{Item, Primitive, ResourceId, Restriction, RestrictionOrigin, Role, Text};
 
 impl WhyContext<'_> {
-    /// Whether a setting keeps a primitive from running on any node.
+    /// Whether a setting keeps a primitive from starting on any node.
     pub(super) fn is_kept_down(&self, root: &Item, id: &ResourceId) -> bool {
-        self.placements(id).next().is_none() && !self.settings(root, id).is_empty()
+        !self.settings(root, id).is_empty()
     }
 
     /// The reasons in the settings of the resource, for all nodes.
@@ -41,6 +41,10 @@ impl WhyContext<'_> {
             (RestrictionOrigin::Resource(owner), Restriction::Unpromoted) => reason(&owner, Cause::NotToPromote),
             (RestrictionOrigin::Resource(owner), Restriction::Unmanaged) => reason(&owner, Cause::Unmanaged),
             (RestrictionOrigin::Resource(owner), Restriction::Maintenance) => reason(&owner, Cause::Maintenance),
+            (RestrictionOrigin::OverDefault(owner), _) => {
+                let (name, value) = meta.own.get(&owner)?.get_key_value(restriction.attribute())?;
+                reason(&owner, Cause::Override { name: name.clone(), value: value.clone() })
+            }
             (RestrictionOrigin::Defaults(root), _) => {
                 let (name, value) = meta.defaults.get_key_value(restriction.attribute())?;
                 reason(&root, Cause::Default { name: name.clone(), value: value.clone() })

@@ -79,6 +79,7 @@ impl Reason {
             Cause::Maintenance => format!("{id} is in maintenance: the cluster neither starts nor stops it"),
             Cause::MaintenanceMode => "maintenance-mode is set: the cluster starts and stops nothing".to_owned(),
             Cause::Default { name, value } => format!("{id} has {name} {value} from rsc_defaults"),
+            Cause::Override { name, value } => format!("{id} has {name} {value}"),
             Cause::Rule { condition, .. } => format!("{id} is banned there by a rule: {condition}"),
             Cause::Exclusive { .. } => format!("{id} runs only on other nodes: resource-discovery is exclusive"),
             Cause::SameAttribute { with, name, .. } => {
@@ -141,7 +142,11 @@ impl Cause {
             Self::StopAll => "stop-all-resources",
             Self::Stopped => "disabled",
             Self::Unmanaged | Self::Maintenance | Self::MaintenanceMode => "unmanaged",
-            Self::Default { .. } => "defaults",
+            Self::Default { name, value } | Self::Override { name, value } => match name.as_str() {
+                "target-role" if value.eq_ignore_ascii_case("Stopped") => "disabled",
+                "target-role" => "target-role",
+                _ => "unmanaged",
+            },
             Self::Blocked | Self::ActiveTwice(_) => "blocked",
             Self::With { .. } | Self::Apart { .. } | Self::Follower { .. } | Self::SameAttribute { .. } => "colocation",
             Self::After { .. } | Self::TooFewInstances { .. } => "order",

@@ -88,6 +88,11 @@ impl App {
         !elsewhere && !self.offers(command).is_empty()
     }
 
+    /// Whether the key for standby would only end one.
+    pub(crate) fn ends_standby(&self) -> bool {
+        matches!(self.offers(Command::Standby).as_slice(), [Offer { intent: Intent::Standby(_, Switch::Off), .. }])
+    }
+
     /// The resource to move for a subject; for DRBD the clone that manages it.
     fn root_of(&self, subject: &Subject) -> Option<&Item> {
         match subject {

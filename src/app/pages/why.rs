@@ -1,7 +1,7 @@
 //! The why page: why a resource runs where it does, and not on the other nodes.
 
 use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::action::why::{NodeAnswer, PlacementStatus, Reason, WhyAnswer};
+use crate::action::why::{Cause, NodeAnswer, PlacementStatus, Reason, WhyAnswer};
 use crate::app::clock::span;
 use crate::app::{App, labels};
 use crate::model::findings::manual_fencing_steps;
@@ -89,10 +89,10 @@ fn put_reason(reason: &Reason, place: &NodeAnswer, page: &mut PageBuilder) {
         let age = reason.age().map_or_else(String::new, |age| format!(", at least {} old", span(age)));
         page.item(4, Line::of(Tone::Dim, format!("constraint {constraint}{origin}{age}")));
     }
-    // A node that can take over needs no fix.
-    if let Some(fix) =
-        reason.fix_in_hatui(&place.node).filter(|_| !matches!(place.standing, PlacementStatus::Follows(_)))
-    {
+    // The other resource is no problem if the node can take over, or if there is an earlier reason.
+    let is_harmless = matches!(reason.cause, Cause::With { .. })
+        && (matches!(place.standing, PlacementStatus::Follows(_)) || place.reasons.first() != Some(reason));
+    if let Some(fix) = reason.fix_in_hatui(&place.node).filter(|_| !is_harmless) {
         page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
     }
 }

@@ -68,6 +68,8 @@ pub(super) struct FailoverCheck {
 struct DeniedQueries {
     lists: bool,
     simulations: bool,
+    /// The nodes that refused a simulation while another one ran them.
+    helpers: Vec<NodeName>,
 }
 
 /// What the simulations depend on.
@@ -103,6 +105,8 @@ struct CheckRound {
 struct RunningLoss {
     lost: NodeName,
     on: NodeName,
+    /// Whether it runs on another node than the best one.
+    is_on_helper: bool,
 }
 
 impl RoundBasis {
@@ -128,7 +132,7 @@ impl RoundBasis {
 }
 
 impl CheckRound {
-    fn start_queries(&mut self, context: &mut AppContext) {
+    fn start_queries(&mut self, denied: &DeniedQueries, context: &mut AppContext) {
         for pair in core::mem::take(&mut self.waiting_lists) {
             if self.running_lists.values().any(|running| running.user == pair.user) {
                 self.waiting_lists.push(pair);
@@ -139,22 +143,27 @@ impl CheckRound {
                 context.cluster.readiness_mut().listed.remove(&pair);
             }
         }
-        while let Some((key, on)) = self.free_node(context)
+        while let Some((key, on)) = self.free_node(denied, context)
             && let Some(lost) = self.waiting_losses.pop()
         {
             let arguments = self.basis.losses.get(&lost).cloned().unwrap_or_default();
-            self.running_losses.insert(context.run_preview(key, arguments), RunningLoss { lost, on });
+            let is_on_helper = whatif::command_node(context.situation()).is_some_and(|(best, _)| best != key);
+            self.running_losses.insert(context.run_preview(key, arguments), RunningLoss { lost, on, is_on_helper });
         }
     }
 
     /// A node that runs no simulation. Beside the best one, only those count whose CIB is known to be the same.
-    fn free_node(&self, context: &AppContext) -> Option<(NodeKey, NodeName)> {
+    fn free_node(&self, denied: &DeniedQueries, context: &AppContext) -> Option<(NodeKey, NodeName)> {
         let busy: Vec<&NodeName> = self.running_losses.values().map(|running| &running.on).collect();
         let has_same_cib = |key: &NodeKey| {
             let header = context.cluster.views().get(key).and_then(|view| view.cib.as_ref());
             header.map(|header| header.value.version) == context.cib()
         };
-        context.situation().command_node(&busy).filter(|(key, _)| busy.is_empty() || has_same_cib(key))
+        if busy.is_empty() {
+            return whatif::command_node(context.situation());
+        }
+        let excluded: Vec<&NodeName> = busy.into_iter().chain(&denied.helpers).collect();
+        context.situation().command_node(&excluded).filter(|(key, _)| has_same_cib(key))
     }
 
     fn is_complete(&self) -> bool {
@@ -195,7 +204,7 @@ impl FailoverCheck {
             self.running = self.new_round(context);
         }
         if let Some(round) = &mut self.running {
-            round.start_queries(context);
+            round.start_queries(&self.denied, context);
         }
         if let Some(round) = self.running.take_if(|round| round.is_complete()) {
             (self.last, self.derived_from) = (Some((round, context.now)), None);
@@ -289,9 +298,17 @@ impl FailoverCheck {
             round.waiting_lists.retain(|_| !self.denied.lists);
             return true;
         }
-        let Some(RunningLoss { lost: node, .. }) = round.running_losses.remove(&run) else { return false };
+        let Some(RunningLoss { lost: node, on, is_on_helper }) = round.running_losses.remove(&run) else {
+            return false;
+        };
         let output = ended.preview_output();
-        self.denied.simulations |= output.failed.as_ref().is_some_and(|why| is_denied(why.as_bytes()));
+        let is_refused = output.failed.as_ref().is_some_and(|why| is_denied(why.as_bytes()));
+        if is_refused && is_on_helper {
+            self.denied.helpers.push(on);
+            round.waiting_losses.extend((!self.denied.simulations).then_some(node));
+            return true;
+        }
+        self.denied.simulations |= is_refused;
         round.waiting_losses.retain(|_| !self.denied.simulations);
         round.simulations.insert(node, output);
         true

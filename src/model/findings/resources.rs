@@ -275,9 +275,17 @@ pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleResult> {
     });
     let results = disabled_items.map(|item| {
         let id = item.id();
-        let title = format!("{id} disabled (target-role=Stopped)");
-        let finding = info("resource-disabled", id, title).steps(context.cluster.lifting(item, Restriction::Stopped));
-        raise(context.with_status_evidence(finding, "target-role Stopped"))
+        // The status also shows a clone as disabled if only its promotion is.
+        let (restriction, state, role) = if matches!(item, Item::Clone(set) if set.target == Some(Role::Unpromoted)) {
+            (Restriction::Unpromoted, "not promoted", Role::Unpromoted)
+        } else {
+            (Restriction::Stopped, "disabled", Role::Stopped)
+        };
+        let finding = info("resource-disabled", id, format!("{id} {state} (target-role={role})"));
+        raise(context.with_status_evidence(
+            finding.steps(context.cluster.lifting(item, restriction)),
+            format!("target-role {role}"),
+        ))
     });
     results.collect()
 }
@@ -325,7 +333,9 @@ fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&P
         let owner = RestrictionOrigin::Resource(unmanaged_group(context, id).unwrap_or(id).clone());
         (if in_maintenance { Restriction::Maintenance } else { Restriction::Unmanaged }, owner)
     });
-    let (RestrictionOrigin::Resource(owner) | RestrictionOrigin::Defaults(owner)) = &origin;
+    let (RestrictionOrigin::Resource(owner)
+    | RestrictionOrigin::Defaults(owner)
+    | RestrictionOrigin::OverDefault(owner)) = &origin;
     let state = if restriction == Restriction::Maintenance { "in maintenance" } else { "unmanaged" };
     let title = format!("{owner} {state}: the cluster does not start, stop or recover it");
     let other = (!is_certain).then(|| format!("if it stays unmanaged: {}", Restriction::Maintenance.fix(&origin)));

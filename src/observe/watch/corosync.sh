@@ -120,7 +120,7 @@ policies() {
 snapshots() {
   text=
   set +f
-  for device in /dev/*/*-before-[0-9]*; do
+  for device in /dev/*/*-before-[12][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]; do
     [ ! -b "$device" ] || text+=${device#/dev/}$nl
   done
   set -f

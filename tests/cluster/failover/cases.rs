@@ -95,6 +95,15 @@ fn with_database(case: Case, provider: &str, agent: &str) -> Case {
     Case { resources, constraints: constraints.to_owned(), ..case }
 }
 
+/// `app` in the group `web`, after `base`.
+fn in_group(case: Case) -> Case {
+    Case {
+        service: "web",
+        resources: format!("<group id='web'>{}{}</group>", dummy("base", ""), case.resources),
+        ..case
+    }
+}
+
 /// `app` and `base` in one resource set.
 fn with_set(case: Case) -> Case {
     let members = "<resource_set id='both'><resource_ref id='base'/><resource_ref id='app'/></resource_set>";
@@ -148,11 +157,7 @@ fn sound() -> Vec<Case> {
     let ignores_quorum = Case { options: &[("no-quorum-policy", "ignore")], ..case("quorum is ignored") };
     vec![
         case("one resource"),
-        Case {
-            service: "web",
-            resources: format!("<group id='web'>{}{}</group>", dummy("base", ""), dummy("app", "")),
-            ..case("a group")
-        },
+        in_group(case("a group")),
         Case { is_quick: true, ..with_database(case("a promotable clone"), "pacemaker", "Stateful") },
         with_set(case("a resource set")),
         with_capacity(case("enough capacity"), "4"),
@@ -249,6 +254,10 @@ fn without_a_node() -> Vec<Case> {
             after: "crm_resource -r app --meta -p is-managed -v false",
             ..case("an unmanaged resource", "app is unmanaged")
         },
+        in_group(Case {
+            after: "crm_resource -r app --meta -p is-managed -v false",
+            ..case("an unmanaged member", "app is unmanaged")
+        }),
         Case { options: &[("node-health-strategy", "migrate-on-red")], ..unhealthy },
         Case { after: "crm_standby -N ha-node-2 -v on", ..case("the other node in standby", "node standby") },
         Case { nodes: Nodes::Three, stops_third_node: true, ..case("two of three nodes", "quorum lost") },
