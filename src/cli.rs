@@ -204,6 +204,17 @@ pub struct ConfirmArgs {
     pub i_know_what_this_does: bool,
 }
 
+/// A sudo, by the rules that it accepts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum SudoDialect {
+    /// sudo 1.9.10 or later.
+    Sudo,
+    /// An earlier sudo: Ubuntu 22.04, EL 8, early EL 9.
+    OldSudo,
+    /// sudo-rs: Ubuntu 25.10 and later.
+    SudoRs,
+}
+
 /// A question of `hatui what-if`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum WhatIf {
@@ -456,6 +467,10 @@ pub enum CliCommand {
         /// Include the rules for actions and their previews. They give full control of the cluster.
         #[arg(long)]
         act: bool,
+        /// The sudo of the nodes; `sudo -V` names it. The two others have no regular expressions: their rules leave out the
+        /// commands with a name in them, and say what does not work then.
+        #[arg(long = "for", value_name = "SUDO", default_value = "sudo")]
+        dialect: SudoDialect,
     },
     /// Print a shell completion script.
     Completions {

@@ -9,7 +9,7 @@ use color_eyre::eyre::{Result, WrapErr as _};
 use super::context::is_stderr_coloured;
 use super::demo::run_demo;
 use super::provision::run_provision;
-use super::sudoers::{Allow, sudoers};
+use super::sudoers::{Allow, print_rules};
 use super::watch::run_monitor;
 use super::{Context, connect, events, logs, plan, print, run, scenarios, status, test_panic, what_if, why};
 use crate::cli::{Cli, CliCommand, Extras};
@@ -53,9 +53,9 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Logs { name, how: args }) => logs(context, &name, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
         Some(CliCommand::Connect { nodes }) => connect(context, &nodes).await?,
-        Some(CliCommand::Sudoers { user, act: true, .. }) => sudoers(&user, Allow::Act)?,
-        Some(CliCommand::Sudoers { user, preview: true, .. }) => sudoers(&user, Allow::Preview)?,
-        Some(CliCommand::Sudoers { user, .. }) => sudoers(&user, Allow::Watch)?,
+        Some(CliCommand::Sudoers { user, act: true, dialect, .. }) => print_rules(&user, Allow::Act, dialect)?,
+        Some(CliCommand::Sudoers { user, preview: true, dialect, .. }) => print_rules(&user, Allow::Preview, dialect)?,
+        Some(CliCommand::Sudoers { user, dialect, .. }) => print_rules(&user, Allow::Watch, dialect)?,
         Some(CliCommand::Completions { shell }) => {
             let mut text = Vec::new();
             clap_complete::generate(shell, &mut Cli::command(), "hatui", &mut text);

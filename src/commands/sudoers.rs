@@ -4,6 +4,7 @@ use core::fmt::Write as _;
 use std::process::ExitCode;
 
 use super::print;
+use crate::cli::SudoDialect;
 use crate::error::UserError;
 
 /// What the rules allow. Each level includes those before it.
@@ -19,39 +20,95 @@ pub enum Allow {
 
 /// Prints the rules.
 pub fn sudoers(user: &str, allow: Allow) -> Result<ExitCode, UserError> {
+    print_rules(user, allow, SudoDialect::Sudo)
+}
+
+pub(super) fn print_rules(user: &str, allow: Allow, dialect: SudoDialect) -> Result<ExitCode, UserError> {
     if !is_plain_user(user) {
         return Err(UserError::usage(format!("invalid user name `{user}`"), "use letters, digits and - _ . only"));
     }
-    print(&text(user, allow))?;
+    print(&text_for(user, allow, dialect))?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// The text of a sudoers file for `user`: commands in which only names are variable, and no shell.
 pub fn text(user: &str, allow: Allow) -> String {
+    text_for(user, allow, SudoDialect::Sudo)
+}
+
+fn text_for(user: &str, allow: Allow, dialect: SudoDialect) -> String {
     let mut text = format!(
         "# sudo rules for hatui with `sudo = true`, user {user}.\n\
          # Check this file with `visudo -cf FILE`, then install it as /etc/sudoers.d/hatui on every node.\n\
          # Members of the group haclient need only the rules for Corosync and DRBD.\n"
     );
-    text.push_str(if allow == Allow::Act { ACTION_WARNING } else { "" });
+    text.push_str(match (dialect, allow) {
+        (SudoDialect::Sudo, Allow::Act) => ACTION_WARNING,
+        (SudoDialect::Sudo, _) => "",
+        (SudoDialect::OldSudo | SudoDialect::SudoRs, _) => WITHOUT_PATTERNS,
+    });
+    if dialect == SudoDialect::Sudo {
+        text.push_str(
+            "# For sudo-rs, or a sudo before 1.9.10, print the rules with `--for sudo-rs` or `--for old-sudo`.\n",
+        );
+    }
     text.push('\n');
     let levels = [(Allow::Watch, WATCHING), (Allow::Preview, PREVIEWING), (Allow::Act, ACTING)];
-    for (title, rules) in levels.iter().filter(|(level, _)| *level <= allow).flat_map(|(_, rules)| *rules) {
-        let _ = writeln!(text, "# {title}");
-        for rule in *rules {
-            let _ = writeln!(text, "{user} ALL=(root) NOPASSWD: {}", rule.replace("NAME", NAME));
+    for group in levels.iter().filter(|(level, _)| *level <= allow).flat_map(|(_, groups)| *groups) {
+        let _ = writeln!(text, "# {}", group.title);
+        for rule in group.rules_for(dialect) {
+            let _ = writeln!(text, "{user} ALL=(root) NOPASSWD: {rule}");
+        }
+        if dialect != SudoDialect::Sudo && !group.left_out.is_empty() {
+            let _ = writeln!(text, "# Left out: {}.", group.left_out);
         }
         text.push('\n');
     }
     text
 }
 
-/// Titles with their rules.
-type Rules = &'static [(&'static str, &'static [&'static str])];
+/// The rules for one purpose.
+struct RuleGroup {
+    title: &'static str,
+    /// Fixed commands, and regular expressions, whose arguments begin with `^`.
+    rules: &'static [&'static str],
+    /// The fixed commands that the regular expressions include.
+    instead: &'static [&'static str],
+    /// What does not work without the regular expressions.
+    left_out: &'static str,
+}
+
+type Rules = &'static [RuleGroup];
+
+impl RuleGroup {
+    const fn fixed(title: &'static str, rules: &'static [&'static str]) -> Self {
+        Self { title, rules, instead: &[], left_out: "" }
+    }
+
+    const fn with_names(title: &'static str, rules: &'static [&'static str], left_out: &'static str) -> Self {
+        Self { title, rules, instead: &[], left_out }
+    }
+
+    fn rules_for(&self, dialect: SudoDialect) -> Vec<String> {
+        let fixed = self.rules.iter().filter(|rule| !rule.contains(" ^")).chain(self.instead);
+        match dialect {
+            SudoDialect::Sudo => self.rules.iter().map(|rule| rule.replace("NAME", NAME)).collect(),
+            SudoDialect::OldSudo => fixed.map(|rule| (*rule).to_owned()).collect(),
+            // Brackets are plain text there, and a backslash before one is an error.
+            SudoDialect::SudoRs => fixed.map(|rule| rule.replace("\\[", "[").replace("\\]", "]")).collect(),
+        }
+    }
+}
+
+/// The note above the rules for a sudo without regular expressions.
+const WITHOUT_PATTERNS: &str = "\
+# This sudo has no regular expressions. A wildcard for a name would also allow any option, and with that any program as
+# root. So commands with a name in them are left out. For these, use root; for those of Pacemaker, also the group haclient.
+";
 
 /// The rules for watching. sudoers requires a backslash before `*`, `[`, `]`, `:`, `,`, `=` and `\` in arguments.
 const WATCHING: Rules = &[
-    (
+    RuleGroup::fixed(
         "Corosync: quorum, links, latency",
         &[
             "/usr/sbin/corosync-quorumtool -s",
@@ -60,7 +117,7 @@ const WATCHING: Rules = &[
             "/usr/sbin/corosync-cmapctl -m stats stats.knet.",
         ],
     ),
-    (
+    RuleGroup::fixed(
         "DRBD: replication",
         &[
             "/usr/sbin/drbdsetup events2 --full --poll",
@@ -68,7 +125,7 @@ const WATCHING: Rules = &[
             "/usr/sbin/drbdsetup status --json",
         ],
     ),
-    (
+    RuleGroup::fixed(
         "Pacemaker: status and configuration (not needed in the group haclient)",
         &[
             "/usr/sbin/crm_mon -1 --output-as\\=xml -r -R --fence-history\\=3",
@@ -81,12 +138,16 @@ const WATCHING: Rules = &[
             "/usr/sbin/cibadmin -Q --xpath //primitive\\[@type\\='IPaddr2'\\]",
         ],
     ),
-    ("Pacemaker: the devices that can fence a node (sudo 1.9.10 or later)", &["/usr/sbin/stonith_admin ^--list NAME$"]),
+    RuleGroup::with_names(
+        "Pacemaker: the devices that can fence a node",
+        &["/usr/sbin/stonith_admin ^--list NAME$"],
+        "the fencer's own list. hatui then judges by the configuration, if it may read that",
+    ),
 ];
 
 /// The rules for reading the whole configuration: the scheduler needs all of it, and the tools cannot leave out secrets.
 const PREVIEWING: Rules = &[
-    (
+    RuleGroup::with_names(
         "Pacemaker: the next failover, previews, what-if, why, parameters, fencing board. With these rules the user can read the passwords of fence devices",
         &[
             "/usr/sbin/cibadmin -Q",
@@ -94,8 +155,9 @@ const PREVIEWING: Rules = &[
             "/usr/sbin/stonith_admin ^--query NAME$",
             "/usr/sbin/crm_resource ^--why -r NAME( -N NAME)? --output-as=xml$",
         ],
+        "the check of a fence device, and the words of crm_resource --why",
     ),
-    (
+    RuleGroup::fixed(
         "DRBD: configuration. With these rules the user can read its shared secrets",
         &["/usr/sbin/drbdadm dump", "/usr/sbin/drbdsetup show", "/usr/sbin/drbdsetup show --show-defaults"],
     ),
@@ -105,9 +167,7 @@ const PREVIEWING: Rules = &[
 const ACTION_WARNING: &str = "\
 # WARNING: with the rules for actions this user can stop and move every resource, fence every node, and discard the data
 # of a DRBD copy. No other command or option is allowed.
-# The rules for actions require sudo 1.9.10 or later (`sudo -V`); an older sudo refuses these commands. There, run
-# actions as root, or without sudo as a member of the group haclient. Members of haclient have more rights: they can run
-# any program as root on every node.
+# Members of the group haclient have more rights: they can run any program as root on every node.
 ";
 
 /// The pattern for NAME in a rule: a node, resource, constraint or value. It has no space and no leading dash, so that it
@@ -120,27 +180,36 @@ const NAME: &str = "[A-Za-z0-9_]([A-Za-z0-9_.-]+)?";
 /// An older sudo reads them as shell patterns that start with `^`. Without `*` they match nothing there. A comma, a colon
 /// or an unescaped `#` would be a syntax error, and that sudo would refuse every command of every user.
 const ACTING: Rules = &[
-    (
-        "Actions: Pacemaker",
-        &[
-            concat!(
-                "/usr/sbin/cibadmin ^--create --scope constraints --xml-text <rsc_location id=\"NAME\" rsc=\"NAME\">",
-                "<rule id=\"NAME\" score=\"INFINITY\" boolean-op=\"and\"( role=\"NAME\")?>",
-                "<expression id=\"NAME\" attribute=\"\\#uname\" operation=\"eq\" value=\"NAME\"/>",
-                "(<date_expression id=\"NAME\" operation=\"lt\" end=\"[0-9-]+ [0-9]+.[0-9]+.[0-9]+Z\"/>)?",
-                "</rule></rsc_location>$"
-            ),
-            "/usr/sbin/cibadmin ^--delete --scope constraints --xml-text <rsc_location id=\"NAME\"/>$",
-            "/usr/sbin/crm_standby ^-N NAME (-v on|-D)$",
-            "/usr/sbin/crm_attribute ^(-N NAME -n maintenance|-t crm_config -n maintenance-mode) (-v true|-D)$",
-            "/usr/sbin/crm_resource ^-r NAME --meta (-p|-d) (target-role|is-managed|maintenance)( -v NAME)?$",
-            "/usr/sbin/crm_resource ^--ban -r NAME -N NAME( --master| --promoted)?$",
-            "/usr/sbin/crm_resource ^--(cleanup|refresh)( -r NAME)?( -N NAME)?$",
-            "/usr/sbin/stonith_admin ^--(reboot|fence|unfence) NAME --timeout [0-9]+$",
-            "/usr/sbin/stonith_admin ^--confirm NAME$",
+    RuleGroup {
+        instead: &[
+            "/usr/sbin/crm_attribute -t crm_config -n maintenance-mode -v true",
+            "/usr/sbin/crm_attribute -t crm_config -n maintenance-mode -D",
+            "/usr/sbin/crm_resource --cleanup",
+            "/usr/sbin/crm_resource --refresh",
         ],
-    ),
-    (
+        ..RuleGroup::with_names(
+            "Actions: Pacemaker",
+            &[
+                concat!(
+                    "/usr/sbin/cibadmin ^--create --scope constraints --xml-text <rsc_location id=\"NAME\" rsc=\"NAME\">",
+                    "<rule id=\"NAME\" score=\"INFINITY\" boolean-op=\"and\"( role=\"NAME\")?>",
+                    "<expression id=\"NAME\" attribute=\"\\#uname\" operation=\"eq\" value=\"NAME\"/>",
+                    "(<date_expression id=\"NAME\" operation=\"lt\" end=\"[0-9-]+ [0-9]+.[0-9]+.[0-9]+Z\"/>)?",
+                    "</rule></rsc_location>$"
+                ),
+                "/usr/sbin/cibadmin ^--delete --scope constraints --xml-text <rsc_location id=\"NAME\"/>$",
+                "/usr/sbin/crm_standby ^-N NAME (-v on|-D)$",
+                "/usr/sbin/crm_attribute ^(-N NAME -n maintenance|-t crm_config -n maintenance-mode) (-v true|-D)$",
+                "/usr/sbin/crm_resource ^-r NAME --meta (-p|-d) (target-role|is-managed|maintenance)( -v NAME)?$",
+                "/usr/sbin/crm_resource ^--ban -r NAME -N NAME( --master| --promoted)?$",
+                "/usr/sbin/crm_resource ^--(cleanup|refresh)( -r NAME)?( -N NAME)?$",
+                "/usr/sbin/stonith_admin ^--(reboot|fence|unfence) NAME --timeout [0-9]+$",
+                "/usr/sbin/stonith_admin ^--confirm NAME$",
+            ],
+            "all actions but maintenance, cleanup and refresh of the whole cluster",
+        )
+    },
+    RuleGroup::with_names(
         "Actions: DRBD",
         &[
             concat!(
@@ -154,14 +223,16 @@ const ACTING: Rules = &[
                 "value=\"NAME\" id=\"NAME\"/></rule></rsc_location>$"
             ),
         ],
+        "all actions of DRBD, and the end of a split brain",
     ),
-    (
+    RuleGroup::with_names(
         "DRBD: copies after a split brain. `drbdsetup show` prints the secrets of DRBD",
         &[
             "/usr/sbin/drbdsetup ^get-gi NAME( [0-9]+ [0-9]+)?$",
             "/usr/sbin/drbdsetup ^show NAME$",
             "/usr/sbin/lvs ^--noheadings --nosuffix --units k --separator / -o vg_name.lv_name.lv_size.vg_free.pool_lv /dev/[A-Za-z0-9_/.-]+$",
         ],
+        "the generations of the copies, and their logical volumes",
     ),
 ];
 

@@ -50,6 +50,10 @@ pub fn sudo_refused(stderr: &[u8]) -> bool {
         "not allowed to sudo",
         "account validation failure",
         "prevents sudo from running",
+        // Those of sudo-rs.
+        "interactive authentication is required",
+        "i'm afraid i can't do that",
+        "may not run",
     ];
     refusals.iter().any(|part| lowercase.contains(part))
 }

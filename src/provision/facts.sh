@@ -272,6 +272,8 @@ units() {
         case $file,$wanted in enabled*|generated,?*) enabled=yes ;; esac
         # SBD delays its own start.
         case $state,$found in active,*|reloading,*|activating,sbd.service) active=yes ;; esac
+        # The unit of ufw is active also while the firewall is off.
+        [ "$found" != ufw.service ] || ! grep -qsix 'ENABLED=no' /etc/ufw/ufw.conf || active=no
         [ "$file" = none ] || for name in $found; do
           [[ "$asked " != *" $name "* ]] || say unit name="$name" enabled=$enabled active=$active
         done

@@ -43,11 +43,12 @@ pub(super) struct Image {
     pub(super) folder: &'static str,
 }
 
-static IMAGES: [Image; 4] = [
+static IMAGES: [Image; 5] = [
     Image { marker: "debian-12", os: Os::Debian(12), folder: "https://cloud.debian.org/images/cloud/bookworm/latest/" },
     Image { marker: "debian-13", os: Os::Debian(13), folder: "https://cloud.debian.org/images/cloud/trixie/latest/" },
     Image { marker: "jammy", os: Os::Ubuntu(22, 4), folder: "https://cloud-images.ubuntu.com/jammy/current/" },
     Image { marker: "noble", os: Os::Ubuntu(24, 4), folder: "https://cloud-images.ubuntu.com/noble/current/" },
+    Image { marker: "resolute", os: Os::Ubuntu(26, 4), folder: "https://cloud-images.ubuntu.com/resolute/current/" },
 ];
 
 /// The packages that a libvirt host needs for an installer.
@@ -137,7 +138,7 @@ impl Os {
     /// The version of the DRBD module in its cloud image; empty: none.
     pub(super) fn module_of_image(self) -> &'static str {
         match self {
-            Self::Debian(_) => "8.4.11",
+            Self::Debian(_) | Self::Ubuntu(26.., _) => "8.4.11",
             Self::Ubuntu(..) => "",
         }
     }
@@ -165,7 +166,7 @@ impl Os {
             (Need::FenceAgent(_), Self::Ubuntu(24, 4)) => vec!["fence-agents-base", "fence-agents-extra"],
             // All agents together need 1.5 GB there.
             (Need::FenceAgent(name), Self::Ubuntu(24.., _) | Self::Debian(13..)) => {
-                return vec![format!("fence-agents-{}", name.trim_start_matches("fence_").replace('_', "-"))];
+                return vec![own_package(name)];
             }
             (Need::FenceAgent(_), _) => vec!["fence-agents"],
             (Need::ToolOf(agent), _) if agent.is_ipmi() => vec!["ipmitool"],
@@ -183,6 +184,21 @@ impl fmt::Display for Os {
         let name = if let Self::Debian(_) = self { "Debian" } else { "Ubuntu" };
         write!(f, "{name} {}", self.version())
     }
+}
+
+/// The package of a fence agent, where each has its own. An agent that is another name of one is in the package of that one.
+fn own_package(agent: &str) -> String {
+    let name = match agent.trim_start_matches("fence_") {
+        "ilo" => "ilo2",
+        "ilo3_ssh" | "ilo4_ssh" | "ilo5_ssh" => "ilo_ssh",
+        "tripplite_snmp" => "apc_snmp",
+        "lindypdu" => "lindy_pdu",
+        "zvmip" => "zvm",
+        "epsr2" => "eps",
+        "evacuate" => "compute",
+        name => name,
+    };
+    format!("fence-agents-{}", name.replace('_', "-"))
 }
 
 fn module_packages(module: &Module) -> Vec<&str> {
@@ -207,14 +223,22 @@ pub(super) fn is_built(module: &Module) -> bool {
 
 /// The packages with the headers of these kernels, and of all later ones of the flavour of `running`: `linux-headers-cloud-amd64`.
 pub(super) fn kernel_headers<'k>(kernels: impl Iterator<Item = &'k str>, running: &str) -> Vec<String> {
-    let flavour = running.split('-').skip_while(|part| part.starts_with(|c: char| c.is_ascii_digit()));
-    let names = kernels.map(str::to_owned).chain([flavour.collect::<Vec<_>>().join("-")]);
+    let names = kernels.map(str::to_owned).chain([flavour(running)]);
     names.filter(|name| !name.is_empty()).map(|name| format!("linux-headers-{name}")).collect()
 }
 
-/// The fix for a kernel without the DRBD module.
+/// The fix for a kernel without the DRBD module. The second package brings the module of each later kernel.
 pub(super) fn module_hint(kernel: &str) -> String {
-    format!("on Ubuntu: {}", install_hint(&[format!("linux-modules-extra-{kernel}")]))
+    let later = match flavour(kernel).as_str() {
+        "generic" => "linux-image-extra-virtual".to_owned(),
+        other => format!("linux-modules-extra-{other}"),
+    };
+    format!("on Ubuntu: {}", install_hint(&[format!("linux-modules-extra-{kernel}"), later]))
+}
+
+/// `cloud-amd64` for `6.1.0-18-cloud-amd64`.
+fn flavour(kernel: &str) -> String {
+    kernel.split('-').skip_while(|part| part.starts_with(|c: char| c.is_ascii_digit())).collect::<Vec<_>>().join("-")
 }
 
 /// Whether this is the name of the cluster that the package of Corosync starts.
@@ -251,4 +275,25 @@ pub(super) fn upgrade_hint(package: &str) -> String {
 /// How a user removes packages.
 pub(super) fn purge_hint(packages: &[&str]) -> String {
     format!("apt-get purge {}", packages.join(" "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn other_names_of_an_agent_are_in_its_package() {
+        let packages = |agent| Os::Debian(13).packages(Need::FenceAgent(agent)).concat();
+        let agents = ["fence_ilo", "fence_ilo4_ssh", "fence_tripplite_snmp", "fence_vmware_rest"];
+        assert_eq!(
+            agents.map(packages),
+            ["ilo2", "ilo-ssh", "apc-snmp", "vmware-rest"].map(|name| format!("fence-agents-{name}"))
+        );
+    }
+
+    #[test]
+    fn fix_for_a_missing_module_serves_later_kernels_too() {
+        assert!(module_hint("6.8.0-51-generic").ends_with("extra-6.8.0-51-generic linux-image-extra-virtual"));
+        assert!(module_hint("6.8.0-1017-azure").ends_with("extra-6.8.0-1017-azure linux-modules-extra-azure"));
+    }
 }

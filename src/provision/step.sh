@@ -38,8 +38,8 @@ erase() { # PATH SIZE SERIAL SIGNATURES COMMAND...; size 0: any. SIGNATURES: all
   local disk=$1 size serial signatures users content
   read -r _ _ _ size serial signatures users content < <(disks "$disk")
   [[ $4 != *=* ]] || signatures=$content
-  # Others can use it unseen, from a container for example: then it cannot be opened exclusively.
-  [ "$users" != - ] || perl -MFcntl -e 'sysopen(my $disk, $ARGV[0], O_RDONLY | O_EXCL) or exit 1' "$disk" || users=unknown
+  # Others can use it unseen, from a container for example: then it cannot be opened exclusively, as wipefs does.
+  [ "$users" != - ] || wipefs --no-act --all --types none "$disk" >/dev/null 2>&1 || users=unknown
   [ "$2" = 0 ] || [ "$size" = "$2" ] && [ "$serial $signatures $users" = "${3:--} ${4:--} -" ] || {
     echo "$disk is not as it was planned: size ${size:-unknown}, serial ${serial:-unknown}," \
       "signatures ${signatures:-unknown}, used by ${users:-unknown}"

@@ -119,30 +119,60 @@ fn action_rules_and_commands_cover_each_other() {
     }
 }
 
+/// The programs of a sudo, and the value of `--for` to try on them.
+struct Sudo {
+    dialect: &'static str,
+    sudo: String,
+    visudo: String,
+}
+
+impl Sudo {
+    fn classic(dialect: &'static str) -> Self {
+        Self { dialect, sudo: "sudo".to_owned(), visudo: "/usr/sbin/visudo".to_owned() }
+    }
+
+    /// The sudo-rs of Debian 13.
+    fn in_rust() -> Option<Self> {
+        let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lab/rust-tools");
+        let is_root = rustix::process::geteuid().is_root();
+        let made =
+            is_root.then(|| Command::new(script).output().ok()).flatten().filter(|output| output.status.success());
+        hatui_test_harness::require(made.is_some(), "root, and tests/lab/rust-tools to succeed");
+        let folder = String::from_utf8(made?.stdout).unwrap().trim().to_owned();
+        Some(Self { dialect: "sudo-rs", sudo: format!("{folder}/sudo"), visudo: format!("{folder}/visudo") })
+    }
+
+    fn rules(&self) -> String {
+        let arguments = ["sudoers", "--user", "nobody", "--act", "--for", self.dialect];
+        String::from_utf8(Command::new(env!("CARGO_BIN_EXE_hatui")).args(arguments).output().unwrap().stdout).unwrap()
+    }
+}
+
 /// The command lines that sudo allows to a user with only these rules. A mount namespace has them for
 /// `/etc/sudoers`, and stand-ins for the tools: this host stays as it is.
-fn allowed(text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> {
-    let folder = std::env::temp_dir().join(format!("hatui-sudoers-{}", std::process::id()));
+fn allowed(sudo: &Sudo, text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> {
+    let folder = std::env::temp_dir().join(format!("hatui-sudoers-{}-{}", std::process::id(), sudo.dialect));
     let at = |name: &str| folder.join(name).display().to_string();
     let put = |name: &str, text: &str, mode: u32| {
         std::fs::write(folder.join(name), text).unwrap();
         std::fs::set_permissions(folder.join(name), std::fs::Permissions::from_mode(mode)).unwrap();
     };
     std::fs::create_dir_all(folder.join("sbin")).unwrap();
-    for (tool, _) in rules(text) {
-        put(&tool.replace("/usr/", ""), "#!/bin/sh\n", 0o755);
+    for line in lines {
+        put(&line[0].replace("/usr/", ""), "#!/bin/sh\n", 0o755);
     }
-    put("rules", text, 0o440);
+    put("rules", &format!("root ALL=(ALL) ALL\n{text}"), 0o440);
+    let Sudo { sudo, visudo, .. } = sudo;
     let (rules, tools) = (at("rules"), at("sbin"));
     let mut script = format!(
         "mount --bind {rules} /etc/sudoers || exit 9\n\
-         [ -x /usr/sbin/visudo ] || exit 9\n\
-         /usr/sbin/visudo -c >&2 || exit 8\n\
+         [ -x {visudo} ] || exit 9\n\
+         {visudo} -c >&2 || exit 8\n\
          mount --bind {tools} /usr/sbin || exit 9\n"
     );
     script.extend(lines.iter().map(|line| {
         let quoted: Vec<String> = line.iter().map(|word| format!("'{}'", word.replace('\'', "'\\''"))).collect();
-        format!("sudo -l -U nobody -- {} >/dev/null 2>&1; echo $?\n", quoted.join(" "))
+        format!("{sudo} -l -U nobody -- {} >/dev/null 2>&1; echo $?\n", quoted.join(" "))
     }));
     put("script", &script, 0o600);
     let output = Command::new("unshare").args(["--mount", "sh", &at("script")]).output();
@@ -156,10 +186,32 @@ fn allowed(text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> {
 
 #[test]
 fn sudo_allows_hatui_commands_and_refuses_extra_options() {
-    let text = sudoers("nobody", Allow::Act);
+    assert_exact(&Sudo::classic("sudo"), &all_commands());
+}
+
+/// No sudo before 1.9.10 is at hand. These rules use only what the manual of 1.9.5 has: fixed commands.
+#[test]
+fn rules_without_regular_expressions_are_accepted_and_no_wider() {
+    let newest = rules(&sudoers("nobody", Allow::Act));
+    for sudo in [Some(Sudo::classic("old-sudo")), Sudo::in_rust()].into_iter().flatten() {
+        let text = sudo.rules();
+        for (tool, arguments) in rules(&text) {
+            assert!(!arguments.contains(['^', '*', '?']), "{arguments}");
+            let argv = Argv::new(tool.trim_start_matches("/usr/sbin/")).args(arguments.replace('\\', "").split(' '));
+            assert!(newest.iter().any(|rule| rule_matches(rule, &argv)), "wider than for the newest sudo: {argv}");
+        }
+        assert!(text.contains("# Left out: all actions of DRBD"), "{text}");
+        let without_names = [native::whole_cib(), native::addresses(), native::cluster_maintenance(true)];
+        assert_exact(&sudo, &without_names);
+    }
+}
+
+/// Checks that a sudo allows these commands and all fixed rules, and none of them with another option.
+fn assert_exact(sudo: &Sudo, commands: &[Argv]) {
+    let text = sudo.rules();
     let line = |tool: &str, arguments: &[String]| [&[tool.to_owned()][..], arguments].concat();
     let mut wanted: Vec<Vec<String>> =
-        all_commands().iter().map(|argv| line(&format!("/usr/sbin/{}", argv.program()), argv.arguments())).collect();
+        commands.iter().map(|argv| line(&format!("/usr/sbin/{}", argv.program()), argv.arguments())).collect();
     for (tool, arguments) in rules(&text).into_iter().filter(|(_, arguments)| !arguments.starts_with('^')) {
         let arguments: Vec<String> = arguments.replace('\\', "").split(' ').map(str::to_owned).collect();
         wanted.push(line(&tool, &arguments));
@@ -180,11 +232,11 @@ fn sudo_allows_hatui_commands_and_refuses_extra_options() {
             }
         }
     }
-    let Some(results) = allowed(&text, &[&wanted[..], &attacks[..]].concat()) else { return };
+    let Some(results) = allowed(sudo, &text, &[&wanted[..], &attacks[..]].concat()) else { return };
     assert_eq!(results.len(), wanted.len() + attacks.len());
     let (wanted_results, attack_results) = results.split_at(wanted.len());
     let refused: Vec<_> = wanted.iter().zip(wanted_results).filter(|(_, allowed)| !**allowed).collect();
-    assert!(refused.is_empty(), "refused (sudo 1.9.10 or later is needed): {refused:#?}");
+    assert!(refused.is_empty(), "refused by {}: {refused:#?}", sudo.dialect);
     let open: Vec<_> = attacks.iter().zip(attack_results).filter(|(_, allowed)| **allowed).collect();
     assert!(open.is_empty(), "allowed: {open:#?}");
 }

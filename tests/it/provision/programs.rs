@@ -1,6 +1,8 @@
 //! The programs that read facts and do steps, run for real.
 
+use std::io::Read as _;
 use std::net::IpAddr;
+use std::process::{Command, Stdio};
 use std::thread::sleep;
 use std::time::Duration;
 
@@ -113,6 +115,14 @@ fn only_the_planned_disk_is_written() {
     let content = format!("ext4={}", sandbox.shell(&format!("blkid -p -o value -s UUID {path}")).trim());
     assert_eq!(erase(size, "", &[&content], &["mkfs.ext4", "-q", "-F", &path]), DONE);
     refused(erase(size, "", &[&content], &["echo", "written"]), "signatures ext4=");
+    // A mount in another namespace is in no list here.
+    let in_container = format!("mount {path} /mnt && echo mounted && exec cat");
+    let mut container = Command::new("unshare");
+    container.args(["--mount", "sh", "-c", &in_container]).stdin(Stdio::piped()).stdout(Stdio::piped());
+    let mut container = container.spawn().unwrap();
+    container.stdout.take().unwrap().read_exact(&mut [0; 8]).unwrap();
+    refused(erase(size, "", &["ext4"], &["echo", "written"]), "used by unknown");
+    assert!(container.wait().unwrap().success());
     sandbox.shell(&format!("mkdir /run/mounted && mount {path} /run/mounted"));
     refused(erase(size, "", &["ext4"], &["echo", "written"]), "used by /run/mounted");
 }
