@@ -68,12 +68,22 @@ impl Cli {
 pub(crate) struct Extras {
     /// `provision plan --details`.
     pub(crate) details: bool,
+    /// `sudoers --for`.
+    pub(crate) dialect: SudoDialect,
 }
 
 impl Extras {
     fn of(matches: &clap::ArgMatches) -> Self {
         let plan = matches.subcommand_matches("provision").and_then(|provision| provision.subcommand_matches("plan"));
-        Self { details: plan.is_some_and(|plan| plan.get_flag("details")) }
+        let dialect = matches.subcommand_matches("sudoers").and_then(|sudoers| sudoers.get_one("for").copied());
+        Self { details: plan.is_some_and(|plan| plan.get_flag("details")), dialect: dialect.unwrap_or_default() }
+    }
+
+    fn dialect() -> clap::Arg {
+        let help = "The sudo of the nodes; `sudo -V` names it. The two others have no regular expressions: their rules leave out \
+                    the commands with a name in them, and say what does not work then";
+        let values = clap::value_parser!(SudoDialect);
+        clap::Arg::new("for").long("for").value_name("SUDO").value_parser(values).default_value("sudo").help(help)
     }
 
     fn details() -> clap::Arg {
@@ -205,9 +215,10 @@ pub struct ConfirmArgs {
 }
 
 /// A sudo, by the rules that it accepts.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum SudoDialect {
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
+pub(crate) enum SudoDialect {
     /// sudo 1.9.10 or later.
+    #[default]
     Sudo,
     /// An earlier sudo: Ubuntu 22.04, EL 8, early EL 9.
     OldSudo,
@@ -456,6 +467,7 @@ pub enum CliCommand {
         nodes: Vec<String>,
     },
     /// Print the sudo rules for a user who is not root.
+    #[command(arg = Extras::dialect())]
     Sudoers {
         /// User name.
         #[arg(long, default_value = "operator")]
@@ -467,10 +479,6 @@ pub enum CliCommand {
         /// Include the rules for actions and their previews. They give full control of the cluster.
         #[arg(long)]
         act: bool,
-        /// The sudo of the nodes; `sudo -V` names it. The two others have no regular expressions: their rules leave out the
-        /// commands with a name in them, and say what does not work then.
-        #[arg(long = "for", value_name = "SUDO", default_value = "sudo")]
-        dialect: SudoDialect,
     },
     /// Print a shell completion script.
     Completions {

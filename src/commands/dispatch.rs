@@ -53,9 +53,11 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Logs { name, how: args }) => logs(context, &name, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
         Some(CliCommand::Connect { nodes }) => connect(context, &nodes).await?,
-        Some(CliCommand::Sudoers { user, act: true, dialect, .. }) => print_rules(&user, Allow::Act, dialect)?,
-        Some(CliCommand::Sudoers { user, preview: true, dialect, .. }) => print_rules(&user, Allow::Preview, dialect)?,
-        Some(CliCommand::Sudoers { user, dialect, .. }) => print_rules(&user, Allow::Watch, dialect)?,
+        Some(CliCommand::Sudoers { user, act: true, .. }) => print_rules(&user, Allow::Act, context.extras.dialect)?,
+        Some(CliCommand::Sudoers { user, preview: true, .. }) => {
+            print_rules(&user, Allow::Preview, context.extras.dialect)?
+        }
+        Some(CliCommand::Sudoers { user, .. }) => print_rules(&user, Allow::Watch, context.extras.dialect)?,
         Some(CliCommand::Completions { shell }) => {
             let mut text = Vec::new();
             clap_complete::generate(shell, &mut Cli::command(), "hatui", &mut text);

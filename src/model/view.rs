@@ -277,6 +277,12 @@ impl View {
             }
             fact => self.latest.take(fact, at),
         }
+        if matches!(observation.seen, Observed::Quorum(_) | Observed::Pacemaker(_)) {
+            let status = self.pacemaker.as_ref().and_then(|report| report.value.as_deref().ok());
+            if let Some(quorum) = &mut self.latest.quorum {
+                quorum.value.name_members(status.map_or(&[], |status| &status.members), self.host.as_ref());
+            }
+        }
     }
 
     /// Marks other Pacemaker tools as denied too. Without permission for `crm_mon` there is none for `cibadmin`, which then

@@ -45,8 +45,12 @@ fn udpu(lab: &Lab) {
     on_each_node(lab, &format!("lab-stack stop; {edit}"));
     on_each_node(lab, "lab-stack start");
     wait_until_online(lab);
+    // As if hatui had connected before Pacemaker could name the node.
+    on_each_node(lab, "rm /usr/sbin/crm_node");
     let (_, status) = hatui(lab, &["status"]);
     assert_eq!((rules(&status), names(&status)), (vec!["quorum-fragile"], lab.nodes.to_vec()), "{status:#}");
+    let voters = status["quorum"]["members"].as_array().unwrap();
+    assert_eq!(voters.iter().map(|voter| voter["node"].as_str().unwrap()).collect::<Vec<_>>(), lab.nodes);
 
     let fix = status["findings"][0]["help"].as_str().unwrap();
     let (_, command) = fix.split_once("set two_node: 1 in corosync.conf on both nodes, then: ").unwrap();

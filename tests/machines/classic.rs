@@ -48,8 +48,8 @@ pub(super) fn findings_lead_to_a_sound_cluster(lab: &Lab) {
     build_by_hand(lab);
     let terminal = lab.start_monitor();
     terminal.wait("all panes", PATIENCE, |screen| {
-        let has_copies = screen.contains("Primary") && screen.matches("UpToDate").count() >= 2;
-        let has_votes = screen.contains("2 of 2 votes");
+        let has_copies = screen.contains("ha-node-1 Primary") && screen.contains("2 of 2 copies UpToDate");
+        let has_votes = screen.contains("votes 2  expected 2") && screen.contains("ha-node-1 ⇔ ha-node-2  connected");
         NODES[..2].iter().all(|node| row_contains(screen, node, "online")) && has_copies && has_votes
     });
     eprintln!("{}", terminal.screen());

@@ -13,8 +13,10 @@ mode_is() {
   frame "mode mode=$mode" "$tools"
 }
 decide() {
+  loaded=
+  [ ! -e /proc/drbd ] || loaded=1
   # The module was loaded: the tools may be new too.
-  if [ "$mode" = absent ] && [ -e /proc/drbd ]; then tools_at=0 tries=0 no_json=; fi
+  if [ "$mode$loaded" = absent1 ]; then tools_at=0 tries=0 no_json=; fi
   if [ "$now" -ge $tools_at ]; then
     run_optional mode drbdadm --version
     # Other versions may support more.
@@ -22,7 +24,7 @@ decide() {
     tools=$out tools_at=$((now + slow * 600))
   fi
   # Without the module, drbdsetup is not called: it would load the module.
-  if ! [ -e /proc/drbd ]; then mode_is absent; return; fi
+  if [ -z "$loaded" ]; then mode_is absent; return; fi
   major=0 minor=0
   if [[ $tools =~ DRBDADM_VERSION=([0-9]+)\.([0-9]+) ]]; then major=${BASH_REMATCH[1]} minor=${BASH_REMATCH[2]}; fi
   read -r line </proc/drbd

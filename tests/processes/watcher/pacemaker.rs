@@ -177,7 +177,8 @@ fn daemon_is_restarted_after_large_output() {
             let documents = node.calls("brought");
             document(what);
             node.trigger("draw");
-            until("another word", || node.calls("brought") > documents);
+            // A stopped daemon can take the trigger from the new one.
+            until("another word", || node.calls("brought") > documents || node.daemon_starts() > 1);
             if node.daemon_starts() > 1 {
                 break;
             }
