@@ -207,6 +207,14 @@ impl Cluster {
         if !matches!(observation.seen, Observed::Beat(_)) {
             self.facts.remove(&observation.node);
         }
+        if matches!(observation.seen, Observed::Quorum(_) | Observed::Pacemaker(_)) {
+            let names = self.views.values().flat_map(View::names_by_id).map(|(id, name)| (id, name.clone())).collect();
+            for (key, view) in &mut self.views {
+                if view.name_members(&names) {
+                    self.facts.remove(key);
+                }
+            }
+        }
     }
 
     /// Updates everything derived: after observations, and regularly, since data also gets old.

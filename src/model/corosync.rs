@@ -1,10 +1,9 @@
 //! The Corosync status from one node: quorum, membership, links and their latency.
 
-use core::net::IpAddr;
 use std::collections::BTreeMap;
 
 use super::state_macros::named_states;
-use super::{Member, NodeId, NodeName, RingId, Text};
+use super::{NodeId, NodeName, RingId, Text};
 
 /// The quorum status of one node (`corosync-quorumtool -s`).
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -37,22 +36,6 @@ impl QuorumStatus {
     /// Whether a flag is set.
     pub fn has_flag(&self, name: &str) -> bool {
         self.flags.iter().any(|flag| *flag == name)
-    }
-}
-
-impl QuorumStatus {
-    /// Names the members that have no name in corosync.conf: as Pacemaker does, the local one by its host, else by their ids.
-    pub(super) fn name_members(&mut self, known: &[Member], host: Option<&NodeName>) {
-        for voter in &mut self.members {
-            let by_id = NodeName::new(&format!("node {}", voter.id));
-            let is_nameless = voter.name.is_empty() || voter.name == by_id;
-            let member = known.iter().find(|member| member.id == Some(voter.id) && !member.name.is_empty());
-            if let Some(member) = member.filter(|_| is_nameless || voter.name.parse::<IpAddr>().is_ok()) {
-                voter.name = member.name.clone();
-            } else if is_nameless {
-                voter.name = host.filter(|_| self.local == Some(voter.id)).cloned().unwrap_or(by_id);
-            }
-        }
     }
 }
 

@@ -7,7 +7,7 @@ use super::bounds::TOOLS;
 use super::status_refresh::MAX_HOLD;
 use super::{
     ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
-    Latencies, Latest, NodeName, Observation, Observed, PacemakerStatus, Text,
+    Latencies, Latest, NodeId, NodeName, Observation, Observed, PacemakerStatus, Text,
 };
 use crate::wire::Stamp;
 
@@ -277,12 +277,29 @@ impl View {
             }
             fact => self.latest.take(fact, at),
         }
-        if matches!(observation.seen, Observed::Quorum(_) | Observed::Pacemaker(_)) {
-            let status = self.pacemaker.as_ref().and_then(|report| report.value.as_deref().ok());
-            if let Some(quorum) = &mut self.latest.quorum {
-                quorum.value.name_members(status.map_or(&[], |status| &status.members), self.host.as_ref());
+    }
+
+    /// The names by node id that this node knows: its own host name, then those of Pacemaker, which count more.
+    pub(super) fn names_by_id(&self) -> impl Iterator<Item = (NodeId, &NodeName)> {
+        let own = self.quorum.as_ref().and_then(|quorum| quorum.value.local).zip(self.host.as_ref());
+        let members =
+            self.status().into_iter().flat_map(|status| &status.members).filter(|member| !member.name.is_empty());
+        own.into_iter().chain(members.filter_map(|member| Some((member.id?, &member.name))))
+    }
+
+    /// Names the members that have no name in corosync.conf. Returns whether it named any.
+    pub(super) fn name_members(&mut self, names: &BTreeMap<NodeId, NodeName>) -> bool {
+        let voters = self.latest.quorum.iter_mut().flat_map(|quorum| &mut quorum.value.members);
+        let mut has_named = false;
+        for voter in voters {
+            let unknown = NodeName::new(&format!("node {}", voter.id));
+            if voter.name.is_empty() || voter.name == unknown {
+                let name = names.get(&voter.id).cloned().unwrap_or(unknown);
+                has_named |= name != voter.name;
+                voter.name = name;
             }
         }
+        has_named
     }
 
     /// Marks other Pacemaker tools as denied too. Without permission for `crm_mon` there is none for `cibadmin`, which then

@@ -82,7 +82,13 @@ fn loopback(lab: &Lab) {
 }
 
 fn corosync_alone(lab: &Lab) {
-    on_each_node(lab, "lab-stack stop pacemaker; rm /usr/sbin/crm* /usr/sbin/cibadmin /usr/sbin/pacemakerd");
+    let nameless = "sed -i '/ name:\\|ring1_addr/d' /etc/corosync/corosync.conf";
+    on_each_node(
+        lab,
+        &format!("lab-stack stop; rm /usr/sbin/crm* /usr/sbin/cibadmin /usr/sbin/pacemakerd; {nameless}"),
+    );
+    on_each_node(lab, "corosync");
+    on_each_node(lab, "until corosync-quorumtool -s | grep -q 'Total votes: *2'; do sleep 0.2; done");
     let (code, status) = hatui(lab, &["status"]);
     assert_eq!(
         (code, rules(&status), names(&status)),
@@ -90,7 +96,7 @@ fn corosync_alone(lab: &Lab) {
         "{status:#}"
     );
     assert_eq!(status["quorum"]["quorate"], true, "{status:#}");
-    assert_eq!(status["links"].as_array().unwrap().len(), 2, "{status:#}");
+    assert_eq!(status["links"].as_array().unwrap().len(), 1, "{status:#}");
 }
 
 fn dead_at_the_start(lab: &Lab) {
