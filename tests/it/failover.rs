@@ -159,3 +159,18 @@ async fn incomplete_group_does_not_count_as_recovered() {
     wait(&mut session, "the answer", |app| answer(app)["answer"] == "no").await;
     assert!(answer(&session.app)["cause"].as_str().unwrap().contains("web-ip is disabled"), "{}", answer(&session.app));
 }
+
+#[tokio::test(start_paused = true)]
+async fn command_in_a_fix_works_on_the_why_page() {
+    let mut session = checked("two-nodes").await;
+    run(&mut session, "crm_standby", &["-N", "ha-node-2", "-v", "on"]);
+    wait(&mut session, "the standby", |app| has_finding(app, "node-standby") && answer(app)["answer"] == "no").await;
+    session.press(&[Key::Char('2'), Key::Char('w')]);
+    wait(&mut session, "the cause", |app| app.explanation().is_some_and(|shown| shown.why.is_some())).await;
+    let page = screen(&mut session, 140, 40);
+    let (_, fix) = page.split_once("fix: ").unwrap_or_else(|| panic!("no fix:\n{page}"));
+    let (command, _) = fix.split_once(", or: ").unwrap();
+    session.press(&command.chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
+    session.run_action("the end of the standby").await;
+    wait(&mut session, "a failover", |app| answer(app)["answer"] == "yes").await;
+}

@@ -122,13 +122,13 @@ fn action_rules_and_commands_cover_each_other() {
 /// The programs of a sudo, and the value of `--for` to try on them.
 struct Sudo {
     dialect: &'static str,
-    sudo: String,
+    program: String,
     visudo: String,
 }
 
 impl Sudo {
     fn classic(dialect: &'static str) -> Self {
-        Self { dialect, sudo: "sudo".to_owned(), visudo: "/usr/sbin/visudo".to_owned() }
+        Self { dialect, program: "sudo".to_owned(), visudo: "/usr/sbin/visudo".to_owned() }
     }
 
     /// The sudo-rs of Debian 13.
@@ -139,7 +139,7 @@ impl Sudo {
             is_root.then(|| Command::new(script).output().ok()).flatten().filter(|output| output.status.success());
         hatui_test_harness::require(made.is_some(), "root, and tests/lab/rust-tools to succeed");
         let folder = String::from_utf8(made?.stdout).unwrap().trim().to_owned();
-        Some(Self { dialect: "sudo-rs", sudo: format!("{folder}/sudo"), visudo: format!("{folder}/visudo") })
+        Some(Self { dialect: "sudo-rs", program: format!("{folder}/sudo"), visudo: format!("{folder}/visudo") })
     }
 
     fn rules(&self) -> String {
@@ -162,7 +162,7 @@ fn allowed(sudo: &Sudo, text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> 
         put(&line[0].replace("/usr/", ""), "#!/bin/sh\n", 0o755);
     }
     put("rules", &format!("root ALL=(ALL) ALL\n{text}"), 0o440);
-    let Sudo { sudo, visudo, .. } = sudo;
+    let Sudo { program, visudo, .. } = sudo;
     let (rules, tools) = (at("rules"), at("sbin"));
     let mut script = format!(
         "mount --bind {rules} /etc/sudoers || exit 9\n\
@@ -172,7 +172,7 @@ fn allowed(sudo: &Sudo, text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> 
     );
     script.extend(lines.iter().map(|line| {
         let quoted: Vec<String> = line.iter().map(|word| format!("'{}'", word.replace('\'', "'\\''"))).collect();
-        format!("{sudo} -l -U nobody -- {} >/dev/null 2>&1; echo $?\n", quoted.join(" "))
+        format!("{program} -l -U nobody -- {} >/dev/null 2>&1; echo $?\n", quoted.join(" "))
     }));
     put("script", &script, 0o600);
     let output = Command::new("unshare").args(["--mount", "sh", &at("script")]).output();
