@@ -80,6 +80,8 @@ fn until_with(awaited: impl Fn() -> String, mut met: impl FnMut() -> bool) {
 pub(crate) struct Node {
     pub(crate) dir: PathBuf,
     shell: PathBuf,
+    /// A constant of the script, and what replaces it.
+    setting: Mutex<Option<[&'static str; 2]>>,
 }
 
 impl Node {
@@ -102,7 +104,7 @@ impl Node {
         for fifo in ["draw", "membership"] {
             assert!(Command::new("mkfifo").arg(dir.join(fifo)).status().unwrap().success());
         }
-        let node = Self { dir, shell: shell.to_owned() };
+        let node = Self { dir, shell: shell.to_owned(), setting: Mutex::default() };
         node.put("crm_node.out", "ha-node-1\n");
         node.put("calls", "");
         node.set_cib_updates(1);
@@ -121,6 +123,12 @@ impl Node {
         let part = self.dir.join(format!("part-{}", COUNT.fetch_add(1, Ordering::Relaxed)));
         fs::write(&part, content).unwrap();
         fs::rename(part, self.dir.join(name)).unwrap();
+    }
+
+    /// Gives later watchers another limit, so that a test reaches it with little data.
+    pub(crate) fn replace_limit(&self, usual: &'static str, new: &'static str) {
+        assert!(script("pacemaker").contains(usual), "the script has no {usual}");
+        *self.setting.lock().unwrap() = Some([usual, new]);
     }
 
     pub(crate) fn remove(&self, name: &str) {
@@ -195,6 +203,7 @@ impl Node {
         let dir = self.dir.display();
         let script = script(feed).replace("/proc/drbd", &format!("{dir}/proc-drbd"));
         let script = script.replace("in /dev/shm /tmp ", &format!("in {dir}/none {dir}/shm "));
+        let script = self.setting.lock().unwrap().map_or_else(|| script.clone(), |[old, new]| script.replace(old, new));
         command.arg("hatui-watch").args(args).arg(script.len().to_string());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut child = command.spawn().unwrap();

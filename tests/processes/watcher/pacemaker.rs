@@ -164,29 +164,30 @@ fn daemon_error_document_triggers_query() {
 }
 
 #[test]
-fn daemon_is_restarted_after_large_output() {
+fn daemon_is_restarted_after_much_output() {
     under_each_shell(|node| {
-        let document = |what: u32| {
-            let padding = "<x/>\n".repeat(500_000);
-            let text = format!("<pacemaker-result >\n{what}{padding}<status code=\"0\"/>\n</pacemaker-result>\n");
-            node.put("crm_mon.out", &text);
-        };
+        // Room for one document.
+        node.replace_limit("most_kept=8000000", "most_kept=200");
+        let _watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        until("its first document", || node.calls("brought") == 1);
+        node.trigger("draw");
+        until("another daemon", || node.daemon_starts() == 2);
+    });
+}
+
+#[test]
+fn daemon_is_restarted_after_large_documents_in_a_row() {
+    under_each_shell(|node| {
+        node.replace_limit("large=100000", "large=100");
         let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
-        until("its first word", || node.calls("brought") == 1);
-        for what in 2..6 {
-            let documents = node.calls("brought");
-            document(what);
-            node.trigger("draw");
-            // A stopped daemon can take the trigger from the new one.
-            until("another word", || node.calls("brought") > documents || node.daemon_starts() > 1);
-            if node.daemon_starts() > 1 {
-                break;
+        until("its first document", || node.calls("brought") == 1);
+        let mut beats = 0;
+        until("another daemon", || {
+            // Two documents in a row after each heartbeat, for as long as the first daemon answers.
+            if std::mem::replace(&mut beats, watcher.frames_of("beat").len()) != beats {
+                node.send("draw", "one\ntwo\n");
             }
-            watcher.nth("document", usize::try_from(what).unwrap());
-        }
-        until("another waker", || {
-            node.trigger("draw");
-            node.daemon_starts() == 2
+            node.daemon_starts() >= 2
         });
     });
 }
