@@ -82,8 +82,9 @@ run() { "$@"; }
   printf '%s\n' "$words" >"$folder/step"
   restore
   # `tee` reads on when the connection is lost. Descriptor 5 tells when it has ended.
+  # With `-p`, the `tee` of Rust coreutils can wait forever if its output is a pipe.
   exec 6>&1
-  coproc relay { exec tee -p /dev/null 5>&1 >&6 2>/dev/null 7<&- 9>&-; }
+  coproc relay { exec tee --output-error=warn /dev/null 5>&1 >&6 2>/dev/null 7<&- 9>&-; }
   tee=$relay_PID from=${relay[0]} to=${relay[1]}
   exec 5<&"$from" 8>&"$to" {from}<&- {to}>&-
   "$verb" "$@" <&7 >&8 2>&1 5<&- 6>&- 7<&- 8>&- 9>&-
