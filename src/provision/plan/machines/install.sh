@@ -1,53 +1,150 @@
-# Makes a cloud image with the installer of Debian, without a question. Written by hatui.
-#   install-image ISO POOL IMAGE BYTES NETWORK kvm|qemu, with the answers for the installer on standard input
-# The image gets its name last: one with that name is complete.
+# Makes a cloud image with the installer of Debian or Ubuntu, without a question. Written by hatui.
+#   install-image ISO POOL IMAGE BYTES NETWORK kvm|qemu [debian|ubuntu]
+# Standard input has the answers for the installer: a preseed file for Debian, a NoCloud disk for Ubuntu.
+# The image gets its name last. After a failure, the last line is the reason. Members of the group libvirt can run this.
 set -euo pipefail
-iso=$1 pool=$2 image=$3 size=$4 network=$5 kind=$6
+iso=$1 pool=$2 image=$3 size=$4 network=$5 kind=$6 system=${7:-debian}
 export LIBVIRT_DEFAULT_URI=qemu:///system
 name=${image%.*} new=$image.new
-log=/var/log/libvirt/qemu/$name-console.log
-[ -r "$iso" ] || { echo "cannot read the installer $iso" >&2; exit 66; }
+die() { printf '%s\n' "$2" >&2; exit "$1"; }
+[[ $system = debian || $system = ubuntu ]] || die 64 "no installer for $system: expected debian or ubuntu"
+[ -r "$iso" ] || die 66 "cannot read the installer $iso"
 
 work=$(mktemp -d)
+path() { virsh -q vol-path --pool "$pool" "$1"; }
 clean() {
-  virsh -q destroy "$name" 2>/dev/null || true
-  virsh -q vol-delete --pool "$pool" "$new" 2>/dev/null || true
-}
-trap 'clean >/dev/null; rm -rf "$work"' EXIT
+  virsh -q destroy "$name" || true
+  for part in new console seed iso kernel initrd; do virsh -q vol-delete --pool "$pool" "$image.$part" || true; done
+} >/dev/null 2>&1
+trap 'clean; rm -rf "$work"' EXIT
+trap 'exit 1' HUP INT PIPE TERM
+# With both volumes, the host stopped while it copied one to the other.
+if path "$new" >/dev/null 2>&1; then virsh -q vol-delete --pool "$pool" "$image" >/dev/null 2>&1 || true; fi
 clean
-cat >"$work/preseed.cfg"
-virsh -q vol-create-as "$pool" "$new" "$size" --format qcow2
-disk=$(virsh -q vol-path --pool "$pool" "$new")
-: >"$log"
+cat >"$work/answers"
+
+# Runs virsh. It ends its errors with an empty line, which would hide the reason.
+change() { virsh -q "$@" >/dev/null 2>"$work/errors" || die 1 "$(grep . "$work/errors")"; }
+# Copies the file $2 to the volume for the part $1. QEMU may run as a user who cannot reach the file.
+upload() {
+  change vol-create-as "$pool" "$image.$1" "$(stat -L -c %s "$2")" --allocation 0 --format raw
+  change vol-upload --pool "$pool" "$image.$1" "$2"
+}
+
+if [ "$system" = debian ]; then
+  mv "$work/answers" "$work/preseed.cfg"
+  options=(
+    --location "$iso,kernel=install.amd/vmlinuz,initrd=install.amd/initrd.gz" --initrd-inject "$work/preseed.cfg" --noreboot
+    --extra-args 'auto=true priority=critical DEBIAN_FRONTEND=text mitigations=off console=ttyS0 --- console=ttyS0'
+  )
+else
+  command -v xorriso >/dev/null || die 69 "not installed: xorriso"
+  for file in vmlinuz initrd; do
+    xorriso -osirrox on -indev "stdio:$iso" -extract "/casper/$file" "$work/$file" >/dev/null 2>&1 ||
+      die 65 "$iso has no casper/$file: expected the live-server ISO of Ubuntu"
+  done
+  echo "copying the installer to the pool $pool"
+  upload seed "$work/answers"
+  upload kernel "$work/vmlinuz"
+  upload initrd "$work/initrd"
+  upload iso "$iso"
+  options=(
+    --disk "path=$(path "$image.seed"),format=raw,bus=virtio,readonly=on"
+    --disk "path=$(path "$image.iso"),format=raw,device=cdrom"
+    --boot "kernel=$(path "$image.kernel"),initrd=$(path "$image.initrd"),kernel_args=autoinstall console=ttyS0"
+    # A reboot would start the installer again.
+    --import --events on_reboot=destroy
+  )
+fi
+change vol-create-as "$pool" "$new" "$size" --format qcow2
+# Only root can read the logs of libvirt, so the console goes to a volume.
+change vol-create-as "$pool" "$image.console" 0 --format raw
+disk=$(path "$new")
 pools=$(virsh -q pool-list --all --name)
 code=0
 virt-install --name "$name" --transient --virt-type "$kind" --machine pc --memory 2048 --vcpus 1 --osinfo debian11 \
-  --disk "path=$disk,format=qcow2,bus=virtio,cache=unsafe" --network "network=$network,model=virtio" \
-  --location "$iso,kernel=install.amd/vmlinuz,initrd=install.amd/initrd.gz" --initrd-inject "$work/preseed.cfg" \
-  --extra-args 'auto=true priority=critical DEBIAN_FRONTEND=text mitigations=off console=ttyS0 --- console=ttyS0' \
-  --graphics none --serial "pty,log.file=$log" --noautoconsole --noreboot --quiet 2>"$work/said" || code=$?
-# virt-install defines a pool for the folder of the ISO. Its files stay.
+  --disk "path=$disk,format=qcow2,bus=virtio,cache=unsafe" --network "network=$network,model=virtio" "${options[@]}" \
+  --graphics none --serial "pty,log.file=$(path "$image.console"),log.append=on" --noautoconsole --quiet 2>"$work/errors" || code=$?
+# virt-install defines a pool for the folder of the ISO, and without root one for the kernel. Their files stay.
 for one in $(virsh -q pool-list --all --name | grep -vxF "$pools"); do
-  [[ $(virsh pool-dumpxml "$one") != *"<path>${iso%/*}</path>"* ]] || virsh -q "pool-destroy $one; pool-undefine $one"
+  case $(virsh pool-dumpxml "$one") in
+    *"<path>${iso%/*}</path>"* | *"<path>/var/lib/libvirt/boot</path>"*) virsh -q "pool-destroy $one; pool-undefine $one" ;;
+  esac
 done
-[ $code = 0 ] || { cat "$work/said"; grep -m 1 ERROR "$work/said"; exit 1; }
+[ $code = 0 ] || { cat "$work/errors"; grep -m 1 ERROR "$work/errors"; exit 1; }
 
-# The last words on the console, without control sequences.
-last() { tail -c 4000 "$log" | sed 's/\x1b[[(][0-9;?]*[A-Za-z]//g' | tr -d '\r' | grep -a '[a-z]' | tail -n "$1" || true; }
+# The lines of the console, without control sequences.
+console=$work/console
+read_console() {
+  virsh -q vol-download --pool "$pool" "$image.console" "$work/raw" >/dev/null 2>&1 || return 0
+  LC_ALL=C sed 's/\x1b[[(][0-9;?]*[A-Za-z]//g' "$work/raw" | tr -d '\000-\010\013-\037' | grep -a '[a-z]' >"$console" || true
+}
+: >"$console"
+has() { grep -aqE "$1" "$console"; }
+last() { grep -aE "$1" "$console" | tail -n 1 | cut -c -300 || true; }
+is_running() { virsh -q domstate "$name" >/dev/null 2>&1; }
+
+# The commands of the answers print the marks `hatui-...`. Ubuntu's installer also prints the commands, so only the start of a line counts.
+failed='^hatui-failed$|^An error occurred\. Press enter'
+no_medium='Unable to find a medium containing a live file system'
+no_answers='Continue in rich mode'
+question='^Continue with autoinstall\?'
+panic='Kernel panic - not syncing'
+limit=5400
 before=
-while virsh -q domstate "$name" >/dev/null 2>&1; do
-  line=$(last 1)
+while is_running && [ $SECONDS -le $limit ]; do
+  read_console
+  if has "$panic"; then break; fi
+  if [ "$system" = ubuntu ] && has "$failed|$no_medium|$no_answers|$question"; then break; fi
+  line=$(last .)
   [ "$line" = "$before" ] || printf '%s\n' "$line"
-  if [[ $line = "$before" && $line =~ Prompt:|Press\ enter ]] || [ $SECONDS -gt 5400 ]; then break; fi
+  if [[ $system = debian && $line = "$before" && $line =~ Prompt:|Press\ enter ]]; then break; fi
   before=$line
   sleep 5
 done
-if virsh -q domstate "$name" >/dev/null 2>&1 || ! grep -aq 'reboot: Power down' "$log"; then
-  last 20
-  echo "the installation did not finish: see $log" >&2
-  exit 1
+is_running && is_off=no || is_off=yes
+read_console
+
+# Prints why the image is not complete; nothing if it is.
+reason() {
+  if has '^hatui-reason: .*No space left on device'; then
+    echo "no space left on the disk of $((size >> 20)) MiB; fix: increase \`disk\` in [machines]"
+  elif has '^hatui-reason: .'; then
+    last '^hatui-reason: .' | cut -d ' ' -f 2-
+  elif has "$failed"; then
+    # The installer failed before it had the commands, or they found no reason.
+    grep -avE '^hatui-|subiquity/Error|^ +running |^\[' "$console" | grep -aE -m 1 -B 1 '^An error occurred' | sed -n '1{/^An error/!p}' |
+      grep -a . || echo "the installer failed"
+  elif has "$panic"; then
+    last "$panic"
+  elif has "$no_medium"; then
+    echo "the installer did not find its ISO"
+  elif has "$no_answers"; then
+    echo "the installer did not find its answers"
+  elif has "$question"; then
+    echo "the installer asks: $(last "$question")"
+  elif [[ $is_off = no && $SECONDS -gt $limit ]]; then
+    echo "timeout $((limit / 60)) min, at: $(last .)"
+  elif [ "$is_off" = no ]; then
+    echo "the installer asks: $(grep -aE '^!! ERROR: ' "$console" | tail -n 1 | cut -c 11- | grep -a . || last .)"
+  elif ! has 'reboot: Power down' || { [ "$system" = ubuntu ] && ! has '^hatui-installed$'; }; then
+    echo "the machine stopped early, at: $(last .)"
+  fi
+}
+why=$(reason)
+if [ -n "$why" ]; then
+  grep -avE '^hatui-failed$|subiquity/Error|^ +running ' "$console" | tail -n 20 | sed -E 's/^hatui-(log|reason): //' | cut -c -300 || true
+  die 1 "the installation did not finish: $why"
 fi
-sync "$disk"
-mv "$disk" "${disk%.new}"
-virsh -q pool-refresh "$pool"
-rm "$log"
+
+if [ -w "${disk%/*}" ] && [ -r "$disk" ]; then
+  sync "$disk"
+  mv "$disk" "${disk%.new}"
+  change pool-refresh "$pool"
+else
+  # libvirt cannot rename a volume. It completes the copy or deletes it, even if this program ends first.
+  echo "copying the image"
+  trap '' HUP INT PIPE TERM
+  change vol-clone --pool "$pool" "$new" "$image"
+  sync
+fi
