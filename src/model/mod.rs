@@ -38,6 +38,7 @@ mod status_refresh;
 mod text;
 mod traffic;
 pub mod units;
+mod version;
 mod view;
 
 pub use cluster::Cluster;
@@ -76,3 +77,4 @@ pub(crate) use placement_rules::{
 pub(crate) use readiness::{Configuration, FailoverObstacle, Failovers, FencePair, ObstacleKind, Takeover, Takeovers};
 pub(crate) use restrictions::{Meta, MetaAttributes, Restriction, RestrictionOrigin};
 pub(crate) use state_macros::states;
+pub(crate) use version::Version;

@@ -115,7 +115,7 @@ pub struct MachinesDraft {
     /// The cloud image: a volume of the pool, or an absolute path on the host.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub image: String,
-    /// Instead of an image: the path of an ISO with Debian's installer, on the host.
+    /// Instead of an image: the path of an ISO with the installer of Debian or Ubuntu, on the host.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub installer: Option<String>,
     /// The router and name server of the machines; default: their host.
@@ -319,4 +319,7 @@ pub struct DrbdDraft {
     /// Packages of a vendor, from a repository that the nodes have.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub packages: Vec<String>,
+    /// Whether a build may ask the server of LINBIT for a patch; default: no.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub patch_server: Option<bool>,
 }

@@ -1,6 +1,7 @@
 //! What the machines report. Read by one program per machine that changes nothing (`facts.sh`).
 
 mod details;
+mod firewalld;
 mod read;
 
 use core::net::IpAddr;
@@ -11,7 +12,9 @@ use sha2::{Digest as _, Sha256};
 
 use super::{Input, MachineId, Net, Secret};
 
-pub(super) use details::{CopyMetadata, DiskLayer, DomainDetails, PathContent, ResourceFailures};
+pub(super) use details::{
+    ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, Installer, PathContent, ResourceFailures, Selinux,
+};
 pub use details::{HostDetails, MachineDetails};
 pub use read::{facts_argv, host_argv, read_host, read_machine};
 

@@ -51,6 +51,50 @@ system() {
   first /sys/class/watchdog/watchdog0/identity
   [ ! -c /dev/watchdog ] || tell "$said" watchdog
 }
+# The programs, agents and kernel headers that a plan can need and that are missing. Their names are those of os/parts.rs.
+parts() {
+  local name agent
+  for name in corosync pacemakerd cibadmin fuser drbdadm mkfs.xfs corosync-qdevice corosync-qnetd bc arping sbd ipmitool snmpget \
+    sg_persist dkms gcc make patch git spatch curl tar fence_ipmilan fence_sbd fence_virsh $agents virt-install cpio xorriso \
+    qemu-img; do
+    has "$name" || say missing name="$name"
+  done
+  for agent in heartbeat/Filesystem heartbeat/IPaddr2 linbit/drbd; do
+    [ -x /usr/lib/ocf/resource.d/$agent ] || say missing name="ocf:${agent/\//:}"
+  done
+  set +f
+  for name in /lib/modules/*; do [ -e "$name/build/Makefile" ] || say missing name="$name/build"; done
+}
+# Instead of `packages`: what the programs tell, under the names of Debian's packages.
+versions() {
+  local name
+  for name in sbd corosync-qnetd lvm:lvm2 linstor:linstor-client; do
+    ! has "${name%:*}" || say package name="${name#*:}" version=
+  done
+  version corosync "version '" corosync -v
+  version pacemaker 'Pacemaker ' cibadmin --version
+  version drbd-utils DRBDADM_VERSION= drbdadm --version
+}
+version() { # NAME PREFIX COMMAND...
+  has "$3" || return
+  ask "${@:3}"
+  if [[ $said =~ "$2"([0-9]+(\.[0-9]+)*) ]]; then say package name="$1" version="${BASH_REMATCH[1]}"; else unread packages "$3: $said"; fi
+}
+# Whether SELinux enforces, and whether its policy was changed for DRBD: a permissive domain, or the module of LINBIT.
+selinux() {
+  local drbd=no
+  has getenforce && [ "$(getenforce)" = Enforcing ] || return
+  set +f
+  ! compgen -G '/var/lib/selinux/*/active/modules/*/permissive_drbd_t' >/dev/null || drbd=yes
+  ! compgen -G '/var/lib/selinux/*/active/modules/[2-9]*/drbd' >/dev/null || drbd=yes
+  say selinux drbd=$drbd
+}
+# The zones of firewalld. They matter until Corosync is configured; the tool is slow.
+firewall() {
+  has firewall-cmd && ! grep -qs ' /etc/corosync/corosync.conf$' "$record" || return
+  ask firewall-cmd --list-all-zones
+  [ $code != 0 ] || tell "$said" firewalld default="$(sed -n 's/^DefaultZone=//p' /etc/firewalld/firewalld.conf)"
+}
 clock() {
   # systemd-timesyncd runs. timedatectl would start another service.
   if [ -d /run/systemd/timesync ]; then
@@ -286,7 +330,7 @@ files() {
   declare -A written sums
   set +f
   for path in /etc/hosts /etc/fstab /etc/corosync/corosync.conf /etc/corosync/authkey /etc/hatui/cluster.json \
-    /etc/drbd.conf /etc/drbd.d/*.{res,conf} /etc/default/sbd /etc/corosync/qnetd/nssdb/qnetd-cacert.crt; do
+    /etc/drbd.conf /etc/drbd.d/*.{res,conf} /etc/{default,sysconfig}/sbd /etc/corosync/qnetd/nssdb/qnetd-cacert.crt; do
     [ ! -e "$path" ] || { written[$path]=; paths+=("$path"); }
   done
   set -f
@@ -432,7 +476,7 @@ begin() { exec {output}< <(exec 2>/dev/null; "$@"); outputs+=("/dev/fd/$output")
 system
 for name in $addresses; do begin taken "$name"; done
 for name in $names; do begin resolve "$name"; done
-for name in storage units packages files pacemaker corosync clock addresses modules busy; do begin $name; done
+for name in storage units packages files pacemaker corosync clock addresses modules parts selinux firewall busy; do begin $name; done
 for name in "${probed[@]}"; do begin probe "$name"; done
 for name in $agents; do begin agent "$name"; done
 # Also the program of a libvirt host (host.sh).

@@ -4,10 +4,10 @@
 pool=$7 network=$8 volumes=${9//,/ }
 host() {
   local line about= value state= cluster= key= version= id= address= disks= bridge= kvm=no connected= made= active= folder= name
-  local questions snapshots= failed= error= uuids= listed=' ' answered=' ' used=()
+  local questions snapshots= failed= error= uuids= listed=' ' answered=' ' used=() qemu=
   keys
   case $names$pool$network$volumes in *[!A-Za-z0-9\ /._+:@=-]*) unread libvirt 'unusual names'; return ;; esac
-  questions="echo @libvirt; uri; domcapabilities --virttype kvm; echo @network; net-info $network;"
+  questions="echo @libvirt; uri; capabilities; domcapabilities --virttype kvm; echo @network; net-info $network;"
   questions+=" echo @pool; pool-info $pool; pool-dumpxml $pool; echo @volumes; vol-list $pool;"
   questions+=" echo @names; list --all --name; echo @uuids; list --all --uuid;"
   for name in $volumes; do questions+=" echo @volume $name; vol-info --bytes $name --pool $pool;"; done
@@ -35,6 +35,7 @@ host() {
       volumes,error:*) [ -z "$active" ] || failed=$line ;;
       libvirt,qemu*) connected=yes ;;
       libvirt,*'<domain>kvm</domain>'*) kvm=yes ;;
+      libvirt,'<baselabel '*'>+'[0-9]*) qemu=${line#*>+} qemu=${qemu%%:*} ;;
       network,Bridge:*) bridge=${line##* } ;;
       pool,State:*running) active=yes ;;
       pool,'<path>'*) folder=${line#<path>} folder=${folder%</path>*} ;;
@@ -88,13 +89,57 @@ host() {
   fi
   # Without these features of the processor, /dev/kvm is paravirtual, and boots no stock kernel.
   [ "$HOSTTYPE" != x86_64 ] || grep -qwE 'vmx|svm' /proc/cpuinfo || kvm=no
-  say kvm works=$kvm
+  say kvm works=$kvm architecture="$HOSTTYPE"
+  logins
+  [ -z "$active" ] || reachable "$qemu" "$folder"
+  for name in "${probed[@]}"; do installer "$qemu" "$name"; done
   # The addresses of the bridge itself: an inactive network has none.
   [ -n "$bridge" ] || return
   ask ip -o addr show dev "$bridge"
   while read -r _ _ _ value _; do
     case $value in fe80:*) ;; */*) say network net="$value" ;; esac
   done < <(printf '%s\n' "$said")
+}
+# Whether the nodes can log in for fencing: where programs listen, and the options of sshd that keep root out.
+logins() {
+  local address key value list= allowed=
+  ask ss -Hltn
+  if [ $code = 0 ]; then
+    while read -r _ _ _ address _; do list+=,$address; done < <(printf '%s\n' "$said")
+    say listeners at="${list#,}"
+  fi
+  list=
+  ask sshd -T
+  # A block for some addresses may allow more.
+  [ $code = 0 ] && ! grep -Rqsi '^\s*Match\s' /etc/ssh/sshd_config /etc/ssh/sshd_config.d || return
+  while read -r key value; do
+    case "$key $value" in
+      'permitrootlogin no'|'pubkeyauthentication no'|'denyusers root') list+=,$key ;;
+      authorizedkeysfile*) [[ "$value " = *'.ssh/authorized_keys '* ]] || list+=,$key ;;
+      allowusers*) if [[ root = ${value%@*} ]]; then allowed=yes; else allowed=${allowed:-no}; fi ;;
+    esac
+  done < <(printf '%s\n' "$said")
+  [ "$allowed" != no ] || list+=,allowusers
+  say sshd obstacles="${list#,}"
+}
+# Reports the first folder on the way that QEMU may not enter. libvirt changes the owner of a disk, but not of its folder.
+reachable() { # UID FOLDER
+  local user path= rest=${2#/}/
+  [ "$UID" = 0 ] && [ "${1:-0}" != 0 ] && has setpriv && user=$(id -nu "$1") || return
+  while [ -n "$rest" ]; do
+    path+=/${rest%%/*} rest=${rest#*/}
+    ask setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups test -x "$path"
+    [ "$code$said" != 1 ] || { tell "$path" closed user="$user"; return; }
+  done
+}
+# The kind of an ISO, by the folders in its root.
+installer() { # UID PATH
+  local kind=other names
+  [ -f "$2" ] && [ "$(dd if="$2" bs=1 skip=32769 count=5 | tr -cd A-Z0-9)" = CD001 ] || { say installer kind=$kind; return; }
+  names=$(dd if="$2" bs=2048 skip=$(($(od -An -tu4 --endian=little -j32926 -N4 "$2"))) count=8 | tr -cd 'A-Za-z._')
+  case ${names,,} in *casper*) kind=ubuntu ;; *install[._]amd*) kind=debian ;; esac
+  say installer kind=$kind
+  reachable "$1" "${2%/*}"
 }
 # Adds the disks of the machines of others to `used`.
 other_disks() {

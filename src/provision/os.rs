@@ -1,6 +1,8 @@
 //! All that depends on the operating system: what is supported, its images, the names of its packages, and its package tools.
 
-use core::fmt;
+mod parts;
+
+pub(super) use parts::{MODULE, header_folder, parts};
 
 use super::{Agent, Machine, Module, ModuleSource};
 use crate::wire::Argv;
@@ -12,6 +14,14 @@ pub(super) enum Os {
     Debian(u32),
     /// With the year and the month of its release: 22 and 4.
     Ubuntu(u32, u32),
+    /// Red Hat Enterprise Linux, with its major release.
+    RedHat(u32),
+    /// A rebuild of that: its `ID`, and its major release.
+    Rebuild(&'static str, u32),
+    /// SUSE Linux Enterprise or openSUSE.
+    Suse,
+    /// Any other Linux with systemd.
+    Other,
 }
 
 /// What a machine needs packages for.
@@ -43,16 +53,32 @@ pub(super) struct Image {
     pub(super) folder: &'static str,
 }
 
-static IMAGES: [Image; 5] = [
+static IMAGES: [Image; 7] = [
     Image { marker: "debian-12", os: Os::Debian(12), folder: "https://cloud.debian.org/images/cloud/bookworm/latest/" },
     Image { marker: "debian-13", os: Os::Debian(13), folder: "https://cloud.debian.org/images/cloud/trixie/latest/" },
     Image { marker: "jammy", os: Os::Ubuntu(22, 4), folder: "https://cloud-images.ubuntu.com/jammy/current/" },
     Image { marker: "noble", os: Os::Ubuntu(24, 4), folder: "https://cloud-images.ubuntu.com/noble/current/" },
     Image { marker: "resolute", os: Os::Ubuntu(26, 4), folder: "https://cloud-images.ubuntu.com/resolute/current/" },
+    Image {
+        marker: "AlmaLinux-9",
+        os: Os::Rebuild("almalinux", 9),
+        folder: "https://repo.almalinux.org/almalinux/9/cloud/x86_64/images/",
+    },
+    Image {
+        marker: "AlmaLinux-10",
+        os: Os::Rebuild("almalinux", 10),
+        folder: "https://repo.almalinux.org/almalinux/10/cloud/x86_64/images/",
+    },
 ];
 
-/// The packages that a libvirt host needs for an installer.
-pub(super) const INSTALLER_PACKAGES: [&str; 2] = ["virtinst", "cpio"];
+/// The `ID`s of the rebuilds of Red Hat Enterprise Linux.
+const REBUILDS: [&str; 3] = ["almalinux", "rocky", "centos"];
+
+/// The configuration of SBD on Debian and Ubuntu, and elsewhere.
+const SBD_CONFIGS: [&str; 2] = ["/etc/default/sbd", "/etc/sysconfig/sbd"];
+
+/// The version of DRBD in the kernel itself.
+pub(super) const KERNEL_MODULE: &str = "8.4.11";
 
 /// The package of the server for a qdevice.
 pub(super) const QNETD_PACKAGE: &str = "corosync-qnetd";
@@ -67,7 +93,7 @@ const LIBC: &str = "libc6-dev";
 pub(super) struct RestartGuard {
     pub(super) package: &'static str,
     pub(super) path: &'static str,
-    pub(super) text: &'static str,
+    text: &'static str,
 }
 
 pub(super) const RESTART_GUARDS: [RestartGuard; 2] = [
@@ -85,6 +111,19 @@ pub(super) const RESTART_GUARDS: [RestartGuard; 2] = [
     },
 ];
 
+impl RestartGuard {
+    /// The content of its file, on a node whose services have these units.
+    pub(super) fn text(&self, units: &[&str]) -> String {
+        let quote = |c: char| (!c.is_ascii_alphanumeric()).then_some('\\').into_iter().chain([c]);
+        let exemption = |unit: &&str| {
+            let name: String = unit.trim_end_matches(".service").chars().flat_map(quote).collect();
+            format!("$nrconf{{override_rc}}->{{qr(^{name}(\\.service)?$)}} = 0;\n")
+        };
+        let exempt = units.iter().filter(|_| self.package == "needrestart").map(exemption);
+        [self.text.to_owned()].into_iter().chain(exempt).collect()
+    }
+}
+
 impl Image {
     /// The known image with this file name.
     pub(super) fn named(file: &str) -> Option<&'static Self> {
@@ -101,62 +140,100 @@ impl Os {
     /// The system that is assumed until it has been read.
     pub(super) const USUAL: Self = Self::Debian(12);
 
-    /// The fix for any other system.
-    pub(super) const SUPPORTED: &str = "install Debian 12 or 13, or Ubuntu 22.04 or later";
+    /// The fix for a system that is too old.
+    pub(super) const SUPPORTED: &str = "install Debian 12, Ubuntu 22.04, Enterprise Linux 9, or a later release";
 
-    /// The system of a machine; `None`: it is not supported.
+    /// The system of a machine; `None`: it is too old, and its `lsblk` cannot list what uses a disk.
     pub(super) fn of(machine: &Machine) -> Option<Self> {
         let mut numbers = machine.version.split('.').map_while(|number| number.parse().ok());
-        match (machine.system.as_str(), numbers.next()?) {
-            ("debian", release @ (12 | 13)) => Some(Self::Debian(release)),
-            ("ubuntu", year @ 22..) => Some(Self::Ubuntu(year, numbers.next().unwrap_or(4))),
-            _ => None,
+        let rebuild = REBUILDS.into_iter().find(|id| *id == machine.system);
+        match (machine.system.as_str(), numbers.next(), rebuild) {
+            ("debian", Some(release @ (12 | 13)), _) => Some(Self::Debian(release)),
+            ("ubuntu", Some(year @ 22..), _) => Some(Self::Ubuntu(year, numbers.next().unwrap_or(4))),
+            ("rhel", Some(release @ 9..), _) => Some(Self::RedHat(release)),
+            (_, Some(release @ 9..), Some(id)) => Some(Self::Rebuild(id, release)),
+            ("debian", Some(..12), _) | ("ubuntu" | "rhel", Some(_), _) | (_, Some(_), Some(_)) => None,
+            (id, ..) if id.starts_with("opensuse") || id.starts_with("sles") => Some(Self::Suse),
+            _ => Some(Self::Other),
         }
     }
 
-    /// Its `ID` in os-release.
-    pub(super) fn id(self) -> &'static str {
+    /// The `ID` and the `VERSION_ID` in the os-release of its cloud image.
+    pub(super) fn release(self) -> (&'static str, String) {
         match self {
-            Self::Debian(_) => "debian",
-            Self::Ubuntu(..) => "ubuntu",
+            Self::Debian(release) => ("debian", release.to_string()),
+            Self::Ubuntu(year, month) => ("ubuntu", format!("{year}.{month:02}")),
+            Self::RedHat(release) => ("rhel", release.to_string()),
+            Self::Rebuild(id, release) => (id, release.to_string()),
+            Self::Suse => ("sles", String::new()),
+            Self::Other => ("linux", String::new()),
         }
     }
 
-    /// Its `VERSION_ID` in os-release.
-    pub(super) fn version(self) -> String {
-        match self {
-            Self::Debian(release) => release.to_string(),
-            Self::Ubuntu(year, month) => format!("{year}.{month:02}"),
-        }
-    }
-
-    /// Whether hatui is tested on it.
+    /// Whether hatui is tested on it, and not only on an imitation.
     pub(super) fn is_tested(self) -> bool {
         matches!(self, Self::Debian(_))
     }
 
+    /// Whether hatui installs packages there. Elsewhere the owner does.
+    pub(super) fn installs(self) -> bool {
+        matches!(self, Self::Debian(_) | Self::Ubuntu(..))
+    }
+
     /// The version of the DRBD module in its cloud image; empty: none.
     pub(super) fn module_of_image(self) -> &'static str {
+        if self.installs() && !self.has_extra_modules() { KERNEL_MODULE } else { "" }
+    }
+
+    /// Whether the DRBD module of a kernel is in a package of its own.
+    fn has_extra_modules(self) -> bool {
+        matches!(self, Self::Ubuntu(year, month) if (year, month) < (25, 10))
+    }
+
+    /// The packages that bring the DRBD module of the running kernel, and that of each later one. Empty: it needs none.
+    pub(super) fn extra_modules(self, machine: &Machine) -> Vec<String> {
+        let own = format!("linux-modules-extra-{}", machine.kernel);
+        // Else the module is from another source.
+        if !self.has_extra_modules() || !(machine.drbd.module.is_empty() || machine.packages.contains_key(&own)) {
+            return Vec::new();
+        }
+        let installed = |prefix: &str| machine.packages.keys().find_map(|name| name.strip_prefix(prefix));
+        let later = match flavour(&machine.kernel).as_str() {
+            // The kernel of a server installation has the modules.
+            "generic" if installed("linux-image-generic").is_some() => None,
+            // A newer line of kernels has a suffix: `-hwe-24.04`.
+            "generic" | "" => {
+                let lines = machine.packages.keys().filter_map(|name| name.strip_prefix("linux-image-virtual"));
+                Some(format!("linux-image-extra-virtual{}", lines.max().unwrap_or_default()))
+            }
+            other => Some(format!("linux-modules-extra-{other}")),
+        };
+        (!machine.kernel.is_empty()).then_some(own).into_iter().chain(later).collect()
+    }
+
+    /// The log file of Corosync; `None`: no folder is known to exist, and Corosync does not start without its file.
+    pub(super) fn corosync_log(self) -> Option<&'static str> {
         match self {
-            Self::Debian(_) | Self::Ubuntu(26.., _) => "8.4.11",
-            Self::Ubuntu(..) => "",
+            Self::Debian(_) | Self::Ubuntu(..) => Some("/var/log/corosync/corosync.log"),
+            Self::RedHat(_) | Self::Rebuild(..) | Self::Suse => Some("/var/log/cluster/corosync.log"),
+            Self::Other => None,
         }
     }
 
     /// Whether its coccinelle can patch the source of DRBD.
     pub(super) fn builds_from_git(self) -> bool {
-        matches!(self, Self::Debian(_))
+        !matches!(self, Self::Ubuntu(..))
     }
 
-    /// The packages for a need.
+    /// The packages for a need, where hatui installs them.
     pub(super) fn packages(self, need: Need<'_>) -> Vec<String> {
         // The agent for file systems needs psmisc, but Debian 12 does not install it.
         let cluster = |agents| vec!["corosync", "pacemaker", "pacemaker-cli-utils", agents, "psmisc", "drbd-utils"];
         let names = match (need, self) {
-            (Need::Cluster, Self::Debian(_)) => cluster("resource-agents"),
             (Need::Cluster, Self::Ubuntu(..)) => {
                 [cluster("resource-agents-base"), vec!["resource-agents-extra"]].concat()
             }
+            (Need::Cluster, _) => cluster("resource-agents"),
             (Need::Xfs, _) => vec!["xfsprogs"],
             (Need::Qdevice, _) => vec!["corosync-qdevice"],
             (Need::CardMonitor { has_arping: true }, _) => vec!["bc"],
@@ -179,10 +256,17 @@ impl Os {
     }
 }
 
-impl fmt::Display for Os {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let name = if let Self::Debian(_) = self { "Debian" } else { "Ubuntu" };
-        write!(f, "{name} {}", self.version())
+impl Machine {
+    /// Its system. One that is too old is refused by the checks.
+    pub(super) fn os(&self) -> Os {
+        Os::of(self).unwrap_or(Os::Other)
+    }
+
+    /// The file that its SBD reads.
+    pub(super) fn sbd_config(&self) -> &'static str {
+        let [debian, usual] = SBD_CONFIGS;
+        let is_like_debian = self.os() == Os::Other && self.files.contains_key(debian);
+        if self.os().installs() || is_like_debian { debian } else { usual }
     }
 }
 
@@ -227,15 +311,6 @@ pub(super) fn kernel_headers<'k>(kernels: impl Iterator<Item = &'k str>, running
     names.filter(|name| !name.is_empty()).map(|name| format!("linux-headers-{name}")).collect()
 }
 
-/// The fix for a kernel without the DRBD module. The second package brings the module of each later kernel.
-pub(super) fn module_hint(kernel: &str) -> String {
-    let later = match flavour(kernel).as_str() {
-        "generic" => "linux-image-extra-virtual".to_owned(),
-        other => format!("linux-modules-extra-{other}"),
-    };
-    format!("on Ubuntu: {}", install_hint(&[format!("linux-modules-extra-{kernel}"), later]))
-}
-
 /// `cloud-amd64` for `6.1.0-18-cloud-amd64`.
 fn flavour(kernel: &str) -> String {
     kernel.split('-').skip_while(|part| part.starts_with(|c: char| c.is_ascii_digit())).collect::<Vec<_>>().join("-")
@@ -267,11 +342,6 @@ pub(crate) fn install_hint(packages: &[impl AsRef<str>]) -> String {
     packages.iter().fold("apt-get install".to_owned(), |line, name| format!("{line} {}", name.as_ref()))
 }
 
-/// How a user installs the latest version of a package.
-pub(super) fn upgrade_hint(package: &str) -> String {
-    format!("apt-get update; {}", install_hint(&[package]))
-}
-
 /// How a user removes packages.
 pub(super) fn purge_hint(packages: &[&str]) -> String {
     format!("apt-get purge {}", packages.join(" "))
@@ -292,8 +362,25 @@ mod tests {
     }
 
     #[test]
-    fn fix_for_a_missing_module_serves_later_kernels_too() {
-        assert!(module_hint("6.8.0-51-generic").ends_with("extra-6.8.0-51-generic linux-image-extra-virtual"));
-        assert!(module_hint("6.8.0-1017-azure").ends_with("extra-6.8.0-1017-azure linux-modules-extra-azure"));
+    fn module_of_ubuntu_serves_later_kernels_too() {
+        let extra = |version: &str, kernel: &str, module: &str, installed: &[&str]| {
+            let mut machine = Machine { system: "ubuntu".to_owned(), ..Machine::default() };
+            [machine.version, machine.kernel, machine.drbd.module] = [version, kernel, module].map(str::to_owned);
+            machine.packages = installed.iter().map(|name| ((*name).to_owned(), String::new())).collect();
+            machine.os().extra_modules(&machine).join(" ")
+        };
+        let (kernel, own) = ("6.8.0-51-generic", "linux-modules-extra-6.8.0-51-generic");
+        assert_eq!(extra("24.04", kernel, "", &[]), format!("{own} linux-image-extra-virtual"));
+        assert_eq!(extra("24.04", kernel, "8.4.11", &[own]), format!("{own} linux-image-extra-virtual"));
+        assert_eq!(extra("24.04", kernel, "8.4.11", &[own, "linux-image-generic"]), own);
+        assert!(extra("22.04", kernel, "", &["linux-image-virtual-hwe-22.04"]).ends_with("extra-virtual-hwe-22.04"));
+        assert!(extra("24.04", "6.8.0-1017-azure", "", &[]).ends_with("1017-azure linux-modules-extra-azure"));
+        assert_eq!([extra("24.04", kernel, "9.3.3", &[]), extra("26.04", kernel, "", &[])], [""; 2]);
+    }
+
+    #[test]
+    fn needrestart_leaves_out_the_units_of_services() {
+        let text = RESTART_GUARDS[0].text(&["postgresql@16-main.service"]);
+        assert!(text.ends_with("{qr(^postgresql\\@16\\-main(\\.service)?$)} = 0;\n"), "{text}");
     }
 }

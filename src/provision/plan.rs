@@ -22,6 +22,7 @@ mod objections;
 mod phases;
 mod planner;
 mod predicted;
+mod prerequisites;
 mod qdevice;
 mod record;
 mod remove;

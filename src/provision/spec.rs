@@ -306,6 +306,8 @@ pub struct Module {
     pub version: String,
     /// Where it comes from.
     pub source: ModuleSource,
+    /// Whether a build may ask the server of LINBIT for a patch.
+    pub patch_server: bool,
 }
 
 /// Where a module comes from. Paths are on the nodes.

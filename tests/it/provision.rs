@@ -18,6 +18,7 @@ mod service;
 mod sites;
 mod storage;
 mod system;
+mod systems;
 
 use crate::support::provision_fixtures;
 use crate::support::provision_fixtures::{blank, existing, facts, golden, libvirt_spec};

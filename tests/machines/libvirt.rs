@@ -4,6 +4,7 @@ mod changes;
 mod mistakes;
 mod module;
 mod site;
+mod systems;
 mod tutorial;
 
 use std::path::{Path, PathBuf};

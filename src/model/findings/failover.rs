@@ -2,24 +2,17 @@
 
 use super::context::RuleContext;
 use super::{RuleResult, critical, raise, unknown, warning};
-use crate::model::{DrbdPolicies, Feed, Item, NodeName, Primitive, ReplicaSet, Text};
+use crate::model::{DrbdPolicies, Feed, Item, NodeName, Primitive, ReplicaSet, Text, Version};
 
 /// The first version of Pacemaker that writes node states into the CIB as timestamps.
-const TIMESTAMPS: (u32, u32, u32) = (2, 1, 7);
+const TIMESTAMPS: Version = Version(2, 1, 7);
 
 /// The first version of drbd-utils whose fence handlers read such timestamps.
-const READS_TIMESTAMPS: (u32, u32, u32) = (9, 28, 0);
-
-/// `2.1.7-1.el9` → (2, 1, 7); `None`: not a version.
-fn version(text: &str) -> Option<(u32, u32, u32)> {
-    let mut parts = text.split(|c: char| !c.is_ascii_digit()).map(str::parse::<u32>);
-    let (major, minor) = (parts.next()?.ok()?, parts.next()?.ok()?);
-    Some((major, minor, parts.next().and_then(Result::ok).unwrap_or(0)))
-}
+const READS_TIMESTAMPS: Version = Version(9, 28, 0);
 
 /// Whether a version is older than `limit`; `None`: unknown.
-fn is_older(reported: Option<&Text>, limit: (u32, u32, u32)) -> Option<bool> {
-    Some(version(reported?)? < limit)
+fn is_older(reported: Option<&Text>, limit: Version) -> Option<bool> {
+    Some(Version::parse(reported?)? < limit)
 }
 
 /// Whether a fence-peer handler waits in vain with these versions of Pacemaker and drbd-utils; `None`: unknown.

@@ -128,7 +128,7 @@ fn node(machine: &Machine, corosync: &CorosyncConf) -> NodeDraft {
 }
 
 fn sbd(machine: &Machine) -> Option<SbdDraft> {
-    let text = machine.text("/etc/default/sbd").filter(|_| machine.unit("sbd").enabled)?;
+    let text = machine.text(machine.sbd_config()).filter(|_| machine.unit("sbd").enabled)?;
     let value = |key: &str| {
         text.lines().rev().find_map(|line| line.strip_prefix(key)).unwrap_or_default().trim_matches(['"', '\''])
     };

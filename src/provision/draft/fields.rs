@@ -90,6 +90,7 @@ const DRBD: Kind = Kind::table(&[
     Field::optional("tarball", Kind::Text),
     Field::optional("sha256", Kind::Text),
     Field::optional("packages", Kind::List),
+    Field::optional("patch-server", Kind::Switch),
 ]);
 
 pub(super) const FIELDS: &[Field] = &[

@@ -1,7 +1,9 @@
 //! More facts of a machine and of a libvirt host, which only the planner reads.
 
-use core::net::IpAddr;
-use std::collections::BTreeMap;
+use core::net::{IpAddr, SocketAddr};
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::firewalld::Zones;
 
 /// More facts of a machine. What could not be read is in [`super::Machine::unread`].
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -13,6 +15,22 @@ pub struct MachineDetails {
     pub(in crate::provision) fail_counts: Vec<ResourceFailures>,
     /// Whether its processor is emulated.
     pub(in crate::provision) is_emulated: bool,
+    /// The programs, agents and kernel headers that were looked for in vain.
+    pub(in crate::provision) missing: BTreeSet<String>,
+    pub(in crate::provision) selinux: Selinux,
+    /// The rules of a running firewalld; `None`: not read.
+    pub(in crate::provision) firewalld: Option<Zones>,
+}
+
+/// What SELinux does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(in crate::provision) enum Selinux {
+    /// It is missing, off or permissive.
+    #[default]
+    Nothing,
+    /// It enforces the policy of the distribution, under which DRBD fails.
+    DeniesDrbd,
+    AllowsDrbd,
 }
 
 /// What is at a path.
@@ -57,6 +75,32 @@ pub struct HostDetails {
     pub(in crate::provision) domains: BTreeMap<String, DomainDetails>,
     /// The files of the disks of machines, each disk from its top file to its last backing file.
     pub(in crate::provision) layers: Vec<DiskLayer>,
+    /// Its processor, as `uname -m` prints it; `None`: unknown.
+    pub(in crate::provision) architecture: Option<String>,
+    /// Where programs accept TCP connections; `None`: unknown.
+    pub(in crate::provision) listeners: Option<Vec<SocketAddr>>,
+    /// The options of its sshd that keep root from logging in with a key: `permitrootlogin`.
+    pub(in crate::provision) login_obstacles: Vec<String>,
+    /// The folders that QEMU needs and may not enter.
+    pub(in crate::provision) closed_folders: Vec<ClosedFolder>,
+    /// What the installer of the cluster file is; `None`: not read.
+    pub(in crate::provision) installer: Option<Installer>,
+}
+
+/// A folder that the user of QEMU may not enter.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(in crate::provision) struct ClosedFolder {
+    pub(in crate::provision) path: String,
+    pub(in crate::provision) user: String,
+}
+
+/// An ISO, by its content.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::provision) enum Installer {
+    Debian,
+    /// A live system of Ubuntu.
+    Ubuntu,
+    Other,
 }
 
 /// More facts of a virtual machine.

@@ -1,18 +1,19 @@
 //! The programs that report the facts, and their frames.
 
-use core::net::IpAddr;
+use core::net::{IpAddr, SocketAddr};
 use core::time::Duration;
 use std::collections::BTreeSet;
 
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
+use super::firewalld::Zones;
 use super::{
-    Address, CopyMetadata, Disk, DiskLayer, Domain, DomainDetails, DrbdCopy, File, Host, Machine, Parameter,
-    PathContent, ResourceFailures, Unit,
+    Address, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DomainDetails, DrbdCopy, File, Host, Installer,
+    Machine, Parameter, PathContent, ResourceFailures, Selinux, Unit,
 };
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::observe::node_program;
-use crate::provision::os::{INSTALLER_PACKAGES, Need, Os};
+use crate::provision::os::{Need, Os};
 use crate::provision::{Net, Spec, pool, signature};
 use crate::wire::{Argv, Stamp};
 
@@ -52,13 +53,13 @@ pub fn host_argv(nonce: &str, spec: &Spec) -> Argv {
     let names: Vec<_> = spec.nodes.iter().chain(&spec.leaving).map(|node| node.name.clone()).collect();
     let addresses = spec.nodes.iter().map(|node| node.address.to_string()).chain(service_addresses(spec));
     let mut volumes: Vec<_> = names.iter().flat_map(|name| pool::volumes_of(spec, name)).collect();
-    let (paths, images): (Vec<_>, Vec<_>) =
+    let (mut paths, images): (Vec<_>, Vec<_>) =
         spec.machines.iter().map(|machines| machines.image.clone()).partition(|image| image.starts_with('/'));
     volumes.extend(images);
+    paths.extend(spec.machines.iter().filter_map(|machines| machines.installer.clone()));
     let place = spec.machines.as_ref().map(|machines| [machines.pool.clone(), machines.network.clone()]);
     let lists = [names.join(","), addresses.collect::<Vec<_>>().join(",")];
-    let program =
-        node_program("hatui-facts", HOST_PROGRAM).arg(nonce).args(lists).args(["", &INSTALLER_PACKAGES.join(","), ""]);
+    let program = node_program("hatui-facts", HOST_PROGRAM).arg(nonce).args(lists).args([""; 3]);
     program.args(place.unwrap_or_default()).arg(volumes.join(",")).args(paths)
 }
 
@@ -151,11 +152,33 @@ fn line(frame: &Frame) -> String {
     payload.split(char::is_control).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("; ")
 }
 
+/// An address as `ss` prints it: `*:22`, `[::]:22`, `127.0.0.53%lo:53`.
+fn listener(text: &str) -> Option<SocketAddr> {
+    let (address, port) = text.rsplit_once(':')?;
+    let address = address.split('%').next()?.trim_matches(['[', ']']).replace('*', "::");
+    Some(SocketAddr::new(address.parse().ok()?, port.parse().ok()?))
+}
+
 impl Host {
     /// Adds one frame of the report.
     fn add_frame(&mut self, frame: &Frame) {
         match frame.kind.as_str() {
-            "kvm" => self.kvm = flag(frame, "works"),
+            "kvm" => {
+                self.kvm = flag(frame, "works");
+                self.details.architecture = Some(text(frame, "architecture")).filter(|name| !name.is_empty());
+            }
+            "listeners" => {
+                self.details.listeners = Some(list(frame, "at").iter().filter_map(|at| listener(at)).collect())
+            }
+            "sshd" => self.details.login_obstacles = list(frame, "obstacles"),
+            "closed" => self.details.closed_folders.push(ClosedFolder { path: line(frame), user: text(frame, "user") }),
+            "installer" => {
+                self.details.installer = Some(match text(frame, "kind").as_str() {
+                    "debian" => Installer::Debian,
+                    "ubuntu" => Installer::Ubuntu,
+                    _ => Installer::Other,
+                });
+            }
             "domain" => {
                 if let Ok(Err(newer)) = text(frame, "version").parse().map(|version| MACHINE_METADATA.check(version)) {
                     let why = format!("metadata of {}: {newer}: {}", text(frame, "name"), NewerFormat::FIX);
@@ -282,6 +305,9 @@ impl super::MachineDetails {
     fn add_frame(&mut self, frame: &Frame) {
         match frame.kind.as_str() {
             "emulated" => self.is_emulated = true,
+            "missing" => drop(self.missing.insert(text(frame, "name"))),
+            "selinux" => self.selinux = if flag(frame, "drbd") { Selinux::AllowsDrbd } else { Selinux::DeniesDrbd },
+            "firewalld" => self.firewalld = payload(frame).map(|zones| Zones::parse(&text(frame, "default"), &zones)),
             "path" => {
                 let content = match text(frame, "kind").as_str() {
                     "missing" => PathContent::Missing,

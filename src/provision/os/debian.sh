@@ -2,12 +2,12 @@
 # shellcheck disable=SC2154 # Those programs set the variables.
 
 packages() {
-  has dpkg-query || return
+  if ! has dpkg-query || [ ! -e /etc/debian_version ]; then versions; return; fi
   local status name version broken=no
   local matter='pacemaker|pacemaker-cli-utils|corosync|resource-agents.*|fence-agents.*|drbd-utils|crmsh|pcs|sbd|xfsprogs|lvm2'
   matter+='|chrony|systemd-timesyncd|ntpsec|multipath-tools|needrestart|unattended-upgrades|ufw|firewalld|nftables|apparmor'
   matter+='|linstor-.*|psmisc|ipmitool|fence-virt|corosync-qdevice|corosync-qnetd|linux-headers-.*|snmp|sg3-utils'
-  matter+='|bc|arping|iputils-arping'
+  matter+='|bc|arping|iputils-arping|linux-modules-extra-.*|linux-image-(extra-virtual|virtual|generic).*'
   [ -z "$packages" ] || matter+="|${packages//+/[+]}"
   # shellcheck disable=SC2016 # dpkg-query expands these.
   said=$(timeout -k 1 "$limit" dpkg-query -W -f '${db:Status-Abbrev} ${Package} ${Version}\n' 2>/dev/null |
@@ -43,8 +43,19 @@ install() { # PACKAGE...
     "$@"
   }
   code=$?
+  [ $code = 0 ] || explain_old_kernel "$@"
   restore
   return $code
+}
+# Mirrors drop the packages of old kernels.
+explain_old_kernel() { # WORD...
+  local name
+  for name; do
+    case $name in linux-headers-[0-9]*|linux-modules-extra-[0-9]*) ;; *) continue ;; esac
+    [[ $(apt-cache policy "$name") != *Candidate:\ [0-9]* ]] || continue
+    echo "the mirror has no $name: boot a current kernel first: apt-get dist-upgrade; reboot"
+    return
+  done
 }
 # Removes the policy, also that of an earlier step that a power cut has ended.
 restore() {

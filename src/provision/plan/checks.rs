@@ -4,7 +4,7 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::{Level, Planner, Section, fencing, machines};
+use super::{Level, Planner, Section, fencing, machines, prerequisites};
 use crate::provision::inventory::MachineInventory;
 use crate::provision::os::{self, Os};
 use crate::provision::{Machine, Node, Probe};
@@ -51,6 +51,9 @@ pub(super) fn check(planner: &mut Planner<'_>) {
             check_pair(planner, &format!("{} and {}", other.name, node.name), earlier.report, machine.report);
         }
     }
+    for index in spec.node_indexes().filter(|_| !spec.is_adopted) {
+        prerequisites::check(planner, index);
+    }
     planner.section(Section::Service, |planner| check_addresses(planner, read.len() == spec.nodes.len()));
     planner.section(Section::Network, check_corosync);
     let is_new = planner.machines.iter().any(|machine| machine.members.len() < 2);
@@ -65,7 +68,10 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, found: &MachineInventor
     }
     match Os::of(machine) {
         Some(os) if os.is_tested() => {}
-        Some(os) => planner.check(Level::Note, name, format!("{os} is not tested"), ""),
+        Some(_) => {
+            let what = format!("{} {} is not tested", machine.system, machine.version);
+            planner.check(Level::Note, name, what, "");
+        }
         None => {
             let what = format!("{} {} is not supported", machine.system, machine.version);
             planner.check(Level::Refused, name, what, Os::SUPPORTED);
@@ -83,7 +89,7 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, found: &MachineInventor
     if let Some((offset, _)) = machine.clock.filter(|(offset, error)| offset.saturating_sub(*error) > MAX_CLOCK_OFFSET)
     {
         let what = format!("its clock differs by {:.1} s from that of this host", offset.as_secs_f64());
-        planner.check(Level::Warning, name, what, os::install_hint(&["chrony"]));
+        planner.check(Level::Warning, name, what, machine.os().install_commands(&["chrony"], false));
     }
     check_owner(planner, node, found);
     if machine.members.len() < 2 {
@@ -129,27 +135,6 @@ fn check_owner(planner: &mut Planner<'_>, node: &Node, machine: &MachineInventor
 fn check_environment(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     let spec = planner.spec;
     let name = Some(node.name.as_str());
-    let peers = spec.nodes.iter().filter(|other| other.name != node.name);
-    let peers: Vec<IpAddr> = peers.flat_map(|peer| [Some(peer.address), peer.link]).flatten().collect();
-    let each = |rule: fn(&IpAddr) -> String| peers.iter().map(rule).collect::<Vec<_>>().join("; ");
-    let nft = |peer: &IpAddr| format!("{} saddr {peer} accept", if peer.is_ipv4() { "ip" } else { "ip6" });
-    let iptables =
-        |peer: &IpAddr| format!("ip{}tables -I INPUT -s {peer} -j ACCEPT", if peer.is_ipv4() { "" } else { "6" });
-    for (unit, allow) in [
-        ("ufw.service", each(|peer| format!("ufw allow from {peer}"))),
-        (
-            "firewalld.service",
-            each(|peer| format!("firewall-cmd --permanent --zone=trusted --add-source={peer}"))
-                + "; firewall-cmd --reload",
-        ),
-        ("nftables.service", format!("in /etc/nftables.conf, chain input: {}", each(nft))),
-        ("netfilter-persistent.service", each(iptables) + "; netfilter-persistent save"),
-    ] {
-        if machine.unit(unit).active {
-            let what = format!("{unit} runs: Corosync needs UDP 5405 and 5406, DRBD needs TCP from 7788 on");
-            planner.check(Level::Warning, name, what, allow);
-        }
-    }
     let is_multipath = |user: &String| user.starts_with("/dev/mapper/mpath");
     for disk in machine.disks.iter().filter(|disk| disk.used.iter().any(is_multipath)) {
         let what = format!("multipath uses {}", disk.path);
@@ -179,7 +164,9 @@ fn check_pair(planner: &mut Planner<'_>, both: &str, first: &Machine, second: &M
         refuse(format!("{both} have the hardware address {}", same.mac), "give one machine another address");
     }
     let systems = [first, second].map(|machine| format!("{} {}", machine.system, machine.version));
-    if systems[0] != systems[1] {
+    // Minor releases of Enterprise Linux differ while one node after the other is upgraded.
+    let is_same_major = matches!(first.os(), Os::RedHat(_) | Os::Rebuild(..)) && first.os() == second.os();
+    if systems[0] != systems[1] && !is_same_major {
         refuse(format!("{both} have different systems: {}", systems.join(", ")), "install the same system on both");
     }
     let version =
@@ -188,7 +175,7 @@ fn check_pair(planner: &mut Planner<'_>, both: &str, first: &Machine, second: &M
         if let (Some(one), Some(other)) = (version(first, package), version(second, package))
             && one != other
         {
-            let fix = format!("on both nodes: {}", os::upgrade_hint(package));
+            let fix = format!("on both nodes: {}", first.os().upgrade_hint(package));
             refuse(format!("{both} have different versions of {package}: {one}, {other}"), &fix);
         }
     }

@@ -4,6 +4,7 @@ use core::fmt::Write as _;
 
 use crate::provision::Spec;
 use crate::provision::inventory::{CorosyncConf, Inventory};
+use crate::provision::os::Os;
 
 /// The known numbers, and for each unknown one the lowest from `first` on that is neither known nor `taken`.
 pub(super) fn assign_numbers(known: &[Option<u32>], first: u32, taken: &[u32]) -> Vec<u32> {
@@ -12,7 +13,7 @@ pub(super) fn assign_numbers(known: &[Option<u32>], first: u32, taken: &[u32]) -
 }
 
 /// The file for a cluster. Nodes keep their numbers and their order, whatever that of the cluster file is.
-pub(super) fn text(spec: &Spec, inventory: &Inventory<'_>) -> String {
+pub(super) fn text(spec: &Spec, inventory: &Inventory<'_>, os: Os) -> String {
     let transport = if spec.corosync.udpu {
         "transport: udpu"
     } else {
@@ -49,5 +50,6 @@ pub(super) fn text(spec: &Spec, inventory: &Inventory<'_>) -> String {
         // A reload does not reset a value that is left out.
         let _ = writeln!(text, "\ttwo_node: {}", u8::from(spec.is_pair()));
     }
-    text + "}\n\nlogging {\n\tto_syslog: yes\n\tto_logfile: yes\n\tlogfile: /var/log/corosync/corosync.log\n}\n"
+    let file = os.corosync_log().map(|path| format!("\tto_logfile: yes\n\tlogfile: {path}\n"));
+    format!("{text}}}\n\nlogging {{\n\tto_syslog: yes\n{}}}\n", file.unwrap_or_default())
 }

@@ -190,7 +190,7 @@ pub(super) fn clean(
     if record.packages.iter().any(|name| name == "corosync-qdevice") {
         planner.step(place, "delete the certificates for the qdevice", qdevice::delete_certificates(), 1);
     }
-    if let Some(Module { version, source: ModuleSource::Git(..) | ModuleSource::Tarball(..) }) = &spec.module {
+    if let Some(Module { version, source: ModuleSource::Git(..) | ModuleSource::Tarball(..), .. }) = &spec.module {
         let fix = format!("to remove it: dkms remove drbd/{version} --all; rm -r /usr/src/drbd-{version}");
         planner.check(Level::Note, node, format!("DRBD {version} stays installed"), fix);
     }

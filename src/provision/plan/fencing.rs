@@ -9,7 +9,7 @@ pub(super) use checks::check;
 
 use super::{Level, Planner, cib};
 use crate::model::FenceLevel;
-use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Sbd, Secret, Spec, Value};
+use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Node, Sbd, Secret, Spec, Value};
 use crate::wire::Argv;
 
 /// The key for the libvirt hosts.
@@ -98,7 +98,12 @@ fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<Vec<P
 fn host_of<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<(String, Option<&'a str>)> {
     let node = &spec.nodes[node_index];
     let net = facts.host(node.host)?.network.iter().find(|net| net.contains(node.address))?;
-    Some((net.address.to_string(), spec.hosts().get(node.host)?.as_deref().and_then(port)))
+    Some((net.address.to_string(), ssh_port(spec, node)))
+}
+
+/// The ssh port of the libvirt host of a node; `None`: the usual one.
+pub(super) fn ssh_port<'a>(spec: &'a Spec, node: &Node) -> Option<&'a str> {
+    spec.hosts().get(node.host)?.as_deref().and_then(port)
 }
 
 /// The port in `[USER@]HOST[:PORT]`.

@@ -6,6 +6,7 @@
 mod checks;
 mod domain;
 mod fencing;
+mod host;
 mod installer;
 mod iso;
 mod layers;
@@ -28,7 +29,7 @@ pub(super) use set_aside::delete_set_aside;
 use super::files::marker_path;
 use super::{Planner, Section, identity};
 use crate::provision::facts::DomainDetails;
-use crate::provision::os::{INSTALLER_PACKAGES, Image, Os};
+use crate::provision::os::{Image, Os};
 use crate::provision::{
     Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Net, Node, Spec, Unit, Volume,
     pool,
@@ -179,11 +180,7 @@ pub fn expected_host(spec: &Spec) -> Host {
     };
     let images = spec.machines.iter().filter(|machines| machines.installer.is_none());
     Host {
-        machine: Machine {
-            is_root: true,
-            packages: INSTALLER_PACKAGES.map(|name| (name.to_owned(), String::new())).into(),
-            ..Machine::default()
-        },
+        machine: Machine { is_root: true, ..Machine::default() },
         kvm: true,
         volumes: images.map(|machines| (machines.image.clone(), 0)).collect(),
         pool: "/var/lib/libvirt/images".to_owned(),
@@ -206,9 +203,10 @@ pub(super) fn expected(spec: &Spec, node_index: usize) -> Machine {
     let os = Image::named(machines.installer.as_ref().unwrap_or(&machines.image)).map_or(Os::USUAL, |image| image.os);
     let disks =
         spec.volumes_on(node_index).zip('b'..'z').map(|(volume, letter)| expected_disk(volume, &format!("vd{letter}")));
+    let (system, version) = os.release();
     Machine {
-        system: os.id().to_owned(),
-        version: os.version(),
+        system: system.to_owned(),
+        version,
         name: node.name.clone(),
         // systemd takes it from the hypervisor.
         id: domain::uuid(spec, node).replace('-', ""),

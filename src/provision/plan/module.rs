@@ -1,12 +1,21 @@
 //! A DRBD module from source or from a vendor. It is complete when it is loaded, and the next boot will load it too.
 
+mod versions;
+
 use std::collections::BTreeMap;
+
+pub(super) use versions::agent_refuses_new_modules;
 
 use super::{Level, Planner};
 use crate::provision::{Input, Job, Machine, MachineId, Module, ModuleSource, Spec, os};
 use crate::wire::Argv;
 
 const PROGRAM: &str = "/etc/hatui/drbd-module";
+
+/// dkms reads this after the `dkms.conf` of any source of DRBD, also when a kernel is updated.
+const DKMS_OVERRIDE: &str = "/etc/dkms/drbd.conf";
+const NO_PATCH_SERVER: &str =
+    "# Written by hatui. The build of DRBD asks no server for a patch.\nMAKE[0]+=\" SPAAS=false\"\n";
 
 /// The packages that bring the module itself. [`load`] installs them: a node that boots before must still understand its metadata.
 pub(super) fn from_vendor(spec: &Spec) -> &[String] {
@@ -18,11 +27,32 @@ pub(super) fn from_vendor(spec: &Spec) -> &[String] {
 
 /// The vendor's packages that a machine lacks.
 fn missing<'a>(spec: &'a Spec, machine: &Machine) -> Vec<&'a str> {
-    from_vendor(spec).iter().filter(|name| !machine.packages.contains_key(*name)).map(String::as_str).collect()
+    let is_due = |name: &&String| machine.os().installs() && !machine.packages.contains_key(*name);
+    from_vendor(spec).iter().filter(is_due).map(String::as_str).collect()
+}
+
+/// Keeps the build from sending the features of the kernel to a server and applying its answer, unless the file allows that.
+pub(super) fn set_patch_server(planner: &mut Planner<'_>, node_index: usize) {
+    match &planner.spec.module {
+        Some(module) if module.patch_server => planner.remove(node_index, &[DKMS_OVERRIDE]),
+        Some(module) if os::is_built(module) && planner.upgrades() => {
+            if planner.ensure_file(node_index, DKMS_OVERRIDE, NO_PATCH_SERVER).is_some() {
+                let what = "builds of DRBD ask no server: a kernel for which they have no patch gets no module";
+                let name = &planner.spec.nodes[node_index].name;
+                planner.check(
+                    Level::Note,
+                    Some(name),
+                    what,
+                    "to allow spaas.drbd.io, under [drbd]: patch-server = true",
+                );
+            }
+        }
+        _ => {}
+    }
 }
 
 /// The versions that the kernels of a machine would load.
-fn kernels(machine: &Machine) -> BTreeMap<&str, &str> {
+pub(super) fn kernels(machine: &Machine) -> BTreeMap<&str, &str> {
     let own = (machine.kernel.as_str(), machine.drbd.module.as_str());
     let others = machine.drbd.kernels.iter().map(|(kernel, version)| (kernel.as_str(), version.as_str()));
     // The kernel of a machine that does not exist yet is unknown.
@@ -60,12 +90,13 @@ fn run(planner: &mut Planner<'_>, node_index: usize, description: String, argume
 /// understand its metadata.
 pub(super) fn build(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    let Some(module @ Module { version, source }) = &spec.module else { return };
+    let Some(module @ Module { version, source, .. }) = &spec.module else { return };
     for index in spec.node_indexes() {
         let machine = planner.machines[index].clone();
         let lacking: Vec<_> =
             kernels(&machine).into_iter().filter(|(_, installed)| !has_version(module, installed)).collect();
         let Some((kernel, found)) = lacking.first() else { continue };
+        versions::check(planner, index, module, lacking.iter().map(|(kernel, _)| *kernel));
         let (verb, from, pin) = match source {
             ModuleSource::Git(repository, tag) => ("git", repository, tag),
             ModuleSource::Tarball(file, sum) => ("tarball", file, sum),
@@ -74,6 +105,14 @@ pub(super) fn build(planner: &mut Planner<'_>) {
                 if !missing.is_empty() {
                     let arguments = [&["download", version.as_str()], &missing[..]].concat();
                     run(planner, index, format!("download DRBD {version}"), &arguments, 20);
+                } else if !machine.os().installs() {
+                    // Without any module, the missing parts are refused.
+                    if !machine.drbd.module.is_empty() {
+                        let names: Vec<_> = names.iter().map(String::as_str).collect();
+                        let fix = machine.os().install_commands(&names, version.starts_with('8'));
+                        let what = format!("the kernel {kernel} would load DRBD {found}, not {version}");
+                        planner.refuse(index, what, format!("{fix}; or correct `version`"));
+                    }
                 } else if headers(module, &machine).iter().all(|name| machine.packages.contains_key(name))
                     && !machine.packages_broken
                 {
@@ -108,7 +147,7 @@ pub(super) fn build(planner: &mut Planner<'_>) {
 /// Installs the module, and loads it instead of another one.
 pub(super) fn load(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    let Some(module @ Module { version, source }) = &spec.module else { return };
+    let Some(module @ Module { version, source, .. }) = &spec.module else { return };
     for index in spec.node_indexes() {
         let machine = planner.machines[index].clone();
         let missing: Vec<_> = missing(spec, &machine).into_iter().map(str::to_owned).collect();

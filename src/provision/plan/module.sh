@@ -31,7 +31,7 @@ fetch() { # git|tarball VERSION FROM TAG|SHA256
     tar --extract --no-same-owner --strip-components=1 --file ../tarball
   fi
   for conf in misc/dkms.conf debian/drbd-dkms.dkms ''; do [ ! -e "$conf" ] || break; done
-  [ -n "$conf" ] || die "$3 has no misc/dkms.conf"
+  [ -n "$conf" ] || die "$3 has no misc/dkms.conf: tarballs have it from DRBD 9.2.13 on"
   sed "s/#MODULE_VERSION#/$2/" "$conf" >../new/dkms.conf
   mv drbd ../new/src/
   echo "$*" >../new/.hatui
@@ -52,8 +52,27 @@ download() { # VERSION PACKAGE...
 }
 
 build() { # VERSION KERNEL
-  compgen -G "/var/lib/dkms/drbd/$1/$2/*/module/drbd.ko*" >/dev/null || dkms build "drbd/$1" -k "$2" || explain "$1"
+  local code
+  compgen -G "/var/lib/dkms/drbd/$1/$2/*/module/drbd.ko*" >/dev/null || {
+    dkms build "drbd/$1" -k "$2" >/var/lib/dkms/hatui-build.log 2>&1 &
+    follow $! "/var/lib/dkms/drbd/$1/build/make.log"
+    wait $! && code=0 || code=$?
+    cat /var/lib/dkms/hatui-build.log
+    rm /var/lib/dkms/hatui-build.log
+    [ "$code" = 0 ] || explain "$1"
+  }
   is_trusted
+}
+
+# Prints the latest line of a log while a process runs. dkms itself prints only dots.
+follow() { # PID LOG
+  local line before=
+  while kill -0 "$1" 2>/dev/null; do
+    line=$(tail -n 1 "$2" 2>/dev/null) || true
+    [ "$line" = "$before" ] || printf '%s\n' "${line:0:200}"
+    before=$line
+    sleep 1
+  done
 }
 
 # Ends with the errors in the log of a build, the first one last: it is the cause of the others.

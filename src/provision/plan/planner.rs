@@ -8,7 +8,7 @@ use super::{Level, Phase, Plan, PlanState, Request, Section, Task, identity};
 use crate::model::DrbdName;
 use crate::provision::inventory::{self, Cib, Inventory};
 use crate::provision::os::Os;
-use crate::provision::{Facts, Job, MachineId, Spec};
+use crate::provision::{Facts, Job, MachineId, Spec, Volume};
 use crate::wire::Argv;
 
 /// How many times as long an emulated machine computes.
@@ -49,9 +49,16 @@ impl<'a> Planner<'a> {
         self.inventory.cib()
     }
 
-    /// The operating system of a node. An unsupported one is refused by the checks.
+    /// The operating system of a node.
     pub(super) fn os(&self, node_index: usize) -> Os {
-        Os::of(&self.machines[node_index]).unwrap_or(Os::USUAL)
+        self.machines[node_index].os()
+    }
+
+    /// The packages of the service of a volume that hatui has still to install on a node.
+    pub(super) fn due_packages<'v>(&self, volume: &'v Volume, node_index: usize) -> Vec<&'v String> {
+        let machine = &self.machines[node_index];
+        let is_due = |name: &&String| machine.os().installs() && !machine.packages.contains_key(*name);
+        volume.service.packages.iter().filter(is_due).collect()
     }
 
     /// Whether Pacemaker manages a volume.

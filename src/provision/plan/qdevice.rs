@@ -28,14 +28,25 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         let fix = format!("this must work: ssh root@{address} true");
         return planner.check(Level::Unread, Some("qnetd"), format!("cannot be read: {why}"), fix);
     };
-    if !server.packages.contains_key(QNETD_PACKAGE) || server.packages_broken {
+    let (authority, name) = (format!("{SERVER}/qnetd-cacert.crt"), spec.name.as_str());
+    // hatui has always used apt here, also on a system that it refuses as a node.
+    let has_apt = server.os().installs() || ["debian", "ubuntu", "raspbian"].contains(&server.system.as_str());
+    if !has_apt {
+        if server.details.missing.contains(QNETD_PACKAGE) {
+            let fix = server.os().install_commands(&[QNETD_PACKAGE], false);
+            return planner.check(Level::Refused, Some("qnetd"), format!("not installed: {QNETD_PACKAGE}"), fix);
+        }
+        // Only the package of Debian does this.
+        if !server.files.contains_key(&authority) {
+            planner.step(MachineId::Qnetd, "make its certificate", Job::run("corosync-qnetd-certutil", &["-i"]), 5);
+        }
+    } else if !server.packages.contains_key(QNETD_PACKAGE) || server.packages_broken {
         planner.step(MachineId::Qnetd, "install packages", Job::Install(vec![QNETD_PACKAGE.to_owned()]), 20);
     }
     let unit = server.unit("corosync-qnetd");
     if !(unit.active && unit.enabled) {
         planner.step(MachineId::Qnetd, "start corosync-qnetd", cluster::enable(&["--now", "corosync-qnetd"]), 2);
     }
-    let (authority, name) = (format!("{SERVER}/qnetd-cacert.crt"), spec.name.as_str());
     for index in spec.node_indexes() {
         let signer = planner.machines[index].files.get(SIGNER);
         if signer.zip(server.files.get(&authority)).is_some_and(|(own, wanted)| own.sum == wanted.sum) {

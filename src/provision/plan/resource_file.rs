@@ -54,6 +54,11 @@ fn minor(planner: &Planner<'_>, volume: &Volume) -> u32 {
     all.find(|(own, _)| own.name == volume.name).map_or(0, |(_, minor)| minor)
 }
 
+/// The TCP port of a volume.
+pub(super) fn port(planner: &Planner<'_>, volume: &Volume) -> u32 {
+    PORT + minor(planner, volume)
+}
+
 /// The replicated device of a volume.
 pub(super) fn device(planner: &Planner<'_>, volume: &Volume) -> String {
     format!("/dev/drbd{}", minor(planner, volume))

@@ -4,8 +4,6 @@ use super::{Level, Planner, cluster, erase, fencing};
 use crate::provision::{ExpectedDisk, Job, Machine, MachineId, Sbd, Spec};
 use crate::wire::Argv;
 
-/// The package brings this file.
-const CONFIG: &str = "/etc/default/sbd";
 const TIMEOUT: &str = "/etc/systemd/system/sbd.service.d/hatui.conf";
 
 impl Sbd {
@@ -34,7 +32,7 @@ fn config(spec: &Spec, sbd: &Sbd) -> String {
 pub(super) fn needs_restart(spec: &Spec, machine: &Machine) -> bool {
     let Some(sbd) = &spec.sbd else { return false };
     let matters = |line: &&str| line.starts_with("SBD_DEVICE") || line.starts_with("SBD_WATCHDOG");
-    let current = machine.text(CONFIG).unwrap_or_default().lines().filter(matters);
+    let current = machine.text(machine.sbd_config()).unwrap_or_default().lines().filter(matters);
     !machine.unit("sbd").active || current.ne(config(spec, sbd).lines().filter(matters))
 }
 
@@ -164,13 +162,14 @@ pub(super) fn enable(planner: &mut Planner<'_>) {
     let load = if sbd.softdog { "ExecStartPre=/sbin/modprobe softdog\n" } else { "" };
     let unit = format!("# Written by hatui.\n[Service]\nTimeoutStartSec={}\n{load}", start_delay(spec) + 90);
     for index in spec.node_indexes() {
+        let path = planner.machines[index].sbd_config();
         // The last step shows that the others have run.
         if planner.ensure_file(index, TIMEOUT, &unit).is_some()
-            || planner.machines[index].text(CONFIG) != Some(&text)
+            || planner.machines[index].text(path) != Some(&text)
             || !planner.machines[index].unit("sbd").enabled
         {
             planner.step(MachineId::Node(index), "start SBD with Corosync", cluster::enable(&["sbd"]), 1);
-            planner.write(index, CONFIG, &text);
+            planner.write(index, path, &text);
         }
     }
 }
@@ -183,7 +182,7 @@ pub(super) fn retire(planner: &mut Planner<'_>) {
             let what = "SBD runs until Corosync stops: keep its disks attached until then";
             planner.check(Level::Warning, Some(&spec.nodes[index].name), what, "reboot one node at a time");
             planner.step(MachineId::Node(index), "disable SBD", Job::run("systemctl", &["disable", "sbd"]), 1);
-            planner.remove(index, &[CONFIG, TIMEOUT]);
+            planner.remove(index, &[planner.machines[index].sbd_config(), TIMEOUT]);
         }
     }
 }

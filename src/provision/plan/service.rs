@@ -148,8 +148,8 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, change
 
 /// Reports a unit that does not exist, unless a package is still to be installed.
 fn check_missing(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, unit: &str) {
-    let (spec, installed) = (planner.spec, &planner.machines[node_index].packages);
-    if volume.service.packages.iter().any(|package| !installed.contains_key(package)) {
+    let spec = planner.spec;
+    if !planner.due_packages(volume, node_index).is_empty() {
         return;
     }
     let (level, what) = if planner.facts.nodes[node_index].read().is_some() {
@@ -158,6 +158,12 @@ fn check_missing(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, 
         (Level::Warning, format!("{unit} does not exist on a new machine, unless its image contains it"))
     };
     let package = unit.split(['.', '@']).next().unwrap_or_default();
-    let fix = format!("check its name; add its package to the packages of the service, for example: {package}");
+    let os = planner.os(node_index);
+    let fix = if os.installs() {
+        format!("check its name; add its package to the packages of the service, for example: {package}")
+    } else {
+        let named: Vec<_> = volume.service.packages.iter().map(String::as_str).collect();
+        os.install_commands(if named.is_empty() { core::slice::from_ref(&package) } else { &named }, false)
+    };
     planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
 }

@@ -6,7 +6,7 @@ use super::disks::choose;
 use super::{Level, Planner, cluster, identity, module, service};
 use crate::format::NODE_RECORD;
 use crate::provision::inventory::{NodeRecord, RECORD, RecordedDisk};
-use crate::provision::os::{Need, RESTART_GUARDS, RestartGuard};
+use crate::provision::os::{KERNEL_MODULE, Need, RESTART_GUARDS, RestartGuard};
 use crate::provision::{File, Filesystem, Job, Machine, MachineId, Spec};
 
 const HOSTS: &str = "/etc/hosts";
@@ -15,18 +15,22 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     for index in spec.node_indexes() {
         let machine = planner.machines[index].clone();
-        let is_missing = |name: &String| !machine.packages.contains_key(name);
-        let mut missing: Vec<String> = packages(planner, index).into_iter().filter(is_missing).collect();
+        let mut missing = if machine.os().installs() { packages(planner, index) } else { Vec::new() };
+        missing.retain(|name| !machine.packages.contains_key(name));
         // The record comes first: it lists what hatui did here, and what `destroy` purges. It omits the service: some packages
         // delete their data when purged.
         write_record(planner, index, &missing);
         service::mount_point::before_installation(planner, index);
+        module::set_patch_server(planner, index);
         missing.retain(|name| !module::from_vendor(spec).contains(name));
-        missing.extend(
-            spec.volumes_on(index).flat_map(|volume| &volume.service.packages).filter(|name| is_missing(name)).cloned(),
-        );
+        missing.extend(spec.volumes_on(index).flat_map(|volume| planner.due_packages(volume, index)).cloned());
         let is_drbd_new = missing.iter().any(|name| name == "drbd-utils");
-        if !missing.is_empty() || machine.packages_broken {
+        if machine.drbd.module.is_empty()
+            && missing.iter().any(|name| machine.os().extra_modules(&machine).contains(name))
+        {
+            planner.machines.load_module(index, KERNEL_MODULE);
+        }
+        if !missing.is_empty() || (machine.packages_broken && machine.os().installs()) {
             let description =
                 if missing.is_empty() { "complete an interrupted installation" } else { "install packages" };
             planner.step(MachineId::Node(index), description, Job::Install(missing), 90);
@@ -36,8 +40,12 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         }
         cluster::remove_default(planner, index);
         write_hosts(planner, index, &machine);
-        for RestartGuard { package, path, text } in RESTART_GUARDS {
-            if machine.packages.contains_key(package) && planner.ensure_file(index, path, text).is_some() {
+        let units: Vec<_> =
+            spec.volumes_on(index).flat_map(|volume| &volume.service.units).map(String::as_str).collect();
+        for guard @ RestartGuard { package, path, .. } in &RESTART_GUARDS {
+            if machine.packages.contains_key(*package)
+                && planner.ensure_file(index, path, &guard.text(&units)).is_some()
+            {
                 let what = format!("{package} will leave out Corosync, Pacemaker and DRBD");
                 let fix = "upgrade them yourself, one node after the other";
                 planner.check(Level::Note, Some(&spec.nodes[index].name), what, fix);
@@ -59,8 +67,8 @@ fn disable_drbd_service(planner: &mut Planner<'_>, node_index: usize) {
     planner.step(MachineId::Node(node_index), "leave DRBD to Pacemaker", job, 1);
 }
 
-/// The packages of a node.
-fn packages(planner: &Planner<'_>, node_index: usize) -> Vec<String> {
+/// What a node needs programs for.
+pub(super) fn needs<'a>(planner: &Planner<'a>, node_index: usize) -> Vec<Need<'a>> {
     let (spec, machine) = (planner.spec, &planner.machines[node_index]);
     let mut needs = vec![Need::Cluster];
     needs.extend(spec.volumes_on(node_index).any(|volume| volume.filesystem == Filesystem::Xfs).then_some(Need::Xfs));
@@ -75,7 +83,22 @@ fn packages(planner: &Planner<'_>, node_index: usize) -> Vec<String> {
     needs.extend(spec.sbd.iter().filter(|sbd| !sbd.is_diskless()).map(|_| Need::FenceAgent("fence_sbd")));
     needs.extend(spec.fences_by_host().then_some(Need::FenceAgent("fence_virsh")));
     needs.extend(spec.module.iter().map(Need::Module));
-    let mut packages: Vec<_> = needs.into_iter().flat_map(|need| planner.os(node_index).packages(need)).collect();
+    needs
+}
+
+/// Whether a node has a copy of a volume, or is its tiebreaker.
+pub(super) fn needs_drbd(spec: &Spec, node_index: usize) -> bool {
+    spec.volumes.iter().any(|volume| volume.members().contains(&node_index))
+}
+
+/// The packages of a node.
+fn packages(planner: &Planner<'_>, node_index: usize) -> Vec<String> {
+    let (spec, machine) = (planner.spec, &planner.machines[node_index]);
+    let needs = needs(planner, node_index).into_iter();
+    let mut packages: Vec<_> = needs.flat_map(|need| machine.os().packages(need)).collect();
+    if spec.module.is_none() && needs_drbd(spec, node_index) {
+        packages.extend(machine.os().extra_modules(machine));
+    }
     packages.extend(spec.module.iter().flat_map(|wanted| module::headers(wanted, machine)));
     let mut unique = std::collections::BTreeSet::new();
     packages.retain(|name| unique.insert(name.clone()));

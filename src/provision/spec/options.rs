@@ -231,9 +231,9 @@ impl Module {
         };
         let number = |text: &str| match text.strip_prefix("drbd-").unwrap_or(text) {
             text if text.starts_with("9.") || text.starts_with("8.4.") => plain("-._")(text),
-            _ => Err("not a version of DRBD: write for example `9.2.12`".to_owned()),
+            _ => Err("not a version of DRBD: write for example `9.3.3`".to_owned()),
         };
-        let version = checker.read("drbd.version", &draft.version, "a version such as `9.2.12`", number)?;
+        let version = checker.read("drbd.version", &draft.version, "a version such as `9.3.3`", number)?;
         let why = "a URL without a login, or an absolute path on the nodes";
         // Without `@`: a password in a URL would be in the plan and in the list of processes.
         let location = |text: &str| {
@@ -270,7 +270,7 @@ impl Module {
                 return None;
             }
         };
-        Some(Self { version, source })
+        Some(Self { version, source, patch_server: draft.patch_server.unwrap_or(false) })
     }
 }
 

@@ -400,7 +400,7 @@ type Change = fn(&mut Spec, &mut Machine);
 
 const REFUSED: [(&str, Change); 18] = [
     ("Debian 11", |_, machine| "11".clone_into(&mut machine.version)),
-    ("RHEL", |_, machine| (machine.system, machine.version) = ("rhel".to_owned(), "9.4".to_owned())),
+    ("RHEL", |_, machine| (machine.system, machine.version) = ("rhel".to_owned(), "8.10".to_owned())),
     ("no root", |_, machine| machine.is_root = false),
     ("other host name", |_, machine| "localhost".clone_into(&mut machine.name)),
     ("address translation", |_, machine| machine.addresses[0].net.address = "10.0.2.15".parse().unwrap()),

@@ -2,9 +2,9 @@
 
 use core::net::IpAddr;
 
-use super::{Guest, first_new, storage};
+use super::{Guest, first_new, host, installer, storage};
 use crate::provision::facts::PathContent;
-use crate::provision::os::{self, INSTALLER_PACKAGES, Image};
+use crate::provision::os::Image;
 use crate::provision::plan::{Level, Planner, Section};
 use crate::provision::spec::network_flaw;
 use crate::provision::{MachineId, Machines, Net, Probe, Spec, pool};
@@ -49,6 +49,7 @@ pub(super) fn check(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
     }
     for guest in first_new(guests) {
         check_host(planner, guest);
+        host::check(planner, guest);
     }
     for guest in guests {
         if !guest.check_pool(planner) {
@@ -69,7 +70,8 @@ pub(super) fn check(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
 }
 
 /// What the host must have for new machines.
-fn check_host(planner: &mut Planner<'_>, &Guest { spec, machines, host, node, .. }: &Guest<'_>) {
+fn check_host(planner: &mut Planner<'_>, guest: &Guest<'_>) {
+    let Guest { spec, machines, host, node, .. } = *guest;
     let label = label(spec, node.host);
     let Machines { image, pool, network, disk, .. } = machines;
     match host.volumes.get(image) {
@@ -92,24 +94,7 @@ fn check_host(planner: &mut Planner<'_>, &Guest { spec, machines, host, node, ..
             planner.check(Level::Refused, label, what, "a larger `disk` under `[machines]`");
         }
         Some(_) => {}
-        None if machines.installer.is_some() => {
-            if !INSTALLER_PACKAGES.iter().all(|name| host.machine.packages.contains_key(*name)) {
-                planner.check(
-                    Level::Refused,
-                    label,
-                    "virt-install or cpio is missing on the libvirt host",
-                    os::install_hint(&INSTALLER_PACKAGES),
-                );
-            }
-            if node.address.is_ipv6() || machines.installer.as_ref().is_some_and(|path| path.contains("ubuntu")) {
-                planner.check(
-                    Level::Refused,
-                    label,
-                    "`installer` works only with Debian and IPv4",
-                    "use a cloud image",
-                );
-            }
-        }
+        None if machines.installer.is_some() => installer::check(planner, guest),
         None => {
             let from = Image::named(image).map_or_else(String::new, |known| format!(" from {}{image}", known.folder));
             let fix = format!("download it{from} into the folder of the pool, then run `virsh pool-refresh {pool}`");

@@ -1,10 +1,35 @@
 //! An image from an installer. It runs once on each host; the machines are copies, each with an identity of its own.
 
-use super::{Guest, Planner, checks, layers, virsh};
-use crate::provision::{Host, Input, Job, MachineId, Machines};
+use core::net::{IpAddr, Ipv4Addr};
+
+use serde_json::{Map, Value, json};
+
+use super::{Guest, Planner, checks, host, iso, layers, seed, virsh};
+use crate::provision::facts::{Installer, PathContent};
+use crate::provision::plan::Level;
+use crate::provision::{Host, Input, Job, MachineId, Machines, Net};
 use crate::wire::Argv;
 
 const PATH: &str = "/etc/hatui/install-image";
+
+/// Refuses an installer that cannot run.
+pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
+    let Guest { spec, machines, host, node, .. } = *guest;
+    let (label, Some(iso)) = (checks::label(spec, node.host), &machines.installer) else { return };
+    let mut refuse = |what: String, fix: &str| planner.check(Level::Refused, label, what, fix);
+    if host.machine.details.paths.get(iso) == Some(&PathContent::Missing) {
+        refuse(format!("no installer {iso} on the libvirt host"), "correct `installer` under [machines]");
+    } else if host.details.installer == Some(Installer::Other) {
+        let fix = "use the netinst ISO of Debian or the live-server ISO of Ubuntu, for amd64; or a cloud image";
+        refuse(format!("{iso} is not an installer of Debian or Ubuntu"), fix);
+    }
+    if node.address.is_ipv6() {
+        refuse("`installer` works only with IPv4".to_owned(), "use a cloud image");
+    }
+    // The kernel of Ubuntu is taken out of its ISO; the answers for Debian go into its initrd.
+    let tool = if host.details.installer == Some(Installer::Ubuntu) { "xorriso" } else { "cpio" };
+    host::check_programs(planner, guest, &["virt-install", tool]);
+}
 
 /// Makes the image for a new machine, whose address is free until then.
 pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
@@ -13,13 +38,7 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let place = MachineId::Host(node.host);
     let is_missing = !host.volumes.contains_key(&machines.image);
     if is_missing {
-        let (gateway, address) = (machines.gateway.unwrap_or(net.address), node.address);
-        let mask = core::net::Ipv4Addr::from_bits(!u32::MAX.checked_shr(u32::from(net.prefix)).unwrap_or(0));
-        let answers = format!(
-            "d-i netcfg/get_ipaddress string {address}\nd-i netcfg/get_netmask string {mask}\n\
-             d-i netcfg/get_gateway string {gateway}\nd-i netcfg/get_nameservers string {gateway}\n{}",
-            include_str!("preseed.cfg")
-        );
+        let (gateway, address) = (machines.gateway.unwrap_or(net.address), Net { address: node.address, ..net });
         planner.step(place, "write the program for the installer", Job::text(PATH, include_str!("install.sh")), 1);
         let (kind, seconds) = if host.kvm { ("kvm", 600) } else { ("qemu", 1500) };
         let argv = Argv::new("bash").args([
@@ -31,11 +50,43 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
             &machines.network,
             kind,
         ]);
-        planner.step(place, "install Debian with virt-install", Job::Run(argv, Input::Text(answers)), seconds);
+        let (system, job) = if host.details.installer == Some(Installer::Ubuntu) {
+            ("Ubuntu", Job::Run(argv.arg("ubuntu"), autoinstall(address, gateway)))
+        } else {
+            ("Debian", Job::Run(argv, preseed(address, gateway)))
+        };
+        planner.step(place, format!("install {system} with virt-install"), job, seconds);
     }
     if is_missing || host.machine.files.contains_key(PATH) {
         planner.step(place, "remove the program for the installer", Job::Remove(vec![PATH.to_owned()]), 1);
     }
+}
+
+/// The answers for the installer of Debian.
+fn preseed(Net { address, prefix }: Net, gateway: IpAddr) -> Input {
+    let mask = Ipv4Addr::from_bits(!u32::MAX.checked_shr(u32::from(prefix)).unwrap_or(0));
+    Input::Text(format!(
+        "d-i netcfg/get_ipaddress string {address}\nd-i netcfg/get_netmask string {mask}\n\
+         d-i netcfg/get_gateway string {gateway}\nd-i netcfg/get_nameservers string {gateway}\n{}",
+        include_str!("preseed.cfg")
+    ))
+}
+
+/// The answers for the installer of Ubuntu, on a disk for cloud-init.
+fn autoinstall(address: Net, gateway: IpAddr) -> Input {
+    let mut answers: Map<String, Value> = serde_json::from_str(include_str!("autoinstall.json")).unwrap_or_default();
+    let card = json!({
+        "match": { "name": "e*" },
+        "addresses": [address.to_string()],
+        "routes": [{ "to": "0.0.0.0/0", "via": gateway }],
+        "nameservers": { "addresses": [gateway] },
+    });
+    answers.insert("network".to_owned(), json!({ "version": 2, "ethernets": { "card": card } }));
+    let files = [
+        ("META-DATA", b"instance-id: hatui-installer\n".to_vec()),
+        ("USER-DATA", format!("#cloud-config\n{:#}\n", json!({ "autoinstall": answers })).into_bytes()),
+    ];
+    Input::Hidden(iso::image("CIDATA", &files, seed::SIZE))
 }
 
 /// Deletes the image after its machines, unless another machine needs it.

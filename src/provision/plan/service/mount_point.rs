@@ -22,8 +22,7 @@ pub(in crate::provision::plan) fn is_in_use(planner: &Planner<'_>, volume: &Volu
 /// Records which mount points are empty, before packages may put their first files there.
 pub(in crate::provision::plan) fn before_installation(planner: &mut Planner<'_>, node_index: usize) {
     for volume in planner.spec.volumes_on(node_index) {
-        let installed = &planner.machines[node_index].packages;
-        let installs = volume.service.packages.iter().any(|package| !installed.contains_key(package));
+        let installs = !planner.due_packages(volume, node_index).is_empty();
         let is_empty = matches!(content(planner, volume, node_index), Some(PathContent::Missing | PathContent::Empty));
         if installs && is_empty && !is_in_use(planner, volume, node_index) {
             planner.mark_due(node_index, &marker(volume));

@@ -4,7 +4,7 @@ use core::fmt::Write as _;
 
 use super::{card, mount_point};
 use crate::provision::Volume;
-use crate::provision::plan::{Planner, cib, resource_file, storage};
+use crate::provision::plan::{Planner, cib, module, resource_file, storage};
 
 /// An operation: its name, interval and timeout in seconds, and its role if it has one.
 type OperationSpec<'a> = (&'a str, u32, u32, &'a str);
@@ -46,8 +46,10 @@ pub(super) fn configuration(planner: &Planner<'_>, volume: &Volume) -> String {
     let group_recovery = cib::failure_settings(planner, &format!("{}-group", volume.name), true);
     // After a kernel update without the module, the start then fails with a clear reason.
     let required = storage::uses_drbd9(planner, volume).then_some(("require_drbd_module_version_ge", "9.0.0"));
+    let is_refused = required.is_some() && planner.machines.iter().any(module::agent_refuses_new_modules);
+    let allowed = is_refused.then_some(("require_drbd_module_version_lt", "10.0.0"));
     let (count, volume) = (volume.members().len().to_string(), volume.name.as_str());
-    let parameters: Vec<_> = [("drbd_resource", volume)].into_iter().chain(required).collect();
+    let parameters: Vec<_> = [("drbd_resource", volume)].into_iter().chain(required).chain(allowed).collect();
     let meta = [("promotable", "true"), ("notify", "true"), ("clone-max", count.as_str()), ("interleave", "true")];
     let meta = cib::pairs(&format!("{volume}-clone-meta_attributes"), meta);
     // DRBD's fence-peer handler can take 90 s, and the promotion waits for it.

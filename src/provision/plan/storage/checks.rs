@@ -3,7 +3,7 @@
 use super::{NodeCopy, start, uses_drbd9};
 use crate::provision::plan::{Planner, grow, replace};
 use crate::provision::spec::reserved;
-use crate::provision::{Erasure, Volume, os};
+use crate::provision::{Erasure, Volume};
 
 /// The prefixes of globally unique disk names. The serial numbers of virtual disks can be the same.
 const WORLD_WIDE: [&str; 3] = ["/dev/disk/by-id/scsi-3", "/dev/disk/by-id/wwn-", "/dev/disk/by-id/nvme-eui."];
@@ -44,9 +44,13 @@ fn machine_obstacle(planner: &Planner<'_>, volume: &Volume, node_index: usize) -
         return None;
     }
     let (module, replica) = (&machine.drbd.module, machine.replica(name));
-    if module.is_empty() && machine.packages.contains_key("drbd-utils") {
+    // Where the owner installs the packages, a missing module is a missing part.
+    if module.is_empty() && machine.packages.contains_key("drbd-utils") && machine.os().installs() {
         let what = format!("the kernel {} has no DRBD module", machine.kernel);
-        return Some((what, os::module_hint(&machine.kernel)));
+        return Some((
+            what,
+            "boot a kernel of the distribution, or build the module: [drbd] in the cluster file".to_owned(),
+        ));
     }
     if let Some(keyword) =
         [name, &planner.spec.nodes[node_index].name].iter().find(|own| reserved::is_keyword_of(module, own))

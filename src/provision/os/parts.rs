@@ -1,0 +1,143 @@
+//! Systems on which the owner installs the packages: the programs and agents that hatui looks for, and the commands that bring them.
+
+use super::{Need, Os, install_hint, own_package};
+use crate::provision::{Module, ModuleSource};
+
+/// The name of the kernel module among the parts.
+pub(in crate::provision) const MODULE: &str = "drbd.ko";
+
+/// Where a package of Enterprise Linux comes from, in the order in which they are enabled.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Repository {
+    Base,
+    HighAvailability,
+    Epel,
+    ElRepo,
+}
+
+/// The programs and agents of a need, as `facts.sh` names them. Those of a vendor's module are unknown.
+pub(in crate::provision) fn parts(need: Need<'_>) -> Vec<&str> {
+    let build = ["dkms", "gcc", "make", "patch"];
+    match need {
+        Need::Cluster => vec![
+            "corosync",
+            "pacemakerd",
+            "cibadmin",
+            "ocf:heartbeat:Filesystem",
+            "ocf:heartbeat:IPaddr2",
+            "fuser",
+            "drbdadm",
+            "ocf:linbit:drbd",
+        ],
+        Need::Xfs => vec!["mkfs.xfs"],
+        Need::Qdevice => vec!["corosync-qdevice"],
+        Need::CardMonitor { .. } => vec!["bc", "arping"],
+        Need::Sbd => vec!["sbd"],
+        Need::FenceAgent(name) => vec![name],
+        Need::ToolOf(agent) if agent.is_ipmi() => vec!["ipmitool"],
+        Need::ToolOf(agent) if agent.name.contains("snmp") => vec!["snmpget"],
+        Need::ToolOf(agent) if agent.name == "fence_scsi" => vec!["sg_persist"],
+        Need::Module(Module { source: ModuleSource::Git(..), .. }) => [&build[..], &["git", "spatch"]].concat(),
+        Need::Module(Module { source: ModuleSource::Tarball(..), .. }) => [&build[..], &["curl", "tar"]].concat(),
+        Need::ToolOf(_) | Need::Module(_) => Vec::new(),
+    }
+}
+
+/// The name of the headers of a kernel among the parts.
+pub(in crate::provision) fn header_folder(kernel: &str) -> String {
+    format!("/lib/modules/{kernel}/build")
+}
+
+impl Os {
+    /// The commands that install these parts or packages, with their repositories. `is_drbd_8`: DRBD 8.4 is wanted, not 9.
+    pub(in crate::provision) fn install_commands(self, parts: &[&str], is_drbd_8: bool) -> String {
+        let found: Vec<_> = parts.iter().map(|part| self.package_of(part, is_drbd_8)).collect();
+        let mut names: Vec<&str> = Vec::new();
+        for name in found.iter().flat_map(|(_, names)| names.split(' ')) {
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        let needs = |wanted| found.iter().any(|(repository, _)| *repository == wanted);
+        match self {
+            Self::Debian(_) | Self::Ubuntu(..) => install_hint(&names),
+            Self::RedHat(_) | Self::Rebuild(..) => {
+                let repositories = [Repository::HighAvailability, Repository::Epel, Repository::ElRepo];
+                let enable = repositories.into_iter().filter(|one| needs(*one)).map(|one| self.enable(one));
+                enable.chain([format!("dnf install -y {}", names.join(" "))]).collect::<Vec<_>>().join(" && ")
+            }
+            Self::Suse if needs(Repository::HighAvailability) || needs(Repository::ElRepo) => {
+                format!("zypper install -y {}  # SLES needs its High Availability extension", names.join(" "))
+            }
+            Self::Suse => format!("zypper install -y {}", names.join(" ")),
+            Self::Other => format!("install the packages that have: {}", parts.join(", ")),
+        }
+    }
+
+    /// How a user installs the latest version of a package.
+    pub(in crate::provision) fn upgrade_hint(self, package: &str) -> String {
+        match self {
+            Self::Debian(_) | Self::Ubuntu(..) => format!("apt-get update; {}", install_hint(&[package])),
+            Self::RedHat(_) | Self::Rebuild(..) if package == "drbd-utils" => "dnf upgrade 'drbd*-utils'".to_owned(),
+            Self::RedHat(_) | Self::Rebuild(..) => format!("dnf upgrade {package}"),
+            Self::Suse => format!("zypper update {package}"),
+            Self::Other => format!("upgrade {package}"),
+        }
+    }
+
+    /// The packages of a part, with spaces between them. Any other name is that of a package.
+    fn package_of(self, part: &str, is_drbd_8: bool) -> (Repository, String) {
+        use Repository::{Base, ElRepo, Epel, HighAvailability};
+        let (repository, names) = match (part, self) {
+            ("virt-install", Self::Debian(_) | Self::Ubuntu(..)) => (Base, "virtinst"),
+            ("qemu-img", Self::Debian(_) | Self::Ubuntu(..)) => (Base, "qemu-utils"),
+            ("qemu-img", Self::Suse) => (Base, "qemu-tools"),
+            ("corosync" | "sbd" | "corosync-qdevice" | "corosync-qnetd", Self::Suse) => (HighAvailability, part),
+            // The ciphers of knet are plugins.
+            ("corosync", _) => (HighAvailability, "corosync libknet1-plugins-all"),
+            ("sbd" | "corosync-qdevice" | "corosync-qnetd", _) => (HighAvailability, part),
+            ("pacemakerd" | "cibadmin", _) => (HighAvailability, "pacemaker"),
+            ("ocf:heartbeat:Filesystem" | "ocf:heartbeat:IPaddr2", _) => (HighAvailability, "resource-agents"),
+            ("drbdadm" | "ocf:linbit:drbd" | MODULE, Self::Suse) => (HighAvailability, "drbd"),
+            ("drbdadm" | "ocf:linbit:drbd", _) => (ElRepo, if is_drbd_8 { "drbd84-utils" } else { "drbd9x-utils" }),
+            (MODULE, _) => (ElRepo, if is_drbd_8 { "kmod-drbd84" } else { "kmod-drbd9x" }),
+            ("kmod-drbd84" | "kmod-drbd9x", _) => (ElRepo, part),
+            ("fence_xvm" | "fence_virt", _) => (HighAvailability, "fence-virt"),
+            (_, Self::Suse) if part.starts_with("fence_") => (HighAvailability, "fence-agents"),
+            _ if part.starts_with("fence_") => return (HighAvailability, own_package(part)),
+            (_, Self::Suse) if part.starts_with("/lib/modules/") => (Base, "kernel-default-devel"),
+            _ if part.starts_with("/lib/modules/") => {
+                return (Base, format!("kernel-devel-{}", part.split('/').nth(3).unwrap_or_default()));
+            }
+            ("dkms", _) => (Epel, part),
+            ("spatch", _) => (Epel, "coccinelle"),
+            ("fuser", _) => (Base, "psmisc"),
+            ("mkfs.xfs", _) => (Base, "xfsprogs"),
+            ("arping", _) => (Base, "iputils"),
+            ("snmpget", Self::Suse) => (Base, "net-snmp"),
+            ("snmpget", _) => (Base, "net-snmp-utils"),
+            ("sg_persist", _) => (Base, "sg3_utils"),
+            _ => (Base, part),
+        };
+        (repository, names.to_owned())
+    }
+
+    /// The command that enables a repository of Enterprise Linux.
+    fn enable(self, repository: Repository) -> String {
+        match (repository, self) {
+            (Repository::HighAvailability, Self::RedHat(release)) => {
+                format!("subscription-manager repos --enable rhel-{release}-for-$(uname -m)-highavailability-rpms")
+            }
+            (Repository::HighAvailability, _) => "dnf config-manager --set-enabled highavailability".to_owned(),
+            (Repository::Epel, Self::RedHat(release)) => {
+                format!("dnf install -y https://dl.fedoraproject.org/pub/epel/epel-release-latest-{release}.noarch.rpm")
+            }
+            (Repository::Epel, _) => "dnf install -y epel-release".to_owned(),
+            (Repository::ElRepo, Self::RedHat(release) | Self::Rebuild(_, release)) => format!(
+                "rpm --import https://www.elrepo.org/RPM-GPG-KEY-v2-elrepo.org && \
+                 dnf install -y https://www.elrepo.org/elrepo-release-{release}.el{release}.elrepo.noarch.rpm"
+            ),
+            (Repository::Base | Repository::ElRepo, _) => String::new(),
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! What the owner of a node must provide: programs where hatui installs none, a policy of SELinux, open ports.
+
+use core::net::IpAddr;
+
+use super::{Level, Planner, module, resource_file, system};
+use crate::provision::facts::Selinux;
+use crate::provision::inventory::COROSYNC_CONF;
+use crate::provision::os::{self, MODULE};
+use crate::provision::{Machine, ModuleSource};
+
+/// The UDP port of the first link of Corosync. The second link has the next one.
+const COROSYNC_PORT: u32 = 5405;
+
+pub(super) fn check(planner: &mut Planner<'_>, node_index: usize) {
+    let Some(machine) = planner.facts.nodes[node_index].read() else {
+        if !planner.os(node_index).installs() {
+            let what = "hatui installs no packages on this system: apply stops after the first boot";
+            let fix = "run the commands that it prints then, and apply again";
+            planner.check(Level::Warning, Some(&planner.spec.nodes[node_index].name), what, fix);
+        }
+        return;
+    };
+    if !machine.os().installs() {
+        check_parts(planner, node_index, machine);
+    }
+    let is_old = machine.packages.get("corosync").is_some_and(|version| version.starts_with("2."));
+    if is_old && !planner.spec.corosync.udpu {
+        planner.refuse(node_index, "Corosync 2 has no knet", "under [corosync]: transport = \"udpu\"");
+    }
+    check_selinux(planner, node_index, machine);
+    check_firewall(planner, node_index, machine);
+}
+
+/// Refuses a node without a program, an agent or the module.
+fn check_parts(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) {
+    let spec = planner.spec;
+    let source = spec.module.as_ref().map(|module| &module.source);
+    let is_built = matches!(source, Some(ModuleSource::Git(..) | ModuleSource::Tarball(..)));
+    let kernels = module::kernels(machine).into_keys().filter(|_| is_built);
+    let headers: Vec<_> = kernels.map(os::header_folder).collect();
+    let mut missing: Vec<_> = system::needs(planner, node_index).into_iter().flat_map(os::parts).collect();
+    missing.extend(headers.iter().map(String::as_str));
+    missing.retain(|part| machine.details.missing.contains(*part));
+    missing.dedup();
+    let mut wanted = missing.clone();
+    if machine.drbd.module.is_empty() && !is_built && system::needs_drbd(spec, node_index) {
+        missing.push(MODULE);
+        let named = module::from_vendor(spec).iter().map(String::as_str);
+        wanted.extend(named.chain(source.is_none().then_some(MODULE)));
+    }
+    if missing.is_empty() {
+        return;
+    }
+    // All nodes need the same major version.
+    let mut versions =
+        spec.module.iter().map(|module| &module.version).chain(planner.machines.iter().map(|one| &one.drbd.module));
+    let is_drbd_8 = versions.find(|version| !version.is_empty()).is_some_and(|version| version.starts_with('8'));
+    let mut fix = machine.os().install_commands(&wanted, is_drbd_8);
+    if missing == [MODULE] {
+        fix += "; if it is installed, it is for a newer kernel: reboot";
+    }
+    planner.refuse(node_index, format!("not installed: {}", missing.join(", ")), fix);
+}
+
+fn check_selinux(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) {
+    let spec = planner.spec;
+    let name = Some(spec.nodes[node_index].name.as_str());
+    if machine.details.selinux == Selinux::DeniesDrbd && system::needs_drbd(spec, node_index) {
+        let install = machine.os().install_commands(&["policycoreutils-python-utils"], false);
+        let fix = format!("{install} && semanage permissive -a drbd_t");
+        // Its owner has found another way.
+        let level =
+            if planner.running_volumes().is_empty() || is_new(machine) { Level::Refused } else { Level::Warning };
+        planner.check(level, name, "SELinux enforces a policy under which DRBD fails", fix);
+    }
+    if machine.details.selinux == Selinux::Nothing {
+        return;
+    }
+    for volume in spec.volumes_on(node_index).filter(|volume| !volume.service.units.is_empty()) {
+        if !planner.manages(&volume.name) {
+            let what = format!("SELinux can deny {} access to {}", volume.service.units.join(", "), volume.mount);
+            planner.check(Level::Note, name, what, format!("where it is mounted: restorecon -R {}", volume.mount));
+        }
+    }
+}
+
+/// Whether hatui has not configured Corosync on a machine yet.
+fn is_new(machine: &Machine) -> bool {
+    machine.files.get(COROSYNC_CONF).is_none_or(|file| file.written.is_none())
+}
+
+/// Refuses a firewalld that is known to keep the nodes apart, and names any other firewall that may.
+fn check_firewall(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) {
+    if machine.members.len() >= 2 {
+        return;
+    }
+    let spec = planner.spec;
+    let node = &spec.nodes[node_index];
+    let peers = spec.nodes.iter().filter(|other| other.name != node.name);
+    let peers: Vec<IpAddr> = peers.flat_map(|peer| [Some(peer.address), peer.link]).flatten().collect();
+    let each = |rule: fn(&IpAddr) -> String| peers.iter().map(rule).collect::<Vec<_>>().join("; ");
+    let nft = |peer: &IpAddr| format!("{} saddr {peer} accept", if peer.is_ipv4() { "ip" } else { "ip6" });
+    let iptables =
+        |peer: &IpAddr| format!("ip{}tables -I INPUT -s {peer} -j ACCEPT", if peer.is_ipv4() { "" } else { "6" });
+    let closed = closed_ports(planner, node_index, machine, &peers);
+    if let Some(closed) = closed.as_ref().filter(|closed| !closed.is_empty()) {
+        let mut ports: Vec<_> = closed.iter().map(|one| one.port.as_str()).collect();
+        ports.sort_unstable();
+        ports.dedup();
+        let open = |one: &ClosedPort| format!("firewall-cmd --permanent --zone={} --add-port={}", one.zone, one.port);
+        let fix = closed.iter().map(open).chain(["firewall-cmd --reload".to_owned()]).collect::<Vec<_>>().join(" && ");
+        planner.refuse(node_index, format!("firewalld blocks Corosync or DRBD: {}", ports.join(", ")), fix);
+    }
+    let trust = each(|peer| format!("firewall-cmd --permanent --zone=trusted --add-source={peer}"));
+    let firewalld = closed.is_none().then(|| ("firewalld.service", trust + "; firewall-cmd --reload"));
+    let others = [
+        ("ufw.service", each(|peer| format!("ufw allow from {peer}"))),
+        ("nftables.service", format!("in /etc/nftables.conf, chain input: {}", each(nft))),
+        ("netfilter-persistent.service", each(iptables) + "; netfilter-persistent save"),
+    ];
+    for (unit, allow) in firewalld.into_iter().chain(others).filter(|(unit, _)| machine.unit(unit).active) {
+        let what = format!("{unit} runs: Corosync needs UDP 5405 and 5406, DRBD needs TCP from 7788 on");
+        planner.check(Level::Warning, Some(&node.name), what, allow);
+    }
+}
+
+/// A port that a zone of firewalld keeps closed.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct ClosedPort {
+    zone: String,
+    /// `5405/udp`.
+    port: String,
+}
+
+/// The ports that firewalld closes to the peers; `None`: unknown.
+fn closed_ports(
+    planner: &Planner<'_>,
+    node_index: usize,
+    machine: &Machine,
+    peers: &[IpAddr],
+) -> Option<Vec<ClosedPort>> {
+    let (spec, zones) = (planner.spec, machine.details.firewalld.as_ref()?);
+    let links = if spec.nodes[node_index].link.is_some() { 2 } else { 1 };
+    let volumes = spec.volumes.iter().filter(|volume| volume.members().contains(&node_index));
+    let of_drbd = volumes.map(|volume| (resource_file::port(planner, volume), "tcp"));
+    let ports: Vec<_> = (COROSYNC_PORT..COROSYNC_PORT + links).map(|port| (port, "udp")).chain(of_drbd).collect();
+    let mut closed = Vec::new();
+    for peer in peers {
+        let card = machine.addresses.iter().find(|own| own.net.contains(*peer))?;
+        let zone = zones.of(*peer, &card.device)?;
+        for (port, protocol) in &ports {
+            if !zone.accepts(*port, protocol)? {
+                closed.push(ClosedPort { zone: zone.name.clone(), port: format!("{port}/{protocol}") });
+            }
+        }
+    }
+    closed.sort();
+    closed.dedup();
+    Some(closed)
+}

@@ -1,0 +1,254 @@
+//! Systems other than Debian, the versions of DRBD, and what a libvirt host needs.
+
+use std::fmt::Write as _;
+
+use hatui::provision::{
+    Facts, Input, Job, Level, Machine, Plan, Probe, Spec, host_argv, plan, read_host, read_machine,
+};
+use hatui::wire::Stamp;
+use hatui_test_harness::require_command;
+
+use super::sandbox::{NONCE, Sandbox};
+use crate::support::provision_fixtures::{EXISTING, blank, existing, facts, golden, host, libvirt_spec};
+
+/// A report with these frames. A payload follows `|`.
+fn report(frames: &[&str]) -> Vec<u8> {
+    let frame = |frame: &&str| match frame.split_once('|') {
+        Some((line, payload)) => format!("@hatui {NONCE} {line} bytes={}\n{payload}\n", payload.len()),
+        None => format!("@hatui {NONCE} {frame}\n"),
+    };
+    frames.iter().chain(&["bye"]).map(frame).collect::<String>().into_bytes()
+}
+
+/// Two machines with a system such as `ubuntu 24.04`, which also report these frames.
+fn nodes(spec: &Spec, system: &str, frames: &[&str], change: impl Fn(&mut Machine)) -> Facts {
+    let read = read_machine(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
+    let (id, version) = system.split_once(' ').unwrap();
+    facts([0, 1].map(|at| {
+        let mut machine = Machine { details: read.details.clone(), packages: read.packages.clone(), ..blank(spec, at) };
+        (machine.system, machine.version) = (id.to_owned(), version.to_owned());
+        change(&mut machine);
+        machine
+    }))
+}
+
+/// The checks of a level that are not about the second node, with their fixes.
+fn checks(plan: &Plan, level: Level) -> String {
+    let wanted = plan.checks.iter().filter(|check| check.level == level && check.node.as_deref() != Some("ha-node-2"));
+    wanted.fold(String::new(), |text, check| text + &check.what + "\n  fix: " + &check.fix + "\n")
+}
+
+/// The files that a plan writes, and the texts that it passes to commands.
+fn texts(plan: &Plan) -> String {
+    plan.steps.iter().fold(String::new(), |mut all, step| {
+        if let Input::Text(text) = step.job.input() {
+            let _ = write!(all, "{}\n{text}", step.words);
+        }
+        all
+    })
+}
+
+fn with_drbd(lines: &str) -> Spec {
+    Spec::parse(&format!("{EXISTING}[drbd]\n{lines}")).unwrap()
+}
+
+#[test]
+fn missing_programs_are_refused_with_the_commands_of_the_system() {
+    let parts = "corosync pacemakerd cibadmin ocf:heartbeat:IPaddr2 drbdadm ocf:linbit:drbd fence_ipmilan ipmitool sbd";
+    let frames: Vec<_> = parts.split(' ').map(|name| format!("missing name={name}")).collect();
+    let frames: Vec<_> = frames.iter().map(String::as_str).collect();
+    let (spec, mut text) = (existing(), String::new());
+    for system in ["almalinux 9.6", "rhel 10.0", "sles 15.7", "fedora 42", "rocky 8.10"] {
+        let plan = plan(&spec, &nodes(&spec, system, &frames, |machine| machine.drbd.module.clear()));
+        let _ = write!(text, "# {system}\n{}", checks(&plan, Level::Refused));
+    }
+    golden("systems-missing", text);
+}
+
+#[test]
+fn complete_system_gets_a_plan_without_packages_and_with_its_own_paths() {
+    let more = "packages = ['nginx']\n[sbd]\nsoftdog = true\ndevices = ['/dev/vdc']\n[fencing]";
+    let spec = Spec::parse(&EXISTING.replace("[fencing]", more)).unwrap();
+    let with_disk = |machine: &mut Machine| {
+        let mut shared = machine.disks[1].clone();
+        (shared.path, shared.link, shared.serial) = ("/dev/vdc".to_owned(), String::new(), "shared".to_owned());
+        machine.disks.push(shared);
+    };
+    for (system, log) in [("almalinux 9.6", Some("/var/log/cluster/")), ("arch rolling", None)] {
+        let plan = plan(&spec, &nodes(&spec, system, &[], with_disk));
+        assert!(!plan.is_refused(), "{}", checks(&plan, Level::Refused));
+        assert!(!plan.steps.iter().any(|step| matches!(step.job, Job::Install(_))), "{system}");
+        let texts = texts(&plan);
+        assert!(texts.contains("write /etc/sysconfig/sbd\n") && !texts.contains("/var/log/corosync"), "{texts}");
+        assert_eq!(texts.split_once("\tlogfile: ").map(|(_, path)| &path[..17]), log);
+    }
+}
+
+#[test]
+fn selinux_is_refused_until_it_allows_drbd() {
+    let spec = existing();
+    let refused = |frame| checks(&plan(&spec, &nodes(&spec, "rocky 9.5", &[frame], |_| {})), Level::Refused);
+    assert!(refused("selinux drbd=no").ends_with("policycoreutils-python-utils && semanage permissive -a drbd_t\n"));
+    assert_eq!(refused("selinux drbd=yes"), "");
+}
+
+#[test]
+fn firewalld_is_refused_only_if_it_is_known_to_block() {
+    let spec = existing();
+    let result = |public: &str, trusted: &str| {
+        let frame = format!(
+            "firewalld default=public|public (active)\n  target: default\n  interfaces: eth0\n{public}\n\n\
+             trusted\n  target: ACCEPT\n  sources: {trusted}\n  rich rules: \n"
+        );
+        let runs =
+            |machine: &mut Machine| machine.units.entry("firewalld.service".to_owned()).or_default().active = true;
+        let plan = plan(&spec, &nodes(&spec, "almalinux 9.6", &[&frame], runs));
+        (checks(&plan, Level::Refused), checks(&plan, Level::Warning).contains("firewalld"))
+    };
+    let open = "firewall-cmd --permanent --zone=public --add-port";
+    let fix = format!("  fix: {open}=5405/udp && {open}=7788/tcp && firewall-cmd --reload\n");
+    assert_eq!(
+        result("  services: ssh", ""),
+        (format!("firewalld blocks Corosync or DRBD: 5405/udp, 7788/tcp\n{fix}"), false)
+    );
+    assert!(result("  services: ssh high-availability", "10.0.0.0/8").0.contains("DRBD: 7788/tcp\n"));
+    assert_eq!(result("  services: high-availability\n  ports: 7700-7799/tcp", ""), (String::new(), false));
+    assert_eq!(result("  services: ssh", "192.168.122.0/24"), (String::new(), false));
+    for (public, trusted) in
+        [("  services: ours", ""), ("  rich rules: \n\trule family=\"ipv4\" accept", ""), ("", "ipset:a")]
+    {
+        assert_eq!(result(public, trusted), (String::new(), true), "{public}{trusted}");
+    }
+}
+
+#[test]
+fn ubuntu_gets_the_module_of_its_kernels() {
+    let spec = existing();
+    let cloud =
+        |machine: &mut Machine| (machine.kernel, machine.drbd.module) = ("6.8.0-51-generic".to_owned(), String::new());
+    // With the tools installed, the missing module is no refusal either.
+    let plan = plan(&spec, &nodes(&spec, "ubuntu 24.04", &["package name=drbd-utils version=9.22.0-1"], cloud));
+    assert!(!plan.is_refused(), "{}", checks(&plan, Level::Refused));
+    let wanted = ["linux-modules-extra-6.8.0-51-generic", "linux-image-extra-virtual"].map(str::to_owned);
+    let installs =
+        plan.steps.iter().filter(|step| matches!(&step.job, Job::Install(names) if names.ends_with(&wanted)));
+    assert_eq!(installs.count(), 2);
+}
+
+#[test]
+fn versions_that_do_not_work_together_are_named() {
+    let source = format!("tarball = '/srv/drbd.tar.gz'\nsha256 = '{}'", "0".repeat(64));
+    let of = |version: &str, kernel: &str, tools: &str| {
+        let spec = with_drbd(&format!("version = '{version}'\n{source}"));
+        let frame = format!("package name=drbd-utils version={tools}");
+        plan(&spec, &nodes(&spec, "ubuntu 22.04", &[&frame], |machine| kernel.clone_into(&mut machine.kernel)))
+    };
+    let (old, new) = (of("9.2.12", "6.14.0-8-generic", "9.15.0-1build2"), of("9.2.13", "6.13.9-1-generic", "9.28.0-1"));
+    golden("systems-versions", checks(&old, Level::Warning));
+    assert_eq!(checks(&new, Level::Warning), "");
+    let allows = |plan| texts(plan).contains(r#"name="require_drbd_module_version_lt" value="10.0.0""#);
+    assert_eq!([allows(&old), allows(&new)], [true, false]);
+}
+
+#[test]
+fn build_asks_no_server_unless_the_file_allows_it() {
+    let forbids = |lines: &str| {
+        let spec = with_drbd(&format!("version = '9.3.3'\n{lines}"));
+        texts(&plan(&spec, &nodes(&spec, "debian 12", &[], |_| {}))).contains("SPAAS=false")
+    };
+    let files = ["git = '/srv/drbd'", "packages = ['drbd-dkms']", "git = '/srv/drbd'\npatch-server = true"];
+    assert_eq!(files.map(forbids), [true, true, false]);
+}
+
+/// The plan for new machines on a host with AlmaLinux, which also reports these frames.
+fn on_host(spec: &Spec, frames: &[&str]) -> Plan {
+    let read = read_host(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
+    let mut host = host();
+    (host.details, host.machine.details) = (read.details, read.machine.details);
+    (host.machine.system, host.machine.version) = ("almalinux".to_owned(), "9.6".to_owned());
+    plan(spec, &Facts { nodes: vec![Probe::Absent; 2], hosts: vec![Probe::Read(Box::new(host))], ..facts([]) })
+}
+
+fn with_installer(path: &str) -> Spec {
+    let file = include_str!("../../libvirt/cluster.toml");
+    Spec::parse(&file.replace("image = \"debian-12-genericcloud-amd64.qcow2\"", &format!("installer = '{path}'")))
+        .unwrap()
+}
+
+#[test]
+fn what_the_host_lacks_is_refused_in_the_first_plan() {
+    let (spec, mut text) = (libvirt_spec(), String::new());
+    for frame in [
+        "kvm works=yes architecture=aarch64",
+        "listeners at=127.0.0.1:22,127.0.0.53%lo:53,*:2222",
+        "sshd obstacles=permitrootlogin,allowusers",
+        "closed user=qemu|/home/admin",
+        "missing name=qemu-img",
+    ] {
+        text += &checks(&on_host(&spec, &[frame]), Level::Refused);
+    }
+    for frame in ["path kind=missing|/srv/a.iso", "installer kind=other", "missing name=virt-install"] {
+        text += &checks(&on_host(&with_installer("/srv/a.iso"), &[frame]), Level::Refused);
+    }
+    golden("systems-host", text);
+    for at in ["*:22", "[::]:22", "0.0.0.0:22", "192.168.122.1:22"] {
+        assert!(!on_host(&spec, &[&format!("listeners at={at}")]).is_refused(), "{at}");
+    }
+}
+
+#[test]
+fn installer_gets_the_answers_for_its_content_whatever_its_name() {
+    let answers = |path: &str, kind: &str| {
+        let plan = on_host(&with_installer(path), &[&format!("installer kind={kind}")]);
+        match plan.steps.iter().find(|step| step.words.contains("with virt-install")).unwrap().job.input() {
+            Input::Text(text) => text.clone(),
+            Input::Hidden(disk) => String::from_utf8_lossy(disk).into_owned(),
+            other => panic!("{other:?}"),
+        }
+    };
+    assert!(answers("/home/ubuntu/a.iso", "debian").starts_with("d-i netcfg/get_ipaddress string 192.168.122.220"));
+    let disk = answers("/srv/debian.iso", "ubuntu");
+    let file = disk.split_once("#cloud-config\n").unwrap().1.trim_end_matches('\0');
+    let answers = &serde_json::from_str::<serde_json::Value>(file).unwrap()["autoinstall"];
+    assert_eq!((&answers["version"], &answers["shutdown"]), (&1.into(), &"poweroff".into()));
+    assert_eq!(answers["network"]["ethernets"]["card"]["addresses"][0], "192.168.122.220/24");
+}
+
+#[test]
+fn host_reads_the_kind_of_an_iso_and_the_options_of_its_sshd() {
+    let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["genisoimage", "--version"])) else { return };
+    sandbox.shell(
+        r#"tool() { printf '#!/bin/sh\nprintf "%s"\n' "$2" >/usr/sbin/$1; chmod 755 /usr/sbin/$1; }
+        tool virsh "@libvirt\nqemu:///system\n<baselabel type='qemu'>+65534:+65534</baselabel>\n@end\n"
+        tool sshd 'permitrootlogin no\nallowusers admin\nauthorizedkeysfile .ssh/authorized_keys\n'
+        rm -rf /etc/ssh/sshd_config*
+        cd /run && mkdir -m 700 private && echo text >text.iso
+        genisoimage -quiet -J -r -o private/1.iso -graft-points casper/vmlinuz=text.iso
+        genisoimage -quiet -J -r -o 2.iso -graft-points install.amd/vmlinuz=text.iso
+        genisoimage -quiet -J -r -o 3.iso -graft-points images/vmlinuz=text.iso"#,
+    );
+    let report = |path: &str| sandbox.run(&host_argv(NONCE, &with_installer(path)), b"").1;
+    let ubuntu = report("/run/private/1.iso");
+    for frame in [
+        "installer kind=ubuntu\n",
+        "closed user=nobody bytes=12\n/run/private\n",
+        "obstacles=permitrootlogin,allowusers\n",
+    ] {
+        assert!(ubuntu.contains(frame), "{frame}{ubuntu}");
+    }
+    for (path, kind) in [("/run/2.iso", "debian"), ("/run/3.iso", "other"), ("/run/text.iso", "other")] {
+        let report = report(path);
+        assert!(report.contains(&format!("installer kind={kind}\n")) && !report.contains(" closed user="), "{path}");
+    }
+}
+
+#[test]
+fn versions_are_read_from_the_programs_without_dpkg() {
+    let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["corosync", "-v"])) else { return };
+    let with_dpkg = sandbox.facts().packages;
+    sandbox.shell("rm /etc/debian_version");
+    let without = sandbox.facts();
+    for name in ["corosync", "pacemaker", "drbd-utils"] {
+        assert!(with_dpkg[name].starts_with(&format!("{}-", without.packages[name])), "{name}: {:?}", without.unread);
+    }
+}
