@@ -44,14 +44,15 @@ fn text_for(user: &str, allow: Allow, dialect: SudoDialect) -> String {
     );
     text.push_str(match (dialect, allow) {
         (SudoDialect::Sudo, Allow::Act) => ACTION_WARNING,
-        (SudoDialect::Sudo, _) => "",
-        (SudoDialect::OldSudo | SudoDialect::SudoRs, _) => WITHOUT_PATTERNS,
+        (SudoDialect::OldSudo | SudoDialect::SudoRs, Allow::Act) => FIXED_ACTION_WARNING,
+        (_, Allow::Watch | Allow::Preview) => "",
     });
-    if dialect == SudoDialect::Sudo {
-        text.push_str(
-            "# For sudo-rs, or a sudo before 1.9.10, print the rules with `--for sudo-rs` or `--for old-sudo`.\n",
-        );
-    }
+    text.push_str(match dialect {
+        SudoDialect::Sudo => {
+            "# For sudo-rs, or a sudo before 1.9.10, print the rules with `--for sudo-rs` or `--for old-sudo`.\n"
+        }
+        SudoDialect::OldSudo | SudoDialect::SudoRs => WITHOUT_PATTERNS,
+    });
     text.push('\n');
     let levels = [(Allow::Watch, WATCHING), (Allow::Preview, PREVIEWING), (Allow::Act, ACTING)];
     for group in levels.iter().filter(|(level, _)| *level <= allow).flat_map(|(_, groups)| *groups) {
@@ -167,6 +168,13 @@ const PREVIEWING: Rules = &[
 const ACTION_WARNING: &str = "\
 # WARNING: with the rules for actions this user can stop and move every resource, fence every node, and discard the data
 # of a DRBD copy. No other command or option is allowed.
+# Members of the group haclient have more rights: they can run any program as root on every node.
+";
+
+/// The same for a sudo without regular expressions, which gets only the actions without a name.
+const FIXED_ACTION_WARNING: &str = "\
+# WARNING: with the rules for actions this user can put the cluster into maintenance, where nothing is recovered, and end it.
+# The user can also clean up and refresh all resources, which can move them. No other command or option is allowed.
 # Members of the group haclient have more rights: they can run any program as root on every node.
 ";
 

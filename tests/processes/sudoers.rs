@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use hatui::action::{ActionTarget, DrbdTask, FenceAction, Lease, native};
 use hatui::commands::sudoers::{Allow, text as sudoers};
-use hatui::model::{DrbdName, NodeName, ResourceId};
+use hatui::model::{ConnectionErrorKind, DrbdName, NodeName, ResourceId};
+use hatui::observe::{sudo_refused, tool_error};
 use hatui::wire::{Argv, Stamp};
 use regex::Regex;
 
@@ -239,4 +240,31 @@ fn assert_exact(sudo: &Sudo, commands: &[Argv]) {
     assert!(refused.is_empty(), "refused by {}: {refused:#?}", sudo.dialect);
     let open: Vec<_> = attacks.iter().zip(attack_results).filter(|(_, allowed)| **allowed).collect();
     assert!(open.is_empty(), "allowed: {open:#?}");
+}
+
+#[test]
+fn each_dialect_warns_exactly_above_rules_for_actions() {
+    for dialect in ["sudo", "old-sudo", "sudo-rs"] {
+        let warns = |level: &[&str]| {
+            let mut hatui = Command::new(env!("CARGO_BIN_EXE_hatui"));
+            let text = String::from_utf8(
+                hatui.args(["sudoers", "--user", "night", "--for", dialect]).args(level).output().unwrap().stdout,
+            )
+            .unwrap();
+            text.split_once("NOPASSWD").unwrap().0.contains("# WARNING")
+        };
+        assert_eq!([warns(&[]), warns(&["--preview"]), warns(&["--act"])], [false, false, true], "{dialect}");
+    }
+}
+
+#[test]
+fn refusals_of_sudo_rs_are_denials() {
+    for refusal in [
+        "sudo-rs: interactive authentication is required",
+        "sudo-rs: I'm sorry ops. I'm afraid I can't do that",
+        "sudo-rs: Sorry, user ops may not run /usr/sbin/drbdsetup on a.",
+    ] {
+        assert!(sudo_refused(refusal.as_bytes()), "{refusal}");
+        assert_eq!(tool_error("drbdsetup", Some(1), refusal.as_bytes()).kind, ConnectionErrorKind::Denied);
+    }
 }

@@ -125,6 +125,8 @@ denied() {
   case $rc in 0) return 1 ;; 4|13|77) [ "$feed" = pacemaker ] && return 0 ;; esac
   case $err in
     *'rror 11'*|*CS_ERR_ACCESS*|*ermission\ denied*|*not\ permitted*|*rivileges*|*assword*required*|*not\ allowed*) ;;
+    # Those of sudo-rs.
+    *uthentication\ is\ required*|*afraid\ I\ can*|*may\ not\ run*) ;;
     *) return 1 ;;
   esac
 }
