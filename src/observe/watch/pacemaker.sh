@@ -81,7 +81,8 @@ look() {
   lead=$took
   told $took
 }
-dismiss() { [ -z "$waker" ] || { kill "$waker"; waker= taken=; }; }
+# A subshell that has just started can lose SIGTERM.
+dismiss() { [ -z "$waker" ] || { kill -9 "$waker"; waker= taken=; }; }
 # For a line of the trigger.
 woken() { if [ -n "$streams" ]; then brought=1; else wake=1; fi; }
 # Sends a complete document from the daemon at once. Its age is unknown: the duration of the last query is used. It may contain only the
@@ -90,8 +91,9 @@ woken() { if [ -n "$streams" ]; then brought=1; else wake=1; fi; }
 take() {
   brought=
   IFS= read -r -d '' -u 4 out
-  taken=$((taken + ${#out}))
-  [ $taken -le $most_kept ] || dismiss
+  # A line can arrive after `dismiss`. A count of 0 would then mean that the daemon does not work.
+  [ -z "$taken" ] || taken=$((taken + ${#out}))
+  [ "${taken:-0}" -le $most_kept ] || dismiss
   # During many changes the daemon prints every tenth one. With large documents it is stopped until the changes end.
   if [ ${#out} -ge $large ] && [ "$now" -lt $((brought_at + 300)) ]; then bustle=1; dismiss; fi
   brought_at=$now

@@ -11,10 +11,12 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 pub(crate) const NONCE: &str = "0123456789abcdef";
-/// In seconds: keepalive, timeout of a tool, and a tenth of the interval of rare queries.
-pub(crate) const TIMINGS: &str = "2,2,1";
-const DEADLINE: Duration = Duration::from_secs(15);
-const STUBS: [&str; 11] = [
+/// In seconds: keepalive, timeout of a tool, and a tenth of the interval of rare queries. On a busy machine a stub can need
+/// seconds to start.
+pub(crate) const TIMINGS: &str = "2,15,1";
+/// Below the 30 s after which a watcher finds a change without its trigger.
+const DEADLINE: Duration = Duration::from_secs(25);
+const STUBS: [&str; 12] = [
     "crm_mon",
     "cibadmin",
     "crm_node",
@@ -26,6 +28,7 @@ const STUBS: [&str; 11] = [
     "drbdadm",
     "drbdsetup",
     "systemctl",
+    "modinfo",
 ];
 /// The programs that the watcher needs besides the cluster tools.
 const REAL: [&str; 12] =
@@ -60,6 +63,19 @@ pub(crate) fn under_each_shell(case: impl Fn(&Node) + Sync) {
 
 fn which(tool: &str) -> Option<PathBuf> {
     ["/usr/bin", "/bin"].iter().map(|dir| Path::new(dir).join(tool)).find(|path| path.exists())
+}
+
+/// `env` as under sshd, also if the tests run under nohup: a shell cannot trap a signal that was ignored at its start.
+fn env_with_default_sighup() -> Command {
+    let status = fs::read_to_string("/proc/self/status").unwrap();
+    let ignored = status.lines().find_map(|line| line.strip_prefix("SigIgn:")).unwrap();
+    if u128::from_str_radix(ignored.trim(), 16).unwrap() & 1 == 0 {
+        return Command::new("env");
+    }
+    // Only GNU's `env` has `--default-signal`.
+    let mut command = Command::new("perl");
+    command.args(["-e", "$SIG{HUP} = 'DEFAULT'; exec @ARGV", "env"]);
+    command
 }
 
 /// Waits until `met`; a timeout prints what was missing.
@@ -193,15 +209,16 @@ impl Node {
 
     /// Starts a feed with these arguments, as hatui does: the program comes first on its standard input.
     pub(crate) fn start(&self, feed: &str, args: [&str; 5]) -> Child {
-        let mut command = Command::new("env");
-        // As under sshd, also if the tests run under nohup: a shell cannot trap a signal that was ignored at its start.
-        command.arg("--default-signal=HUP").arg("-i").arg("LC_ALL=C").arg("TZ=UTC");
+        let mut command = env_with_default_sighup();
+        command.arg("-i").arg("LC_ALL=C").arg("TZ=UTC");
         command.arg(format!("PATH={}", self.dir.join("bin").display()));
         command.arg(format!("STUB={}", self.dir.display()));
         command.args(["LOGNAME=root", "SSH_CLIENT=10.0.0.5 50000 22"]);
         command.arg(&self.shell).arg("-c").arg(format!("eval \"$(head -c {})\"", START.len()));
         let dir = self.dir.display();
         let script = script(feed).replace("/proc/drbd", &format!("{dir}/proc-drbd"));
+        let script = script.replace("/boot/", &format!("{dir}/boot/"));
+        let script = script.replace("/lib/modules/", &format!("{dir}/modules/"));
         let script = script.replace("in /dev/shm /tmp ", &format!("in {dir}/none {dir}/shm "));
         let script = self.setting.lock().unwrap().map_or_else(|| script.clone(), |[old, new]| script.replace(old, new));
         command.arg("hatui-watch").args(args).arg(script.len().to_string());
@@ -335,8 +352,9 @@ impl Watcher {
         self.reading.store(false, Ordering::Relaxed);
     }
 
+    /// The main shell. It is not always the started process: Rust's `env` can run its command as a child.
     pub(crate) fn pid(&self) -> u32 {
-        self.child.id()
+        self.nth("hello", 1).keys.rsplit_once("pid=").unwrap().1.parse().unwrap()
     }
 
     pub(crate) fn frames(&self) -> Vec<Frame> {

@@ -105,7 +105,7 @@ fn daemon_document_is_sent_at_once_without_header_change() {
 #[test]
 fn busy_daemon_is_stopped_until_cib_is_stable() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         until("its first word", || node.calls("brought") == 1);
         watcher.wait_for_beats(3);
         let daemon = || node.processes().iter().any(|(_, line)| line.contains("awk ") || line.contains("crm_mon -d"));
@@ -138,7 +138,7 @@ fn daemon_document_is_followed_by_query() {
         };
         node.put(&status_stub_file("out"), &document("so it is"));
         node.put("crm_mon.out", &document("so it is"));
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         until("its first word", || node.calls("brought") == 1);
         watcher.wait_for_beats(3);
         // A late document of the daemon, computed before the last query.
@@ -152,7 +152,7 @@ fn daemon_document_is_followed_by_query() {
 #[test]
 fn daemon_error_document_triggers_query() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         until("its first word", || node.calls("brought") == 1);
         watcher.wait_for_beats(3);
         let queries = node.calls(STATUS);
@@ -197,7 +197,7 @@ fn text_mode_triggers_queries_without_xml_daemon() {
     under_each_shell(|node| {
         node.put("crm_mon.old", "");
         // The interval is so long that no periodic query runs during this test.
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         until("crm_mon as a text", || node.calls(TEXT_MODE) == 1);
         watcher.wait_for_beats(3);
         node.set_document("second");
@@ -228,7 +228,7 @@ fn dc_delays_query_for_first_other_node() {
         // This node is the DC: ha-node-3 queries first.
         three_nodes(node, "ha-node-1", 3, "first");
         node.put("crm_mon.old", "");
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         until("the waker", || node.calls(TEXT_MODE) == 1);
         watcher.wait_for_beats(3);
         three_nodes(node, "ha-node-1", 3, "second");
@@ -295,7 +295,7 @@ fn slow_tool_does_not_delay_heartbeats() {
 fn hung_tool_is_killed_and_failure_and_recovery_are_reported() {
     under_each_shell(|node| {
         node.put("crm_mon.hang", "");
-        let watcher = node.watch("pacemaker");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,4,1");
         let fail = watcher.nth("fail", 1);
         assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=124 "), "{}", fail.keys);
         assert!(!watcher.frames_of("beat").is_empty(), "beats went on");
@@ -335,7 +335,7 @@ fn endless_output_of_the_daemon_is_cut() {
 fn tool_ignoring_sigterm_is_killed() {
     under_each_shell(|node| {
         node.put("crm_mon.stubborn", "");
-        let watcher = node.watch("pacemaker");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,4,1");
         let fail = watcher.nth("fail", 1);
         assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=124 "), "{}", fail.keys);
     });
@@ -438,7 +438,8 @@ fn slow_node_uses_daemon_documents_instead_of_queries() {
         node.put("crm_mon.burn", "250000");
         let watcher = node.watch_as("pacemaker", "-", "document", "20,15,100");
         until("the first document of the daemon", || node.calls("brought") == 1);
-        watcher.wait_for_beats(3);
+        until("the query that follows it", || node.calls(&format!("end {STATUS}")) >= 2);
+        watcher.wait_for_beats(1);
         let queries = || (node.calls(STATUS), node.calls(HEADER));
         let before = queries();
         for change in 2..7 {
@@ -523,7 +524,9 @@ fn assert_idle(watcher: &Watcher) {
 #[test]
 fn switch_to_header_mode_defers_pending_queries_and_idles() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        // The switch must arrive before the query is due, also on a busy machine.
+        node.replace_limit("config_at:-$((now + 100))", "config_at:-$((now + 400))");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         watcher.nth("attributes", 1);
         node.put("cibadmin.-Q_-o_nodes.out", "<nodes><changed/></nodes>\n");
         node.set_cib_version(6, 0);
@@ -540,7 +543,7 @@ fn switch_to_header_mode_defers_pending_queries_and_idles() {
 #[test]
 fn reverted_epoch_triggers_no_configuration_query() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         watcher.nth("attributes", 1);
         for (count, epoch) in [(2, 6), (3, 5)] {
             node.set_cib_version(epoch, 1);
@@ -584,7 +587,7 @@ fn daemon_stopped_before_first_document_causes_no_text_fallback() {
 #[test]
 fn mode_toggle_during_query_resends_document() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         watcher.nth("attributes", 1);
         watcher.wait_for_beats(3);
         let queries = node.calls(STATUS);
@@ -600,7 +603,7 @@ fn mode_toggle_during_query_resends_document() {
 #[test]
 fn failed_query_does_not_resend_header() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         watcher.nth("attributes", 1);
         node.put(&status_stub_file("rc"), "124");
         watcher.send("w");
@@ -619,5 +622,22 @@ fn sudo_uses_fixed_commands_and_no_daemon() {
         assert!(node.calls("sudo -n /usr/sbin/cibadmin -Q -n") >= 1);
         watcher.wait_for_beats(1);
         assert_eq!((node.daemon_starts(), node.calls(TEXT_MODE)), (0, 0), "what cannot be ended is not begun");
+    });
+}
+
+#[test]
+fn late_line_of_a_stopped_daemon_causes_no_text_fallback() {
+    under_each_shell(|node| {
+        node.replace_limit("most_kept=8000000", "most_kept=200");
+        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        until("its first document", || node.calls("brought") == 1);
+        let has_awk = || node.processes().iter().any(|(_, line)| line.contains("awk "));
+        until("the reader of the daemon", has_awk);
+        node.trigger("draw");
+        until("the end of the daemon", || !has_awk() || node.daemon_starts() == 2);
+        // The line for a document that was read together with the one before it.
+        std::fs::write(format!("/proc/{}/fd/6", watcher.pid()), "brought\n").unwrap();
+        until("another trigger", || node.daemon_starts() + node.calls(TEXT_MODE) >= 2);
+        assert_eq!(node.calls(TEXT_MODE), 0);
     });
 }
