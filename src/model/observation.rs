@@ -129,6 +129,8 @@ facts! {
     Corosync drbd_policies: DrbdPolicies(BTreeMap<DrbdName, DrbdPolicies>),
     /// The LVM snapshots that keep the copy which the end of a split brain has discarded: `GROUP/VOLUME`.
     Corosync snapshots: Snapshots(Vec<Text>),
+    /// The kernel of the next boot, if it lacks the DRBD that is loaded.
+    Corosync kernel_mismatch: KernelMismatch(Option<KernelMismatch>),
     /// The DRBD status.
     Drbd drbd: Drbd(Arc<DrbdStatus>),
 }
@@ -142,6 +144,17 @@ pub struct Identity {
     pub name: Option<NodeName>,
     /// The user id that the tools run as.
     pub uid: Option<u32>,
+}
+
+/// The newest kernel of a node, which has no DRBD module, or one of another major version than the loaded one.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct KernelMismatch {
+    /// The release of the kernel, as in `uname -r`.
+    pub kernel: Text,
+    /// The version of the loaded module.
+    pub loaded: Text,
+    /// The version of the module of that kernel; `None`: it has none.
+    pub module: Option<Text>,
 }
 
 /// The header of a CIB.

@@ -196,7 +196,8 @@ impl View {
                 self.host = Some(NodeName::new(&identity.host)).filter(|host| !host.is_empty());
                 self.ended.remove(feed);
                 self.unreadable.remove(feed);
-                // A new watcher reports only the snapshots that exist.
+                // A new watcher reports only the snapshots and the mismatch that exist.
+                self.latest.kernel_mismatch.take_if(|_| *feed == Feed::Corosync);
                 self.latest.snapshots.take_if(|_| *feed == Feed::Corosync);
                 self.clear_failures(*feed, |_, _| true);
                 self.identity = Some(self.identity.take().map_or_else(

@@ -8,8 +8,8 @@ use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd,
 use super::{corosync, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies, redact::redact};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, NodeId, NodeName, Observation,
-    Observed, Text,
+    ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, NodeId, NodeName,
+    Observation, Observed, Text,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -240,6 +240,7 @@ impl FeedDecoder {
             "latency" => vec![Observed::Latency(corosync::latencies(&cmap::parse(payload)?, self.local))],
             "policies" => vec![Observed::DrbdPolicies(policies(payload))],
             "snapshots" => vec![Observed::Snapshots(snapshots(payload))],
+            "kernel" => vec![Observed::KernelMismatch(kernel_mismatch(payload))],
             "units" => units(payload),
             other => vec![Observed::Unreadable(self.feed, Text::from(format!("unknown frame: {other}")))],
         })
@@ -418,6 +419,20 @@ fn snapshots(payload: &[u8]) -> Vec<Text> {
             && line.iter().all(|byte| byte.is_ascii_alphanumeric() || b"+_.-/".contains(byte))
     };
     payload.split(|byte| *byte == b'\n').filter(is_name).take(RESOURCES).map(Text::from_bytes).collect()
+}
+
+/// The mismatch in a payload of `kernel`. The release becomes part of a fix: it counts only if it needs no quoting.
+fn kernel_mismatch(payload: &[u8]) -> Option<KernelMismatch> {
+    let mut words = payload.split(|byte| *byte == b' ');
+    let is_release = |word: &&[u8]| {
+        word.first().is_some_and(u8::is_ascii_digit)
+            && word.iter().all(|byte| byte.is_ascii_alphanumeric() || b"+_.-~".contains(byte))
+    };
+    Some(KernelMismatch {
+        kernel: Text::from_bytes(words.next().filter(is_release)?),
+        loaded: Text::from_bytes(words.next()?),
+        module: words.next().map(Text::from_bytes),
+    })
 }
 
 /// The facts in a payload of `units`: lines with the name of a tool and its output.

@@ -628,3 +628,25 @@ fn benchmarks_find_their_texts_on_the_screen() {
     let (lines, screen) = missing("node-standby", &["ha-node-1"]);
     assert!(lines.contains("all nodes online"), "{lines}\n{screen}");
 }
+
+#[test]
+fn kernel_mismatch_lasts_until_an_empty_frame_or_a_new_watcher() {
+    let words = |watchers: &[Vec<u8>]| -> Vec<String> {
+        let feed = |frames: &Vec<u8>| (Feed::Corosync, [&hello(Feed::Corosync, "ha-node-1")[..], frames].concat());
+        let cluster = cluster(&[("ha-node-1", watchers.iter().map(feed).collect())]);
+        let mismatch = cluster.views().values().find_map(|view| view.kernel_mismatch.clone()?.value);
+        mismatch
+            .into_iter()
+            .flat_map(|it| [Some(it.kernel), Some(it.loaded), it.module])
+            .flatten()
+            .map(|it| it.to_string())
+            .collect()
+    };
+    let kernel = |payload: &str| frame("kernel", "rc=0", Some(payload.as_bytes()));
+    assert_eq!(words(&[kernel("6.12.43+deb13-amd64 9.2.18 8.4.11")]), ["6.12.43+deb13-amd64", "9.2.18", "8.4.11"]);
+    assert_eq!(words(&[kernel("6.8.0-51-generic 8.4.11")]), ["6.8.0-51-generic", "8.4.11"]);
+    let missing = kernel("6.8.0-51-generic 8.4.11");
+    assert!(words(&[[missing.clone(), kernel("")].concat()]).is_empty());
+    assert!(words(&[missing, Vec::new()]).is_empty());
+    assert!(words(&[kernel("6.8;id 8.4.11")]).is_empty());
+}

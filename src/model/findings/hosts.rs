@@ -1,8 +1,8 @@
-//! Hosts: clocks that differ, `drbd.service` enabled beside Pacemaker, and snapshots that are kept.
+//! Hosts: clocks that differ, `drbd.service` enabled beside Pacemaker, a next kernel without DRBD, and snapshots that are kept.
 
 use super::context::{RuleContext, span};
 use super::{Finding, RuleResult, info, raise, unknown, warning};
-use crate::model::{DrbdMode, Feed};
+use crate::model::{DrbdMode, Feed, KernelMismatch};
 use crate::wire::NodeKey;
 
 /// How far the clocks of nodes may differ, in milliseconds: less can be the delay of the connection.
@@ -81,6 +81,40 @@ pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<RuleResult> {
         Some(raise(finding))
     });
     results.collect()
+}
+
+/// A kernel for the next boot without the DRBD that is loaded.
+pub(super) fn next_kernel(context: &RuleContext<'_>) -> Vec<RuleResult> {
+    let results = context.fresh(Feed::Corosync).filter_map(|(key, view)| {
+        let (name, report) = (context.name_of(key), view.kernel_mismatch.as_ref()?);
+        let mismatch @ KernelMismatch { kernel, loaded, module } = report.value.as_ref()?;
+        let (has, meaning) = module.as_ref().map_or_else(
+            || ("no DRBD module".to_owned(), "After a reboot or fencing, the node returns without DRBD"),
+            |version| {
+                let meaning = "After a reboot or fencing, the node loads that version: its resources may not start";
+                (format!("DRBD {version}, not {loaded}"), meaning)
+            },
+        );
+        let version = module.as_deref().unwrap_or("not found");
+        let finding = warning("drbd-next-kernel", name, format!("{name}: newest kernel {kernel} has {has}"))
+            .meaning(meaning)
+            .help(format!("on {name}{}", module_fix(mismatch)))
+            .evidence(key, report.since, format!("/proc/drbd: version {loaded}"))
+            .evidence(key, report.since, format!("modinfo -k {kernel} -F version drbd: {version}"));
+        Some(raise(finding))
+    });
+    results.collect()
+}
+
+/// The fix for a mismatch, after the name of the node. Kernels come with DRBD 8.4, except those of RHEL; DRBD 9 is added.
+fn module_fix(KernelMismatch { kernel, loaded, module }: &KernelMismatch) -> String {
+    let dkms = format!("dkms autoinstall -k {kernel}");
+    match (loaded.starts_with("8."), module) {
+        (true, Some(_)) => ": complete the upgrade of DRBD, or remove the package of the new module".to_owned(),
+        _ if kernel.contains(".el") => format!(", with ELRepo: dnf upgrade 'kmod-drbd*'; with dkms: {dkms}"),
+        (true, None) => format!(", with Ubuntu before 25.10: apt-get install linux-modules-extra-{kernel}"),
+        (false, _) => format!(": install the headers of that kernel, then: {dkms}"),
+    }
 }
 
 /// The snapshots that the end of a split brain has left.

@@ -105,6 +105,7 @@ const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
     (&["dc-restless"], STATUS, quorum::dc_flapping),
     (&["versions-mixed"], STATUS, nodes::versions),
     (&["drbd-service"], STATUS, hosts::drbd_service),
+    (&["drbd-next-kernel"], DRBD, hosts::next_kernel),
     (&["snapshot-kept"], DRBD, hosts::snapshots),
     (&["clocks-apart", "own-clock"], NOTHING, hosts::clocks),
     (&["views-differ"], NOTHING, quorum::views_differ),

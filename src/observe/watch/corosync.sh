@@ -3,6 +3,7 @@
 feed=corosync
 start() {
   quorum_at=0 links_at=0 latency_at=0 clock_at=0 policies_at=0 waker= waker_at=0 well= units= policies= snapshots= log= rested_at=0
+  mismatch= matched= matched_until=0
   quiet=$((slow * 100)) seldom=$((slow * 600))
   # Each sudo adds a line to a log.
   [ "$sudo" = - ] || quiet=$((slow * 300))
@@ -126,6 +127,40 @@ snapshots() {
   set -f
   [ "$text" = "$snapshots" ] || { snapshots=$text; frame 'snapshots rc=0' "${text%"$nl"}"; }
 }
+# Sets kernel: the newest one that is installed, or nothing. `ls -v` would put 427.el9 after 427.13.1.el9.
+newest_kernel() {
+  kernel= highest=
+  set +f
+  set -- /boot/vmlinuz-[1-9]*
+  set -f
+  for image; do
+    name=${image##*/vmlinuz-} numbers=${name%%.el[0-9]*}
+    [ -e "/lib/modules/$name/modules.dep" ] || continue
+    printf -v rank '%12s' ${numbers//[!0-9]/ }
+    [[ $rank < $highest ]] || kernel=$name highest=$rank
+  done
+}
+# The kernel of the next boot, if it has no DRBD module, or one of another major version than the loaded one.
+next_kernel() {
+  text= loaded= kernel=
+  [ ! -e /proc/drbd ] || read -r _ loaded _ </proc/drbd
+  [ -z "$loaded" ] || newest_kernel
+  if [ -n "$kernel" ]; then
+    # modinfo unpacks the module: a match is checked again only after 10 min.
+    [ "$kernel $loaded" != "$matched" ] || [ "$now" -ge $matched_until ] || return 0
+    run kernel modinfo -k "$kernel" -F version drbd
+    matched=
+    case $rc:$out:$err in
+      0:"${loaded%%.*}".*) matched="$kernel $loaded" matched_until=$((now + slow * 6000)) ;;
+      0:[0-9]*) text="$kernel $loaded ${out%%"$nl"*}" ;;
+      1::*'Module drbd not found'*) text="$kernel $loaded" ;;
+      # A module without a version.
+      0:*) ;;
+      *) return ;;
+    esac
+  fi
+  [ "$text" = "$mismatch" ] || { mismatch=$text; frame 'kernel rc=0' "$text"; }
+}
 policy_lines() {
   [ $rc != 124 ] && [ -z "$cut" ] || return
   while read -r line; do
@@ -148,7 +183,7 @@ step() {
   [ -z "$well" ] || [ "$now" -lt $latency_at ] || latency
   [ "$now" -lt $units_at ] || units
   [ "$now" -lt $clock_at ] || tell_time
-  [ "$now" -lt $policies_at ] || { policies; snapshots; }
+  [ "$now" -lt $policies_at ] || { policies; snapshots; next_kernel; }
   if [ -n "$well" ] && [ "$sudo" = - ] && [ "$now" -ge $waker_at ]; then
     waker_at=$((now + quiet))
     [ -n "$waker" ] && kill -0 "$waker" || waken

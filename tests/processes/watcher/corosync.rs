@@ -65,16 +65,19 @@ fn clock_is_sent_periodically_and_boot_units_once() {
         healthy(node);
         node.put("systemctl.out", "disabled\n");
         node.put("systemctl.rc", "1");
+        let now = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
+        // The clock that bash reads can be a tick behind.
+        let mut earliest = now() - 1;
         let watcher = node.watch("corosync");
         let units = watcher.nth("units", 1).text();
         assert!(units.contains("\nsystemctl disabled"), "{units}");
         assert_eq!(node.calls("systemctl is-enabled_drbd.service"), 1);
-        let now = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
         // The clock is sent each minute with intervals of ten seconds: here every 6 s.
         for count in 1..=2 {
             let clock = watcher.nth("clock", count);
             let s: u64 = clock.keys.trim().strip_prefix("s=").unwrap().parse().unwrap();
-            assert!(now() - s < 5, "{s}");
+            assert!((earliest..=now()).contains(&s), "{s}");
+            earliest = s + 1;
         }
         assert!(watcher.frames_of("units").len() == 1 && watcher.frames_of("fail").is_empty());
     });
@@ -116,7 +119,7 @@ fn corosync_log_line_triggers_query() {
             return;
         }
         // The interval is so long that no periodic query runs during this test.
-        let watcher = node.watch_as("corosync", "-", "document", "2,2,100");
+        let watcher = node.watch_as("corosync", "-", "document", "2,15,100");
         watcher.nth("latency", 1);
         until("who reads the log", || node.processes().iter().any(|(_, line)| line.starts_with("tail ")));
         watcher.wait_for_beats(2);
@@ -200,5 +203,88 @@ fn endless_output_of_an_optional_tool_is_reported() {
         until("the failure of drbdadm", || {
             watcher.frames_of("fail").iter().any(|fail| fail.keys.starts_with("tool=drbdadm kind=policies rc=153 "))
         });
+    });
+}
+
+fn install_kernel(node: &Node, release: &str) {
+    for (folder, file) in [("boot", &*format!("vmlinuz-{release}")), (&format!("modules/{release}"), "modules.dep")] {
+        std::fs::create_dir_all(node.dir.join(folder)).unwrap();
+        node.put(&format!("{folder}/{file}"), "");
+    }
+}
+
+fn has_run_modinfo(node: &Node) -> bool {
+    std::fs::read_to_string(node.dir.join("calls")).unwrap().contains("modinfo")
+}
+
+#[test]
+fn newest_kernel_is_reported_until_it_has_the_loaded_drbd() {
+    const NEWEST: &str = "5.14.0-427.13.1.el9_4.x86_64";
+    under_each_shell(|node| {
+        for release in ["5.14.0-70.el9.x86_64", "5.14.0-427.el9.x86_64", "5.14.0-427.2.1.el9_4.x86_64", NEWEST] {
+            install_kernel(node, release);
+        }
+        node.put("boot/vmlinuz-6.1.0-without-modules", "");
+        node.put("proc-drbd", "version: 9.2.18 (api:2/proto:118-124)\n");
+        node.put("modinfo.err", "modinfo: ERROR: Module drbd not found.\n");
+        node.put("modinfo.rc", "1");
+        let watcher = node.watch_as("corosync", "sudo", "document", TIMINGS);
+        assert_eq!(watcher.nth("kernel", 1).text(), format!("{NEWEST} 9.2.18"));
+        node.put("modinfo.out", "8.4.11\n");
+        node.remove("modinfo.rc");
+        assert_eq!(watcher.nth("kernel", 2).text(), format!("{NEWEST} 9.2.18 8.4.11"));
+        node.put("modinfo.out", "9.3.0\n");
+        assert_eq!(watcher.nth("kernel", 3).text(), "");
+        assert_eq!(node.calls(&format!("sudo -n /usr/sbin/modinfo -k {NEWEST} -F version drbd")), 0);
+    });
+}
+
+#[test]
+fn kernel_is_not_reported_without_a_known_mismatch() {
+    under_each_shell(|node| {
+        let nodes = ["not loaded", "no kernel", "no modinfo", "unreadable", "matching"].map(|case| {
+            let node = node.with_same_shell();
+            if case != "not loaded" {
+                node.put("proc-drbd", "version: 8.4.11 (api:1/proto:86-101)\n");
+            }
+            if case != "no kernel" {
+                install_kernel(&node, "6.1.0-28-amd64");
+            }
+            match case {
+                "no modinfo" => node.remove("bin/modinfo"),
+                "matching" => node.put("modinfo.out", "8.4.11\n"),
+                _ => node.put("modinfo.rc", "1"),
+            }
+            (case, node.watch("corosync"), node)
+        });
+        for (case, watcher, node) in &nodes {
+            until("a second round", || node.calls("drbdadm -d_dump") >= 2);
+            watcher.wait_for_beats(1);
+            assert!(watcher.frames().iter().all(|it| it.kind != "kernel" && !it.keys.contains("modinfo")), "{case}");
+            assert_eq!(has_run_modinfo(node), ["unreadable", "matching"].contains(case), "{case}");
+            assert!(*case != "matching" || node.calls("modinfo -k_6.1.0-28-amd64_-F_version_drbd") == 1);
+        }
+    });
+}
+
+#[test]
+fn refusal_of_sudo_rs_is_not_retried_soon() {
+    under_each_shell(|node| {
+        let refusals = [
+            "sudo-rs: interactive authentication is required",
+            "sudo-rs: I'm sorry ops. I'm afraid I can't do that",
+            "sudo-rs: Sorry, user ops may not run sudo on ha-node-1.",
+        ];
+        let nodes = refusals.map(|refusal| {
+            let node = node.with_same_shell();
+            node.put("corosync-cfgtool.err", refusal);
+            node.put("corosync-cfgtool.rc", "1");
+            (node.watch_as("corosync", "sudo", "document", "2,15,100"), node)
+        });
+        for (watcher, node) in &nodes {
+            let refusal = watcher.nth("fail", 1).text();
+            watcher.nth("beat", 3);
+            assert_eq!(node.calls("corosync-cfgtool -s"), 1, "{refusal}");
+        }
     });
 }

@@ -28,6 +28,7 @@ pub(crate) struct NodeData {
     pub(crate) ahead_ms: Option<i64>,
     pub(crate) drbd_service: Option<String>,
     snapshots: Option<Vec<String>>,
+    kernel: Option<Vec<String>>,
     pub(crate) policies: Option<DrbdPolicies>,
     pub(crate) silent: BTreeSet<Feed>,
     pub(crate) named: bool,
@@ -133,6 +134,7 @@ fn healthy_node(case: &Case, id: u32, name: &str, nodes: &[(u32, &str)]) -> Node
         ahead_ms: Some(0),
         drbd_service: (two && !case.untold).then(|| "disabled".to_owned()),
         snapshots: None,
+        kernel: None,
         policies: (two && !case.untold).then(|| DrbdPolicies {
             fencing: Some(text("resource-and-stonith")),
             fence_peer: Some(text("/usr/lib/drbd/crm-fence-peer.9.sh --timeout 60")),
@@ -209,6 +211,13 @@ impl NodeData {
         observed.extend(
             self.snapshots.as_ref().map(|all| Observed::Snapshots(all.iter().map(|name| text(name)).collect())),
         );
+        observed.extend(self.kernel.as_ref().map(|words| {
+            Observed::KernelMismatch(words.first().map(|kernel| hatui::model::KernelMismatch {
+                kernel: text(kernel),
+                loaded: text(&words[1]),
+                module: words.get(2).map(|version| text(version)),
+            }))
+        }));
         let policies = self.policies.clone().map(|policies| BTreeMap::from([(DrbdName::new("store"), policies)]));
         observed.extend(policies.map(Observed::DrbdPolicies));
         if !self.latency.is_empty() {
@@ -260,6 +269,7 @@ impl NodeData {
         self.versions.extend(step.versions.clone());
         self.ahead_ms = step.ahead_ms.or(self.ahead_ms);
         self.drbd_service = step.drbd_service.clone().or(self.drbd_service.take());
+        self.kernel = step.kernel.clone().or(self.kernel.take());
         self.snapshots = step.snapshots.clone().or(self.snapshots.take());
         self.policies = step.policies.as_ref().map(replication::policies).or(self.policies.take());
         if let Some(silent) = step.silent {

@@ -140,6 +140,8 @@ pub(crate) struct Step {
     pub(crate) drbd_service: Option<String>,
     /// The LVM snapshots of a discarded copy.
     pub(crate) snapshots: Option<Vec<String>>,
+    /// The newest kernel, the loaded version of DRBD, and that of this kernel if it has one. Empty: they match.
+    pub(crate) kernel: Option<Vec<String>>,
     /// The configuration of the DRBD resource `store`.
     pub(crate) policies: Option<BTreeMap<String, String>>,
     /// The copies of DRBD resources, read on request.
