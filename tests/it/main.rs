@@ -20,6 +20,7 @@ mod layers;
 mod leftovers;
 mod logs;
 mod node_identity;
+mod node_programs;
 mod ordinary_states;
 mod pages;
 mod plans;
