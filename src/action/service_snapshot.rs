@@ -178,7 +178,7 @@ pub(super) fn observe(situation: Situation<'_>) -> Option<ServiceSnapshot> {
             if promotable {
                 snapshot.promotable.insert(primitive.id.clone());
             }
-            if !stopped && primitive.target != Some(Role::Stopped) {
+            if !stopped && primitive.is_enabled() {
                 snapshot.wanted.insert(primitive.id.clone());
             }
         });

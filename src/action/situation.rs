@@ -65,7 +65,7 @@ impl<'a> FoundResource<'a> {
 
     /// The parts that should run. In a group, members after a disabled one should not.
     pub(super) fn enabled_parts(&self) -> Vec<&'a Primitive> {
-        let is_enabled = |primitive: &&&Primitive| primitive.target != Some(Role::Stopped);
+        let is_enabled = |primitive: &&&Primitive| primitive.is_enabled();
         match self.root {
             Item::Group(_) => self.parts.iter().take_while(is_enabled).copied().collect(),
             _ => self.parts.iter().filter(is_enabled).copied().collect(),

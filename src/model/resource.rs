@@ -140,6 +140,11 @@ pub struct Primitive {
 }
 
 impl Primitive {
+    /// Whether its `target-role` lets it run.
+    pub(crate) fn is_enabled(&self) -> bool {
+        self.target != Some(Role::Stopped)
+    }
+
     /// A stopped resource with only an id and an agent.
     pub fn named(id: &str, agent: &str) -> Self {
         Self {

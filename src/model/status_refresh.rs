@@ -35,7 +35,7 @@ impl PacemakerStatus {
     pub(super) fn is_blank(&self) -> bool {
         self.operations.is_empty()
             && self.primitives().all(|part| part.on.is_empty())
-            && self.primitives().any(|part| part.target != Some(Role::Stopped))
+            && self.primitives().any(super::Primitive::is_enabled)
     }
 
     /// Whether the history has an operation of a resource on a node.

@@ -11,7 +11,7 @@ block() {
   for direct in iflag=direct ''; do
     # Not each dd can read past the cache.
     [ -n "$direct" ] || timeout -k 1 10 blockdev --flushbufs "$1" || return
-    bytes=$(timeout -k 1 10 dd if="$1" $direct bs=4096 skip="$2" count=1 | od -An -v -w96 -tx1 -N96)
+    bytes=$(timeout -k 1 10 dd if="$1" iflag=fullblock $direct bs=4096 skip="$2" count=1 | od -An -v -w96 -tx1 -N96)
     bytes=${bytes// /}
     [ ${#bytes} != 192 ] || { echo "$bytes"; return; }
   done 2>/dev/null

@@ -19,7 +19,7 @@ limit=${HATUI_LIMIT:-45}
 ask() {
   said=$(timeout -k 1 $limit "$@" 2>&1 </dev/null)
   code=$?
-  case $code in 124|137) said="$1: no answer within $limit s" ;; esac
+  case $code in 124|125|137) said="$1: no answer within $limit s" ;; esac
 }
 has() { command -v "$1" >/dev/null; }
 first() { # FILE: its first line
@@ -56,7 +56,7 @@ parts() {
   local name agent
   for name in corosync pacemakerd cibadmin fuser drbdadm mkfs.xfs corosync-qdevice corosync-qnetd bc arping sbd ipmitool snmpget \
     sg_persist dkms gcc make patch git spatch curl tar fence_ipmilan fence_sbd fence_virsh $agents virt-install cpio xorriso \
-    qemu-img; do
+    qemu-img apt-get; do
     has "$name" || say missing name="$name"
   done
   for agent in heartbeat/Filesystem heartbeat/IPaddr2 linbit/drbd; do
@@ -229,7 +229,7 @@ drbd() {
   first /sys/module/drbd/version
   if [ -z "$said" ]; then
     ask modinfo -F version drbd
-    case $code in 0) ;; 124|137) unread module "$said"; said= ;; *) said= ;; esac
+    case $code in 0) ;; 124|125|137) unread module "$said"; said= ;; *) said= ;; esac
   fi
   say drbd module="$said"
   set +f
@@ -330,7 +330,7 @@ files() {
   declare -A written sums
   set +f
   for path in /etc/hosts /etc/fstab /etc/corosync/corosync.conf /etc/corosync/authkey /etc/hatui/cluster.json \
-    /etc/drbd.conf /etc/drbd.d/*.{res,conf} /etc/{default,sysconfig}/sbd /etc/corosync/qnetd/nssdb/qnetd-cacert.crt; do
+    /etc/dkms/drbd.conf /etc/drbd.conf /etc/drbd.d/*.{res,conf} /etc/{default,sysconfig}/sbd /etc/corosync/qnetd/nssdb/qnetd-cacert.crt; do
     [ ! -e "$path" ] || { written[$path]=; paths+=("$path"); }
   done
   set -f
@@ -453,7 +453,7 @@ agent() { # NAME
   said=$(echo action=metadata | timeout -k 1 $limit "$agent" 2>&1)
   case $? in
     0) ;;
-    124|137) unread agent "$agent: no answer within $limit s"; return ;;
+    124|125|137) unread agent "$agent: no answer within $limit s"; return ;;
     *) unread agent "$agent: ${said:-no metadata}"; return ;;
   esac
   while read -r line; do

@@ -92,7 +92,8 @@ host() {
   say kvm works=$kvm architecture="$HOSTTYPE"
   logins
   [ -z "$active" ] || reachable "$qemu" "$folder"
-  for name in "${probed[@]}"; do installer "$qemu" "$name"; done
+  # The image from an installer has this prefix. Once it exists, the ISO is not needed.
+  [[ " $volumes" != *' hatui_'* || $answered = *' volume:hatui_'* ]] || installer "$qemu" "${probed[0]}"
   # The addresses of the bridge itself: an inactive network has none.
   [ -n "$bridge" ] || return
   ask ip -o addr show dev "$bridge"
@@ -139,7 +140,8 @@ installer() { # UID PATH
   names=$(dd if="$2" bs=2048 skip=$(($(od -An -tu4 --endian=little -j32926 -N4 "$2"))) count=8 | tr -cd 'A-Za-z._')
   case ${names,,} in *casper*) kind=ubuntu ;; *install[._]amd*) kind=debian ;; esac
   say installer kind=$kind
-  reachable "$1" "${2%/*}"
+  # That of Ubuntu is copied to the pool.
+  [ $kind != debian ] || reachable "$1" "${2%/*}"
 }
 # Adds the disks of the machines of others to `used`.
 other_disks() {

@@ -87,7 +87,7 @@ pub(super) const QNETD_PACKAGE: &str = "corosync-qnetd";
 const CLUSTER_PACKAGES: [&str; 6] = ["corosync", "pacemaker", "resource-agents", "fence-", "drbd", "sbd"];
 
 /// The build of DRBD compiles a helper program. gcc only recommends this package, and hatui installs no recommendations.
-const LIBC: &str = "libc6-dev";
+pub(super) const LIBC: &str = "libc6-dev";
 
 /// A package that restarts Corosync and Pacemaker by itself, and the file that keeps it from that.
 pub(super) struct RestartGuard {

@@ -12,7 +12,7 @@ use super::{
     warn_of_copies,
 };
 use crate::model::findings::START_MISSING;
-use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Freshness, NodeState, Role};
+use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Freshness, NodeState};
 
 /// Fences a node.
 pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceAction) -> Result<ActionPlan, Refusal> {
@@ -151,7 +151,7 @@ fn check_devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let fenceability = cluster.fenceability(node, &[]);
     let is_possible = matches!(fenceability, Fenceability::Possible { .. });
     let devices: Vec<_> = draft.situation.primitives().filter(|primitive| primitive.is_fence_device()).collect();
-    let enabled = |primitive: &&crate::model::Primitive| primitive.target != Some(Role::Stopped);
+    let enabled = |primitive: &&crate::model::Primitive| primitive.is_enabled();
     if by_watchdog {
         draft.note("watchdog fencing: the node resets itself");
     } else if devices.is_empty() {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::super::preview::apply_changes;
 use super::ResourceOutcome;
-use crate::model::{Change, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
+use crate::model::{Change, Item, NodeName, Placement, ResourceId, Role, Simulation};
 
 /// The primitives of a top-level resource, each id once.
 fn parts(root: &Item) -> BTreeSet<&ResourceId> {
@@ -13,10 +13,6 @@ fn parts(root: &Item) -> BTreeSet<&ResourceId> {
         parts.insert(&primitive.id);
     });
     parts
-}
-
-pub(super) fn is_enabled(part: &Primitive) -> bool {
-    part.target != Some(Role::Stopped)
 }
 
 /// The nodes on which any part of a top-level resource runs.
@@ -59,7 +55,7 @@ pub(super) fn outcome(root: &Item, now: &Placement, after: &Placement, changes: 
     let part_down = parts.iter().any(|id| !empty(now, id) && empty(after, id));
     // A group that is incomplete now is not recovered by moving the rest.
     let stays_incomplete =
-        nodes_after != nodes_before && root.primitives().any(|part| is_enabled(part) && empty(after, &part.id));
+        nodes_after != nodes_before && root.primitives().any(|part| part.is_enabled() && empty(after, &part.id));
     if nodes_after.is_empty() || (matches!(root, Item::Group(_)) && (part_down || stays_incomplete)) {
         return ResourceOutcome::Down;
     }

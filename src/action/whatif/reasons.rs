@@ -5,11 +5,9 @@ use std::collections::BTreeSet;
 use super::super::intent::list;
 use super::super::preview::phrase;
 use super::super::situation::Situation;
-use super::outcome::{active, is_enabled};
+use super::outcome::active;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
-use crate::model::{
-    Change, Fenceability, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation, Skeleton,
-};
+use crate::model::{Change, Fenceability, Item, NodeName, Placement, Primitive, ResourceId, Simulation, Skeleton};
 
 /// Reasons about fencing: which nodes would be fenced, and whether it works.
 pub(super) fn fencing(
@@ -84,7 +82,7 @@ pub(super) fn unmonitored_remote(question: &Question, skeleton: &Skeleton, situa
 }
 
 fn is_broken(device: &Primitive) -> bool {
-    device.failed == Some(true) || (device.on.is_empty() && device.target != Some(Role::Stopped))
+    device.failed == Some(true) || (device.on.is_empty() && device.is_enabled())
 }
 
 /// Reasons about services that stay down.
@@ -105,7 +103,7 @@ pub(super) fn services_down(
     }
     let roots = situation.status().into_iter().flat_map(|status| &status.resources);
     let is_down_now = |(root, service): &(&Item, &ServiceOutcome)| {
-        let should_run = !service.fence_device && !root.is_disabled() && root.primitives().any(is_enabled);
+        let should_run = !service.fence_device && !root.is_disabled() && root.primitives().any(Primitive::is_enabled);
         should_run && service.now.is_empty() && service.fate == ResourceOutcome::Unchanged
     };
     let already: Vec<_> = roots.zip(services).filter(is_down_now).map(|(_, service)| &service.id).collect();

@@ -119,7 +119,8 @@ fn awaited_fencing(situation: Situation<'_>, found: &FoundResource<'_>) -> Optio
     }
     let on = found.serves_on();
     // Every start waits for every fencing.
-    situation.unclean().into_iter().find(|node| on.is_empty() || on.contains(*node)).cloned()
+    let would_start = on.is_empty() && !found.root.is_disabled() && !found.enabled_parts().is_empty();
+    situation.unclean().into_iter().find(|node| would_start || on.contains(*node)).cloned()
 }
 
 /// The primitives to check in order. The first one that is not placed on a node decides; a member of a group depends on those

@@ -217,7 +217,7 @@ fn has_started(primitive: &Primitive) -> bool {
 }
 
 fn should_run(primitive: &Primitive) -> bool {
-    primitive.target != Some(Role::Stopped) && !is_set(primitive.orphaned)
+    primitive.is_enabled() && !is_set(primitive.orphaned)
 }
 
 /// Whether an instance is stopped without another finding about it.

@@ -53,7 +53,7 @@ explain_old_kernel() { # WORD...
   for name; do
     case $name in linux-headers-[0-9]*|linux-modules-extra-[0-9]*) ;; *) continue ;; esac
     [[ $(apt-cache policy "$name") != *Candidate:\ [0-9]* ]] || continue
-    echo "the mirror has no $name: boot a current kernel first: apt-get dist-upgrade; reboot"
+    echo "apt has no $name: install a current kernel and boot it; a node of a running cluster goes into standby first"
     return
   done
 }

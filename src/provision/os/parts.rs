@@ -2,6 +2,7 @@
 
 use super::{Need, Os, install_hint, own_package};
 use crate::provision::{Module, ModuleSource};
+use crate::wire::Argv;
 
 /// The name of the kernel module among the parts.
 pub(in crate::provision) const MODULE: &str = "drbd.ko";
@@ -58,18 +59,19 @@ impl Os {
                 names.push(name);
             }
         }
+        let install = |tool| Argv::new(tool).args(["install", "-y"]).args(names.iter().copied()).to_string();
         let needs = |wanted| found.iter().any(|(repository, _)| *repository == wanted);
         match self {
             Self::Debian(_) | Self::Ubuntu(..) => install_hint(&names),
             Self::RedHat(_) | Self::Rebuild(..) => {
                 let repositories = [Repository::HighAvailability, Repository::Epel, Repository::ElRepo];
                 let enable = repositories.into_iter().filter(|one| needs(*one)).map(|one| self.enable(one));
-                enable.chain([format!("dnf install -y {}", names.join(" "))]).collect::<Vec<_>>().join(" && ")
+                enable.chain([install("dnf")]).collect::<Vec<_>>().join(" && ")
             }
             Self::Suse if needs(Repository::HighAvailability) || needs(Repository::ElRepo) => {
-                format!("zypper install -y {}  # SLES needs its High Availability extension", names.join(" "))
+                install("zypper") + "  # SLES needs its High Availability extension"
             }
-            Self::Suse => format!("zypper install -y {}", names.join(" ")),
+            Self::Suse => install("zypper"),
             Self::Other => format!("install the packages that have: {}", parts.join(", ")),
         }
     }

@@ -49,7 +49,7 @@ fn start_corosync(planner: &mut Planner<'_>) -> Vec<usize> {
     let (spec, facts) = (planner.spec, planner.facts);
     let with_other_key =
         if spec.corosync.udpu { Vec::new() } else { planner.share(AUTHKEY, 0o400, &facts.fresh.authkey) };
-    configure(planner, &corosync_conf::text(spec, planner.inventory, planner.os(0)));
+    configure(planner, &corosync_conf::text(spec, planner.inventory, planner.cluster_os()));
     let mut started = Vec::new();
     for index in spec.node_indexes() {
         let machine = &planner.machines[index];

@@ -39,8 +39,10 @@ pub(super) fn set_patch_server(planner: &mut Planner<'_>, node_index: usize) {
             if planner.ensure_file(node_index, DKMS_OVERRIDE, NO_PATCH_SERVER).is_some() {
                 let what = "builds of DRBD ask no server: a kernel for which they have no patch gets no module";
                 let name = &planner.spec.nodes[node_index].name;
+                // A module that is there may have been built with that server.
+                let is_there = !needs_change(planner.spec, &planner.machines[node_index]);
                 planner.check(
-                    Level::Note,
+                    if is_there { Level::Warning } else { Level::Note },
                     Some(name),
                     what,
                     "to allow spaas.drbd.io, under [drbd]: patch-server = true",
@@ -111,7 +113,7 @@ pub(super) fn build(planner: &mut Planner<'_>) {
                         let names: Vec<_> = names.iter().map(String::as_str).collect();
                         let fix = machine.os().install_commands(&names, version.starts_with('8'));
                         let what = format!("the kernel {kernel} would load DRBD {found}, not {version}");
-                        planner.refuse(index, what, format!("{fix}; or correct `version`"));
+                        planner.refuse(index, what, format!("{fix}  # or correct `version`"));
                     }
                 } else if headers(module, &machine).iter().all(|name| machine.packages.contains_key(name))
                     && !machine.packages_broken

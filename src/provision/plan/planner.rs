@@ -54,6 +54,11 @@ impl<'a> Planner<'a> {
         self.machines[node_index].os()
     }
 
+    /// The operating system of all nodes. That of a machine which is still to be made is only expected.
+    pub(super) fn cluster_os(&self) -> Os {
+        self.inventory.nodes().next().map_or_else(|| self.os(0), |node| node.report.os())
+    }
+
     /// The packages of the service of a volume that hatui has still to install on a node.
     pub(super) fn due_packages<'v>(&self, volume: &'v Volume, node_index: usize) -> Vec<&'v String> {
         let machine = &self.machines[node_index];

@@ -5,7 +5,7 @@ use core::net::IpAddr;
 use super::{Level, Planner, module, resource_file, system};
 use crate::provision::facts::Selinux;
 use crate::provision::inventory::COROSYNC_CONF;
-use crate::provision::os::{self, MODULE};
+use crate::provision::os::{self, MODULE, Os};
 use crate::provision::{Machine, ModuleSource};
 
 /// The UDP port of the first link of Corosync. The second link has the next one.
@@ -13,14 +13,14 @@ const COROSYNC_PORT: u32 = 5405;
 
 pub(super) fn check(planner: &mut Planner<'_>, node_index: usize) {
     let Some(machine) = planner.facts.nodes[node_index].read() else {
-        if !planner.os(node_index).installs() {
+        if planner.spec.machines.is_some() && !planner.os(node_index).installs() {
             let what = "hatui installs no packages on this system: apply stops after the first boot";
             let fix = "run the commands that it prints then, and apply again";
             planner.check(Level::Warning, Some(&planner.spec.nodes[node_index].name), what, fix);
         }
         return;
     };
-    if !machine.os().installs() {
+    if Os::of(machine).is_some_and(|os| !os.installs()) {
         check_parts(planner, node_index, machine);
     }
     let is_old = machine.packages.get("corosync").is_some_and(|version| version.starts_with("2."));
@@ -57,7 +57,7 @@ fn check_parts(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) 
     let is_drbd_8 = versions.find(|version| !version.is_empty()).is_some_and(|version| version.starts_with('8'));
     let mut fix = machine.os().install_commands(&wanted, is_drbd_8);
     if missing == [MODULE] {
-        fix += "; if it is installed, it is for a newer kernel: reboot";
+        fix += "  # if it is installed, it is for a newer kernel: reboot";
     }
     planner.refuse(node_index, format!("not installed: {}", missing.join(", ")), fix);
 }

@@ -29,9 +29,8 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         return planner.check(Level::Unread, Some("qnetd"), format!("cannot be read: {why}"), fix);
     };
     let (authority, name) = (format!("{SERVER}/qnetd-cacert.crt"), spec.name.as_str());
-    // hatui has always used apt here, also on a system that it refuses as a node.
-    let has_apt = server.os().installs() || ["debian", "ubuntu", "raspbian"].contains(&server.system.as_str());
-    if !has_apt {
+    // Its system does not matter otherwise.
+    if server.details.missing.contains("apt-get") {
         if server.details.missing.contains(QNETD_PACKAGE) {
             let fix = server.os().install_commands(&[QNETD_PACKAGE], false);
             return planner.check(Level::Refused, Some("qnetd"), format!("not installed: {QNETD_PACKAGE}"), fix);

@@ -6,7 +6,7 @@ use super::disks::choose;
 use super::{Level, Planner, cluster, identity, module, service};
 use crate::format::NODE_RECORD;
 use crate::provision::inventory::{NodeRecord, RECORD, RecordedDisk};
-use crate::provision::os::{KERNEL_MODULE, Need, RESTART_GUARDS, RestartGuard};
+use crate::provision::os::{KERNEL_MODULE, LIBC, Need, RESTART_GUARDS, RestartGuard};
 use crate::provision::{File, Filesystem, Job, Machine, MachineId, Spec};
 
 const HOSTS: &str = "/etc/hosts";
@@ -40,8 +40,12 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         }
         cluster::remove_default(planner, index);
         write_hosts(planner, index, &machine);
-        let units: Vec<_> =
-            spec.volumes_on(index).flat_map(|volume| &volume.service.units).map(String::as_str).collect();
+        let units: Vec<_> = spec
+            .volumes_on(index)
+            .filter(|_| planner.upgrades())
+            .flat_map(|volume| &volume.service.units)
+            .map(String::as_str)
+            .collect();
         for guard @ RestartGuard { package, path, .. } in &RESTART_GUARDS {
             if machine.packages.contains_key(*package)
                 && planner.ensure_file(index, path, &guard.text(&units)).is_some()
@@ -96,10 +100,11 @@ fn packages(planner: &Planner<'_>, node_index: usize) -> Vec<String> {
     let (spec, machine) = (planner.spec, &planner.machines[node_index]);
     let needs = needs(planner, node_index).into_iter();
     let mut packages: Vec<_> = needs.flat_map(|need| machine.os().packages(need)).collect();
-    if spec.module.is_none() && needs_drbd(spec, node_index) {
+    if spec.module.is_none() && needs_drbd(spec, node_index) && planner.upgrades() {
         packages.extend(machine.os().extra_modules(machine));
     }
     packages.extend(spec.module.iter().flat_map(|wanted| module::headers(wanted, machine)));
+    packages.retain(|name| name != LIBC || planner.upgrades());
     let mut unique = std::collections::BTreeSet::new();
     packages.retain(|name| unique.insert(name.clone()));
     packages

@@ -203,8 +203,7 @@ impl SimulatedMachines {
         let host = SimHost { addresses, volumes, ..SimHost::default() };
         let mut world = Self::empty(now);
         for (name, number) in names.iter().zip(1..=u8::MAX) {
-            let mut machine = SimMachine::new(name, IpAddr::from([192, 168, 122, number]), since);
-            machine.packages.extend(["virtinst", "cpio"].map(str::to_owned));
+            let machine = SimMachine::new(name, IpAddr::from([192, 168, 122, number]), since);
             world.hosts.insert(world.machines.len(), host.clone());
             world.machines.push(machine);
         }

@@ -223,7 +223,9 @@ printf '\000\000\000\200\203\164\002\153' | dd of="$2" bs=1 seek=$((32 * 1048576
 fn with_status(sandbox: &Sandbox, fixture: &str, edit: &str) -> Machine {
     let status = format!("{}/parsers/fixtures/{fixture}/crm_mon.xml", env!("CARGO_MANIFEST_DIR"));
     let tools = format!("echo \"echo '<configuration/>'\" >cibadmin && echo \"sed '{edit}' {status}\" >crm_mon");
-    sandbox.shell(&format!("cd /usr/sbin && {tools} && chmod 755 cibadmin crm_mon"));
+    sandbox.shell(&format!(
+        "cd /usr/sbin && {tools} && sed -i '1i#!/bin/sh' cibadmin crm_mon && chmod 755 cibadmin crm_mon"
+    ));
     sandbox.facts()
 }
 

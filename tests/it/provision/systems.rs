@@ -223,20 +223,20 @@ fn host_reads_the_kind_of_an_iso_and_the_options_of_its_sshd() {
         tool sshd 'permitrootlogin no\nallowusers admin\nauthorizedkeysfile .ssh/authorized_keys\n'
         rm -rf /etc/ssh/sshd_config*
         cd /run && mkdir -m 700 private && echo text >text.iso
-        genisoimage -quiet -J -r -o private/1.iso -graft-points casper/vmlinuz=text.iso
-        genisoimage -quiet -J -r -o 2.iso -graft-points install.amd/vmlinuz=text.iso
+        genisoimage -quiet -J -r -o private/1.iso -graft-points install.amd/vmlinuz=text.iso
+        genisoimage -quiet -J -r -o private/2.iso -graft-points casper/vmlinuz=text.iso
         genisoimage -quiet -J -r -o 3.iso -graft-points images/vmlinuz=text.iso"#,
     );
     let report = |path: &str| sandbox.run(&host_argv(NONCE, &with_installer(path)), b"").1;
-    let ubuntu = report("/run/private/1.iso");
+    let debian = report("/run/private/1.iso");
     for frame in [
-        "installer kind=ubuntu\n",
+        "installer kind=debian\n",
         "closed user=nobody bytes=12\n/run/private\n",
         "obstacles=permitrootlogin,allowusers\n",
     ] {
-        assert!(ubuntu.contains(frame), "{frame}{ubuntu}");
+        assert!(debian.contains(frame), "{frame}{debian}");
     }
-    for (path, kind) in [("/run/2.iso", "debian"), ("/run/3.iso", "other"), ("/run/text.iso", "other")] {
+    for (path, kind) in [("/run/private/2.iso", "ubuntu"), ("/run/3.iso", "other"), ("/run/text.iso", "other")] {
         let report = report(path);
         assert!(report.contains(&format!("installer kind={kind}\n")) && !report.contains(" closed user="), "{path}");
     }
@@ -251,4 +251,39 @@ fn versions_are_read_from_the_programs_without_dpkg() {
     for name in ["corosync", "pacemaker", "drbd-utils"] {
         assert!(with_dpkg[name].starts_with(&format!("{}-", without.packages[name])), "{name}: {:?}", without.unread);
     }
+}
+
+#[test]
+fn build_prints_its_progress_and_its_first_error() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    // It fails only after its first line was passed on.
+    sandbox.shell(
+        r#"mkdir -p /var/lib/dkms/drbd/9.3.3/build && cat >/usr/sbin/dkms <<'END' && chmod 755 /usr/sbin/dkms
+#!/bin/sh
+echo 'COMPAT have_a_feature' >/var/lib/dkms/drbd/9.3.3/build/make.log
+timeout 60 sh -c 'until grep -q COMPAT /run/output; do sleep 0.1; done' || exit 0
+echo 'drbd.c:1: error: no such type' >>/var/lib/dkms/drbd/9.3.3/build/make.log
+exit 10
+END"#,
+    );
+    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/src/provision/plan/module.sh");
+    let output = sandbox.shell(&format!("! bash {program} build 9.3.3 6.1.0 >/run/output 2>&1 && cat /run/output"));
+    assert!(output.starts_with("COMPAT have_a_feature\n"), "{output}");
+    assert!(output.ends_with("build failed: drbd.c:1: error: no such type\n"), "{output}");
+}
+
+#[test]
+fn package_of_an_old_kernel_that_the_mirror_dropped_is_named() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    sandbox.shell(
+        r#"cd /usr/sbin && printf '#!/bin/sh\n[ "$2" = update ]\n' >apt-get && printf '#!/bin/sh\n' | tee dpkg >apt-cache &&
+        chmod 755 apt-get dpkg apt-cache"#,
+    );
+    let install = |name: &str| sandbox.step(&Job::Install(vec![name.to_owned()]), "");
+    let (code, output) = install("linux-headers-6.1.0-9-amd64");
+    assert!(
+        code == Some(1) && output.starts_with("apt has no linux-headers-6.1.0-9-amd64: install a current"),
+        "{output}"
+    );
+    assert_eq!(install("corosync"), (Some(1), String::new()));
 }

@@ -137,8 +137,10 @@ pub(super) fn draft(features: &str) -> Draft {
                 file.drbd = parse_draft("[drbd]\nversion = '9.2.12'\ngit = 'https://github.com/LINBIT/drbd'").drbd;
             }
             "installer" => {
-                file.machines =
-                    parse_draft("[machines]\nlibvirt = 'qemu:///system'\ninstaller = '/srv/debian-12.iso'").machines;
+                file.machines = parse_draft(
+                    "[machines]\nlibvirt = 'qemu:///system'\ninstaller = '/var/lib/libvirt/images/debian-12.iso'",
+                )
+                .machines;
             }
             "link" => file.nodes.iter_mut().zip(1..).for_each(|(node, n)| node.link = Some(format!("10.0.1.{n}"))),
             "moved" => "192.168.122.122".clone_into(&mut file.nodes[1].address),
@@ -212,7 +214,8 @@ pub(super) fn simulate(before: &str, after: &str, order: u64) -> Deployment {
         ["ha-node-1", "ha-node-2", "ha-node-3", "ha-node-4", "qnetd"].into_iter().zip(1..).map(machine).collect();
     let world = if after.contains("made") {
         let addresses = machines.into_iter().map(|one| (one.name, one.address)).collect();
-        SimulatedMachines::with_hosts(&HOSTS, "debian-12-genericcloud-amd64.qcow2", addresses, START)
+        let file = if after.contains("installer") { "debian-12.iso" } else { "debian-12-genericcloud-amd64.qcow2" };
+        SimulatedMachines::with_hosts(&HOSTS, file, addresses, START)
     } else {
         SimulatedMachines::new(&machines, START)
     };

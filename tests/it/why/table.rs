@@ -159,6 +159,18 @@ fn lose(world: &mut World) {
     world.previewed.simulations[0].after = Some(SimulatedStatus { members: Vec::new(), resources });
 }
 
+#[test]
+fn disabled_resource_waits_for_no_fencing() {
+    let waits = |target| {
+        let mut world = World::new(named("three nodes, healthy").cluster.state().status.as_ref().unwrap());
+        lose(&mut world);
+        world.status.resources[0] =
+            Item::Primitive(Primitive { target, ..Primitive::named("web", "ocf:heartbeat:Dummy") });
+        world.explanation("web", "ha-node-2")[0].starts_with("waits for fencing")
+    };
+    assert_eq!([waits(None), waits(Some(Role::Stopped))], [true, false]);
+}
+
 /// A name, the change, the resource and node, and the expected answer.
 type Row = (&'static str, fn(&mut World), &'static str, &'static str, &'static [&'static str]);
 

@@ -70,7 +70,7 @@ fn run_the_fixes(host: &Host) {
     assert_eq!(refused.clone().count(), 6, "{plan:#}");
     for check in refused {
         let at = NODES.iter().position(|(name, _)| check["node"] == *name).unwrap();
-        host.on(at, check["fix"].as_str().unwrap());
+        host.on(at, check["helps"].as_str().unwrap());
     }
 }
 

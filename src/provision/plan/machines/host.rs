@@ -3,6 +3,7 @@
 use super::{Guest, checks};
 use crate::provision::facts::ClosedFolder;
 use crate::provision::plan::{Level, Planner, Section, fencing};
+use crate::wire::Argv;
 
 /// `guest`: the first machine that is still to be made there.
 pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
@@ -19,7 +20,12 @@ pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     check_programs(planner, guest, &["qemu-img"]);
     for ClosedFolder { path, user } in &details.closed_folders {
         let what = format!("QEMU runs as {user}, who may not enter {path} on the libvirt host");
-        planner.check(Level::Refused, label, what, format!("setfacl -m u:{user}:x {path}"));
+        planner.check(
+            Level::Refused,
+            label,
+            what,
+            Argv::new("setfacl").args(["-m", &format!("u:{user}:x"), path]).to_string(),
+        );
     }
     if guest.spec.fences_by_host() {
         planner.section(Section::Fencing, |planner| check_login(planner, guest));
@@ -50,14 +56,15 @@ fn check_login(planner: &mut Planner<'_>, guest: &Guest<'_>) {
             format!("fencing needs an sshd on the libvirt host, but nothing listens on port {port} of {}", net.address);
         let install = host.machine.os().install_commands(&["openssh-server"], false);
         let unit = if host.machine.os().installs() { "ssh" } else { "sshd" };
-        let fix = format!("{install} && systemctl enable --now {unit}; if it runs, check ListenAddress in sshd_config");
+        let fix =
+            format!("{install} && systemctl enable --now {unit}  # if it runs, check ListenAddress in sshd_config");
         planner.check(Level::Refused, label, what, fix);
     }
     for option in &host.details.login_obstacles {
         let setting = match option.as_str() {
             "permitrootlogin" => "PermitRootLogin forced-commands-only".to_owned(),
             "pubkeyauthentication" => "PubkeyAuthentication yes".to_owned(),
-            "allowusers" => format!("AllowUsers root@{}", net.network()),
+            "allowusers" => format!("add root@{} to AllowUsers", net.network()),
             "authorizedkeysfile" => "add .ssh/authorized_keys to AuthorizedKeysFile".to_owned(),
             _ => "remove root from DenyUsers".to_owned(),
         };
