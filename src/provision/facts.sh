@@ -21,7 +21,7 @@ ask() {
   code=$?
   case $code in 124|125|137) said="$1: no answer within $limit s" ;; esac
 }
-has() { command -v "$1" >/dev/null; }
+has() { type -P "$1" >/dev/null; }
 first() { # FILE: its first line
   said=
   ! [ -r "$1" ] || IFS= read -r said <"$1"

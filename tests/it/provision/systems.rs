@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use hatui::provision::{
-    Facts, Input, Job, Level, Machine, Plan, Probe, Spec, host_argv, plan, read_host, read_machine,
+    Facts, Input, Job, Level, Machine, Plan, Probe, Spec, facts_argv, host_argv, plan, read_host, read_machine,
 };
 use hatui::wire::Stamp;
 use hatui_test_harness::require_command;
@@ -286,4 +286,12 @@ fn package_of_an_old_kernel_that_the_mirror_dropped_is_named() {
         "{output}"
     );
     assert_eq!(install("corosync"), (Some(1), String::new()));
+}
+
+#[test]
+fn missing_program_is_reported_even_if_a_function_of_the_report_has_its_name() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    sandbox.shell("rm -f /etc/debian_version /usr/sbin/corosync");
+    let report = sandbox.run(&facts_argv(NONCE, None), b"").1;
+    assert!(report.contains(" missing name=corosync\n") && !report.contains(" unread what=packages"), "{report}");
 }
