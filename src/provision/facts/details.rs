@@ -22,7 +22,7 @@ pub struct MachineDetails {
     pub(in crate::provision) firewalld: Option<Zones>,
 }
 
-/// What SELinux does.
+/// What `SELinux` does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(in crate::provision) enum Selinux {
     /// It is missing, off or permissive.

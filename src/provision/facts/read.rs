@@ -168,7 +168,7 @@ impl Host {
                 self.details.architecture = Some(text(frame, "architecture")).filter(|name| !name.is_empty());
             }
             "listeners" => {
-                self.details.listeners = Some(list(frame, "at").iter().filter_map(|at| listener(at)).collect())
+                self.details.listeners = Some(list(frame, "at").iter().filter_map(|at| listener(at)).collect());
             }
             "sshd" => self.details.login_obstacles = list(frame, "obstacles"),
             "closed" => self.details.closed_folders.push(ClosedFolder { path: line(frame), user: text(frame, "user") }),

@@ -33,23 +33,16 @@ fn missing<'a>(spec: &'a Spec, machine: &Machine) -> Vec<&'a str> {
 
 /// Keeps the build from sending the features of the kernel to a server and applying its answer, unless the file allows that.
 pub(super) fn set_patch_server(planner: &mut Planner<'_>, node_index: usize) {
-    match &planner.spec.module {
-        Some(module) if module.patch_server => planner.remove(node_index, &[DKMS_OVERRIDE]),
-        Some(module) if os::is_built(module) && planner.upgrades() => {
-            if planner.ensure_file(node_index, DKMS_OVERRIDE, NO_PATCH_SERVER).is_some() {
-                let what = "builds of DRBD ask no server: a kernel for which they have no patch gets no module";
-                let name = &planner.spec.nodes[node_index].name;
-                // A module that is there may have been built with that server.
-                let is_there = !needs_change(planner.spec, &planner.machines[node_index]);
-                planner.check(
-                    if is_there { Level::Warning } else { Level::Note },
-                    Some(name),
-                    what,
-                    "to allow spaas.drbd.io, under [drbd]: patch-server = true",
-                );
-            }
-        }
-        _ => {}
+    let spec = planner.spec;
+    let Some(module) = spec.module.as_ref().filter(|module| os::is_built(module) && planner.upgrades()) else { return };
+    if module.patch_server {
+        planner.remove(node_index, &[DKMS_OVERRIDE]);
+    } else if planner.ensure_file(node_index, DKMS_OVERRIDE, NO_PATCH_SERVER).is_some() {
+        // A module that is there may have been built with that server.
+        let level = if needs_change(spec, &planner.machines[node_index]) { Level::Note } else { Level::Warning };
+        let what = "builds of DRBD ask no server: a kernel for which they have no patch gets no module";
+        let fix = "to allow spaas.drbd.io, under [drbd]: patch-server = true";
+        planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
     }
 }
 

@@ -1,4 +1,4 @@
-//! What the owner of a node must provide: programs where hatui installs none, a policy of SELinux, open ports.
+//! What the owner of a node must provide: programs where hatui installs none, a policy of `SELinux`, open ports.
 
 use core::net::IpAddr;
 

@@ -160,7 +160,7 @@ fn build_asks_no_server_unless_the_file_allows_it() {
     assert_eq!(files.map(forbids), [true, true, false]);
 }
 
-/// The plan for new machines on a host with AlmaLinux, which also reports these frames.
+/// The plan for new machines on a host without apt, which also reports these frames.
 fn on_host(spec: &Spec, frames: &[&str]) -> Plan {
     let read = read_host(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
     let mut host = host();
@@ -258,13 +258,13 @@ fn build_prints_its_progress_and_its_first_error() {
     let Some(sandbox) = Sandbox::start() else { return };
     // It fails only after its first line was passed on.
     sandbox.shell(
-        r#"mkdir -p /var/lib/dkms/drbd/9.3.3/build && cat >/usr/sbin/dkms <<'END' && chmod 755 /usr/sbin/dkms
+        r"mkdir -p /var/lib/dkms/drbd/9.3.3/build && cat >/usr/sbin/dkms <<'END' && chmod 755 /usr/sbin/dkms
 #!/bin/sh
 echo 'COMPAT have_a_feature' >/var/lib/dkms/drbd/9.3.3/build/make.log
 timeout 60 sh -c 'until grep -q COMPAT /run/output; do sleep 0.1; done' || exit 0
 echo 'drbd.c:1: error: no such type' >>/var/lib/dkms/drbd/9.3.3/build/make.log
 exit 10
-END"#,
+END",
     );
     let program = concat!(env!("CARGO_MANIFEST_DIR"), "/src/provision/plan/module.sh");
     let output = sandbox.shell(&format!("! bash {program} build 9.3.3 6.1.0 >/run/output 2>&1 && cat /run/output"));
