@@ -37,7 +37,7 @@ fn effect_of(argv: &Argv) -> Option<StepEffect> {
     match words[..] {
         ["virsh", _, _, "vol-delete", .., volume] if pool::is_seed(volume) => None,
         ["virsh", _, _, "vol-delete" | "undefine", ..] => Some(StepEffect::Destroys),
-        ["rm", .., path] if pool::is_set_aside(path) => Some(StepEffect::Destroys),
+        ["rm", .., path] | ["bash", "-s", "delete", path, _] if pool::is_set_aside(path) => Some(StepEffect::Destroys),
         ["virsh", _, _, "blockresize", ..] | ["drbdadm", "resize", ..] => Some(StepEffect::Irreversible),
         _ => None,
     }

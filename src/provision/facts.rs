@@ -13,7 +13,8 @@ use sha2::{Digest as _, Sha256};
 use super::{Input, MachineId, Net, Secret};
 
 pub(super) use details::{
-    ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, Installer, PathContent, ResourceFailures, Selinux,
+    ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, HostUser, Installer, LoginObstacle, PathContent,
+    ResourceFailures, Selinux,
 };
 pub use details::{HostDetails, MachineDetails};
 pub use read::{facts_argv, host_argv, read_host, read_machine};

@@ -89,9 +89,9 @@ selinux() {
   ! compgen -G '/var/lib/selinux/*/active/modules/[2-9]*/drbd' >/dev/null || drbd=yes
   say selinux drbd=$drbd
 }
-# The zones of firewalld. They matter until Corosync is configured; the tool is slow.
+# The zones of firewalld.
 firewall() {
-  has firewall-cmd && ! grep -qs ' /etc/corosync/corosync.conf$' "$record" || return
+  has firewall-cmd || return
   ask firewall-cmd --list-all-zones
   [ $code != 0 ] || tell "$said" firewalld default="$(sed -n 's/^DefaultZone=//p' /etc/firewalld/firewalld.conf)"
 }
@@ -206,7 +206,8 @@ modules() {
   set +f
   compgen -G '/lib/modules/*/[ue]*/' >/dev/null || return
   first /proc/sys/kernel/osrelease
-  for kernel in "$said" $(ls -v /boot/vmlinuz-* | tail -n 1); do
+  # With `~`, the release 570.el9 comes before 570.12.el9.
+  for kernel in "$said" $(printf '%s\n' /boot/vmlinuz-[1-9]* | grep -vF '*' | sed 's/\.el[0-9]/~&/' | sort -V | tail -n 1 | sed 's/~\.el/.el/'); do
     kernel=${kernel#/boot/vmlinuz-}
     ask modinfo -k "$kernel" -F version drbd
     case $code in 0) ;; 1) said= ;; *) unread module "$said" ;; esac

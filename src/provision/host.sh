@@ -5,6 +5,10 @@ pool=$7 network=$8 volumes=${9//,/ }
 host() {
   local line about= value state= cluster= key= version= id= address= disks= bridge= kvm=no connected= made= active= folder= name
   local questions snapshots= failed= error= uuids= listed=' ' answered=' ' used=() qemu=
+  local user groups
+  user=$(id -un) groups=$(id -nG "$user")
+  [[ " $groups " = *' libvirt '* ]] && value=yes || value=no
+  [ "$UID" = 0 ] || tell "$HOME" user name="$user" libvirt=$value
   keys
   case $names$pool$network$volumes in *[!A-Za-z0-9\ /._+:@=-]*) unread libvirt 'unusual names'; return ;; esac
   questions="echo @libvirt; uri; capabilities; domcapabilities --virttype kvm; echo @network; net-info $network;"
@@ -39,7 +43,11 @@ host() {
       network,Bridge:*) bridge=${line##* } ;;
       pool,State:*running) active=yes ;;
       pool,'<path>'*) folder=${line#<path>} folder=${folder%</path>*} ;;
-      volumes,*) [[ " $volumes " != *" ${line%% *} "* ]] || listed+="volume:${line%% *} " ;;
+      volumes,*)
+        name=${line%% *}
+        [[ " $volumes " != *" $name "* ]] || listed+="volume:$name "
+        [[ " $volumes " != *" ${name%.*} "* || ! $name =~ \.hatui-new$|^hatui_.*\.(new|console|seed|iso|kernel|initrd)$ ]] ||
+          say unfinished name="$name" ;;
       names,*) [[ " $names " != *" $line "* ]] || listed+="domain:$line " ;;
       uuids,*) [[ $line = *[!0-9a-f-]* ]] || uuids+=" $line" ;;
       volume*,Capacity:*)
@@ -93,7 +101,12 @@ host() {
   logins
   [ -z "$active" ] || reachable "$qemu" "$folder"
   # The image from an installer has this prefix. Once it exists, the ISO is not needed.
-  [[ " $volumes" != *' hatui_'* || $answered = *' volume:hatui_'* ]] || installer "$qemu" "${probed[0]}"
+  if [[ " $volumes" = *' hatui_'* && $answered != *' volume:hatui_'* ]]; then
+    source_file "${probed[0]}" && installer "$qemu" "${probed[0]}"
+  else
+    [[ " $volumes" = *' hatui_'* ]] && value= || value=${probed[0]-}
+    source_file "${value:-$folder/${volumes##* }}" volume
+  fi
   # The addresses of the bridge itself: an inactive network has none.
   [ -n "$bridge" ] || return
   ask ip -o addr show dev "$bridge"
@@ -101,42 +114,83 @@ host() {
     case $value in fe80:*) ;; */*) say network net="$value" ;; esac
   done < <(printf '%s\n' "$said")
 }
-# Whether the nodes can log in for fencing: where programs listen, and the options of sshd that keep root out.
+# Whether the nodes can log in for fencing: where programs listen, and the options of sshd that keep this user out.
 logins() {
-  local address key value list= allowed=
+  local address key value list= allowed= group_allowed= group
   ask ss -Hltn
   if [ $code = 0 ]; then
     while read -r _ _ _ address _; do list+=,$address; done < <(printf '%s\n' "$said")
     say listeners at="${list#,}"
   fi
   list=
-  ask sshd -T
+  sshd_options
   # A block for some addresses may allow more.
   [ $code = 0 ] && ! grep -Rqsi '^\s*Match\s' /etc/ssh/sshd_config /etc/ssh/sshd_config.d || return
   while read -r key value; do
     case "$key $value" in
-      'permitrootlogin no'|'pubkeyauthentication no'|'denyusers root') list+=,$key ;;
+      'permitrootlogin no') [ "$UID" != 0 ] || list+=,$key ;;
+      'pubkeyauthentication no'|"denyusers $user") list+=,$key ;;
+      'strictmodes yes') [ -z "$(find -H ~ ~/.ssh -maxdepth 0 '(' -perm -002 -o -perm -020 ! -gid "$(id -g)" ')')" ] || list+=,$key ;;
+      allowgroups*)
+        for group in $groups; do
+          if [[ $group = $value ]]; then group_allowed=yes; else group_allowed=${group_allowed:-no}; fi
+        done ;;
       authorizedkeysfile*) [[ "$value " = *'.ssh/authorized_keys '* ]] || list+=,$key ;;
-      allowusers*) if [[ root = ${value%@*} ]]; then allowed=yes; else allowed=${allowed:-no}; fi ;;
+      allowusers*) if [[ $user = ${value%@*} ]]; then allowed=yes; else allowed=${allowed:-no}; fi ;;
     esac
   done < <(printf '%s\n' "$said")
   [ "$allowed" != no ] || list+=,allowusers
+  [ "$group_allowed" != no ] || list+=,allowgroups
   say sshd obstacles="${list#,}"
+}
+# sshd prints its options only if it can read a host key. Any key will do.
+sshd_options() {
+  local work
+  ask sshd -T
+  [ $code != 0 ] && [ "$UID" != 0 ] && work=$(mktemp -d) || return
+  ssh-keygen -q -t ed25519 -N '' -f "$work/key" </dev/null >&2 && ask sshd -T -h "$work/key"
+  rm -r "$work"
+}
+# The room that the image or the ISO takes, and whether it can be read. A volume is read by libvirt.
+source_file() { # PATH [volume]
+  local size readable=yes
+  ask stat -L -c '%b * %B' -- "$1"
+  [[ $said =~ ^[0-9]+\ \*\ [0-9]+$ ]] && size=$((said)) || size=
+  if is_hidden "$1"; then
+    ask virsh -c qemu:///system vol-pool "$1"
+    [ "$code${2-}" = 0volume ] || readable=no
+  fi
+  tell "$1" source size="$size" readable=$readable
+  [ $readable = yes ]
+}
+# Whether a file is there, or may be, and only root can read it.
+is_hidden() { # PATH
+  [ "$UID" != 0 ] && [ ! -r "$1" ] && { [ -f "$1" ] || [[ $(stat -L -- "$1" 2>&1) = *'Permission denied' ]]; }
 }
 # Reports the first folder on the way that QEMU may not enter. libvirt changes the owner of a disk, but not of its folder.
 reachable() { # UID FOLDER
   local user path= rest=${2#/}/
-  [ "$UID" = 0 ] && [ "${1:-0}" != 0 ] && has setpriv && user=$(id -nu "$1") || return
+  [ "${1:-0}" != 0 ] && user=$(id -nu "$1") || return
   while [ -n "$rest" ]; do
     path+=/${rest%%/*} rest=${rest#*/}
-    ask setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups test -x "$path"
-    [ "$code$said" != 1 ] || { tell "$path" closed user="$user"; return; }
+    ! is_closed "$1" "$path" || { tell "$path" closed user="$user"; return; }
   done
+}
+is_closed() { # UID FOLDER
+  local mode owner group
+  if [ "$UID" = 0 ]; then
+    ask setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups test -x "$2"
+    [ "$code$said" = 1 ]
+  else
+    # With `+`, an access control list may allow more.
+    read -r mode _ owner group _ < <(ls -dnL -- "$2")
+    [[ $mode = d????????[-T]* && $mode != *+ && $owner != "$1" && ($mode != d?????[xs]* || " $(id -G "$1") " != *" $group "*) ]]
+  fi
 }
 # The kind of an ISO, by the folders in its root.
 installer() { # UID PATH
   local kind=other names
-  [ -f "$2" ] && [ "$(dd if="$2" bs=1 skip=32769 count=5 | tr -cd A-Z0-9)" = CD001 ] || { say installer kind=$kind; return; }
+  [ -f "$2" ] && [ "$(timeout -k 1 $limit dd if="$2" bs=1 skip=32769 count=5 | tr -cd A-Z0-9)" = CD001 ] || { say installer kind=$kind; return; }
   names=$(dd if="$2" bs=2048 skip=$(($(od -An -tu4 --endian=little -j32926 -N4 "$2"))) count=8 | tr -cd 'A-Za-z._')
   case ${names,,} in *casper*) kind=ubuntu ;; *install[._]amd*) kind=debian ;; esac
   say installer kind=$kind
@@ -166,9 +220,15 @@ layers() { # DOMAIN DEVICE PATH
   local path=$3 exists header below
   for _ in {1..200}; do
     [ ! "$path" -ef "$folder/${path##*/}" ] || path=$folder/${path##*/}
-    if [ -e "$path" ]; then exists=yes; else exists=no; fi
+    if [ -e "$path" ] || is_hidden "$path"; then exists=yes; else exists=no; fi
     [[ " $names " != *" $1 "* && " $volumes " != *" ${path##*/} "* && $path != *.replaced-* ]] ||
       tell "$path" layer domain="$1" device="$2" exists=$exists
+    if is_hidden "$path"; then
+      backing_file "$1" "$2" "$path" || tell "$path" unreadable-layer domain="$1" device="$2" exists=yes
+      [ -n "$below" ] || return
+      path=$below
+      continue
+    fi
     [ -f "$path" ] && [ -r "$path" ] || return
     # The header of qcow2: magic number, version, the place of the name of the backing file in two halves, and its length.
     header=$(timeout -k 1 $limit od -An -v -w20 -tu4 --endian=big -N20 "$path") || unread libvirt "$path: unreadable"
@@ -178,9 +238,30 @@ layers() { # DOMAIN DEVICE PATH
     case $below in /*) path=$below ;; *) path=${path%/*}/$below ;; esac
   done
 }
+# Sets `below` to the backing file of a file, as libvirt reports it; to nothing if it has none. Fails if that is unknown.
+backing_file() { # DOMAIN DEVICE PATH
+  local line device= above= is_known=
+  below=
+  ask virsh -c qemu:///system domstats --state --block --backing "$1"
+  while read -r line; do
+    case $line in
+      # QEMU has opened the whole chain of a machine that runs or is paused.
+      state.state=[13]) is_known=yes ;;
+      block.*.name=*) device=${line#*=} ;;
+      block.*.path=*)
+        [ "$device" = "$2" ] || continue
+        [ "$above" != "$3" ] && [ ! "$above" -ef "$3" ] || { below=${line#*=}; return 0; }
+        above=${line#*=} ;;
+    esac
+  done < <(printf '%s\n' "$said")
+  [ -z "$is_known" ] || return 0
+  ask virsh -c qemu:///system vol-dumpxml "$3"
+  [ $code = 0 ] || return
+  [[ $said != *'<backingStore>'* ]] || { below=${said#*<backingStore>*<path>} below=${below%%</path>*}; }
+}
 # The keys of nodes, with the forced command that hatui gives them.
 keys() {
-  local line name key form='^restrict,pty,command="/usr/local/sbin/hatui-fence serve ([^"]*)" (ssh-ed25519 [A-Za-z0-9+/=]+) '
+  local line name key form='^restrict,pty,command="[a-z./]*/hatui-fence serve ([^"]*)" (ssh-ed25519 [A-Za-z0-9+/=]+) '
   [ -r ~/.ssh/authorized_keys ] || return
   while read -r line; do
     [[ $line =~ $form ]] || continue

@@ -108,7 +108,7 @@ impl<'a> MachineInventory<'a> {
     }
 
     /// Whether hatui wrote `corosync.conf`; `None`: there is no such file.
-    fn has_own_corosync_conf(&self) -> Option<bool> {
+    pub(super) fn has_own_corosync_conf(&self) -> Option<bool> {
         self.report.files.get(COROSYNC_CONF).map(|file| file.written.is_some())
     }
 

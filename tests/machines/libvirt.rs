@@ -1,6 +1,7 @@
 //! `hatui provision` for real: machines that libvirt runs, from a cloud image to a cluster that fails over.
 
 mod changes;
+mod member;
 mod mistakes;
 mod module;
 mod site;
@@ -23,6 +24,8 @@ const KNOWN_HOSTS: &str = "/root/.local/state/hatui/provision/my_cluster.known_h
 struct Host {
     directory: PathBuf,
     guard: Option<Child>,
+    /// Whether hatui runs as a member of the group `libvirt`, not as root.
+    is_member: bool,
     _lock: std::fs::File,
 }
 
@@ -35,7 +38,7 @@ impl Host {
     fn up(suite: &str, image: &str, cluster: &str) -> Self {
         let lock = crate::lock_machines();
         if let Some(directory) = std::env::var_os("HATUI_RUNNING_HOST") {
-            return Self { directory: directory.into(), guard: None, _lock: lock };
+            return Self { directory: directory.into(), guard: None, is_member: false, _lock: lock };
         }
         let check = Command::new(host_script()).args(["check", "/tmp"]).output().unwrap();
         assert_ne!(check.status.code(), Some(77), "no libvirt host here: {}", String::from_utf8_lossy(&check.stdout));
@@ -47,7 +50,7 @@ impl Host {
             .arg(host_script())
             .arg(&directory);
         let guard = guard.stdin(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
-        let host = Self { directory, guard: Some(guard), _lock: lock };
+        let host = Self { directory, guard: Some(guard), is_member: false, _lock: lock };
         let up = Command::new(host_script()).arg("up").arg(&host.directory).args([&suite, image]).status().unwrap();
         assert!(up.success(), "no libvirt host");
         host.run(&["mkdir", "-p", "-m", "700", "/root/.ssh"]);
@@ -83,7 +86,8 @@ impl Host {
     /// `hatui provision`: its exit code and all it prints.
     fn provision(&self, args: &[&str]) -> (i32, String) {
         let start = Instant::now();
-        let output = self.output(&[&[env!("CARGO_BIN_EXE_hatui"), "provision"], args].concat());
+        let hatui = if self.is_member { member::HATUI } else { &[env!("CARGO_BIN_EXE_hatui")] };
+        let output = self.output(&[hatui, &["provision"], args].concat());
         let text = [output.stdout, output.stderr].concat();
         assert!(!String::from_utf8_lossy(&text).contains("connection lost after 0 s"), "an idle connection was closed");
         eprintln!("       provision {}: {:.1} s", args.join(" "), start.elapsed().as_secs_f32());

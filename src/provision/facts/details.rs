@@ -79,12 +79,58 @@ pub struct HostDetails {
     pub(in crate::provision) architecture: Option<String>,
     /// Where programs accept TCP connections; `None`: unknown.
     pub(in crate::provision) listeners: Option<Vec<SocketAddr>>,
-    /// The options of its sshd that keep root from logging in with a key: `permitrootlogin`.
-    pub(in crate::provision) login_obstacles: Vec<String>,
+    pub(in crate::provision) login_obstacles: Vec<LoginObstacle>,
+    /// `None`: root.
+    pub(in crate::provision) user: Option<HostUser>,
+    /// The files of machines that this user cannot read. Any volume can be their backing file.
+    pub(in crate::provision) unreadable_layers: Vec<DiskLayer>,
+    /// The temporary volumes of a copy or an installation.
+    pub(in crate::provision) unfinished: BTreeSet<String>,
+    /// The room that the image or the installer takes, in bytes; `None`: unknown.
+    pub(in crate::provision) source_size: Option<u64>,
+    /// Its path, if this user has to read it and may not.
+    pub(in crate::provision) unreadable_source: Option<String>,
     /// The folders that QEMU needs and may not enter.
     pub(in crate::provision) closed_folders: Vec<ClosedFolder>,
     /// What the installer of the cluster file is; `None`: not read.
     pub(in crate::provision) installer: Option<Installer>,
+}
+
+/// A user of a libvirt host who is not root.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(in crate::provision) struct HostUser {
+    pub(in crate::provision) name: String,
+    pub(in crate::provision) home: String,
+    /// Whether the user is a member of the group `libvirt`.
+    pub(in crate::provision) is_in_group: bool,
+}
+
+/// An option of sshd that keeps hatui's user from logging in with a key. Each is named as in `sshd_config`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::provision) enum LoginObstacle {
+    PermitRootLogin,
+    PubkeyAuthentication,
+    AuthorizedKeysFile,
+    AllowUsers,
+    AllowGroups,
+    DenyUsers,
+    StrictModes,
+}
+
+impl LoginObstacle {
+    /// From the name that `sshd -T` prints.
+    pub(super) fn parse(option: &str) -> Option<Self> {
+        Some(match option {
+            "permitrootlogin" => Self::PermitRootLogin,
+            "pubkeyauthentication" => Self::PubkeyAuthentication,
+            "authorizedkeysfile" => Self::AuthorizedKeysFile,
+            "allowusers" => Self::AllowUsers,
+            "allowgroups" => Self::AllowGroups,
+            "denyusers" => Self::DenyUsers,
+            "strictmodes" => Self::StrictModes,
+            _ => return None,
+        })
+    }
 }
 
 /// A folder that the user of QEMU may not enter.

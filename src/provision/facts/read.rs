@@ -8,8 +8,8 @@ use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
 use super::firewalld::Zones;
 use super::{
-    Address, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DomainDetails, DrbdCopy, File, Host, Installer,
-    Machine, Parameter, PathContent, ResourceFailures, Selinux, Unit,
+    Address, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DomainDetails, DrbdCopy, File, Host, HostUser,
+    Installer, LoginObstacle, Machine, Parameter, PathContent, ResourceFailures, Selinux, Unit,
 };
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::observe::node_program;
@@ -159,6 +159,15 @@ fn listener(text: &str) -> Option<SocketAddr> {
     Some(SocketAddr::new(address.parse().ok()?, port.parse().ok()?))
 }
 
+fn layer(frame: &Frame) -> DiskLayer {
+    DiskLayer {
+        domain: text(frame, "domain"),
+        device: text(frame, "device"),
+        path: line(frame),
+        exists: flag(frame, "exists"),
+    }
+}
+
 impl Host {
     /// Adds one frame of the report.
     fn add_frame(&mut self, frame: &Frame) {
@@ -170,7 +179,22 @@ impl Host {
             "listeners" => {
                 self.details.listeners = Some(list(frame, "at").iter().filter_map(|at| listener(at)).collect());
             }
-            "sshd" => self.details.login_obstacles = list(frame, "obstacles"),
+            "sshd" => {
+                self.details.login_obstacles =
+                    list(frame, "obstacles").iter().filter_map(|name| LoginObstacle::parse(name)).collect();
+            }
+            "user" => {
+                self.details.user = Some(HostUser {
+                    name: text(frame, "name"),
+                    home: line(frame),
+                    is_in_group: flag(frame, "libvirt"),
+                });
+            }
+            "unfinished" => drop(self.details.unfinished.insert(text(frame, "name"))),
+            "source" => {
+                self.details.source_size = text(frame, "size").parse().ok();
+                self.details.unreadable_source = (!flag(frame, "readable")).then(|| line(frame));
+            }
             "closed" => self.details.closed_folders.push(ClosedFolder { path: line(frame), user: text(frame, "user") }),
             "installer" => {
                 self.details.installer = Some(match text(frame, "kind").as_str() {
@@ -198,12 +222,8 @@ impl Host {
                 };
                 self.details.domains.insert(text(frame, "name"), details);
             }
-            "layer" => self.details.layers.push(DiskLayer {
-                domain: text(frame, "domain"),
-                device: text(frame, "device"),
-                path: line(frame),
-                exists: flag(frame, "exists"),
-            }),
+            "layer" => self.details.layers.push(layer(frame)),
+            "unreadable-layer" => self.details.unreadable_layers.push(layer(frame)),
             "volume" => {
                 if let Ok(size) = text(frame, "size").parse() {
                     self.volumes.insert(text(frame, "name"), size);

@@ -50,8 +50,14 @@ pub(in crate::provision) fn header_folder(kernel: &str) -> String {
 }
 
 impl Os {
-    /// The commands that install these parts or packages, with their repositories. `is_drbd_8`: DRBD 8.4 is wanted, not 9.
-    pub(in crate::provision) fn install_commands(self, parts: &[&str], is_drbd_8: bool) -> String {
+    /// The commands that install these parts or packages, with their repositories.
+    pub(in crate::provision) fn install_commands(self, parts: &[&str]) -> String {
+        self.install_commands_with_drbd(parts, None)
+    }
+
+    /// The same for a version of DRBD; `None`: the latest.
+    pub(in crate::provision) fn install_commands_with_drbd(self, parts: &[&str], drbd: Option<&str>) -> String {
+        let is_drbd_8 = drbd.is_some_and(|version| version.starts_with('8'));
         let found: Vec<_> = parts.iter().map(|part| self.package_of(part, is_drbd_8)).collect();
         let mut names: Vec<&str> = Vec::new();
         for name in found.iter().flat_map(|(_, names)| names.split(' ')) {

@@ -89,7 +89,7 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, found: &MachineInventor
     if let Some((offset, _)) = machine.clock.filter(|(offset, error)| offset.saturating_sub(*error) > MAX_CLOCK_OFFSET)
     {
         let what = format!("its clock differs by {:.1} s from that of this host", offset.as_secs_f64());
-        planner.check(Level::Warning, name, what, machine.os().install_commands(&["chrony"], false));
+        planner.check(Level::Warning, name, what, machine.os().install_commands(&["chrony"]));
     }
     check_owner(planner, node, found);
     if machine.members.len() < 2 {

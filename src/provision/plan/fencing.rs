@@ -74,7 +74,8 @@ fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<Vec<P
     let mut all: Vec<_> = spec.fencing.iter().map(|agent| device("", 1).with_agent(agent)).collect();
     if spec.fences_by_host() {
         let (ip, port) = host_of(spec, facts, node_index)?;
-        let own = [("ip", ip.as_str()), ("username", "root"), ("identity_file", KEY), ("plug", target)];
+        let user = facts.host(spec.nodes[node_index].host)?.user();
+        let own = [("ip", ip.as_str()), ("username", user), ("identity_file", KEY), ("plug", target)];
         // Under Pacemaker the agent has no timeouts: a machine that is off and cannot start would never count as fenced.
         let timeouts = [("disable_timeout", "0"), ("login_timeout", "60"), ("shell_timeout", "60")];
         let parameters = own.into_iter().chain(timeouts).chain(port.map(|port| ("ipport", port)));

@@ -10,11 +10,13 @@ mod host;
 mod installer;
 mod iso;
 mod layers;
+mod login;
 mod ownership;
 mod removal;
 mod seed;
 mod set_aside;
 mod storage;
+mod unfinished;
 
 use core::net::IpAddr;
 use core::time::Duration;
@@ -26,7 +28,6 @@ pub(super) use ownership::{check_addresses, check_silent, cluster_id};
 pub(super) use removal::{discard, facts_without, remove_all, remove_node};
 pub(super) use set_aside::delete_set_aside;
 
-use super::files::marker_path;
 use super::{Planner, Section, identity};
 use crate::provision::facts::DomainDetails;
 use crate::provision::os::{Image, Os};
@@ -107,12 +108,12 @@ impl<'a> Guest<'a> {
 
     /// Whether the host has the marker file that shows who owns a new disk until it is attached.
     fn is_attaching(&self, file: &str) -> bool {
-        self.host.machine.files.contains_key(&marker_path(file))
+        self.host.machine.files.contains_key(&self.host.marker(file))
     }
 
     /// Removes the record that a disk is still to be attached.
     fn clear_marker(&self, planner: &mut Planner<'_>, file: &str) {
-        let path = marker_path(file);
+        let path = self.host.marker(file);
         planner.step(
             MachineId::Host(self.node.host),
             format!("{}: remove {path}", self.name),
@@ -127,7 +128,11 @@ impl<'a> Guest<'a> {
     }
 
     fn step_with(&self, planner: &mut Planner<'_>, description: &str, argv: Argv, input: Input) -> usize {
-        planner.step(MachineId::Host(self.node.host), format!("{}: {description}", self.name), Job::Run(argv, input), 1)
+        self.job(planner, description, Job::Run(argv, input))
+    }
+
+    fn job(&self, planner: &mut Planner<'_>, description: &str, job: Job) -> usize {
+        planner.step(MachineId::Host(self.node.host), format!("{}: {description}", self.name), job, 1)
     }
 }
 
@@ -246,7 +251,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         }
     }
     if spec.fences_by_host() && !are_off(spec, facts) {
-        fencing::allow(planner, &booted);
+        fencing::allow(planner, &guests, &booted);
     }
 }
 

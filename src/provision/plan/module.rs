@@ -104,7 +104,7 @@ pub(super) fn build(planner: &mut Planner<'_>) {
                     // Without any module, the missing parts are refused.
                     if !machine.drbd.module.is_empty() {
                         let names: Vec<_> = names.iter().map(String::as_str).collect();
-                        let fix = machine.os().install_commands(&names, version.starts_with('8'));
+                        let fix = machine.os().install_commands_with_drbd(&names, Some(version));
                         let what = format!("the kernel {kernel} would load DRBD {found}, not {version}");
                         planner.refuse(index, what, format!("{fix}  # or correct `version`"));
                     }

@@ -14,7 +14,7 @@ key=/var/lib/shim-signed/mok/MOK.der
 die() { echo "$*" >&2; exit 1; }
 
 fetch() { # git|tarball VERSION FROM TAG|SHA256
-  local target=/usr/src/drbd-$2 conf
+  local target=/usr/src/drbd-$2 conf paths
   [ ! -e "$target/.hatui" ] || [ "$(cat "$target/.hatui")" != "$*" ] || return 0
   [ ! -e "$target" ] || [ -e "$target/.hatui" ] || die "$target exists, and hatui did not make it"
   work=/usr/src/.hatui-drbd
@@ -23,7 +23,9 @@ fetch() { # git|tarball VERSION FROM TAG|SHA256
   mkdir -p $work/tree $work/new/src
   cd $work/tree
   if [ "$1" = git ]; then
-    GIT_TERMINAL_PROMPT=0 git -c advice.detachedHead=false clone --recursive --branch "$4" -- "$3" .
+    # The submodule has a relative URL. git refuses a path there, unless that is allowed.
+    case $3 in /* | file://*) paths=always ;; *) paths=user ;; esac
+    GIT_TERMINAL_PROMPT=0 git -c advice.detachedHead=false -c protocol.file.allow=$paths clone --recursive --branch "$4" -- "$3" .
     echo "GIT-hash: $(git rev-parse HEAD)" >drbd/.drbd_git_revision
   else
     case $3 in /*) cp -- "$3" ../tarball ;; *) curl -fsSL -o ../tarball -- "$3" ;; esac

@@ -4,7 +4,7 @@ use core::net::IpAddr;
 
 use super::{Level, Planner, module, resource_file, system};
 use crate::provision::facts::Selinux;
-use crate::provision::inventory::COROSYNC_CONF;
+use crate::provision::inventory::MachineInventory;
 use crate::provision::os::{self, MODULE, Os};
 use crate::provision::{Machine, ModuleSource};
 
@@ -54,8 +54,8 @@ fn check_parts(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) 
     // All nodes need the same major version.
     let mut versions =
         spec.module.iter().map(|module| &module.version).chain(planner.machines.iter().map(|one| &one.drbd.module));
-    let is_drbd_8 = versions.find(|version| !version.is_empty()).is_some_and(|version| version.starts_with('8'));
-    let mut fix = machine.os().install_commands(&wanted, is_drbd_8);
+    let version = versions.find(|version| !version.is_empty()).map(String::as_str);
+    let mut fix = machine.os().install_commands_with_drbd(&wanted, version);
     if missing == [MODULE] {
         fix += "  # if it is installed, it is for a newer kernel: reboot";
     }
@@ -66,11 +66,13 @@ fn check_selinux(planner: &mut Planner<'_>, node_index: usize, machine: &Machine
     let spec = planner.spec;
     let name = Some(spec.nodes[node_index].name.as_str());
     if machine.details.selinux == Selinux::DeniesDrbd && system::needs_drbd(spec, node_index) {
-        let install = machine.os().install_commands(&["policycoreutils-python-utils"], false);
+        let install = machine.os().install_commands(&["policycoreutils-python-utils"]);
         let fix = format!("{install} && semanage permissive -a drbd_t");
+        let is_configured =
+            planner.inventory.node(node_index).and_then(MachineInventory::has_own_corosync_conf) == Some(true);
         // Its owner has found another way.
         let level =
-            if planner.running_volumes().is_empty() || is_new(machine) { Level::Refused } else { Level::Warning };
+            if planner.running_volumes().is_empty() || !is_configured { Level::Refused } else { Level::Warning };
         planner.check(level, name, "SELinux enforces a policy under which DRBD fails", fix);
     }
     if machine.details.selinux == Selinux::Nothing {
@@ -84,16 +86,8 @@ fn check_selinux(planner: &mut Planner<'_>, node_index: usize, machine: &Machine
     }
 }
 
-/// Whether hatui has not configured Corosync on a machine yet.
-fn is_new(machine: &Machine) -> bool {
-    machine.files.get(COROSYNC_CONF).is_none_or(|file| file.written.is_none())
-}
-
 /// Refuses a firewalld that is known to keep the nodes apart, and names any other firewall that may.
 fn check_firewall(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) {
-    if machine.members.len() >= 2 {
-        return;
-    }
     let spec = planner.spec;
     let node = &spec.nodes[node_index];
     let peers = spec.nodes.iter().filter(|other| other.name != node.name);
@@ -111,6 +105,9 @@ fn check_firewall(planner: &mut Planner<'_>, node_index: usize, machine: &Machin
         let fix = closed.iter().map(open).chain(["firewall-cmd --reload".to_owned()]).collect::<Vec<_>>().join(" && ");
         planner.refuse(node_index, format!("firewalld blocks Corosync or DRBD: {}", ports.join(", ")), fix);
     }
+    if has_peer(machine) {
+        return;
+    }
     let trust = each(|peer| format!("firewall-cmd --permanent --zone=trusted --add-source={peer}"));
     let firewalld = closed.is_none().then(|| ("firewalld.service", trust + "; firewall-cmd --reload"));
     let others = [
@@ -122,6 +119,11 @@ fn check_firewall(planner: &mut Planner<'_>, node_index: usize, machine: &Machin
         let what = format!("{unit} runs: Corosync needs UDP 5405 and 5406, DRBD needs TCP from 7788 on");
         planner.check(Level::Warning, Some(&node.name), what, allow);
     }
+}
+
+/// Whether Corosync on a machine reaches another one.
+fn has_peer(machine: &Machine) -> bool {
+    machine.members.len() >= 2
 }
 
 /// A port that a zone of firewalld keeps closed.
@@ -142,6 +144,9 @@ fn closed_ports(
     let (spec, zones) = (planner.spec, machine.details.firewalld.as_ref()?);
     let links = if spec.nodes[node_index].link.is_some() { 2 } else { 1 };
     let volumes = spec.volumes.iter().filter(|volume| volume.members().contains(&node_index));
+    // What is in use is open in some way.
+    let links = if has_peer(machine) { 0 } else { links };
+    let volumes = volumes.filter(|volume| !has_peer(machine) || !planner.manages(&volume.name));
     let of_drbd = volumes.map(|volume| (resource_file::port(planner, volume), "tcp"));
     let ports: Vec<_> = (COROSYNC_PORT..COROSYNC_PORT + links).map(|port| (port, "udp")).chain(of_drbd).collect();
     let mut closed = Vec::new();

@@ -32,7 +32,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     // Its system does not matter otherwise.
     if server.details.missing.contains("apt-get") {
         if server.details.missing.contains(QNETD_PACKAGE) {
-            let fix = server.os().install_commands(&[QNETD_PACKAGE], false);
+            let fix = server.os().install_commands(&[QNETD_PACKAGE]);
             return planner.check(Level::Refused, Some("qnetd"), format!("not installed: {QNETD_PACKAGE}"), fix);
         }
         // Only the package of Debian does this.

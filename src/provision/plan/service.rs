@@ -163,7 +163,7 @@ fn check_missing(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, 
         format!("check its name; add its package to the packages of the service, for example: {package}")
     } else {
         let named: Vec<_> = volume.service.packages.iter().map(String::as_str).collect();
-        os.install_commands(if named.is_empty() { core::slice::from_ref(&package) } else { &named }, false)
+        os.install_commands(if named.is_empty() { core::slice::from_ref(&package) } else { &named })
     };
     planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
 }

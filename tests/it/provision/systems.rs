@@ -3,7 +3,8 @@
 use std::fmt::Write as _;
 
 use hatui::provision::{
-    Facts, Input, Job, Level, Machine, Plan, Probe, Spec, facts_argv, host_argv, plan, read_host, read_machine,
+    Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, Spec, facts_argv, host_argv, plan, read_host,
+    read_machine,
 };
 use hatui::wire::Stamp;
 use hatui_test_harness::require_command;
@@ -164,6 +165,8 @@ fn build_asks_no_server_unless_the_file_allows_it() {
 fn on_host(spec: &Spec, frames: &[&str]) -> Plan {
     let read = read_host(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
     let mut host = host();
+    host.machine.is_root = !frames.iter().any(|frame| frame.starts_with("user "));
+    host.volumes.extend(read.volumes);
     (host.details, host.machine.details) = (read.details, read.machine.details);
     (host.machine.system, host.machine.version) = ("almalinux".to_owned(), "9.6".to_owned());
     plan(spec, &Facts { nodes: vec![Probe::Absent; 2], hosts: vec![Probe::Read(Box::new(host))], ..facts([]) })
@@ -184,6 +187,7 @@ fn what_the_host_lacks_is_refused_in_the_first_plan() {
         "sshd obstacles=permitrootlogin,allowusers",
         "closed user=qemu|/home/admin",
         "missing name=qemu-img",
+        "user name=admin libvirt=no|/home/admin",
     ] {
         text += &checks(&on_host(&spec, &[frame]), Level::Refused);
     }
@@ -194,6 +198,57 @@ fn what_the_host_lacks_is_refused_in_the_first_plan() {
     for at in ["*:22", "[::]:22", "0.0.0.0:22", "192.168.122.1:22"] {
         assert!(!on_host(&spec, &[&format!("listeners at={at}")]).is_refused(), "{at}");
     }
+}
+
+const MEMBER: &str = "user name=admin libvirt=yes|/home/admin";
+
+#[test]
+fn member_of_the_group_libvirt_needs_no_path_and_no_login_of_root() {
+    for spec in [libvirt_spec(), with_installer("/srv/a.iso")] {
+        let plan = on_host(&spec, &[MEMBER]);
+        assert_eq!(checks(&plan, Level::Refused), "");
+        assert!(texts(&plan).contains(r#"name="username" value="admin""#));
+        for step in plan.steps.iter().filter(|step| matches!(step.place, MachineId::Host(_))) {
+            let is_allowed = match &step.job {
+                Job::Write { path, .. } => path.starts_with("/home/admin/"),
+                Job::Remove(paths) => paths[0].starts_with("/home/admin/"),
+                Job::Run(argv, _) => ["virsh", "bash", "/home/admin/.local/bin/hatui-fence"].contains(&argv.program()),
+                _ => false,
+            };
+            assert!(is_allowed, "{step:?}");
+        }
+    }
+    let plan = on_host(&with_installer("/srv/a.iso"), &[MEMBER, "source size=1 readable=no|/srv/a.iso"]);
+    assert!(checks(&plan, Level::Refused).ends_with("fix: setfacl -m u:admin:r /srv/a.iso\n"));
+}
+
+#[test]
+fn room_in_the_pool_includes_the_system_disks() {
+    let is_refused = |free: u64| {
+        let pool = format!("pool free={}|/var/lib/libvirt/images", free << 30);
+        on_host(&libvirt_spec(), &[&pool, "source size=1073741824 readable=yes|/srv/image"]).is_refused()
+    };
+    assert_eq!([9, 10].map(is_refused), [true, false]);
+}
+
+#[test]
+fn image_whose_copy_was_interrupted_is_not_used() {
+    let image = "hatui_my_cluster_ha-node-1.qcow2";
+    let frames = [format!("volume name={image} size=1"), format!("unfinished name={image}.new")];
+    let refusals = checks(&on_host(&with_installer("/srv/a.iso"), &[&frames[0], &frames[1]]), Level::Refused);
+    assert!(refusals.starts_with(&format!("volume {image} is incomplete")), "{refusals}");
+}
+
+#[test]
+fn source_is_fetched_from_a_path_with_its_submodule() {
+    let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["git", "--version"])) else { return };
+    let root = env!("CARGO_MANIFEST_DIR");
+    let header = sandbox.shell(&format!(
+        "{root}/tests/libvirt/drbd-sources /run/source >&2 && mount -t tmpfs source /usr/src &&
+        bash {root}/src/provision/plan/module.sh git 9.99.0 /run/source/drbd drbd-9.99.0 >&2 &&
+        cat /usr/src/drbd-9.99.0/src/drbd/drbd-headers/version.h"
+    ));
+    assert!(header.contains("#define VERSION \"9.99.0\""), "{header}");
 }
 
 #[test]

@@ -1,6 +1,6 @@
-//! DRBD from git, with headers and coccinelle. The repository contains a small module that has only the name and the version.
+//! DRBD from a tarball and from git. The source is that of a small module that has only the name and the version.
 
-use super::{CLUSTER, Host, KNOWN_HOSTS, NODES, host_script, parse_draft};
+use super::{CLUSTER, Host, NODES, host_script, parse_draft};
 
 #[test]
 #[ignore = "takes half an hour"]
@@ -8,30 +8,34 @@ fn a_module_from_git_is_loaded_also_after_a_kernel_update() {
     let host = Host::up("bookworm", "build", CLUSTER);
     host.play(&[
         ("two machines", Host::with_machines),
+        ("DRBD from a tarball", build_release),
         ("DRBD from git with headers and coccinelle", build),
         ("a kernel update and a reboot", update),
     ]);
 }
 
-fn build(host: &Host) {
-    let git = "git -c user.name=test -c user.email=test@example.org";
-    let make = format!(
-        "rm -rf /root/drbd && cp -r \"$0\" /root/drbd && cd /root/drbd && git init -q && git add . && {git} commit -qm source && git tag drbd-9.99.0"
-    );
-    host.run(&["sh", "-c", &make, host_script().with_file_name("drbd").to_str().unwrap()]);
+fn build_release(host: &Host) {
+    host.run(&["rm", "-rf", "/root/source"]);
+    host.run(&[host_script().with_file_name("drbd-sources").to_str().unwrap(), "/root/source"]);
     for (at, (_, address)) in NODES.iter().enumerate().take(2) {
-        host.run(&[
-            "scp",
-            "-qr",
-            &format!("-oUserKnownHostsFile={KNOWN_HOSTS}"),
-            "/root/drbd",
-            &format!("{address}:/srv/"),
-        ]);
+        host.run(&["scp", "-qr", "/root/source", &format!("{address}:/srv/")]);
         host.on(at, "modprobe drbd");
     }
-    host.edit(|file| file.drbd = parse_draft("[drbd]\nversion = '9.99.0'\ngit = '/srv/drbd'").drbd);
+    let sum = host.run(&["sha256sum", "/root/source/drbd-9.98.0.tar.gz"]);
+    let source =
+        format!("[drbd]\nversion = '9.98.0'\ntarball = '/srv/source/drbd-9.98.0.tar.gz'\nsha256 = '{sum:.64}'");
+    host.edit(|file| file.drbd = parse_draft(&source).drbd);
+    host.apply_killed(|text| text.matches("load DRBD 9.98.0 …").count() == 2);
+    let loaded = [0, 1].map(|at| host.on(at, "flock /run/hatui/lock modinfo -F version drbd"));
+    assert_eq!(loaded, ["9.98.0\n"; 2]);
+}
+
+fn build(host: &Host) {
+    host.edit(|file| file.drbd = parse_draft("[drbd]\nversion = '9.99.0'\ngit = '/srv/source/drbd'").drbd);
     // This module can replicate nothing.
-    host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
+    host.apply_killed(|text| {
+        text.matches("load DRBD 9.99.0 …").count() == 2 && text.matches("start Corosync …").count() == 2
+    });
     for at in [0, 1] {
         host.on(at, "grep -x 9.99.0 /sys/module/drbd/version && test -e /sys/module/drbd_transport_tcp");
     }

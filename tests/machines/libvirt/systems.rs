@@ -1,6 +1,6 @@
 //! Imitations of other systems: `tests/libvirt/README.md` says what they imitate.
 
-use super::{CLUSTER, Host, NODES, assert_success, host_script, parse_draft};
+use super::{CLUSTER, Host, NODES, assert_passed, assert_success, host_script, member, parse_draft};
 
 /// Starts a host whose machines get this flavour of the image.
 fn up(flavour: &str, image: &str) -> Host {
@@ -13,14 +13,19 @@ fn test_fencing(host: &Host) {
 }
 
 #[test]
-#[ignore = "takes a quarter of an hour"]
+#[ignore = "takes half an hour"]
 fn ubuntu_node_returns_with_drbd_after_a_kernel_update() {
-    let host = up("ubuntu-24.04", "noble-server-cloudimg-amd64.img");
-    host.play(&[("one apply", build_ubuntu), ("a kernel update and a fencing", update_and_fence)]);
+    let host = up("ubuntu-24.04", "noble-server-cloudimg-amd64.img").for_member();
+    host.play(&[
+        ("one apply", |host| assert_passed(&assert_success(host.provision(&["apply", "--yes"])), 6)),
+        ("the ways of Ubuntu", check_ubuntu),
+        ("a kernel update and a fencing", update_and_fence),
+        ("destroy", member::destroy),
+    ]);
 }
 
-fn build_ubuntu(host: &Host) {
-    host.build();
+fn check_ubuntu(host: &Host) {
+    host.assert_independent_of_image();
     assert!(!assert_success(host.provision(&["plan"])).contains("ufw"));
     host.on(0, "perl -c /etc/needrestart/conf.d/hatui.conf && ! getent hosts ha-node-1 | grep 127.0.1.1");
 }
@@ -109,7 +114,8 @@ fn fail_to_install(host: &Host) {
 
 fn install(host: &Host) {
     with_iso(host, "10 GiB");
-    build_ubuntu(host);
+    host.build();
+    check_ubuntu(host);
     host.on(1, "cloud-init schema --config-file /var/lib/cloud/instance/user-data.txt");
     let [first, second] = [0, 1].map(|at| host.on(at, "cat /etc/machine-id"));
     assert_ne!(first, second);

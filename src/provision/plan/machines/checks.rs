@@ -2,7 +2,7 @@
 
 use core::net::IpAddr;
 
-use super::{Guest, first_new, host, installer, storage};
+use super::{Guest, first_new, host, installer, login, storage, unfinished};
 use crate::provision::facts::PathContent;
 use crate::provision::os::Image;
 use crate::provision::plan::{Level, Planner, Section};
@@ -10,7 +10,8 @@ use crate::provision::spec::network_flaw;
 use crate::provision::{MachineId, Machines, Net, Probe, Spec, pool};
 
 /// The fix if a libvirt host cannot be read.
-const LIBVIRT_FIX: &str = "`virsh -c qemu:///system list --all` must work on the libvirt host";
+const LIBVIRT_FIX: &str =
+    "`virsh -c qemu:///system list --all` must work on the libvirt host, as root or in the group libvirt";
 
 /// The name of a host for a check; `None`: it is the only one.
 pub(super) fn label(spec: &Spec, host_index: usize) -> Option<&str> {
@@ -40,12 +41,9 @@ pub(super) fn network_of(guest: &Guest<'_>) -> Option<Net> {
 
 /// Adds all checks. Returns whether the machines may be made.
 pub(super) fn check(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
-    let (spec, facts, before) = (planner.spec, planner.facts, planner.plan().checks.len());
-    for host_index in
-        (0..facts.hosts.len()).filter(|host_index| facts.host(*host_index).is_some_and(|host| !host.machine.is_root))
-    {
-        let fix = "run hatui as root, or write `libvirt = \"qemu+ssh://root@HOST/system\"`";
-        planner.check(Level::Refused, label(spec, host_index), "hatui is not root on the libvirt host", fix);
+    let (facts, before) = (planner.facts, planner.plan().checks.len());
+    for (host_index, host) in facts.hosts.iter().enumerate().filter_map(|(index, host)| Some((index, host.read()?))) {
+        login::check(planner, host_index, host);
     }
     for guest in first_new(guests) {
         check_host(planner, guest);
@@ -56,6 +54,7 @@ pub(super) fn check(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
             continue;
         }
         check_owner(planner, guest);
+        unfinished::check(planner, guest);
         guest.check_backing(planner);
         if guest.is_new {
             guest.check_snapshots(planner, "complete its first boot");

@@ -6,6 +6,8 @@
 set -u
 export LC_ALL=C
 program=/usr/local/sbin/hatui-fence
+# sshd starts a forced command in the home directory.
+[[ $0 != */.local/bin/hatui-fence ]] || program=.local/bin/hatui-fence
 
 # What comes from a node is only ever compared with the commands that are allowed.
 serve() { # NODE...

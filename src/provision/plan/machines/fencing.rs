@@ -1,20 +1,19 @@
 //! Fencing over the libvirt host: the nodes have a key for it that can turn their machines on and off, and nothing else.
 
-use super::Guest;
 use std::collections::BTreeSet;
 
-use super::Planner;
+use super::{Guest, Planner, checks};
+use crate::provision::plan::Level;
 use crate::provision::plan::fencing::{KEY, PUBLIC_KEY};
 use crate::provision::{Host, Input, Job, MachineId, Probe};
 use crate::wire::Argv;
 
 /// The program on the host that answers `fence_virsh`, and that adds and removes keys.
 const PROGRAM: &str = include_str!("fence.sh");
-const PATH: &str = "/usr/local/sbin/hatui-fence";
 
 /// Makes the key on the first node if none exists, and lets the host accept it. `booted`: the steps that complete the first
 /// boot of machines.
-pub(super) fn allow(planner: &mut Planner<'_>, booted: &[usize]) {
+pub(super) fn allow(planner: &mut Planner<'_>, guests: &[Guest<'_>], booted: &[usize]) {
     let (spec, facts) = (planner.spec, planner.facts);
     let known = facts.nodes.iter().filter_map(Probe::read).find_map(|node| node.files.get(PUBLIC_KEY)?.text.as_deref());
     // The host reports keys without their comments.
@@ -44,17 +43,45 @@ pub(super) fn allow(planner: &mut Planner<'_>, booted: &[usize]) {
         if wanted.is_empty() {
             forbid(planner, host_index, host);
         } else if wanted != host.keys.iter().filter(|(_, key)| **key == public).map(|(name, _)| name).collect() {
+            if let Some(former) = former_user(planner, host_index, host) {
+                let what = format!("fencing will log in to the libvirt host as {}, not as {former}", host.user());
+                let fix = format!(
+                    "run hatui as {former}; else delete the line hatui:{} in that user's authorized_keys afterwards",
+                    spec.name
+                );
+                planner.check(Level::Warning, checks::label(spec, host_index), what, fix);
+                if let Some(guest) = guests.iter().find(|guest| guest.node.host == host_index) {
+                    super::host::check_login(planner, guest);
+                }
+            }
             install(planner, host_index, host);
-            let argv = Argv::new(PATH).args(["allow", &spec.name]).args(wanted.into_iter().cloned());
+            let argv = Argv::new(&host.fence_program()).args(["allow", &spec.name]).args(wanted.into_iter().cloned());
             let job = Job::Run(argv, Input::Text(format!("{public}\n")));
             planner.step(MachineId::Host(host_index), "allow the nodes to fence each other, and nothing else", job, 1);
         }
     }
 }
 
+/// The user as whom the nodes log in to a host, if hatui is another one there now.
+fn former_user<'a>(planner: &Planner<'a>, host_index: usize, host: &Host) -> Option<&'a str> {
+    let nodes = planner.spec.nodes.iter().filter(|node| planner.spec.fences_by_host() && node.host == host_index);
+    let devices = nodes.filter_map(|node| planner.cib().find(&format!("fence-{}", node.name)));
+    let over_libvirt = devices.filter(|device| device.get("type") == "fence_virsh");
+    over_libvirt.filter_map(|device| device.value("username")).find(|user| *user != host.user())
+}
+
 /// Removes what [`allow`] left on a host.
 pub(super) fn forbid(planner: &mut Planner<'_>, host_index: usize, host: &Host) {
     let spec = planner.spec;
+    if let Some(former) = former_user(planner, host_index, host) {
+        let what = format!("the key for fencing stays in the authorized_keys of {former}");
+        planner.check(
+            Level::Warning,
+            checks::label(spec, host_index),
+            what,
+            format!("repeat this command as {former}"),
+        );
+    }
     let is_foreign =
         |guest: Guest<'_>| guest.found.is_some() && (guest.domain.is_none() || guest.has_other_id(planner));
     let own = spec
@@ -65,9 +92,9 @@ pub(super) fn forbid(planner: &mut Planner<'_>, host_index: usize, host: &Host) 
     let names: Vec<_> = own.map(|node| node.name.clone()).collect();
     if names.iter().any(|name| host.keys.contains_key(name)) {
         install(planner, host_index, host);
-        let argv = Argv::new(PATH).args(["forbid", &spec.name]).args(names.clone());
+        let argv = Argv::new(&host.fence_program()).args(["forbid", &spec.name]).args(names.clone());
         planner.step(MachineId::Host(host_index), "remove the key for fencing", Job::Run(argv, Input::Empty), 1);
-    } else if !host.machine.files.contains_key(PATH) {
+    } else if !host.machine.files.contains_key(&host.fence_program()) {
         return;
     }
     // Other clusters on this host need the program too.
@@ -75,15 +102,15 @@ pub(super) fn forbid(planner: &mut Planner<'_>, host_index: usize, host: &Host) 
         planner.step(
             MachineId::Host(host_index),
             "remove the program for fencing",
-            Job::Remove(vec![PATH.to_owned()]),
+            Job::Remove(vec![host.fence_program()]),
             1,
         );
     }
 }
 
 fn install(planner: &mut Planner<'_>, host_index: usize, host: &Host) {
-    if host.machine.text(PATH).is_none_or(|installed| installed.trim_end() != PROGRAM.trim_end()) {
-        let job = Job::Write { path: PATH.to_owned(), mode: 0o755, content: Input::Text(PROGRAM.to_owned()) };
+    if host.machine.text(&host.fence_program()).is_none_or(|installed| installed.trim_end() != PROGRAM.trim_end()) {
+        let job = Job::Write { path: host.fence_program(), mode: 0o755, content: Input::Text(PROGRAM.to_owned()) };
         planner.step(MachineId::Host(host_index), "write the program for fencing", job, 1);
     }
 }

@@ -1,7 +1,7 @@
 //! What a libvirt host needs beside libvirt, so that new machines start and can fence each other.
 
 use super::{Guest, checks};
-use crate::provision::facts::ClosedFolder;
+use crate::provision::facts::{ClosedFolder, LoginObstacle};
 use crate::provision::plan::{Level, Planner, Section, fencing};
 use crate::wire::Argv;
 
@@ -27,6 +27,11 @@ pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
             Argv::new("setfacl").args(["-m", &format!("u:{user}:x"), path]).to_string(),
         );
     }
+    if let Some(path) = &details.unreadable_source {
+        let user = guest.host.user();
+        let fix = Argv::new("setfacl").args(["-m", &format!("u:{user}:r"), path]).to_string();
+        planner.check(Level::Refused, label, format!("{user} may not read {path} on the libvirt host"), fix);
+    }
     if guest.spec.fences_by_host() {
         planner.section(Section::Fencing, |planner| check_login(planner, guest));
     }
@@ -38,13 +43,13 @@ pub(super) fn check_programs(planner: &mut Planner<'_>, guest: &Guest<'_>, progr
     let missing: Vec<_> = programs.iter().copied().filter(|name| machine.details.missing.contains(*name)).collect();
     if !missing.is_empty() {
         let what = format!("not installed on the libvirt host: {}", missing.join(", "));
-        let fix = machine.os().install_commands(&missing, false);
+        let fix = machine.os().install_commands(&missing);
         planner.check(Level::Refused, checks::label(guest.spec, guest.node.host), what, fix);
     }
 }
 
 /// The nodes fence each other over the sshd of the host.
-fn check_login(planner: &mut Planner<'_>, guest: &Guest<'_>) {
+pub(super) fn check_login(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let Guest { spec, host, node, .. } = *guest;
     let (label, Some(net)) = (checks::label(spec, node.host), checks::network_of(guest)) else { return };
     let port = fencing::ssh_port(spec, node).and_then(|port| port.parse().ok()).unwrap_or(22);
@@ -54,21 +59,28 @@ fn check_login(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     if !listens {
         let what =
             format!("fencing needs an sshd on the libvirt host, but nothing listens on port {port} of {}", net.address);
-        let install = host.machine.os().install_commands(&["openssh-server"], false);
+        let install = host.machine.os().install_commands(&["openssh-server"]);
         let unit = if host.machine.os().installs() { "ssh" } else { "sshd" };
         let fix =
             format!("{install} && systemctl enable --now {unit}  # if it runs, check ListenAddress in sshd_config");
         planner.check(Level::Refused, label, what, fix);
     }
-    for option in &host.details.login_obstacles {
-        let setting = match option.as_str() {
-            "permitrootlogin" => "PermitRootLogin forced-commands-only".to_owned(),
-            "pubkeyauthentication" => "PubkeyAuthentication yes".to_owned(),
-            "allowusers" => format!("add root@{} to AllowUsers", net.network()),
-            "authorizedkeysfile" => "add .ssh/authorized_keys to AuthorizedKeysFile".to_owned(),
-            _ => "remove root from DenyUsers".to_owned(),
+    let user = host.user();
+    for obstacle in &host.details.login_obstacles {
+        let configure = |setting: &str| format!("in /etc/ssh/sshd_config: {setting}; then reload sshd");
+        let fix = match obstacle {
+            LoginObstacle::PermitRootLogin => {
+                let allow = configure("PermitRootLogin forced-commands-only");
+                format!("run hatui as a member of the group libvirt, or {allow}")
+            }
+            LoginObstacle::PubkeyAuthentication => configure("PubkeyAuthentication yes"),
+            LoginObstacle::AuthorizedKeysFile => configure("add .ssh/authorized_keys to AuthorizedKeysFile"),
+            LoginObstacle::AllowUsers => configure(&format!("add {user}@{} to AllowUsers", net.network())),
+            LoginObstacle::AllowGroups => configure(&format!("add a group of {user} to AllowGroups")),
+            LoginObstacle::DenyUsers => configure(&format!("remove {user} from DenyUsers")),
+            LoginObstacle::StrictModes => "chmod go-w ~ ~/.ssh".to_owned(),
         };
-        let what = format!("the sshd of the libvirt host would refuse the key for fencing: option {option}");
-        planner.check(Level::Refused, label, what, format!("in /etc/ssh/sshd_config: {setting}; then reload sshd"));
+        let what = format!("the sshd of the libvirt host would refuse the key for fencing: option {obstacle:?}");
+        planner.check(Level::Refused, label, what, fix);
     }
 }

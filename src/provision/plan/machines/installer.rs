@@ -4,7 +4,7 @@ use core::net::{IpAddr, Ipv4Addr};
 
 use serde_json::{Map, Value, json};
 
-use super::{Guest, Planner, checks, host, iso, layers, seed, virsh};
+use super::{Guest, Planner, checks, host, iso, layers, seed, unfinished, virsh};
 use crate::provision::facts::{Installer, PathContent};
 use crate::provision::plan::Level;
 use crate::provision::{Host, Input, Job, MachineId, Machines, Net};
@@ -35,14 +35,14 @@ pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
 pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let Guest { machines, host, node, .. } = guest;
     let (Some(iso), Some(net)) = (&machines.installer, checks::network_of(guest)) else { return };
-    let place = MachineId::Host(node.host);
+    let (place, program) = (MachineId::Host(node.host), host.own_file(PATH));
     let is_missing = !host.volumes.contains_key(&machines.image);
     if is_missing {
         let (gateway, address) = (machines.gateway.unwrap_or(net.address), Net { address: node.address, ..net });
-        planner.step(place, "write the program for the installer", Job::text(PATH, include_str!("install.sh")), 1);
+        planner.step(place, "write the program for the installer", Job::text(&program, include_str!("install.sh")), 1);
         let (kind, seconds) = if host.kvm { ("kvm", 600) } else { ("qemu", 1500) };
         let argv = Argv::new("bash").args([
-            PATH,
+            program.as_str(),
             iso,
             &machines.pool,
             &machines.image,
@@ -57,8 +57,8 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         };
         planner.step(place, format!("install {system} with virt-install"), job, seconds);
     }
-    if is_missing || host.machine.files.contains_key(PATH) {
-        planner.step(place, "remove the program for the installer", Job::Remove(vec![PATH.to_owned()]), 1);
+    if is_missing || host.machine.files.contains_key(&program) {
+        planner.step(place, "remove the program for the installer", Job::Remove(vec![program]), 1);
     }
 }
 
@@ -91,18 +91,20 @@ fn autoinstall(address: Net, gateway: IpAddr) -> Input {
 
 /// Deletes the image after its machines, unless another machine needs it.
 pub(super) fn remove(planner: &mut Planner<'_>, machines: &Machines, host_index: usize, host: &Host) {
-    if host.machine.files.contains_key(PATH) {
+    let program = host.own_file(PATH);
+    if host.machine.files.contains_key(&program) {
         planner.step(
             MachineId::Host(host_index),
             "remove the program for the installer",
-            Job::Remove(vec![PATH.to_owned()]),
+            Job::Remove(vec![program]),
             1,
         );
     }
     let is_shared = layers::users(host, &machines.image)
-        .any(|user| planner.spec.nodes.iter().chain(&planner.spec.leaving).all(|node| node.name != user));
+        .any(|user| planner.spec.nodes.iter().chain(&planner.spec.leaving).all(|node| node.name != user.name));
     if machines.installer.is_some() && host.volumes.contains_key(&machines.image) && !is_shared {
         let argv = virsh(&["vol-delete", "--pool", &machines.pool, &machines.image]);
         planner.step(MachineId::Host(host_index), "delete the installed image", Job::Run(argv, Input::Empty), 1);
     }
+    unfinished::remove(planner, host_index, host, &machines.image);
 }

@@ -5,10 +5,31 @@ use crate::provision::facts::DiskLayer;
 use crate::provision::plan::{Level, Planner};
 use crate::provision::{Host, pool};
 
+/// A machine that needs a volume, or may.
+#[derive(Clone, Copy)]
+pub(super) struct VolumeUser<'h> {
+    pub(super) name: &'h str,
+    /// Its file whose backing files are unknown; `None`: it is known to need the volume.
+    pub(super) unreadable: Option<&'h str>,
+}
+
+impl VolumeUser<'_> {
+    pub(super) fn relation(self) -> String {
+        match self.unreadable {
+            Some(path) => format!("{} may use it: only root can read {path}", self.name),
+            None => format!("{} uses it", self.name),
+        }
+    }
+}
+
 /// The machines that need a volume of the pool, as a disk or as a backing file.
-pub(super) fn users<'h>(host: &'h Host, volume: &str) -> impl Iterator<Item = &'h str> {
+pub(super) fn users<'h>(host: &'h Host, volume: &str) -> impl Iterator<Item = VolumeUser<'h>> {
     let path = format!("{}/{volume}", host.pool);
-    host.details.layers.iter().filter(move |layer| layer.path == path).map(|layer| layer.domain.as_str())
+    let known = host.details.layers.iter().filter(move |layer| layer.path == path);
+    let possible = host.details.unreadable_layers.iter();
+    known
+        .map(|layer| VolumeUser { name: &layer.domain, unreadable: None })
+        .chain(possible.map(|layer| VolumeUser { name: &layer.domain, unreadable: Some(&layer.path) }))
 }
 
 fn file_name(path: &str) -> &str {
@@ -51,8 +72,8 @@ impl<'a> Guest<'a> {
     }
 
     /// Another machine that needs a volume.
-    pub(super) fn other_user(&self, volume: &str) -> Option<&'a str> {
-        users(self.host, volume).find(|user| self.domain.is_none() || *user != self.name)
+    pub(super) fn other_user(&self, volume: &str) -> Option<VolumeUser<'a>> {
+        users(self.host, volume).find(|user| self.domain.is_none() || user.name != self.name)
     }
 
     /// Refuses a machine whose disks are not where the cluster file says. Returns whether they are.
@@ -80,7 +101,9 @@ impl<'a> Guest<'a> {
             let device = self.device_of(volume).unwrap_or_default();
             let merge =
                 format!("virsh blockcommit {} {device} --base {} --active --pivot", self.name, self.path(volume));
-            fixes.push(self.other_user(volume).map_or(merge, |user| format!("give {user} its own copy of {volume}")));
+            fixes.push(
+                self.other_user(volume).map_or(merge, |user| format!("give {} its own copy of {volume}", user.name)),
+            );
         }
         let only_name = if fixes.is_empty() { "" } else { " --metadata" };
         let snapshots = self.details().into_iter().flat_map(|details| &details.snapshots);
@@ -118,7 +141,7 @@ impl<'a> Guest<'a> {
     /// How to delete a volume that stays or is in the way; only if no machine needs it.
     pub(super) fn deletion_hint(&self, volume: &str) -> String {
         match self.other_user(volume) {
-            Some(user) => format!("the machine {user} uses it"),
+            Some(user) => format!("the machine {}", user.relation()),
             None => format!("if its data is not needed: virsh vol-delete --pool {} {volume}", self.machines.pool),
         }
     }

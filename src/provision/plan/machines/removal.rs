@@ -1,8 +1,8 @@
 //! Removes machines that hatui made.
 
-use super::{Guest, checks, domain, fencing, installer};
+use super::{Guest, checks, domain, fencing, installer, unfinished};
 use crate::provision::plan::{Level, Planner};
-use crate::provision::{Facts, Job, MachineId, Node, Probe, Spec, pool};
+use crate::provision::{Facts, Job, Node, Probe, Spec, pool};
 
 /// Removes the machines of a cluster, with their disks. The data disks stay, except those of the volumes in `data`.
 pub(in crate::provision::plan) fn remove_all(planner: &mut Planner<'_>, data: &[String]) {
@@ -109,8 +109,10 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
             guest.clear_marker(planner, &file);
         }
     }
-    let log = Job::Remove(vec![domain::console(name)]);
-    planner.step(MachineId::Host(guest.node.host), format!("{name}: delete the log of its console"), log, 1);
+    unfinished::remove(planner, guest.node.host, guest.host, &pool::system(name));
+    if guest.host.machine.is_root {
+        guest.job(planner, "delete the log of its console", Job::Remove(vec![domain::console(name)]));
+    }
     // The machine is deleted last: until then, its metadata shows who owns the disks.
     guest.step(planner, "delete the machine", &["undefine", name]);
 }
@@ -118,12 +120,14 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
 /// Refuses to take away a volume that another machine needs. Returns whether none does.
 fn check_unshared(planner: &mut Planner<'_>, guest: &Guest<'_>, volume: &str) -> bool {
     let Some(user) = guest.other_user(volume) else { return true };
-    planner.check(
-        Level::Refused,
-        Some(guest.name),
-        format!("the machine {user} needs the volume {volume}"),
-        "give that machine a copy first",
-    );
+    let (what, fix) = match user.unreadable {
+        Some(_) => (
+            format!("volume {volume}: the machine {}", user.relation()),
+            "if that file is in a pool: virsh pool-refresh POOL; else run hatui as root",
+        ),
+        None => (format!("the machine {} needs the volume {volume}", user.name), "give that machine a copy first"),
+    };
+    planner.check(Level::Refused, Some(guest.name), what, fix);
     false
 }
 

@@ -2,11 +2,9 @@
 
 use sha2::{Digest as _, Sha256};
 
-use super::{Guest, layers};
-use crate::provision::plan::files::marker_path;
+use super::{Guest, layers, login};
 use crate::provision::plan::{Level, Planner};
-use crate::provision::{Input, Job, MachineId, pool};
-use crate::wire::Argv;
+use crate::provision::{Job, MachineId, pool};
 
 /// Renames a file of a pool. libvirt has no command for that.
 const RENAME: &str = r#"test ! -e "$2" && mv -- "$1" "$2" && virsh -c qemu:///system pool-refresh "$3""#;
@@ -17,22 +15,22 @@ impl Guest<'_> {
         // Each machine of a node has another host key.
         let tag = format!("{:x}", Sha256::digest(self.host_key));
         let file = format!("{}{tag:.8}.qcow2", pool::set_aside_prefix(self.name, volume));
-        let (marker, text) = (marker_path(&file), "hatui provision apply deletes this disk after the resync.\n");
+        let (marker, text) = (self.host.marker(&file), "hatui provision apply deletes this disk after the resync.\n");
         planner.step(
             MachineId::Host(self.node.host),
             format!("{}: write {marker}", self.name),
             Job::text(&marker, text),
             1,
         );
-        let paths = [self.path(&pool::data(self.name, volume)), self.path(&file)];
-        let argv = Argv::new("sh").args(["-c", RENAME, "set-aside"]).args(paths).arg(&self.machines.pool);
-        self.step_with(planner, &format!("set the disk for {volume} aside as {file}"), argv, Input::Empty);
+        let (from, to) = (self.path(&pool::data(self.name, volume)), self.path(&file));
+        let job = self.host.pool_job(RENAME, &["set-aside", &from, &to, &self.machines.pool]);
+        self.job(planner, &format!("set the disk for {volume} aside as {file}"), job);
     }
 
     /// The disks of a volume that were set aside.
     pub(super) fn disks_aside(&self, volume: &str) -> Vec<String> {
         let prefix = pool::set_aside_prefix(self.name, volume);
-        let files = self.host.machine.files.keys().filter_map(|path| path.strip_prefix(&marker_path("")));
+        let files = self.host.machine.files.keys().filter_map(|path| path.strip_prefix(&self.host.marker("")));
         files.filter(|file| file.starts_with(&prefix) && !file.contains('/')).map(str::to_owned).collect()
     }
 
@@ -42,12 +40,16 @@ impl Guest<'_> {
             return planner.check(
                 Level::Note,
                 Some(self.name),
-                format!("its old disk {file} stays: {user} uses it"),
+                format!("its old disk {file} stays: {}", user.relation()),
                 "",
             );
         }
-        let argv = Argv::new("rm").args(["-f", "--", &self.path(file)]);
-        let first = self.step_with(planner, &format!("delete its old disk {file}"), argv, Input::Empty);
+        let job = if self.host.machine.is_root {
+            Job::run("rm", &["-f", "--", &self.path(file)])
+        } else {
+            login::through_libvirt(&["delete", &self.path(file), &self.machines.pool])
+        };
+        let first = self.job(planner, &format!("delete its old disk {file}"), job);
         planner.after(first, after);
         self.step(planner, &format!("let libvirt forget {file}"), &["pool-refresh", &self.machines.pool]);
         self.clear_marker(planner, file);

@@ -4,9 +4,8 @@ use core::time::Duration;
 
 use super::{DataDisk, Guest, expected_disk};
 use crate::provision::plan::disks::gib;
-use crate::provision::plan::files::marker_path;
 use crate::provision::plan::{Level, Planner};
-use crate::provision::{Disk, Input, Job, MachineId, pool};
+use crate::provision::{Disk, Job, MachineId, pool};
 use crate::wire::Argv;
 
 /// Copies an image to a volume of a size. The volume gets its name only when it is complete.
@@ -29,7 +28,7 @@ pub(super) fn data_disk(planner: &mut Planner<'_>, node_index: usize, guest: &Gu
     }
     if size.is_none() {
         if !is_attached && !core::mem::replace(&mut is_marked, true) {
-            let (path, text) = (marker_path(&file), "hatui provision apply attaches this disk.\n");
+            let (path, text) = (guest.host.marker(&file), "hatui provision apply attaches this disk.\n");
             planner.step(
                 MachineId::Host(guest.node.host),
                 format!("{}: write {path}", guest.name),
@@ -91,9 +90,8 @@ pub(super) fn system_disk(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let machines = guest.machines;
     let image = if machines.image.starts_with('/') { machines.image.clone() } else { guest.path(&machines.image) };
     let format = if image.rsplit('.').next() == Some("raw") { "raw" } else { "qcow2" };
-    let arguments =
-        [&image, format, &guest.path(&pool::system(guest.name)), &machines.disk.to_string(), &machines.pool];
-    let job = Job::Run(Argv::new("sh").args(["-c", COPY, "copy-image"]).args(arguments), Input::Empty);
+    let (path, size) = (guest.path(&pool::system(guest.name)), machines.disk.to_string());
+    let job = guest.host.pool_job(COPY, &["copy-image", &image, format, &path, &size, &machines.pool]);
     planner.step(
         MachineId::Host(guest.node.host),
         format!("{}: copy the image to the system disk", guest.name),
@@ -102,10 +100,12 @@ pub(super) fn system_disk(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     );
 }
 
-/// Refuses data disks that their pool has no room for. They are thin, but a resync writes all of them.
+/// Refuses disks that their pool has no room for. Data disks are thin, but a resync writes all of them. A system disk needs at
+/// least the room of its image or installer.
 pub(super) fn check_space(planner: &mut Planner<'_>, guests: &[Guest<'_>]) {
     for (index, host) in planner.facts.hosts.iter().enumerate().filter_map(|(index, host)| Some((index, host.read()?)))
     {
+        let source = host.details.source_size.unwrap_or(0);
         let growth = |guest: &Guest<'_>| {
             let present = |disk: &DataDisk<'_>| {
                 host.volumes.get(&pool::data(guest.name, &disk.volume.name)).copied().unwrap_or(0)
@@ -114,9 +114,11 @@ pub(super) fn check_space(planner: &mut Planner<'_>, guests: &[Guest<'_>]) {
             disks
                 .iter()
                 .map(|disk| disk.volume.size.unwrap_or(0).saturating_sub(present(disk)))
-                .fold(0, u64::saturating_add)
+                .fold(if guest.is_made { 0 } else { source }, u64::saturating_add)
         };
-        let needed = guests.iter().filter(|guest| guest.node.host == index).map(growth).fold(0, u64::saturating_add);
+        let own = || guests.iter().filter(|guest| guest.node.host == index);
+        let installs = host.details.installer.is_some() && own().any(|guest| !guest.is_made);
+        let needed = own().map(growth).fold(if installs { source } else { 0 }, u64::saturating_add);
         if let Some(free) = host.details.free.filter(|free| *free < needed) {
             let what = format!("the disks need {} more, but the libvirt pool has {} free", gib(needed), gib(free));
             planner.check(
