@@ -1,5 +1,6 @@
 //! The options and commands of the command line. Their doc comments are the text of `--help` and of the manual.
 
+mod monitoring;
 mod scope;
 
 use std::path::PathBuf;
@@ -8,6 +9,8 @@ use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand, ValueEnum};
 
 pub use crate::compat::cli::*;
+pub use monitoring::{CheckArgs, MetricsArgs};
+pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
 
 /// The version, with the commit where it is known: `0.2.0 (1a2b3c4)`.
 pub(crate) const VERSION: &str = env!("HATUI_VERSION");
@@ -41,19 +44,23 @@ impl Cli {
     ///
     /// The exit code after such output: 0 for help and version, 64 for every usage error, since 1 to 3 are verdicts.
     pub fn read() -> Result<Self, u8> {
-        Self::read_with_extras().map(|(cli, _)| cli)
+        Self::parse_in_scope().map(|(cli, _)| cli).map_err(|error| Self::report(&error))
     }
 
-    /// [`Self::read`], with the other options.
-    pub(crate) fn read_with_extras() -> Result<(Self, Extras), u8> {
-        Self::parse_in_scope().map_err(|error| {
-            let _ = error.print();
-            if error.use_stderr() { 64 } else { 0 }
-        })
+    /// Prints a usage error, the help or the version, and returns the exit code.
+    pub(crate) fn report(error: &clap::Error) -> u8 {
+        let _ = error.print();
+        if error.use_stderr() { 64 } else { 0 }
+    }
+
+    /// Whether the command of this process is `check`, even if its options are wrong.
+    pub(crate) fn is_check() -> bool {
+        let words = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned());
+        scope::command_name(&Self::command(), words).is_some_and(|name| name == "check")
     }
 
     /// Parses the command line, and refuses options that their command would not obey.
-    fn parse_in_scope() -> Result<(Self, Extras), clap::Error> {
+    pub(crate) fn parse_in_scope() -> Result<(Self, Extras), clap::Error> {
         let mut command = scope::hide_unused(Self::command().version(VERSION));
         let matches = command.try_get_matches_from_mut(std::env::args_os())?;
         match scope::misuse(&matches) {
@@ -68,6 +75,8 @@ impl Cli {
 pub(crate) struct Extras {
     /// `provision plan --details`.
     pub(crate) details: bool,
+    /// `status --all`.
+    pub(crate) all: bool,
     /// `sudoers --for`.
     pub(crate) dialect: SudoDialect,
 }
@@ -76,7 +85,8 @@ impl Extras {
     fn of(matches: &clap::ArgMatches) -> Self {
         let plan = matches.subcommand_matches("provision").and_then(|provision| provision.subcommand_matches("plan"));
         let dialect = matches.subcommand_matches("sudoers").and_then(|sudoers| sudoers.get_one("for").copied());
-        Self { details: plan.is_some_and(|plan| plan.get_flag("details")), dialect: dialect.unwrap_or_default() }
+        let all = matches.subcommand_matches("status").is_some_and(|status| status.get_flag("all"));
+        Self { all, details: plan.is_some_and(|plan| plan.get_flag("details")), dialect: dialect.unwrap_or_default() }
     }
 
     fn dialect() -> clap::Arg {
@@ -84,6 +94,11 @@ impl Extras {
                     the commands with a name in them, and say what does not work then";
         let values = clap::value_parser!(SudoDialect);
         clap::Arg::new("for").long("for").value_name("SUDO").value_parser(values).default_value("sudo").help(help)
+    }
+
+    fn all() -> clap::Arg {
+        let help = "Print a line for each cluster of the clusters file, worst first. Exit code: that of the worst";
+        clap::Arg::new("all").long("all").action(clap::ArgAction::SetTrue).help(help).conflicts_with("line")
     }
 
     fn details() -> clap::Arg {
@@ -370,6 +385,7 @@ pub enum CliCommand {
         list: bool,
     },
     /// Print the cluster status once. Exit code: 0 healthy, 1 degraded, 2 critical, 3 unknown.
+    #[command(arg = Extras::all())]
     Status {
         /// Print one line of at most 200 characters, for a ticket.
         #[arg(long, conflicts_with = "json")]
@@ -378,6 +394,11 @@ pub enum CliCommand {
         #[command(flatten)]
         how: QueryArgs,
     },
+    /// Check the cluster as a plugin of Icinga, Nagios and the like. Exit code: 0 OK, 1 warning, 2 critical, 3 unknown or wrong usage.
+    #[command(version)]
+    Check(CheckArgs),
+    /// Print metrics for Prometheus, or keep them current in a file.
+    Metrics(MetricsArgs),
     /// Print the event log, oldest event first, starting with the cluster's fencing and operation history.
     Events {
         /// Print new events as they happen, until interrupted.

@@ -72,6 +72,9 @@ pub struct ClusterConfig {
     /// Whether every change is refused: actions, provisioning and failover tests.
     #[serde(default)]
     pub read_only: bool,
+    /// The findings that do not count for the verdict, as `ID` or `ID:SUBJECT`.
+    #[serde(default)]
+    pub ignore: Vec<String>,
 }
 
 /// The address of a node, as given by the user.
@@ -208,6 +211,7 @@ const CLUSTER: Kind = Kind::table(&[
     Field::optional("tool-limit", SHORT_TIME),
     Field::optional("sudo", Kind::Switch),
     Field::optional("read-only", Kind::Switch),
+    Field::optional("ignore", Kind::List),
 ]);
 
 const FIELDS: &[Field] = &[

@@ -106,6 +106,8 @@ pub enum Command {
     Quit,
     /// The stage: the cluster as a picture.
     Stage,
+    /// List all clusters.
+    Clusters,
 }
 
 /// A row of the table.
@@ -206,6 +208,7 @@ pub const COMMANDS: &[CommandEntry] = &[
     entry(Command::Logs, &[Char('L')], "logs", "show the last log lines of a node or resource", Look, "logs"),
     entry(Command::PerNode, &[Char('v')], "per-node", "compare what each node reports", Look, "per-node"),
     entry(Command::Events, &[Char('e')], "events", "show all events", Look, "events"),
+    entry(Command::Clusters, &[Char('C')], "clusters", "list all clusters; switch to another one", Look, ""),
     entry(Command::Raw, &[Char('y')], "raw", "show the raw output of the cluster tools", Look, "raw"),
     entry(Command::CommandLog, &[Char('@')], "commands", "show all commands run by hatui", Look, "commands"),
     entry(

@@ -7,7 +7,7 @@ use super::pages::Tone;
 use crate::model::units::format_seconds;
 use crate::model::{
     ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, NodeConnection, NodeName,
-    NodeState, ReplicaSet, Replication, Role, Score, Severity, View, VolumeCopy,
+    NodeState, ReplicaSet, Replication, Role, Score, Severity, Verdict, View, VolumeCopy,
 };
 use crate::wire::Stamp;
 
@@ -17,6 +17,14 @@ pub(crate) fn yes_no(flag: Option<bool>) -> &'static str {
         Some(true) => "yes",
         Some(false) => "no",
         None => "unknown",
+    }
+}
+
+pub(crate) fn verdict_tone(verdict: Verdict) -> Tone {
+    match verdict {
+        Verdict::Healthy => Tone::Good,
+        Verdict::Degraded | Verdict::Unknown => Tone::Warn,
+        Verdict::Critical => Tone::Bad,
     }
 }
 

@@ -5,7 +5,9 @@
 
 mod actions;
 pub mod ascii;
+mod background;
 pub mod clock;
+mod clusters;
 mod command;
 mod context;
 mod event;
@@ -24,13 +26,15 @@ mod runs;
 mod screen;
 mod stage;
 mod subject;
+mod summary;
 
 pub use actions::{Actions, Audit, CurrentAction, DurationRecord, Offer, Stage, StatusLine};
+pub(crate) use background::{BackgroundJob, BackgroundResult};
 pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Key, Mouse, NodeJob};
 pub use line::LineEdit;
 pub use pages::{Line, Page, Tone, action_to_copy, page};
-pub(crate) use pages::{PageBuilder, PageContext, cut, padded, source_note};
+pub(crate) use pages::{PageBuilder, PageContext, cut, list_lines, padded, source_note};
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
 #[doc(hidden)]
 pub use queries::CheckScope;
@@ -38,7 +42,9 @@ pub use queries::{CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, Qu
 pub use screen::{KeyTarget, MIN_SIZE, Overlay, Screen};
 pub(crate) use stage::{PlacedService, Presence, Recovery, RecoveryState};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
+pub(crate) use summary::{ClusterFigures, ClusterSummary, final_headline, is_unreachable};
 
+use crate::model::findings::FindingPattern;
 pub use crate::model::units;
 use crate::model::{Cluster, Observed, Text};
 use crate::observe::RawOutput;
@@ -66,6 +72,9 @@ pub struct App {
     queries: Queries,
     rolling: Option<crate::action::rolling::Rolling>,
     faults: Vec<FaultOffer>,
+    clusters: clusters::ClusterList,
+    /// The jobs that the runtime has not started yet.
+    jobs: Vec<BackgroundJob>,
     source: ClusterKind,
     /// How far local time is ahead of UTC, in seconds.
     utc_offset_s: i32,
@@ -96,6 +105,8 @@ impl App {
             queries: Queries::default(),
             rolling: None,
             faults: Vec::new(),
+            clusters: clusters::ClusterList::default(),
+            jobs: Vec::new(),
             source,
             utc_offset_s: 0,
             changed: true,
@@ -176,6 +187,16 @@ impl App {
     /// The name of the cluster: as the user gave it, else `cluster-name` from its configuration.
     pub fn title(&self) -> Option<&Text> {
         self.context.title.as_ref().or_else(|| self.cluster().name())
+    }
+
+    /// The name that the user gave the cluster.
+    pub(crate) fn given_title(&self) -> Option<&Text> {
+        self.context.title.as_ref()
+    }
+
+    /// Leaves these findings out of the verdict.
+    pub(crate) fn ignore(&mut self, patterns: Vec<FindingPattern>) {
+        self.context.cluster.ignore(patterns);
     }
 
     /// The faults that the demo offers now.

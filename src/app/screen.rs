@@ -226,6 +226,11 @@ pub enum Overlay {
     },
     /// The stage: the cluster as a picture.
     Stage,
+    /// All clusters of the clusters file.
+    Clusters {
+        /// Rows scrolled.
+        scroll: usize,
+    },
 }
 
 impl Overlay {
@@ -255,6 +260,7 @@ impl Overlay {
             | Self::Logs { scroll }
             | Self::Copies { scroll, .. }
             | Self::Rolling { scroll }
+            | Self::Clusters { scroll }
             | Self::Events { scroll } => Some(scroll),
             _ => None,
         }

@@ -1,5 +1,6 @@
 //! The commands for which a global option has no meaning. Their `--help` does not list it.
 
+use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
 
 /// The global options that have no meaning for one command, by their ids.
@@ -22,6 +23,8 @@ const CLUSTER_AND_SCREEN: &[&str] =
 const SCOPES: &[Scope] = &[
     Scope { command: "demo", unused: &["node", "cluster", "sudo", "ssh_config"], refused: &[] },
     Scope { command: "status", unused: SCREEN, refused: &[] },
+    Scope { command: "check", unused: SCREEN, refused: &[] },
+    Scope { command: "metrics", unused: SCREEN, refused: &[] },
     Scope { command: "events", unused: SCREEN, refused: &[] },
     Scope { command: "plan", unused: SCREEN, refused: &[] },
     Scope { command: "run", unused: SCREEN, refused: &[] },
@@ -61,6 +64,24 @@ fn hide_below(parent: Command, path: &str, globals: &[Arg]) -> Command {
     })
 }
 
+/// The first word that names a command, and is not the value of a global option.
+pub(super) fn command_name(root: &Command, mut words: impl Iterator<Item = String>) -> Option<String> {
+    let with_value = root.get_arguments().filter(|option| option.get_action().takes_values());
+    let spellings = |option: &Arg| {
+        [option.get_long().map(|long| format!("--{long}")), option.get_short().map(|short| format!("-{short}"))]
+    };
+    let options: Vec<String> = with_value.flat_map(spellings).flatten().collect();
+    while let Some(word) = words.next() {
+        if root.find_subcommand(&word).is_some() {
+            return Some(word);
+        }
+        if options.contains(&word) {
+            words.next();
+        }
+    }
+    None
+}
+
 /// Why the options cannot be used with their command; `None`: they can.
 pub(super) fn misuse(matches: &ArgMatches) -> Option<String> {
     let mut path = Vec::new();
@@ -70,12 +91,14 @@ pub(super) fn misuse(matches: &ArgMatches) -> Option<String> {
         innermost = below;
     }
     let path = path.join(" ");
-    let is_given = |id: &&&str| innermost.try_contains_id(id).unwrap_or(false);
+    let is_given = |id: &&&str| {
+        innermost.try_contains_id(id).unwrap_or(false) && innermost.value_source(id) != Some(ValueSource::DefaultValue)
+    };
     if let Some(option) = scope(&path)?.refused.iter().find(is_given) {
         return Some(format!("--{option} cannot be used with `hatui {path}`: the cluster file names the cluster"));
     }
     // clap finds these conflicts only if both options are on the same side of the command.
-    let selectors: Vec<&&str> = ["node", "cluster", "demo"].iter().filter(is_given).collect();
+    let selectors: Vec<&&str> = ["node", "cluster", "demo", "all", "hostname"].iter().filter(is_given).collect();
     match selectors[..] {
         [first, second, ..] => Some(format!("--{first} cannot be used with --{second}")),
         _ => None,

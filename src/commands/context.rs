@@ -5,12 +5,15 @@ use core::time::Duration;
 use std::io::IsTerminal as _;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
+use std::sync::Arc;
 
+use super::ignore;
 use crate::app::{App, ClusterKind};
-use crate::cli::{Extras, Options, QueryArgs};
+use crate::cli::{Extras, MonitoringArgs, Options, QueryArgs};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::observe::FeedOptions;
+use crate::runtime::fleet::Fleet;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::node_task::MonitoredNode;
 use crate::runtime::provision::ProgressLines;
@@ -26,7 +29,7 @@ use crate::wire::{NodeKey, Stamp};
 const DEMO_START: Stamp = Stamp::from_secs(1_767_621_600);
 
 /// The options and the environment of a command.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Context {
     pub(super) options: Options,
     pub(super) extras: Extras,
@@ -119,8 +122,55 @@ impl Context {
 
     /// The cluster that the options select.
     pub(super) async fn cluster(&self) -> Result<SelectedCluster, UserError> {
-        let selection = select(&self.options, &self.config()?, &self.paths).await?;
-        Ok(SelectedCluster::new(ClusterKind::Real, selection, Clock::start(), None))
+        self.cluster_in(&self.config()?).await
+    }
+
+    async fn cluster_in(&self, config: &Config) -> Result<SelectedCluster, UserError> {
+        let selection = select(&self.options, config, &self.paths).await?;
+        let entry = selection.title.as_ref().and_then(|name| config.clusters.get_key_value(name));
+        let mut selected = SelectedCluster::new(ClusterKind::Real, selection, Clock::start(), None);
+        if let Some((name, cluster)) = entry {
+            selected.app.ignore(ignore::patterns(&cluster.ignore).map_err(|error| {
+                UserError::config(
+                    format!("invalid `ignore` of the cluster `{name}` in the clusters file"),
+                    error.what,
+                    error.hint,
+                )
+            })?);
+        }
+        Ok(selected)
+    }
+
+    /// That cluster, or the scenario of `--demo`.
+    async fn cluster_or_scenario(&self, scenario: Option<&str>) -> Result<SelectedCluster, UserError> {
+        match scenario {
+            Some(scenario) => self.scenario(scenario, 1, DEMO_START),
+            None => self.cluster().await,
+        }
+    }
+
+    /// All clusters of the clusters file.
+    pub(super) fn fleet(&self, wait: Duration) -> Result<Fleet, UserError> {
+        let (context, config) = (self.clone(), Arc::new(self.config()?));
+        Ok(Fleet::new(config.clusters.keys().cloned().collect(), wait, move |name| {
+            let (context, config) = (context.with_cluster(name), Arc::clone(&config));
+            Box::pin(async move { Ok(context.cluster_in(&config).await?.watch(StateDir::nowhere())) })
+        }))
+    }
+
+    /// A session for `check` or `metrics`, which has no data yet.
+    pub(super) async fn monitoring(
+        &self,
+        args: &MonitoringArgs,
+        state: StateDir,
+    ) -> Result<HeadlessSession, UserError> {
+        let ignored = ignore::patterns(&args.ignore)?;
+        let mut selected = match &args.demo {
+            Some(scenario) => self.scenario(scenario, 1, Clock::start().now())?,
+            None => self.cluster().await?,
+        };
+        selected.app.ignore(ignored);
+        Ok(selected.watch(state))
     }
 
     /// A simulated cluster. Its clock stops while the machine is suspended.
@@ -153,10 +203,7 @@ impl Context {
 
     /// A session without a screen, after the first data of all nodes. With `changes`, it may change the cluster.
     pub(super) async fn session(&self, args: &QueryArgs, changes: bool) -> Result<HeadlessSession, UserError> {
-        let SelectedCluster { app, selection, clock, .. } = match &args.demo {
-            Some(scenario) => self.scenario(scenario, 1, DEMO_START)?,
-            None => self.cluster().await?,
-        };
+        let SelectedCluster { app, selection, clock, .. } = self.cluster_or_scenario(args.demo.as_deref()).await?;
         if changes && app.is_read_only() {
             let hint = "remove --read-only, or `read-only` from the clusters file";
             return Err(UserError::usage("actions are disabled: the cluster is read-only", hint));
@@ -189,6 +236,11 @@ impl Context {
 }
 
 impl SelectedCluster {
+    /// Starts a session without a screen that can change nothing.
+    fn watch(self, state: StateDir) -> HeadlessSession {
+        HeadlessSession::start(self.app.read_only(true), self.selection.nodes, self.clock, state)
+    }
+
     fn new(source: ClusterKind, selection: Selection, clock: Clock, demo: Option<SimulatedCluster>) -> Self {
         let keys: Vec<NodeKey> = selection.nodes.iter().map(|node| node.key.clone()).collect();
         let app = App::new(source, selection.title.as_deref(), &keys, clock.now())

@@ -11,16 +11,24 @@ use super::demo::run_demo;
 use super::provision::run_provision;
 use super::sudoers::{Allow, print_rules};
 use super::watch::run_monitor;
-use super::{Context, connect, events, logs, plan, print, run, scenarios, status, test_panic, what_if, why};
+use super::{
+    Context, check, connect, events, logs, metrics, plan, print, run, scenarios, status, test_panic, what_if, why,
+};
 use crate::cli::{Cli, CliCommand, Extras};
+use crate::error::UserError;
 use crate::runtime::{crash, log_file};
 
 /// Runs hatui with the command line of this process. It is public only for the binary.
 #[doc(hidden)]
 pub fn main() -> ExitCode {
     crash::install(is_stderr_coloured());
-    let outcome = Cli::read_with_extras().map_or_else(|code| Ok(ExitCode::from(code)), execute);
-    outcome.unwrap_or_else(|error| ExitCode::from(crash::report_error(error)))
+    match Cli::parse_in_scope().map(execute) {
+        Ok(Ok(code)) => code,
+        Ok(Err(error)) if Cli::is_check() => check::report_error(&UserError::from_report(&error)),
+        Ok(Err(error)) => ExitCode::from(crash::report_error(error)),
+        Err(usage) if Cli::is_check() => check::report_usage(&usage),
+        Err(usage) => ExitCode::from(Cli::report(&usage)),
+    }
 }
 
 fn execute((Cli { options, command }, extras): (Cli, Extras)) -> Result<ExitCode> {
@@ -42,6 +50,9 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         None => Box::pin(run_monitor(context)).await?,
         Some(CliCommand::Demo { list: true, .. }) => scenarios()?,
         Some(CliCommand::Demo { scenario, seed, .. }) => Box::pin(run_demo(context, &scenario, seed)).await?,
+        Some(CliCommand::Status { how: args, .. }) if context.extras.all => status::all(context, &args).await?,
+        Some(CliCommand::Check(args)) => check::check(context, &args).await?,
+        Some(CliCommand::Metrics(args)) => metrics::metrics(context, &args).await?,
         Some(CliCommand::Status { line, how: args }) => status(context, &args, line).await?,
         Some(CliCommand::Events { follow, how: args }) => events(context, &args, follow).await?,
         Some(CliCommand::Plan { action, how: args }) => plan(context, &action.words(), &args).await?,

@@ -1,12 +1,15 @@
 //! The subcommands, one per file, and their shared functions.
 
+mod check;
 mod confirmation;
 mod connect;
 mod context;
 mod demo;
 mod dispatch;
 mod events;
+mod ignore;
 mod logs;
+mod metrics;
 mod plan;
 mod provision;
 mod status;

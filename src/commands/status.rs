@@ -1,9 +1,10 @@
 //! `hatui status`: the cluster status, printed once.
 
+use core::time::Duration;
 use std::process::ExitCode;
 
 use super::{Context, print};
-use crate::app::CheckScope;
+use crate::app::{CheckScope, ClusterSummary};
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::model::{Text, Verdict};
@@ -33,4 +34,30 @@ pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<E
     session.stop().await;
     print(&text)?;
     Ok(ExitCode::from(code))
+}
+
+/// Prints a line for each cluster of the clusters file. The worst verdict determines the exit code.
+pub(super) async fn all(context: &Context, args: &QueryArgs) -> Result<ExitCode, UserError> {
+    let fleet = context.fleet(Duration::from_secs(args.wait))?;
+    let total = fleet.names().len();
+    if total == 0 {
+        return Err(UserError::usage("the clusters file has no cluster", "see CLUSTERS FILE in `hatui man`"));
+    }
+    let mut progress = context.progress_lines();
+    let mut summaries = Vec::new();
+    progress.status(&format!("0 of {total} clusters read"));
+    fleet
+        .read(|summary| {
+            summaries.push(summary);
+            progress.status(&format!("{} of {total} clusters read", summaries.len()));
+        })
+        .await;
+    progress.refresh(&[]);
+    summaries.sort_by(ClusterSummary::worst_first);
+    print(&if args.json {
+        report::fleet::json(&summaries)
+    } else {
+        report::fleet::text(&summaries, context.is_ascii())
+    })?;
+    Ok(ExitCode::from(report::exit_code(report::fleet::worst(&summaries))))
 }

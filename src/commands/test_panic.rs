@@ -21,7 +21,7 @@ pub(super) fn at_start() {
 }
 
 /// Runs a session of the monitor, with a panic half a second after its start.
-pub(super) async fn during(session: impl Future<Output = io::Result<()>>) -> io::Result<()> {
+pub(super) async fn during<T>(session: impl Future<Output = io::Result<T>>) -> io::Result<T> {
     let panic = async {
         tokio::time::sleep(Duration::from_millis(500)).await;
         panic_on_purpose();

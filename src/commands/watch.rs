@@ -1,5 +1,6 @@
 //! `hatui` without a command: the full-screen monitor.
 
+use core::time::Duration;
 use std::io::IsTerminal as _;
 use std::process::ExitCode;
 
@@ -10,8 +11,12 @@ use super::{Context, test_panic};
 use crate::app::{CheckScope, Event};
 use crate::error::UserError;
 use crate::model::Text;
+use crate::runtime::fleet::Fleet;
 use crate::runtime::state::StateDir;
-use crate::runtime::{NodePool, Session, run, terminal};
+use crate::runtime::{NodePool, Session, run_in, terminal};
+
+/// The longest wait for each cluster of the list.
+const FLEET_WAIT: Duration = Duration::from_secs(10);
 
 /// Opens the monitor on the selected cluster, until the user quits.
 pub async fn watch(context: &Context) -> Result<ExitCode, UserError> {
@@ -20,9 +25,14 @@ pub async fn watch(context: &Context) -> Result<ExitCode, UserError> {
 
 /// [`watch`], with the report of an unexpected error.
 pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
-    let target = context.cluster().await?;
-    show(session(context, target)?).await?;
-    Ok(ExitCode::SUCCESS)
+    let mut context = context.clone();
+    loop {
+        let (target, fleet) = (context.cluster().await?, context.fleet(FLEET_WAIT)?);
+        match show(session(&context, target)?, Some(fleet)).await? {
+            Some(next) => context = context.with_cluster(&next),
+            None => return Ok(ExitCode::SUCCESS),
+        }
+    }
 }
 
 /// Starts to connect, and returns the session for the full screen.
@@ -50,7 +60,7 @@ pub(super) fn session(context: &Context, target: SelectedCluster) -> Result<Sess
     Ok(Session { app, crew: pool, seen: receiver, demo, look: appearance, clock, mouse, state })
 }
 
-/// Runs a session until the user quits.
-pub(super) async fn show(session: Session) -> eyre::Result<()> {
-    Box::pin(test_panic::during(run(session))).await.wrap_err("the monitor cannot use the terminal")
+/// Runs a session until the user quits. Returns the cluster that the user has switched to.
+pub(super) async fn show(session: Session, fleet: Option<Fleet>) -> eyre::Result<Option<String>> {
+    Box::pin(test_panic::during(run_in(session, fleet))).await.wrap_err("the monitor cannot use the terminal")
 }

@@ -8,14 +8,14 @@ use std::sync::Arc;
 use super::cluster_identity::cluster_name;
 use super::cluster_state::host_names;
 use super::facts::differing;
-use super::findings::{self, Finding, FindingKey, Verdict};
+use super::findings::{self, Finding, FindingKey, FindingPattern, Verdict};
 use super::history;
 use super::readiness::Readiness;
 use super::replication_history::ReplicationHistory;
 use super::traffic::Meters;
 use super::{
     ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName,
-    Observation, Observed, PerNodeView, Reported, ResourceId, Text, Traffic, View, facts_of, per_node,
+    Observation, Observed, PerNodeView, ReplicaSet, Reported, ResourceId, Text, Traffic, View, facts_of, per_node,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -54,6 +54,7 @@ pub struct Cluster {
     /// Whether the log already contains the history.
     history_loaded: bool,
     readiness: Readiness,
+    ignored: Vec<FindingPattern>,
 }
 
 impl Cluster {
@@ -101,9 +102,34 @@ impl Cluster {
         self.first_status
     }
 
-    /// The findings, worst first.
+    /// The findings, worst first; ignored ones last.
     pub fn findings(&self) -> &[Finding] {
         &self.findings
+    }
+
+    /// Leaves these findings out of the verdict.
+    pub(crate) fn ignore(&mut self, patterns: Vec<FindingPattern>) {
+        self.ignored.extend(patterns);
+    }
+
+    pub(crate) fn is_ignored(&self, finding: &Finding) -> bool {
+        self.ignored.iter().any(|pattern| pattern.matches(&finding.key))
+    }
+
+    /// The findings that are not ignored, worst first.
+    pub(crate) fn counted_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(|finding| !self.is_ignored(finding))
+    }
+
+    pub(crate) fn ignored_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(|finding| self.is_ignored(finding))
+    }
+
+    /// A DRBD resource whose copies are not all connected and UpToDate, unless the finding about that is ignored.
+    pub(super) fn out_of_sync(&self) -> Option<&ReplicaSet> {
+        let of_drbd = || self.ignored_findings().filter(|finding| finding.key.rule.starts_with("drbd-"));
+        let is_accepted = |replica: &ReplicaSet| of_drbd().any(|finding| finding.key.is_about(replica));
+        self.state.replicas.iter().find(|replica| !replica.is_in_sync() && !is_accepted(replica))
     }
 
     /// Whether a problem was found that is no finding yet, since it may pass, or the status is being collected.
@@ -157,7 +183,8 @@ impl Cluster {
 
     /// The verdict.
     pub fn verdict(&self) -> Verdict {
-        Verdict::of(&self.state, &self.findings)
+        let worst = self.counted_findings().map(|finding| finding.severity).max();
+        Verdict::with_worst(&self.state, &self.findings, worst, self.out_of_sync())
     }
 
     /// Facts that differ between the nodes for longer than an update takes, or that mean a cluster split.
@@ -237,7 +264,10 @@ impl Cluster {
         self.track_differences(now);
         let results = findings::run_rules(self, now);
         let settled = findings::settle(results, &mut self.since, &self.findings, now);
-        (self.findings, self.unknown) = (settled.findings, settled.unknown);
+        let (ignored, counted): (Vec<_>, _) = settled.findings.into_iter().partition(|one| self.is_ignored(one));
+        let marked = |finding: Finding| Finding { words: Text::from(format!("ignored: {}", finding.words)), ..finding };
+        self.findings = counted.into_iter().chain(ignored.into_iter().map(marked)).collect();
+        self.unknown = settled.unknown;
     }
 
     /// Converts a time by the clock of a node, in seconds since 1970, to hatui's clock.

@@ -2,8 +2,7 @@
 
 use super::units::{count, list};
 use super::{
-    Cluster, Failovers, Feed, FenceStatus, Finding, Item, NodeName, Primitive, ReplicaSet, ResourceId, Severity, Text,
-    Verdict,
+    Cluster, Failovers, Feed, FenceStatus, Finding, Item, NodeName, Primitive, ResourceId, Severity, Text, Verdict,
 };
 use crate::wire::Stamp;
 
@@ -11,7 +10,7 @@ use crate::wire::Stamp;
 pub fn verdict_word(cluster: &Cluster) -> &'static str {
     let verdict = cluster.verdict();
     let actionable = actionable_findings(cluster);
-    let replicated = cluster.state().replicas.iter().all(ReplicaSet::is_in_sync);
+    let replicated = cluster.out_of_sync().is_none();
     if verdict == Verdict::Degraded
         && !actionable.is_empty()
         && actionable.into_iter().all(is_missing_data)
@@ -31,12 +30,16 @@ fn is_missing_data(finding: &Finding) -> bool {
 
 /// The findings that need an action, worst first.
 fn actionable_findings(cluster: &Cluster) -> Vec<&Finding> {
-    cluster.findings().iter().filter(|finding| finding.severity > Severity::Info).collect()
+    cluster.counted_findings().filter(|finding| finding.severity > Severity::Info).collect()
 }
 
 /// The line beside the verdict at `now`. `(+2 more)`: there are two more warnings or critical findings.
 pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
-    let (line, failovers) = (summary(cluster, now), &cluster.readiness().failovers);
+    let line = match cluster.ignored_findings().count() {
+        0 => summary(cluster, now),
+        ignored => Text::from(format!("{}; {} ignored", summary(cluster, now), count(ignored, "finding"))),
+    };
+    let failovers = &cluster.readiness().failovers;
     match cluster.verdict() {
         _ if cluster.state().status.is_none() => line,
         Verdict::Healthy if *failovers == Failovers::Pending => Text::from(format!("{line}; failover not checked yet")),
@@ -114,7 +117,7 @@ fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
             many => Text::from(format!("waiting for {} nodes", many.len())),
         };
     }
-    if let Some(replica) = cluster.state().replicas.iter().find(|replica| !replica.is_in_sync()) {
+    if let Some(replica) = cluster.out_of_sync() {
         return Text::from(format!("DRBD {}: not all copies connected and UpToDate", replica.name));
     }
     let Some(status) = &cluster.state().status else {

@@ -3,16 +3,20 @@
 //! Pure: a cluster and a time in, text out. Unknown facts are printed as unknown, never omitted.
 
 mod applying;
+pub(crate) mod check;
 mod current;
 mod events;
 mod exit;
 mod failover;
 mod failover_test;
+pub(crate) mod fleet;
 mod json;
 mod json_error;
 mod line;
 mod lines;
 mod logs;
+#[doc(hidden)]
+pub mod metrics;
 mod overview;
 mod plan;
 mod provision;

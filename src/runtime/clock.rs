@@ -84,16 +84,9 @@ pub(super) fn instant() -> Instant {
     Instant::now()
 }
 
-/// The current offset of local time from UTC in seconds, from `date`; 0 if `date` fails.
+/// The current offset of local time from UTC in seconds; 0 if the time zone is unknown.
 pub fn utc_offset_seconds() -> i32 {
-    let output = std::process::Command::new("date").arg("+%z").output().map(|output| output.stdout).unwrap_or_default();
-    offset(&String::from_utf8_lossy(&output))
-}
-
-/// The seconds of an offset such as `+0530`.
-fn offset(text: &str) -> i32 {
-    let text: i32 = text.trim().parse().unwrap_or_default();
-    (text / 100 * 60 + text % 100) * 60
+    jiff::Zoned::now().offset().seconds()
 }
 
 #[cfg(test)]

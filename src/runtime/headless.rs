@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::io::Write as _;
 
 use tokio::sync::mpsc;
-use tokio::time::{Interval, MissedTickBehavior, interval, timeout};
+use tokio::time::{Interval, MissedTickBehavior, interval, timeout, timeout_at};
 
 use super::clock::{Clock, instant};
 use super::effects::perform;
@@ -14,6 +14,7 @@ use super::node_task::MonitoredNode;
 use super::once;
 use super::state::StateDir;
 use crate::app::{App, CheckScope, Effect, Event};
+use crate::error::UserError;
 
 /// The timeout for reading the journal and the times from disk.
 const STATE_READ_TIMEOUT: Duration = Duration::from_secs(2);
@@ -23,6 +24,9 @@ const SETTLE_TIMEOUT: Duration = Duration::from_millis(3500);
 
 /// The longest wait for the check of fencing and failover.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The part of a time limit that is kept for closing the connections.
+const CLOSING: Duration = Duration::from_millis(500);
 
 /// A session without a screen.
 #[derive(Debug)]
@@ -85,7 +89,7 @@ impl HeadlessSession {
         self.wait_while(CHECK_TIMEOUT, App::is_checking).await;
     }
 
-    async fn wait_while(&mut self, limit: Duration, is_open: impl Fn(&App) -> bool) {
+    pub(super) async fn wait_while(&mut self, limit: Duration, is_open: impl Fn(&App) -> bool) {
         let end = instant() + limit;
         while is_open(&self.app) && instant() < end {
             let event = tokio::select! {
@@ -135,11 +139,42 @@ impl HeadlessSession {
         }
     }
 
+    /// Closes the connections within the time that [`read_within`] has left.
+    pub(crate) async fn stop_quickly(self) {
+        let _ = timeout(CLOSING, self.stop()).await;
+    }
+
     /// Closes the connections.
     pub(crate) async fn stop(self) {
         self.pool.stop(self.events).await;
         self.state.finish().await;
     }
+}
+
+/// Opens a session and reads the cluster as `hatui status` does, or as far as a time limit allows.
+pub(crate) async fn read_within(
+    limit: Duration,
+    open: impl Future<Output = Result<HeadlessSession, UserError>>,
+) -> Result<HeadlessSession, UserError> {
+    let end = instant() + limit.saturating_sub(CLOSING);
+    let mut session = timeout_at(end, open).await.map_err(|_| {
+        UserError::unknown(
+            format!("timeout {} s", limit.as_secs()),
+            "crm_node does not answer on this host",
+            "name the nodes with --node",
+        )
+    })??;
+    // A dead node can use up the whole time: the others are checked meanwhile.
+    let effects = session.app.check(CheckScope::Failover);
+    session.perform(effects);
+    let reading = async {
+        session.gather(limit).await;
+        session.settle().await;
+        session.check(CheckScope::Failover).await;
+    };
+    let _ = timeout_at(end, reading).await;
+    session.send(Event::Tick);
+    Ok(session)
 }
 
 async fn next_interrupt(interrupts: &mut Option<Interrupts>) -> Interrupt {

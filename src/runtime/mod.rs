@@ -3,11 +3,13 @@
 //! The only layer that waits or reads a clock. It passes events to the app and performs the app's effects.
 
 mod appearance;
+mod background;
 pub mod backoff;
 mod clipboard;
 pub mod clock;
 pub(crate) mod crash;
 pub mod effects;
+pub(crate) mod fleet;
 pub(crate) mod headless;
 pub mod input;
 pub mod interrupts;
@@ -26,6 +28,7 @@ pub(crate) mod user_file;
 pub use appearance::{Environment, appearance_for};
 pub use clock::Clock;
 pub use node_pool::NodePool;
+pub(crate) use screen::run_in;
 pub use screen::{Session, run};
 
 use crate::app::FaultOffer;

@@ -64,7 +64,7 @@ fn delegates_status(view: &View) -> bool {
     view.headers_only && view.cib.is_some()
 }
 
-fn is_complete(view: &View) -> bool {
+pub(super) fn is_complete(view: &View) -> bool {
     let fails = |feed: Feed| view.failing.keys().any(|(failing, _)| *failing == feed) || view.ended.contains_key(&feed);
     let corosync = (view.quorum.is_some() && view.links.is_some()) || fails(Feed::Corosync);
     let drbd = match view.drbd_mode {

@@ -11,8 +11,10 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
 
+use super::background::Background;
 use super::clock::{Clock, instant};
 use super::effects::perform;
+use super::fleet::Fleet;
 use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::state::StateDir;
@@ -48,19 +50,25 @@ pub struct Session {
 }
 
 /// Runs a session until the user quits.
-pub async fn run(mut session: Session) -> io::Result<()> {
+pub async fn run(session: Session) -> io::Result<()> {
+    run_in(session, None).await.map(drop)
+}
+
+/// The same for one cluster of several. Returns the one that the user has switched to.
+pub(crate) async fn run_in(mut session: Session, fleet: Option<Fleet>) -> io::Result<Option<String>> {
+    session.app.set_cluster_names(fleet.as_ref().map_or(&[], Fleet::names));
     let mut guard = TerminalGuard::take(session.mouse)?;
-    let outcome = event_loop(&mut session, &mut guard).await;
+    let outcome = event_loop(&mut session, &mut guard, Background::new(fleet)).await;
     drop(guard);
     for message in session.app.exit_messages() {
         let _ = writeln!(io::stderr(), "hatui: {message}");
     }
     session.crew.stop(session.seen).await;
     session.state.finish().await;
-    outcome
+    outcome.map(|()| session.app.next_cluster().map(str::to_owned))
 }
 
-async fn event_loop(session: &mut Session, guard: &mut TerminalGuard) -> io::Result<()> {
+async fn event_loop(session: &mut Session, guard: &mut TerminalGuard, mut background: Background) -> io::Result<()> {
     let mut keys = EventStream::new();
     let mut interrupts = Interrupts::listen()?;
     // Without a terminal nothing is drawn, but running actions are still finished or undone.
@@ -109,6 +117,10 @@ async fn event_loop(session: &mut Session, guard: &mut TerminalGuard) -> io::Res
                 session.handle(Event::Terminate, guard)
             },
             () = sleep_until(due), if changed.draw && !no_terminal => LoopAction::default(),
+            Some(result) = background.results.recv() => {
+                session.app.add_result(result);
+                LoopAction { quit: false, draw: true }
+            }
             event = session.seen.recv() => match event {
                 Some(event) => session.handle(event, guard),
                 None => LoopAction { quit: true, draw: false },
@@ -123,6 +135,9 @@ async fn event_loop(session: &mut Session, guard: &mut TerminalGuard) -> io::Res
                 session.handle(Event::Tick, guard)
             }
         };
+        for job in session.app.take_jobs() {
+            background.start(job);
+        }
         changed = LoopAction { quit: more.quit, draw: changed.draw || more.draw };
     }
     outcome

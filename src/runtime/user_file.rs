@@ -1,7 +1,8 @@
 //! The files that users write: they are read up to a size, and replaced at once.
 #![expect(clippy::disallowed_methods, reason = "this reads and writes files")]
 
-use std::io::{ErrorKind, Read as _};
+use std::io::{ErrorKind, Read as _, Write as _};
+use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
 use crate::input;
@@ -52,6 +53,17 @@ pub(crate) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
     }
     std::fs::write(&new, text)?;
     std::fs::rename(&new, &path)
+}
+
+/// Replaces a file that other users read at any moment. Others may write to its directory, so no link is followed.
+pub(crate) fn publish(path: &Path, text: &str) -> std::io::Result<()> {
+    let new = path.with_added_extension(format!("{}.new", std::process::id()));
+    let _ = std::fs::remove_file(&new);
+    let mut file = std::fs::File::create_new(&new)?;
+    file.write_all(text.as_bytes())
+        .and_then(|()| file.set_permissions(std::fs::Permissions::from_mode(0o644)))
+        .and_then(|()| std::fs::rename(&new, path))
+        .inspect_err(|_| drop(std::fs::remove_file(&new)))
 }
 
 #[cfg(test)]

@@ -113,12 +113,13 @@ pub(super) fn severity(severity: Severity) -> (Tone, &'static str) {
 
 /// The tone and the sign of a verdict.
 pub(super) fn verdict(verdict: Verdict) -> (Tone, &'static str) {
-    match verdict {
-        Verdict::Healthy => (Tone::Good, GOOD),
-        Verdict::Degraded => (Tone::Warn, WARN),
-        Verdict::Critical => (Tone::Bad, BAD),
-        Verdict::Unknown => (Tone::Warn, UNKNOWN),
-    }
+    let sign = match verdict {
+        Verdict::Healthy => GOOD,
+        Verdict::Degraded => WARN,
+        Verdict::Critical => BAD,
+        Verdict::Unknown => UNKNOWN,
+    };
+    (crate::app::labels::verdict_tone(verdict), sign)
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ mod leftovers;
 mod logins;
 mod measure;
 mod missing_nodes;
+mod monitoring;
 mod moves;
 mod nodes;
 mod ordinary_states;
@@ -42,6 +43,9 @@ const WATCHING: &[Scene] = &[
     ("hatui status prints the verdict", AsBefore, status_prints_verdict),
     ("hatui why has the scores of the scheduler", AsBefore, why::scores_match_scheduler),
     ("hatui logs has the latest lines, without secrets", AsBefore, why::logs),
+    ("monitoring: the series of ha_cluster_exporter", AsBefore, monitoring::exporter_has_the_same_series),
+    ("monitoring: all clusters, worst first", Changed, monitoring::all_clusters_are_listed_worst_first),
+    ("monitoring: a power cut in Prometheus and Icinga", Changed, monitoring::power_cut_fires_an_alert),
     ("standby and online", AsBefore, faults::standby),
     ("a failed resource", Changed, faults::resource_dies),
     ("a disconnected link", AsBefore, faults::link_cut),

@@ -6,6 +6,7 @@
 )]
 
 mod demo;
+mod monitoring;
 mod options;
 mod pty;
 mod scheduler;

@@ -9,10 +9,10 @@ use hatui::action::Outcome;
 use serde_json::Value;
 
 /// A temporary home directory, removed after the test.
-struct Home(PathBuf);
+pub(super) struct Home(pub(super) PathBuf);
 
 impl Home {
-    fn new(name: &str) -> Self {
+    pub(super) fn new(name: &str) -> Self {
         let path = std::env::temp_dir().join(format!("hatui-scripts-{name}-{}", std::process::id()));
         std::fs::create_dir_all(&path).unwrap();
         Self(path)
@@ -26,20 +26,20 @@ impl Drop for Home {
 }
 
 /// The result of a call.
-struct CommandOutput {
-    code: i32,
-    out: String,
-    err: String,
+pub(super) struct CommandOutput {
+    pub(super) code: i32,
+    pub(super) out: String,
+    pub(super) err: String,
 }
 
 impl CommandOutput {
-    fn json(&self) -> Value {
+    pub(super) fn json(&self) -> Value {
         serde_json::from_str(&self.out).unwrap_or_else(|error| panic!("{error}: {}", self.out))
     }
 }
 
 /// Calls hatui with the arguments between `|`.
-fn hatui(home: &Home, call: &str) -> CommandOutput {
+pub(super) fn hatui(home: &Home, call: &str) -> CommandOutput {
     let output = Command::new(env!("CARGO_BIN_EXE_hatui"))
         .args(call.split('|'))
         .env("HOME", &home.0)

@@ -139,7 +139,7 @@ impl Actions {
         self.current.as_ref().is_some_and(|current| !matches!(current.stage, Stage::Over { .. }))
     }
 
-    fn is_running(&self) -> bool {
+    pub(super) fn is_running(&self) -> bool {
         self.current.as_ref().is_some_and(|current| current.stage.is_running())
     }
 }

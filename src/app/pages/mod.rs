@@ -3,18 +3,21 @@
 //! Pages are text with tones, without colours. They change nothing and read no clock.
 
 use super::clock::{span, time};
-use super::{App, Overlay};
+use super::navigate::delta;
+use super::{App, Command, Key, Overlay};
 use crate::model::{Cluster, NodeName, NodeState, Primitive};
 use crate::wire::{NodeKey, Stamp};
 
 mod action;
 mod builder;
+mod clusters;
 mod commands;
 mod copies;
 mod details;
 mod events;
 mod fencing;
 mod help;
+mod list;
 mod logs;
 mod matrix;
 mod per_node;
@@ -25,6 +28,7 @@ mod why;
 
 pub(crate) use builder::{PageBuilder, cut, padded};
 pub(crate) use events::source_note;
+pub(crate) use list::list_lines;
 
 /// The meaning of a piece of text; the theme gives it a colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -189,6 +193,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
         Overlay::Why { .. } => Some(why::page(app, &context, width)),
         Overlay::Logs { .. } => Some(logs::page(app, &context, width)),
         Overlay::Copies { name, keep, .. } => Some(copies::page(app, &context, name, keep.as_ref(), width)),
+        Overlay::Clusters { .. } => Some(clusters::page(app, &context, width)),
         Overlay::Rolling { .. } => Some(rolling::page(app, width)),
         Overlay::Choose { .. }
         | Overlay::Faults
@@ -205,6 +210,30 @@ pub fn action_to_copy(app: &App, width: usize) -> Page {
 }
 
 impl App {
+    /// The number of lines that the page on top has for its rows.
+    fn list_height(&self) -> usize {
+        let (columns, rows) = self.screen().size;
+        let top = self.screen().overlays.last().and_then(|top| page(self, top, usize::from(columns.saturating_sub(4))));
+        // Two lines of the header, two of the frame, one of the footer, and the fixed lines of the page.
+        usize::from(rows.saturating_sub(5)).saturating_sub(top.map_or(0, |page| page.fixed)).max(1)
+    }
+
+    /// Scrolls the page on top, which has one line for each row, until a row is visible.
+    pub(super) fn scroll_to_row(&mut self, row: usize) {
+        let height = self.list_height();
+        if let Some(scroll) = self.context.screen.overlays.last_mut().and_then(Overlay::scroll_mut) {
+            *scroll = (*scroll).clamp((row + 1).saturating_sub(height), row);
+        }
+    }
+
+    /// The row of that page that a key moves to; `None`: the key moves nothing.
+    pub(super) fn move_in_list(&mut self, key: Key, from: usize, rows: usize) -> Option<usize> {
+        let row =
+            from.saturating_add_signed(delta(Command::of_key(key)?, self.list_height())?).min(rows.saturating_sub(1));
+        self.scroll_to_row(row);
+        Some(row)
+    }
+
     /// The largest scroll position of the page on top: its last line is at the bottom.
     pub(super) fn max_scroll(&self) -> usize {
         let (columns, rows) = self.screen().size;

@@ -13,9 +13,8 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::context::AppContext;
-use super::navigate::delta;
 use super::runs::CommandResult;
-use super::{App, Command, Effect, Key, Overlay, page};
+use super::{App, Effect, Key, Overlay};
 use crate::action::preview::PreviewStep;
 use crate::action::whatif::{self, Matrix, Question};
 use crate::model::{FindingKey, NodeName, Text};
@@ -220,15 +219,11 @@ impl App {
     /// Handles a key on the matrix; `false`: it has its usual meaning.
     pub(super) fn press_matrix(&mut self, key: Key) -> bool {
         let rows = self.queries.of(QueryKind::Matrix).map_or(0, |query| query.matrix.rows().len());
-        let (width, height) = self.context.screen.size;
-        let top = Overlay::Matrix { chosen: 0, scroll: 0 };
-        let head = page(self, &top, usize::from(width.saturating_sub(4))).map_or(0, |page| page.fixed);
-        // Two lines of the header, two of the frame, one of the footer, and the fixed lines of the page.
-        let room = usize::from(height.saturating_sub(5)).saturating_sub(head).max(1);
-        let Some(Overlay::Matrix { chosen, scroll }) = self.context.screen.overlays.last_mut() else { return false };
-        if let Some(delta) = Command::of_key(key).and_then(|command| delta(command, room)) {
-            *chosen = chosen.saturating_add_signed(delta).min(rows.saturating_sub(1));
-            *scroll = (*scroll).clamp((*chosen + 1).saturating_sub(room), *chosen);
+        let Some(&Overlay::Matrix { chosen: from, .. }) = self.context.screen.overlays.last() else { return false };
+        let moved = self.move_in_list(key, from, rows);
+        let Some(Overlay::Matrix { chosen, .. }) = self.context.screen.overlays.last_mut() else { return false };
+        if let Some(row) = moved {
+            *chosen = row;
             return true;
         }
         match key {

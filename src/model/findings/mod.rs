@@ -16,6 +16,7 @@ pub(crate) mod failover;
 mod feeds;
 mod fencing;
 mod hosts;
+mod ignored;
 mod links;
 mod nodes;
 mod operations;
@@ -27,6 +28,7 @@ mod rules;
 
 use context::RuleContext;
 pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
+pub(crate) use ignored::{FindingPattern, PatternError};
 pub(crate) use nodes::SHOW_HEALTH;
 pub(crate) use quorum::START_MISSING;
 pub use rules::names as rule_names;
@@ -53,6 +55,13 @@ pub struct FindingKey {
     pub rule: &'static str,
     /// The node, resource or link; `cluster` for the whole cluster.
     pub subject: Text,
+}
+
+impl FindingKey {
+    /// Whether its subject is this DRBD resource, or a volume of it: `store/1`.
+    pub(crate) fn is_about(&self, replica: &ReplicaSet) -> bool {
+        self.subject.split(' ').any(|word| word.split('/').next() == Some(replica.name.as_str()))
+    }
 }
 
 /// A problem of the cluster, or information about it.
@@ -243,8 +252,29 @@ states! {
 }
 
 impl Verdict {
+    /// Its place in a list that begins with the worst.
+    pub(crate) fn rank(self) -> u8 {
+        match self {
+            Self::Critical => 0,
+            Self::Unknown => 1,
+            Self::Degraded => 2,
+            Self::Healthy => 3,
+        }
+    }
+
     /// The verdict for a cluster state with these findings.
     pub fn of(state: &ClusterState, findings: &[Finding]) -> Self {
+        let worst = findings.iter().map(|finding| finding.severity).max();
+        Self::with_worst(state, findings, worst, state.replicas.iter().find(|replica| !replica.is_in_sync()))
+    }
+
+    /// The same, if only this severity and this DRBD resource count.
+    pub(super) fn with_worst(
+        state: &ClusterState,
+        findings: &[Finding],
+        worst: Option<Severity>,
+        out_of_sync: Option<&ReplicaSet>,
+    ) -> Self {
         let fresh = state.has_fresh_status();
         if findings.iter().any(|finding| finding.key.rule == "cluster-down") {
             return Self::Critical;
@@ -252,13 +282,13 @@ impl Verdict {
         if !fresh && !findings.iter().any(|finding| finding.key.rule == "without-pacemaker") {
             return Self::Unknown;
         }
-        match findings.iter().map(|finding| finding.severity).max() {
+        match worst {
             Some(Severity::Critical) => Self::Critical,
             Some(Severity::Warning) => Self::Degraded,
             // A node without data yet may report a problem.
             Some(Severity::Info) | None if state.awaits_first_data() => Self::Unknown,
             // A copy that is not connected yet reports UpToDate but may be old: for some seconds without a finding.
-            Some(Severity::Info) | None if !state.replicas.iter().all(ReplicaSet::is_in_sync) => Self::Degraded,
+            Some(Severity::Info) | None if out_of_sync.is_some() => Self::Degraded,
             Some(Severity::Info) | None => Self::Healthy,
         }
     }

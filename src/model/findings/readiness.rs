@@ -37,7 +37,7 @@ pub(super) fn no_failover(context: &RuleContext<'_>) -> Vec<RuleResult> {
     results
 }
 
-/// Whether the cause is reported already, by the findings of the previous refresh.
+/// Whether the cause is reported already, by the findings of the previous refresh. An ignored one reports nothing.
 fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bool {
     let rules: &[&str] = match obstacle.kind {
         ObstacleKind::Fencing => &["unfenceable", "no-fence-device", "two-without-fencing"],
@@ -49,7 +49,7 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
         }
         ObstacleKind::Placement => &[],
     };
-    let mut findings = context.cluster.findings().iter().filter(|finding| finding.severity > Severity::Info);
+    let mut findings = context.cluster.counted_findings().filter(|finding| finding.severity > Severity::Info);
     findings.any(|finding| rules.iter().any(|rule| finding.key.rule.starts_with(rule)))
 }
 

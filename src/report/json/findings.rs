@@ -21,6 +21,7 @@ pub(super) fn findings(cluster: &Cluster) -> Value {
             "severity": finding.severity,
             "rule": finding.key.rule,
             "subject": finding.key.subject,
+            "ignored": cluster.is_ignored(finding),
             "words": finding.words,
             "meaning": finding.meaning,
             "since": rfc3339(finding.since),

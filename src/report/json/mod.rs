@@ -53,7 +53,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
 }
 
 /// The cluster's name of a node; until that is known, the address given by the user.
-fn node_name(cluster: &Cluster, key: &NodeKey) -> Text {
+pub(super) fn node_name(cluster: &Cluster, key: &NodeKey) -> Text {
     let name = cluster.views().get(key).and_then(|view| view.name());
     Text::new(name.map_or(key.as_str(), NodeName::as_str))
 }

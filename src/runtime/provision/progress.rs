@@ -39,6 +39,13 @@ impl ProgressLines {
         self.shown = u16::try_from(lines.len()).unwrap_or_default();
     }
 
+    /// Shows one line until the next refresh, only on a terminal.
+    pub(crate) fn status(&mut self, line: &str) {
+        if let Some(width) = self.width() {
+            self.refresh(&[crate::app::cut(line, width)]);
+        }
+    }
+
     /// Prints a line that stays.
     pub(crate) fn print(&mut self, line: &str) {
         self.wipe();

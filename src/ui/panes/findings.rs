@@ -28,6 +28,7 @@ pub(super) fn height(cluster: &Cluster, key: &FindingKey, columns: usize) -> u16
 pub(super) fn lines(key: &FindingKey, room: usize, max_lines: usize, scene: &Scene<'_>) -> Vec<Line> {
     let Some(finding) = scene.cluster.findings().iter().find(|finding| finding.key == *key) else { return Vec::new() };
     let (tone, sign) = symbols::severity(finding.severity);
+    let tone = if scene.cluster.is_ignored(finding) { Tone::Dim } else { tone };
     let text_tone = if finding.severity == Severity::Info { Tone::Plain } else { tone };
     let since = units::format_seconds(scene.now.since(finding.since).as_secs());
     let text = wrap(&finding.words, text_width(room), max_lines.max(1));
@@ -49,7 +50,7 @@ pub(super) fn lines(key: &FindingKey, room: usize, max_lines: usize, scene: &Sce
 /// The number of findings of each severity.
 pub(super) fn counts(scene: &Scene<'_>) -> Line {
     let count_of =
-        |severity: Severity| scene.cluster.findings().iter().filter(|finding| finding.severity == severity).count();
+        |severity: Severity| scene.cluster.counted_findings().filter(|finding| finding.severity == severity).count();
     let mut line = Line::default();
     for severity in [Severity::Critical, Severity::Warning, Severity::Info] {
         let number = count_of(severity);

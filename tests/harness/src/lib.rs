@@ -20,3 +20,12 @@ pub use require::{may_skip, require, require_command, require_file, require_pace
 
 /// The root of the repository.
 const REPOSITORY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
+/// Waits until something outside this process is so, for at most 90 s.
+pub fn wait_until(what: &str, mut is_so: impl FnMut() -> bool) {
+    let start = std::time::Instant::now();
+    while !is_so() {
+        assert!(start.elapsed().as_secs() < 90, "timeout: {what}");
+        std::thread::sleep(std::time::Duration::from_millis(100));
+    }
+}

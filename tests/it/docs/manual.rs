@@ -66,6 +66,7 @@ ssh\-config = "/home/me/.ssh/shop"
 sudo = true               # run privileged tools with sudo \-n
 read\-only = true          # refuse actions, provisioning and failover tests
 ssh\-options = { ProxyJump = "bastion" }
+ignore = ["link\-slow"]    # findings that do not count for the verdict
 slow\-interval = 30        # polling interval of data that rarely changes, in seconds
 tool\-limit = 15           # timeout of each tool on a node, in seconds
 .fi
@@ -79,6 +80,8 @@ RequestTTY, ControlMaster, ControlPath and ControlPersist. Another value in \fBs
 \fBhatui connect\fR.
 .SH EXIT STATUS
 \fBhatui status\fR: 0 healthy, 1 degraded, 2 critical, 3 unknown.
+.br
+\fBhatui check\fR: 0 OK, 1 warning, 2 critical, 3 unknown and each error of its own.
 .br
 \fBhatui plan\fR: 0 possible, 2 refused, 3 cluster status unknown.
 .br
@@ -98,7 +101,7 @@ safe to reboot), 3 unknown or interrupted.
 .br
 An invalid cluster file: 64; in the wizard 78.
 .br
-All commands: 64 usage error, 69 failure outside hatui, such as ssh, or an unexpected error, 78 invalid configuration, 101 a panic that ends hatui.
+All other commands: 64 usage error, 69 failure outside hatui, such as ssh, or an unexpected error, 78 invalid configuration, 101 a panic that ends hatui.
 .SH REPORTING BUGS
 After a panic or an unexpected error, hatui restores the terminal and prints a report. Run the command again with RUST_BACKTRACE=1 and
 \fB\-\-log\fR FILE, and send the command, the report and that file.

@@ -32,9 +32,7 @@ pub(super) fn write(
         return;
     };
     focus(context, replica, part, page);
-    // A subject can be a volume: `store/1`.
-    let is_own = |word: &str| word.split('/').next() == Some(name.as_str());
-    let about = |finding: &&Finding| finding.key.subject.split(' ').any(is_own);
+    let about = |finding: &&Finding| finding.key.is_about(replica);
     let findings: Vec<&Finding> = context.cluster.findings().iter().filter(about).collect();
     for finding in &findings {
         page.item(0, finding_line(context, finding));

@@ -1,0 +1,118 @@
+# Each alert fires for the cluster `bad` after its delay, and never for `good`.
+rule_files: [alerts.yml]
+evaluation_interval: 30s
+tests:
+  - interval: 1m
+    input_series:
+      - series: 'hatui_up{cluster="bad"}'
+        values: '0+0x15'
+      - series: 'hatui_up{cluster="good"}'
+        values: '1+0x15'
+    alert_rule_test:
+      - {alertname: HatuiNoData, eval_time: 90s}
+      - alertname: HatuiNoData
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', severity: 'critical'}
+            exp_annotations: {summary: 'bad: no current data of the cluster'}
+  - interval: 1m
+    input_series:
+      - series: 'hatui_data_timestamp_seconds{cluster="bad"}'
+        values: '0+0x15'
+      - series: 'hatui_data_timestamp_seconds{cluster="good"}'
+        values: '0+60x15'
+    alert_rule_test:
+      - alertname: HatuiMetricsStale
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', severity: 'critical'}
+            exp_annotations: {summary: 'bad: hatui metrics no longer writes its file'}
+  - interval: 1m
+    input_series:
+      - series: 'hatui_service_down{cluster="bad", service="web"}'
+        values: '1+0x15'
+      - series: 'hatui_service_down{cluster="good", service="web"}'
+        values: '0+0x15'
+    alert_rule_test:
+      - {alertname: ClusterServiceDown, eval_time: 30s}
+      - alertname: ClusterServiceDown
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', service: 'web', severity: 'critical'}
+            exp_annotations: {summary: 'bad: web is down'}
+  - interval: 1m
+    input_series:
+      - series: 'hatui_finding{cluster="bad", id="node-offline", subject="n2", ignored="false", severity="warning"}'
+        values: '1+0x15'
+      - series: 'hatui_finding{cluster="good", id="node-offline", subject="n2", ignored="true", severity="warning"}'
+        values: '1+0x15'
+    alert_rule_test:
+      - alertname: ClusterNodeLost
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', id: 'node-offline', subject: 'n2', ignored: 'false', severity: 'warning'}
+            exp_annotations: {summary: 'bad: n2 is lost or offline'}
+  - interval: 1m
+    input_series:
+      - series: 'hatui_service_can_fail_over{cluster="bad", service="web", node="n1"}'
+        values: '0+0x15'
+      - series: 'hatui_service_can_fail_over{cluster="good", service="web", node="n1"}'
+        values: '1+0x15'
+    alert_rule_test:
+      - {alertname: ClusterCannotFailOver, eval_time: 570s}
+      - alertname: ClusterCannotFailOver
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', service: 'web', node: 'n1', severity: 'warning'}
+            exp_annotations: {summary: 'bad: web stays down if n1 is lost'}
+  - interval: 1m
+    input_series:
+      - series: 'hatui_finding{cluster="bad", id="drbd-split-brain", subject="store", ignored="false", severity="critical"}'
+        values: '1+0x15'
+      - series: 'hatui_finding{cluster="good", id="drbd-split-brain", subject="store", ignored="true", severity="critical"}'
+        values: '1+0x15'
+    alert_rule_test:
+      - {alertname: ClusterCritical, eval_time: 30s}
+      - alertname: ClusterCritical
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', id: 'drbd-split-brain', subject: 'store', ignored: 'false', severity: 'critical'}
+            exp_annotations: {summary: 'bad: drbd-split-brain (store)'}
+  - interval: 1m
+    input_series:
+      - series: 'hatui_finding{cluster="bad", id="link-down", subject="1", ignored="false", severity="warning"}'
+        values: '1+0x15'
+      - series: 'hatui_finding{cluster="good", id="link-down", subject="1", ignored="true", severity="warning"}'
+        values: '1+0x15'
+    alert_rule_test:
+      - {alertname: ClusterDegraded, eval_time: 570s}
+      - alertname: ClusterDegraded
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', id: 'link-down', subject: '1', ignored: 'false', severity: 'warning'}
+            exp_annotations: {summary: 'bad: link-down (1)'}
+  - interval: 1m
+    input_series:
+      - series: 'hatui_last_downtime_timestamp_seconds{cluster="bad", service="web"}'
+        values: '0+0x15'
+      - series: 'hatui_last_downtime_timestamp_seconds{cluster="good", service="web"}'
+        values: '-7200+0x15'
+    alert_rule_test:
+      - alertname: ClusterHadDowntime
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', service: 'web', severity: 'info'}
+            exp_annotations: {summary: 'bad: web was down in the last hour'}
+  - interval: 1m
+    input_series:
+      - series: 'hatui_up{cluster="bad"}'
+        values: '1 stale'
+      - series: 'hatui_up{cluster="good"}'
+        values: '1+0x15'
+    alert_rule_test:
+      - {alertname: HatuiMetricsMissing, eval_time: 5m}
+      - alertname: HatuiMetricsMissing
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', severity: 'critical'}
+            exp_annotations: {summary: 'bad: its metrics are gone'}

@@ -1,0 +1,95 @@
+//! The list of all clusters, from which the monitor switches to another one.
+
+use super::background::BackgroundJob;
+use super::{App, ClusterSummary, Key, Overlay};
+
+#[derive(Debug, Default)]
+pub(super) struct ClusterList {
+    /// The clusters of the clusters file.
+    names: Vec<String>,
+    /// Those that were read, worst first.
+    pub(super) read: Vec<ClusterSummary>,
+    /// By name, because the rows move while they are read.
+    pub(super) selected: Option<String>,
+    /// The cluster to open after this session.
+    next: Option<String>,
+}
+
+impl ClusterList {
+    pub(super) fn unread(&self) -> impl Iterator<Item = &String> {
+        self.names.iter().filter(|name| self.read.iter().all(|summary| summary.name != **name))
+    }
+
+    fn rows(&self) -> Vec<&String> {
+        self.read.iter().map(|summary| &summary.name).chain(self.unread()).collect()
+    }
+
+    fn selected_row(&self) -> usize {
+        self.rows().iter().position(|name| Some(*name) == self.selected.as_ref()).unwrap_or(0)
+    }
+}
+
+impl App {
+    pub(crate) fn set_cluster_names(&mut self, names: &[String]) {
+        self.clusters.names = names.to_vec();
+    }
+
+    /// The cluster that the user has switched to.
+    pub(crate) fn next_cluster(&self) -> Option<&str> {
+        self.clusters.next.as_deref()
+    }
+
+    pub(super) fn open_clusters(&mut self) {
+        if self.is_simulated() {
+            return self.context.notify("the demo has one cluster");
+        }
+        let list = &mut self.clusters;
+        let Some(first) = list.names.first() else { return self.context.notify("the clusters file has no cluster") };
+        let own = list.names.iter().find(|name| self.context.title.as_deref() == Some(name.as_str()));
+        list.selected = list.selected.take().or_else(|| Some(own.unwrap_or(first).clone()));
+        list.read.clear();
+        self.jobs.push(BackgroundJob::ReadClusters);
+        self.context.screen.open(Overlay::Clusters { scroll: 0 });
+        self.scroll_to_row(self.clusters.selected_row());
+    }
+
+    pub(super) fn add_summary(&mut self, summary: ClusterSummary) {
+        self.clusters.read.retain(|known| known.name != summary.name);
+        self.clusters.read.push(summary);
+        self.clusters.read.sort_by(ClusterSummary::worst_first);
+        if matches!(self.context.screen.overlays.last(), Some(Overlay::Clusters { .. })) {
+            self.scroll_to_row(self.clusters.selected_row());
+        }
+    }
+
+    /// Handles a key on the list; `false`: it has its usual meaning.
+    pub(super) fn press_clusters(&mut self, key: Key) -> bool {
+        if let Some(row) = self.move_in_list(key, self.clusters.selected_row(), self.clusters.names.len()) {
+            self.clusters.selected = self.clusters.rows().get(row).map(|name| (*name).clone());
+            return true;
+        }
+        match key {
+            Key::Enter => self.switch_cluster(),
+            Key::Char('r') => self.open_clusters(),
+            _ => return false,
+        }
+        true
+    }
+
+    fn switch_cluster(&mut self) {
+        let Some(name) = self.clusters.selected.clone() else { return };
+        let standby = self.rolling.as_ref().and_then(|rolling| rolling.in_standby(self.context.situation())).cloned();
+        if self.context.title.as_deref() == Some(name.as_str()) {
+            self.context.screen.overlays.pop();
+        } else if self.actions.is_running() {
+            self.context.notify("not switched: action still running (press a)");
+        } else if let Some(node) = standby {
+            self.context.notify(format!("not switched: {node} is in standby for rolling maintenance (press R)"));
+        } else if self.clusters.read.iter().any(|summary| summary.name == name && summary.at.is_none()) {
+            self.context.notify("not switched: correct this entry in the clusters file");
+        } else {
+            self.clusters.next = Some(name);
+            self.context.quit();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! `hatui status --all`. The summaries come worst first.
+
+use serde_json::{Value, json};
+
+use super::{exit_code, lines};
+use crate::app::clock::rfc3339;
+use crate::app::{ClusterSummary, list_lines};
+use crate::model::Verdict;
+
+pub(crate) fn worst(summaries: &[ClusterSummary]) -> Verdict {
+    summaries.first().map_or(Verdict::Unknown, |summary| summary.verdict)
+}
+
+pub(crate) fn text(summaries: &[ClusterSummary], ascii: bool) -> String {
+    lines::plain(list_lines(summaries.iter().map(ClusterSummary::cells).collect(), usize::MAX), ascii)
+}
+
+pub(crate) fn json(summaries: &[ClusterSummary]) -> String {
+    let cluster = |summary: &ClusterSummary| {
+        json!({
+            "name": summary.name,
+            "at": summary.at.map(rfc3339),
+            "verdict": summary.verdict,
+            "exit_code": exit_code(summary.verdict),
+            "headline": summary.headline,
+            "figures": summary.figures,
+        })
+    };
+    let all = json!({
+        "hatui_clusters": 1,
+        "verdict": worst(summaries),
+        "exit_code": exit_code(worst(summaries)),
+        "clusters": summaries.iter().map(cluster).collect::<Value>(),
+    });
+    format!("{all:#}\n")
+}

@@ -1,0 +1,126 @@
+//! The cluster as metrics for Prometheus (`docs/metrics.md`). What is unknown or old has no sample.
+
+mod corosync;
+mod drbd;
+mod exposition;
+mod families;
+mod pacemaker;
+
+use std::collections::BTreeSet;
+
+use exposition::Exposition;
+pub(crate) use exposition::FIRST_LINE;
+pub use families::table;
+
+use super::current;
+use super::json::node_name;
+use crate::app::App;
+use crate::model::{Contact, Failovers, Feed, Primitive, Severity, Takeover, Verdict};
+use crate::wire::Stamp;
+
+/// All metrics of a cluster, with this value of the label `cluster`.
+pub fn text(app: &App, name: &str) -> String {
+    let (cluster, now) = (app.live(), app.now());
+    let mut metrics = Exposition::new(name);
+    add_verdict(&mut metrics, app);
+    add_sources(&mut metrics, app);
+    add_downtimes(&mut metrics, app);
+    if let Some(status) = cluster.state().status.as_ref().filter(|_| cluster.state().has_fresh_status()) {
+        add_services(&mut metrics, app);
+        pacemaker::add(&mut metrics, cluster, status);
+    }
+    for (key, view) in cluster.views() {
+        let reporter = node_name(cluster, key);
+        if view.is_fresh(Feed::Corosync, now) {
+            corosync::add_node(&mut metrics, &reporter, view);
+        }
+        if view.is_fresh(Feed::Drbd, now) {
+            drbd::add_node(&mut metrics, &reporter, view);
+        }
+    }
+    if current::links(cluster, now) {
+        corosync::add_links(&mut metrics, &cluster.state().links);
+    }
+    if current::replication(cluster, now) {
+        drbd::add_replicas(&mut metrics, &cluster.state().replicas);
+    }
+    metrics.to_string()
+}
+
+/// What stays in the file when hatui ends.
+pub(crate) fn stopped(name: &str, now: Stamp) -> String {
+    let mut metrics = Exposition::new(name);
+    metrics.add(&families::UP, [], false);
+    metrics.add(&families::TIMESTAMP, [], now.secs() as f64);
+    metrics.to_string()
+}
+
+fn add_verdict(metrics: &mut Exposition<'_>, app: &App) {
+    let cluster = app.live();
+    metrics.add(&families::UP, [], cluster.state().has_fresh_status() || cluster.verdict() != Verdict::Unknown);
+    metrics.add(&families::TIMESTAMP, [], app.now().secs() as f64);
+    for verdict in [Verdict::Healthy, Verdict::Degraded, Verdict::Critical, Verdict::Unknown] {
+        metrics.add(&families::VERDICT, [&verdict.word().to_lowercase()], verdict == cluster.verdict());
+    }
+    for severity in [Severity::Info, Severity::Warning, Severity::Critical] {
+        let count = cluster.counted_findings().filter(|finding| finding.severity == severity).count();
+        metrics.add(&families::FINDINGS, [&severity], count as f64);
+    }
+    for finding in cluster.findings() {
+        let key = &finding.key;
+        metrics.add(&families::FINDING, [&key.rule, &key.subject, &finding.severity, &cluster.is_ignored(finding)], 1);
+    }
+}
+
+fn add_sources(metrics: &mut Exposition<'_>, app: &App) {
+    let (cluster, now) = (app.live(), app.now());
+    for (host, view) in cluster.views() {
+        metrics.add(&families::CONNECTED, [host], view.contact.value == Contact::Connected);
+        for feed in [Feed::Pacemaker, Feed::Corosync, Feed::Drbd] {
+            let age = view.updated.get(&feed).map_or(f64::INFINITY, |at| now.since(*at).as_secs_f64());
+            metrics.add(&families::SOURCE_AGE, [host, &feed], age);
+        }
+    }
+    metrics.add(&families::SCRAPE, [&Feed::Pacemaker], cluster.state().has_fresh_status());
+    metrics.add(&families::SCRAPE, [&Feed::Corosync], current::quorum(cluster, now));
+    metrics.add(&families::SCRAPE, [&Feed::Drbd], current::replication(cluster, now));
+}
+
+fn add_services(metrics: &mut Exposition<'_>, app: &App) {
+    let down = app.situation().services_down();
+    let items = app.live().state().status.iter().flat_map(|status| &status.resources);
+    for service in items.filter(|item| !item.primitives().all(Primitive::is_fence_device)) {
+        metrics.add_known(
+            &families::SERVICE_DOWN,
+            [service.id()],
+            down.as_ref().map(|down| down.contains(service.id())),
+        );
+    }
+    let failovers = &app.live().readiness().failovers;
+    metrics.add(
+        &families::FAILOVER_CHECKED,
+        [],
+        matches!(failovers, Failovers::Checked(_)) && failovers.missing().is_none(),
+    );
+    for (node, service, takeover) in failovers.answers() {
+        match takeover {
+            Takeover::On(_) => metrics.add(&families::CAN_FAIL_OVER, [service, node], true),
+            Takeover::Impossible(_) => metrics.add(&families::CAN_FAIL_OVER, [service, node], false),
+            Takeover::Confined => metrics.add(&families::CONFINED, [service, node], 1),
+            Takeover::NotChecked(_) => {}
+        }
+    }
+}
+
+fn add_downtimes(metrics: &mut Exposition<'_>, app: &App) {
+    let mut services = BTreeSet::new();
+    for record in app.times().filter(|record| !record.still_down) {
+        if let (Some(service), Some(downtime)) = (&record.service, record.down)
+            && services.insert(service)
+        {
+            metrics.add(&families::DOWNTIME, [service, &"lower"], downtime.least().as_secs_f64());
+            metrics.add(&families::DOWNTIME, [service, &"upper"], downtime.most().as_secs_f64());
+            metrics.add(&families::DOWNTIME_AT, [service], Stamp::from_micros(record.at).secs() as f64);
+        }
+    }
+}
