@@ -1,21 +1,33 @@
 //! The documents match the code.
 
+mod links;
 mod manual;
+mod tables;
 
 use std::path::Path;
 
-use hatui::app::COMMANDS;
 use hatui::commands::sudoers::{self, Allow};
 
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+/// The files of a folder that have this extension, as names for [`read`].
+fn files(folder: &str, extension: &str) -> Vec<String> {
+    let paths = root().join(folder).read_dir().unwrap().map(|entry| entry.unwrap().path());
+    let matching = paths.filter(|path| path.extension().is_some_and(|end| end == extension));
+    matching.map(|path| format!("{folder}/{}", path.file_name().unwrap().to_string_lossy())).collect()
+}
+
 fn read(name: &str) -> String {
-    std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(name)).unwrap()
+    std::fs::read_to_string(root().join(name)).unwrap()
 }
 
 #[test]
 fn the_manual_is_up_to_date() {
     let page = manual::page().unwrap();
     if std::env::var_os("HATUI_BLESS").is_some() {
-        std::fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/hatui.1"), &page).unwrap();
+        std::fs::write(root().join("docs/hatui.1"), &page).unwrap();
     }
     assert!(page == read("docs/hatui.1"), "docs/hatui.1 is not up to date: HATUI_BLESS=1 cargo test --test it docs");
 }
@@ -24,18 +36,9 @@ fn the_manual_is_up_to_date() {
 fn the_lab_uses_the_sudo_rules_that_hatui_prints() {
     let rules = sudoers::text("sudoer", Allow::Watch);
     if std::env::var_os("HATUI_BLESS").is_some() {
-        std::fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/lab/sudoers"), &rules).unwrap();
+        std::fs::write(root().join("tests/lab/sudoers"), &rules).unwrap();
     }
     assert!(rules == read("tests/lab/sudoers"), "tests/lab/sudoers is old: HATUI_BLESS=1 cargo test --test it docs");
-}
-
-#[test]
-fn the_readme_names_every_key() {
-    let readme = read("README.md");
-    for entry in COMMANDS.iter().filter(|entry| !entry.footer.is_empty()) {
-        let key = entry.keys.first().unwrap().label();
-        assert!(readme.contains(&format!("`{key}`")), "README does not name the key {key} ({})", entry.word);
-    }
 }
 
 #[test]
