@@ -6,6 +6,7 @@
 )]
 
 mod demo;
+mod examples;
 mod options;
 mod pty;
 mod scheduler;
