@@ -1,4 +1,7 @@
 //! The state that a plan was made for. If any of it has changed when a step is due, the step does not run.
+//!
+//! Steps of DRBD rely on states (`Guard::Holds`), not on the version of the configuration: DRBD's handlers change it
+//! meanwhile.
 
 use std::collections::BTreeMap;
 

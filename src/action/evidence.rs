@@ -1,4 +1,7 @@
 //! When a service stopped and started, by the best evidence: the reports of its node, and the cluster's history.
+//!
+//! For a lost node that is its last report, for a failed resource its last good monitor. If the evidence is not one
+//! point in time, the downtime is a range.
 
 use core::time::Duration;
 use std::collections::BTreeSet;

@@ -1,5 +1,7 @@
 //! Rolling maintenance: for each node standby, idle, your work, online, healthy again. A state machine without I/O. Each change
 //! is a normal action with plan, preview and confirmation.
+//!
+//! It only selects the next step: it does not matter who ran a standby, or ended it.
 
 use super::intent::{Intent, Switch};
 use super::situation::{Situation, progress_suffix};

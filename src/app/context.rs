@@ -1,4 +1,6 @@
 //! The state that all parts of the app share: cluster, time, screen, and effects to perform.
+//!
+//! It also has the running commands. Each part recognises its own by their `RunId`.
 
 use super::runs::Runs;
 use super::{Effect, KeyTarget, Screen};

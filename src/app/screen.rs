@@ -1,4 +1,6 @@
 //! The state of the screen: focus, selection, overlays, filter.
+//!
+//! For one second after the screen changed by itself, keys that would act on the new content are ignored (`KeyTarget`).
 
 use core::mem::Discriminant;
 use core::time::Duration;

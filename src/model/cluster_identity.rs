@@ -2,6 +2,8 @@
 //!
 //! Only differences that a cluster split cannot cause count: both sides of a split keep the cluster name, the node list
 //! and the node ids. Without enough data the nodes count as one cluster.
+//!
+//! One name in two memberships also shows two clusters. The first node on the command line decides which is monitored.
 
 use core::time::Duration;
 

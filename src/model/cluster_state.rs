@@ -1,4 +1,8 @@
 //! The combined state of the cluster from the data of all nodes.
+//!
+//! Partitions are grouped by ring id; a booting node counts as one only when its Pacemaker has a DC. Each DRBD copy is
+//! as its own node reports it. The source of the status is selected in this order: fresh before stale, with quorum
+//! before without, the newest data until the DC has had time for it, then the DC.
 
 use core::cmp::Reverse;
 use core::time::Duration;

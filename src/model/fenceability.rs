@@ -2,6 +2,8 @@
 //!
 //! The fencer of each node decides which devices it can use (`stonith_admin --list`). For a node that was not asked, the
 //! configuration stands in.
+//!
+//! The fencing levels and the failures of the devices count too.
 
 use std::collections::BTreeSet;
 

@@ -2,6 +2,9 @@
 //!
 //! DRBD marks the blocks that it writes without the peer, and begins a new generation of the data with them. So a copy
 //! without marks, or with a generation that the other copy had before, has nothing that the other one lacks.
+//!
+//! These facts are read on request, by `observe/copies.sh` on each node, and become part of the model. A choice is
+//! proposed only if it is the only one that loses nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -2,6 +2,8 @@
 //!
 //! When a node joins, and after an election, the DC deletes the operation history of each member and adds it again. A status
 //! in between shows the resources of that member as stopped. A real stop leaves its operation in the history.
+//!
+//! hatui keeps the last status instead, for at most 5 s.
 
 use core::time::Duration;
 use std::collections::BTreeSet;

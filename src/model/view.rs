@@ -1,4 +1,7 @@
 //! The data of one node, kept apart from that of other nodes.
+//!
+//! A failing tool invalidates its earlier data. So does a silence of 6 s once the node is back, because it may have
+//! been fenced. Each watcher has its own freshness: with old DRBD data, a node can still be the source of the status.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,4 +1,7 @@
 //! The newest files of a copy of a DRBD resource: the program that reads them from a snapshot, and its output.
+//!
+//! The snapshot is mounted in a mount namespace. It is the only change on a node that has no preview: the program
+//! removes it itself, and `--read-only` refuses it.
 
 use core::cmp::Reverse;
 use core::time::Duration;

@@ -1,4 +1,20 @@
 //! The watchers: their commands on the node, and their keepalives.
+//!
+//! `watch/PROTOCOL.md` describes what they do. The reasons:
+//!
+//! Programs for a node are sent over standard input (`Argv::with_input`), so that hatui is at most ten short lines in
+//! `ps`. A watcher kills everything it started, which needs its own process group. Tools run without a `timeout` of
+//! their own, which would cost 1.6 ms of CPU per call.
+//!
+//! `crm_mon` runs as a daemon, which is as fast as the interactive one. Pacemaker reports the first change at once and
+//! later ones up to two seconds late, so the version of the CIB is polled for a while.
+//!
+//! Corosync's tools run after a message in its log, because polling is expensive: `corosync-cfgtool -s` costs Corosync
+//! more CPU than `crm_mon -1` costs Pacemaker.
+//!
+//! `events2 --full --poll` needs drbd-utils 9.17. Before that `status --json` is polled, or without JSON
+//! `events2 --now`. DRBD 8.4 streams with `events2 --statistics`; its counters and the progress of a resync come from
+//! `/proc/drbd`.
 
 use core::time::Duration;
 

@@ -2,6 +2,9 @@
 //!
 //! Each phase is verified by the next facts, and a run that was interrupted continues in the same way. A step with an unknown
 //! result is never repeated blindly: the facts show whether it still runs and whether it took effect.
+//!
+//! A step that succeeded and is planned again is an error. A command whose effect no fact shows has a file
+//! `/etc/hatui/due-*` until it has run.
 
 mod consent;
 mod pace;

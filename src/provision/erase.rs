@@ -1,4 +1,8 @@
 //! The user's permission to use a disk that is not blank: to erase it, or to import its file system.
+//!
+//! `--erase NODE:SERIAL:SIGNATURES` names the content by UUID; a step of its own removes these signatures. `--import`
+//! is the same permission for writing only DRBD's metadata behind a file system. `Job::Erase` checks size, serial
+//! number, signatures and their UUIDs again on the machine.
 
 use core::fmt;
 

@@ -2,6 +2,13 @@
 //!
 //! A test begins only while the cluster is healthy, and its result counts when the cluster is healthy again. Meanwhile records
 //! are written to the replicated volume: the last one that was on the disk must be found after each failover.
+//!
+//! It selects the next test when the scheduler is idle, and the runtime performs it. Moves and fencing are ordinary
+//! actions; downtimes come from the stopwatch. Links are cut by `IPsec` policies, because the kernel removes these by
+//! itself after a time.
+//!
+//! The test follows `apply` only if that run made the machines and the file system (`Plan::is_new`): then nobody can be
+//! using the cluster.
 
 mod health;
 mod improvements;

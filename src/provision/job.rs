@@ -1,4 +1,9 @@
 //! What a step does on a machine, as data, and the program there that does it (`step.sh`).
+//!
+//! Secrets are the standard input of a step. Its length is checked: a lost connection must not leave half a file.
+//! Secrets on the nodes are compared by their checksums (`Facts::secrets`), so that a changed password is a step. It
+//! replaces the old one only after the device has accepted it. DRBD's secret is put into a resource file on its node;
+//! everywhere else a mark stands for it.
 
 use core::fmt;
 use core::time::Duration;

@@ -1,4 +1,7 @@
 //! The clock of hatui: the only code that reads the time.
+//!
+//! It is the wall clock at the start plus monotonic time, and follows forward jumps after a suspend. Temporary
+//! constraints expire by the clocks of the nodes instead, which are read each minute.
 #![expect(clippy::disallowed_methods, reason = "this is the one clock")]
 
 use core::time::Duration;

@@ -1,6 +1,9 @@
 //! The node task, one per node: connects, runs the watchers, closes a silent connection, and reconnects.
 //!
 //! Node tasks share only the channel to the app, so that one node cannot delay another.
+//!
+//! A connection is closed after 15 s without data. Refused logins and unknown host keys are retried only every five
+//! minutes.
 
 use core::future::poll_fn;
 use core::task::Poll;

@@ -1,6 +1,8 @@
 //! Limits the number of programs per connection: sshd allows ten channels by default. Watchers, queries, checks and changes
 //! have separate limits, nine in total, so that one kind never waits for another. A permit is in use until its program has
 //! ended on the node, even if hatui no longer waits for it, because its channel stays open.
+//!
+//! A command that waits 8 s for a permit is refused.
 
 use std::sync::Arc;
 

@@ -2,6 +2,10 @@
 //!
 //! From the first page on, the answers are a cluster file. At the end of each page the machines are read: their report fills in
 //! the next pages, and what cannot work is refused on its own page.
+//!
+//! The `Draft` is saved after each page; from the review on, the wizard draws a `Session`. In the demo,
+//! `transport/machines.rs` stands for the connections, so that the rest is the code for real machines. Its failover
+//! test runs on the simulated cluster of the monitor.
 
 mod event;
 mod fields;

@@ -2,6 +2,9 @@
 //!
 //! The order matters. DRBD applies the policies `after-sb-*` before `--discard-my-data`: any other than `disconnect` could
 //! overwrite the data to keep. And a copy in use cannot be replaced: Pacemaker moves the service first.
+//!
+//! The move uses the constraint of DRBD's fence-peer handler, which the handler accepts as its own. So a crash of hatui
+//! leaves the cluster as DRBD itself would.
 
 use core::time::Duration;
 use std::collections::BTreeMap;

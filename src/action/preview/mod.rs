@@ -1,4 +1,10 @@
 //! The preview: the cluster's own simulation of an action, before anything is changed.
+//!
+//! A program on the node copies the CIB to a private directory, applies the change with `cibadmin`, runs
+//! `crm_simulate`, and deletes the directory. Its output contains no resource parameters, which can be secret.
+//!
+//! A move is simulated twice: with its constraint, and after the constraint is removed. It is refused if the resource
+//! would not run on the target; also if it would return, unless the constraint is kept.
 
 mod budget;
 mod copies;

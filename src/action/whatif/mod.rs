@@ -1,5 +1,7 @@
 //! What-if questions. The cluster's own scheduler answers them on a copy of the CIB. It does not consider votes, links and DRBD
 //! copies: hatui counts those itself.
+//!
+//! A failure without a reaction of the scheduler is unknown, not fine.
 
 mod answer;
 pub(super) mod data;

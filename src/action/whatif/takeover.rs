@@ -1,5 +1,9 @@
 //! What becomes of each service when nodes are lost. The scheduler's result holds only if the nodes can be fenced, the others
 //! keep their quorum, and DRBD can promote a copy.
+//!
+//! For each service and node there is one `Takeover`: it recovers on these nodes, it is confined on purpose, it stays
+//! down for this cause, or it is not checked. DRBD's handlers count too. `why/exclusion.rs` follows the scores to the
+//! first cause. The check of the next failover, what-if, safe to reboot and `adopt` all use this code.
 
 use std::collections::BTreeMap;
 

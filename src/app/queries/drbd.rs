@@ -1,4 +1,6 @@
 //! The options of a DRBD resource on its nodes: read while its details are open.
+//!
+//! Only nodes that report the resource are asked: elsewhere `drbdsetup` would load the kernel module.
 
 use core::time::Duration;
 use std::collections::BTreeMap;

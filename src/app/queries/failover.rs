@@ -2,6 +2,9 @@
 //!
 //! A round starts when the cluster is idle and has changed since the last one. Votes, copies and fence devices can change
 //! without that: then the answers are derived again from the same simulations.
+//!
+//! One simulation runs on each node, and the results are stored in `model::Readiness`. The header, the findings, the
+//! resources pane and `hatui status` only read them. A session opts in with a `CheckScope`.
 
 use core::time::Duration;
 use std::collections::BTreeMap;

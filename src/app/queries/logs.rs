@@ -1,4 +1,6 @@
 //! The last log lines of a node, or about a resource, read on demand.
+//!
+//! `observe/logs.sh` prints the latest lines of the journal or the log files; hatui selects those about a resource.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};

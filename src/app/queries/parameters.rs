@@ -1,4 +1,6 @@
 //! The parameters of resources: read when they are shown, and again after the configuration changed.
+//!
+//! Addresses are read once for each version of the configuration.
 
 use core::time::Duration;
 

@@ -1,5 +1,12 @@
 //! Queries on a DRBD resource, used by findings, plans and the screen: which copies are UpToDate, which may be old,
 //! which node can be promoted, whether it is a split brain, since when copies differ.
+//!
+//! Split brain is derived from the connection states of both ends, the disk states, and DRBD's own report if hatui was
+//! watching. The report of each end is kept. A resource without a connection counts as StandAlone, because DRBD 8.4
+//! removes a connection that it gave up.
+//!
+//! Connected is not enough: DRBD reports it before it has compared the copies, also in a split brain. So waits end on
+//! `ReplicaSet::replicates`. What only time shows is kept beside the state, in `replication_history` and `traffic`.
 
 use core::time::Duration;
 

@@ -1,4 +1,7 @@
 //! Quorum, membership and DC.
+//!
+//! Different rings count as a split at once only if their memberships do not overlap, otherwise after 6 s: each node
+//! that leaves causes two rings for a moment.
 
 use core::time::Duration;
 use std::collections::BTreeSet;

@@ -1,4 +1,7 @@
 //! Clusters that hatui did not make are compared with their file and reviewed, and never changed. Nor is what was set by hand.
+//!
+//! Drift is the difference between the file and a new description. Risks are checks on the facts; those about fencing
+//! ask `model::FenceSetup`, as the fencing board does.
 
 mod drift;
 mod risks;

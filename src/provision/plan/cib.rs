@@ -1,4 +1,7 @@
 //! Pacemaker's configuration: writing parts of it, and finding out whether they are there.
+//!
+//! It is merged three ways. Each node keeps the parts that hatui configured last, and only what is in them is ever
+//! deleted.
 
 use core::fmt::Write as _;
 use std::collections::BTreeSet;

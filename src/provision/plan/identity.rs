@@ -1,4 +1,7 @@
 //! Whether the machines of a file are one cluster, and that of this file. A name does not show it: many clusters have the default one.
+//!
+//! A cluster is known by its id, a virtual machine also by its address, a disk by its chain of files
+//! (`machines/layers.rs`). A cluster of 0.1.0 is known by its addresses and keys until a step gives it an id.
 
 use super::{Level, Planner, machines};
 use crate::provision::inventory::MachineInventory;

@@ -1,4 +1,7 @@
 //! What each part of the planner works with: inputs that it only reads, the predicted nodes, and the plan in the making.
+//!
+//! What the steps will change is in `Predicted`; nobody edits a finished plan. Random keys are part of the facts, so
+//! that the planner stays pure. `adopt` and the inventory do not import it.
 
 use core::time::Duration;
 

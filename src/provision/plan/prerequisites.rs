@@ -1,4 +1,8 @@
 //! What the owner of a node must provide: programs where hatui installs none, a policy of `SELinux`, open ports.
+//!
+//! hatui installs packages only on Debian and Ubuntu. Elsewhere the facts name the missing programs (`os/parts.rs`),
+//! and the plan is refused with the commands that bring them. So is it for `SELinux` and firewalld: their policy
+//! belongs to the owner.
 
 use core::net::IpAddr;
 

@@ -1,4 +1,6 @@
 //! Nodes and volumes that leave the cluster. The file must name them: what is only missing there is never removed.
+//!
+//! An entry with `remove = true` also keeps its machine reachable.
 
 use std::collections::BTreeSet;
 

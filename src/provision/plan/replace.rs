@@ -1,5 +1,9 @@
 //! A dead node on a new machine or disk. The ordinary plan does that; this checks that no data is lost, and removes the old
 //! virtual machine.
+//!
+//! The machine is removed only if the plan without it is not refused. A node that joins gets its copy before Pacemaker
+//! starts there. A deleted machine does not count as fenced by itself (`missing_as_off`): it may have been moved to
+//! another host.
 
 use super::{Level, Planner, Request, Step, Task, identity, machines};
 use crate::provision::Input;

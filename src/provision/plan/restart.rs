@@ -1,4 +1,7 @@
 //! Changes that a running cluster cannot make. It is stopped on all nodes; the ordinary plan then starts it with the new files.
+//!
+//! This is the one way for all that Corosync, SBD or DRBD cannot change while they run. All that can fail is done
+//! before the stop.
 
 use super::{Level, Planner, cib, corosync_conf, grow, module, resource_file, sbd};
 use crate::provision::inventory::CorosyncConf;

@@ -1,4 +1,6 @@
 //! What a cluster file leaves open. For a new cluster the order of the file decides it; for one that exists, the cluster does.
+//!
+//! Node numbers, minors and ports are read from the machines, so that they survive any edit of the file.
 
 use super::{Objection, Spec};
 use crate::provision::Facts;

@@ -1,4 +1,7 @@
 //! How the machines of a cluster file are reached, and whether they may be changed: by the options and the configuration.
+//!
+//! A command asks for `Purpose::Read` or `Purpose::Change`. `--read-only` and a read-only entry of the configuration
+//! refuse the second, and no step runs on connections that were opened for the first.
 
 use std::path::PathBuf;
 

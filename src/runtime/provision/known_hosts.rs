@@ -1,4 +1,7 @@
 //! The file with the ssh host keys of the machines that hatui makes. Clusters with the same name share it.
+//!
+//! hatui makes these keys itself, so that ssh never accepts an unknown one. The file is in the state directory, beside
+//! the log of all steps.
 #![expect(clippy::disallowed_methods, reason = "this reads and writes that file")]
 
 use core::net::IpAddr;

@@ -1,4 +1,7 @@
 //! File access outside the event loop: a hanging home directory delays only changes that need a journal entry first.
+//!
+//! Files are written on another thread, in order. After 10 s without its journal entry, a command counts as not
+//! started.
 
 use core::time::Duration;
 use std::io::{self, Write as _};
