@@ -6,6 +6,7 @@
 )]
 
 mod demo;
+mod examples;
 mod monitoring;
 mod options;
 mod pty;
