@@ -54,6 +54,7 @@ const CRATES: &[&str] = &[
     "similar",
     "strsim",
     "base64",
+    "jiff",
     "color_eyre",
 ];
 

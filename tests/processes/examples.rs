@@ -15,12 +15,13 @@ const PAGES: &[(&str, &str)] = &[
     ("docs/first-cluster.md", "two-nodes"),
     ("docs/json.md", "two-nodes"),
     ("docs/logs.md", "two-nodes"),
+    ("docs/monitoring.md", "two-nodes"),
     ("docs/split-brain.md", "split-brain"),
     ("docs/what-if.md", "two-nodes"),
 ];
 
 /// The commands that take `--demo`. No other one is run: it could connect to the hosts of its example.
-const SIMULATED: &[&str] = &["status", "events", "plan", "run", "what-if", "why", "logs"];
+const SIMULATED: &[&str] = &["status", "check", "metrics", "events", "plan", "run", "what-if", "why", "logs"];
 
 /// The words of a command line, without its comment. Text in double quotes is one word.
 fn words(line: &str) -> Vec<String> {
