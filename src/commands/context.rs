@@ -19,7 +19,7 @@ use crate::runtime::node_task::MonitoredNode;
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::select::{HostPaths, Selection, read_config, select};
 use crate::runtime::state::StateDir;
-use crate::runtime::{Clock, Environment, appearance_for, clock};
+use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir};
 use crate::sim::{Scenario, Sim};
 use crate::transport::{SimulatedCluster, Transport};
 use crate::ui::Appearance;
@@ -61,7 +61,7 @@ pub(super) fn is_stderr_coloured() -> bool {
 /// An XDG base directory: from its variable, else below the home directory.
 fn base_folder(name: &str, below_home: &str) -> Option<PathBuf> {
     let named = std::env::var_os(name).map(PathBuf::from).filter(|path| path.is_absolute());
-    named.or_else(|| Some(std::env::home_dir()?.join(below_home)))
+    named.or_else(|| Some(home_dir()?.join(below_home)))
 }
 
 /// The directory for saved state; `None`: there is no home directory.
@@ -73,7 +73,7 @@ impl Context {
     /// Reads the environment.
     pub fn new(options: Options) -> Self {
         let paths = HostPaths {
-            home: std::env::home_dir(),
+            home: home_dir(),
             xdg_runtime: std::env::var_os("XDG_RUNTIME_DIR").map(PathBuf::from),
             clusters_file: base_folder("XDG_CONFIG_HOME", ".config").map(|path| path.join("hatui/clusters.toml")),
             host: std::fs::read_to_string("/proc/sys/kernel/hostname").map(|name| name.trim().to_owned()).ok(),

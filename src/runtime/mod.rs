@@ -11,6 +11,7 @@ pub(crate) mod crash;
 pub mod effects;
 pub(crate) mod fleet;
 pub(crate) mod headless;
+mod home;
 pub mod input;
 pub mod interrupts;
 pub mod log_file;
@@ -27,6 +28,7 @@ pub(crate) mod user_file;
 
 pub use appearance::{Environment, appearance_for};
 pub use clock::Clock;
+pub(crate) use home::home_dir;
 pub use node_pool::NodePool;
 pub(crate) use screen::run_in;
 pub use screen::{Session, run};

@@ -65,7 +65,7 @@ fn password(bytes: &[u8], path: &str) -> Result<Vec<u8>, String> {
 pub(super) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
     let (name, value) = match secret {
         Secret::File(path) | Secret::Key(path) => {
-            let whole = expand_home(Path::new(path), std::env::home_dir().as_deref());
+            let whole = expand_home(Path::new(path), crate::runtime::home_dir().as_deref());
             let bytes = read_bytes(&whole, MAX_SECRET)
                 .map_err(|error| format!("cannot read the secret {path}: {}", error.cause))?;
             let bytes = if let Secret::File(_) = secret { password(&bytes, path)? } else { bytes };
