@@ -200,13 +200,24 @@ pub struct ActionArgs {
     /// Node whose data is kept after a split brain, with the action `drbd resolve RESOURCE`.
     #[arg(long, value_name = "NODE")]
     keep: Option<String>,
+    /// Make no snapshot of the discarded data, with `drbd resolve`.
+    #[arg(long)]
+    no_snapshot: bool,
+    /// Leave the node off, with `stonith fence`.
+    #[arg(long)]
+    off: bool,
+    /// All nodes, with `cluster stop` and `cluster start`. This is the default there.
+    #[arg(long = "all")]
+    all_nodes: bool,
 }
 
 impl ActionArgs {
     /// Its words, as typed in the monitor.
     pub fn words(self) -> Vec<String> {
         let keep = self.keep.map(|node| format!("--keep {node}"));
-        self.words.into_iter().chain(keep).collect()
+        let flags = [("--no-snapshot", self.no_snapshot), ("--off", self.off), ("--all", self.all_nodes)];
+        let flags = flags.into_iter().filter(|(_, is_given)| *is_given).map(|(flag, _)| flag.to_owned());
+        self.words.into_iter().chain(keep).chain(flags).collect()
     }
 }
 

@@ -34,8 +34,12 @@ impl ConfigChange {
 
     /// Maintenance of the whole cluster, or its end.
     pub(super) fn cluster_maintenance(on: bool) -> Self {
-        let argv = native::cluster_maintenance(on);
-        Self::attribute(argv, Owner::Cluster, "maintenance-mode", on.then_some("true"))
+        Self::cluster_switch("maintenance-mode", on)
+    }
+
+    /// A cluster option that is true, or removed.
+    pub(super) fn cluster_switch(name: &str, on: bool) -> Self {
+        Self::attribute(native::cluster_switch(name, on), Owner::Cluster, name, on.then_some("true"))
     }
 
     /// A meta attribute of a resource; `None` removes it.

@@ -35,7 +35,12 @@ pub mod native {
 
     /// Starts or ends maintenance of the whole cluster.
     pub fn cluster_maintenance(on: bool) -> Argv {
-        let option = tool("crm_attribute", &["-t", "crm_config", "-n", "maintenance-mode"]);
+        cluster_switch("maintenance-mode", on)
+    }
+
+    /// Sets a cluster option to true, or removes it.
+    pub(in crate::action) fn cluster_switch(name: &str, on: bool) -> Argv {
+        let option = tool("crm_attribute", &["-t", "crm_config", "-n", name]);
         if on { option.args(["-v", "true"]) } else { option.arg("-D") }
     }
 

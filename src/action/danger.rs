@@ -34,12 +34,15 @@ pub enum Statement {
     KnowWhatThisDoes,
     /// The operator has checked that the node is powered off.
     SeenPoweredOff(NodeName),
+    /// The same, and the operator gives up the data that only this node has.
+    OffAndGivenUp(NodeName),
 }
 
 impl core::fmt::Display for Statement {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         match self {
             Self::KnowWhatThisDoes => f.write_str("I know what this does"),
+            Self::OffAndGivenUp(node) => write!(f, "I have checked that {node} is off, and give up its newer data"),
             Self::SeenPoweredOff(node) => {
                 write!(f, "I have checked that {node} is off (on site or by iLO/IPMI)")
             }

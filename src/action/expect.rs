@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::intent::ActionTarget;
 use super::lease::Lease;
 use super::situation::{FoundResource, Situation};
+use super::stack_state::{StackState, Unmet};
 use crate::model::{
     ConnectionState, DiskState, DrbdName, DrbdRole, FenceStatus, Item, Member, NodeName, NodeState, ResourceId, Role,
     Text, VolumeCopy,
@@ -73,6 +74,8 @@ pub enum Expect {
     DrbdGrown(DrbdName, NodeName, u64),
     /// No verify is running.
     DrbdVerified(DrbdName, NodeName),
+    /// A state during a stop or a start of the cluster.
+    Stack(StackState),
 }
 
 /// Whether an expected state holds.
@@ -105,6 +108,7 @@ impl Expect {
     pub fn description(&self) -> String {
         let not = |on: bool, state: &str| if on { format!("is {state}") } else { format!("is not {state}") };
         match self {
+            Self::Stack(state) => state.description(),
             Self::Placed(id, placements) => format!("{id} is {}", describe_placements(placements)),
             Self::Serves(id, node) => format!("{id} runs on {node}"),
             Self::Promoted(id, node, on) => format!("{id} {} on {node}", not(*on, "promoted")),
@@ -154,6 +158,11 @@ impl Expect {
             | Self::DrbdAttached(..)
             | Self::DrbdGrown(..)
             | Self::DrbdVerified(..) => self.drbd_holds(situation),
+            Self::Stack(state) => match state.check(situation) {
+                Ok(()) => ExpectResult::Yes,
+                Err(Unmet::Differs(actual)) => ExpectResult::No(actual),
+                Err(Unmet::Unknown(missing)) => ExpectResult::Unknown(missing),
+            },
             _ if !situation.is_fresh() || situation.status().is_none() => {
                 ExpectResult::Unknown("no current Pacemaker status".to_owned())
             }

@@ -70,6 +70,21 @@ pub enum Intent {
         /// Whether a snapshot of the discarded data is kept, if LVM allows it.
         snapshot: bool,
     },
+    /// Stop or start Pacemaker and Corosync.
+    Stack(StackTask),
+}
+
+/// What is done to Pacemaker and Corosync.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum StackTask {
+    /// Stop the services, then the stack on all nodes.
+    StopAll,
+    /// Stop the stack on one node. Its services move.
+    Stop(NodeName),
+    /// Start the stack on these nodes; none: on all.
+    Start(Vec<NodeName>),
+    /// Run the services on this node alone, because the others are dead.
+    Survive(NodeName),
 }
 
 /// On or off.
@@ -156,6 +171,15 @@ impl Intent {
     /// Whether the target is the whole cluster.
     pub fn is_about_the_whole_cluster(&self) -> bool {
         matches!(self, Self::Maintenance(targets, _) | Self::Cleanup(targets) if targets.contains(&ActionTarget::Cluster))
+            || self.is_of_stack()
+    }
+
+    pub(crate) fn is_of_stack(&self) -> bool {
+        matches!(self, Self::Stack(_))
+    }
+
+    pub(crate) fn stops_cluster(&self) -> bool {
+        *self == Self::Stack(StackTask::StopAll)
     }
 
     /// The action as an imperative phrase: `move web to ha-node-2`.
@@ -189,6 +213,11 @@ impl Intent {
             Self::Clear(ids) => format!("remove constraint {}", list(ids)),
             Self::Drbd { resource, node, task } => format!("drbd {} {resource} on {node}", task.word()),
             Self::Resolve { resource, keep, .. } => format!("end the split brain of {resource}, keep {keep}"),
+            Self::Stack(StackTask::StopAll) => "stop the whole cluster".to_owned(),
+            Self::Stack(StackTask::Stop(node)) => format!("stop the cluster stack on {node}"),
+            Self::Stack(StackTask::Start(nodes)) if nodes.is_empty() => "start the whole cluster".to_owned(),
+            Self::Stack(StackTask::Start(nodes)) => format!("start the cluster stack on {}", list(nodes)),
+            Self::Stack(StackTask::Survive(node)) => format!("run the cluster on {node} alone"),
         }
     }
 
@@ -199,6 +228,7 @@ impl Intent {
                 core::slice::from_ref(node)
             }
             Self::Standby(nodes, Switch::On) => nodes,
+            Self::Stack(StackTask::Stop(node)) => core::slice::from_ref(node),
             _ => &[],
         }
     }

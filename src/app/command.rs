@@ -108,6 +108,8 @@ pub enum Command {
     Stage,
     /// List all clusters.
     Clusters,
+    /// Stop or start the cluster.
+    Stack,
 }
 
 /// A row of the table.
@@ -201,6 +203,7 @@ pub const COMMANDS: &[CommandEntry] = &[
     entry(Command::Reboots, &[Char('b')], "reboot", "show which nodes are safe to reboot", Look, ""),
     entry(Command::Fencing, &[Char('B')], "board", "show who can fence whom; start a fencing drill", Look, ""),
     entry(Command::Rolling, &[Char('R')], "rolling", "rolling maintenance, one node at a time", Act, ""),
+    entry(Command::Stack, &[Char('O')], "on-off", "stop or start the cluster; run on a survivor", Act, ""),
     entry(Command::LeftOver, &[Char('U')], "left-over", "undo what an earlier session left over", Act, ""),
     entry(Command::Open, &[Key::Enter], "details", "show details of the selection", Look, "details"),
     entry(Command::Stage, &[Char('S')], "stage", "show the cluster as a picture", Look, "stage"),

@@ -178,6 +178,11 @@ pub enum NodeJob {
     Copies(DrbdName),
     /// The program that reads the newest files of logical volumes, from temporary snapshots.
     Files(Vec<String>),
+    /// The program that reads the CIB and the DRBD metadata from the disks.
+    Stored {
+        /// Whether it also looks for signs of life of the other nodes.
+        with_peers: bool,
+    },
 }
 
 impl core::fmt::Display for NodeJob {
@@ -190,6 +195,7 @@ impl core::fmt::Display for NodeJob {
             }
             Self::Logs => f.write_str("sh -c '…' hatui-logs"),
             Self::Files(volumes) => write!(f, "sh -c '…' hatui-files {}", volumes.join(" ")),
+            Self::Stored { .. } => f.write_str("bash -c '…' hatui-stored"),
             Self::Copies(name) => write!(f, "sh -c '…' hatui-copies {name}"),
         }
     }

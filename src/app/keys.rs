@@ -122,6 +122,10 @@ impl App {
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
             Command::Stage => self.toggle_stage(),
             Command::Clusters => self.open_clusters(),
+            Command::Stack => {
+                let (title, offers) = ("stop or start".to_owned(), self.offers(command));
+                self.context.screen.open(Overlay::Choose { title, offers, chosen: 0 });
+            }
             Command::Matrix => self.open_matrix(),
             Command::Fencing => self.open_fencing(),
             Command::Reboots => self.open_reboots(),

@@ -290,6 +290,7 @@ impl App {
         if self.context.finish_run(run, ended) {
             self.actions.on_run_ended(run, ended, &mut self.context);
             self.feeds.stale |= self.queries.on_copies_ended(run, ended, &mut self.context);
+            self.feeds.stale |= self.queries.stored.on_run_ended(run, ended, &mut self.context);
             self.feeds.stale |= self.queries.on_readiness_ended(run, ended, &mut self.context);
             if self.queries.on_run_ended(run, ended, &mut self.context) {
                 self.poll_rolling();
@@ -318,6 +319,7 @@ impl App {
         self.feeds.throttle(&mut self.context);
         self.queries.poll(&mut self.context);
         self.actions.poll(&mut self.context);
+        self.poll_stored();
         self.poll_rolling();
     }
 }

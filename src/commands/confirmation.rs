@@ -9,6 +9,7 @@ fn flag(statement: &Statement) -> &'static str {
     match statement {
         Statement::KnowWhatThisDoes => "--i-know-what-this-does",
         Statement::SeenPoweredOff(_) => "--seen-powered-off",
+        Statement::OffAndGivenUp(_) => "--seen-powered-off --i-know-what-this-does",
     }
 }
 
@@ -17,6 +18,7 @@ pub(super) fn is_stated(options: &ConfirmArgs, required: &Confirmation) -> bool 
     match required.statement {
         Statement::KnowWhatThisDoes => options.i_know_what_this_does,
         Statement::SeenPoweredOff(_) => options.seen_powered_off,
+        Statement::OffAndGivenUp(_) => options.seen_powered_off && options.i_know_what_this_does,
     }
 }
 

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use super::confirmation::{confirmation_error, is_stated};
 use super::{Context, print, print_json_error, require_status};
 use crate::action::{Intent, Outcome, Refusal, SyntaxError, nearest, parse};
-use crate::app::{CheckScope, CopiesQuery, Event, Key, Stage};
+use crate::app::{App, CheckScope, CopiesQuery, Event, Key, Stage};
 use crate::cli::{ConfirmArgs, QueryArgs};
 use crate::error::UserError;
 use crate::report;
@@ -50,7 +50,9 @@ async fn act_in_session(
 ) -> Result<ExitCode, UserError> {
     let is_for_drbd = session.app.live().is_without_pacemaker()
         && matches!(parse(action, session.app.situation()), Ok(Intent::Drbd { .. } | Intent::Resolve { .. }));
-    if let (Err(error), false) = (require_status(session), is_for_drbd) {
+    let is_of_stack = parse(action, session.app.situation()).is_ok_and(|intent| intent.is_of_stack())
+        && session.app.live().connected().next().is_some();
+    if let (Err(error), false) = (require_status(session), is_for_drbd || is_of_stack) {
         print_json_error(args, &error, |failed| report::plan_json(&session.app, Some(failed)));
         return Err(error);
     }
@@ -61,7 +63,8 @@ async fn act_in_session(
     let effects = session.app.plan_action(&intent);
     session.perform(effects);
     // The end of a split brain is planned after the copies are read.
-    while session.app.copies().is_some_and(CopiesQuery::is_running) && session.step().await == StepResult::Handled {}
+    let is_reading = |app: &App| app.copies().is_some_and(CopiesQuery::is_running) || app.is_reading_for_action();
+    while is_reading(&session.app) && session.step().await == StepResult::Handled {}
     wait_for_stage(session, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
     if matches!(stage(session), Some(Stage::Previewing { .. })) {
         let cause = "interrupted or timed out; nothing was changed";

@@ -12,6 +12,7 @@ use super::findings::{self, Finding, FindingKey, FindingPattern, Verdict};
 use super::history;
 use super::readiness::Readiness;
 use super::replication_history::ReplicationHistory;
+use super::stored::StoredReport;
 use super::traffic::Meters;
 use super::{
     ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName,
@@ -55,6 +56,8 @@ pub struct Cluster {
     history_loaded: bool,
     readiness: Readiness,
     ignored: Vec<FindingPattern>,
+    /// Also those that are no longer valid.
+    pub(crate) stored: BTreeMap<NodeName, StoredReport>,
 }
 
 impl Cluster {

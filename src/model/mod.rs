@@ -35,6 +35,7 @@ mod simulation;
 mod split;
 mod state_macros;
 mod status_refresh;
+pub(crate) mod stored;
 mod text;
 mod traffic;
 pub mod units;

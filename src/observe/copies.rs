@@ -78,7 +78,7 @@ fn resource(frame: &Frame, payload: &[u8], name: &DrbdName) -> Result<DrbdResour
 }
 
 /// A set of `drbdadm get-gi`: four hexadecimal numbers, then flags.
-fn generations(set: &str) -> Option<Generations> {
+pub(super) fn generations(set: &str) -> Option<Generations> {
     let mut numbers = set.split(':').map(|part| u64::from_str_radix(part, 16).ok());
     let mut next = || numbers.next().flatten();
     Some(Generations { current: next()?, bitmap: next()?, history: [next()?, next()?] })

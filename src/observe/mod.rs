@@ -20,6 +20,7 @@ mod policies;
 mod preview;
 mod redact;
 mod sources;
+pub(crate) mod stored;
 
 pub use answers::{read_parameters, read_revision, read_why};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};

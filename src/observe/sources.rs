@@ -82,6 +82,12 @@ pub fn node_program(name: &str, text: &'static str) -> Argv {
     program(tool_path("bash").arg("--norc"), name, text.len(), text)
 }
 
+/// A [`node_program`] that needs root. With `sudo`, that takes a rule for all commands.
+pub(crate) fn root_program(name: &str, text: &'static str, sudo: bool) -> Argv {
+    let program = node_program(name, text);
+    if sudo { tool_path("sudo").arg("-n").args(program.as_slice()).with_input(text) } else { program }
+}
+
 /// A tool with an environment for uniform output.
 pub fn tool_path(tool: &str) -> Argv {
     Argv::new("env").args(["LC_ALL=C", "TZ=UTC", PATH, tool])
@@ -91,7 +97,8 @@ pub fn tool_path(tool: &str) -> Argv {
 pub fn tool_argv(tool: &Argv, sudo: bool) -> Argv {
     let arguments = tool.arguments().iter().cloned();
     if sudo {
-        return tool_path("sudo").arg("-n").arg(format!("/usr/sbin/{}", tool.program())).args(arguments);
+        let folder = if tool.program() == "systemctl" { "" } else { "/usr/sbin/" };
+        return tool_path("sudo").arg("-n").arg(format!("{folder}{}", tool.program())).args(arguments);
     }
     tool_path(tool.program()).args(arguments)
 }

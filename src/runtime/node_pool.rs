@@ -16,7 +16,9 @@ use super::select::is_local_host;
 use super::state::PendingWrite;
 use crate::action::preview::PROGRAM;
 use crate::app::{Event, NodeJob};
-use crate::observe::{FeedOptions, copies_argv, files_argv, logs_argv, preview_argv, tool_argv, without_secrets};
+use crate::observe::{
+    FeedOptions, copies_argv, files_argv, logs_argv, preview_argv, stored, tool_argv, without_secrets,
+};
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 
@@ -141,6 +143,7 @@ impl NodePool {
             NodeJob::Preview(args) => (preview_argv(PROGRAM, &new_nonce, sudo, &args), query_lane, Some(new_nonce)),
             NodeJob::Logs => (logs_argv(&new_nonce), query_lane, Some(new_nonce)),
             NodeJob::Copies(name) => (copies_argv(&new_nonce, sudo, &name), query_lane, Some(new_nonce)),
+            NodeJob::Stored { with_peers } => (stored::argv(&new_nonce, sudo, with_peers), query_lane, Some(new_nonce)),
             NodeJob::Files(volumes) => (files_argv(&new_nonce, &volumes), query_lane, Some(new_nonce)),
         };
         let (answer, result) = oneshot::channel();

@@ -24,6 +24,8 @@ impl World {
             "invalidate",
             "attach",
             "resize",
+            "adjust",
+            "outdate",
         ];
         let verb = args.iter().copied().find(|word| verbs.contains(word))?;
         let name = args.iter().copied().rfind(|word| !word.starts_with('-') && *word != verb)?;
@@ -46,7 +48,16 @@ impl World {
                 self.disconnect(index, end);
                 None
             }
-            "primary" => self.promote(index, end),
+            "adjust" | "outdate" | "primary" => {
+                let copy = &mut self.disks[index].copies[end];
+                copy.up |= verb == "adjust";
+                copy.data = match copy.data {
+                    SimDiskState::UpToDate if verb == "outdate" => SimDiskState::Outdated,
+                    SimDiskState::Outdated if args.contains(&"--force") => SimDiskState::UpToDate,
+                    unchanged => unchanged,
+                };
+                if verb == "primary" { self.promote(index, end) } else { None }
+            }
             "secondary" => self.demote(index, end),
             "pause-sync" | "resume-sync" => {
                 self.pause(index, end, verb == "pause-sync");

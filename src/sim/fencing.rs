@@ -174,12 +174,10 @@ impl World {
     }
 
     pub(super) fn corosync_up(&mut self, node: Ix, boot: u64) {
-        let Some(machine) = self.machine_at_boot(node, boot) else { return };
-        machine.corosync = true;
-        machine.has_joined = false;
-        self.corosync_changes += 1;
-        self.network_changed(false);
-        self.soon(2300, SimEvent::PacemakerUp(node, boot));
+        if self.machine_at_boot(node, boot).is_some() {
+            self.start_corosync(node);
+            self.soon(2300, SimEvent::PacemakerUp(node, boot));
+        }
     }
 
     pub(super) fn pacemaker_up(&mut self, node: Ix, boot: u64) {
@@ -204,15 +202,7 @@ impl World {
             return;
         }
         for node in leaving {
-            if let Some(partition) = self.partitions.get_mut(&id) {
-                partition.status.nodes.insert(node, NodeStatus::default());
-            }
-            let machine = &mut self.machines[node];
-            let SimNode { powered, boot, ssh, frozen, calls, .. } = *machine;
-            *machine = SimNode { powered, boot, ssh, frozen, calls, leaving: true, ..SimNode::default() };
-            self.corosync_changes += 1;
-            self.soon(60, SimEvent::Membership);
-            self.soon(900, SimEvent::Knet);
+            self.end_pacemaker(id, node);
         }
         self.touch(id);
     }

@@ -21,6 +21,13 @@ impl World {
                 self.write_record(id, 0);
                 return None;
             }
+            "systemctl" => return self.systemctl(id, node, &args),
+            "corosync-cmapctl" if has(&args, &["quorum.cancel_wait_for_all"]) => Some(self.force_quorum(node, program)),
+            "corosync-quorumtool" if has(&args, &["-e"]) => Some(self.force_quorum(node, program)),
+            // All simulated nodes share the CIB on their disks, so none can bring another one.
+            "cibadmin" if args.last().is_some_and(|xml| xml.starts_with("<cib admin_epoch=")) => {
+                Some(ToolOutput::text("", 35))
+            }
             "cibadmin" | "crm_standby" | "crm_attribute" | "crm_resource" => self.configure(node, program, &args),
             "stonith_admin" if args.first() == Some(&"--query") => {
                 let is_broken =

@@ -102,6 +102,7 @@ impl World {
                 self.form_ring(&members);
             }
         }
+        self.saved = Some(self.blank_partition());
         self.partitions.retain(|id, _| self.machines.iter().any(|machine| machine.partition == Some(*id)));
     }
 
@@ -173,8 +174,12 @@ impl World {
     }
 
     /// A ring of nodes that have just started: they have only the configuration on their disks.
-    fn blank_partition(&self) -> SimPartition {
-        let newest = self.partitions.values().max_by_key(|partition| (partition.epoch, partition.updates));
+    pub(super) fn blank_partition(&self) -> SimPartition {
+        let newest = self
+            .partitions
+            .values()
+            .max_by_key(|partition| (partition.epoch, partition.updates))
+            .or(self.saved.as_ref());
         let (configuration, epoch, change) = if let Some(partition) = newest {
             (partition.configuration.clone(), partition.epoch, partition.change.clone())
         } else {

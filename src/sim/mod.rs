@@ -24,6 +24,7 @@ mod replication;
 mod resync;
 mod rng;
 mod scenario;
+mod stack;
 mod status;
 #[cfg(test)]
 mod tests;

@@ -71,6 +71,9 @@ pub(super) struct SimNode {
     pub(super) has_joined: bool,
     /// Its cluster stack is being stopped cleanly.
     pub(super) leaving: bool,
+    /// The `systemctl stop` that waits for the end of Pacemaker, and whether Corosync stays then.
+    pub(super) stop_request: Option<RunId>,
+    pub(super) keeps_corosync: bool,
     /// It has seen all nodes since it started (`wait_for_all`).
     pub(super) has_seen_all: bool,
     pub(super) partition: Option<u64>,
@@ -165,6 +168,8 @@ pub(super) struct World {
     pub(super) waiting: BTreeMap<u64, RunId>,
     /// A counter that increases whenever the output of Corosync's tools changes.
     pub(super) corosync_changes: u64,
+    /// The last partition with the newest CIB: the nodes have that on their disks.
+    pub(super) saved: Option<SimPartition>,
     queue: BTreeMap<(Stamp, u64), SimEvent>,
     counter: u64,
 }
@@ -197,6 +202,7 @@ impl World {
             outputs: Vec::new(),
             waiting: BTreeMap::new(),
             corosync_changes: 0,
+            saved: None,
             queue: BTreeMap::new(),
             counter: 0,
         };

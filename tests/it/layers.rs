@@ -61,7 +61,7 @@ const CRATES: &[&str] = &[
 /// The modules of `action`, from the bottom up: each imports only those listed before it.
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
-    "intent", "command", "lease", "situation", "dependencies", "expect", "change", "basis", "danger", "remark", "journal",
+    "intent", "command", "lease", "situation", "dependencies", "stack_state", "expect", "change", "basis", "danger", "remark", "journal",
     "plan", "preview", "why", "whatif", "rolling", "catalog", "verdict", "execution",
     "downtime", "evidence", "service_snapshot", "stopwatch", "options", "syntax",
 ];

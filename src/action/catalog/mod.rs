@@ -9,9 +9,12 @@ mod moving;
 mod nodes;
 mod resolve;
 mod running;
+mod stack;
 
 use core::time::Duration;
 use std::collections::BTreeMap;
+
+pub(super) use stack::closing_notes;
 
 use super::basis::Basis;
 use super::change::{ConfigChange, PreviewStep};
@@ -38,7 +41,7 @@ const WAIT: Duration = Duration::from_mins(3);
 /// A [`Refusal`] with all reasons, each with the next step.
 pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Refusal> {
     let title = intent.title();
-    if situation.status().is_none() && drbd_node(intent, situation).is_none() {
+    if situation.status().is_none() && drbd_node(intent, situation).is_none() && !intent.is_of_stack() {
         let fix = "wait until a node reports, or see `:nodes`";
         return Err(Refusal::because(title, "cluster state unknown", fix));
     }
@@ -57,6 +60,7 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Ref
         Intent::Restart(resource) => running::restart(draft, resource),
         Intent::Demote(resource) => running::demote(draft, resource),
         Intent::PutBack { resource, role } => running::restore_target_role(draft, resource, role.as_ref()),
+        Intent::Stack(task) => stack::plan(draft, task),
         Intent::Clear(ids) => constraints::clear(draft, ids),
         Intent::Drbd { resource, node, task } => drbd::plan(draft, resource, node, *task),
         Intent::Resolve { resource, keep, snapshot } => resolve::plan(draft, resource, keep, *snapshot),
@@ -272,7 +276,11 @@ impl<'a> PlanDraft<'a> {
         let of_drbd = || {
             drbd_node(&self.intent, self.situation).and_then(|node| Some((self.situation.key_of(node)?, node.clone())))
         };
-        let command_node = self.situation.command_node(&excluded).or_else(of_drbd);
+        let of_stack = || {
+            let mut nodes = self.situation.cluster.connected().filter(|_| self.intent.is_of_stack());
+            nodes.find_map(|(node, _)| Some((self.situation.key_of(node)?, node.clone())))
+        };
+        let command_node = self.situation.command_node(&excluded).or_else(of_drbd).or_else(of_stack);
         if command_node.is_none() {
             let message = if excluded.is_empty() {
                 "no connected node has a current Pacemaker status".to_owned()

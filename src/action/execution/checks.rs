@@ -119,7 +119,9 @@ impl Checks<Argv> for StepChecks<'_> {
         if held.iter().all(|held| *held == ExpectResult::Yes) {
             return Some(true);
         }
-        let is_current = self.situation.is_fresh() || self.situation.cluster.is_without_pacemaker();
+        let is_current = self.situation.is_fresh()
+            || self.situation.cluster.is_without_pacemaker()
+            || self.verifier.plan.intent.is_of_stack();
         let is_known = is_current && !held.iter().any(|held| matches!(held, ExpectResult::Unknown(_)));
         is_known.then_some(false)
     }

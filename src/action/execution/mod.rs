@@ -6,7 +6,7 @@ mod verifier;
 
 use core::time::Duration;
 
-use super::catalog::QUICK;
+use super::catalog::{QUICK, closing_notes};
 use super::command::native;
 use super::intent::{DrbdTask, Intent, list};
 use super::journal::TemporaryChange;
@@ -325,6 +325,9 @@ impl Execution {
             notes.push(format!("still in effect: {}", descriptions.join("; ")));
         }
         notes.extend(self.remaining_commands());
+        if matches!(outcome, Outcome::Done | Outcome::DoneWithWarnings) {
+            notes.extend(closing_notes(self.plan(), situation));
+        }
         if outcome == Outcome::Done && matches!(self.plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
             notes.push("no differences".to_owned());
         }

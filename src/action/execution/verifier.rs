@@ -10,6 +10,7 @@ use super::super::lease::Lease;
 use super::super::plan::ActionPlan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
+use super::super::stack_state::StackState;
 use super::SETTLE_TIMEOUT;
 use crate::model::findings::START_MISSING;
 use crate::model::{
@@ -80,13 +81,15 @@ impl Verifier {
         let changed: BTreeSet<&ResourceId> = preview.changes().iter().map(|change| &change.resource).collect();
         let expectations = |placements: Option<Placement>| -> Vec<(Expect, bool)> {
             let placements = placements.into_iter().flatten().filter(|(id, _)| changed.contains(id));
+            // After a stop of the cluster there is no status to compare.
+            let placements = placements.filter(|_| !plan.intent.stops_cluster());
             placements.map(|(id, placements)| (Expect::Placed(id, placements), false)).collect()
         };
         Self {
             predicted: expectations(preview.placements()),
             predicted_first: expectations(preview.first_placements()),
             idle_since: None,
-            budget: preview.budget(situation),
+            budget: preview.budget(situation).filter(|_| !plan.intent.is_of_stack()),
             command_node: plan.asked.0.clone(),
             revision_step: 0,
             changes: None,
@@ -132,7 +135,9 @@ impl Verifier {
     /// The resyncs or verifies that the action waits for, unless they are stalled.
     pub(super) fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Resync> {
         let awaits = matches!(self.plan.intent, Intent::Drbd { task: DrbdTask::Verify, .. } | Intent::Resolve { .. });
-        let volumes = self.replica(situation).filter(|_| awaits).into_iter().flat_map(|replica| &replica.volumes);
+        let all = situation.cluster.state().replicas.iter().filter(|_| self.plan.intent.stops_cluster());
+        let volumes =
+            self.replica(situation).filter(|_| awaits).into_iter().chain(all).flat_map(|replica| &replica.volumes);
         volumes.flat_map(|volume| &volume.syncs).filter(|resync| resync.stalled(situation.now).is_none()).collect()
     }
 
@@ -206,6 +211,14 @@ impl Verifier {
             .or_else(|| self.blocked(situation))
             .or_else(|| self.permanent_failure(situation))
             .or_else(|| standalone_again(since, awaited, situation))
+            .or_else(|| self.nothing_starts(since, awaited, situation))
+    }
+
+    /// Services are still down, although the cluster has long been idle. DRBD's promotion can wait for its next monitor.
+    fn nothing_starts(&self, since: Stamp, awaited: &[Expect], situation: Situation<'_>) -> Option<String> {
+        let is_idle = self.is_idle(since, situation.now.before(IDLE_TIME));
+        let is_awaited = awaited.contains(&Expect::Stack(StackState::ServicesRun));
+        (is_idle && is_awaited).then(|| format!("{}; fix: hatui why RESOURCE", missing(awaited, situation).join(", ")))
     }
 
     /// The target node or the quorum was lost.
@@ -218,7 +231,11 @@ impl Verifier {
         }
         let moves = !matches!(
             self.plan.intent,
-            Intent::Fence(..) | Intent::Drbd { .. } | Intent::Resolve { .. } | Intent::Maintenance(..)
+            Intent::Fence(..)
+                | Intent::Drbd { .. }
+                | Intent::Resolve { .. }
+                | Intent::Maintenance(..)
+                | Intent::Stack(_)
         );
         let options = situation.status().map(|status| &status.options);
         let ignored = options.and_then(|options| options.no_quorum_policy.as_deref()) == Some("ignore");

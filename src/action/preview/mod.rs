@@ -211,7 +211,9 @@ impl Preview {
             }
         }
         let (down, absent) = self.down(situation);
-        let is_intended = |id: &ResourceId| matches!(plan.intent, Intent::Stop(_)) && plan.is_about(id, situation);
+        let is_intended = |id: &ResourceId| {
+            plan.intent.stops_cluster() || matches!(plan.intent, Intent::Stop(_)) && plan.is_about(id, situation)
+        };
         let is_device = |id: &&ResourceId| {
             situation.primitives().any(|primitive| primitive.id == **id && primitive.is_fence_device())
         };

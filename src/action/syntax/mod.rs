@@ -2,7 +2,7 @@
 
 mod verbs;
 
-use super::intent::{ActionTarget, FenceAction, Intent, Switch};
+use super::intent::{ActionTarget, FenceAction, Intent, StackTask, Switch};
 use super::situation::Situation;
 use crate::model::{ConnectionState, DrbdName, LeftoverKind, Location, NodeName, ResourceId, Text};
 
@@ -170,6 +170,7 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
             "--promoted" | "--master" if knows_roles => promoted = true,
             "--keep" if *verb == Verb::Resolve => {}
             "--no-snapshot" if *verb == Verb::Resolve => snapshot = false,
+            "--all" if matches!(verb, Verb::StopStack | Verb::StartStack) && rest.len() == 1 => {}
             "--force" | "--wait" | "force" => {}
             option if option.starts_with("--") => return Err(usage_error(format!("unknown option: {option}"))),
             "to" | "on" if matches!(verb, Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Drbd(_)) => {}
@@ -177,7 +178,7 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
         }
     }
     let needed = args.iter().filter(|arg| !matches!(arg, Maybe(_))).count();
-    let several = args.iter().any(|arg| matches!(arg, Nodes | Constraints));
+    let several = args.iter().any(|arg| matches!(arg, Nodes | Maybe(Nodes) | Constraints));
     if operands.len() < needed {
         let missing = args.get(operands.len()).map_or_else(String::new, |arg| arg.label());
         return Err(usage_error(format!("missing argument: {missing}")));
@@ -202,6 +203,9 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
                 .map_err(usage_error)?
         }
         Verb::Start => Intent::Start(resource(0).ok_or_else(missing)?),
+        Verb::StopStack => Intent::Stack(node(0).map_or(StackTask::StopAll, StackTask::Stop)),
+        Verb::StartStack => Intent::Stack(StackTask::Start(nodes())),
+        Verb::Survive => Intent::Stack(StackTask::Survive(node(0).ok_or_else(missing)?)),
         Verb::Demote => Intent::Demote(resource(0).ok_or_else(missing)?),
         Verb::Stop => Intent::Stop(resource(0).ok_or_else(missing)?),
         Verb::Restart => Intent::Restart(resource(0).ok_or_else(missing)?),

@@ -206,6 +206,13 @@ impl Actions {
                     *refusal = fresh;
                     return;
                 }
+                if intent.is_of_stack() {
+                    let intent = (**intent).clone();
+                    self.replan(&intent, Some(Text::default()), LineEdit::default(), context);
+                    // This is its first preview: it has only waited for the nodes.
+                    self.current.iter_mut().for_each(|current| current.refreshed = None);
+                    return;
+                }
                 ((**intent).clone(), "possible now".to_owned())
             }
             Stage::Ready { plan: shown, preview } => {
@@ -215,14 +222,15 @@ impl Actions {
                     Ok(fresh) => {
                         // Remarks such as the progress of a resync change without a new preview.
                         let fresh = fresh.previewed(preview, situation);
-                        if risk(&fresh) == risk(shown) {
+                        let is_same = fresh.steps == shown.steps && fresh.confirmation == shown.confirmation;
+                        if risk(&fresh) == risk(shown) && (is_same || !shown.intent.is_of_stack()) {
                             shown.remarks = fresh.remarks;
                             return;
                         }
                         "preview refreshed: warnings changed".to_owned()
                     }
                     // A short delay of the data does not close the preview; the state is checked again on confirmation.
-                    Err(_) if whatif::command_node(situation).is_none() => return,
+                    Err(_) if whatif::command_node(situation).is_none() && !shown.intent.is_of_stack() => return,
                     Err(refusal) => {
                         let intent = Box::new(shown.intent.clone());
                         return self.set_stage(Stage::Refused { intent, refusal }, context);

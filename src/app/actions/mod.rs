@@ -8,6 +8,7 @@ mod keys;
 mod leftovers;
 mod offers;
 mod quit;
+mod stack_offers;
 mod status_line;
 mod target;
 

@@ -33,6 +33,9 @@ fn titled(intent: Intent, doc: &str) -> Offer {
 impl App {
     /// The actions of a key for the current target; empty in read-only mode, or if there are none.
     pub fn offers(&self, command: Command) -> Vec<Offer> {
+        if command == Command::Stack && !self.is_read_only() {
+            return self.stack_offers();
+        }
         let is_for_drbd = matches!(command, Command::Drbd | Command::Promote) && self.cluster().is_without_pacemaker();
         let nothing = PacemakerStatus::default();
         let status = self.cluster().state().status.as_deref().or(is_for_drbd.then_some(&nothing));

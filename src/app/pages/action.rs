@@ -35,6 +35,10 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
     let mut page = PageBuilder::new(width);
     let mut fixed = 0;
     let (title, keys): (String, ActionKeys) = match &current.stage {
+        Stage::Refused { refusal, .. } if app.is_reading_for_action() => {
+            page.put(Line::of(Tone::Accent, "reading the disks of the nodes …"));
+            (refusal.title.clone(), &[])
+        }
         Stage::Refused { refusal, .. } => {
             refused(&mut page, refusal);
             (refusal.title.clone(), &[])
@@ -126,6 +130,10 @@ fn running(
 /// How to undo an ended action now: not by an action that would be refused.
 fn undo_now(undo: &Undo, situation: Situation<'_>) -> Undo {
     let Undo::By(intent) = undo else { return undo.clone() };
+    // Its plan needs a new reading of the nodes.
+    if intent.is_of_stack() {
+        return undo.clone();
+    }
     match action::plan(intent, situation) {
         Ok(_) => undo.clone(),
         Err(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.words).unwrap_or_default()),
@@ -390,6 +398,7 @@ fn put_verdict(
     let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
     line = line.and(Tone::Plain, format!(" {}", took(verdict.outcome.word(), &span(verdict.took))));
     // The stopwatch may have more data since the verdict.
+    let outage = outage.filter(|_| !plan.intent.stops_cluster());
     let outage = outage.map(|recorded| app.actions().stopwatch().of_action(recorded.began).unwrap_or(recorded));
     if let Some((id, downtime)) = outage.and_then(|outage| outage.longest(app.now())) {
         let is_back = outage

@@ -204,7 +204,9 @@ impl App {
         {
             self.queries.query_copies(resource, &mut self.context);
         }
+        self.forget_stored();
         self.actions.start(intent, &mut self.context);
+        self.poll_stored();
     }
 
     /// Whether all copies of a DRBD resource were read a moment ago.

@@ -7,6 +7,7 @@ pub(super) mod fencing;
 mod logs;
 mod parameters;
 mod removal_preview;
+mod stored;
 mod why;
 
 use core::time::Duration;
@@ -78,6 +79,7 @@ pub struct Queries {
     why: Option<Explanation>,
     logs: Option<Logs>,
     copies: Option<CopiesQuery>,
+    pub(super) stored: stored::StoredQuery,
     /// The parameters of all resources, for the details page.
     parameters: Option<parameters::ConfigQuery>,
     /// The parameters of the resources that manage an IP address, for the list of resources.

@@ -17,8 +17,13 @@ pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleResult> {
         results.push(raise(context.with_status_evidence(finding, "maintenance-mode=true")));
     }
     if options.stop_all_resources == Some(true) {
-        let title = "stop-all-resources=true: the cluster stops all resources";
-        let finding = critical("stop-all-resources", "cluster", title).help("crm_attribute -n stop-all-resources -D");
+        let (title, fix) = match context.cluster.option(crate::model::stored::STOP_MARK) {
+            Some(_) => ("services stopped by `cluster stop`", "press O, or: hatui run cluster start"),
+            None => {
+                ("stop-all-resources=true: the cluster stops all resources", "crm_attribute -n stop-all-resources -D")
+            }
+        };
+        let finding = critical("stop-all-resources", "cluster", title).help(fix);
         results.push(raise(context.with_status_evidence(finding, "stop-all-resources=true")));
     }
     match options.no_quorum_policy.as_deref() {

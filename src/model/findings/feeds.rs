@@ -73,7 +73,9 @@ fn cluster_down(context: &RuleContext<'_>) -> Option<RuleResult> {
             .meaning("A starting node waits up to 20 s for a DC (dc-deadtime), then the nodes elect one")
             .help("wait 30 s; then on each node: journalctl -u pacemaker")
     } else if down_nodes.len() == watched {
-        new("cluster down: Pacemaker not running on any node").help("on each node: systemctl start corosync pacemaker")
+        new("cluster down: Pacemaker not running on any node")
+            .help("press O, or: hatui run cluster start")
+            .help("on each node: systemctl start corosync pacemaker")
     } else {
         return None;
     };

@@ -137,10 +137,8 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
             .since(stamped.since)
             .evidence(key, stamped.since, "Quorate: No, Flags: WaitForAll")
             .meaning("After a full stop the cluster starts no resources until every node has joined once")
-            .help(
-                "start the missing nodes; only if they are powered off: \
-                 corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
-            );
+            .help("start the missing nodes: press O, or: hatui run cluster start")
+            .help("only if they are dead: press O, or: hatui run cluster survive NODE");
         return vec![raise(finding)];
     }
     let votes = match (quorum.total_votes, quorum.quorum) {

@@ -2,10 +2,10 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{SimCopy, SimDrbd};
+use super::super::replication::{SimCopy, SimDiskState, SimDrbd};
 use super::super::status::{Ix, SimRole};
 use super::super::world::World;
-use super::{ToolOutput, drbd};
+use super::{ToolOutput, cib, drbd};
 
 /// The free space of every volume group, in KiB.
 const FREE_KIB: u64 = 10_485_760;
@@ -17,7 +17,16 @@ fn identifiers(copy: &SimCopy, connected: bool) -> String {
     let bitmap = if connected { None } else { past.next() };
     let numbers = [Some(number(copy.generation) | u64::from(copy.primary)), bitmap, past.next(), past.next()];
     let numbers = numbers.map(|number| format!("{:016X}", number.unwrap_or(0))).join(":");
-    format!("{numbers}:1:1:{}:{}:0:0:0", u8::from(copy.primary), u8::from(connected))
+    let flags = [
+        copy.data != SimDiskState::Inconsistent,
+        copy.data == SimDiskState::UpToDate,
+        copy.primary,
+        connected,
+        false,
+        false,
+        copy.crashed,
+    ];
+    format!("{numbers}:{}", flags.map(|flag| if flag { "1" } else { "0" }).join(":"))
 }
 
 /// What uses a volume on the node: mount points and programs.
@@ -74,4 +83,25 @@ pub(super) fn files(world: &World, node: Ix, nonce: &str, volume: &str) -> ToolO
     let files =
         format!("{written} {} orders.log\n{} 5120 index.html", (1024 + copy.ahead) * 1024, lost - lost % 86_400);
     ToolOutput::text(format!("@hatui {nonce} files bytes={}\n{files}\n", files.len()), 1500)
+}
+
+/// The CIB and the metadata on the disks of a node, and the power of the others.
+pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
+    let document = cib::document(world, world.partition_of(node).unwrap_or(&world.blank_partition())).to_string();
+    let mut frames = vec![
+        format!("cib bytes={}\n{document}", document.len()),
+        format!("corosync qdevice=no two_node={}", if world.scenario.two_node { "yes" } else { "no" }),
+    ];
+    for (disk, end) in world.disks.iter().filter_map(|disk| Some((disk, disk.end(node)?))) {
+        let name = &disk.spec.name;
+        frames.push(format!("gi resource={name} volume=0 set={}", identifiers(&disk.copies[end], disk.connected())));
+    }
+    for other in (0..world.machines.len()).filter(|other| *other != node) {
+        let code = if world.fence_broken.contains(&other) { 1 } else { 2 * u8::from(!world.machines[other].powered) };
+        frames.extend(
+            world.device_of(other).map(|device| format!("power node={} device={device} rc={code}", world.name(other))),
+        );
+    }
+    frames.push("bye".to_owned());
+    ToolOutput::text(frames.iter().fold(String::new(), |all, frame| format!("{all}@hatui {nonce} {frame}\n")), 300)
 }

@@ -87,6 +87,7 @@ impl StatusDocument<'_> {
         let [fencing, quorum, maintenance, timeout] =
             ["stonith-enabled", "no-quorum-policy", "maintenance-mode", "stonith-timeout"]
                 .map(|name| configuration.option(name).unwrap_or("false"));
+        let stops_all = configuration.option("stop-all-resources").unwrap_or("false");
         let timeout = timeout.trim_end_matches('s');
         format!(
             "<stack type='corosync'/>{dc}<last_update time='{now}'/>\
@@ -94,7 +95,7 @@ impl StatusDocument<'_> {
              <nodes_configured number='{nodes}'/>\
              <resources_configured number='{number}' disabled='{disabled}' blocked='0'/>\
              <cluster_options stonith-enabled='{fencing}' symmetric-cluster='true' no-quorum-policy='{quorum}' \
-             maintenance-mode='{maintenance}' stop-all-resources='false' stonith-timeout-ms='{timeout}000' \
+             maintenance-mode='{maintenance}' stop-all-resources='{stops_all}' stonith-timeout-ms='{timeout}000' \
              priority-fencing-delay-ms='0'/>"
         )
     }

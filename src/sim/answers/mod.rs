@@ -96,6 +96,9 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("crm_resource", _) if args.contains(&"--why") => why::answer(world, node, args),
         ("timeout", [.., "hatui-logs", nonce]) => logs::logs(world, node, nonce),
         ("timeout", [.., "hatui-copies", nonce, _, name]) => copies::copies(world, node, nonce, name),
+        ("bash", [.., "hatui-stored", nonce] | [.., "hatui-stored", nonce, "peers"]) => {
+            copies::stored(world, node, nonce)
+        }
         ("sh", [.., "hatui-files", nonce, volume]) => copies::files(world, node, nonce, volume),
         ("crm_node", ["-n"]) if pacemaker(world, node).is_some() => {
             ToolOutput::text(format!("{}\n", world.name(node)), 20)

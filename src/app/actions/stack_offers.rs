@@ -1,0 +1,38 @@
+//! The menu that stops and starts the cluster. It needs no cluster status.
+
+use super::Offer;
+use crate::action::{Intent, StackTask};
+use crate::app::App;
+use crate::model::stored::STOP_MARK;
+
+impl App {
+    /// What starts something comes first.
+    pub(super) fn stack_offers(&self) -> Vec<Offer> {
+        let cluster = self.live();
+        let nodes: Vec<_> = cluster.connected().collect();
+        let stopped: Vec<_> = nodes.iter().filter(|(_, view)| view.runs_pacemaker() != Some(true)).collect();
+        let running: Vec<_> = nodes.iter().filter(|(_, view)| view.runs_corosync() != Some(false)).collect();
+        let is_serving = self.situation().services_down().is_some_and(|down| down.is_empty());
+        let mut offers = Vec::new();
+        let mut offer = |task, doc: &str| {
+            let intent = Intent::Stack(task);
+            offers.push(Offer { words: intent.title(), intent, doc: doc.to_owned() });
+        };
+        if !stopped.is_empty() || !is_serving || cluster.option(STOP_MARK).is_some() {
+            offer(StackTask::Start(Vec::new()), "with the newest copy, and without a fencing");
+        }
+        for (node, _) in stopped.iter().filter(|_| stopped.len() < nodes.len()) {
+            offer(StackTask::Start(vec![(*node).clone()]), "it joins the cluster");
+        }
+        if let ([(node, _)], false) = (&nodes[..], is_serving) {
+            offer(StackTask::Survive((*node).clone()), "only if the other nodes are dead");
+        }
+        for (node, _) in &running {
+            offer(StackTask::Stop((*node).clone()), "its services move to other nodes");
+        }
+        if !running.is_empty() {
+            offer(StackTask::StopAll, "services first; then it is safe to power off");
+        }
+        offers
+    }
+}

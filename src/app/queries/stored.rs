@@ -1,0 +1,90 @@
+//! Reads the disks of the nodes while the cluster is to be stopped or started, again after each change of a node.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use crate::action::{Intent, StackTask};
+use crate::app::context::AppContext;
+use crate::app::runs::CommandResult;
+use crate::app::{App, NodeJob, Stage};
+use crate::model::stored::{StoredBasis, StoredReport};
+use crate::model::{NodeName, Text};
+use crate::observe::stored;
+use crate::wire::RunId;
+
+/// When a valid report is read again: the power of other nodes changes without a sign.
+const REPEAT: Duration = Duration::from_secs(30);
+
+#[derive(Debug, Default)]
+pub(in crate::app) struct StoredQuery {
+    running: BTreeMap<RunId, StoredReading>,
+}
+
+#[derive(Debug)]
+struct StoredReading {
+    node: NodeName,
+    basis: StoredBasis,
+    with_peers: bool,
+}
+
+impl StoredQuery {
+    fn poll(&mut self, task: &StackTask, context: &mut AppContext) {
+        let with_peers = matches!(task, StackTask::Survive(_));
+        let is_due = |node: &NodeName| {
+            let is_old = context.cluster.stored(node).is_none_or(|report| context.now.since(report.at) >= REPEAT);
+            is_old && self.running.values().all(|reading| reading.node != *node)
+        };
+        let due = context.cluster.connected().filter(|(node, _)| is_due(node));
+        let due: Vec<_> = due
+            .map(|(node, view)| StoredReading { node: node.clone(), basis: view.stored_basis(), with_peers })
+            .collect();
+        for reading in due {
+            if let Some(key) = context.situation().key_of(&reading.node) {
+                self.running.insert(context.run_query(key, NodeJob::Stored { with_peers }, stored::LIMIT), reading);
+            }
+        }
+    }
+
+    /// Returns whether the command was one of these.
+    pub(in crate::app) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
+        let Some(StoredReading { node, basis, with_peers }) = self.running.remove(&run) else { return false };
+        let state = if ended.exit.success() {
+            stored::read(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout, with_peers)
+        } else {
+            Err(Text::from(ended.error_message()))
+        };
+        context.cluster.stored.insert(node, StoredReport { basis, at: context.now, state });
+        true
+    }
+}
+
+impl App {
+    /// A new action relies on no earlier report.
+    pub(in crate::app) fn forget_stored(&mut self) {
+        self.queries.stored.running.clear();
+        self.context.cluster.stored.clear();
+    }
+
+    /// Reads what the current action needs: for its plan, and at the end of a stop to compare the copies.
+    pub(in crate::app) fn poll_stored(&mut self) {
+        let is_stopped = || self.context.cluster.connected().all(|(_, view)| view.runs_pacemaker() != Some(true));
+        let intent = match self.actions.current().map(|current| &current.stage) {
+            Some(Stage::Refused { intent, .. }) => &**intent,
+            Some(Stage::Ready { plan, .. }) => &plan.intent,
+            Some(Stage::Running { execution, .. }) if execution.plan().intent.stops_cluster() && is_stopped() => {
+                &execution.plan().intent
+            }
+            _ => return,
+        };
+        if let Intent::Stack(task) = intent {
+            self.queries.stored.poll(task, &mut self.context);
+        }
+    }
+
+    /// Whether the plan of the current action waits for a reading of the nodes.
+    pub(crate) fn is_reading_for_action(&self) -> bool {
+        let is_refused = self.actions.current().is_some_and(|current| matches!(current.stage, Stage::Refused { .. }));
+        let is_missing = |reading: &StoredReading| self.context.cluster.stored(&reading.node).is_none();
+        is_refused && self.queries.stored.running.values().any(is_missing)
+    }
+}
