@@ -62,6 +62,8 @@ parts() {
   for agent in heartbeat/Filesystem heartbeat/IPaddr2 linbit/drbd; do
     [ -x /usr/lib/ocf/resource.d/$agent ] || say missing name="ocf:${agent/\//:}"
   done
+  # Before 0.12, the dd of Rust coreutils fails with oflag=direct. GNU's has no version 0.
+  [[ ! $(dd --version) =~ ^dd\ (\(uutils\ coreutils\)\ )?0\.([0-9]|1[01])\. ]] || say missing name=direct-dd
   set +f
   for name in /lib/modules/*; do [ -e "$name/build/Makefile" ] || say missing name="$name/build"; done
 }

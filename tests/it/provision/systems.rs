@@ -137,6 +137,15 @@ fn ubuntu_gets_the_module_of_its_kernels() {
 }
 
 #[test]
+fn monitor_that_writes_is_left_out_where_dd_would_fail_in_it() {
+    let spec = existing();
+    let of = |frames: &[&str]| plan(&spec, &nodes(&spec, "ubuntu 26.04", frames, |_| {}));
+    let (gnu, rust) = (of(&[]), of(&["missing name=direct-dd"]));
+    assert_eq!([&gnu, &rust].map(|plan| texts(plan).contains("OCF_CHECK_LEVEL")), [true, false]);
+    assert!(checks(&rust, Level::Warning).contains("Rust coreutils"));
+}
+
+#[test]
 fn versions_that_do_not_work_together_are_named() {
     let source = format!("tarball = '/srv/drbd.tar.gz'\nsha256 = '{}'", "0".repeat(64));
     let of = |version: &str, kernel: &str, tools: &str| {

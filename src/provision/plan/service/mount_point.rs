@@ -59,14 +59,30 @@ pub(super) fn finish(planner: &mut Planner<'_>, volume: &Volume) {
     for &index in &volume.nodes {
         planner.clear_marker(index, &marker(volume));
     }
-    if planner.spec.failover.write_check && would_fail_write_check(planner, volume) {
+    if !planner.spec.failover.write_check {
+        return;
+    }
+    if lacks_direct_dd(planner, volume) {
+        let what = format!("{} gets no monitor that writes: the dd of Rust coreutils before 0.12 fails in it", volume.name);
+        planner.check(Level::Warning, None, what, "install a later rust-coreutils or GNU coreutils, then apply again");
+    } else if is_unwritable(planner, volume) {
         let what = format!("{} is full or read-only: it gets no monitor that writes, which would stop it", volume.name);
         planner.check(Level::Warning, None, what, "make room or repair it, then apply again");
     }
 }
 
-/// Whether a volume has no monitor that writes yet, and would not survive one.
+/// Whether a volume would not survive a monitor that writes.
 pub(super) fn would_fail_write_check(planner: &Planner<'_>, volume: &Volume) -> bool {
+    lacks_direct_dd(planner, volume) || is_unwritable(planner, volume)
+}
+
+/// The agent `Filesystem` writes with `dd oflag=direct`.
+fn lacks_direct_dd(planner: &Planner<'_>, volume: &Volume) -> bool {
+    volume.nodes.iter().any(|index| planner.machines[*index].details.missing.contains("direct-dd"))
+}
+
+/// A monitor that exists has found that, and stays.
+fn is_unwritable(planner: &Planner<'_>, volume: &Volume) -> bool {
     planner.cib().find(&format!("{}-fs.write", volume.name)).is_none()
         && volume.nodes.iter().any(|index| content(planner, volume, *index) == Some(PathContent::Unwritable))
 }
