@@ -21,7 +21,7 @@ pub(super) fn at_start() {
 }
 
 /// Runs a session of the monitor, with a panic half a second after its start.
-pub(super) async fn during<T>(session: impl Future<Output = io::Result<T>>) -> io::Result<T> {
+pub(super) async fn during<T: Default>(session: impl Future<Output = io::Result<T>>) -> io::Result<T> {
     let panic = async {
         tokio::time::sleep(Duration::from_millis(500)).await;
         panic_on_purpose();
@@ -29,7 +29,7 @@ pub(super) async fn during<T>(session: impl Future<Output = io::Result<T>>) -> i
     if is_wanted("drawing") {
         return tokio::select! {
             outcome = session => outcome,
-            () = panic => Ok(()),
+            () = panic => Ok(T::default()),
         };
     }
     if is_wanted("task") {

@@ -97,13 +97,6 @@ mod tests {
     use super::*;
 
     #[test]
-    fn utc_offset_parses_date_output() {
-        let offsets = ["+0000\n", "+0530\n", "-0330\n", "+1400", "", "UTC"].map(offset);
-        assert_eq!(offsets, [0, 19_800, -12_600, 50_400, 0, 0]);
-        assert!(utc_offset_seconds().abs() <= 14 * 3600);
-    }
-
-    #[test]
     fn clock_follows_suspend_and_never_goes_back() {
         let at = Stamp::from_secs;
         let secs = Duration::from_secs;

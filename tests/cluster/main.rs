@@ -23,6 +23,7 @@ mod own_lab;
 mod placement;
 mod program;
 mod quit;
+mod stack;
 mod what_if;
 mod why;
 
@@ -61,6 +62,7 @@ const WATCHING: &[Scene] = &[
     ("an unknown host key is never accepted", AsBefore, logins::unknown_host_key),
     ("hatui on a node finds its cluster", AsBefore, cluster_identity::discovery_on_node),
     ("nodes of two clusters", Changed, cluster_identity::two_clusters),
+    ("stack: one of three nodes survives", Changed, stack::survive),
     ("no processes left after q, SIGTERM and SIGKILL", AsBefore, quit::no_processes_after_exit),
     ("no processes left without a network", Changed, quit::no_processes_without_network),
 ];
@@ -80,6 +82,7 @@ const ACTING: &[Scene] = &[
     ("hatui is killed during a move", AsBefore, action_faults::killed),
     ("a node is lost, with the result of the what-if matrix", Changed, what_if::node_lost),
     ("rolling maintenance of one node", AsBefore, what_if::rolling),
+    ("stack: stop and start, of one node and of all", Changed, stack::stop_and_start),
     ("read-only mode has no actions", AsBefore, program::read_only),
     ("exit codes, and plan changes nothing", AsBefore, program::exit_codes),
     ("adopt, and a drift", AsBefore, program::adopt),

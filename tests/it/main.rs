@@ -32,6 +32,7 @@ mod report;
 mod screens;
 mod session;
 mod split_brain;
+mod stack;
 mod stage;
 mod steps;
 mod support;

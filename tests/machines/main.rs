@@ -10,6 +10,7 @@ mod latency;
 mod libvirt;
 mod load;
 mod nodes;
+mod outage;
 mod power;
 mod replication;
 mod split_brain;
@@ -79,6 +80,17 @@ fn power_cuts_and_split_brain_on_virtual_machines() {
 #[ignore = "takes ten minutes"]
 fn the_classic_tutorial_becomes_sound_on_virtual_machines() {
     play(&[("the cluster of the classic tutorial", AsBefore, classic::findings_lead_to_a_sound_cluster)]);
+}
+
+#[test]
+#[ignore = "takes twenty minutes"]
+fn outages_are_survived_on_virtual_machines() {
+    play(&[
+        ("stop, power off, start", AsBefore, outage::stop_power_off_start),
+        ("total power loss: the last Primary survives", AsBefore, outage::primary_survives),
+        ("total power loss: the last Secondary survives", AsBefore, outage::secondary_survives),
+        ("an old copy survives, and the newer one returns", AsBefore, outage::old_copy_survives),
+    ]);
 }
 
 /// Measurements for BENCHMARKS.md; run by hand on an idle machine.

@@ -84,7 +84,8 @@ impl Checks<Argv> for StepChecks<'_> {
             return Gate::Skip(Some(message.to_owned()));
         }
         if let Some(ActionStep { guard: Guard::Holds(states), effect, .. }) = self.step(step) {
-            return self.states_hold(states, effect);
+            // Commands for the stack can be repeated. A step that is skipped would also skip its wait.
+            return self.states_hold(states, if self.verifier.plan.intent.is_of_stack() { &[] } else { effect });
         }
         let changes = self.changed_facts(step);
         if !changes.is_empty() {

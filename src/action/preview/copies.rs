@@ -38,6 +38,7 @@ fn remark_level(intent: &Intent) -> RemarkLevel {
         | Intent::Clear(_)
         | Intent::Stop(_)
         | Intent::Demote(_)
+        | Intent::Stack(_)
         | Intent::Ban { .. }
         | Intent::Drbd { .. }
         | Intent::Resolve { .. } => RemarkLevel::Raise,

@@ -208,7 +208,7 @@ impl Actions {
                 }
                 if intent.is_of_stack() {
                     let intent = (**intent).clone();
-                    self.replan(&intent, Some(Text::default()), LineEdit::default(), context);
+                    self.replan(&intent, Some(Text::new("")), LineEdit::default(), context);
                     // This is its first preview: it has only waited for the nodes.
                     self.current.iter_mut().for_each(|current| current.refreshed = None);
                     return;

@@ -86,6 +86,7 @@ layer_common() {
   install -m 755 "$LAB_HOME/node/Faulty" "$root/usr/lib/ocf/resource.d/lab/Faulty"
   head -c 256 /dev/urandom | install -m 640 -g haclient /dev/stdin "$root/etc/pacemaker/authkey"
   install -m 755 "$LAB_HOME/node/lab-stack" "$root/usr/local/sbin/lab-stack"
+  install -m 755 "$LAB_HOME/node/systemctl" "$root/usr/local/sbin/systemctl"
   printf '127.0.0.1 localhost\n' >"$root/etc/hosts"
   for ((i = 1; i <= $(node_count); i++)); do printf '10.77.0.1%d ha-node-%d\n' "$i" "$i"; done >>"$root/etc/hosts"
   accounts "$root/etc"

@@ -151,7 +151,7 @@ impl PlanDraft<'_> {
         self.remarks.iter().any(|remark| remark.level == RemarkLevel::Refuse)
     }
 
-    /// Adds a step that is skipped if its effect exists. `node`: where it runs; `None`: on any node with Pacemaker.
+    /// Adds a step that does no harm if its effect exists. `node`: where it runs; `None`: on any node with Pacemaker.
     fn ensure(&mut self, node: Option<&NodeName>, description: impl Into<String>, argv: Argv, effect: Expect) {
         let at = node.cloned().map_or(StepNode::Asked, StepNode::Node);
         let deadline = if argv.program() == "systemctl" { UNIT_LIMIT } else { COMMAND_LIMIT };

@@ -27,7 +27,6 @@ pub(super) fn plan(draft: &mut PlanDraft<'_>, members: &Members<'_>, named: &[No
     {
         draft.note(format!("Pacemaker on {node} stops first: with quorum it would fence the last node"));
         draft.switch(Daemon::Pacemaker, node, *member, false);
-        draft.wait_for("until it has stopped", [Expect::Stack(StackState::Pacemaker((*node).clone(), false))]);
     }
     for (node, member) in &starting {
         draft.switch_if_due(Daemon::Corosync, node, *member, true);

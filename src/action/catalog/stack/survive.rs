@@ -106,7 +106,7 @@ impl<'a> Survivor<'a> {
 
     fn start_stack(&self, draft: &mut PlanDraft<'_>) {
         draft.switch_if_due(Daemon::Corosync, self.name, self.member, true);
-        // The wait needs a step, which is skipped if Pacemaker runs.
+        // Also if it runs: it may have no DC yet.
         draft.switch(Daemon::Pacemaker, self.name, self.member, true);
         draft.wait_for("until it is the DC", [Expect::Stack(StackState::Joined(self.name.clone()))]);
     }

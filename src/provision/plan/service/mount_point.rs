@@ -63,7 +63,8 @@ pub(super) fn finish(planner: &mut Planner<'_>, volume: &Volume) {
         return;
     }
     if lacks_direct_dd(planner, volume) {
-        let what = format!("{} gets no monitor that writes: the dd of Rust coreutils before 0.12 fails in it", volume.name);
+        let what =
+            format!("{} gets no monitor that writes: the dd of Rust coreutils before 0.12 fails in it", volume.name);
         planner.check(Level::Warning, None, what, "install a later rust-coreutils or GNU coreutils, then apply again");
     } else if is_unwritable(planner, volume) {
         let what = format!("{} is full or read-only: it gets no monitor that writes, which would stop it", volume.name);

@@ -1,0 +1,128 @@
+//! Stopping and starting the simulated cluster, and running it on a survivor.
+
+use std::time::Duration;
+
+use hatui::action::{Danger, Outcome, Statement};
+use hatui::app::{App, Key, Overlay, Stage, page};
+use hatui::model::Verdict;
+use hatui::runtime::state::StateDir;
+
+use crate::support::key_session::{Session, is_page_stable, stage};
+
+const MINUTES: Duration = Duration::from_mins(5);
+
+async fn pass(session: &mut Session, seconds: u64) {
+    let end = session.clock.now() + Duration::from_secs(seconds);
+    session.until("some time", MINUTES, |app| app.now() >= end).await;
+}
+
+/// Types a command, and returns its preview or its refusal.
+async fn enter(session: &mut Session, command: &str) -> String {
+    session.press(&[Key::Esc]);
+    session.press(&format!(":{command}").chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
+    pass(session, 4).await;
+    shown(&session.app)
+}
+
+fn shown(app: &App) -> String {
+    let lines = page(app, &Overlay::Action { scroll: 0 }, 200).unwrap().lines;
+    lines.iter().map(|line| line.text().trim_end().to_owned() + "\n").collect()
+}
+
+async fn complete(session: &mut Session, command: &str) -> String {
+    if !enter(session, command).await.contains("nothing to do") {
+        session.run_until_verdict(command).await;
+        let is_done =
+            matches!(stage(&session.app), Some(Stage::Over { verdict, .. }) if verdict.outcome == Outcome::Done);
+        assert!(is_done, "{}", shown(&session.app));
+    }
+    shown(&session.app)
+}
+
+async fn assert_healthy_without_fencing(session: &mut Session) {
+    session.until("a healthy cluster", MINUTES, |app| app.live().verdict() == Verdict::Healthy).await;
+    assert_eq!(session.app.live().state().status.as_ref().unwrap().fencing.iter().flatten().count(), 0);
+}
+
+/// Kills hatui when a command has reached a step, and starts it again.
+async fn interrupt(mut session: Session, command: &str, step: usize) -> Session {
+    enter(&mut session, command).await;
+    session.confirm(command).await;
+    let is_reached = |app: &App| !matches!(stage(app), Some(Stage::Running { execution, .. }) if execution.progress(app.now()).step < step);
+    session.until("the step", MINUTES, is_reached).await;
+    let mut session = session.kill_and_restart(StateDir::nowhere());
+    pass(&mut session, 30).await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn stop_and_start_can_be_repeated_after_each_step() {
+    for (scenario, steps) in [("two-nodes", 6), ("three-nodes", 8)] {
+        for step in 0..steps {
+            let mut session = interrupt(Session::start(scenario).await, "cluster stop", step).await;
+            assert!(complete(&mut session, "cluster stop").await.contains("safe to power off"));
+            let mut session = interrupt(session, "cluster start", step).await;
+            complete(&mut session, "cluster start").await;
+            assert_healthy_without_fencing(&mut session).await;
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn key_stops_the_cluster_and_undo_starts_it() {
+    let mut session = Session::start("two-nodes").await;
+    session.press(&[Key::Char('O'), Key::Char('3')]);
+    let mut pages = String::new();
+    for what in ["stop", "start"] {
+        session
+            .until("the preview", MINUTES, |app| is_page_stable(app) && matches!(stage(app), Some(Stage::Ready { .. })))
+            .await;
+        pages += &shown(&session.app);
+        session.run_until_verdict(what).await;
+        pages += &shown(&session.app);
+        session.press(&[Key::Char('u')]);
+    }
+    for part in [
+        "the copies of store are equal",
+        "safe to power off: ha-node-1, ha-node-2",
+        "are equally new",
+        "start the whole cluster: done",
+    ] {
+        assert!(pages.contains(part), "{part}\n{pages}");
+    }
+    assert_healthy_without_fencing(&mut session).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_names_the_newest_copy_and_refuses_diverged_ones() {
+    let mut session = Session::start("two-nodes").await;
+    complete(&mut session, "cluster stop ha-node-1").await;
+    complete(&mut session, "cluster stop").await;
+    assert!(enter(&mut session, "cluster start ha-node-1").await.contains("the newest copy of store is on ha-node-2"));
+    assert!(enter(&mut session, "cluster start").await.contains("store: the newest copy is on ha-node-2"));
+
+    let mut session = Session::start("split-brain").await;
+    complete(&mut session, "cluster stop").await;
+    let refusal = enter(&mut session, "cluster start").await;
+    assert!(refusal.starts_with("refused") && refusal.contains("store has no newest copy"), "{refusal}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn survivor_needs_a_dead_peer_and_a_statement_where_no_device_answers() {
+    let mut session = Session::start("two-nodes").await;
+    assert!(enter(&mut session, "cluster survive ha-node-1").await.contains("another node is alive"));
+    for fault in ['k', 'k', 'p'] {
+        session.demo.inject(fault).unwrap();
+    }
+    pass(&mut session, 120).await;
+    assert!(enter(&mut session, "cluster start").await.contains("if it is dead: cluster survive ha-node-1"));
+    let preview = enter(&mut session, "cluster survive ha-node-1").await;
+    assert!(preview.contains("reports that ha-node-2 is off") && preview.contains("possibly old"), "{preview}");
+
+    session.demo.inject('2').unwrap();
+    pass(&mut session, 40).await;
+    let confirmation = &stage(&session.app).unwrap().plan().unwrap().confirmation;
+    assert_eq!((confirmation.danger, confirmation.name.as_str()), (Danger::Statement, "ha-node-2"));
+    assert!(matches!(confirmation.statement, Statement::OffAndGivenUp(_)));
+    assert!(complete(&mut session, "cluster survive ha-node-1").await.contains("drbd resolve store --keep ha-node-1"));
+}
