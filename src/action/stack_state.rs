@@ -37,7 +37,7 @@ pub enum StackState {
     Unobserved,
 }
 
-/// Why a state is not known to hold.
+/// Why a state does not hold, or is unknown.
 pub(super) enum Unmet {
     /// The actual state.
     Differs(String),

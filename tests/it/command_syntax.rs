@@ -32,6 +32,12 @@ fn table() -> Vec<(&'static str, Intent)> {
     let (on, off) = (Switch::On, Switch::Off);
     let one = || vec![node("ha-node-1")];
     vec![
+        ("cluster stop", Intent::Stack(StackTask::StopAll)),
+        ("pcs cluster stop --all", Intent::Stack(StackTask::StopAll)),
+        ("cluster stop ha-node-1", Intent::Stack(StackTask::Stop(node("ha-node-1")))),
+        ("cluster start", Intent::Stack(StackTask::Start(Vec::new()))),
+        ("cluster start ha-node-1", Intent::Stack(StackTask::Start(one()))),
+        ("cluster survive ha-node-1", Intent::Stack(StackTask::Survive(node("ha-node-1")))),
         ("resource move web ha-node-2", move_to("web", "ha-node-2")),
         ("resource move web", move_to("web", "ha-node-2")),
         ("resource migrate web ha-node-2", move_to("web", "ha-node-2")),
