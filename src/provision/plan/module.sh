@@ -98,6 +98,18 @@ install() { # VERSION KERNEL
   depmod -a "$2"
   found=$(modinfo -k "$2" -F version drbd)
   [[ $found = "$1" || $found = "$1"-[0-9]* ]] || die "the kernel $2 would load DRBD $found, not $1"
+  only_version "$1"
+}
+
+# A new kernel runs dkms twice, for its image and for its headers. The second run would install another version over the first.
+only_version() { # VERSION
+  local mark source
+  for mark in /usr/src/drbd-*/.hatui; do
+    [ -e "$mark" ] || continue
+    source=${mark%/*}
+    sed -i '/^AUTOINSTALL=$/d' "$source/dkms.conf"
+    [ "$source" = "/usr/src/drbd-$1" ] || sed -i '$a AUTOINSTALL=' "$source/dkms.conf"
+  done
 }
 
 load() { # VERSION
