@@ -1,5 +1,6 @@
 //! The options and commands of the command line. Their doc comments are the text of `--help` and of the manual.
 
+mod history;
 mod monitoring;
 mod scope;
 
@@ -9,6 +10,7 @@ use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand, ValueEnum};
 
 pub use crate::compat::cli::*;
+pub use history::HistoryArgs;
 pub use monitoring::{CheckArgs, MetricsArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
 
@@ -26,7 +28,8 @@ pub(crate) const VERSION: &str = env!("HATUI_VERSION");
     version,
     max_term_width = 100,
     subcommand_help_heading = "Commands",
-    disable_help_subcommand = false
+    disable_help_subcommand = false,
+    arg = Extras::file()
 )]
 pub struct Cli {
     /// The options that every command takes.
@@ -71,8 +74,10 @@ impl Cli {
 }
 
 /// The options that no public type has a field for.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Extras {
+    /// `--from`.
+    pub(crate) from: Option<PathBuf>,
     /// `provision plan --details`.
     pub(crate) details: bool,
     /// `status --all`.
@@ -86,7 +91,23 @@ impl Extras {
         let plan = matches.subcommand_matches("provision").and_then(|provision| provision.subcommand_matches("plan"));
         let dialect = matches.subcommand_matches("sudoers").and_then(|sudoers| sudoers.get_one("for").copied());
         let all = matches.subcommand_matches("status").is_some_and(|status| status.get_flag("all"));
-        Self { all, details: plan.is_some_and(|plan| plan.get_flag("details")), dialect: dialect.unwrap_or_default() }
+        Self {
+            from: matches.get_one("from").cloned(),
+            all,
+            details: plan.is_some_and(|plan| plan.get_flag("details")),
+            dialect: dialect.unwrap_or_default(),
+        }
+    }
+
+    fn file() -> clap::Arg {
+        let help =
+            "Read a file in place of a cluster: a CIB, a scheduler input, or a report of crm_report, pcs or crmsh";
+        clap::Arg::new("from")
+            .long("from")
+            .value_name("FILE")
+            .value_parser(clap::value_parser!(PathBuf))
+            .global(true)
+            .help(help)
     }
 
     fn dialect() -> clap::Arg {
@@ -483,6 +504,11 @@ pub enum CliCommand {
         #[command(flatten)]
         how: QueryArgs,
     },
+    /// Tell what happened to the cluster: each incident with its cause, its story and the downtimes.
+    ///
+    /// It reads the scheduler inputs, the logs and the fence history of all nodes, and needs root there. hatui need not have
+    /// been running. Times are in the zone of this host, or of TZ. Exit code: 0 done, 3 no records.
+    History(HistoryArgs),
     /// Build, change or repair a cluster as a file describes it, or check one that exists.
     ///
     /// Without a task, a wizard asks for what is needed, writes cluster.toml and builds the cluster. `hatui provision init` writes
@@ -492,7 +518,7 @@ pub enum CliCommand {
         #[command(subcommand)]
         task: Option<Provision>,
     },
-    /// Connect once with plain ssh, which can ask for host keys, passphrases and second factors.
+    /// Connect once with plain ssh, which can ask for host keys and passphrases.
     Connect {
         /// Nodes, with the ssh settings of their cluster in the clusters file; by default those that the monitor would connect to.
         #[arg(value_name = "[USER@]HOST[:PORT]", value_delimiter = ',')]

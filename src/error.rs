@@ -33,6 +33,12 @@ pub struct UserError {
 }
 
 impl UserError {
+    /// For the screen.
+    pub(crate) fn in_one_line(&self) -> String {
+        let separator = if self.cause.is_empty() { "" } else { ": " };
+        format!("{}{separator}{}; fix: {}", self.what, self.cause, self.hint)
+    }
+
     /// A usage error.
     pub fn usage(what: impl Into<String>, hint: impl Into<String>) -> Self {
         Self { kind: UserErrorKind::Usage, what: what.into(), cause: String::new(), hint: hint.into() }

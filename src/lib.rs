@@ -20,6 +20,7 @@
 //! provision  from the description of a cluster and the facts of its machines to steps
 //! sim        a simulated cluster that answers commands with tool output
 //! transport  runs commands: over ssh, locally, on the simulated cluster
+//! history    logs and scheduler inputs → incidents
 //! app        the application state: one event in, effects out
 //! report     text and JSON for the command line
 //! wizard     the questions of `hatui provision`, the run and its result
@@ -36,6 +37,7 @@ mod compat;
 pub mod config;
 pub mod error;
 mod format;
+mod history;
 mod input;
 pub mod model;
 pub mod observe;

@@ -28,6 +28,7 @@ seed cfgtool -name '*cfgtool*'
 seed quorumtool -name '*quorumtool*'
 seed cmap -name '*cmapctl*'
 seed log -path '*/logs-*' ! -name ORIGIN.md
+seed history '(' -path '*/logs-*' -o -name '*cib*.xml' ')' ! -name ORIGIN.md
 seed drbd '(' -name 'proc-drbd*' -o -name 'drbdadm-dump*' -o -name 'drbdsetup-show*' ')'
 
 # Every kind of frame, after eight sizes of parts.

@@ -14,7 +14,7 @@ use crate::xml::{self, Element, Fault};
 pub use constraints::{Colocation, Constraints, Location, Order, TicketConstraint};
 pub use elements::{Entry, configuration};
 pub use parameters::{Parameters, parameters};
-pub use properties::{NodeEntry, Property, Value, is_secret};
+pub use properties::{NodeEntry, Property, SECRET_WORDS, Value, is_secret};
 
 /// A CIB, or a section of it.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -35,6 +35,8 @@ pub mod drbd_config;
 mod error;
 pub mod events2;
 pub mod frame;
+#[doc(hidden)]
+pub mod history;
 pub mod log;
 pub mod proc_drbd;
 pub mod quorumtool;

@@ -1,16 +1,29 @@
 //! Slow work that the monitor hands to the runtime, and its results. Unlike effects and events, these are not public.
 
-use super::{App, ClusterSummary};
+use std::sync::Arc;
+
+use super::{App, ClusterSummary, HistoryState, ReportFormat};
+use crate::history::{History, Period};
 
 #[derive(Debug, Clone)]
 pub(crate) enum BackgroundJob {
     /// Read each cluster of the clusters file.
     ReadClusters,
+    ReadHistory(Period),
+    CancelHistory,
+    /// Save one incident, or all.
+    SaveReport {
+        history: Arc<History>,
+        incident: Option<usize>,
+        format: ReportFormat,
+    },
 }
 
 #[derive(Debug)]
 pub(crate) enum BackgroundResult {
     Cluster(ClusterSummary),
+    History(HistoryState),
+    Notice(String),
 }
 
 impl App {
@@ -22,6 +35,8 @@ impl App {
         self.changed = true;
         match result {
             BackgroundResult::Cluster(summary) => self.add_summary(summary),
+            BackgroundResult::History(state) => self.set_history(state),
+            BackgroundResult::Notice(text) => self.context.notify(text),
         }
     }
 }

@@ -110,6 +110,12 @@ pub enum Command {
     Clusters,
     /// Stop or start the cluster.
     Stack,
+    /// List the incidents of the past.
+    History,
+    /// The recorded state before this one.
+    Earlier,
+    /// The recorded state after this one.
+    Later,
 }
 
 /// A row of the table.
@@ -211,6 +217,9 @@ pub const COMMANDS: &[CommandEntry] = &[
     entry(Command::Logs, &[Char('L')], "logs", "show the last log lines of a node or resource", Look, "logs"),
     entry(Command::PerNode, &[Char('v')], "per-node", "compare what each node reports", Look, "per-node"),
     entry(Command::Events, &[Char('e')], "events", "show all events", Look, "events"),
+    entry(Command::History, &[Char('H')], "history", "tell what happened, also while hatui was not running", Look, ""),
+    entry(Command::Earlier, &[Char('[')], "earlier", "in the past: go to the transition before", Look, "earlier"),
+    entry(Command::Later, &[Char(']')], "later", "in the past: go to the next transition", Look, "later"),
     entry(Command::Clusters, &[Char('C')], "clusters", "list all clusters; switch to another one", Look, ""),
     entry(Command::Raw, &[Char('y')], "raw", "show the raw output of the cluster tools", Look, "raw"),
     entry(Command::CommandLog, &[Char('@')], "commands", "show all commands run by hatui", Look, "commands"),

@@ -36,6 +36,8 @@ impl App {
             Some(Overlay::Fencing { .. }) => self.press_fencing(key),
             Some(Overlay::Rolling { .. }) => self.press_rolling(key),
             Some(Overlay::Clusters { .. }) => self.press_clusters(key),
+            Some(Overlay::History { .. }) => self.press_history(key),
+            Some(Overlay::Incident { .. }) => self.press_incident(key),
             Some(Overlay::Raw { .. }) => self.press_raw(key),
             Some(Overlay::Copies { .. }) => self.press_copies(key),
             Some(Overlay::Stage) => Self::moves_hidden_selection(key),
@@ -53,6 +55,9 @@ impl App {
     pub(super) fn run(&mut self, command: Command) {
         if self.is_read_only() && command.entry().is_some_and(|entry| entry.group == HelpGroup::Act) {
             return self.context.notify("read-only: nothing can be changed");
+        }
+        if self.live().is_recorded() && !self.has_command(command) {
+            return self.context.notify("not in a recorded state");
         }
         let screen = &mut self.context.screen;
         match command {
@@ -121,6 +126,9 @@ impl App {
             Command::Action => self.context.notify("no action running"),
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
             Command::Stage => self.toggle_stage(),
+            Command::History => self.open_history(),
+            Command::Earlier => self.step_state(-1),
+            Command::Later => self.step_state(1),
             Command::Clusters => self.open_clusters(),
             Command::Stack => {
                 let (title, offers) = ("stop or start".to_owned(), self.offers(command));

@@ -13,6 +13,7 @@ mod context;
 mod event;
 mod feeds;
 mod filter_text;
+mod history;
 mod keys;
 pub(crate) mod labels;
 mod line;
@@ -32,7 +33,9 @@ pub use actions::{Actions, Audit, CurrentAction, DurationRecord, Offer, Stage, S
 pub(crate) use background::{BackgroundJob, BackgroundResult};
 pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Key, Mouse, NodeJob};
+pub(crate) use history::{HistoryState, ReportFormat};
 pub use line::LineEdit;
+pub(crate) use pages::history as history_page;
 pub use pages::{Line, Page, Tone, action_to_copy, page};
 pub(crate) use pages::{PageBuilder, PageContext, cut, list_lines, padded, source_note};
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
@@ -46,7 +49,7 @@ pub(crate) use summary::{ClusterFigures, ClusterSummary, final_headline, is_unre
 
 use crate::model::findings::FindingPattern;
 pub use crate::model::units;
-use crate::model::{Cluster, Observed, Text};
+use crate::model::{Cluster, Feed, Observed, Text};
 use crate::observe::RawOutput;
 use crate::wire::{NodeKey, RunId, Stamp};
 use context::AppContext;
@@ -73,6 +76,7 @@ pub struct App {
     rolling: Option<crate::action::rolling::Rolling>,
     faults: Vec<FaultOffer>,
     clusters: clusters::ClusterList,
+    past: history::HistoryBrowser,
     /// The jobs that the runtime has not started yet.
     jobs: Vec<BackgroundJob>,
     source: ClusterKind,
@@ -106,6 +110,7 @@ impl App {
             rolling: None,
             faults: Vec::new(),
             clusters: clusters::ClusterList::default(),
+            past: history::HistoryBrowser::default(),
             jobs: Vec::new(),
             source,
             utc_offset_s: 0,
@@ -252,6 +257,7 @@ impl App {
             Event::Tick => feeds.tick(context),
             Event::Contact(node, contact) => feeds.observe(node, Observed::Contact(contact), context),
             Event::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, context),
+            Event::FeedBytes { feed: Feed::Drbd | Feed::Corosync, .. } if context.cluster.is_recorded() => {}
             Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, context),
             Event::FeedEnded { node, feed, exit } => feeds.end(node, feed, &exit, context),
             Event::Ran { run, exit, stdout, stderr, nonce } => {

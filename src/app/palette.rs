@@ -65,7 +65,7 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
     let offer = |text: String, doc: &str| Completion { words: text, doc: doc.to_owned() };
     let builtin = COMMANDS.iter().filter(|entry| {
         let allowed = entry.group != HelpGroup::Act || !app.is_read_only();
-        (entry.command != Command::Faults || app.is_simulated()) && allowed && !is_key_only(entry.command)
+        app.has_command(entry.command) && allowed && !is_key_only(entry.command)
     });
     let mut offers: Vec<Completion> = builtin.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();
     let aliases = ALIASES.iter().filter_map(|(text, command)| Some(offer((*text).to_owned(), command.entry()?.doc)));
@@ -195,7 +195,7 @@ impl App {
     /// The members that are not monitored.
     fn unmonitored(&self) -> impl Iterator<Item = &NodeName> {
         let rows = self.cluster().state().nodes.iter();
-        rows.filter(|row| row.sight == NodeConnection::NotMonitored).map(|row| &row.name)
+        rows.filter(|row| row.sight == NodeConnection::NotMonitored && !self.live().is_recorded()).map(|row| &row.name)
     }
 
     /// Monitors a member that was not named by the user. The name must work as an ssh destination.

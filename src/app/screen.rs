@@ -233,6 +233,16 @@ pub enum Overlay {
         /// Rows scrolled.
         scroll: usize,
     },
+    /// The incidents of the past.
+    History {
+        /// Rows scrolled.
+        scroll: usize,
+    },
+    /// The story of one of them.
+    Incident {
+        /// Rows scrolled.
+        scroll: usize,
+    },
 }
 
 impl Overlay {
@@ -263,6 +273,8 @@ impl Overlay {
             | Self::Copies { scroll, .. }
             | Self::Rolling { scroll }
             | Self::Clusters { scroll }
+            | Self::History { scroll }
+            | Self::Incident { scroll }
             | Self::Events { scroll } => Some(scroll),
             _ => None,
         }

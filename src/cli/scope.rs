@@ -31,6 +31,7 @@ const SCOPES: &[Scope] = &[
     Scope { command: "what-if", unused: SCREEN, refused: &[] },
     Scope { command: "why", unused: SCREEN, refused: &[] },
     Scope { command: "logs", unused: SCREEN, refused: &[] },
+    Scope { command: "history", unused: SCREEN, refused: &[] },
     Scope { command: "provision", unused: &[], refused: &["node", "cluster"] },
     Scope { command: "provision init", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "provision adopt", unused: SCREEN, refused: &[] },
@@ -43,6 +44,9 @@ const SCOPES: &[Scope] = &[
     Scope { command: "completions", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "man", unused: CLUSTER_AND_SCREEN, refused: &[] },
 ];
+
+/// The commands that can read a file in place of a cluster; the first is the monitor.
+const WITH_FILE: &[&str] = &["", "status", "why", "what-if", "history"];
 
 fn scope(command: &str) -> Option<&'static Scope> {
     SCOPES.iter().find(|scope| scope.command == command)
@@ -58,7 +62,9 @@ pub(super) fn hide_unused(root: Command) -> Command {
 fn hide_below(parent: Command, path: &str, globals: &[Arg]) -> Command {
     parent.mut_subcommands(|command| {
         let path = format!("{path} {}", command.get_name());
-        let hidden = scope(path.trim_start()).map(|scope| [scope.unused, scope.refused].concat()).unwrap_or_default();
+        let mut hidden =
+            scope(path.trim_start()).map(|scope| [scope.unused, scope.refused].concat()).unwrap_or_default();
+        hidden.extend((!WITH_FILE.contains(&path.trim_start())).then_some("from"));
         let copies = globals.iter().map(|option| option.clone().hide(hidden.contains(&option.get_id().as_str())));
         hide_below(command.args(copies), &path, globals)
     })
@@ -94,11 +100,18 @@ pub(super) fn misuse(matches: &ArgMatches) -> Option<String> {
     let is_given = |id: &&&str| {
         innermost.try_contains_id(id).unwrap_or(false) && innermost.value_source(id) != Some(ValueSource::DefaultValue)
     };
-    if let Some(option) = scope(&path)?.refused.iter().find(is_given) {
+    if is_given(&&"from") && !WITH_FILE.contains(&path.as_str()) {
+        return Some(format!(
+            "--from cannot be used with `hatui {path}`: only with the monitor{}",
+            WITH_FILE.join(", ")
+        ));
+    }
+    if let Some(option) = scope(&path).and_then(|scope| scope.refused.iter().find(is_given)) {
         return Some(format!("--{option} cannot be used with `hatui {path}`: the cluster file names the cluster"));
     }
     // clap finds these conflicts only if both options are on the same side of the command.
-    let selectors: Vec<&&str> = ["node", "cluster", "demo", "all", "hostname"].iter().filter(is_given).collect();
+    let selectors: Vec<&&str> =
+        ["node", "cluster", "demo", "all", "hostname", "from"].iter().filter(is_given).collect();
     match selectors[..] {
         [first, second, ..] => Some(format!("--{first} cannot be used with --{second}")),
         _ => None,

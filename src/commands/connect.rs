@@ -1,4 +1,4 @@
-//! `hatui connect`: plain ssh on the terminal, which can ask for host keys, passphrases and second factors.
+//! `hatui connect`: plain ssh on the terminal, which can ask for host keys and passphrases.
 #![expect(clippy::disallowed_methods, reason = "ssh needs the terminal itself, not a transport")]
 
 use std::io::Write as _;

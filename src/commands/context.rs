@@ -2,19 +2,21 @@
 #![expect(clippy::disallowed_methods, reason = "the environment is read here, once")]
 
 use core::time::Duration;
-use std::io::IsTerminal as _;
+use std::io::{IsTerminal as _, Write as _};
 use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use super::ignore;
+use super::{history, ignore};
 use crate::app::{App, ClusterKind};
 use crate::cli::{Extras, MonitoringArgs, Options, QueryArgs};
 use crate::config::Config;
 use crate::error::UserError;
+use crate::history::Period;
 use crate::observe::FeedOptions;
 use crate::runtime::fleet::Fleet;
 use crate::runtime::headless::HeadlessSession;
+use crate::runtime::history::PastCluster;
 use crate::runtime::node_task::MonitoredNode;
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::select::{HostPaths, Selection, read_config, select};
@@ -27,6 +29,9 @@ use crate::wire::{NodeKey, Stamp};
 
 /// The start time of a scenario without a screen, 2026-01-05 14:00 UTC: the same command prints the same output.
 const DEMO_START: Stamp = Stamp::from_secs(1_767_621_600);
+
+/// The scenario with a history.
+pub(super) const LAST_NIGHT: &str = "last-night";
 
 /// The options and the environment of a command.
 #[derive(Debug, Clone)]
@@ -107,7 +112,7 @@ impl Context {
     /// The same context with a cluster of the clusters file.
     pub(super) fn with_cluster(&self, cluster: &str) -> Self {
         let options = Options { cluster: Some(cluster.to_owned()), node: Vec::new(), ..self.options.clone() };
-        Self { options, extras: self.extras, paths: self.paths.clone(), environment: self.environment.clone() }
+        Self { options, extras: self.extras.clone(), paths: self.paths.clone(), environment: self.environment.clone() }
     }
 
     /// The clusters file.
@@ -122,7 +127,17 @@ impl Context {
 
     /// The cluster that the options select.
     pub(super) async fn cluster(&self) -> Result<SelectedCluster, UserError> {
-        self.cluster_in(&self.config()?).await
+        let Some(path) = &self.extras.from else { return self.cluster_in(&self.config()?).await };
+        let history = Arc::new(history::from_file(self, path, Period::default())?);
+        let PastCluster { app, node, clock } =
+            PastCluster::open(&history, history.states.len().saturating_sub(1), None).await?;
+        let state =
+            app.recorded_file().zip(app.recorded_moment()).map(|(file, at)| format!("recorded state: {file}, {at}"));
+        for note in history.unread.iter().map(ToString::to_string).chain(state) {
+            let _ = writeln!(std::io::stderr(), "hatui: {note}");
+        }
+        let selection = Selection { title: None, nodes: vec![node], read_only: true, ssh: None, host: None };
+        Ok(SelectedCluster { app, selection, clock, demo: None })
     }
 
     async fn cluster_in(&self, config: &Config) -> Result<SelectedCluster, UserError> {
@@ -142,7 +157,7 @@ impl Context {
     }
 
     /// That cluster, or the scenario of `--demo`.
-    async fn cluster_or_scenario(&self, scenario: Option<&str>) -> Result<SelectedCluster, UserError> {
+    pub(super) async fn cluster_or_scenario(&self, scenario: Option<&str>) -> Result<SelectedCluster, UserError> {
         match scenario {
             Some(scenario) => self.scenario(scenario, 1, DEMO_START),
             None => self.cluster().await,
@@ -175,8 +190,8 @@ impl Context {
 
     /// A simulated cluster. Its clock stops while the machine is suspended.
     pub(super) fn scenario(&self, name: &str, seed: u64, start: Stamp) -> Result<SelectedCluster, UserError> {
-        let scenario = Scenario::named(name).ok_or_else(|| {
-            let hint = format!("choose one of: {}", Scenario::names().join(", "));
+        let scenario = Scenario::named(if name == LAST_NIGHT { "two-nodes" } else { name }).ok_or_else(|| {
+            let hint = format!("choose one of: {}, {LAST_NIGHT}", Scenario::names().join(", "));
             UserError::usage(format!("no such scenario: {name}"), hint)
         })?;
         Ok(self.simulated(name, &scenario, seed, start))
@@ -184,8 +199,13 @@ impl Context {
 
     /// The simulated cluster of a scenario.
     pub(super) fn simulated(&self, name: &str, scenario: &Scenario, seed: u64, start: Stamp) -> SelectedCluster {
+        let mut sim = Sim::new(scenario, seed, if name == LAST_NIGHT { start.before(Sim::NIGHT) } else { start });
+        sim.keep_records();
+        if name == LAST_NIGHT {
+            sim.play_night();
+        }
         let clock = Clock::starting_at(start);
-        let demo = SimulatedCluster::new(Sim::new(scenario, seed, start), move || clock.now());
+        let demo = SimulatedCluster::new(sim, move || clock.now());
         let watched = |key: NodeKey| MonitoredNode {
             transport: Transport::Simulated(demo.clone(), key.clone()),
             key,

@@ -12,7 +12,8 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, print_rules};
 use super::watch::run_monitor;
 use super::{
-    Context, check, connect, events, logs, metrics, plan, print, run, scenarios, status, test_panic, what_if, why,
+    Context, check, connect, events, history, logs, metrics, plan, print, run, scenarios, status, test_panic, what_if,
+    why,
 };
 use crate::cli::{Cli, CliCommand, Extras};
 use crate::error::UserError;
@@ -62,6 +63,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::WhatIf { question, names, how: args }) => what_if(context, question, &names, &args).await?,
         Some(CliCommand::Why { resource, how: args }) => why(context, &resource, &args).await?,
         Some(CliCommand::Logs { name, how: args }) => logs(context, &name, &args).await?,
+        Some(CliCommand::History(args)) => history::history(context, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
         Some(CliCommand::Connect { nodes }) => connect(context, &nodes).await?,
         Some(CliCommand::Sudoers { user, act: true, .. }) => print_rules(&user, Allow::Act, context.extras.dialect)?,

@@ -7,6 +7,7 @@ mod context;
 mod demo;
 mod dispatch;
 mod events;
+mod history;
 mod ignore;
 mod logs;
 mod metrics;

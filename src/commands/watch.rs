@@ -48,7 +48,7 @@ pub(super) fn session(context: &Context, target: SelectedCluster) -> Result<Sess
     terminal::install_panic_hook(move |message| {
         let _ = sender.try_send(Event::Failed(Text::from(message)));
     });
-    let state = match context.state(demo.is_some()) {
+    let state = match context.state(demo.is_some() || app.live().is_recorded()) {
         // On a broken node whose disk is read-only, hatui must still show the cluster.
         Err(_) if app.is_read_only() => StateDir::nowhere(),
         state => state?,

@@ -56,6 +56,7 @@ pub struct Cluster {
     history_loaded: bool,
     readiness: Readiness,
     ignored: Vec<FindingPattern>,
+    is_recorded: bool,
     /// Also those that are no longer valid.
     pub(crate) stored: BTreeMap<NodeName, StoredReport>,
 }
@@ -113,6 +114,15 @@ impl Cluster {
     /// Leaves these findings out of the verdict.
     pub(crate) fn ignore(&mut self, patterns: Vec<FindingPattern>) {
         self.ignored.extend(patterns);
+    }
+
+    pub(crate) fn mark_recorded(&mut self) {
+        self.is_recorded = true;
+    }
+
+    /// Whether this is one CIB of the past, without data of Corosync and DRBD.
+    pub(crate) fn is_recorded(&self) -> bool {
+        self.is_recorded
     }
 
     pub(crate) fn is_ignored(&self, finding: &Finding) -> bool {

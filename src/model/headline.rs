@@ -42,6 +42,7 @@ pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
     let failovers = &cluster.readiness().failovers;
     match cluster.verdict() {
         _ if cluster.state().status.is_none() => line,
+        _ if cluster.is_recorded() => Text::from(format!("{line}; DRBD and Corosync not recorded")),
         Verdict::Healthy if *failovers == Failovers::Pending => Text::from(format!("{line}; failover not checked yet")),
         Verdict::Healthy | Verdict::Degraded if failovers.missing().is_some() => {
             Text::from(format!("{line}; failover not checked"))

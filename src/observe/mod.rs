@@ -32,6 +32,7 @@ pub use files::{FILES_LIMIT, files_argv, read_files};
 pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
 pub use redact::without_secrets;
+pub(crate) use sources::root_program;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
 
 pub(crate) use answers::read_fence_devices;

@@ -10,6 +10,7 @@ mod exit;
 mod failover;
 mod failover_test;
 pub(crate) mod fleet;
+pub(crate) mod history;
 mod json;
 mod json_error;
 mod line;

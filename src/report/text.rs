@@ -63,6 +63,7 @@ fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, p
         zone(options.utc_offset_s)
     );
     let source = match &cluster.state().source {
+        Some((key, _)) if cluster.is_recorded() => format!("{} (RECORDED)", context.node_name(key)),
         Some((key, freshness)) => format!("{} ({})", context.node_name(key), freshness.word()),
         None => "none".to_owned(),
     };
@@ -119,6 +120,7 @@ fn nodes(context: &PageContext<'_>, page: &mut PageBuilder) {
     page.heading("NODES");
     let rows = context.cluster.state().nodes.iter().map(|row| {
         let (_, connection, _) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
+        let connection = if context.cluster.is_recorded() { String::new() } else { connection };
         let running =
             row.running.map_or_else(|| "? resources".to_owned(), |number| units::count(number as usize, "resource"));
         self::row([row.name.as_str(), row.state.word(), if row.is_dc { "DC" } else { "" }, &running, &connection])
@@ -289,7 +291,7 @@ fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
 fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
     let mut lines = Vec::new();
     for row in &context.cluster.state().nodes {
-        if !row.sight.is_fresh() {
+        if !row.sight.is_fresh() && !context.cluster.is_recorded() {
             let (_, description, help) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
             let help = help.map_or_else(String::new, |help| format!("; fix: {help}"));
             lines.push(format!("{}: {description}{help}", row.name));

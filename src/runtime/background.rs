@@ -1,14 +1,24 @@
 //! Runs the background jobs of the monitor. They end with its session.
 
+use core::time::Duration;
+use std::sync::Arc;
+
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 
 use super::fleet::Fleet;
-use crate::app::{BackgroundJob, BackgroundResult};
+use super::history::{read_history, save};
+use super::{Clock, NodePool};
+use crate::app::{BackgroundJob, BackgroundResult, HistoryState, ReportFormat};
+use crate::history::History;
+use crate::report::history::report;
+
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub(super) struct Background {
     fleet: Option<Fleet>,
     fleet_reading: JoinSet<()>,
+    history_reading: JoinSet<()>,
     sender: mpsc::UnboundedSender<BackgroundResult>,
     pub(super) results: mpsc::UnboundedReceiver<BackgroundResult>,
 }
@@ -16,11 +26,11 @@ pub(super) struct Background {
 impl Background {
     pub(super) fn new(fleet: Option<Fleet>) -> Self {
         let (sender, results) = mpsc::unbounded_channel();
-        Self { fleet, fleet_reading: JoinSet::new(), sender, results }
+        Self { fleet, fleet_reading: JoinSet::new(), history_reading: JoinSet::new(), sender, results }
     }
 
-    /// Starts a job, and cancels an earlier one of its kind.
-    pub(super) fn start(&mut self, job: BackgroundJob) {
+    /// Starts a job, and cancels an earlier reading of its kind.
+    pub(super) fn start(&mut self, job: BackgroundJob, pool: &NodePool, clock: Clock) {
         let sender = self.sender.clone();
         let send = move |result| drop(sender.send(result));
         match job {
@@ -29,6 +39,37 @@ impl Background {
                 self.fleet_reading = JoinSet::new();
                 self.fleet_reading.spawn(async move { fleet.read(|one| send(BackgroundResult::Cluster(one))).await });
             }
+            BackgroundJob::ReadHistory(period) => {
+                let nodes = pool.nodes();
+                self.history_reading = JoinSet::new();
+                self.history_reading.spawn(async move {
+                    let progress = |count| send(BackgroundResult::History(HistoryState::Reading(count)));
+                    let state = match read_history(&nodes, period, clock, CONNECT_TIMEOUT, progress).await {
+                        Ok(history) => HistoryState::Read(Arc::new(history)),
+                        Err(error) => HistoryState::Failed(error.in_one_line()),
+                    };
+                    send(BackgroundResult::History(state));
+                });
+            }
+            BackgroundJob::CancelHistory => self.history_reading = JoinSet::new(),
+            BackgroundJob::SaveReport { history, incident, format } => {
+                tokio::task::spawn_blocking(move || {
+                    send(BackgroundResult::Notice(save_report(&history, incident, format)))
+                });
+            }
         }
     }
+}
+
+fn save_report(history: &History, incident: Option<usize>, format: ReportFormat) -> String {
+    let (incidents, stem) = match incident.and_then(|at| history.incidents.get(at)) {
+        Some(one) => (core::slice::from_ref(one), history.format(one.began, "incident-%F-%H%M%S")),
+        None => (history.incidents.as_slice(), history.format(history.until, "history-%F-%H%M%S")),
+    };
+    let extension = match format {
+        ReportFormat::Text => "txt",
+        ReportFormat::Markdown => "md",
+        ReportFormat::Json => "json",
+    };
+    save(&stem, extension, &report(history, incidents, format, false))
 }

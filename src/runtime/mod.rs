@@ -11,6 +11,7 @@ pub(crate) mod crash;
 pub mod effects;
 pub(crate) mod fleet;
 pub(crate) mod headless;
+pub(crate) mod history;
 mod home;
 pub mod input;
 pub mod interrupts;

@@ -42,6 +42,7 @@ pub struct NodePool {
 struct NodeTask {
     orders: mpsc::Sender<NodeOrder>,
     options: FeedOptions,
+    transport: Transport,
     stop: watch::Sender<bool>,
     task: JoinHandle<()>,
 }
@@ -78,9 +79,9 @@ impl NodePool {
     fn add(&mut self, node: MonitoredNode) {
         let (orders, receiver) = mpsc::channel(16);
         let (stop, stopped) = watch::channel(false);
-        let (key, options) = (node.key.clone(), node.options);
+        let (key, options, transport) = (node.key.clone(), node.options, node.transport.clone());
         let task = node_task(node, self.events.clone(), receiver, stopped, Arc::clone(&self.connecting), self.clock);
-        self.tasks.insert(key, NodeTask { orders, options, stop, task: tokio::spawn(task) });
+        self.tasks.insert(key, NodeTask { orders, options, transport, stop, task: tokio::spawn(task) });
     }
 
     /// Connects to a member by its name, with the settings of the other nodes; `false`: there are no such settings.
@@ -94,7 +95,7 @@ impl NodePool {
             _ if is_local_host(self.host.as_deref(), key.as_str()) => Transport::Local,
             Some(Transport::Ssh(target)) => Transport::Ssh(SshTarget { host: key.to_string(), ..target.clone() }),
             Some(Transport::Simulated(cluster, _)) => Transport::Simulated(cluster.clone(), key.clone()),
-            Some(Transport::Local | Transport::Machine(..)) | None => return false,
+            Some(Transport::Local | Transport::Machine(..) | Transport::Recorded(_)) | None => return false,
         };
         let options = self.tasks.values().next().map(|node_task| node_task.options).unwrap_or_default();
         self.add(MonitoredNode { key: key.clone(), transport, options });
@@ -172,6 +173,18 @@ impl NodePool {
         let (answer, result) = oneshot::channel();
         self.order(node, NodeOrder::Run(RunRequest { argv, lane, limit, asked: instant(), answer }));
         result
+    }
+
+    /// The nodes that are not dismissed.
+    pub(super) fn nodes(&self) -> Vec<MonitoredNode> {
+        let running = self.tasks.iter().filter(|(_, task)| !*task.stop.borrow());
+        running
+            .map(|(key, task)| MonitoredNode {
+                key: key.clone(),
+                transport: task.transport.clone(),
+                options: task.options,
+            })
+            .collect()
     }
 
     /// Disconnects from a node.

@@ -28,6 +28,10 @@ pub async fn gather(
             break;
         }
         if app.live().views().values().all(has_status) {
+            // Its status is the last that a recorded state sends.
+            if app.live().is_recorded() {
+                break;
+            }
             let since = *status_since.get_or_insert_with(instant);
             if since.elapsed() > EXTRA_WAIT {
                 break;

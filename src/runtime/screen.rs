@@ -4,6 +4,7 @@ use core::future::poll_fn;
 use core::time::Duration;
 use std::collections::VecDeque;
 use std::io::{self, Write as _};
+use std::sync::Arc;
 
 use crossterm::event::EventStream;
 use futures_util::Stream;
@@ -15,18 +16,23 @@ use super::background::Background;
 use super::clock::{Clock, instant};
 use super::effects::perform;
 use super::fleet::Fleet;
+use super::history::PastCluster;
 use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::state::StateDir;
 use super::terminal::TerminalGuard;
 use super::{fault_offers, input};
-use crate::app::{App, Effect, Event};
+use crate::app::{App, CheckScope, Effect, Event};
+use crate::history::History;
 use crate::model::Text;
 use crate::transport::SimulatedCluster;
 use crate::ui::{self, Appearance};
 
 /// The shortest time between two frames. Only differences are sent to the terminal, so that a slow line can keep up.
 const FRAME: Duration = Duration::from_millis(33);
+
+/// The longest wait for a recorded state before its screen opens.
+const PAST_WAIT: Duration = Duration::from_secs(2);
 
 /// A session of the monitor.
 #[derive(Debug)]
@@ -58,7 +64,7 @@ pub async fn run(session: Session) -> io::Result<()> {
 pub(crate) async fn run_in(mut session: Session, fleet: Option<Fleet>) -> io::Result<Option<String>> {
     session.app.set_cluster_names(fleet.as_ref().map_or(&[], Fleet::names));
     let mut guard = TerminalGuard::take(session.mouse)?;
-    let outcome = event_loop(&mut session, &mut guard, Background::new(fleet)).await;
+    let outcome = show(&mut session, &mut guard, Background::new(fleet)).await;
     drop(guard);
     for message in session.app.exit_messages() {
         let _ = writeln!(io::stderr(), "hatui: {message}");
@@ -68,16 +74,29 @@ pub(crate) async fn run_in(mut session: Session, fleet: Option<Fleet>) -> io::Re
     outcome.map(|()| session.app.next_cluster().map(str::to_owned))
 }
 
-async fn event_loop(session: &mut Session, guard: &mut TerminalGuard, mut background: Background) -> io::Result<()> {
-    let mut keys = EventStream::new();
-    let mut interrupts = Interrupts::listen()?;
-    // Without a terminal nothing is drawn, but running actions are still finished or undone.
-    let mut no_terminal = false;
-    let mut continued = signal(SignalKind::from_raw(SIGCONT))?;
-    let mut tick = interval(Duration::from_secs(1));
-    tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-    let size = guard.terminal.size()?;
-    let mut changed = session.handle(Event::Resize { columns: size.width, rows: size.height }, guard);
+/// What the sessions on one terminal share.
+struct Console<'a> {
+    guard: &'a mut TerminalGuard,
+    keys: EventStream,
+    interrupts: Interrupts,
+    /// Without a terminal nothing is drawn, but running actions are still finished or undone.
+    is_gone: bool,
+    /// Whether a signal has asked hatui to end.
+    is_ending: bool,
+}
+
+/// The recorded state that the user has asked for; `None`: the session has ended.
+type WantedState = Option<(Arc<History>, usize)>;
+
+/// Shows a session, and the recorded states that the user opens from it.
+async fn show(session: &mut Session, guard: &mut TerminalGuard, mut background: Background) -> io::Result<()> {
+    let mut console = Console {
+        guard,
+        keys: EventStream::new(),
+        interrupts: Interrupts::listen()?,
+        is_gone: false,
+        is_ending: false,
+    };
     let state = session.state.clone();
     session.crew.send_when_ready(async move { state.past().await });
     let state = session.state.clone();
@@ -85,17 +104,81 @@ async fn event_loop(session: &mut Session, guard: &mut TerminalGuard, mut backgr
         let warnings = state.warnings().await;
         (!warnings.is_empty()).then(|| Event::Failed(Text::from(warnings.join("; "))))
     });
+    while let Some(wanted) = event_loop(session, &mut console, &mut background).await? {
+        let past = Box::pin(show_past(Some(wanted), session.demo.clone(), session.look, &mut console));
+        let shown = tokio::select! {
+            shown = past => shown,
+            () = session.keep_watching() => Ok(()),
+        };
+        if let Err(why) = shown {
+            session.handle(Event::Failed(Text::from(why)), console.guard);
+        }
+    }
+    Ok(())
+}
+
+async fn show_past(
+    mut wanted: WantedState,
+    demo: Option<SimulatedCluster>,
+    look: Appearance,
+    console: &mut Console<'_>,
+) -> Result<(), String> {
+    while let Some((history, position)) = wanted {
+        let PastCluster { mut app, node, clock } =
+            PastCluster::open(&history, position, demo.as_ref()).await.map_err(|error| error.in_one_line())?;
+        app.set_nested();
+        let (mut crew, _, mut seen) = NodePool::start(vec![node], clock);
+        let state = StateDir::nowhere();
+        // An empty screen between two states would hide what has changed.
+        super::once::gather(&mut app, &mut seen, clock, PAST_WAIT, |effect| {
+            perform(effect, &mut crew, &state).ok().flatten()
+        })
+        .await;
+        let look = Appearance { clock: app.utc_offset_s(), ..look };
+        let mut past = Session {
+            app: app.checking(CheckScope::Failover),
+            crew,
+            seen,
+            demo: None,
+            look,
+            clock,
+            mouse: false,
+            state,
+        };
+        let next = event_loop(&mut past, console, &mut Background::new(None)).await;
+        past.crew.stop(past.seen).await;
+        wanted = next.map_err(|error| error.to_string())?;
+    }
+    Ok(())
+}
+
+async fn event_loop(
+    session: &mut Session,
+    console: &mut Console<'_>,
+    background: &mut Background,
+) -> io::Result<WantedState> {
+    let Console { guard, keys, interrupts, is_gone, is_ending } = console;
+    let mut continued = signal(SignalKind::from_raw(SIGCONT))?;
+    let mut tick = interval(Duration::from_secs(1));
+    tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
+    let first = if *is_gone || *is_ending {
+        Event::Terminate
+    } else {
+        let size = guard.terminal.size()?;
+        Event::Resize { columns: size.width, rows: size.height }
+    };
+    let mut changed = session.handle(first, guard);
     let mut last_frame: Option<Instant> = None;
-    let mut outcome = Ok(());
+    let mut outcome = Ok(None);
     while !changed.quit {
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
-        if changed.draw && !no_terminal && instant() >= due {
+        if changed.draw && !*is_gone && instant() >= due {
             let failed = guard.terminal.draw(|frame| ui::draw(frame, &session.app, &session.look)).err();
             last_frame = Some(instant());
             changed.draw = false;
             if let Some(error) = failed {
                 // A closed terminal fails before its signal arrives.
-                (no_terminal, outcome) = (true, Err(error));
+                (*is_gone, outcome) = (true, Err(error));
                 changed = session.handle(Event::Terminate, guard);
                 continue;
             }
@@ -103,20 +186,21 @@ async fn event_loop(session: &mut Session, guard: &mut TerminalGuard, mut backgr
         let more = tokio::select! {
             biased;
             interrupt = interrupts.next() => {
-                no_terminal |= interrupt == Interrupt::Gone;
+                *is_ending = true;
+                *is_gone |= interrupt == Interrupt::Gone;
                 session.handle(Event::Terminate, guard)
             }
             _ = continued.recv() => session.handle(Event::Key(crate::app::Key::Ctrl('l')), guard),
-            raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !no_terminal => if let Some(Ok(raw)) = raw {
+            raw = poll_fn(|context| Pin::new(&mut *keys).poll_next(context)), if !*is_gone => if let Some(Ok(raw)) = raw {
                 match input::event(&raw, &session.app, &session.look) {
                     Some(event) => session.handle(event, guard),
                     None => LoopAction::default(),
                 }
             } else {
-                no_terminal = true;
+                *is_gone = true;
                 session.handle(Event::Terminate, guard)
             },
-            () = sleep_until(due), if changed.draw && !no_terminal => LoopAction::default(),
+            () = sleep_until(due), if changed.draw && !*is_gone => LoopAction::default(),
             Some(result) = background.results.recv() => {
                 session.app.add_result(result);
                 LoopAction { quit: false, draw: true }
@@ -136,7 +220,10 @@ async fn event_loop(session: &mut Session, guard: &mut TerminalGuard, mut backgr
             }
         };
         for job in session.app.take_jobs() {
-            background.start(job);
+            background.start(job, &session.crew, session.clock);
+        }
+        if let Some(wanted) = session.app.take_wanted_state().filter(|_| !*is_ending) {
+            return Ok(Some(wanted));
         }
         changed = LoopAction { quit: more.quit, draw: changed.draw || more.draw };
     }
@@ -154,6 +241,24 @@ struct LoopAction {
 }
 
 impl Session {
+    /// Follows the cluster while another session has the screen.
+    async fn keep_watching(&mut self) {
+        let mut tick = interval(Duration::from_secs(1));
+        tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
+        loop {
+            let event = tokio::select! {
+                Some(event) = self.seen.recv() => event,
+                _ = tick.tick() => Event::Tick,
+            };
+            let mut effects = VecDeque::from(self.update(event));
+            while let Some(effect) = effects.pop_front() {
+                if let Ok(Some(event)) = perform(effect, &mut self.crew, &self.state) {
+                    effects.extend(self.update(event));
+                }
+            }
+        }
+    }
+
     fn update(&mut self, event: Event) -> Vec<Effect> {
         self.app.update(event, self.clock.now())
     }

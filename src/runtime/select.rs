@@ -374,7 +374,7 @@ mod tests {
             .map(|node| match node.transport {
                 Transport::Ssh(target) => format!("{} by ssh to {}", node.key, target.host),
                 Transport::Local => format!("{} here", node.key),
-                Transport::Simulated(..) | Transport::Machine(..) => unreachable!(),
+                Transport::Simulated(..) | Transport::Machine(..) | Transport::Recorded(_) => unreachable!(),
             })
             .collect();
         assert_eq!(transports, ["ha-node-1 by ssh to ha-node-1", "ha-node-2 here", "ha-node-3 by ssh to ha-node-3"]);

@@ -20,6 +20,7 @@ mod membership;
 mod operator_tests;
 mod policy;
 mod preview;
+mod records;
 mod replication;
 mod resync;
 mod rng;

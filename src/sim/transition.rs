@@ -51,6 +51,7 @@ impl World {
             if members.any(|state| state.join == Join::Member && state.busy()) {
                 return;
             }
+            self.save_input(id);
             self.steps(id).into_iter().map(|step| (step, ActionProgress::Waiting)).collect()
         };
         let is_done = |at: &usize| plan.get(*at).is_some_and(|(_, progress)| *progress == ActionProgress::Over);

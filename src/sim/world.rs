@@ -170,6 +170,8 @@ pub(super) struct World {
     pub(super) corosync_changes: u64,
     /// The last partition with the newest CIB: the nodes have that on their disks.
     pub(super) saved: Option<SimPartition>,
+    /// `None`: the nodes keep none.
+    pub(super) records: Option<super::records::SimRecords>,
     queue: BTreeMap<(Stamp, u64), SimEvent>,
     counter: u64,
 }
@@ -203,6 +205,7 @@ impl World {
             waiting: BTreeMap::new(),
             corosync_changes: 0,
             saved: None,
+            records: None,
             queue: BTreeMap::new(),
             counter: 0,
         };
@@ -242,9 +245,18 @@ impl World {
             }
             let ((at, _), event) = entry.remove_entry();
             self.now = self.now.max(at);
+            let is_output =
+                matches!(event, SimEvent::Beat(_) | SimEvent::Poll(_) | SimEvent::Keepalive(_) | SimEvent::Output(..));
             self.dispatch(event);
+            if !is_output {
+                self.write_logs();
+            }
         }
         self.now = self.now.max(to);
+    }
+
+    pub(super) fn drop_events(&mut self) {
+        self.queue.clear();
     }
 
     fn dispatch(&mut self, event: SimEvent) {

@@ -1,6 +1,6 @@
 //! The only access to the nodes: argv in, bytes and an exit code out.
 //!
-//! Transports with the same interface: SSH, the local host, the simulated cluster and simulated machines. A program is
+//! Transports with the same interface: SSH, the local host, a recorded CIB, and the simulators. A program is
 //! abandoned when its [`Process`] is dropped: a watcher then ends because its standard input is closed; other programs run
 //! to their end.
 
@@ -10,6 +10,7 @@ mod local;
 mod login_text;
 mod machines;
 mod master;
+mod recorded;
 mod simulated;
 mod ssh;
 mod ssh_config;
@@ -26,6 +27,8 @@ pub(crate) use folder::OwnFolder;
 pub use folder::{private_file, runtime_directory};
 pub use lanes::Lane;
 pub use machines::SharedMachines;
+#[doc(hidden)]
+pub use recorded::RecordedCib;
 pub use simulated::{NoSuchFault, SimulatedCluster};
 pub use ssh::{SshOptions, SshTarget};
 pub(crate) use ssh_config::is_overridden;
@@ -64,6 +67,8 @@ pub enum Transport {
     Simulated(SimulatedCluster, crate::wire::NodeKey),
     /// A simulated machine that is no node yet, by its name.
     Machine(SharedMachines, String),
+    /// A CIB of the past.
+    Recorded(RecordedCib),
 }
 
 /// A connection to a node.
@@ -81,6 +86,7 @@ enum ConnectionKind {
     Local(LocalConnection),
     Simulated(SimulatedConnection),
     Machine(MachineConnection),
+    Recorded(RecordedCib),
 }
 
 /// A program on a node.
@@ -104,6 +110,7 @@ impl Transport {
         let kind = async {
             match self {
                 Self::Ssh(target) => SshConnection::open(target).await.map(ConnectionKind::Ssh),
+                Self::Recorded(cib) => Ok(ConnectionKind::Recorded(cib.clone())),
                 Self::Local => Ok(ConnectionKind::Local(LocalConnection)),
                 Self::Simulated(cluster, node) => {
                     SimulatedConnection::open(cluster.clone(), node.clone()).await.map(ConnectionKind::Simulated)
@@ -135,7 +142,10 @@ impl Connection {
 
     async fn start_with_permit(&self, argv: &Argv, lane: Lane, permit: LanePermit) -> Result<Process, Exit> {
         let close_signal = self.close_signal.clone();
+        let replaced = if let ConnectionKind::Recorded(cib) = &self.kind { Some(cib.command(argv)?) } else { None };
+        let argv = replaced.as_ref().unwrap_or(argv);
         let (output, input) = match &self.kind {
+            ConnectionKind::Recorded(_) => LocalConnection.start(argv, lane, permit, close_signal)?,
             ConnectionKind::Ssh(connection) => connection.start(argv, permit, close_signal).await?,
             ConnectionKind::Local(connection) => connection.start(argv, lane, permit, close_signal)?,
             ConnectionKind::Simulated(connection) => connection.start(argv, permit, close_signal),

@@ -64,6 +64,16 @@ impl SimulatedCluster {
         Self { shared }
     }
 
+    /// This cluster as one of its scheduler inputs has it.
+    pub(crate) fn at_input(
+        &self,
+        file: &str,
+        now: impl Fn() -> Stamp + Send + std::marker::Sync + 'static,
+    ) -> Option<Self> {
+        let past = self.shared.lock().sim.at_input(file)?;
+        Some(Self::new(past, now))
+    }
+
     /// The nodes.
     pub fn nodes(&self) -> Vec<NodeKey> {
         self.shared.lock().sim.nodes()

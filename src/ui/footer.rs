@@ -65,7 +65,7 @@ pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> 
 /// The priority of a key; smaller is shown first.
 fn rank(entry: &CommandEntry, is_demo: bool) -> usize {
     match (entry.group, entry.command) {
-        (HelpGroup::Program, _) => 0,
+        (HelpGroup::Program, _) | (_, Command::Earlier | Command::Later) => 0,
         (_, Command::Stage) if is_demo => 1,
         (_, Command::Open | Command::Compare) => 1,
         (HelpGroup::Act, _) => 2,
@@ -84,13 +84,14 @@ fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<KeyHint> {
     let demo = scene.app.is_simulated();
     let is_available = |entry: &CommandEntry| entry.group != HelpGroup::Act || scene.app.is_offered(entry.command);
     let hidden = scene.app.not_advertised();
-    let fits = |entry: &CommandEntry| !hidden.contains(&entry.command) && (entry.command != Command::Faults || demo);
+    let fits = |entry: &CommandEntry| !hidden.contains(&entry.command) && scene.app.has_command(entry.command);
     // The failover of a node is a standby: all its resources move away.
     let on_nodes = scene.app.screen().focus == Pane::Nodes;
     let ends_standby = scene.app.ends_standby();
     let caption = |entry: &CommandEntry| match entry.command {
         Command::Failover if on_nodes => "move all away",
         Command::Standby if ends_standby => "online",
+        Command::Quit if scene.app.is_nested() => "back",
         _ => entry.footer,
     };
     let shown = |entry: &&CommandEntry| !entry.footer.is_empty() && fits(entry) && is_available(entry);

@@ -32,7 +32,9 @@ pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(ScreenPart, String
         let text = if short { format!(" PAUSED {at} ") } else { format!(" PAUSED since {at} ") };
         banners.push((ScreenPart::Paused, text));
     }
-    if scene.app.is_read_only() {
+    if let Some(moment) = scene.app.recorded_moment() {
+        banners.push((ScreenPart::Paused, format!(" PAST {moment} ")));
+    } else if scene.app.is_read_only() {
         banners.push((ScreenPart::Banner, " READ-ONLY ".to_owned()));
     }
     if scene.app.is_simulated() {
@@ -54,6 +56,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let short = area.width < 100;
     // On a narrow screen, the time of the pause replaces the clock.
     let clock = match scene.app.paused_since() {
+        _ if scene.cluster.is_recorded() => String::new(),
         Some(_) if short => String::new(),
         _ => format!(" {} ", clock::time(scene.app.now(), scene.utc_offset_s)),
     };

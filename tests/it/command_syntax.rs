@@ -3,7 +3,9 @@
 use std::sync::OnceLock;
 
 use crate::support::world::World;
-use hatui::action::{ActionTarget, DrbdTask, FenceAction, Intent, Switch, SyntaxError, completions, parse, plan};
+use hatui::action::{
+    ActionTarget, DrbdTask, FenceAction, Intent, StackTask, Switch, SyntaxError, completions, parse, plan,
+};
 use hatui::model::{DrbdName, NodeName, ResourceId, Text};
 use proptest::prelude::*;
 

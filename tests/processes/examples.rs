@@ -13,6 +13,8 @@ const PAGES: &[(&str, &str)] = &[
     ("docs/connecting.md", "two-nodes"),
     ("docs/demo.md", "two-nodes"),
     ("docs/first-cluster.md", "two-nodes"),
+    ("docs/history.md", "last-night"),
+    ("docs/outage.md", "two-nodes"),
     ("docs/json.md", "two-nodes"),
     ("docs/logs.md", "two-nodes"),
     ("docs/monitoring.md", "two-nodes"),
@@ -21,7 +23,8 @@ const PAGES: &[(&str, &str)] = &[
 ];
 
 /// The commands that take `--demo`. No other one is run: it could connect to the hosts of its example.
-const SIMULATED: &[&str] = &["status", "check", "metrics", "events", "plan", "run", "what-if", "why", "logs"];
+const SIMULATED: &[&str] =
+    &["status", "check", "metrics", "events", "plan", "run", "what-if", "why", "logs", "history"];
 
 /// The words of a command line, without its comment. Text in double quotes is one word.
 fn words(line: &str) -> Vec<String> {

@@ -40,7 +40,8 @@ pub struct NodeEntry<'a> {
 }
 
 /// Parts of the names of secrets in fence agents and resource agents (`passwd`, `secret_key`, `community`, …).
-const SECRET: &[&str] = &["pass", "pwd", "secret", "key", "token", "credential", "community", "auth"];
+#[doc(hidden)]
+pub const SECRET_WORDS: &[&str] = &["pass", "pwd", "secret", "key", "token", "credential", "community", "auth"];
 
 /// Words that contain such a part but are no secrets. They are removed from a name before the check.
 const PUBLIC: &[&str] = &["bypass", "passive", "operation_key", "op_key", "transition_key", "reskey"];
@@ -51,7 +52,7 @@ pub fn is_secret(name: &str) -> bool {
     for word in PUBLIC {
         name = name.replace(word, "");
     }
-    name == "pin" || SECRET.iter().any(|part| name.contains(part))
+    name == "pin" || SECRET_WORDS.iter().any(|part| name.contains(part))
 }
 
 /// The names and values in the sets of an element.

@@ -10,7 +10,7 @@ impl App {
     pub(super) fn stack_offers(&self) -> Vec<Offer> {
         let cluster = self.live();
         let nodes: Vec<_> = cluster.connected().collect();
-        let stopped: Vec<_> = nodes.iter().filter(|(_, view)| view.runs_pacemaker() != Some(true)).collect();
+        let stopped: Vec<_> = nodes.iter().filter(|(_, view)| view.runs_pacemaker() == Some(false)).collect();
         let running: Vec<_> = nodes.iter().filter(|(_, view)| view.runs_corosync() != Some(false)).collect();
         let is_serving = self.situation().services_down().is_some_and(|down| down.is_empty());
         let mut offers = Vec::new();

@@ -17,6 +17,7 @@ mod details;
 mod events;
 mod fencing;
 mod help;
+pub(crate) mod history;
 mod list;
 mod logs;
 mod matrix;
@@ -193,6 +194,8 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
         Overlay::Why { .. } => Some(why::page(app, &context, width)),
         Overlay::Logs { .. } => Some(logs::page(app, &context, width)),
         Overlay::Copies { name, keep, .. } => Some(copies::page(app, &context, name, keep.as_ref(), width)),
+        Overlay::History { .. } => Some(history::list_page(app, width)),
+        Overlay::Incident { .. } => history::incident_page(app, width),
         Overlay::Clusters { .. } => Some(clusters::page(app, &context, width)),
         Overlay::Rolling { .. } => Some(rolling::page(app, width)),
         Overlay::Choose { .. }

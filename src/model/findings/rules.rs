@@ -136,5 +136,13 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleResu
         }
         results.extend(rule(&context));
     }
+    if cluster.is_recorded() {
+        // hatui watches no node there, and nothing passes by waiting.
+        results.retain_mut(|result| {
+            let RuleResult::Found(finding, wait) = result else { return true };
+            *wait = core::time::Duration::ZERO;
+            !matches!(finding.key.rule, "not-monitored" | "data-stale" | "own-clock")
+        });
+    }
     results
 }

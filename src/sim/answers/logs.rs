@@ -1,6 +1,7 @@
 //! Output of the program that reads the logs of a node: operations and fencing, as logged by Pacemaker.
 
 use core::fmt::Write as _;
+use core::time::Duration;
 
 use super::super::status::{FenceState, Ix};
 use super::super::world::World;
@@ -8,9 +9,17 @@ use super::ToolOutput;
 use super::crm_mon::rc_text;
 use crate::wire::Stamp;
 
-/// All log lines of the node, oldest first.
-pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> ToolOutput {
-    let mut entries: Vec<(Stamp, &str, u8, String)> = Vec::new();
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(in super::super) struct SimLogLine {
+    pub(in super::super) at: Stamp,
+    pub(in super::super) program: &'static str,
+    pub(in super::super) level: u8,
+    pub(in super::super) text: String,
+}
+
+/// The log lines about the present state of the node, oldest first.
+pub(in super::super) fn entries(world: &World, node: Ix) -> Vec<SimLogLine> {
+    let mut entries = Vec::new();
     let node_name = world.name(node);
     for (rsc, instance) in &world.machines[node].lrm {
         for finished in [&instance.last, &instance.monitor, &instance.failure].into_iter().flatten() {
@@ -18,7 +27,8 @@ pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> ToolOutput {
             let (level, severity) = if matches!(finished.rc, 0 | 8) { (5, "notice") } else { (4, "warning") };
             let (task, result) = (finished.task.name(), rc_text(finished.rc));
             let text = format!("{severity}: Result of {task} operation for {rsc} on {node_name}: {result}{reason}");
-            entries.push((finished.at, "pacemaker-controld", level, text));
+            let took = Duration::from_millis(if finished.interval_ms == 0 { finished.exec_ms.into() } else { 0 });
+            entries.push(SimLogLine { at: finished.at + took, program: "pacemaker-controld", level, text });
         }
     }
     for event in world.partition_of(node).into_iter().flat_map(|partition| &partition.fences) {
@@ -33,19 +43,36 @@ pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> ToolOutput {
             "{severity}: Operation '{}' targeting {target} by {by} for {requester}: {result} (complete)",
             event.action
         );
-        entries.push((event.at, "pacemaker-fenced", level, text));
+        if let Some(device) = world.device_of(event.target).filter(|_| event.delegate == Some(node)) {
+            let rc = u8::from(event.state == FenceState::Failed);
+            let text = format!(
+                "{severity}: Operation '{}' [{}] targeting {target} using {device} returned {rc}",
+                event.action, event.id
+            );
+            entries.push(SimLogLine {
+                at: event.at.before(Duration::from_millis(4)),
+                program: "pacemaker-fenced",
+                level,
+                text,
+            });
+        }
+        entries.push(SimLogLine { at: event.at, program: "pacemaker-fenced", level, text });
     }
     for disk in world.disks.iter().filter(|disk| disk.end(node).is_some()) {
         let (name, peer) = (&disk.spec.name, disk.copies.iter().find(|copy| copy.node != node));
         let peer = peer.map_or("", |copy| world.name(copy.node));
         let text = format!("drbd {name} {peer}: conn( Connected -> NetworkFailure ) peer( Primary -> Unknown )");
-        entries.extend(disk.lost.map(|at| (at, "kernel", 6, text)));
+        entries.extend(disk.lost.map(|at| SimLogLine { at, program: "kernel", level: 6, text }));
     }
     entries.sort();
     entries.dedup();
+    entries
+}
+
+pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> ToolOutput {
     let mut out = format!("@hatui {nonce} hello v=1 now={} zone=+0000 up=90000.00\n", world.now.secs());
     let _ = writeln!(out, "@hatui {nonce} part of=pacemaker how=journal");
-    for (at, program, level, text) in entries {
+    for SimLogLine { at, program, level, text } in entries(world, node) {
         let micros = at.micros();
         let _ = writeln!(
             out,

@@ -33,6 +33,8 @@ fn why(pane: Pane, scene: &Scene<'_>) -> Vec<TonedText> {
         return vec![(Tone::Dim, format!("no match for \"{filter}\""))];
     }
     match pane {
+        Pane::Replication | Pane::Quorum if scene.cluster.is_recorded() => vec![(Tone::Dim, "not recorded".to_owned())],
+        Pane::Events if scene.cluster.is_recorded() => vec![(Tone::Dim, "H tells what happened".to_owned())],
         Pane::Nodes => vec![(Tone::Warn, "no nodes".to_owned())],
         Pane::Resources => no_data(Feed::Pacemaker, scene).unwrap_or_else(|| {
             vec![if scene.state.status.is_some() {

@@ -97,6 +97,10 @@ fn running(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String) {
 /// The connection of hatui to the node; `brief`: see [`NodeColumns`].
 fn connection(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
     match &row.sight {
+        NodeConnection::Connected(..) if scene.cluster.is_recorded() => {
+            (Tone::Dim, scene.app.recorded_file().unwrap_or_default())
+        }
+        NodeConnection::NotMonitored if scene.cluster.is_recorded() => (Tone::Dim, String::new()),
         NodeConnection::NotMonitored => (Tone::Dim, format!("{} not monitored", symbols::INFO)),
         NodeConnection::ModelOnly => {
             let kind = row.member.as_ref().map(|member| &member.kind);

@@ -1,0 +1,15 @@
+//! `history`: no scheduler input, fence history or log makes it panic, and no error quotes a CIB.
+#![no_main]
+
+use hatui_parsers::history::{fencings, input, message};
+use libfuzzer_sys::fuzz_target;
+
+fuzz_target!(|bytes: &[u8]| {
+    if let Err(error) = input(bytes) {
+        assert!(!error.to_string().contains("<nvpair"));
+    }
+    let _ = fencings(bytes);
+    for entry in hatui_parsers::log::file(&String::from_utf8_lossy(bytes)) {
+        let _ = message(&entry);
+    }
+});

@@ -1,0 +1,45 @@
+//! What a cluster records about its past: the scheduler's inputs, the fence history, and messages in the logs.
+
+mod input;
+mod message;
+
+pub use input::{Input, NodeState, Operation, Service, ServiceKind, Setting, input};
+pub use message::{MESSAGE_PATTERN, Message, message};
+
+use crate::ParseError;
+use crate::xml::{self, Text};
+
+/// An entry of the fence history that has ended.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Fencing<'a> {
+    /// `reboot`, `off` or `on`.
+    pub action: Text<'a>,
+    /// The node to be fenced.
+    pub target: Text<'a>,
+    /// The node that ran the agent.
+    pub delegate: Option<Text<'a>>,
+    /// The program that asked.
+    pub client: Text<'a>,
+    /// Whether it succeeded.
+    pub is_done: bool,
+    /// Its end: `2026-12-27 04:40:17Z`.
+    pub completed: Text<'a>,
+}
+
+/// Parses the output of `stonith_admin --history '*' --verbose --output-as=xml`.
+pub fn fencings(document: &[u8]) -> Result<Vec<Fencing<'_>>, ParseError> {
+    xml::read("fence history", &["pacemaker-result"], document, |root| {
+        let events = root.children().flat_map(|list| list.each("fence_event"));
+        let ended = events.filter_map(|event| {
+            Some(Fencing {
+                action: event.text("action")?,
+                target: event.text("target")?,
+                delegate: event.text("delegate"),
+                client: event.text("client")?,
+                is_done: event.text("status")? == "success",
+                completed: event.text("completed")?,
+            })
+        });
+        Ok(ended.collect())
+    })
+}

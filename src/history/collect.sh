@@ -1,0 +1,101 @@
+# shellcheck shell=bash
+# Prints what a node has recorded: hatui-history NONCE SINCE UNTIL MESSAGES SECRETS. Writes no files. Needs root.
+# SINCE and UNTIL are seconds since 1970. MESSAGES matches the wanted log lines, SECRETS the names of secrets.
+#   @hatui NONCE hello SECONDS ZONE    its clock, and its zone in the form of TZ
+#   @hatui NONCE node NAME
+#   @hatui NONCE cib NAME              a CIB. A line is `+TEXT`, or the number of an earlier such line, from 1
+#   @hatui NONCE log NAME              the time of its first line, and the wanted lines
+#   @hatui NONCE fencings              the fence history
+#   @hatui NONCE gap TEXT
+#   @hatui NONCE bye
+nonce=$1 since=$2 until=$3 messages=$4 secrets=$5
+say() { printf '@hatui %s %s\n' "$nonce" "$1"; }
+exec </dev/null
+renice 10 $$ >/dev/null 2>&1
+
+zone=$(tail -n 1 /etc/localtime 2>/dev/null)
+say "hello $(date +%s.%6N) ${zone:-UTC0}"
+node=$(timeout 5 crm_node -n 2>/dev/null) || node=$(uname -n)
+say "node $node"
+
+# The inputs of the period, with the one before and the one after it.
+input_names() {
+  find . -maxdepth 1 -type f -name 'pe-*.bz2' -printf '%T@ %f\n' | sort -n |
+    awk -v since="$since" -v until="$until" '
+      $2 !~ /^pe-[a-z]+-[0-9]+\.bz2$/ { next }
+      $1 < since { before = $2; next }
+      !done { print $2; done = $1 > until }
+      END { if (before) print before }'
+}
+cibs() {
+  if cd /var/lib/pacemaker/pengine 2>/dev/null; then
+    input_names | while read -r name; do
+      echo
+      say "cib $name"
+      bzip2 -dc "$name" 2>/dev/null || CIB_file=$name cibadmin -Q 2>/dev/null </dev/null
+    done
+  elif [ -e /var/lib/pacemaker ]; then
+    say 'gap no permission for the scheduler inputs: connect as root, or use --sudo'
+  fi
+  echo
+  if current=$(timeout 15 cibadmin -Q 2>/dev/null); then
+    say 'cib CIB'
+    printf '%s\n' "$current"
+  fi
+}
+# Pacemaker writes one element per line.
+cibs | awk -v mark="@hatui $nonce " -v secrets="$secrets" '
+  BEGIN { secret = " name=\"([^\"]*(" secrets ")|pin\")| value=\"[^\"]*((" secrets ")[a-z_-]*[= ]|://)|<recipient " }
+  $0 in number { print number[$0]; next }
+  index($0, mark) == 1 { print; next }
+  {
+    number[$0] = ++count
+    line = tolower($0)
+    if (line ~ secret && line !~ / name="(fail-count|last-failure|master)-/) gsub(/ value="[^"]*"/, " value=\"****\"")
+    if (line ~ " exit-reason=\"[^\"]*(" secrets ")[a-z_-]*=") gsub(/ exit-reason="[^"]*"/, " exit-reason=\"****\"")
+    print "+" $0
+  }'
+
+say fencings
+timeout 15 stonith_admin --history '*' --verbose --output-as=xml 2>/dev/null
+
+first_time() { grep -a -m 1 -oE '^([A-Z][a-z]{2} +[0-9]+ [0-9:.]+|[0-9-]+T[0-9:.+Z-]+)' | sed 's/$/ node log: begins/'; }
+# Lines with XML are changes of the CIB, with its secrets.
+wanted() { grep -aE "$messages" | sed -E "/<[a-z_]+ |@value=/d; s/ \| .*//; s/(($secrets)[a-z_-]*=).*/\1****/I"; }
+journal() { journalctl -q --no-pager -o short-iso-precise "$@" 2>/dev/null; }
+unpacked() {
+  case $1 in
+    *.gz) gzip -dc "$1" ;;
+    *.xz) xz -dc "$1" ;;
+    *.bz2) bzip2 -dc "$1" ;;
+    *.zst) zstd -dc "$1" ;;
+    *) cat "$1" ;;
+  esac 2>/dev/null
+}
+
+say 'log journal'
+journal --system | first_time
+journal --since "@$since" --until "@$until" -t kernel -t corosync -t pacemakerd -t pacemaker-controld -t pacemaker-fenced \
+  -t pacemaker-schedulerd | wanted
+if [ -z "$(journal -k -n 1)" ]; then
+  say 'log dmesg'
+  dmesg --time-format iso 2>/dev/null | sed -E 's/,/./; s/ / node kernel: /' | wanted
+fi
+named=$(sed -nE 's/^[[:space:]]*(logfile:|PCMK_logfile=)[[:space:]"]*(\/[^"[:space:]]*).*/\2/p' /etc/corosync/corosync.conf \
+  /etc/default/pacemaker /etc/sysconfig/pacemaker 2>/dev/null)
+printf '%s\n' "$named" /var/log/{pacemaker/pacemaker.log,corosync/corosync.log,cluster/corosync.log,kern.log,messages} |
+  sort -u | while read -r log; do
+  [ -n "$log" ] || continue
+  for file in "$log" "$log"[.-]*; do
+    [ -f "$file" ] || continue
+    if [ ! -r "$file" ]; then
+      [ "$file" != "$log" ] || say "gap no permission for $file"
+      continue
+    fi
+    say "log ${file##*/}"
+    # The log of the kernel does not tell how far back those of the cluster go.
+    [ "$log" = /var/log/kern.log ] || unpacked "$file" | first_time
+    [ "$(stat -L -c %Y "$file")" -lt "$since" ] || unpacked "$file" | wanted
+  done
+done
+say bye

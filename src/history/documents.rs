@@ -1,0 +1,41 @@
+//! Thousands of CIBs in little memory: they share most of their lines.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+#[derive(Debug, Default)]
+pub(super) struct Documents {
+    lines: Vec<Arc<str>>,
+    numbers: HashMap<Arc<str>, u32>,
+    /// About the memory in use.
+    pub(super) bytes: usize,
+}
+
+/// The numbers of the lines of one document.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct PackedDocument(Box<[u32]>);
+
+/// What a line costs besides its text.
+const LINE_OVERHEAD: usize = 80;
+
+impl Documents {
+    pub(super) fn add(&mut self, text: &str) -> PackedDocument {
+        PackedDocument(text.split_inclusive('\n').map(|line| self.number(line)).collect())
+    }
+
+    fn number(&mut self, line: &str) -> u32 {
+        self.bytes += size_of::<u32>();
+        if let Some(number) = self.numbers.get(line) {
+            return *number;
+        }
+        let (line, number) = (Arc::<str>::from(line), self.lines.len() as u32);
+        self.bytes += line.len() + LINE_OVERHEAD;
+        self.numbers.insert(Arc::clone(&line), number);
+        self.lines.push(line);
+        number
+    }
+
+    pub(super) fn text(&self, document: &PackedDocument) -> String {
+        document.0.iter().filter_map(|number| self.lines.get(*number as usize)).map(AsRef::<str>::as_ref).collect()
+    }
+}

@@ -1,0 +1,190 @@
+//! What the scheduler's inputs tell, each compared with the one before.
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use hatui_parsers::history::{Input, NodeState, Operation, Setting};
+
+use super::occurrence::{AgentCall, CallResult, CallTask, Happening, NodeNews, Occurrence, end_of_second};
+use super::uptime::PastService;
+use super::{SavedCib, cleaned};
+use crate::model::{NodeName, Text};
+use crate::wire::Stamp;
+
+/// The most differences that a sentence names.
+const MOST_DIFFERENCES: usize = 5;
+
+/// Attributes that follow from what is told anyway.
+const INTERNAL: [&str; 6] = ["#", "fail-count-", "last-failure-", "master-", "shutdown", "probe_complete"];
+
+type SettingValues = BTreeMap<String, Option<String>>;
+
+#[derive(Default)]
+pub(super) struct InputReader {
+    pub(super) occurrences: Vec<Occurrence>,
+    /// The services from a time on.
+    pub(super) services: Vec<(Stamp, Vec<PastService>)>,
+    pub(super) cluster: Option<Text>,
+    /// Whether the current configuration is in no input.
+    pub(super) misses_change: bool,
+    epoch: Option<[u64; 2]>,
+    settings: SettingValues,
+    nodes: BTreeMap<NodeName, InputNode>,
+}
+
+#[derive(Default)]
+struct InputNode {
+    news: Option<NodeNews>,
+    attributes: SettingValues,
+    /// The operations that are told, by time and number.
+    calls: BTreeSet<(u64, i64)>,
+}
+
+impl InputReader {
+    pub(super) fn read(&mut self, cib: &SavedCib, input: &Input<'_>) {
+        let mut calls = Vec::new();
+        for node in &input.nodes {
+            let told = &mut self.nodes.entry(NodeName::new(&node.name)).or_default().calls;
+            // A failure has two entries, and that of the recurring operation can be older.
+            let is_new =
+                |entry: &&Operation<'_>| !matches!(entry.status, -1 | 1) && told.insert((entry.at, entry.call));
+            calls.extend(node.operations.iter().filter(is_new).filter_map(|entry| operation(cib, &node.name, entry)));
+        }
+        calls.sort_by_key(|(task, _)| *task);
+        self.occurrences.extend(calls.into_iter().map(|(_, occurrence)| occurrence));
+        let at = cib.at.filter(|_| cib.is_input);
+        self.read_configuration(cib, input, at);
+        // A partition without quorum decides nothing, and sees all others as lost.
+        if let Some(at) = at.filter(|_| input.has_quorum != Some(false)) {
+            for node in &input.nodes {
+                self.read_node(cib, node, at);
+            }
+        }
+    }
+
+    /// A cause comes before all that happens in its second.
+    fn add_cause(&mut self, at: Stamp, what: Happening, cib: &SavedCib) {
+        self.occurrences.push(Occurrence { at, earliest: None, what, source: cib.source.clone() });
+    }
+
+    fn read_configuration(&mut self, cib: &SavedCib, input: &Input<'_>, at: Option<Stamp>) {
+        let [admin_epoch, epoch, _] = input.version;
+        let before = self.epoch.replace([admin_epoch, epoch]);
+        if before == self.epoch {
+            return;
+        }
+        let settings = values(input.settings.iter());
+        self.cluster = settings.get("cluster-name of crm_config").and_then(|name| name.as_deref().map(Text::new));
+        match (before, at) {
+            (None, _) => {}
+            (Some(_), None) => return self.misses_change = settings != self.settings,
+            (Some([_, old]), Some(at)) => {
+                let what =
+                    differences(&self.settings, &settings).unwrap_or_else(|| "a secret, or the order".to_owned());
+                let [user, client, origin] =
+                    [&input.user, &input.client, &input.origin].map(|name| name.as_deref().unwrap_or("unknown"));
+                let text = match epoch.checked_sub(old) {
+                    Some(changes @ 2..) => format!(
+                        "{changes} changes of the configuration, the last by {user} with {client} on {origin}: {what}"
+                    ),
+                    Some(_) => format!("{user} changed the configuration with {client} on {origin}: {what}"),
+                    None => format!("the DC had an older configuration: {what}"),
+                };
+                self.add_cause(at, Happening::Configured(cleaned(&text)), cib);
+            }
+        }
+        self.settings = settings;
+        let services: Vec<_> = input.services.iter().map(PastService::of).collect();
+        if self.services.last().is_none_or(|(_, last)| *last != services) {
+            self.services.push((before.and(at).unwrap_or(Stamp::from_secs(0)), services));
+        }
+    }
+
+    fn read_node(&mut self, cib: &SavedCib, node: &NodeState<'_>, at: Stamp) {
+        let name = NodeName::new(&node.name);
+        let is_leaving =
+            node.attributes.iter().any(|pair| pair.name == "shutdown" && pair.value.as_deref() != Some("0"));
+        let news = match node.is_online {
+            Some(true) if is_leaving => NodeNews::Shutdown,
+            Some(true) => NodeNews::Joined,
+            Some(false) => NodeNews::Lost,
+            None => return,
+        };
+        let attributes =
+            values(node.attributes.iter().filter(|pair| !INTERNAL.iter().any(|start| pair.name.starts_with(start))));
+        let known = self.nodes.entry(name.clone()).or_default();
+        let before = known.news.replace(news.clone());
+        let changed = differences(&known.attributes, &attributes);
+        known.attributes = attributes;
+        let is_news = match (&before, &news) {
+            (Some(NodeNews::Joined), NodeNews::Joined) => {
+                if let Some(what) = changed {
+                    self.add_cause(
+                        at,
+                        Happening::Attribute(cleaned(&format!("attributes of {name} changed: {what}"))),
+                        cib,
+                    );
+                }
+                false
+            }
+            (None, NodeNews::Lost) => node.is_expected,
+            // Each side of a split cluster has itself as a member.
+            (_, NodeNews::Joined) => before.is_some() && name != cib.source.node,
+            _ => before.as_ref() != Some(&news),
+        };
+        if is_news {
+            self.occurrences.push(Occurrence::in_second(at, Happening::Node(name, news), cib.source.clone()));
+        }
+    }
+}
+
+fn values<'a>(settings: impl Iterator<Item = &'a Setting>) -> SettingValues {
+    settings.map(|setting| (setting.name.clone(), setting.value.clone())).collect()
+}
+
+/// `None`: nothing differs.
+fn differences(old: &SettingValues, new: &SettingValues) -> Option<String> {
+    // A URL can contain a password.
+    let shown = |value: &Option<String>| {
+        value.clone().filter(|value| !value.contains("://")).unwrap_or_else(|| "hidden".to_owned())
+    };
+    let set = new.iter().filter_map(|(name, value)| match old.get(name) {
+        None if value.as_deref() == Some("") => Some(format!("added {name}")),
+        None => Some(format!("added {name} ({})", shown(value))),
+        Some(before) => (before != value).then(|| format!("{name} from {} to {}", shown(before), shown(value))),
+    });
+    let removed = old.keys().filter(|name| !new.contains_key(*name)).map(|name| format!("removed {name}"));
+    let mut all: Vec<_> = set.chain(removed).collect();
+    if all.len() > MOST_DIFFERENCES {
+        let more = all.split_off(MOST_DIFFERENCES - 1).len();
+        all.push(format!("{more} more"));
+    }
+    (!all.is_empty()).then(|| all.join("; "))
+}
+
+fn operation(cib: &SavedCib, node: &str, entry: &Operation<'_>) -> Option<(CallTask, Occurrence)> {
+    let reason = entry.reason.as_ref().map(|reason| format!(" ({reason})")).unwrap_or_default();
+    let result = match (entry.status, entry.rc) {
+        (0, 0 | 190) => CallResult::Ok,
+        (0, 8 | 191) => CallResult::Promoted,
+        (0, 7) => CallResult::NotRunning,
+        (2, _) => CallResult::Failed(Text::new("timed out")),
+        (_, rc) => CallResult::Failed(cleaned(&format!("exit code {rc}{reason}"))),
+    };
+    let task = if entry.task == "monitor" && entry.interval_ms == 0 { "probe" } else { &entry.task };
+    let call = AgentCall::new(task, &entry.resource, node, result)?;
+    let (second, took) = (Stamp::from_secs(entry.at), Duration::from_millis(entry.exec_ms));
+    let (earliest, at) = match call.task {
+        CallTask::Probe => (second, second),
+        // The run before was good, and may have taken as long.
+        CallTask::Monitor if call.is_failure() => {
+            (second.before(Duration::from_millis(entry.interval_ms) + took * 2), end_of_second(second))
+        }
+        CallTask::Monitor => (second, end_of_second(second)),
+        _ => (second, end_of_second(second + took)),
+    };
+    Some((
+        call.task,
+        Occurrence { at, earliest: Some(earliest), what: Happening::Operation(call), source: cib.source.clone() },
+    ))
+}

@@ -1,0 +1,171 @@
+//! One thing that happened, whichever record tells it.
+
+use core::fmt;
+use core::time::Duration;
+
+use crate::model::{NodeName, Text};
+use crate::wire::Stamp;
+
+/// A file or log of a node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct RecordName {
+    pub(crate) node: NodeName,
+    pub(crate) file: Text,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Occurrence {
+    /// When it had happened at the latest.
+    pub(super) at: Stamp,
+    /// When it began at the earliest; `None`: unknown.
+    pub(super) earliest: Option<Stamp>,
+    pub(super) what: Happening,
+    pub(super) source: RecordName,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Happening {
+    Operation(AgentCall),
+    Node(NodeName, NodeNews),
+    Drbd(Text, DrbdNews),
+    /// Corosync has waited this long for the token.
+    TokenLost(Option<Duration>),
+    /// A change of the configuration, in words.
+    Configured(Text),
+    /// A change of a transient attribute, in words.
+    Attribute(Text),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum NodeNews {
+    Lost,
+    /// It and the reporting node have lost each other, and both go on.
+    Apart,
+    Joined,
+    QuorumLost,
+    Shutdown,
+    Started,
+    WillBeFenced {
+        reason: Text,
+    },
+    FenceAsked {
+        program: Text,
+    },
+    FenceAgent {
+        device: Text,
+        is_done: bool,
+    },
+    Fenced {
+        by: Option<NodeName>,
+        program: Text,
+        is_done: bool,
+    },
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum DrbdNews {
+    Disconnected,
+    SplitBrain,
+    DiskFailed,
+    Resynced,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct AgentCall {
+    pub(super) resource: Text,
+    pub(super) node: NodeName,
+    pub(super) task: CallTask,
+    pub(super) result: CallResult,
+}
+
+/// In the order in which they follow each other within one second.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum CallTask {
+    Probe,
+    Monitor,
+    Migrate,
+    Demote,
+    Stop,
+    Start,
+    Promote,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum CallResult {
+    Ok,
+    Promoted,
+    NotRunning,
+    Failed(Text),
+}
+
+impl Occurrence {
+    /// One of which only the second is known.
+    pub(super) fn in_second(at: Stamp, what: Happening, source: RecordName) -> Self {
+        Self { at: end_of_second(at), earliest: Some(Stamp::from_secs(at.secs())), what, source }
+    }
+}
+
+pub(super) fn end_of_second(at: Stamp) -> Stamp {
+    Stamp::from_secs(at.secs()) + Duration::from_micros(999_999)
+}
+
+/// The program in the name of a client: `stonith_admin.1094@ha-node-1`.
+pub(super) fn program_of(client: &str) -> Text {
+    Text::new(client.split(['.', '@']).next().unwrap_or(client))
+}
+
+/// Whether a client of the fencer is Pacemaker itself.
+pub(super) fn is_daemon(program: &str) -> bool {
+    program.starts_with("pacemaker-") || matches!(program, "crmd" | "stonith-ng")
+}
+
+impl Happening {
+    pub(super) fn fenced(target: &str, by: Option<&str>, client: &str, is_done: bool) -> Self {
+        Self::Node(
+            NodeName::new(target),
+            NodeNews::Fenced { by: by.map(NodeName::new), program: program_of(client), is_done },
+        )
+    }
+
+    /// Whether two records can mean the same. They word a failure differently.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        let (Self::Operation(one), Self::Operation(other)) = (self, other) else { return self == other };
+        (&one.resource, &one.node, one.task, one.is_failure())
+            == (&other.resource, &other.node, other.task, other.is_failure())
+    }
+}
+
+impl AgentCall {
+    /// `None`: this task neither starts nor stops anything.
+    pub(super) fn new(task: &str, resource: &str, node: &str, result: CallResult) -> Option<Self> {
+        use CallTask::{Demote, Migrate, Monitor, Probe, Promote, Start, Stop};
+        let task =
+            [Probe, Monitor, Migrate, Demote, Stop, Start, Promote].into_iter().find(|known| known.word() == task)?;
+        let resource = Text::new(resource.split(':').next().unwrap_or(resource));
+        Some(Self { resource, node: NodeName::new(node), task, result })
+    }
+
+    pub(super) fn is_failure(&self) -> bool {
+        self.task != CallTask::Probe && matches!(self.result, CallResult::NotRunning | CallResult::Failed(_))
+    }
+}
+
+impl CallTask {
+    pub(super) fn word(self) -> &'static str {
+        match self {
+            Self::Probe => "probe",
+            Self::Monitor => "monitor",
+            Self::Migrate => "migrate_from",
+            Self::Demote => "demote",
+            Self::Stop => "stop",
+            Self::Start => "start",
+            Self::Promote => "promote",
+        }
+    }
+}
+
+impl fmt::Display for RecordName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} of {}", self.file, self.node)
+    }
+}

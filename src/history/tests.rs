@@ -1,0 +1,129 @@
+use jiff::tz::TimeZone;
+
+use super::story::IncidentKind;
+use super::*;
+use crate::model::NodeName;
+
+fn berlin() -> TimeZone {
+    TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap()
+}
+
+fn utc(text: &str) -> Stamp {
+    period::stamp(format!("{text}Z").parse().unwrap()).unwrap()
+}
+
+/// The nodes a and b with the service db, which has run on a for long. b is the DC, and saves an input at each of these times.
+fn history(inputs: &[&str], log: &str) -> History {
+    let mut records = Records::default();
+    for (number, at) in inputs.iter().enumerate() {
+        let cib = format!(
+            "<cib epoch='1' dc-uuid='2' execution-date='{}'><configuration><nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes>\
+             <resources><primitive id='db'/></resources></configuration><status><node_state id='2' uname='b'/><node_state id='1' uname='a'>\
+             <lrm><lrm_resources><lrm_resource id='db'><lrm_rsc_op operation='start' call-id='1' rc-code='0' op-status='0' interval='0' \
+             last-rc-change='1700000000' exec-time='5'/></lrm_resource></lrm_resources></lrm></node_state></status></cib>",
+            utc(at).secs()
+        );
+        records.add_cib(None, &format!("pe-input-{number}.bz2"), &cib, None);
+    }
+    for line in log.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        let node = line.split(' ').find(|word| matches!(*word, "a" | "b")).unwrap();
+        records.add_log_line(&NodeName::new(node), "log", line);
+    }
+    History::of(records, Period::default(), berlin())
+}
+
+fn assert_down(incident: &Incident, seconds: u64, within: u64) {
+    let length = incident.downtimes[0].length().unwrap();
+    let (least, most) = (length.least().as_secs(), length.most().as_secs());
+    assert!((least..=most).contains(&seconds) && most - least <= within, "{length}: {incident:#?}");
+}
+
+#[test]
+fn downtime_across_the_end_of_summer_time_is_right() {
+    let history = history(
+        &["2026-10-25T00:59:50", "2026-10-25T01:00:10"],
+        "Oct 25 02:59:50.100 b pengine[1]: notice: Calculated transition 1, saving inputs in /x/pe-input-0.bz2
+         Oct 25 02:59:50.500 a crmd[1]: notice: Result of stop operation for db on a: ok
+         Oct 25 02:00:10.100 b pengine[1]: notice: Calculated transition 2, saving inputs in /x/pe-input-1.bz2
+         Oct 25 02:00:10.500 b crmd[1]: notice: Result of start operation for db on b: ok",
+    );
+    let incident = &history.incidents[0];
+    assert_down(incident, 20, 2);
+    assert_eq!(history.moment(incident.began), "2026-10-25 02:59:50 CEST");
+    assert_eq!(history.time(incident.ended(), incident.began), "2026-10-25 02:00:10 CET");
+    assert_eq!(incident.cause.kind, IncidentKind::Unknown);
+}
+
+#[test]
+fn another_zone_a_wrong_clock_and_a_new_year_change_no_downtime() {
+    let history = history(
+        &["2026-12-31T23:59:55", "2027-01-01T00:00:05"],
+        "Dec 31 20:00:00.100 b corosync[1]: [TOTEM ] A new membership (1.2d) was formed.
+         Jan  1 04:00:40.100 a corosync[1]: [TOTEM ] A new membership (1.2d) was formed.
+         Dec 31 23:59:55.100 b pengine[1]: notice: Calculated transition 1, saving inputs in /x/pe-input-0.bz2
+         Jan  1 08:00:35.500 a crmd[1]: notice: Result of stop operation for db on a: ok
+         Jan  1 00:00:05.500 b crmd[1]: notice: Result of start operation for db on b: ok",
+    );
+    assert_down(&history.incidents[0], 10, 2);
+    assert!(history.gaps.iter().any(|gap| gap.contains("clock of a is 40.0 s ahead")), "{:?}", history.gaps);
+}
+
+#[test]
+fn a_loss_that_drbd_notices_first_is_one_incident_up_to_the_resync() {
+    let log = "2026-05-01T01:00:01.1Z b kernel: drbd r0 a: conn( Connected -> NetworkFailure )
+         2026-05-01T01:00:03.1Z b corosync[1]: [TOTEM ] A processor failed, forming new configuration: token timed out (3000ms), waiting
+         2026-05-01T01:00:07.1Z b crmd[1]: notice: Node a state is now lost
+         2026-05-01T01:00:09.1Z b stonith-ng[1]: notice: Operation 'reboot' targeting a by b for crmd.1@b: OK
+         2026-05-01T01:00:12.1Z b crmd[1]: notice: Result of start operation for db on b: ok
+         2026-05-01T01:03:00.1Z b crmd[1]: notice: Node a state is now member\n";
+    for (last, kinds, redundancy) in [
+        ("Resync done", &[IncidentKind::NodeLost][..], Redundancy::Back(utc("2026-05-01T01:09:00.1"))),
+        (
+            "Split-Brain detected but unresolved",
+            &[IncidentKind::NodeLost, IncidentKind::SplitBrain],
+            Redundancy::Unknown,
+        ),
+    ] {
+        let history = history(
+            &["2026-05-01T01:00:07"],
+            &format!("{log}2026-05-01T01:09:00.1Z b kernel: drbd r0/0 drbd0 a: {last}"),
+        );
+        assert_eq!(history.incidents.iter().map(|incident| incident.cause.kind).collect::<Vec<_>>(), kinds);
+        assert_eq!(history.incidents[0].redundancy, redundancy);
+        assert_down(&history.incidents[0], 12, 14);
+        assert!(history.gaps.iter().any(|gap| gap.contains("no records of a")), "{:?}", history.gaps);
+    }
+}
+
+#[test]
+fn a_power_loss_of_all_nodes_is_found_by_their_start() {
+    let history = history(
+        &["2026-05-01T01:00:00", "2026-05-01T03:00:30"],
+        "2026-05-01T01:00:00.1Z a crmd[1]: notice: Result of monitor operation for db on a: ok
+         2026-05-01T03:00:00.1Z a pacemakerd[1]: notice: Starting Pacemaker 2.1.5
+         2026-05-01T03:00:30.1Z a crmd[1]: notice: Result of start operation for db on a: error (passwd=hunter2)
+         2026-05-01T03:00:31.1Z b crmd[1]: notice: Result of start operation for db on b: ok",
+    );
+    let [incident] = &history.incidents[..] else { panic!("{:#?}", history.incidents) };
+    assert_eq!(incident.cause.kind, IncidentKind::NodeLost);
+    assert_down(incident, 3600, 7300);
+    assert!(!format!("{incident:?}").contains("hunter2"));
+}
+
+#[test]
+fn times_are_read_by_the_rules_of_the_zone() {
+    let read = |text| parse_time(text, utc("2026-10-25T08:00:00"), &berlin());
+    for (text, meant) in [
+        ("12h", "2026-10-24T20:00:00"),
+        ("1 day ago", "2026-10-24T07:00:00"),
+        ("22:00", "2026-10-24T20:00:00"),
+        ("6:30", "2026-10-25T05:30:00"),
+        ("yesterday 18:00", "2026-10-24T16:00:00"),
+        ("2026-10-25", "2026-10-24T22:00:00"),
+        ("2026-10-25 02:30+01:00", "2026-10-25T01:30:00"),
+        ("@86400", "1970-01-02T00:00:00"),
+    ] {
+        assert_eq!(read(text), Some(utc(meant)), "{text}");
+    }
+    assert_eq!(["", "12", "25:00", "last night", "1969-01-01"].map(read), [None; 5]);
+}

@@ -1,0 +1,88 @@
+//! A recorded state as a cluster with one node, which the ordinary screen and commands can read.
+
+use core::time::Duration;
+use std::sync::Arc;
+
+use crate::app::{App, ClusterKind};
+use crate::error::UserError;
+use crate::history::History;
+use crate::model::Text;
+use crate::observe::{FeedOptions, tool_path, without_secrets};
+use crate::runtime::Clock;
+use crate::runtime::node_task::MonitoredNode;
+use crate::transport::{Lane, RecordedCib, SimulatedCluster, Transport};
+use crate::wire::{Exit, NodeKey};
+
+const TOOL_TIMEOUT: Duration = Duration::from_secs(20);
+
+pub(crate) struct PastCluster {
+    pub(crate) app: App,
+    pub(crate) node: MonitoredNode,
+    pub(crate) clock: Clock,
+}
+
+impl PastCluster {
+    /// Opens one of the states of a history. The demo needs no Pacemaker for it.
+    pub(crate) async fn open(
+        history: &Arc<History>,
+        position: usize,
+        demo: Option<&SimulatedCluster>,
+    ) -> Result<Self, UserError> {
+        let missing =
+            || UserError::unknown("no recorded state", "the records have no scheduler input", "choose another time");
+        let state = history.states.get(position).ok_or_else(missing)?;
+        if !state.has_status {
+            let fix = "use the output of `cibadmin -Q`, or a file from /var/lib/pacemaker/pengine";
+            return Err(UserError::unknown(
+                format!("{} has no status", state.source.file),
+                "it is only the configuration",
+                fix,
+            ));
+        }
+        let at = state.at.unwrap_or(history.until);
+        let (key, clock) = (NodeKey::new(state.source.node.as_str()), Clock::starting_at(at));
+        let (kind, transport) = if let Some(demo) = demo {
+            let past = demo.at_input(&state.source.file, move || clock.now()).ok_or_else(missing)?;
+            (ClusterKind::Simulated("demo".to_owned()), Transport::Simulated(past, key.clone()))
+        } else {
+            let cib = RecordedCib::new(&key, &history.document(state)).map_err(|why| {
+                UserError::outside(
+                    "cannot hand the CIB to Pacemaker's tools",
+                    why.to_string(),
+                    "check that /proc is mounted",
+                )
+            })?;
+            let transport = Transport::Recorded(cib);
+            check_tools(&transport, &state.source.file).await?;
+            (ClusterKind::Real, transport)
+        };
+        let mut app =
+            App::new(kind, None, core::slice::from_ref(&key), at).read_only(true).utc_offset(history.utc_offset_s(at));
+        app.show_recorded(Arc::clone(history), position);
+        Ok(Self { app, node: MonitoredNode { transport, key, options: FeedOptions::default() }, clock })
+    }
+}
+
+async fn check_tools(transport: &Transport, file: &str) -> Result<(), UserError> {
+    let unreadable = |cause: String| {
+        UserError::outside(
+            format!("crm_mon of this host cannot read {file}"),
+            cause,
+            "use a host with a Pacemaker as new as that of the cluster",
+        )
+    };
+    let connection = transport.connect(TOOL_TIMEOUT).await.map_err(|error| unreadable(error.0))?;
+    let finished = connection.run(&tool_path("crm_mon").arg("-1"), Lane::Command, TOOL_TIMEOUT).await;
+    match finished.exit {
+        Exit::Code(0) => Ok(()),
+        Exit::Code(127) => Err(UserError::outside(
+            "a recorded state needs Pacemaker's tools on this host",
+            "crm_mon is not installed",
+            "install pacemaker-cli-utils (Debian, Ubuntu) or pacemaker-cli; `hatui history` needs neither",
+        )),
+        exit => Err(unreadable(format!(
+            "{exit}: {:.300}",
+            Text::from_bytes(without_secrets(finished.stderr).trim_ascii()).as_str()
+        ))),
+    }
+}

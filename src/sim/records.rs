@@ -1,0 +1,192 @@
+//! The logs and scheduler inputs of the simulated nodes, and a night with something to tell.
+
+use core::fmt::Write as _;
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Sim;
+use super::answers::logs::{self, SimLogLine};
+use super::answers::{ToolOutput, cib};
+use super::status::Ix;
+use super::world::{SimNode, SimPartition, World};
+use crate::wire::{Argv, RunId, Stamp};
+
+/// The most inputs, like `pe-input-series-max`.
+const MOST_INPUTS: usize = 1000;
+
+#[derive(Debug, Default)]
+pub(super) struct SimRecords {
+    logs: BTreeMap<Ix, BTreeSet<SimLogLine>>,
+    inputs: BTreeMap<usize, SimInput>,
+    /// The members that each node has last seen.
+    members: BTreeMap<Ix, BTreeSet<Ix>>,
+    leaving: BTreeSet<Ix>,
+    resyncing: BTreeSet<usize>,
+}
+
+#[derive(Debug, Clone)]
+struct SimInput {
+    at: Stamp,
+    id: u64,
+    partition: SimPartition,
+    machines: Vec<SimNode>,
+}
+
+fn input_name(number: usize) -> String {
+    format!("pe-input-{number}.bz2")
+}
+
+impl World {
+    fn input(&self, id: u64) -> Option<SimInput> {
+        Some(SimInput {
+            at: self.now,
+            id,
+            partition: self.partitions.get(&id)?.clone(),
+            machines: self.machines.clone(),
+        })
+    }
+
+    pub(super) fn save_input(&mut self, id: u64) {
+        let input = self.records.as_ref().and_then(|_| self.input(id));
+        let Some((records, input)) = self.records.as_mut().zip(input) else { return };
+        let version = |input: &SimInput| (input.id, input.partition.epoch, input.partition.updates);
+        let last = records.inputs.last_key_value();
+        if last.is_none_or(|(_, last)| version(last) != version(&input)) {
+            records.inputs.insert(last.map_or(0, |(number, _)| number + 1), input);
+        }
+        if records.inputs.len() > MOST_INPUTS {
+            records.inputs.pop_first();
+        }
+    }
+
+    /// Logs what has changed since the last call.
+    pub(super) fn write_logs(&mut self) {
+        let Some(mut records) = self.records.take() else { return };
+        let resyncs = |disk: &usize| self.disks[*disk].resync.as_ref().is_some_and(|resync| !resync.verify);
+        let before = core::mem::replace(&mut records.resyncing, (0..self.disks.len()).filter(resyncs).collect());
+        for node in 0..self.machines.len() {
+            let members =
+                self.partition_of(node).filter(|_| self.machines[node].runs_corosync()).map(|own| &own.members);
+            let Some(members) = members else {
+                records.members.remove(&node);
+                continue;
+            };
+            let log = records.logs.entry(node).or_default();
+            log.extend(logs::entries(self, node));
+            let mut write = |at, program, text: String| log.insert(SimLogLine { at, program, level: 5, text });
+            let seen = records.members.insert(node, members.clone()).unwrap_or_else(|| members.clone());
+            for other in seen.symmetric_difference(members) {
+                let state = if members.contains(other) { "member" } else { "lost" };
+                if state == "lost" && !records.leaving.contains(other) {
+                    let (token, consensus) = (self.scenario.token_ms, self.scenario.consensus_ms);
+                    let text = format!(
+                        "[TOTEM ] A processor failed, forming new configuration: token timed out ({token}ms), waiting {consensus}ms for consensus."
+                    );
+                    write(self.now.before(Duration::from_millis(consensus)), "corosync", text);
+                }
+                write(
+                    self.now,
+                    "pacemaker-controld",
+                    format!("notice: Node {} state is now {state}", self.name(*other)),
+                );
+            }
+            if self.machines[node].leaving && records.leaving.insert(node) {
+                write(self.now, "pacemakerd", "notice: Shutting down Pacemaker".to_owned());
+            } else if self.machines[node].pacemaker && !self.machines[node].leaving {
+                records.leaving.remove(&node);
+            }
+            for disk in before.difference(&records.resyncing).map(|disk| &self.disks[*disk]) {
+                if disk.end(node).is_some()
+                    && disk.copies.iter().all(|copy| copy.data == super::replication::SimDiskState::UpToDate)
+                {
+                    write(
+                        self.now,
+                        "kernel",
+                        format!("drbd {}/0 drbd{}: Resync done", disk.spec.name, disk.spec.minor),
+                    );
+                }
+            }
+        }
+        self.records = Some(records);
+    }
+
+    /// The output of the program that reads the records of a node.
+    pub(super) fn print_records(&self, node: Ix, nonce: &str) -> ToolOutput {
+        let name = self.name(node);
+        let mut out = format!("@hatui {nonce} hello {} UTC0\n@hatui {nonce} node {name}\n", self.now.secs());
+        let inputs = self
+            .records
+            .iter()
+            .flat_map(|records| &records.inputs)
+            .filter(|(_, input)| input.partition.dc == Some(node));
+        let inputs = inputs.map(|(number, input)| (input_name(*number), &input.partition, Some(input.at)));
+        for (file, partition, at) in inputs.chain(self.partition_of(node).map(|own| ("CIB".to_owned(), own, None))) {
+            let mut document = cib::document(self, partition);
+            if let Some(at) = at {
+                document.set("execution-date", &at.secs().to_string());
+            }
+            let _ = writeln!(out, "@hatui {nonce} cib {file}\n+{}", document.to_string().replace('\n', "\n+"));
+        }
+        let _ = writeln!(out, "@hatui {nonce} log journal");
+        for SimLogLine { at, program, text, .. } in
+            self.records.iter().filter_map(|records| records.logs.get(&node)).flatten()
+        {
+            let _ = writeln!(
+                out,
+                "{:.19}.{:06}+0000 {name} {program}: {text}",
+                at.utc().replace(' ', "T"),
+                at.micros() % 1_000_000
+            );
+        }
+        let _ = writeln!(out, "@hatui {nonce} bye");
+        ToolOutput::text(out, 300)
+    }
+}
+
+impl Sim {
+    /// How long [`Self::play_night`] takes.
+    pub(crate) const NIGHT: Duration = Duration::from_hours(12);
+
+    /// From now on the nodes keep logs and scheduler inputs.
+    pub(crate) fn keep_records(&mut self) {
+        self.world.records = Some(SimRecords::default());
+        self.world.write_logs();
+        for id in self.world.partitions.keys().copied().collect::<Vec<_>>() {
+            self.world.save_input(id);
+        }
+    }
+
+    /// A service crashes, a node loses its power, and in the morning an operator moves the services back.
+    pub(crate) fn play_night(&mut self) {
+        let evening = self.world.now;
+        let after = |seconds| evening + Duration::from_secs(seconds);
+        for (seconds, key) in [(2_533, 'a'), (5_647, 'k')] {
+            self.advance(after(seconds));
+            if let Some(offer) = self.faults().into_iter().find(|offer| offer.key == key) {
+                self.inject(&offer.fault);
+            }
+        }
+        let Some(node) = self.nodes().pop() else { return };
+        for (seconds, value) in [(21_080, "on"), (21_500, "off")] {
+            self.advance(after(seconds));
+            self.start(
+                RunId(u64::MAX - seconds),
+                &node,
+                &Argv::new("crm_standby").args(["-N", node.as_str(), "-v", value]),
+            );
+        }
+        self.advance(evening + Self::NIGHT);
+    }
+
+    /// The cluster as a scheduler input has it, or the current CIB; nothing happens in it.
+    pub(crate) fn at_input(&self, file: &str) -> Option<Self> {
+        let saved = self.world.records.as_ref()?.inputs.iter().find(|(number, _)| input_name(**number) == file);
+        let current =
+            || self.world.input(self.world.machines.iter().filter(|node| node.runs()).find_map(|node| node.partition)?);
+        let input = saved.map(|(_, input)| input.clone()).or_else(|| current().filter(|_| file == "CIB"))?;
+        let mut world = World::new(&self.world.scenario, 1, Stamp::from_secs(input.at.secs()));
+        (world.machines, world.partitions) = (input.machines, BTreeMap::from([(input.id, input.partition)]));
+        world.drop_events();
+        Some(Self { world })
+    }
+}
