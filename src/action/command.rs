@@ -139,10 +139,10 @@ pub mod native {
     /// its own and removes it after the resync. `exists`: it exists, and is replaced.
     pub fn promote_only_on(node: &NodeName, clone: &ResourceId, id: &str, role: &str, exists: bool) -> Argv {
         let (clone, id, node) = (escaped(clone.as_str()), escaped(id), escaped(node.as_str()));
-        let role = escaped(role);
+        let (role, forced) = (escaped(role), crate::model::stored::FORCED_MARK);
         let prefix = id.strip_suffix(&format!("-{clone}")).unwrap_or(&id);
         let xml = format!(
-            "<rsc_location rsc=\"{clone}\" id=\"{id}\"><rule role=\"{role}\" score=\"-INFINITY\" id=\"{prefix}-rule-{clone}\">\
+            "<rsc_location rsc=\"{clone}\" id=\"{id}\"><rule role=\"{role}\" score=\"-INFINITY\" id=\"{prefix}-rule-{clone}{forced}\">\
              <expression attribute=\"#uname\" operation=\"ne\" value=\"{node}\" id=\"{prefix}-expr-{clone}\"/></rule></rsc_location>"
         );
         let flag = if exists { "--replace" } else { "--create" };

@@ -180,6 +180,11 @@ pub(super) fn sign_of_life(situation: Situation<'_>, node: &NodeName) -> Option<
     } else if has_peer {
         Some("DRBD is connected to a peer".to_owned())
     } else {
-        by_ssh
+        by_ssh.or_else(|| {
+            cluster
+                .stored
+                .iter()
+                .find_map(|(reporter, report)| report.state.as_ref().ok()?.peers.as_ref()?.of_life(node, reporter))
+        })
     }
 }

@@ -10,6 +10,8 @@
 #   @hatui NONCE bye
 nonce=$1 since=$2 until=$3 messages=$4 secrets=$5
 say() { printf '@hatui %s %s\n' "$nonce" "$1"; }
+# The start of a secret within a text: `passwd=`, `--password `, `Authorization:`, `-p`, a URL.
+within="($secrets)[a-z_-]*[=:]|--[a-z-]*($secrets)|[ \"(]-p|://"
 exec </dev/null
 renice 10 $$ >/dev/null 2>&1
 
@@ -44,24 +46,24 @@ cibs() {
   fi
 }
 # Pacemaker writes one element per line.
-cibs | awk -v mark="@hatui $nonce " -v secrets="$secrets" '
-  BEGIN { secret = " name=\"([^\"]*(" secrets ")|pin\")| value=\"[^\"]*((" secrets ")[a-z_-]*[= ]|://)|<recipient " }
+cibs | awk -v mark="@hatui $nonce " -v secrets="$secrets" -v within="$within" '
+  BEGIN { secret = " name=\"([^\"]*(" secrets ")|pin\")| value=(\"[^\"]*)?(" within ")|<recipient " }
   $0 in number { print number[$0]; next }
   index($0, mark) == 1 { print; next }
   {
     number[$0] = ++count
     line = tolower($0)
     if (line ~ secret && line !~ / name="(fail-count|last-failure|master)-/) gsub(/ value="[^"]*"/, " value=\"****\"")
-    if (line ~ " exit-reason=\"[^\"]*(" secrets ")[a-z_-]*=") gsub(/ exit-reason="[^"]*"/, " exit-reason=\"****\"")
+    if (line ~ " exit-reason=\"[^\"]*(" within ")") gsub(/ exit-reason="[^"]*"/, " exit-reason=\"****\"")
     print "+" $0
   }'
 
 say fencings
-timeout 15 stonith_admin --history '*' --verbose --output-as=xml 2>/dev/null
+timeout 15 stonith_admin --history '*' --verbose --output-as=xml 2>/dev/null | sed 's/ exit-reason="[^"]*"//'
 
 first_time() { grep -a -m 1 -oE '^([A-Z][a-z]{2} +[0-9]+ [0-9:.]+|[0-9-]+T[0-9:.+Z-]+)' | sed 's/$/ node log: begins/'; }
 # Lines with XML are changes of the CIB, with its secrets.
-wanted() { grep -aE "$messages" | sed -E "/<[a-z_]+ |@value=/d; s/ \| .*//; s/(($secrets)[a-z_-]*=).*/\1****/I"; }
+wanted() { grep -aE "$messages" | sed -E "/<[a-z_]+ |@value=/d; s/ \| .*//; s#(Result of [^:]*: [^(]*).*($within).*#\1(****)#I"; }
 journal() { journalctl -q --no-pager -o short-iso-precise "$@" 2>/dev/null; }
 unpacked() {
   case $1 in

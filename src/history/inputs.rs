@@ -142,11 +142,18 @@ fn values<'a>(settings: impl Iterator<Item = &'a Setting>) -> SettingValues {
     settings.map(|setting| (setting.name.clone(), setting.value.clone())).collect()
 }
 
+fn is_option(word: &str) -> bool {
+    word.strip_prefix('-').is_some_and(|rest| rest != "INFINITY" && !rest.starts_with(char::is_numeric))
+}
+
 /// `None`: nothing differs.
 fn differences(old: &SettingValues, new: &SettingValues) -> Option<String> {
-    // A URL can contain a password.
+    // A URL or the options of a program can contain a password.
     let shown = |value: &Option<String>| {
-        value.clone().filter(|value| !value.contains("://")).unwrap_or_else(|| "hidden".to_owned())
+        value
+            .clone()
+            .filter(|value| !value.contains("://") && !value.split(' ').any(is_option))
+            .unwrap_or_else(|| "hidden".to_owned())
     };
     let set = new.iter().filter_map(|(name, value)| match old.get(name) {
         None if value.as_deref() == Some("") => Some(format!("added {name}")),

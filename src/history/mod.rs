@@ -129,5 +129,7 @@ impl History {
 
 /// Text from a node that may quote a secret.
 fn cleaned(text: &str) -> Text {
-    Text::from_bytes(&crate::observe::without_secrets(text.as_bytes().to_vec()))
+    let words: Vec<_> =
+        text.split(' ').map(|word| if word.contains("://") && word.contains('@') { "****" } else { word }).collect();
+    Text::from_bytes(&crate::observe::without_secrets(words.join(" ").into_bytes()))
 }

@@ -101,7 +101,7 @@ fn a_power_loss_of_all_nodes_is_found_by_their_start() {
         &["2026-05-01T01:00:00", "2026-05-01T03:00:30"],
         "2026-05-01T01:00:00.1Z a crmd[1]: notice: Result of monitor operation for db on a: ok
          2026-05-01T03:00:00.1Z a pacemakerd[1]: notice: Starting Pacemaker 2.1.5
-         2026-05-01T03:00:30.1Z a crmd[1]: notice: Result of start operation for db on a: error (passwd=hunter2)
+         2026-05-01T03:00:30.1Z a crmd[1]: notice: Result of start operation for db on a: error (passwd=hunter2 at db://me:hunter2@host)
          2026-05-01T03:00:31.1Z b crmd[1]: notice: Result of start operation for db on b: ok",
     );
     let [incident] = &history.incidents[..] else { panic!("{:#?}", history.incidents) };

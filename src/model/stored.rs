@@ -14,6 +14,9 @@ use crate::wire::Stamp;
 /// The cluster option that shows that hatui has set `stop-all-resources`.
 pub(crate) const STOP_MARK: &str = "hatui-stopped";
 
+/// Ends the id of the rule that `cluster survive` puts into the handler's constraint, which lasts until the next resync.
+pub(crate) const FORCED_MARK: &str = "-forced";
+
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct StoredState {
     /// `None`: Pacemaker has never run here.
@@ -50,6 +53,7 @@ pub(crate) struct ManagedDrbd {
 pub(crate) struct HandlerConstraint {
     pub(crate) role: Text,
     pub(crate) allowed: Vec<NodeName>,
+    pub(crate) is_forced: bool,
 }
 
 /// The metadata of a DRBD resource on one node.
@@ -104,6 +108,15 @@ pub(crate) struct StoredBasis {
     roles: Vec<Option<DrbdRole>>,
     /// Its own disks, and those of its peers.
     disks: Vec<Option<DiskState>>,
+}
+
+impl PeerSigns {
+    /// What has shown to `reporter` that another node is alive.
+    pub(crate) fn of_life(&self, node: &NodeName, reporter: &NodeName) -> Option<String> {
+        let powered = self.power.iter().find(|report| report.is_on == Some(true) && report.node == *node);
+        let pings = self.answering.first().map(|address| format!("{address} answers a ping from {reporter}"));
+        powered.map(|report| format!("{} reports that {node} is on", report.device)).or(pings)
+    }
 }
 
 impl StoredCopy {

@@ -12,7 +12,8 @@ use super::policies::policies;
 use super::read_revision;
 use super::sources::root_program;
 use crate::model::stored::{
-    HandlerConstraint, ManagedDrbd, PeerSigns, PowerReport, STOP_MARK, StoredCib, StoredState, StoredVolume,
+    FORCED_MARK, HandlerConstraint, ManagedDrbd, PeerSigns, PowerReport, STOP_MARK, StoredCib, StoredState,
+    StoredVolume,
 };
 use crate::model::{DiskState, DrbdName, NodeName, ResourceId, Text};
 use crate::wire::{Argv, Stamp};
@@ -78,12 +79,16 @@ fn power(frame: &Frame) -> PowerReport {
     }
 }
 
-/// A set of `drbdadm get-gi`. DRBD 9 has more flags of its own, and ends with four for the peer.
+/// A set of `drbdadm get-gi`. DRBD 9 has more flags of its own, and its later versions have two more.
 fn volume(set: &str) -> Option<StoredVolume> {
     let flags: Vec<bool> = set.split(':').skip(4).map(|flag| flag == "1").collect();
     let (crashed, is_peer_outdated) = match flags[..] {
         [.., outdated, crashed] if flags.len() == FLAGS_OF_8 => (crashed, outdated),
-        [_, _, _, crashed, .., _, outdated, _, _] => (crashed, outdated),
+        [_, _, _, crashed, _, _, _, _, outdated, _, _, _] | [_, _, _, crashed, _, _, _, outdated, _, _] => {
+            (crashed, outdated)
+        }
+        // In an unknown layout, the peer counts as possibly newer.
+        [_, _, _, crashed, _, _, _, _, ..] => (crashed, false),
         _ => return None,
     };
     let disk = match flags[..] {
@@ -118,6 +123,7 @@ fn managed_drbd(root: &Entry<'_>, primitive: &Entry<'_>) -> Option<(DrbdName, Ma
     let id = format!("drbd-fence-by-handler-{name}-{clone}");
     let handler_constraint = root.find(&id).map(|constraint| HandlerConstraint {
         role: Text::new(constraint.all("rule").first().map_or("Master", |rule| rule.get("role"))),
+        is_forced: constraint.all("rule").iter().any(|rule| rule.get("id").ends_with(FORCED_MARK)),
         allowed: constraint.all("expression").iter().map(|test| NodeName::new(test.get("value"))).collect(),
     });
     Some((DrbdName::new(name), ManagedDrbd { clone: ResourceId::new(clone), handler_constraint }))
@@ -133,8 +139,8 @@ mod tests {
             ("1:1:1:1:0:0:0", (DiskState::Consistent, true, false)),
             ("1:1:0:0:0:1:0", (DiskState::Consistent, false, true)),
             ("1:0:0:0:0:0:1", (DiskState::Outdated, true, false)),
-            ("0:0:0:0:0:0:0:1:1:0:0:1", (DiskState::Inconsistent, false, false)),
-            ("1:1:0:1:0:0:0:1:0:1:0:0", (DiskState::Consistent, true, true)),
+            ("0:0:0:0:0:0:0:1:0:1:0:1", (DiskState::Inconsistent, false, false)),
+            ("1:1:0:1:0:0:0:0:1:0:0:1", (DiskState::Consistent, true, true)),
         ] {
             let read = volume(&format!("A:0:0:0:{flags}")).unwrap();
             assert_eq!((read.disk, read.was_primary, read.is_peer_outdated), expected, "{flags}");

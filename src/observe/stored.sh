@@ -36,9 +36,10 @@ metadata() { # RESOURCE
 
 # The last change of the connection in the kernel's log. If that established it, it lasted to the end of that boot.
 last_replication() { # RESOURCE
-  local boot line states='(Connected|WFReportParams|SyncSource|Verify[ST])'
+  local boot line minor states='(Connected|SyncSource|Verify[ST])'
+  minor=$(drbdadm sh-minor "$1" | head -n 1)
   for boot in 0 -1 -2 -3 -4 -5 -6 -7 -8 -9; do
-    line=$(journalctl -qk -b $boot -o short-unix | grep -E "drbd $1[: ].*conn\( ($states -> |[A-Za-z]+ -> $states )" | tail -n 1)
+    line=$(journalctl -qk -b $boot -o short-unix | grep -E "(drbd $1|block drbd$minor)[: ].*conn\( ($states -> |[A-Za-z]+ -> $states )" | tail -n 1)
     [ -n "$line" ] || continue
     [[ ! $line =~ conn\(\ [A-Za-z]+\ -\>\ $states ]] || line=$(journalctl -q -b $boot -o short-unix -n 1)
     say "replicated resource=$1 until=${line%%.*}"
@@ -59,6 +60,12 @@ ask_device() {
   local entry node plug plugs
   # These cut a node off its disks or network, or wait for it: their status is not its power.
   case $agent in */* | fence_scsi | fence_mpath | fence_sbd | fence_kdump | fence_watchdog | fence_ifmib | fence_brocade | fence_heur*) return ;; esac
+  # Like Pacemaker, ask a device that names no node for its list.
+  if [ -z "$host_map$host_list$own_plug" ]; then
+    for node in $(printf '%saction=list\n' "$parameters" | timeout -k 1 10 "$agent" | cut -d, -f1); do
+      [[ $cib != *" uname=\"$node\""* ]] || host_list+=" $node"
+    done
+  fi
   for entry in ${host_map:-${host_list//,/ }}; do
     node=${entry%%[:=]*} plugs=${entry#*[:=]}
     [ "$node" != "$HOSTNAME" ] || continue

@@ -11,7 +11,7 @@ import tarfile
 import time
 from pathlib import Path
 
-from incident_proof import lab
+from incident_proof import collect, lab
 
 INPUTS = "/var/lib/pacemaker/pengine"
 DAY_INPUTS = 400
@@ -70,6 +70,7 @@ def main() -> None:
     dc = lab.dc()
     node = lab.other_than(dc)
     lab.shell(node, "cat >/tmp/hatui && chmod +x /tmp/hatui", Path(os.environ["HATUI"]).read_bytes())
+    collect.give_key(node)
     make_inputs(dc)
     crm, listed = timed(node, "printf 'history refresh force\\nhistory transitions\\n' | crm -f -")
     print(f"crm history: {listed.count(b'pe-')} transitions, {crm:.2f} s")

@@ -82,7 +82,7 @@ pub(super) fn stop_power_off_start(lab: &Lab) {
     power(lab, "on", lab.nodes);
     hatui(lab, 0, &["run", "--yes", "cluster start"]);
     assert!(stored_record(lab, active_node(lab)) >= acknowledged);
-    assert!(!std::fs::read_to_string(lab.directory.join("log/power.log")).unwrap_or_default().contains(": asked"));
+    assert!(!std::fs::read_to_string(lab.directory.join("log/power.log")).unwrap().contains(": asked"));
 }
 
 /// Both nodes lose power at once. `was`: the last role of the survivor.
@@ -153,4 +153,9 @@ pub(super) fn old_copy_survives(lab: &Lab) {
     );
     wait_for_resync(lab);
     assert_eq!(stored_record(lab, active_node(lab)), 8000);
+
+    let history = hatui(lab, 0, &["history"]);
+    for part in ["Cause: DRBD found a split brain", "the resync of DRBD", "went down before this start"] {
+        assert!(history.contains(part), "{part}: {history}");
+    }
 }

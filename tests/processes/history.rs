@@ -108,7 +108,7 @@ fn a_missing_node_missing_inputs_and_a_cut_archive_are_said() {
 
 #[test]
 fn status_why_and_what_if_read_a_file() {
-    if !require_command("crm_mon") {
+    if !require_command(&["crm_mon", "--version"]) {
         return;
     }
     let home = Home::new("history-from");

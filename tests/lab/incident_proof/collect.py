@@ -42,11 +42,15 @@ def copy_records(out: Path) -> None:
             (target / name).write_bytes(lab.shell(node, command))
 
 
-def make_archives(out: Path, since: float) -> None:
-    node = lab.NODES[0]
-    # The tools reach the other nodes by ssh, with the lab's key.
+def give_key(node: str) -> None:
+    """The tools reach the other nodes by ssh, with the lab's key."""
     for source, name in (("id", "id_ed25519"), ("known_hosts", "known_hosts")):
         lab.shell(node, f"install -D -m 600 /dev/stdin /root/.ssh/{name}", (lab.DIRECTORY / "ssh" / source).read_bytes())
+
+
+def make_archives(out: Path, since: float) -> None:
+    node = lab.NODES[0]
+    give_key(node)
     start = time.strftime("%Y-%m-%d %H:%M:%S", time.gmtime(since))
     directory = lab.shell(node, "mktemp -d").decode().strip()
     for name, command in TOOLS.items():

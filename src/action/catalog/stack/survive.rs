@@ -94,17 +94,16 @@ pub(super) fn next_steps(node: &NodeName, situation: Situation<'_>) -> Vec<Strin
 
 impl<'a> Survivor<'a> {
     fn refuse_signs_of_life(&self, draft: &mut PlanDraft<'_>) {
-        let live = self.dead.iter().find_map(|node| sign_of_life(draft.situation, node));
-        let pings = self.signs.answering.first().map(|address| format!("{address} answers a ping from {}", self.name));
-        let powered =
-            self.signs.power.iter().find(|report| report.is_on == Some(true) && self.dead.contains(&&report.node));
-        let powered = powered.map(|report| format!("{} reports that {} is on", report.device, report.node));
-        if let Some(sign) = live.or(powered).or(pings) {
+        if let Some(sign) = self.dead.iter().find_map(|node| sign_of_life(draft.situation, node)) {
             draft.refuse(format!("another node is alive: {sign}"), "if it works: cluster start; else power it off");
         }
     }
 
     fn start_stack(&self, draft: &mut PlanDraft<'_>) {
+        if self.member.stored.has_qdevice {
+            let message = "with the vote of the qdevice, Pacemaker can fence at once, which powers a node on";
+            draft.remark(RemarkLevel::Warn, message, "unplug a node that must stay off");
+        }
         draft.switch_if_due(Daemon::Corosync, self.name, self.member, true);
         // Also if it runs: it may have no DC yet.
         draft.switch(Daemon::Pacemaker, self.name, self.member, true);
@@ -209,8 +208,13 @@ impl<'a> Survivor<'a> {
             (CopyAge::Old, "it is marked as Outdated")
         } else if is_excluded {
             (CopyAge::Old, "DRBD's fence handler has excluded it")
+        } else if managed.handler_constraint.as_ref().is_some_and(|constraint| constraint.is_forced) {
+            (CopyAge::PossiblyOld, "only an earlier `cluster survive` has declared it the newest")
         } else if copy.all().all(|volume| volume.is_peer_outdated) {
-            (CopyAge::Current, "it has marked the other copy as Outdated")
+            (
+                CopyAge::Current,
+                "it has marked the other copy as Outdated. If someone has forced that one since, its writes are lost",
+            )
         } else if copy.all().all(|volume| volume.was_primary) {
             (CopyAge::PossiblyOld, "it was Primary, but another node may have taken over")
         } else {
