@@ -185,7 +185,7 @@ impl App {
                 self.scroll_to_row(sentence_row(self, usize::from(self.screen().size.0.saturating_sub(4))));
             }
             Key::Enter if self.actions.is_running() => {
-                self.context.notify("not opened: action still running (press a)")
+                self.context.notify("not opened: action still running (press a)");
             }
             Key::Enter => {
                 self.past.wanted =

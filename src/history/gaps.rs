@@ -30,7 +30,7 @@ pub(super) fn find(records: &Records, timeline: &Timeline, history: &History) ->
         match timeline.logs_begin.get(node) {
             None => gaps.push(format!("no logs of {node}: causes can be missing, and times are less exact")),
             Some(begin) if begin.secs() > history.since.secs() => {
-                gaps.push(format!("the logs of {node} begin at {}", history.moment(*begin)))
+                gaps.push(format!("the logs of {node} begin at {}", history.moment(*begin)));
             }
             Some(_) => {}
         }

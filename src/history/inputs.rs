@@ -79,15 +79,19 @@ impl InputReader {
             (None, _) => {}
             (Some(_), None) => return self.misses_change = settings != self.settings,
             (Some([_, old]), Some(at)) => {
-                let what =
-                    differences(&self.settings, &settings).unwrap_or_else(|| "a secret, or the order".to_owned());
+                let what = differences(&self.settings, &settings)
+                    .unwrap_or_else(|| "changed a secret, or an order".to_owned());
                 let [user, client, origin] =
                     [&input.user, &input.client, &input.origin].map(|name| name.as_deref().unwrap_or("unknown"));
+                // Pacemaker 3.0 has the user in place of the program.
+                let author = if client == user {
+                    format!("{user} on {origin}")
+                } else {
+                    format!("{user} with {client} on {origin}")
+                };
                 let text = match epoch.checked_sub(old) {
-                    Some(changes @ 2..) => format!(
-                        "{changes} changes of the configuration, the last by {user} with {client} on {origin}: {what}"
-                    ),
-                    Some(_) => format!("{user} changed the configuration with {client} on {origin}: {what}"),
+                    Some(changes @ 2..) => format!("{what}; {changes} changes, the last by {author}"),
+                    Some(_) => format!("{what}; by {author}"),
                     None => format!("the DC had an older configuration: {what}"),
                 };
                 self.add_cause(at, Happening::Configured(cleaned(&text)), cib);
@@ -119,11 +123,7 @@ impl InputReader {
         let is_news = match (&before, &news) {
             (Some(NodeNews::Joined), NodeNews::Joined) => {
                 if let Some(what) = changed {
-                    self.add_cause(
-                        at,
-                        Happening::Attribute(cleaned(&format!("attributes of {name} changed: {what}"))),
-                        cib,
-                    );
+                    self.add_cause(at, Happening::Attribute(cleaned(&format!("attributes of {name}: {what}"))), cib);
                 }
                 false
             }
@@ -157,8 +157,11 @@ fn differences(old: &SettingValues, new: &SettingValues) -> Option<String> {
     };
     let set = new.iter().filter_map(|(name, value)| match old.get(name) {
         None if value.as_deref() == Some("") => Some(format!("added {name}")),
-        None => Some(format!("added {name} ({})", shown(value))),
-        Some(before) => (before != value).then(|| format!("{name} from {} to {}", shown(before), shown(value))),
+        None if value.as_deref().is_some_and(|value| value.contains('=')) => {
+            Some(format!("added {name} ({})", shown(value)))
+        }
+        None => Some(format!("set {name} to {}", shown(value))),
+        Some(before) => (before != value).then(|| format!("changed {name} from {} to {}", shown(before), shown(value))),
     });
     let removed = old.keys().filter(|name| !new.contains_key(*name)).map(|name| format!("removed {name}"));
     let mut all: Vec<_> = set.chain(removed).collect();

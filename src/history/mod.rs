@@ -76,9 +76,9 @@ impl History {
         history
     }
 
-    /// The text of a state.
+    /// The text of a state, for the tools of any version.
     pub(crate) fn document(&self, state: &SavedCib) -> String {
-        self.documents.text(&state.document)
+        self.documents.text(&state.document).split_inclusive('>').map(with_membership_in_words).collect()
     }
 
     /// The position of the first state that can show what happened at a time.
@@ -125,6 +125,18 @@ impl History {
     pub(crate) fn format(&self, at: Stamp, format: &str) -> String {
         period::timestamp(at).to_zoned(self.zone.clone()).strftime(format).to_string()
     }
+}
+
+/// From 2.1.7, Pacemaker writes the time at which a node joined. Older tools take that for "no member".
+fn with_membership_in_words(tag: &str) -> String {
+    let mut tag = tag.to_owned();
+    for (start, no, yes) in [(" in_ccm=\"", "false", "true"), (" crmd=\"", "offline", "online")] {
+        let since = tag.split_once(start).and_then(|(_, rest)| rest.split('"').next()?.parse::<u64>().ok());
+        if let Some(since) = since {
+            tag = tag.replace(&format!("{start}{since}"), &format!("{start}{}", if since == 0 { no } else { yes }));
+        }
+    }
+    tag
 }
 
 /// Text from a node that may quote a secret.

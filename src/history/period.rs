@@ -60,7 +60,7 @@ pub(crate) fn parse_time(text: &str, now: Stamp, zone: &TimeZone) -> Option<Stam
         stamp(now.timestamp())
     } else if let Some(seconds) = text.strip_prefix('@') {
         seconds.parse::<u32>().ok().map(|seconds| Stamp::from_secs(seconds.into()))
-    } else if let Ok(exact) = text.parse() {
+    } else if let Ok(exact) = text.parse::<Timestamp>() {
         stamp(exact)
     } else if let Ok(wall) = text.parse() {
         local(wall)

@@ -92,9 +92,8 @@ impl<'a> Uptime<'a> {
                 }
             }
             CallTask::Monitor if !call.is_failure() => {
-                if call.result == serves
-                    && (self.failed.remove(&instance) || !self.serving.contains_key(&call.resource))
-                {
+                let is_unknown = !self.serving.contains_key(&call.resource);
+                if call.result == serves && (self.failed.remove(&instance) || is_unknown) {
                     self.add(service, call, time);
                 }
             }

@@ -44,7 +44,7 @@ pub(crate) fn read(nonce: &str, output: &[u8], with_peers: bool) -> Result<Store
         match frame.kind.as_str() {
             "cib" => state.cib = Some(cib(payload).ok_or("its CIB is unreadable")?),
             "corosync" => {
-                (state.has_qdevice, state.is_two_node) = (text("qdevice") == "yes", text("two_node") == "yes")
+                (state.has_qdevice, state.is_two_node) = (text("qdevice") == "yes", text("two_node") == "yes");
             }
             "drbd" => options = policies(payload),
             "gi" => {

@@ -97,10 +97,10 @@ fn json(history: &History, incidents: &[Incident]) -> Value {
             "began": rfc3339(incident.began),
             "ended": rfc3339(incident.ended()),
             "cause": { "kind": incident.cause.kind, "subject": incident.cause.subject, "text": incident.cause.text },
-            "downtimes": Value::from_iter(incident.downtimes.iter().map(downtime)),
+            "downtimes": incident.downtimes.iter().map(downtime).collect::<Value>(),
             "redundancy": { "state": state, "at": back },
-            "changes_before": Value::from_iter(incident.changes_before.iter().map(sentence)),
-            "story": Value::from_iter(incident.story.iter().map(sentence)),
+            "changes_before": incident.changes_before.iter().map(sentence).collect::<Value>(),
+            "story": incident.story.iter().map(sentence).collect::<Value>(),
         })
     };
     json!({
@@ -111,6 +111,6 @@ fn json(history: &History, incidents: &[Incident]) -> Value {
         "until": rfc3339(history.until),
         "states": history.states.len(),
         "gaps": history.gaps,
-        "incidents": Value::from_iter(incidents.iter().map(incident)),
+        "incidents": incidents.iter().map(incident).collect::<Value>(),
     })
 }

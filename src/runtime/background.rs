@@ -54,7 +54,7 @@ impl Background {
             BackgroundJob::CancelHistory => self.history_reading = JoinSet::new(),
             BackgroundJob::SaveReport { history, incident, format } => {
                 tokio::task::spawn_blocking(move || {
-                    send(BackgroundResult::Notice(save_report(&history, incident, format)))
+                    send(BackgroundResult::Notice(save_report(&history, incident, format)));
                 });
             }
         }

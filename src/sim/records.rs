@@ -14,6 +14,9 @@ use crate::wire::{Argv, RunId, Stamp};
 /// The most inputs, like `pe-input-series-max`.
 const MOST_INPUTS: usize = 1000;
 
+/// The longest time from a change to the next event, after which it is logged.
+const LOG_DELAY: Duration = Duration::from_secs(5);
+
 #[derive(Debug, Default)]
 pub(super) struct SimRecords {
     logs: BTreeMap<Ix, BTreeSet<SimLogLine>>,
@@ -72,7 +75,11 @@ impl World {
                 continue;
             };
             let log = records.logs.entry(node).or_default();
-            log.extend(logs::entries(self, node));
+            // A node logs nothing about the time in which it was off.
+            let is_first = log.is_empty();
+            log.extend(
+                logs::entries(self, node).into_iter().filter(|line| is_first || self.now.since(line.at) < LOG_DELAY),
+            );
             let mut write = |at, program, text: String| log.insert(SimLogLine { at, program, level: 5, text });
             let seen = records.members.insert(node, members.clone()).unwrap_or_else(|| members.clone());
             for other in seen.symmetric_difference(members) {
@@ -156,11 +163,11 @@ impl Sim {
         }
     }
 
-    /// A service crashes, a node loses its power, and in the morning an operator moves the services back.
+    /// A node loses its power, a service crashes, and in the morning an operator moves the services back.
     pub(crate) fn play_night(&mut self) {
         let evening = self.world.now;
         let after = |seconds| evening + Duration::from_secs(seconds);
-        for (seconds, key) in [(2_533, 'a'), (5_647, 'k')] {
+        for (seconds, key) in [(2_533, 'k'), (5_647, 'a')] {
             self.advance(after(seconds));
             if let Some(offer) = self.faults().into_iter().find(|offer| offer.key == key) {
                 self.inject(&offer.fault);

@@ -17,6 +17,7 @@ impl World {
     pub(super) fn check_drbd_connection(&mut self, index: usize) {
         let (generation, now) = (self.next_id(), self.now);
         let works = self.is_replication_link_up(&self.disks[index]);
+        let runs = self.disks[index].copies.each_ref().map(|copy| self.machines[copy.node].runs());
         let awake = self.disks[index].copies.each_ref().map(|copy| !self.machines[copy.node].frozen);
         let disk = self.disk(index);
         let ends = [disk.copies[0].connection, disk.copies[1].connection];
@@ -26,14 +27,15 @@ impl World {
         }
         let broken = !works || ends != [SimConnectionState::Connected; 2];
         let mut changed = false;
-        for (end, awake) in awake.into_iter().enumerate() {
+        for (end, is_awake) in awake.into_iter().enumerate() {
             let copy = &disk.copies[end];
-            if broken && copy.up && awake && copy.connection == SimConnectionState::Connected {
+            if broken && copy.up && is_awake && copy.connection == SimConnectionState::Connected {
                 // The rest of an aborted resync is still missing.
                 let left = disk.abort_resync();
                 disk.copies[end].ahead = disk.copies[end].ahead.max(left);
                 disk.copies[end].connection = SimConnectionState::Connecting;
-                disk.lost = Some(now);
+                // A peer that goes down in order says so first.
+                disk.lost = (disk.copies[1 - end].up || !runs[1 - end]).then_some(now);
                 if disk.copies[end].primary {
                     disk.diverge(end, generation);
                 }

@@ -209,6 +209,9 @@ fn fencing(scene: &Scene<'_>) -> Line {
 
 /// A sign for each monitored node, and the number of nodes with current data.
 fn monitoring(scene: &Scene<'_>) -> Line {
+    if scene.cluster.is_recorded() {
+        return Line::of(Tone::Dim, "read-only");
+    }
     let mut line = Line::of(Tone::Dim, "monitoring ");
     let (mut monitored, mut fresh) = (0_usize, 0_usize);
     for row in &scene.state.nodes {

@@ -116,6 +116,7 @@ fn status_why_and_what_if_read_a_file() {
     let file = |name: &str| format!("{}/crm_report/ha-node-1/{name}", home.0.display());
     for (command, file, code, text) in [
         ("status", file("pengine/pe-warn-0.bz2"), 2, "UNCLEAN"),
+        ("status", fixture("3.0.tar.xz"), 0, "HEALTHY: hatui-lab: 3 nodes"),
         ("why|web", fixture("2.1.tar.bz2"), 0, "ha-node-"),
         ("what-if|resource-fail|web-app", file("cib.xml.live"), 0, "recover web-app"),
         ("status", file("cib.xml"), 3, "has no status"),
@@ -137,13 +138,13 @@ fn the_night_of_the_demo_is_told_saved_and_stepped_through() {
     for (keys, text) in [
         ("", "ha-node-2"),
         ("H", "ha-node-1 was lost"),
-        ("k\r", "moved from ha-node-1 to ha-node-2"),
+        ("kk\r", "moved from ha-node-1 to ha-node-2"),
         ("s", "saved ./incident-"),
         ("s", "-2.md"),
         ("\r", " PAST "),
         ("", "UNCLEAN"),
         ("F", "read-only"),
-        ("]", "offline"),
+        ("]", "OFFLINE"),
         ("q", "incident of"),
     ] {
         terminal.keys(keys);

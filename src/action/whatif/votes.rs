@@ -107,7 +107,11 @@ impl Votes {
                 .help("bring more nodes online first"),
             None => {
                 let reason = AnswerReason::new(Outlook::Unknown, format!("quorum unknown{count}{besides}"));
-                if self.left.is_none() { reason.help("see `hatui status` for the Corosync error") } else { reason }
+                if self.left.is_none() {
+                    reason.help("`hatui status` tells why there is no data of Corosync")
+                } else {
+                    reason
+                }
             }
         }
     }

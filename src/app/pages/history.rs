@@ -15,7 +15,7 @@ pub(super) fn list_page(app: &App, width: usize) -> Page {
     match &app.past.state {
         None => {}
         Some(HistoryState::Reading(count)) => {
-            page.note(&format!("reading the nodes; scheduler inputs so far: {count}"))
+            page.note(&format!("reading the nodes; scheduler inputs so far: {count}"));
         }
         Some(HistoryState::Failed(why)) => page.put(Line::of(Tone::Bad, why)),
         Some(HistoryState::Read(history)) => {

@@ -115,6 +115,9 @@ impl<'a> PageContext<'a> {
 
     /// The start and the duration of a state: `since 08:00:05 (12 s)`.
     pub(crate) fn since(&self, at: Stamp) -> String {
+        if self.cluster.is_recorded() {
+            return "as recorded".to_owned();
+        }
         format!("since {} ({})", self.time(at), span(self.now.since(at)))
     }
 

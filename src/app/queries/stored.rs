@@ -68,7 +68,7 @@ impl App {
     /// Reads what the current action needs: for its plan, and at the end of a stop to compare the copies.
     pub(in crate::app) fn poll_stored(&mut self) {
         let is_stopped = || self.context.cluster.connected().all(|(_, view)| view.runs_pacemaker() != Some(true));
-        let has_dc = || self.context.situation().status().is_some_and(|status| status.dc.name().is_some());
+        let has_dc = || self.context.cluster.state().status.as_ref().is_some_and(|status| status.dc.name().is_some());
         let intent = match self.actions.current().map(|current| &current.stage) {
             Some(Stage::Refused { intent, .. }) => &**intent,
             Some(Stage::Ready { plan, .. }) => &plan.intent,

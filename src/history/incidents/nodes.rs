@@ -97,7 +97,7 @@ impl Narrator<'_> {
         let noticed = self.token_before(occurrence.at).map(|(lost, _)| lost.sentence());
         let began = noticed.as_ref().map_or(occurrence.at, |noticed| noticed.at);
         let known = self
-            .recent_of(&[ClusterSplit], occurrence.at, AT_ONCE)
+            .recent_of(&[ClusterSplit, IncidentKind::Unknown], occurrence.at, AT_ONCE)
             .or_else(|| self.recent_of(&[ReplicationLost], began, REACTION));
         let id = known.unwrap_or_else(|| self.begin(began, cause.clone()));
         let incident = &mut self.incidents[id];

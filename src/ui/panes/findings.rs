@@ -30,7 +30,8 @@ pub(super) fn lines(key: &FindingKey, room: usize, max_lines: usize, scene: &Sce
     let (tone, sign) = symbols::severity(finding.severity);
     let tone = if scene.cluster.is_ignored(finding) { Tone::Dim } else { tone };
     let text_tone = if finding.severity == Severity::Info { Tone::Plain } else { tone };
-    let since = units::format_seconds(scene.now.since(finding.since).as_secs());
+    let age = scene.now.since(finding.since).as_secs();
+    let since = if scene.cluster.is_recorded() { String::new() } else { units::format_seconds(age) };
     let text = wrap(&finding.words, text_width(room), max_lines.max(1));
     text.iter()
         .enumerate()
