@@ -14,7 +14,7 @@ use crate::wire::Stamp;
 /// The most differences that a sentence names.
 const MOST_DIFFERENCES: usize = 5;
 
-/// Attributes that follow from what is told anyway.
+/// Attributes that follow from what the story has anyway.
 const INTERNAL: [&str; 6] = ["#", "fail-count-", "last-failure-", "master-", "shutdown", "probe_complete"];
 
 type SettingValues = BTreeMap<String, Option<String>>;
@@ -28,6 +28,7 @@ pub(super) struct InputReader {
     /// Whether the current configuration is in no input.
     pub(super) misses_change: bool,
     epoch: Option<[u64; 2]>,
+    had_quorum: Option<bool>,
     settings: SettingValues,
     nodes: BTreeMap<NodeName, InputNode>,
 }
@@ -36,7 +37,7 @@ pub(super) struct InputReader {
 struct InputNode {
     news: Option<NodeNews>,
     attributes: SettingValues,
-    /// The operations that are told, by time and number.
+    /// The operations that were seen, by time and number.
     calls: BTreeSet<(u64, i64)>,
 }
 
@@ -54,6 +55,10 @@ impl InputReader {
         self.occurrences.extend(calls.into_iter().map(|(_, occurrence)| occurrence));
         let at = cib.at.filter(|_| cib.is_input);
         self.read_configuration(cib, input, at);
+        let had_quorum = core::mem::replace(&mut self.had_quorum, input.has_quorum);
+        if let (Some(at), Some(true), Some(false)) = (at, had_quorum, input.has_quorum) {
+            self.add_cause(at, Happening::Node(cib.source.node.clone(), NodeNews::QuorumLost), cib);
+        }
         // A partition without quorum decides nothing, and sees all others as lost.
         if let Some(at) = at.filter(|_| input.has_quorum != Some(false)) {
             for node in &input.nodes {

@@ -67,7 +67,7 @@ pub(crate) fn split(text: &str, width: usize) -> (&str, &str) {
         let next = at + c.len_utf8();
         // A character without a width can change the width of the one before it: then the whole piece is measured.
         let whole = if own == 0 { text.get(..next).map_or(used, columns) } else { used + own };
-        if whole > width || count >= width.max(1) * MAX_CHARS_PER_COLUMN {
+        if whole > width || count >= width.max(1).saturating_mul(MAX_CHARS_PER_COLUMN) {
             break;
         }
         (end, used) = (next, whole);
@@ -104,7 +104,7 @@ pub(crate) fn cut_front(text: &str, width: usize) -> String {
 
 /// The longest end of `text` that fits into `width` columns.
 fn tail(text: &str, width: usize) -> &str {
-    let starts = text.char_indices().rev().take(width.max(1) * MAX_CHARS_PER_COLUMN).map(|(at, _)| at);
+    let starts = text.char_indices().rev().take(width.max(1).saturating_mul(MAX_CHARS_PER_COLUMN)).map(|(at, _)| at);
     let fitting = starts.take_while(|at| text.get(*at..).is_some_and(|end| columns(end) <= width));
     fitting.last().and_then(|at| text.get(at..)).unwrap_or("")
 }

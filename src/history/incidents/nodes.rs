@@ -38,10 +38,10 @@ impl Narrator<'_> {
         let absence = match news {
             NodeNews::Joined => return self.read_return(occurrence, node),
             NodeNews::QuorumLost => {
-                if let Some(id) = self.recent_of(&[NodeLost, ClusterSplit, NodeShutdown], at, AT_ONCE) {
-                    self.tell(id, occurrence);
-                }
-                return;
+                let known = self.recent_of(&[NodeLost, ClusterSplit, NodeShutdown], at, AT_ONCE);
+                let id =
+                    known.unwrap_or_else(|| self.begin_with(occurrence, IncidentKind::Unknown, Some(node.as_str())));
+                return self.tell(id, occurrence);
             }
             NodeNews::Apart => {
                 let known = self.recent_of(&[NodeLost, ClusterSplit], at, AT_ONCE);
