@@ -79,9 +79,13 @@ impl App {
         match command {
             Command::Earlier | Command::Later => self.live().is_recorded(),
             Command::Faults => self.is_simulated() && !self.live().is_recorded(),
-            Command::Clusters | Command::Logs | Command::Compare | Command::Stage | Command::Times | Command::Pause => {
-                !self.live().is_recorded()
-            }
+            Command::Clusters
+            | Command::Logs
+            | Command::Fencing
+            | Command::Compare
+            | Command::Stage
+            | Command::Times
+            | Command::Pause => !self.live().is_recorded(),
             _ => true,
         }
     }

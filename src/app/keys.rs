@@ -57,7 +57,7 @@ impl App {
             return self.context.notify("read-only: nothing can be changed");
         }
         if self.live().is_recorded() && !self.has_command(command) {
-            return self.context.notify("not in a recorded state");
+            return self.context.notify("this needs a live cluster");
         }
         let screen = &mut self.context.screen;
         match command {

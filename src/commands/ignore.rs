@@ -15,7 +15,7 @@ fn explain(text: &str, error: PatternError) -> UserError {
     let id = text.split(':').next().unwrap_or(text);
     let distances = rule_names().map(|name| (strsim::damerau_levenshtein(name, id), name));
     let fix = match distances.min() {
-        Some((..=3, similar)) => format!("write {similar}"),
+        Some((distance, similar)) if distance <= id.len() / 3 => format!("write {similar}"),
         _ => "`hatui check` prints the id of each finding in brackets".to_owned(),
     };
     UserError::usage(format!("no such finding: {}", quoted(id)), fix)

@@ -8,6 +8,7 @@ use hatui_parsers::history::{Input, NodeState, Operation, Setting};
 use super::occurrence::{AgentCall, CallResult, CallTask, Happening, NodeNews, Occurrence, end_of_second};
 use super::uptime::PastService;
 use super::{SavedCib, cleaned};
+use crate::model::stored::STOP_MARK;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
@@ -161,6 +162,7 @@ fn differences(old: &SettingValues, new: &SettingValues) -> Option<String> {
             .unwrap_or_else(|| "hidden".to_owned())
     };
     let set = new.iter().filter_map(|(name, value)| match old.get(name) {
+        None if name.starts_with(STOP_MARK) => Some("`cluster stop`".to_owned()),
         None if value.as_deref() == Some("") => Some(format!("added {name}")),
         None if value.as_deref().is_some_and(|value| value.contains('=')) => {
             Some(format!("added {name} ({})", shown(value)))

@@ -78,7 +78,7 @@ impl History {
 
     /// The text of a state, for the tools of any version.
     pub(crate) fn document(&self, state: &SavedCib) -> String {
-        self.documents.text(&state.document).split_inclusive('>').map(with_membership_in_words).collect()
+        self.documents.text(&state.document).split_inclusive('>').map(for_older_tools).collect()
     }
 
     /// The position of the first state that can show what happened at a time.
@@ -100,6 +100,10 @@ impl History {
         }
         match incident.redundancy {
             Redundancy::Kept => {}
+            Redundancy::NodesBack(at) => lines.push((
+                "Redundancy",
+                format!("nodes back at {}; no resync in the records", self.time(at, incident.began)),
+            )),
             Redundancy::Back(at) => lines.push(("Redundancy", format!("back at {}", self.time(at, incident.began)))),
             Redundancy::Unknown => lines.push(("Redundancy", "its return is not in the records".to_owned())),
         }
@@ -128,7 +132,11 @@ impl History {
 }
 
 /// From 2.1.7, Pacemaker writes the time at which a node joined. Older tools take that for "no member".
-fn with_membership_in_words(tag: &str) -> String {
+fn for_older_tools(tag: &str) -> String {
+    // They also refuse to change the copy of a CIB with a newer feature set.
+    if let Some((start, rest)) = tag.split_once(" crm_feature_set=\"").filter(|_| tag.contains("<cib ")) {
+        return format!("{start}{}", rest.split_once('"').map_or(rest, |(_, end)| end));
+    }
     let mut tag = tag.to_owned();
     for (start, no, yes) in [(" in_ccm=\"", "false", "true"), (" crmd=\"", "offline", "online")] {
         let since = tag.split_once(start).and_then(|(_, rest)| rest.split('"').next()?.parse::<u64>().ok());

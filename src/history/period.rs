@@ -48,7 +48,8 @@ pub(crate) fn parse_time(text: &str, now: Stamp, zone: &TimeZone) -> Option<Stam
     let text = text.trim();
     let now = timestamp(now).to_zoned(zone.clone());
     let local = |wall: DateTime| stamp(zone.to_timestamp(wall).ok()?);
-    let time_of_day = |text: &str| format!("{text:0>5}").parse::<Time>().ok().filter(|_| text.contains(':'));
+    let time_of_day =
+        |text: &str| text.split_once(':').and_then(|(hour, rest)| format!("{hour:0>2}:{rest}").parse::<Time>().ok());
     for (word, day) in [("today", now.date()), ("yesterday", now.date().yesterday().ok()?)] {
         match text.strip_prefix(word).map(str::trim) {
             Some("") => return local(day.into()),

@@ -51,6 +51,9 @@ pub(crate) enum IncidentKind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Redundancy {
     Kept,
+    /// The nodes have joined; no resync has ended since.
+    NodesBack(Stamp),
+    /// The resync has ended.
     Back(Stamp),
     /// The records do not show it.
     Unknown,
@@ -84,6 +87,16 @@ impl Incident {
         let mut recent = self.story.iter().rev().take(50).take_while(|told| sentence.at.since(told.at) < ECHO);
         if can_repeat || recent.all(|told| told.text != sentence.text) {
             self.story.push(sentence);
+        }
+    }
+
+    /// Two downtimes that can have begun together are one: without logs, each resource of a group gives its own.
+    pub(super) fn add_downtime(&mut self, next: ServiceDowntime) {
+        match self.downtimes.iter_mut().rfind(|known| known.service == next.service) {
+            Some(known) if next.began.earliest <= known.began.earliest => {
+                (known.began, known.back) = (next.began, next.back);
+            }
+            _ => self.downtimes.push(next),
         }
     }
 

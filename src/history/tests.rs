@@ -111,12 +111,29 @@ fn a_power_loss_of_all_nodes_is_found_by_their_start() {
 }
 
 #[test]
+fn the_fencing_by_a_survivor_is_the_repair_and_not_the_cause() {
+    let history = history(
+        &["2026-05-01T01:00:00", "2026-05-01T03:00:30"],
+        "2026-05-01T01:00:00.1Z a crmd[1]: notice: Result of monitor operation for db on a: ok
+         2026-05-01T01:00:00.1Z b crmd[1]: notice: Result of probe operation for db on b: not running
+         2026-05-01T03:00:00.1Z b pacemakerd[1]: notice: Starting Pacemaker 2.1.5
+         2026-05-01T03:00:29.1Z b stonith-ng[1]: notice: Client stonith_admin.1 wants to fence (off) a using any device
+         2026-05-01T03:00:30.1Z b stonith-ng[1]: notice: Operation 'off' targeting a by b for stonith_admin.1@b: OK
+         2026-05-01T03:00:31.1Z b crmd[1]: notice: Result of start operation for db on b: ok",
+    );
+    let [incident] = &history.incidents[..] else { panic!("{:#?}", history.incidents) };
+    assert_eq!(incident.cause.kind, IncidentKind::NodeLost);
+    assert_down(incident, 3600, 7300);
+}
+
+#[test]
 fn times_are_read_by_the_rules_of_the_zone() {
     let read = |text| parse_time(text, utc("2026-10-25T08:00:00"), &berlin());
     for (text, meant) in [
         ("12h", "2026-10-24T20:00:00"),
         ("1 day ago", "2026-10-24T07:00:00"),
         ("22:00", "2026-10-24T20:00:00"),
+        ("6:30:20", "2026-10-25T05:30:20"),
         ("6:30", "2026-10-25T05:30:00"),
         ("yesterday 18:00", "2026-10-24T16:00:00"),
         ("2026-10-25", "2026-10-24T22:00:00"),

@@ -90,6 +90,7 @@ fn json(history: &History, incidents: &[Incident]) -> Value {
     let incident = |incident: &Incident| {
         let (state, back) = match incident.redundancy {
             Redundancy::Kept => ("kept", None),
+            Redundancy::NodesBack(at) => ("nodes-back", Some(rfc3339(at))),
             Redundancy::Back(at) => ("back", Some(rfc3339(at))),
             Redundancy::Unknown => ("unknown", None),
         };

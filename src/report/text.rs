@@ -56,10 +56,11 @@ fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, p
     let simulated = if options.simulated { " (SIMULATED)" } else { "" };
     let name = title.unwrap_or("cluster");
     page.put(Line::plain(format!("{}: {name}{simulated}: {}", cluster.verdict(), headline(cluster, context.now))));
+    let now = cluster.first_status().filter(|_| cluster.is_recorded()).unwrap_or(context.now);
     let moment = format!(
         "{} {} {}",
-        date(context.now, options.utc_offset_s),
-        time(context.now, options.utc_offset_s),
+        date(now, options.utc_offset_s),
+        time(now, options.utc_offset_s),
         zone(options.utc_offset_s)
     );
     let source = match &cluster.state().source {

@@ -68,10 +68,14 @@ impl World {
         let resyncs = |disk: &usize| self.disks[*disk].resync.as_ref().is_some_and(|resync| !resync.verify);
         let before = core::mem::replace(&mut records.resyncing, (0..self.disks.len()).filter(resyncs).collect());
         for node in 0..self.machines.len() {
-            let members =
-                self.partition_of(node).filter(|_| self.machines[node].runs_corosync()).map(|own| &own.members);
+            let members = self
+                .partition_of(node)
+                .filter(|_| self.machines[node].runs_corosync() && self.machines[node].pacemaker)
+                .map(|own| &own.members);
             let Some(members) = members else {
-                records.members.remove(&node);
+                if !self.machines[node].frozen {
+                    records.members.remove(&node);
+                }
                 continue;
             };
             let log = records.logs.entry(node).or_default();
@@ -81,7 +85,17 @@ impl World {
                 logs::entries(self, node).into_iter().filter(|line| is_first || self.now.since(line.at) < LOG_DELAY),
             );
             let mut write = |at, program, text: String| log.insert(SimLogLine { at, program, level: 5, text });
-            let seen = records.members.insert(node, members.clone()).unwrap_or_else(|| members.clone());
+            let seen = records.members.insert(node, members.clone()).unwrap_or_else(|| {
+                if is_first {
+                    return members.clone();
+                }
+                write(
+                    self.now.before(Duration::from_millis(1)),
+                    "pacemakerd",
+                    "notice: Starting Pacemaker 2.1.5".to_owned(),
+                );
+                BTreeSet::from([node])
+            });
             for other in seen.symmetric_difference(members) {
                 let state = if members.contains(other) { "member" } else { "lost" };
                 if state == "lost" && !records.leaving.contains(other) {

@@ -108,7 +108,7 @@ impl Votes {
             None => {
                 let reason = AnswerReason::new(Outlook::Unknown, format!("quorum unknown{count}{besides}"));
                 if self.left.is_none() {
-                    reason.help("`hatui status` tells why there is no data of Corosync")
+                    reason.help("count the votes with corosync-quorumtool: the services below assume quorum")
                 } else {
                     reason
                 }

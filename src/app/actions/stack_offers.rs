@@ -28,7 +28,7 @@ impl App {
             offer(StackTask::Survive((*node).clone()), "only if the other nodes are dead");
         }
         for (node, _) in &running {
-            offer(StackTask::Stop((*node).clone()), "its services move to other nodes");
+            offer(StackTask::Stop((*node).clone()), "its services move if another node can run them");
         }
         if !running.is_empty() {
             offer(StackTask::StopAll, "services first; then it is safe to power off");

@@ -142,11 +142,12 @@ impl<'a> Narrator<'a> {
         self.current = Some((id, occurrence.at));
     }
 
+    fn has_open_downtime(&self, id: IncidentId) -> bool {
+        self.uptime.open_downtimes().any(|position| self.owners.get(position) == Some(&id))
+    }
+
     fn read_change(&mut self, occurrence: &Occurrence, kind: IncidentKind, subject: Option<&str>) {
-        let is_recovering = |id: &IncidentId| {
-            let has_downtime = self.uptime.open_downtimes().any(|position| self.owners.get(position) == Some(id));
-            has_downtime && self.incidents[*id].cause.kind.is_fault()
-        };
+        let is_recovering = |id: &IncidentId| self.has_open_downtime(*id) && self.incidents[*id].cause.kind.is_fault();
         let recovering = self.recent(occurrence.at, REACTION).filter(is_recovering);
         let id = recovering.unwrap_or_else(|| self.begin_with(occurrence, kind, subject));
         self.tell(id, occurrence);
@@ -232,7 +233,7 @@ impl<'a> Narrator<'a> {
 
     fn finish(mut self) -> Vec<Incident> {
         for (downtime, id) in self.uptime.downtimes.into_iter().zip(self.owners) {
-            self.incidents[id].downtimes.push(downtime);
+            self.incidents[id].add_downtime(downtime);
         }
         for id in self.away.values().map(|absence| absence.incident).chain(self.unreplicated) {
             self.incidents[id].redundancy = Redundancy::Unknown;

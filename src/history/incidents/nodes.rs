@@ -36,7 +36,16 @@ impl Narrator<'_> {
         let at = occurrence.at;
         let absence = self.away.get(node).copied().filter(|absence| absence.phase != AbsencePhase::Alone);
         let absence = match news {
-            NodeNews::Joined => return self.read_return(occurrence, node),
+            NodeNews::Joined => {
+                self.read_return(occurrence, node);
+                // The reporter is not alone any more, also if the log of the other node is missing.
+                let reporter = &occurrence.source.node;
+                if self.away.get(reporter).is_some_and(|absence| absence.phase == AbsencePhase::Alone) {
+                    let what = Happening::Node(reporter.clone(), NodeNews::Joined);
+                    self.read_return(&Occurrence { what, ..occurrence.clone() }, reporter);
+                }
+                return;
+            }
             NodeNews::QuorumLost => {
                 let known = self.recent_of(&[NodeLost, ClusterSplit, NodeShutdown], at, AT_ONCE);
                 let id =
@@ -52,14 +61,20 @@ impl Narrator<'_> {
                 return self.tell(id, occurrence);
             }
             NodeNews::Lost if absence.is_some_and(|absence| absence.phase == AbsencePhase::Gone) => return,
-            NodeNews::Lost => self.read_loss(occurrence, node, absence),
+            NodeNews::Lost => {
+                self.read_loss(occurrence, node, absence.or_else(|| self.unseen_since_start(occurrence, node)))
+            }
             NodeNews::Shutdown if absence.is_some() => return,
             NodeNews::Shutdown => {
                 let with_others = self
                     .recent_of(&[NodeShutdown], at, REACTION)
                     .filter(|id| self.away.values().any(|other| other.incident == *id));
-                let incident =
-                    with_others.unwrap_or_else(|| self.begin_with(occurrence, NodeShutdown, Some(node.as_str())));
+                let after_services = self
+                    .recent_of(&[IncidentKind::ConfigurationChanged], at, REACTION)
+                    .filter(|id| self.has_open_downtime(*id));
+                let incident = with_others
+                    .or(after_services)
+                    .unwrap_or_else(|| self.begin_with(occurrence, NodeShutdown, Some(node.as_str())));
                 Absence { incident, since: at, phase: AbsencePhase::ShuttingDown }
             }
             NodeNews::Started => {
@@ -67,7 +82,14 @@ impl Narrator<'_> {
                 self.alive.insert(node.clone(), at);
                 Absence { phase: AbsencePhase::Alone, ..absence }
             }
-            _ => return self.read_fencing(occurrence, node, news, absence),
+            _ => {
+                return self.read_fencing(
+                    occurrence,
+                    node,
+                    news,
+                    absence.or_else(|| self.unseen_since_start(occurrence, node)),
+                );
+            }
         };
         self.set_away(node, absence, occurrence);
     }
@@ -77,6 +99,17 @@ impl Narrator<'_> {
             self.incidents[earlier.incident].redundancy = Redundancy::Unknown;
         }
         self.tell(absence.incident, occurrence);
+    }
+
+    /// A node that a lone reporter has not seen since its own start went down with it, at an unknown time.
+    fn unseen_since_start(&self, occurrence: &Occurrence, node: &NodeName) -> Option<Absence> {
+        let own = self.away.get(&occurrence.source.node).filter(|own| own.phase == AbsencePhase::Alone)?;
+        let is_split = self.away.contains_key(node) || self.token_before(occurrence.at).is_some();
+        (!is_split).then(|| Absence {
+            incident: own.incident,
+            since: self.last_alive(node, own.since),
+            phase: AbsencePhase::ToBeFenced,
+        })
     }
 
     /// When a node was last known to run.
@@ -189,7 +222,7 @@ impl Narrator<'_> {
         if !self.uptime.serves_on(node) {
             self.alive.remove(node);
         }
-        self.incidents[incident].redundancy = Redundancy::Back(occurrence.at);
+        self.incidents[incident].redundancy = Redundancy::NodesBack(occurrence.at);
         self.resyncing = Some(incident);
         self.tell(incident, occurrence);
         self.read_change(occurrence, IncidentKind::NodeJoined, Some(node.as_str()));
