@@ -121,6 +121,7 @@ pub(super) fn old_copy_survives(lab: &Lab) {
         lab,
         dead,
         "echo 7000 >>/srv/store/records; sync; cibadmin -M -X '<cib epoch=\"9000\"/>'
+        crm_attribute -n cluster-recheck-interval -v 14min # only a change is written to the disk
         until grep -q 'epoch=\"9' /var/lib/pacemaker/cib/cib.xml; do sleep 1; done; sync",
     );
     power(lab, "off", &[dead]);
