@@ -136,6 +136,13 @@ impl<'a> Uptime<'a> {
         }
     }
 
+    /// A power loss takes the last records along: a service that seems down may have run again.
+    pub(super) fn doubt_downtimes(&mut self) {
+        for (_, stopped) in self.open.values_mut() {
+            *stopped = Stopped::Possibly;
+        }
+    }
+
     fn is_down(&self, service: &PastService) -> bool {
         service.parts.iter().any(|part| self.serving.get(part).is_some_and(BTreeMap::is_empty))
     }

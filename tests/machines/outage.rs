@@ -156,6 +156,7 @@ pub(super) fn old_copy_survives(lab: &Lab) {
     assert_eq!(stored_record(lab, active_node(lab)), 8000);
 
     let history = hatui(lab, 0, &["history"]);
+    assert!(!history.contains("the disk of DRBD"), "{history}");
     for part in ["Cause: DRBD found a split brain", "the resync of DRBD", "went down before this start"] {
         assert!(history.contains(part), "{part}: {history}");
     }

@@ -5,7 +5,7 @@ use crate::log::Entry;
 /// An extended regular expression that matches each line in which [`message`] finds something.
 pub const MESSAGE_PATTERN: &str = "Result of [a-z_]+ operation|Requesting local execution|state is now|Quorum lost|\
     Shutting down Pacemaker|Starting Pacemaker [0-9]|will be fenced|wants to fence|Operation '[a-z]+' |saving inputs in|\
-    A processor failed|A new membership|conn[(] Connected|Resync done|Split-Brain detected|disk[(] [A-Za-z]+ -> Failed";
+    A processor failed|A new membership|conn[(] Connected|Resync done|Split-Brain detected|Local IO failed";
 
 /// The meaning of a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -138,7 +138,8 @@ fn kernel(text: &str) -> Option<Message<'_>> {
     } else if rest.contains("Resync done") {
         Some(Message::Resynced(name))
     } else {
-        (after(rest.split_once(" disk( ")?.1, "-> ")? == "Failed").then_some(Message::DiskFailed(name))
+        // With DRBD 8.4, each ordinary detach passes through the disk state Failed.
+        rest.contains("Local IO failed").then_some(Message::DiskFailed(name))
     }
 }
 
@@ -174,8 +175,8 @@ mod tests {
                 "kernel: block drbd0: Split-Brain detected but unresolved, dropping connection!",
                 Some(Message::SplitBrain("drbd0")),
             ),
-            ("kernel: drbd r0/0 drbd0: disk( UpToDate -> Failed )", Some(Message::DiskFailed("r0"))),
-            ("kernel: drbd r0/0 drbd0 b: pdsk( UpToDate -> Failed )", None),
+            ("kernel: drbd r0/0 drbd0: Local IO failed in __req_mod. Detaching...", Some(Message::DiskFailed("r0"))),
+            ("kernel: block drbd0: disk( UpToDate -> Failed )", None),
         ] {
             let line = format!("Dec 27 04:40:17 a {line}");
             assert_eq!(message(&crate::log::file(&line)[0]), meaning, "{line}");

@@ -62,7 +62,8 @@ impl Narrator<'_> {
             }
             NodeNews::Lost if absence.is_some_and(|absence| absence.phase == AbsencePhase::Gone) => return,
             NodeNews::Lost => {
-                self.read_loss(occurrence, node, absence.or_else(|| self.unseen_since_start(occurrence, node)))
+                let absence = absence.or_else(|| self.unseen_since_start(occurrence, node));
+                self.read_loss(occurrence, node, absence)
             }
             NodeNews::Shutdown if absence.is_some() => return,
             NodeNews::Shutdown => {
@@ -83,12 +84,8 @@ impl Narrator<'_> {
                 Absence { phase: AbsencePhase::Alone, ..absence }
             }
             _ => {
-                return self.read_fencing(
-                    occurrence,
-                    node,
-                    news,
-                    absence.or_else(|| self.unseen_since_start(occurrence, node)),
-                );
+                let absence = absence.or_else(|| self.unseen_since_start(occurrence, node));
+                return self.read_fencing(occurrence, node, news, absence);
             }
         };
         self.set_away(node, absence, occurrence);
@@ -101,15 +98,16 @@ impl Narrator<'_> {
         self.tell(absence.incident, occurrence);
     }
 
-    /// A node that a lone reporter has not seen since its own start went down with it, at an unknown time.
-    fn unseen_since_start(&self, occurrence: &Occurrence, node: &NodeName) -> Option<Absence> {
-        let own = self.away.get(&occurrence.source.node).filter(|own| own.phase == AbsencePhase::Alone)?;
-        let is_split = self.away.contains_key(node) || self.token_before(occurrence.at).is_some();
-        (!is_split).then(|| Absence {
-            incident: own.incident,
-            since: self.last_alive(node, own.since),
-            phase: AbsencePhase::ToBeFenced,
-        })
+    /// A node that a lone reporter has not seen since its own start went down at an unknown time.
+    fn unseen_since_start(&mut self, occurrence: &Occurrence, node: &NodeName) -> Option<Absence> {
+        let own = *self.away.get(&occurrence.source.node).filter(|own| own.phase == AbsencePhase::Alone)?;
+        if self.away.contains_key(node) || self.token_before(occurrence.at).is_some() {
+            return None;
+        }
+        let ran_longer = self.incidents[own.incident].story.iter().any(|sentence| sentence.source.node == *node);
+        let text = format!("{node} went down while {} was away", occurrence.source.node);
+        let incident = if ran_longer { self.begin_loss(occurrence, NodeLost, node, text) } else { own.incident };
+        Some(Absence { incident, since: self.last_alive(node, own.since), phase: AbsencePhase::ToBeFenced })
     }
 
     /// When a node was last known to run.
@@ -170,9 +168,10 @@ impl Narrator<'_> {
         let at = occurrence.at;
         self.alive.get(node)?;
         let since = self.last_alive(node, at);
-        let text = format!("{node} went down before this start, with no shutdown or loss in the records");
+        let text = format!("{node} went down before this start, without a shutdown; its last records can be lost");
         let with_others = self.away.values().map(|other| other.incident).find(|id| self.incidents[*id].began > since);
         let incident = with_others.unwrap_or_else(|| self.begin_loss(occurrence, NodeLost, node, text));
+        self.uptime.doubt_downtimes();
         if self.uptime.serves_on(node) {
             self.uptime.lose_node(node, TimeRange::between(since, at), Stopped::Surely);
         }
