@@ -153,7 +153,7 @@ fn copies(scene: &Scene<'_>) -> Line {
 fn last_downtime(scene: &Scene<'_>) -> Line {
     match scene.app.recovery().map(|recovery| recovery.state) {
         Some(RecoveryState::Recovered(downtime)) => {
-            Line::of(Tone::Dim, "last downtime ").and(Tone::Plain, format!("{downtime} (T)"))
+            Line::of(Tone::Dim, "last downtime ").and(Tone::Plain, format!("{downtime} (H)"))
         }
         _ => Line::default(),
     }

@@ -205,9 +205,6 @@ impl Actions {
                 self.times.pop_front();
             }
             self.times.push_back(time.clone());
-            if !outage.by_action {
-                context.notify("H tells what happened, T how long it took");
-            }
         }
         context.effects.push(Effect::KeepTime(time));
     }
