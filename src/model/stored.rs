@@ -14,7 +14,7 @@ use crate::wire::Stamp;
 /// The cluster option that shows that hatui has set `stop-all-resources`.
 pub(crate) const STOP_MARK: &str = "hatui-stopped";
 
-/// Ends the id of the rule that `cluster survive` puts into the handler's constraint, which lasts until the next resync.
+/// Ends the id of the rule that hatui puts into the handler's constraint, which lasts until the next resync.
 pub(crate) const FORCED_MARK: &str = "-forced";
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

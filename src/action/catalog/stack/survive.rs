@@ -209,7 +209,7 @@ impl<'a> Survivor<'a> {
         } else if is_excluded {
             (CopyAge::Old, "DRBD's fence handler has excluded it")
         } else if managed.handler_constraint.as_ref().is_some_and(|constraint| constraint.is_forced) {
-            (CopyAge::PossiblyOld, "only an earlier `cluster survive` has declared it the newest")
+            (CopyAge::PossiblyOld, "only an earlier action of hatui has declared it the newest")
         } else if copy.all().all(|volume| volume.is_peer_outdated) {
             (
                 CopyAge::Current,
