@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections import Counter
 from dataclasses import dataclass
 
 NODES = "ha-node-1,ha-node-2,ha-node-3"
@@ -20,9 +21,9 @@ class Run:
     output: str
 
 
-def run(command: list[str]) -> Run:
+def run(command: list[str], *, check: bool = True) -> Run:
     start = time.monotonic()
-    done = subprocess.run(["time", "-f", "%M", *command], capture_output=True, text=True, check=True)
+    done = subprocess.run(["time", "-f", "%M", *command], capture_output=True, text=True, check=check)
     return Run(time.monotonic() - start, int(done.stderr.split()[-1]), done.stdout)
 
 
@@ -39,9 +40,9 @@ def read_fleet(hatui: list[str], entries: int) -> None:
     with tempfile.NamedTemporaryFile("w") as config:
         config.writelines(f"[cluster.c{number}]\nnodes = '{NODES}'\n" for number in range(entries))
         config.flush()
-        result = run([*hatui, "status", "--all", "--json", "--config", config.name])
-    read = len(json.loads(result.output)["clusters"])
-    print(f"status --all, {read} healthy entries: {result.seconds:.1f} s, {result.peak_kib / 1024:.1f} MiB", flush=True)
+        result = run([*hatui, "status", "--all", "--json", "--wait", "60", "--config", config.name], check=False)
+    verdicts = dict(Counter(cluster["verdict"] for cluster in json.loads(result.output)["clusters"]))
+    print(f"status --all, {verdicts}: {result.seconds:.1f} s, {result.peak_kib / 1024:.1f} MiB", flush=True)
 
 
 def main(ssh_config: str) -> None:
