@@ -1,10 +1,23 @@
 //! Performs the effects of the app, for the monitor and the subcommands.
 
+use std::collections::VecDeque;
+
+use super::clock::Clock;
 use super::node_pool::NodePool;
 use super::node_task::NodeOrder;
 use super::state::{PendingWrite, StateDir};
-use crate::app::{Effect, Event};
+use crate::app::{App, Effect, Event};
 use crate::model::Text;
+
+/// Passes an event to the app, and each effect to `perform`. The events that this returns go the same way.
+pub(super) fn dispatch(app: &mut App, event: Event, clock: Clock, mut perform: impl FnMut(Effect) -> Option<Event>) {
+    let mut effects = VecDeque::from(app.update(event, clock.now()));
+    while let Some(effect) = effects.pop_front() {
+        if let Some(event) = perform(effect) {
+            effects.extend(app.update(event, clock.now()));
+        }
+    }
+}
 
 /// Performs an effect. Effects on the terminal or the simulator are returned as `Err`, for the caller.
 ///

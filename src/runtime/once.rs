@@ -1,12 +1,12 @@
 //! Waits for the first complete data of all nodes, for commands without a screen.
 
 use core::time::Duration;
-use std::collections::VecDeque;
 
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout_at};
 
 use super::clock::{Clock, instant};
+use super::effects::dispatch;
 use crate::app::{App, Effect, Event};
 use crate::model::{Contact, DrbdMode, Feed, View};
 
@@ -39,14 +39,7 @@ pub async fn gather(
         }
         let next = status_since.map_or(deadline, |since| deadline.min(since + EXTRA_WAIT + Duration::from_millis(1)));
         match timeout_at(next, events.recv()).await {
-            Ok(Some(event)) => {
-                let mut effects = VecDeque::from(app.update(event, clock.now()));
-                while let Some(effect) = effects.pop_front() {
-                    if let Some(event) = perform(effect) {
-                        effects.extend(app.update(event, clock.now()));
-                    }
-                }
-            }
+            Ok(Some(event)) => dispatch(app, event, clock, &mut perform),
             Ok(None) => break,
             Err(_) if instant() >= deadline => break,
             Err(_) => {}
@@ -68,15 +61,17 @@ fn delegates_status(view: &View) -> bool {
     view.headers_only && view.cib.is_some()
 }
 
+/// Whether each watcher has sent the last frame of its first round: the clock for Corosync, the node attributes for Pacemaker.
 pub(super) fn is_complete(view: &View) -> bool {
     let fails = |feed: Feed| view.failing.keys().any(|(failing, _)| *failing == feed) || view.ended.contains_key(&feed);
-    let corosync = (view.quorum.is_some() && view.links.is_some()) || fails(Feed::Corosync);
+    let corosync = view.clock_ahead_ms.is_some() || view.ended.contains_key(&Feed::Corosync);
     let drbd = match view.drbd_mode {
         None => fails(Feed::Drbd),
         Some(DrbdMode::Absent) => true,
         Some(DrbdMode::Events | DrbdMode::Polled) => view.drbd.is_some() || fails(Feed::Drbd),
     };
-    let configuration = view.locations.is_some() || view.pacemaker.as_ref().is_some_and(|report| report.value.is_err());
+    let configuration =
+        view.node_attributes.is_some() || view.pacemaker.as_ref().is_some_and(|report| report.value.is_err());
     is_disconnected(view)
         || (corosync && drbd && (delegates_status(view) || (view.pacemaker.is_some() && configuration)))
 }

@@ -2,7 +2,6 @@
 
 use core::future::poll_fn;
 use core::time::Duration;
-use std::collections::VecDeque;
 use std::io::{self, Write as _};
 use std::sync::Arc;
 
@@ -14,7 +13,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
 
 use super::background::Background;
 use super::clock::{Clock, instant};
-use super::effects::perform;
+use super::effects::{dispatch, perform};
 use super::fleet::Fleet;
 use super::history::PastCluster;
 use super::interrupts::{Interrupt, Interrupts};
@@ -167,6 +166,8 @@ async fn event_loop(
         let size = guard.terminal.size()?;
         Event::Resize { columns: size.width, rows: size.height }
     };
+    // A menu that is filled after it has opened would refuse the first key.
+    session.update_faults();
     let mut changed = session.handle(first, guard);
     let mut last_frame: Option<Instant> = None;
     let mut outcome = Ok(None);
@@ -210,12 +211,7 @@ async fn event_loop(
                 None => LoopAction { quit: true, draw: false },
             },
             _ = tick.tick() => {
-                if let Some(demo) = &session.demo {
-                    let offers = fault_offers(&demo.faults());
-                    if offers != session.app.faults() {
-                        session.handle(Event::Faults(offers), guard);
-                    }
-                }
+                session.update_faults();
                 session.handle(Event::Tick, guard)
             }
         };
@@ -250,55 +246,49 @@ impl Session {
                 Some(event) = self.seen.recv() => event,
                 _ = tick.tick() => Event::Tick,
             };
-            let mut effects = VecDeque::from(self.update(event));
-            while let Some(effect) = effects.pop_front() {
-                if let Ok(Some(event)) = perform(effect, &mut self.crew, &self.state) {
-                    effects.extend(self.update(event));
-                }
-            }
+            self.send(event);
         }
     }
 
-    fn update(&mut self, event: Event) -> Vec<Effect> {
-        self.app.update(event, self.clock.now())
+    /// Passes an event to the app, and performs the effects. Returns those on the terminal and the simulator.
+    fn send(&mut self, event: Event) -> Vec<Effect> {
+        let mut left = Vec::new();
+        dispatch(&mut self.app, event, self.clock, |effect| {
+            perform(effect, &mut self.crew, &self.state).unwrap_or_else(|effect| {
+                left.push(*effect);
+                None
+            })
+        });
+        left
     }
 
-    /// Passes an event to the app and performs the effects. Errors of the terminal are ignored: the next frame fails too.
+    /// Tells the app which faults of the demo are possible now.
+    fn update_faults(&mut self) {
+        let offers = self.demo.as_ref().map(|demo| fault_offers(&demo.faults()));
+        if let Some(offers) = offers.filter(|offers| offers != self.app.faults()) {
+            self.send(Event::Faults(offers));
+        }
+    }
+
+    fn inject(&mut self, key: char) {
+        if self.demo.as_ref().is_some_and(|demo| demo.inject(key).is_err()) {
+            self.send(Event::Failed(Text::new("fault not possible now")));
+        }
+        self.update_faults();
+    }
+
+    /// Passes an event to the app and performs all effects. Errors of the terminal are ignored: the next frame fails too.
     fn handle(&mut self, event: Event, guard: &mut TerminalGuard) -> LoopAction {
-        let mut changed = LoopAction { quit: false, draw: false };
-        let mut effects = VecDeque::from(self.update(event));
-        while let Some(effect) = effects.pop_front() {
+        let effects = self.send(event);
+        for effect in &effects {
             match effect {
-                Effect::Quit => changed.quit = true,
-                Effect::Suspend => {
-                    let _ = guard.suspend();
-                    changed.draw = true;
-                }
-                Effect::Redraw => {
-                    let _ = guard.clear();
-                    changed.draw = true;
-                }
-                Effect::Copy(text) => {
-                    let _ = guard.copy(&text);
-                }
-                Effect::Inject(key) => {
-                    if let Some(demo) = self.demo.clone() {
-                        if demo.inject(key).is_err() {
-                            self.update(Event::Failed(Text::new("fault not possible now")));
-                        }
-                        let offers = fault_offers(&demo.faults());
-                        self.update(Event::Faults(offers));
-                    }
-                    changed.draw = true;
-                }
-                effect => {
-                    if let Ok(Some(event)) = perform(effect, &mut self.crew, &self.state) {
-                        effects.extend(self.update(event));
-                    }
-                }
+                Effect::Suspend => drop(guard.suspend()),
+                Effect::Redraw => drop(guard.clear()),
+                Effect::Copy(text) => drop(guard.copy(text)),
+                Effect::Inject(key) => self.inject(*key),
+                _ => {}
             }
         }
-        changed.draw |= self.app.take_changed();
-        changed
+        LoopAction { quit: effects.contains(&Effect::Quit), draw: self.app.take_changed() || !effects.is_empty() }
     }
 }

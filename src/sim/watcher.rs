@@ -266,7 +266,10 @@ impl World {
     }
 
     pub(super) fn poll(&mut self, id: RunId) {
-        if self.liveness(id) != Liveness::Alive {
+        // Nothing comes before `hello`.
+        let is_starting =
+            self.runs.get(&id).and_then(|run| run.watch.as_ref()).is_some_and(|watch| self.now < watch.ready);
+        if is_starting || self.liveness(id) != Liveness::Alive {
             return;
         }
         let Some(mut run) = self.runs.remove(&id) else { return };

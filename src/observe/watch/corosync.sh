@@ -182,8 +182,9 @@ step() {
   fi
   [ -z "$well" ] || [ "$now" -lt $latency_at ] || latency
   [ "$now" -lt $units_at ] || units
-  [ "$now" -lt $clock_at ] || tell_time
   [ "$now" -lt $policies_at ] || { policies; snapshots; next_kernel; }
+  # Last: the frames before it are not sent if they are empty, so this one shows that the first round is complete.
+  [ "$now" -lt $clock_at ] || tell_time
   if [ -n "$well" ] && [ "$sudo" = - ] && [ "$now" -ge $waker_at ]; then
     waker_at=$((now + quiet))
     [ -n "$waker" ] && kill -0 "$waker" || waken

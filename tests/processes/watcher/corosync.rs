@@ -186,6 +186,9 @@ fn drbd_config_is_reduced_to_policies() {
         node.put("drbdadm.-d_dump.out", dump);
         let watcher = node.watch("corosync");
         assert_eq!(watcher.nth("policies", 1).text(), "resource store {\nafter-sb-1pri    discard-secondary;");
+        watcher.nth("clock", 1);
+        let mut first_round = watcher.frames().into_iter().take_while(|frame| frame.kind != "clock");
+        assert!(first_round.any(|frame| frame.kind == "policies"), "`hatui check` reads up to the clock");
         node.put("drbdadm.-d_dump.out", "resource store {\n}\n");
         assert_eq!(watcher.nth("policies", 2).text(), "resource store {");
         // The file was changed without `drbdadm adjust`.
