@@ -30,9 +30,6 @@ use crate::wire::{NodeKey, Stamp};
 /// The start time of a scenario without a screen, 2026-01-05 14:00 UTC: the same command prints the same output.
 const DEMO_START: Stamp = Stamp::from_secs(1_767_621_600);
 
-/// The scenario with a history.
-pub(super) const LAST_NIGHT: &str = "last-night";
-
 /// The options and the environment of a command.
 #[derive(Debug, Clone)]
 pub struct Context {
@@ -190,8 +187,8 @@ impl Context {
 
     /// A simulated cluster. Its clock stops while the machine is suspended.
     pub(super) fn scenario(&self, name: &str, seed: u64, start: Stamp) -> Result<SelectedCluster, UserError> {
-        let scenario = Scenario::named(if name == LAST_NIGHT { "two-nodes" } else { name }).ok_or_else(|| {
-            let hint = format!("choose one of: {}, {LAST_NIGHT}", Scenario::names().join(", "));
+        let scenario = Scenario::named(name).ok_or_else(|| {
+            let hint = format!("choose one of: {}", Scenario::names().join(", "));
             UserError::usage(format!("no such scenario: {name}"), hint)
         })?;
         Ok(self.simulated(name, &scenario, seed, start))
@@ -199,11 +196,7 @@ impl Context {
 
     /// The simulated cluster of a scenario.
     pub(super) fn simulated(&self, name: &str, scenario: &Scenario, seed: u64, start: Stamp) -> SelectedCluster {
-        let mut sim = Sim::new(scenario, seed, if name == LAST_NIGHT { start.before(Sim::NIGHT) } else { start });
-        sim.keep_records();
-        if name == LAST_NIGHT {
-            sim.play_night();
-        }
+        let sim = Sim::with_records(scenario, seed, start);
         let clock = Clock::starting_at(start);
         let demo = SimulatedCluster::new(sim, move || clock.now());
         let watched = |key: NodeKey| MonitoredNode {

@@ -4,7 +4,6 @@ use std::process::ExitCode;
 
 use color_eyre::eyre;
 
-use super::context::LAST_NIGHT;
 use super::watch::{session, show};
 use super::{Context, print, provision};
 use crate::error::UserError;
@@ -38,7 +37,6 @@ pub fn scenarios() -> Result<ExitCode, UserError> {
         let about = Scenario::named(name).map(|scenario| scenario.about().to_owned()).unwrap_or_default();
         print(&format!("{name:12}  {about}\n"))?;
     }
-    print(&format!("{LAST_NIGHT:12}  Two nodes after a night with a crash and a power loss: H tells what happened\n"))?;
     print(&format!("{PROVISION:12}  The wizard of `hatui provision`: two new machines become such a cluster\n"))?;
     Ok(ExitCode::SUCCESS)
 }

@@ -4,11 +4,11 @@ use core::fmt::Write as _;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Sim;
 use super::answers::logs::{self, SimLogLine};
 use super::answers::{ToolOutput, cib};
 use super::status::Ix;
 use super::world::{SimNode, SimPartition, World};
+use super::{Scenario, Sim};
 use crate::wire::{Argv, RunId, Stamp};
 
 /// The most inputs, like `pe-input-series-max`.
@@ -166,10 +166,21 @@ impl World {
 
 impl Sim {
     /// How long [`Self::play_night`] takes.
-    pub(crate) const NIGHT: Duration = Duration::from_hours(12);
+    const NIGHT: Duration = Duration::from_hours(12);
+
+    /// Like [`Self::new`], with logs and scheduler inputs, and after the past of the scenario.
+    pub(crate) fn with_records(scenario: &Scenario, seed: u64, start: Stamp) -> Self {
+        let mut sim =
+            Self::new(scenario, seed, if scenario.has_past_night { start.before(Self::NIGHT) } else { start });
+        sim.keep_records();
+        if scenario.has_past_night {
+            sim.play_night();
+        }
+        sim
+    }
 
     /// From now on the nodes keep logs and scheduler inputs.
-    pub(crate) fn keep_records(&mut self) {
+    fn keep_records(&mut self) {
         self.world.records = Some(SimRecords::default());
         self.world.write_logs();
         for id in self.world.partitions.keys().copied().collect::<Vec<_>>() {
@@ -178,7 +189,7 @@ impl Sim {
     }
 
     /// A node loses its power, a service crashes, and in the morning an operator moves the services back.
-    pub(crate) fn play_night(&mut self) {
+    fn play_night(&mut self) {
         let evening = self.world.now;
         let after = |seconds| evening + Duration::from_secs(seconds);
         for (seconds, key) in [(2_533, 'k'), (5_647, 'a')] {

@@ -41,6 +41,9 @@ pub struct Scenario {
     /// The first DRBD resource begins with a split brain: the KiB that only one copy has, for each copy.
     #[serde(skip)]
     pub(super) split_kib: Option<[u64; 2]>,
+    /// Whether a night with incidents comes before the start.
+    #[serde(skip)]
+    pub(super) has_past_night: bool,
 }
 
 fn xml<'de, D: Deserializer<'de>>(text: D) -> Result<Element, D::Error> {
@@ -104,7 +107,7 @@ impl core::error::Error for ScenarioError {}
 impl Scenario {
     /// The names of the scenarios that come with hatui.
     pub const fn names() -> &'static [&'static str] {
-        &["two-nodes", "three-nodes", "split-brain"]
+        &["two-nodes", "three-nodes", "split-brain", "last-night"]
     }
 
     /// A scenario that comes with hatui; `None`: unknown name.
@@ -117,6 +120,14 @@ impl Scenario {
                     .to_owned();
                 let split_kib = Some([48 * 1024, 12 * 1024]);
                 return Self::from_toml(TWO_NODES).ok().map(|scenario| Self { about, split_kib, ..scenario });
+            }
+            "last-night" => {
+                let about = "Two nodes after a night with a crash and a power loss: H tells what happened".to_owned();
+                return Self::from_toml(TWO_NODES).ok().map(|scenario| Self {
+                    about,
+                    has_past_night: true,
+                    ..scenario
+                });
             }
             _ => return None,
         };

@@ -151,10 +151,7 @@ fn examples_of_the_configuration_are_valid() {
 
 #[test]
 fn every_scenario_has_a_row() {
-    assert_rows(
-        "docs/demo.md",
-        Scenario::names().iter().copied().chain(["last-night", "provision"]).map(str::to_owned),
-    );
+    assert_rows("docs/demo.md", Scenario::names().iter().copied().chain(["provision"]).map(str::to_owned));
 }
 
 #[test]
