@@ -24,7 +24,8 @@ metadata() { # RESOURCE
     /<host name=/ { is_own = $2 == own } /<\/host>/ { is_own = 0 } /<volume vnr=/ { number = $2 }
     is_own && /<disk>\// { print number }')
   # A resource with `floating` names no host.
-  [ -n "$volumes" ] || [[ $(drbdadm sh-ll-dev "$1") != /* ]] || volumes=0
+  [ -n "$volumes" ] || [[ $(drbdadm sh-ll-dev "$1") != /* ]] ||
+    volumes=$(drbdadm dump-xml "$1" | awk -F '"' '/<volume vnr=/ && !seen[$2]++ { print $2 }')
   for volume in $volumes; do
     sets=$(drbdadm get-gi "$1/$volume" 2>&1)
     [[ $sets =~ [0-9A-F]{16}: ]] || frame "unread resource=$1" "$sets"
@@ -118,7 +119,8 @@ cib=$(timeout -k 1 15 cibadmin -Q) || cib=$(cat /var/lib/pacemaker/cib/cib.xml)
 [ -z "$cib" ] || frame cib "$cib"
 say "corosync qdevice=$(is_configured 'device[[:space:]]*\{') two_node=$(is_configured 'two_node:[[:space:]]*1')"
 resources=
-if [[ $cib = *'"drbd_resource"'* ]] && type -P drbdadm >/dev/null; then
+# Also without a CIB: the node that has lost its own can have the newest copy.
+if type -P drbdadm >/dev/null; then
   resources=$(drbdadm sh-resources) || frame 'unread resource=all' 'drbdadm cannot read its configuration'
   frame drbd "$(drbdadm dump | grep -E '^(common|resource) |^[[:space:]]*(fencing|quorum)[[:space:]]')"
 fi

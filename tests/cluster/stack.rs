@@ -66,6 +66,9 @@ pub(super) fn survive(lab: &Lab) {
     lab.run(&["power", "on", NODES[0]]);
     let (code, text) = run(lab, &["cluster start"]);
     assert!(code == 2 && text.contains("waiting for ha-node-2"), "exit {code}\n{text}");
+    wait_until("a DC without quorum", || status(lab).contains("WITHOUT quorum"));
+    let (code, text) = run(lab, &["--confirm", NODES[0], "cluster stop"]);
+    assert!(code == 2 && text.contains("the other nodes may run"), "exit {code}\n{text}");
 
     // Without any network, only its fence device shows that it is on.
     let cables = |state| ["0", "1", "mgmt"].map(|link| lab.run(&["link", state, NODES[1], link]));

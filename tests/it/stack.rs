@@ -127,3 +127,40 @@ async fn survivor_needs_a_dead_peer_and_a_statement_where_no_device_answers() {
     assert!(matches!(confirmation.statement, Statement::OffAndGivenUp(_)));
     assert!(complete(&mut session, "cluster survive ha-node-1").await.contains("drbd resolve store --keep ha-node-1"));
 }
+
+/// Both nodes lose their power after the Secondary was disconnected. ha-node-1 returns.
+async fn survivor_of_a_disconnection(primary: &str) -> Session {
+    let mut session = Session::start("two-nodes").await;
+    complete(&mut session, &format!("resource move web {primary}")).await;
+    for fault in ['d', 'k', 'k', 'p'] {
+        session.demo.inject(fault).unwrap();
+    }
+    pass(&mut session, 120).await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn survivor_is_current_only_if_it_has_outdated_the_other_copy() {
+    for (primary, verdict, danger) in
+        [("ha-node-1", "is current", Danger::Name), ("ha-node-2", "is OLD", Danger::Statement)]
+    {
+        let mut session = survivor_of_a_disconnection(primary).await;
+        let preview = enter(&mut session, "cluster survive ha-node-1").await;
+        assert!(preview.contains(&format!("the copy of store on ha-node-1 {verdict}")), "{preview}");
+        let rank: u64 = preview.split("admin_epoch=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap();
+        assert!(session.clock.now().secs() / 60 - rank < 5, "a later survivor outranks an earlier one: {rank}");
+        assert_eq!(stage(&session.app).unwrap().plan().unwrap().confirmation.danger, danger, "{preview}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn survive_can_be_repeated_after_each_step_and_an_old_copy_never_becomes_current() {
+    for step in 0..8 {
+        let session = survivor_of_a_disconnection("ha-node-2").await;
+        let mut session = interrupt(session, "cluster survive ha-node-1", step).await;
+        let preview = enter(&mut session, "cluster survive ha-node-1").await;
+        assert!(preview.contains("Lost: ") || preview.contains("nothing to do"), "step {step}: {preview}");
+        complete(&mut session, "cluster survive ha-node-1").await;
+        assert_eq!(session.app.situation().services_down(), Some(Vec::new()), "step {step}");
+    }
+}

@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{SimCopy, SimDiskState, SimDrbd};
+use super::super::replication::{SimDiskState, SimDrbd};
 use super::super::status::{Ix, SimRole};
 use super::super::world::World;
 use super::{ToolOutput, cib, drbd};
@@ -11,7 +11,8 @@ use super::{ToolOutput, cib, drbd};
 const FREE_KIB: u64 = 10_485_760;
 
 /// The identifiers of a copy: its generation, the one that the peer had when it was lost, and two older ones.
-fn identifiers(copy: &SimCopy, connected: bool) -> String {
+fn identifiers(disk: &SimDrbd, end: usize) -> String {
+    let (copy, peer, connected) = (&disk.copies[end], &disk.copies[1 - end], disk.connected());
     let number = |generation: u64| (generation + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15) & !1;
     let mut past = copy.past_generations.iter().rev().map(|generation| number(*generation));
     let bitmap = if connected { None } else { past.next() };
@@ -23,7 +24,7 @@ fn identifiers(copy: &SimCopy, connected: bool) -> String {
         copy.primary,
         connected,
         false,
-        false,
+        peer.data == SimDiskState::Outdated,
         copy.crashed,
     ];
     format!("{numbers}:{}", flags.map(|flag| if flag { "1" } else { "0" }).join(":"))
@@ -59,7 +60,7 @@ pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> ToolOu
         let (copy, spec) = (&disk.copies[end], &disk.spec);
         let head = format!("resource {name} {{\n");
         print(&format!("policies bytes={}\n{head}", head.len()));
-        print(&format!("gi peer={} volume=0 set={}", 1 - end, identifiers(copy, disk.connected())));
+        print(&format!("gi peer={} volume=0 set={}", 1 - end, identifiers(disk, end)));
         if let Some(volume) = spec.backing.strip_prefix("/dev/") {
             print(&format!("lvm volume=0 is={volume}/{}.00/{FREE_KIB}.00/", spec.size_kib));
         }
@@ -94,7 +95,7 @@ pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
     ];
     for (disk, end) in world.disks.iter().filter_map(|disk| Some((disk, disk.end(node)?))) {
         let name = &disk.spec.name;
-        frames.push(format!("gi resource={name} volume=0 set={}", identifiers(&disk.copies[end], disk.connected())));
+        frames.push(format!("gi resource={name} volume=0 set={}", identifiers(disk, end)));
     }
     for other in (0..world.machines.len()).filter(|other| *other != node) {
         let code = if world.fence_broken.contains(&other) { 1 } else { 2 * u8::from(!world.machines[other].powered) };

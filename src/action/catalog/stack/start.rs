@@ -22,7 +22,12 @@ pub(super) fn plan(draft: &mut PlanDraft<'_>, members: &Members<'_>, named: &[No
     starting.sort_by_key(|(_, member)| Reverse(member.stored.cib.as_ref().map(|cib| cib.version)));
     let without_corosync = starting.iter().filter(|(_, member)| member.runs(Daemon::Corosync) != Some(true)).count();
     let is_idle = StackState::ServicesStopped.check(situation).is_ok() || !situation.is_fresh();
-    let restarts = !is_active && without_corosync > 1 && is_idle;
+    let gets_quorum_early = !is_active && without_corosync > 1;
+    let restarts = gets_quorum_early && is_idle;
+    if gets_quorum_early && !is_idle {
+        let message = "services run without quorum: with quorum, Pacemaker can fence the last node before it joins";
+        draft.remark(RemarkLevel::Raise, message, "to avoid that, first: cluster stop");
+    }
     for (node, member) in starting.iter().filter(|(_, member)| restarts && member.runs(Daemon::Pacemaker) == Some(true))
     {
         draft.note(format!("Pacemaker on {node} stops first: with quorum it would fence the last node"));

@@ -116,6 +116,12 @@ fn stop_services(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
     let situation = draft.situation;
     require_order(draft);
     let cib = members.cib();
+    // A node that rejoins with the newer CIB passes it on.
+    let is_minority = situation.has_quorum() == Some(false) && members.connected.len() < members.names.len();
+    if is_minority && cib.is_none_or(|cib| !cib.stops_all) {
+        let message = "no quorum, and the other nodes may run: they would stop their services when these rejoin";
+        draft.refuse(message, "stop each node by itself: cluster stop NODE");
+    }
     if cib.is_none_or(|cib| !cib.stops_all || cib.has_stop_mark) {
         draft.ensure(
             None,

@@ -51,7 +51,7 @@ pub(super) fn plan(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &Node
     }
     survivor.start_stack(draft);
     let unverified = survivor.fence_the_dead(draft);
-    let raise = format!("<cib admin_epoch=\"{}\"/>", cib.version.admin_epoch.saturating_add(1));
+    let raise = format!("<cib admin_epoch=\"{}\"/>", survivor.next_admin_epoch());
     draft.ensure(
         Some(node),
         "let this CIB outrank that of the other nodes",
@@ -97,6 +97,12 @@ impl<'a> Survivor<'a> {
         if let Some(sign) = self.dead.iter().find_map(|node| sign_of_life(draft.situation, node)) {
             draft.refuse(format!("another node is alive: {sign}"), "if it works: cluster start; else power it off");
         }
+    }
+
+    /// A dead node can have been a survivor before, with an `admin_epoch` that is unknown here. So the time decides: in
+    /// minutes, since Pacemaker has 31 bits for it, and that of the connection, so that the plan stays the same.
+    fn next_admin_epoch(&self) -> u64 {
+        self.cib.version.admin_epoch.saturating_add(1).max(self.member.view.contact.since.secs() / 60)
     }
 
     fn start_stack(&self, draft: &mut PlanDraft<'_>) {
@@ -220,8 +226,10 @@ impl<'a> Survivor<'a> {
         } else {
             (CopyAge::PossiblyOld, "it was Secondary, and another node may have run longer")
         };
+        // With several peers, the last connection need not be that to the Primary.
         let since = copy
             .replicated_until
+            .filter(|_| copy.volumes.values().all(|peers| peers.len() == 1))
             .map_or_else(|| "their last connection (time unknown)".to_owned(), |at| format!("about {}", at.utc()));
         let (state, loss) = match age {
             CopyAge::Current => {
