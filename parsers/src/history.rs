@@ -43,3 +43,10 @@ pub fn fencings(document: &[u8]) -> Result<Vec<Fencing<'_>>, ParseError> {
         Ok(ended.collect())
     })
 }
+
+/// An extended regular expression for the start of a secret within a text in lower case: `passwd=`, `"password" :`,
+/// `--password `, `-p`, `-u user:`, a URL.
+pub fn secret_pattern() -> String {
+    let names = crate::cib::SECRET_WORDS.join("|");
+    format!(r#"({names})[a-z_-]*("|&quot;)? *[=:]|--[a-z-]*({names})|[ "(]-(p|u *[^ ]*:)|://"#)
+}

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
-# Prints what a node has recorded: hatui-history NONCE SINCE UNTIL MESSAGES SECRETS. Writes no files. Needs root.
-# SINCE and UNTIL are seconds since 1970. MESSAGES matches the wanted log lines, SECRETS the names of secrets.
+# Prints what a node has recorded: hatui-history NONCE SINCE UNTIL MESSAGES SECRETS WITHIN. Writes no files. Needs root.
+# SINCE and UNTIL are seconds since 1970. MESSAGES matches the wanted log lines, SECRETS the names of secrets,
+# WITHIN the start of a secret within a text.
 #   @hatui NONCE hello SECONDS ZONE    its clock, and its zone in the form of TZ
 #   @hatui NONCE node NAME
 #   @hatui NONCE cib NAME              a CIB. A line is `+TEXT`, or the number of an earlier such line, from 1
@@ -8,15 +9,13 @@
 #   @hatui NONCE fencings              the fence history
 #   @hatui NONCE gap TEXT
 #   @hatui NONCE bye
-nonce=$1 since=$2 until=$3 messages=$4 secrets=$5
+nonce=$1 since=$2 until=$3 messages=$4 secrets=$5 within=$6
 say() { printf '@hatui %s %s\n' "$nonce" "$1"; }
-# The start of a secret within a text: `passwd=`, `--password `, `Authorization:`, `-p`, a URL.
-within="($secrets)[a-z_-]*[=:]|--[a-z-]*($secrets)|[ \"(]-p|://"
 exec </dev/null
 renice 10 $$ >/dev/null 2>&1
 
 zone=$(tail -n 1 /etc/localtime 2>/dev/null)
-say "hello $(date +%s.%6N) ${zone:-UTC0}"
+say "hello $(date +%s.%N) ${zone:-UTC0}"
 node=$(timeout 5 crm_node -n 2>/dev/null) || node=$(uname -n)
 say "node $node"
 
@@ -53,8 +52,10 @@ cibs | awk -v mark="@hatui $nonce " -v secrets="$secrets" -v within="$within" '
   {
     number[$0] = ++count
     line = tolower($0)
-    if (line ~ secret && line !~ / name="(fail-count|last-failure|master)-/) gsub(/ value="[^"]*"/, " value=\"****\"")
+    is_score = line ~ / name="(fail-count|last-failure|master)-[^"]*" value="[-+]?([0-9]+|infinity)"/
+    if (line ~ secret && !is_score) gsub(/ value="[^"]*"/, " value=\"****\"")
     if (line ~ " exit-reason=\"[^\"]*(" within ")") gsub(/ exit-reason="[^"]*"/, " exit-reason=\"****\"")
+    if (line ~ " (options|run-command)=(\"[^\"]*)?(" within ")") gsub(/ (options|run-command)="[^"]*"/, "")
     print "+" $0
   }'
 

@@ -3,22 +3,17 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use hatui_parsers::history::{Input, NodeState, Operation, Setting};
+use hatui_parsers::history::{Input, NodeState, Operation};
 
-use super::occurrence::{AgentCall, CallResult, CallTask, Happening, NodeNews, Occurrence, end_of_second};
+use super::changes::{SettingValues, differences, values};
+use super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, end_of_second};
 use super::uptime::PastService;
 use super::{SavedCib, cleaned};
-use crate::model::stored::STOP_MARK;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
-/// The most differences that a sentence names.
-const MOST_DIFFERENCES: usize = 5;
-
 /// Attributes that follow from what the story has anyway.
 const INTERNAL: [&str; 6] = ["#", "fail-count-", "last-failure-", "master-", "shutdown", "probe_complete"];
-
-type SettingValues = BTreeMap<String, Option<String>>;
 
 #[derive(Default)]
 pub(super) struct InputReader {
@@ -46,10 +41,10 @@ impl InputReader {
     pub(super) fn read(&mut self, cib: &SavedCib, input: &Input<'_>) {
         let mut calls = Vec::new();
         for node in &input.nodes {
-            let told = &mut self.nodes.entry(NodeName::new(&node.name)).or_default().calls;
+            let seen_calls = &mut self.nodes.entry(NodeName::new(&node.name)).or_default().calls;
             // A failure has two entries, and that of the recurring operation can be older.
             let is_new =
-                |entry: &&Operation<'_>| !matches!(entry.status, -1 | 1) && told.insert((entry.at, entry.call));
+                |entry: &&Operation<'_>| !matches!(entry.status, -1 | 1) && seen_calls.insert((entry.at, entry.call));
             calls.extend(node.operations.iter().filter(is_new).filter_map(|entry| operation(cib, &node.name, entry)));
         }
         calls.sort_by_key(|(task, _)| *task);
@@ -58,7 +53,7 @@ impl InputReader {
         self.read_configuration(cib, input, at);
         let had_quorum = core::mem::replace(&mut self.had_quorum, input.has_quorum);
         if let (Some(at), Some(true), Some(false)) = (at, had_quorum, input.has_quorum) {
-            self.add_cause(at, Happening::Node(cib.source.node.clone(), NodeNews::QuorumLost), cib);
+            self.add_cause(at, OccurrenceKind::Node(cib.source.node.clone(), NodeNews::QuorumLost), cib);
         }
         // A partition without quorum decides nothing, and sees all others as lost.
         if let Some(at) = at.filter(|_| input.has_quorum != Some(false)) {
@@ -69,7 +64,7 @@ impl InputReader {
     }
 
     /// A cause comes before all that happens in its second.
-    fn add_cause(&mut self, at: Stamp, what: Happening, cib: &SavedCib) {
+    fn add_cause(&mut self, at: Stamp, what: OccurrenceKind, cib: &SavedCib) {
         self.occurrences.push(Occurrence { at, earliest: None, what, source: cib.source.clone() });
     }
 
@@ -100,7 +95,7 @@ impl InputReader {
                     Some(_) => format!("{what}; by {author}"),
                     None => format!("the DC had an older configuration: {what}"),
                 };
-                self.add_cause(at, Happening::Configured(cleaned(&text)), cib);
+                self.add_cause(at, OccurrenceKind::Configured(cleaned(&text)), cib);
             }
         }
         self.settings = settings;
@@ -129,7 +124,11 @@ impl InputReader {
         let is_news = match (&before, &news) {
             (Some(NodeNews::Joined), NodeNews::Joined) => {
                 if let Some(what) = changed {
-                    self.add_cause(at, Happening::Attribute(cleaned(&format!("attributes of {name}: {what}"))), cib);
+                    self.add_cause(
+                        at,
+                        OccurrenceKind::Attribute(cleaned(&format!("attributes of {name}: {what}"))),
+                        cib,
+                    );
                 }
                 false
             }
@@ -139,44 +138,9 @@ impl InputReader {
             _ => before.as_ref() != Some(&news),
         };
         if is_news {
-            self.occurrences.push(Occurrence::in_second(at, Happening::Node(name, news), cib.source.clone()));
+            self.occurrences.push(Occurrence::in_second(at, OccurrenceKind::Node(name, news), cib.source.clone()));
         }
     }
-}
-
-fn values<'a>(settings: impl Iterator<Item = &'a Setting>) -> SettingValues {
-    settings.map(|setting| (setting.name.clone(), setting.value.clone())).collect()
-}
-
-fn is_option(word: &str) -> bool {
-    word.strip_prefix('-').is_some_and(|rest| rest != "INFINITY" && !rest.starts_with(char::is_numeric))
-}
-
-/// `None`: nothing differs.
-fn differences(old: &SettingValues, new: &SettingValues) -> Option<String> {
-    // A URL or the options of a program can contain a password.
-    let shown = |value: &Option<String>| {
-        value
-            .clone()
-            .filter(|value| !value.contains("://") && !value.split(' ').any(is_option))
-            .unwrap_or_else(|| "hidden".to_owned())
-    };
-    let set = new.iter().filter_map(|(name, value)| match old.get(name) {
-        None if name.starts_with(STOP_MARK) => Some("`cluster stop`".to_owned()),
-        None if value.as_deref() == Some("") => Some(format!("added {name}")),
-        None if value.as_deref().is_some_and(|value| value.contains('=')) => {
-            Some(format!("added {name} ({})", shown(value)))
-        }
-        None => Some(format!("set {name} to {}", shown(value))),
-        Some(before) => (before != value).then(|| format!("changed {name} from {} to {}", shown(before), shown(value))),
-    });
-    let removed = old.keys().filter(|name| !new.contains_key(*name)).map(|name| format!("removed {name}"));
-    let mut all: Vec<_> = set.chain(removed).collect();
-    if all.len() > MOST_DIFFERENCES {
-        let more = all.split_off(MOST_DIFFERENCES - 1).len();
-        all.push(format!("{more} more"));
-    }
-    (!all.is_empty()).then(|| all.join("; "))
 }
 
 fn operation(cib: &SavedCib, node: &str, entry: &Operation<'_>) -> Option<(CallTask, Occurrence)> {
@@ -186,7 +150,7 @@ fn operation(cib: &SavedCib, node: &str, entry: &Operation<'_>) -> Option<(CallT
         (0, 8 | 191) => CallResult::Promoted,
         (0, 7) => CallResult::NotRunning,
         (2, _) => CallResult::Failed(Text::new("timed out")),
-        (_, rc) => CallResult::Failed(cleaned(&format!("exit code {rc}{reason}"))),
+        (_, rc) => CallResult::failed(&format!("exit code {rc}{reason}")),
     };
     let task = if entry.task == "monitor" && entry.interval_ms == 0 { "probe" } else { &entry.task };
     let call = AgentCall::new(task, &entry.resource, node, result)?;
@@ -202,6 +166,6 @@ fn operation(cib: &SavedCib, node: &str, entry: &Operation<'_>) -> Option<(CallT
     };
     Some((
         call.task,
-        Occurrence { at, earliest: Some(earliest), what: Happening::Operation(call), source: cib.source.clone() },
+        Occurrence { at, earliest: Some(earliest), what: OccurrenceKind::Operation(call), source: cib.source.clone() },
     ))
 }

@@ -8,7 +8,7 @@ use hatui_parsers::log::{self, When};
 
 use super::cleaned;
 use super::occurrence::{
-    AgentCall, CallResult, DrbdNews, Happening, NodeNews, Occurrence, RecordName, end_of_second, program_of,
+    AgentCall, CallResult, DrbdNews, NodeNews, Occurrence, OccurrenceKind, RecordName, end_of_second, program_of,
 };
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
@@ -49,7 +49,7 @@ impl RecordedLog {
 pub(super) fn occurrences(lines: &[DatedLine<'_, Stamp>], source: &RecordName) -> Vec<Occurrence> {
     let has_fractions = lines.iter().any(|line| line.at.micros() % 1_000_000 != 0);
     let mut requests = BTreeMap::new();
-    let told = lines.iter().filter_map(|line| {
+    let occurrences = lines.iter().filter_map(|line| {
         let earliest = match line.message? {
             Message::Requested { task, resource, node } => {
                 requests.insert([task, resource, node], line.at);
@@ -62,17 +62,17 @@ pub(super) fn occurrences(lines: &[DatedLine<'_, Stamp>], source: &RecordName) -
             _ => Some(line.at),
         };
         let at = if has_fractions { line.at } else { end_of_second(line.at) };
-        Some(Occurrence { at, earliest, what: happening(line.message?, &source.node)?, source: source.clone() })
+        Some(Occurrence { at, earliest, what: kind_of(line.message?, &source.node)?, source: source.clone() })
     });
-    told.collect()
+    occurrences.collect()
 }
 
-fn happening(message: Message<'_>, reporter: &NodeName) -> Option<Happening> {
-    let about = |node: &str, news| Happening::Node(NodeName::new(node), news);
+fn kind_of(message: Message<'_>, reporter: &NodeName) -> Option<OccurrenceKind> {
+    let about = |node: &str, news| OccurrenceKind::Node(NodeName::new(node), news);
     let own = reporter.as_str();
     Some(match message {
         Message::Result { task, resource, node, result } => {
-            Happening::Operation(AgentCall::new(task, resource, node, call_result(result)?)?)
+            OccurrenceKind::Operation(AgentCall::new(task, resource, node, call_result(result)?)?)
         }
         Message::Lost(node) if node != own => about(node, NodeNews::Lost),
         Message::Member(node) if node != own => about(node, NodeNews::Joined),
@@ -84,14 +84,16 @@ fn happening(message: Message<'_>, reporter: &NodeName) -> Option<Happening> {
         Message::FenceAgent { target, device, is_done } => {
             about(target, NodeNews::FenceAgent { device: Text::new(device), is_done })
         }
-        Message::Fenced { target, delegate, client, is_done } => Happening::fenced(target, delegate, client, is_done),
-        Message::TokenLost { timeout_ms } => {
-            Happening::TokenLost(timeout_ms.map(|ms| Duration::from_millis(ms.into())))
+        Message::Fenced { target, delegate, client, is_done } => {
+            OccurrenceKind::fenced(target, delegate, client, is_done)
         }
-        Message::ReplicationLost(name) => Happening::Drbd(Text::new(name), DrbdNews::Disconnected),
-        Message::SplitBrain(name) => Happening::Drbd(Text::new(name), DrbdNews::SplitBrain),
-        Message::DiskFailed(name) => Happening::Drbd(Text::new(name), DrbdNews::DiskFailed),
-        Message::Resynced(name) => Happening::Drbd(Text::new(name), DrbdNews::Resynced),
+        Message::TokenLost { timeout_ms } => {
+            OccurrenceKind::TokenLost(timeout_ms.map(|ms| Duration::from_millis(ms.into())))
+        }
+        Message::ReplicationLost(name) => OccurrenceKind::Drbd(Text::new(name), DrbdNews::Disconnected),
+        Message::SplitBrain(name) => OccurrenceKind::Drbd(Text::new(name), DrbdNews::SplitBrain),
+        Message::DiskFailed(name) => OccurrenceKind::Drbd(Text::new(name), DrbdNews::DiskFailed),
+        Message::Resynced(name) => OccurrenceKind::Drbd(Text::new(name), DrbdNews::Resynced),
         Message::Requested { .. }
         | Message::Saved(_)
         | Message::Membership(_)
@@ -107,9 +109,9 @@ fn call_result(text: &str) -> Option<CallResult> {
         "ok" => CallResult::Ok,
         "promoted" | "master" if !lower.contains("(failed)") => CallResult::Promoted,
         "not running" => CallResult::NotRunning,
-        words if ["cancelled", "pending", "degraded", "likely to fail"].iter().any(|word| words.contains(word)) => {
+        status if ["cancelled", "pending", "degraded", "likely to fail"].iter().any(|word| status.contains(word)) => {
             return None;
         }
-        _ => CallResult::Failed(cleaned(text)),
+        _ => CallResult::failed(text),
     })
 }

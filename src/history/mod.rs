@@ -3,6 +3,7 @@
 //! Nodes ([`collect`]) and archives fill [`Records`]. [`timeline`] turns inputs, logs and the fence history into one
 //! sequence of occurrences on one clock. [`incidents`] groups them by their causes, and [`uptime`] follows each service.
 
+mod changes;
 mod clocks;
 pub(crate) mod collect;
 mod documents;

@@ -3,7 +3,9 @@
 use core::fmt;
 use core::time::Duration;
 
+use super::cleaned;
 use crate::model::{NodeName, Text};
+use crate::observe::quotes_secret;
 use crate::wire::Stamp;
 
 /// A file or log of a node.
@@ -19,12 +21,12 @@ pub(super) struct Occurrence {
     pub(super) at: Stamp,
     /// When it began at the earliest; `None`: unknown.
     pub(super) earliest: Option<Stamp>,
-    pub(super) what: Happening,
+    pub(super) what: OccurrenceKind,
     pub(super) source: RecordName,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Happening {
+pub(super) enum OccurrenceKind {
     Operation(AgentCall),
     Node(NodeName, NodeNews),
     Drbd(Text, DrbdNews),
@@ -100,7 +102,7 @@ pub(super) enum CallResult {
 
 impl Occurrence {
     /// One of which only the second is known.
-    pub(super) fn in_second(at: Stamp, what: Happening, source: RecordName) -> Self {
+    pub(super) fn in_second(at: Stamp, what: OccurrenceKind, source: RecordName) -> Self {
         Self { at: end_of_second(at), earliest: Some(Stamp::from_secs(at.secs())), what, source }
     }
 }
@@ -119,7 +121,7 @@ pub(super) fn is_daemon(program: &str) -> bool {
     program.starts_with("pacemaker-") || matches!(program, "crmd" | "stonith-ng")
 }
 
-impl Happening {
+impl OccurrenceKind {
     pub(super) fn fenced(target: &str, by: Option<&str>, client: &str, is_done: bool) -> Self {
         Self::Node(
             NodeName::new(target),
@@ -147,6 +149,16 @@ impl AgentCall {
 
     pub(super) fn is_failure(&self) -> bool {
         self.task != CallTask::Probe && matches!(self.result, CallResult::NotRunning | CallResult::Failed(_))
+    }
+}
+
+impl CallResult {
+    /// From `error (REASON)`. Agents quote their commands in the reason, and an archive has not passed the filter of a node.
+    pub(super) fn failed(text: &str) -> Self {
+        Self::Failed(match text.split_once(" (") {
+            Some((result, _)) if quotes_secret(text) => cleaned(&format!("{result} (****)")),
+            _ => cleaned(text),
+        })
     }
 }
 

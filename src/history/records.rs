@@ -8,7 +8,7 @@ use jiff::tz::TimeZone;
 use super::Period;
 use super::documents::{Documents, PackedDocument};
 use super::logs::RecordedLog;
-use super::occurrence::{Happening, Occurrence, RecordName};
+use super::occurrence::{Occurrence, OccurrenceKind, RecordName};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
@@ -113,7 +113,7 @@ impl Records {
                 continue;
             };
             let what =
-                Happening::fenced(&fencing.target, fencing.delegate.as_deref(), &fencing.client, fencing.is_done);
+                OccurrenceKind::fenced(&fencing.target, fencing.delegate.as_deref(), &fencing.client, fencing.is_done);
             let source = RecordName { node: node.clone(), file: Text::new("fence history") };
             self.fencings.push(Occurrence::in_second(at, what, source));
         }

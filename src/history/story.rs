@@ -1,9 +1,12 @@
 //! An incident in words.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
+
+use hatui_parsers::history::ServiceKind;
 
 use super::occurrence::{
-    AgentCall, CallResult, CallTask, DrbdNews, Happening, NodeNews, Occurrence, RecordName, is_daemon,
+    AgentCall, CallResult, CallTask, DrbdNews, NodeNews, Occurrence, OccurrenceKind, RecordName, is_daemon,
 };
 use crate::action::{Downtime, TimeRange};
 use crate::model::{NodeName, Text};
@@ -69,6 +72,7 @@ pub(crate) struct Sentence {
 #[derive(Debug, Clone)]
 pub(crate) struct ServiceDowntime {
     pub(crate) service: Text,
+    pub(super) kind: ServiceKind,
     pub(crate) from_node: NodeName,
     pub(crate) began: TimeRange,
     /// When and where it ran again; `None`: not within the records.
@@ -83,9 +87,9 @@ impl Incident {
         self.story.last().map_or(self.began, |sentence| sentence.at)
     }
 
-    pub(super) fn tell(&mut self, sentence: Sentence, can_repeat: bool) {
-        let mut recent = self.story.iter().rev().take(50).take_while(|told| sentence.at.since(told.at) < ECHO);
-        if can_repeat || recent.all(|told| told.text != sentence.text) {
+    pub(super) fn add_sentence(&mut self, sentence: Sentence, can_repeat: bool) {
+        let mut recent = self.story.iter().rev().take(50).take_while(|earlier| sentence.at.since(earlier.at) < ECHO);
+        if can_repeat || recent.all(|earlier| earlier.text != sentence.text) {
             self.story.push(sentence);
         }
     }
@@ -100,9 +104,14 @@ impl Incident {
         }
     }
 
-    /// The downtime that matters most: the longest, or one without an end.
-    pub(crate) fn worst_downtime(&self) -> Option<&ServiceDowntime> {
-        self.downtimes.iter().max_by_key(|down| down.length().map_or(Duration::MAX, Downtime::most))
+    /// The longest downtime, or one without an end, and how many other services were down.
+    pub(crate) fn downtime_summary(&self) -> Option<String> {
+        let worst = self.downtimes.iter().max_by_key(|down| down.length().map_or(Duration::MAX, Downtime::most))?;
+        let services: BTreeSet<_> = self.downtimes.iter().map(|down| &down.service).collect();
+        Some(match services.len() - 1 {
+            0 => worst.summary(),
+            others => format!("{} (+{others} more)", worst.summary()),
+        })
     }
 }
 
@@ -125,6 +134,7 @@ impl ServiceDowntime {
 
     pub(crate) fn description(&self) -> String {
         match &self.back {
+            Some((_, node)) if self.kind == ServiceKind::Clone => format!("{}, first back on {node}", self.summary()),
             Some((_, node)) if *node == self.from_node => format!("{}, back on {node}", self.summary()),
             Some((_, node)) => format!("{}, moved from {} to {node}", self.summary(), self.from_node),
             None => format!("{}, last on {}", self.summary(), self.from_node),
@@ -136,14 +146,14 @@ impl Occurrence {
     pub(super) fn sentence(&self) -> Sentence {
         let reporter = &self.source.node;
         self.saying(match &self.what {
-            Happening::Operation(call) => call_text(call),
-            Happening::Node(node, news) => node_text(node, news, reporter),
-            Happening::Drbd(name, DrbdNews::Disconnected) => format!("DRBD {name} lost its connection"),
-            Happening::Drbd(name, DrbdNews::SplitBrain) => format!("DRBD found a split brain of {name}"),
-            Happening::Drbd(name, DrbdNews::DiskFailed) => format!("the disk of DRBD {name} failed on {reporter}"),
-            Happening::Drbd(name, DrbdNews::Resynced) => format!("the resync of DRBD {name} ended"),
-            Happening::TokenLost(_) => format!("Corosync on {reporter} noticed that a node does not answer"),
-            Happening::Configured(text) | Happening::Attribute(text) => text.to_string(),
+            OccurrenceKind::Operation(call) => call_text(call),
+            OccurrenceKind::Node(node, news) => node_text(node, news, reporter),
+            OccurrenceKind::Drbd(name, DrbdNews::Disconnected) => format!("DRBD {name} lost its connection"),
+            OccurrenceKind::Drbd(name, DrbdNews::SplitBrain) => format!("DRBD found a split brain of {name}"),
+            OccurrenceKind::Drbd(name, DrbdNews::DiskFailed) => format!("the disk of DRBD {name} failed on {reporter}"),
+            OccurrenceKind::Drbd(name, DrbdNews::Resynced) => format!("the resync of DRBD {name} ended"),
+            OccurrenceKind::TokenLost(_) => format!("Corosync on {reporter} noticed that a node does not answer"),
+            OccurrenceKind::Configured(text) | OccurrenceKind::Attribute(text) => text.to_string(),
         })
     }
 

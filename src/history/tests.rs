@@ -144,3 +144,15 @@ fn times_are_read_by_the_rules_of_the_zone() {
     }
     assert_eq!(["", "12", "25:00", "last night", "1969-01-01"].map(read), [None; 5]);
 }
+
+#[test]
+fn a_reason_that_quotes_a_secret_is_hidden() {
+    for (reason, shown) in
+        [("mysql -phunter2", "****"), ("Password: hunter2", "****"), ("wrong password", "wrong password")]
+    {
+        let line =
+            format!("Oct 25 12:00:01.500 a crmd[1]: notice: Result of monitor operation for db on a: error ({reason})");
+        let history = history(&["2026-10-25T11:00:00"], &line);
+        assert_eq!(history.incidents[0].cause.text.as_str(), format!("the monitor of db failed on a: error ({shown})"));
+    }
+}

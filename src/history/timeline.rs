@@ -9,7 +9,7 @@ use jiff::tz::TimeZone;
 
 use super::clocks::{DatedLogs, corrected};
 use super::inputs::InputReader;
-use super::occurrence::{Happening, NodeNews, Occurrence};
+use super::occurrence::{NodeNews, Occurrence, OccurrenceKind};
 use super::uptime::PastService;
 use super::{Period, Records, logs};
 use crate::model::{NodeName, Text};
@@ -63,8 +63,8 @@ impl Timeline {
         let mut recorded: Vec<_> = reader.occurrences.into_iter().chain(fencings).collect();
         for occurrence in &mut recorded {
             let ahead = match &occurrence.what {
-                Happening::Operation(call) => ahead_of(&call.node),
-                Happening::Node(_, NodeNews::Fenced { .. }) => ahead_of(&occurrence.source.node),
+                OccurrenceKind::Operation(call) => ahead_of(&call.node),
+                OccurrenceKind::Node(_, NodeNews::Fenced { .. }) => ahead_of(&occurrence.source.node),
                 _ => 0,
             };
             occurrence.at = corrected(occurrence.at, ahead);
@@ -92,12 +92,12 @@ impl Timeline {
                 }
             }
             log.lines.retain(|line| (period.first_record()..=period.last_record()).contains(&line.at));
-            let mut told = logs::occurrences(&log.lines, &log.source);
-            for occurrence in &mut told {
+            let mut occurrences = logs::occurrences(&log.lines, &log.source);
+            for occurrence in &mut occurrences {
                 occurrence.at = corrected(occurrence.at, ahead);
                 occurrence.earliest = occurrence.earliest.map(|at| corrected(at, ahead));
             }
-            self.merge(told, SAME_TIME);
+            self.merge(occurrences, SAME_TIME);
         }
         self.gaps = dated.gaps;
         dated.ahead
@@ -111,7 +111,7 @@ impl Timeline {
     /// Adds what is not there yet. `delay`: how late this record can tell news of a node.
     fn merge(&mut self, mut added: Vec<Occurrence>, delay: Duration) {
         added.retain(|new| {
-            let is_call = matches!(new.what, Happening::Operation(_));
+            let is_call = matches!(new.what, OccurrenceKind::Operation(_));
             let from = if is_call { new.earliest.unwrap_or(new.at).before(SAME_TIME) } else { new.at.before(delay) };
             let around = self.between(from, new.at + SAME_TIME);
             // Who has lost whom decides a split.
@@ -131,26 +131,28 @@ impl Timeline {
     /// When two nodes lose each other, both are alive and keep their logs. Only one that is fenced is lost.
     fn decide_splits(&mut self) {
         let is_apart = |occurrence: &Occurrence| {
-            let Happening::Node(other, NodeNews::Lost) = &occurrence.what else { return false };
+            let OccurrenceKind::Node(other, NodeNews::Lost) = &occurrence.what else { return false };
             let (own, at) = (&occurrence.source.node, occurrence.at);
             let near = &self.occurrences[self.between(at.before(SAME_TIME * 3), at + SAME_TIME * 3)];
             let is_told = |node: &NodeName, news: NodeNews, by: &NodeName| {
-                let what = Happening::Node(node.clone(), news);
+                let what = OccurrenceKind::Node(node.clone(), news);
                 near.iter().any(|known| known.what == what && known.source.node == *by)
             };
             let fenced =
                 self.occurrences[self.between(at, at + SPLIT_DECIDED)].iter().find_map(|known| match &known.what {
-                    Happening::Node(node, NodeNews::Fenced { is_done: true, .. }) if node == own || node == other => {
+                    OccurrenceKind::Node(node, NodeNews::Fenced { is_done: true, .. })
+                        if node == own || node == other =>
+                    {
                         Some(Some(node))
                     }
-                    Happening::Node(node, NodeNews::Joined) if node == own || node == other => Some(None),
+                    OccurrenceKind::Node(node, NodeNews::Joined) if node == own || node == other => Some(None),
                     _ => None,
                 });
             is_told(own, NodeNews::Lost, other) && fenced.flatten() != Some(other)
         };
         let apart: Vec<bool> = self.occurrences.iter().map(is_apart).collect();
         for (occurrence, _) in self.occurrences.iter_mut().zip(apart).filter(|(_, is_apart)| *is_apart) {
-            if let Happening::Node(_, news) = &mut occurrence.what {
+            if let OccurrenceKind::Node(_, news) = &mut occurrence.what {
                 *news = NodeNews::Apart;
             }
         }

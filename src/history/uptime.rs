@@ -169,6 +169,7 @@ impl<'a> Uptime<'a> {
             self.open.insert(service.id.clone(), (self.downtimes.len(), stopped));
             self.downtimes.push(ServiceDowntime {
                 service: service.id.clone(),
+                kind: service.kind,
                 from_node: node.clone(),
                 began: time,
                 back: None,

@@ -1,5 +1,5 @@
 # Prints the newest files on the logical volumes below a DRBD resource. Each is read from a temporary snapshot, never from the disk in
-# use. Needs root, bash, LVM, util-linux, findutils. Contains only constants; its arguments are the nonce, then GROUP/VOLUME for each volume.
+# use. Needs root, bash, LVM, util-linux, findutils, iconv. Contains only constants; its arguments are the nonce, then GROUP/VOLUME for each volume.
 #   @hatui NONCE files bytes=N     the ten newest files of a volume, a line each: SECONDS BYTES PATH
 # A failure ends it, with the reason as error output.
 set -f
@@ -39,7 +39,9 @@ remove() {
   # In a mount namespace: nobody else sees the mount, and it ends with this command.
   files=$(timeout 60 unshare --mount bash -o pipefail -c '
     mount -t "$1" -o "ro,nodev,nosuid,noexec,$2" "$3" /mnt || exit
-    find /mnt -xdev -type f -printf "%Ts %s %P\0" | sort -z -n -r | sed -z -n 1,10p | tr "\n\0" "?\n" || exit
+    # The sort of Rust coreutils refuses names that are not UTF-8. iconv can exit with 1 after it has dropped a byte.
+    find /mnt -xdev -type f -printf "%Ts %s %P\0" | { iconv -c -f UTF-8 -t UTF-8 || [ $? = 1 ]; } |
+      sort -z -n -r | sed -z -n 1,10p | tr "\n\0" "?\n" || exit
     # A full snapshot cannot be read.
     umount /mnt && head -c 1 "$3" >/dev/null' hatui-files "$type" "$options" "$device")
   case $? in 0) ;; 124) fail "$volume: too many files for 60 s" ;; *) exit 1 ;; esac

@@ -1,8 +1,11 @@
 //! Removes secrets from the output of tools: values of XML attributes, name-value pairs and options with a secret name.
 
 use core::ops::Range;
+use std::sync::LazyLock;
 
 use hatui_parsers::cib::is_secret;
+use hatui_parsers::history::secret_pattern;
+use regex_lite::Regex;
 
 /// The placeholder for a secret.
 const HIDDEN: &str = "•••";
@@ -15,6 +18,12 @@ pub fn without_secrets(output: Vec<u8>) -> Vec<u8> {
     let output = if output.contains(&b';') { hide(output, configured_secrets) } else { output };
     let output = if output.windows(2).any(|two| two == b"--") { hide(output, option_secrets) } else { output };
     if output.contains(&b'=') { hide(output, assigned_secrets) } else { output }
+}
+
+/// Whether a free text seems to contain a secret.
+pub(crate) fn quotes_secret(text: &str) -> bool {
+    static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(&secret_pattern()).ok());
+    PATTERN.as_ref().is_none_or(|pattern| pattern.is_match(&text.to_ascii_lowercase()))
 }
 
 /// The positions of the secrets in DRBD's configuration, in order: `shared-secret "x";`, one option per line.

@@ -1,16 +1,18 @@
-//! The programs that read logs and files on a node, run in a mount namespace with stub tools.
+//! The programs that read logs, files and stored state on a node, run in a mount namespace with stub tools.
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use hatui::observe::{files_argv, logs_argv, read_files};
+use hatui::observe::{files_argv, logs_argv, node_program, read_files};
 use hatui::wire::Argv;
+use hatui_parsers::cib::SECRET_WORDS;
+use hatui_parsers::history::{MESSAGE_PATTERN, secret_pattern};
 
 const NONCE: &str = "0123456789abcdef";
 
 /// Keeps all changes in memory, and defines `stub TOOL SCRIPT`.
 const START: &str = r#"set -e
-for at in /run /var/log /dev/shm; do mount -t tmpfs tmpfs $at; done
+for at in /run /var/log /var/lib /dev/shm; do mount -t tmpfs tmpfs $at; done
 for at in /etc /usr/sbin; do
   mkdir -p "/run/new$at" "/run/work$at"
   mount -t overlay overlay -o "lowerdir=$at,upperdir=/run/new$at,workdir=/run/work$at" "$at"
@@ -62,6 +64,7 @@ fn files_are_the_ten_newest_of_the_snapshot() {
     let setup = r#"
 mkdir -p /etc/lvm /run/files
 for number in $(seq 12); do touch -d "@${number}00" "/run/files/file $number"; done
+touch -d @1 /run/old && mv /run/old "/run/files/$(printf 'no UTF-8 \377')"
 stub lvs 'echo linear'
 stub lvcreate 'echo data >/dev/shm/store-hatui-files'
 stub lvremove 'rm -f /dev/shm/store-hatui-files'
@@ -71,4 +74,76 @@ stub mount 'exec /bin/mount --bind /run/files /mnt'"#;
     let files = read_files(NONCE, output.as_bytes()).unwrap();
     let paths: Vec<_> = files.iter().map(|file| file.path.to_string()).collect();
     assert_eq!(paths, (3..=12).rev().map(|number| format!("file {number}")).collect::<Vec<_>>());
+}
+
+#[test]
+fn stored_state_has_the_metadata_and_the_power_of_the_other_nodes() {
+    let setup = r#"
+mkdir -p /var/lib/pacemaker/cib /etc/corosync
+echo '  two_node: 1' >/etc/corosync/corosync.conf
+cat >/var/lib/pacemaker/cib/cib.xml <<'END'
+<node id="2" uname="other"/>
+<primitive id="listed" class="stonith" type="fence_stub">
+  <nvpair name="password" value="a&amp;b"/>
+</primitive>
+<primitive id="mapped" class="stonith" type="fence_stub">
+  <nvpair name="pcmk_host_map" value="other:7"/>
+</primitive>
+END
+stub cibadmin 'exit 102'
+stub fence_stub 'case $(cat) in *=list) printf "other,\nstranger,\n" ;; "password=a&b"*plug=other*) exit 2 ;; *plug=7*) ;; *) exit 1 ;; esac'
+stub journalctl 'case $* in *"-b -1 "*) echo "1700000000.5 host kernel: drbd store: conn( Connected -> NetworkFailure )" ;; esac'
+stub drbdadm 'case $1 in
+  sh-resources) echo store ;;
+  sh-ll-dev) echo /dev/vdb ;;
+  dump-xml) printf "<host floating=\"1\">\n<volume vnr=\"0\">\n<volume vnr=\"3\">\n" ;;
+  sh-minor) echo 0 ;;
+  get-gi) echo 0123456789ABCDEF:0:1 ;;
+  dump) printf "resource store {\n  shared-secret hunter2;\n  quorum majority;\n" ;;
+esac'"#;
+    let argv = node_program("hatui-stored", include_str!("../../src/observe/stored.sh")).args([NONCE, "peers"]);
+    let Some(output) = output_after(setup, &argv) else { return };
+    for line in [
+        "corosync qdevice=no two_node=yes",
+        "quorum majority;",
+        "gi resource=store volume=3 set=0123456789ABCDEF:0:1",
+        "power node=other device=listed rc=2",
+        "power node=other device=mapped rc=0",
+        "replicated resource=store until=1700000000",
+    ] {
+        assert!(output.contains(&format!(" {line}\n")), "{line}\n{output}");
+    }
+    assert!(output.ends_with(" bye\n") && !output.contains("stranger") && !output.contains("hunter2"), "{output}");
+}
+
+#[test]
+fn records_are_those_of_the_period_without_secrets() {
+    let setup = r#"
+mkdir -p /var/lib/pacemaker/pengine /var/log/pacemaker
+cd /var/lib/pacemaker/pengine
+secrets='<nvpair name="master-password" value="hunter2"/>
+<nvpair name="curl" value="-u admin:hunter2"/>
+<nvpair name="json" value="{&quot;password&quot; : &quot;hunter2&quot;}"/>
+<podman image="db" options="-e ROOT_PASSWORD=hunter2"/>
+<nvpair name="master-passdb" value="10000"/>'
+for at in 800 900 1500 2100 2200; do
+  echo "$secrets" | bzip2 >pe-input-$at.bz2
+  touch -d @$at pe-input-$at.bz2
+done
+cd /var/log/pacemaker
+for name in recent old; do
+  echo "Jan 01 00:20:00 one pacemaker-controld[1]: notice: Node $name state is now lost" | gzip >pacemaker.log-$name.gz
+done
+touch -d @900 pacemaker.log-old.gz
+for tool in cibadmin stonith_admin journalctl dmesg; do stub $tool 'exit 1'; done
+stub crm_node 'echo one'"#;
+    let program = node_program("hatui-history", include_str!("../../src/history/collect.sh"));
+    let argv = program.args([NONCE, "1000", "2000", MESSAGE_PATTERN, &SECRET_WORDS.join("|"), &secret_pattern()]);
+    let Some(output) = output_after(setup, &argv) else { return };
+    let output = output.replace(&format!("@hatui {NONCE} "), "");
+    assert!(regex::Regex::new(r"^hello \d+\.\d+ \S+\nnode one\n").unwrap().is_match(&output), "{output}");
+    let inputs: Vec<_> = output.lines().filter_map(|line| line.strip_prefix("cib pe-input-")).collect();
+    assert_eq!(inputs, ["1500.bz2", "2100.bz2", "900.bz2"]);
+    assert!(output.contains("Node recent state") && !output.contains("Node old state"), "{output}");
+    assert!(output.contains("value=\"10000\"") && !output.contains("hunter2") && output.ends_with("bye\n"), "{output}");
 }

@@ -4,7 +4,7 @@ use super::list::{list_lines, pointer};
 use super::{Line, Page, PageBuilder, Tone};
 use crate::app::App;
 use crate::app::history::HistoryState;
-use crate::history::{History, Incident, Sentence, ServiceDowntime};
+use crate::history::{History, Incident, Sentence};
 
 const LIST_KEYS: &[(&str, &str)] =
     &[("Enter", "story"), ("s t J", "save .md .txt .json"), ("+", "period"), ("r", "refresh")];
@@ -58,7 +58,7 @@ pub(in crate::app) fn sentence_row(app: &App, width: usize) -> usize {
 
 /// The row of an incident in a list.
 pub(crate) fn cells(history: &History, incident: &Incident) -> Vec<(Tone, String)> {
-    let downtime = incident.worst_downtime().map(ServiceDowntime::summary);
+    let downtime = incident.downtime_summary();
     vec![
         (Tone::Dim, history.format(incident.began, "%b %d %H:%M:%S")),
         downtime.map_or_else(|| (Tone::Plain, "no downtime found".to_owned()), |text| (Tone::Warn, text)),

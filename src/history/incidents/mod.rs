@@ -8,7 +8,7 @@ mod nodes;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::occurrence::{AgentCall, CallTask, DrbdNews, Happening, Occurrence};
+use super::occurrence::{AgentCall, CallTask, DrbdNews, Occurrence, OccurrenceKind};
 use super::story::{FirstCause, Incident, IncidentKind, Redundancy, Sentence};
 use super::timeline::Timeline;
 use super::uptime::Uptime;
@@ -85,19 +85,19 @@ impl IncidentKind {
 impl<'a> Narrator<'a> {
     fn read(&mut self, occurrence: &'a Occurrence) {
         match &occurrence.what {
-            Happening::Operation(call) => self.read_call(occurrence, call),
-            Happening::Node(node, news) => self.read_node(occurrence, node, news),
-            Happening::Drbd(name, news) => self.read_drbd(occurrence, name, *news),
-            Happening::TokenLost(_) => {
+            OccurrenceKind::Operation(call) => self.read_call(occurrence, call),
+            OccurrenceKind::Node(node, news) => self.read_node(occurrence, node, news),
+            OccurrenceKind::Drbd(name, news) => self.read_drbd(occurrence, name, *news),
+            OccurrenceKind::TokenLost(_) => {
                 self.token_lost =
                     self.token_lost.filter(|first| occurrence.at.since(first.at) < AT_ONCE).or(Some(occurrence));
             }
-            Happening::Configured(_) => {
+            OccurrenceKind::Configured(_) => {
                 self.read_change(occurrence, IncidentKind::ConfigurationChanged, None);
                 self.changes.push(occurrence.sentence());
             }
-            Happening::Attribute(_) if self.recent(occurrence.at, AT_ONCE).is_some() => {}
-            Happening::Attribute(_) => self.read_change(occurrence, IncidentKind::AttributeChanged, None),
+            OccurrenceKind::Attribute(_) if self.recent(occurrence.at, AT_ONCE).is_some() => {}
+            OccurrenceKind::Attribute(_) => self.read_change(occurrence, IncidentKind::AttributeChanged, None),
         }
     }
 
@@ -136,8 +136,8 @@ impl<'a> Narrator<'a> {
     }
 
     /// Adds a sentence, and the downtimes that have begun with it.
-    fn tell(&mut self, id: IncidentId, occurrence: &Occurrence) {
-        self.incidents[id].tell(occurrence.sentence(), matches!(occurrence.what, Happening::Operation(_)));
+    fn add_to_story(&mut self, id: IncidentId, occurrence: &Occurrence) {
+        self.incidents[id].add_sentence(occurrence.sentence(), matches!(occurrence.what, OccurrenceKind::Operation(_)));
         self.owners.resize(self.uptime.downtimes.len(), id);
         self.current = Some((id, occurrence.at));
     }
@@ -150,7 +150,7 @@ impl<'a> Narrator<'a> {
         let is_recovering = |id: &IncidentId| self.has_open_downtime(*id) && self.incidents[*id].cause.kind.is_fault();
         let recovering = self.recent(occurrence.at, REACTION).filter(is_recovering);
         let id = recovering.unwrap_or_else(|| self.begin_with(occurrence, kind, subject));
-        self.tell(id, occurrence);
+        self.add_to_story(id, occurrence);
     }
 
     fn read_call(&mut self, occurrence: &Occurrence, call: &AgentCall) {
@@ -187,20 +187,20 @@ impl<'a> Narrator<'a> {
             )
         };
         if call.is_failure() || self.uptime.service_of(&call.resource).is_some() {
-            self.tell_remedy(id, recent);
-            self.tell(id, occurrence);
+            self.add_remedy(id, recent);
+            self.add_to_story(id, occurrence);
         }
     }
 
     /// Adds the change after which a service that was down starts.
-    fn tell_remedy(&mut self, id: IncidentId, recent: Option<IncidentId>) {
+    fn add_remedy(&mut self, id: IncidentId, recent: Option<IncidentId>) {
         let change = recent.map(|recent| &self.incidents[recent]).filter(|change| !change.cause.kind.is_fault());
         if let Some(first) = change
             .and_then(|change| change.story.first())
             .filter(|first| first.at > self.incidents[id].ended())
             .cloned()
         {
-            self.incidents[id].tell(first, false);
+            self.incidents[id].add_sentence(first, false);
         }
     }
 
@@ -220,7 +220,7 @@ impl<'a> Narrator<'a> {
                     self.resyncing.filter(|id| at.since(self.incidents[*id].ended()) <= Duration::from_hours(1));
                 self.resyncing = self.unreplicated.last().copied().or(ongoing);
                 for id in self.unreplicated.drain(..).chain(self.resyncing) {
-                    self.incidents[id].tell(occurrence.sentence(), false);
+                    self.incidents[id].add_sentence(occurrence.sentence(), false);
                     self.incidents[id].redundancy = Redundancy::Back(at);
                 }
                 return;
@@ -228,7 +228,7 @@ impl<'a> Narrator<'a> {
         };
         let id = known.unwrap_or_else(|| self.begin_with(occurrence, kind, Some(name)));
         self.unreplicated.push(id);
-        self.tell(id, occurrence);
+        self.add_to_story(id, occurrence);
     }
 
     fn finish(mut self) -> Vec<Incident> {

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::super::occurrence::{Happening, NodeNews, Occurrence, is_daemon};
+use super::super::occurrence::{NodeNews, Occurrence, OccurrenceKind, is_daemon};
 use super::super::story::IncidentKind::{self, ClusterSplit, NodeLost, NodeShutdown, OperationFailed, ReplicationLost};
 use super::super::story::{FirstCause, Redundancy};
 use super::super::uptime::Stopped;
@@ -41,7 +41,7 @@ impl Narrator<'_> {
                 // The reporter is not alone any more, also if the log of the other node is missing.
                 let reporter = &occurrence.source.node;
                 if self.away.get(reporter).is_some_and(|absence| absence.phase == AbsencePhase::Alone) {
-                    let what = Happening::Node(reporter.clone(), NodeNews::Joined);
+                    let what = OccurrenceKind::Node(reporter.clone(), NodeNews::Joined);
                     self.read_return(&Occurrence { what, ..occurrence.clone() }, reporter);
                 }
                 return;
@@ -50,7 +50,7 @@ impl Narrator<'_> {
                 let known = self.recent_of(&[NodeLost, ClusterSplit, NodeShutdown], at, AT_ONCE);
                 let id =
                     known.unwrap_or_else(|| self.begin_with(occurrence, IncidentKind::Unknown, Some(node.as_str())));
-                return self.tell(id, occurrence);
+                return self.add_to_story(id, occurrence);
             }
             NodeNews::Apart => {
                 let known = self.recent_of(&[NodeLost, ClusterSplit], at, AT_ONCE);
@@ -58,7 +58,7 @@ impl Narrator<'_> {
                 let id = known.unwrap_or_else(|| self.begin_loss(occurrence, ClusterSplit, node, text));
                 let absence = Absence { incident: id, since: at, phase: AbsencePhase::Alone };
                 self.away.entry(occurrence.source.node.clone()).or_insert(absence);
-                return self.tell(id, occurrence);
+                return self.add_to_story(id, occurrence);
             }
             NodeNews::Lost if absence.is_some_and(|absence| absence.phase == AbsencePhase::Gone) => return,
             NodeNews::Lost => {
@@ -95,7 +95,7 @@ impl Narrator<'_> {
         if let Some(earlier) = self.away.insert(node.clone(), absence) {
             self.incidents[earlier.incident].redundancy = Redundancy::Unknown;
         }
-        self.tell(absence.incident, occurrence);
+        self.add_to_story(absence.incident, occurrence);
     }
 
     /// A node that a lone reporter has not seen since its own start went down at an unknown time.
@@ -118,7 +118,7 @@ impl Narrator<'_> {
     /// The loss of the token that has led to a new membership, and Corosync's timeout.
     fn token_before(&self, at: Stamp) -> Option<(&Occurrence, Option<Duration>)> {
         let lost = self.token_lost?;
-        let Happening::TokenLost(timeout) = lost.what else { return None };
+        let OccurrenceKind::TokenLost(timeout) = lost.what else { return None };
         (at.since(lost.at) <= timeout.map_or(REACTION * 2, |timeout| timeout * 3 + AT_ONCE)).then_some((lost, timeout))
     }
 
@@ -134,7 +134,7 @@ impl Narrator<'_> {
         let incident = &mut self.incidents[id];
         (incident.cause, incident.began) = (cause, incident.began.min(began));
         if let Some(noticed) = noticed {
-            incident.tell(noticed, false);
+            incident.add_sentence(noticed, false);
         }
         id
     }
@@ -204,7 +204,7 @@ impl Narrator<'_> {
             }
             NodeNews::Fenced { .. } if absence.phase == AbsencePhase::ToBeFenced => {
                 self.away.remove(node);
-                return self.tell(absence.incident, occurrence);
+                return self.add_to_story(absence.incident, occurrence);
             }
             // The decision of the scheduler says the same.
             NodeNews::FenceAsked { .. } if !is_requested && self.away.contains_key(node) => return,
@@ -223,7 +223,7 @@ impl Narrator<'_> {
         }
         self.incidents[incident].redundancy = Redundancy::NodesBack(occurrence.at);
         self.resyncing = Some(incident);
-        self.tell(incident, occurrence);
+        self.add_to_story(incident, occurrence);
         self.read_change(occurrence, IncidentKind::NodeJoined, Some(node.as_str()));
     }
 }
