@@ -21,7 +21,7 @@ pub(crate) const VERSION: &str = env!("HATUI_VERSION");
 ///
 /// Without a command, hatui opens the full-screen monitor. It shows the nodes given with --node or the cluster given with
 /// --cluster; without these options, the cluster this host belongs to, or else the only cluster in the clusters file.
-/// hatui connects with your ssh and installs nothing on the nodes.
+/// hatui connects with your ssh and installs nothing on the nodes. A package has its documentation in /usr/share/doc/hatui.
 #[derive(Debug, Parser)]
 #[command(
     name = "hatui",
@@ -543,6 +543,6 @@ pub enum CliCommand {
         /// Shell.
         shell: clap_complete::Shell,
     },
-    /// Print the manual page.
+    /// Show the manual page; in a pipe, print its source.
     Man,
 }

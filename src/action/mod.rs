@@ -47,8 +47,8 @@ pub use service_snapshot::OutagePhase;
 pub use situation::{RemainingResource, Situation};
 pub use stack_state::StackState;
 pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
-pub(crate) use syntax::refused_edit;
 pub use syntax::{SyntaxError, completions, nearest, parse};
+pub(crate) use syntax::{refused_edit, usage_with};
 pub use verdict::{ActionVerdict, Outcome};
 pub use whatif::interrupted;
 

@@ -44,6 +44,8 @@ pub(super) struct ServiceSnapshot {
     failed: BTreeSet<(ResourceId, NodeName, Option<Text>, Duration)>,
     pub(super) monitored: BTreeSet<(ResourceId, NodeName)>,
     promotable: BTreeSet<ResourceId>,
+    /// The position of each service in the status, where a group has the order in which it starts.
+    positions: BTreeMap<ResourceId, usize>,
 }
 
 /// A service that went down since the last observation.
@@ -66,9 +68,10 @@ impl ServiceSnapshot {
         let failed: BTreeSet<&ResourceId> = self.failed.difference(&before.failed).map(|(id, ..)| id).collect();
         marks.extend(failed.into_iter().map(|resource| (OutagePhase::Failed, id(resource))));
         marks.extend(self.lost.difference(&before.lost).map(|node| (OutagePhase::Lost, name(node))));
-        for (resource, on) in &before.serving {
+        for resource in before.in_start_order(before.serving.keys()).rev() {
             let now = self.serving.get(resource);
-            if on.iter().any(|node| now.is_none_or(|now| !now.contains(node)) && !self.lost.contains(node)) {
+            let mut on = before.serving.get(resource).into_iter().flatten();
+            if on.any(|node| now.is_none_or(|now| !now.contains(node)) && !self.lost.contains(node)) {
                 marks.push((OutagePhase::Stopped, id(resource)));
             }
         }
@@ -77,11 +80,18 @@ impl ServiceSnapshot {
                 marks.push((OutagePhase::Fenced, name(node)));
             }
         }
-        marks.extend(self.started_since(before).map(|resource| {
+        marks.extend(self.in_start_order(self.started_since(before)).map(|resource| {
             let phase = if self.promotable.contains(resource) { OutagePhase::Promoted } else { OutagePhase::Started };
             (phase, id(resource))
         }));
         marks
+    }
+
+    /// The likely order of starts that were seen at once: promotions, then each group from its first member.
+    fn in_start_order<'a>(&self, services: impl Iterator<Item = &'a ResourceId>) -> std::vec::IntoIter<&'a ResourceId> {
+        let mut services: Vec<_> = services.collect();
+        services.sort_by_key(|id| (!self.promotable.contains(*id), self.positions.get(*id)));
+        services.into_iter()
     }
 
     /// The services that now run on a new node.
@@ -175,6 +185,8 @@ pub(super) fn observe(situation: Situation<'_>) -> Option<ServiceSnapshot> {
             let serves = primitive.role == role && !primitive.has_failed();
             let on = primitive.on.iter().filter(|node| serves && !snapshot.lost.contains(*node)).cloned();
             snapshot.serving.entry(primitive.id.clone()).or_default().extend(on);
+            let next = snapshot.positions.len();
+            snapshot.positions.entry(primitive.id.clone()).or_insert(next);
             if promotable {
                 snapshot.promotable.insert(primitive.id.clone());
             }
@@ -196,4 +208,23 @@ pub(super) fn observe(situation: Situation<'_>) -> Option<ServiceSnapshot> {
     snapshot.failed = status.failures.iter().map(failure).collect();
     snapshot.monitored.clone_from(&status.monitored);
     Some(snapshot)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn events_of_one_observation_have_the_order_of_the_group() {
+        let ids = ["fs", "ip", "app", "store"].map(ResourceId::new);
+        let all_on = |node| ServiceSnapshot {
+            serving: ids.iter().map(|id| (id.clone(), BTreeSet::from([NodeName::new(node)]))).collect(),
+            positions: ids.iter().cloned().zip(0..).collect(),
+            promotable: BTreeSet::from([ResourceId::new("store")]),
+            ..ServiceSnapshot::default()
+        };
+        let marks = all_on("b").marks_since(&all_on("a"));
+        let subjects: Vec<_> = marks.iter().map(|(_, subject)| subject.as_str()).collect();
+        assert_eq!(subjects, ["app", "ip", "fs", "store", "store", "fs", "ip", "app"]);
+    }
 }

@@ -12,8 +12,8 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, print_rules};
 use super::watch::run_monitor;
 use super::{
-    Context, check, connect, events, history, logs, metrics, plan, print, run, scenarios, status, test_panic, what_if,
-    why,
+    Context, check, connect, events, history, logs, man, metrics, plan, print, run, scenarios, status, test_panic,
+    what_if, why,
 };
 use crate::cli::{Cli, CliCommand, Extras};
 use crate::error::UserError;
@@ -28,7 +28,7 @@ pub fn main() -> ExitCode {
         Ok(Err(error)) if Cli::is_check() => check::report_error(&UserError::from_report(&error)),
         Ok(Err(error)) => ExitCode::from(crash::report_error(error)),
         Err(usage) if Cli::is_check() => check::report_usage(&usage),
-        Err(usage) => ExitCode::from(Cli::report(&usage)),
+        Err(usage) => ExitCode::from(Cli::report(&plan::with_action_tip(usage))),
     }
 }
 
@@ -76,6 +76,6 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
             clap_complete::generate(shell, &mut Cli::command(), "hatui", &mut text);
             print(&String::from_utf8_lossy(&text)).map(|_| ExitCode::SUCCESS)?
         }
-        Some(CliCommand::Man) => print(include_str!("../../docs/hatui.1")).map(|_| ExitCode::SUCCESS)?,
+        Some(CliCommand::Man) => man::show()?,
     })
 }

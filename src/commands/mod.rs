@@ -10,6 +10,7 @@ mod events;
 mod history;
 mod ignore;
 mod logs;
+mod man;
 mod metrics;
 mod plan;
 mod provision;

@@ -3,9 +3,11 @@
 use std::io::Write as _;
 use std::process::ExitCode;
 
+use clap::error::{ContextKind, ContextValue};
+
 use super::confirmation::{confirmation_error, is_stated};
 use super::{Context, print, print_json_error, require_status};
-use crate::action::{Intent, Outcome, Refusal, SyntaxError, nearest, parse};
+use crate::action::{Intent, Outcome, Refusal, SyntaxError, nearest, parse, usage_with};
 use crate::app::{App, CheckScope, CopiesQuery, Event, Key, Stage};
 use crate::cli::{ConfirmArgs, QueryArgs};
 use crate::error::UserError;
@@ -56,7 +58,9 @@ async fn act_in_session(
         print_json_error(args, &error, |failed| report::plan_json(&session.app, Some(failed)));
         return Err(error);
     }
-    let intent = parse(action, session.app.situation()).map_err(|error| invalid_action_error(error, action))?;
+    let subcommand = if confirming.is_some() { "run" } else { "plan" };
+    let intent =
+        parse(action, session.app.situation()).map_err(|error| invalid_action_error(error, subcommand, action))?;
     if matches!(intent, Intent::Fence(..)) {
         session.check(CheckScope::Fencing).await;
     }
@@ -126,7 +130,7 @@ async fn act_in_session(
 }
 
 /// The error for arguments that are not an action, with the usage of the command or of the closest one.
-fn invalid_action_error(error: SyntaxError, action: &str) -> UserError {
+fn invalid_action_error(error: SyntaxError, subcommand: &str, action: &str) -> UserError {
     if let (SyntaxError::NoAction, Some(refusal)) = (&error, crate::action::refused_edit(action)) {
         return UserError::usage(refusal, "run this command with pcs or crm on a node");
     }
@@ -135,10 +139,19 @@ fn invalid_action_error(error: SyntaxError, action: &str) -> UserError {
         SyntaxError::NoAction => (SyntaxError::NoAction.to_string(), nearest(action)),
     };
     let hint = usage.map_or_else(
-        || "hatui plan resource move RESOURCE NODE; press : and Tab in the monitor for all actions".to_owned(),
-        |usage| format!("hatui plan {usage}"),
+        || format!("hatui {subcommand} resource move RESOURCE NODE; press : and Tab in the monitor for all actions"),
+        |usage| format!("hatui {subcommand} {usage}"),
     );
     UserError::usage(what, hint)
+}
+
+/// Adds a tip to the error for an action without `run`, such as `hatui move web`.
+pub(super) fn with_action_tip(mut error: clap::Error) -> clap::Error {
+    if let Some(usage) = error.get(ContextKind::InvalidSubcommand).and_then(|typed| usage_with(&typed.to_string())) {
+        let tip = format!("an action follows 'plan' or 'run': hatui plan {usage}");
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+    }
+    error
 }
 
 /// The stage of the action.

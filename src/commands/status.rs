@@ -41,7 +41,10 @@ pub(super) async fn all(context: &Context, args: &QueryArgs) -> Result<ExitCode,
     let fleet = context.fleet(Duration::from_secs(args.wait))?;
     let total = fleet.names().len();
     if total == 0 {
-        return Err(UserError::usage("the clusters file has no cluster", "see CLUSTERS FILE in `hatui man`"));
+        let path = context.options.config.as_ref().or(context.paths.clusters_file.as_ref());
+        let file = path.map_or_else(|| "a file for --config".to_owned(), |path| path.display().to_string());
+        let fix = format!("add one to {file}: see CLUSTERS FILE in `hatui man`");
+        return Err(UserError::usage("the clusters file has no cluster", fix));
     }
     let mut progress = context.progress_lines();
     let mut summaries = Vec::new();

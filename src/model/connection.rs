@@ -54,6 +54,16 @@ pub struct ConnectionError {
     pub hint: Text,
 }
 
+impl ConnectionError {
+    /// The problem as that of a tool: `crm_mon timed out`.
+    pub(crate) fn of_tool(&self, tool: &str) -> String {
+        match self.kind {
+            ConnectionErrorKind::NotRunning => format!("daemon of {tool} not running"),
+            kind => format!("{tool} {}", kind.word()),
+        }
+    }
+}
+
 /// The fix for all missing permissions of the login user.
 pub const PERMIT: &str = "on each node, save the output of `hatui sudoers --user USER` as /etc/sudoers.d/hatui (USER: your \
                           login there); then start hatui with --sudo";

@@ -301,7 +301,7 @@ fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
     for (key, view) in context.cluster.views() {
         for ((_, tool), observed) in &view.failing {
             let error = &observed.value;
-            let line = format!("{}: {tool} {}: {}", context.node_name(key), error.kind.word(), error.cause);
+            let line = format!("{}: {}: {}", context.node_name(key), error.of_tool(tool), error.cause);
             let help = if error.hint.is_empty() { String::new() } else { format!("; fix: {}", error.hint) };
             lines.push(format!("{line}{help}"));
         }

@@ -34,6 +34,13 @@ fn a_failed_node_is_fenced_and_its_service_is_promoted_elsewhere() {
 }
 
 #[test]
+fn the_faults_are_known_before_the_first_key() {
+    let mut terminal = Terminal::start(&[HATUI, "demo"], 140, 50, &[]);
+    terminal.keys("!d");
+    terminal.wait_for("StandAlone", 60);
+}
+
+#[test]
 fn the_screen_always_shows_that_it_is_a_demo() {
     for (columns, rows) in [(80, 24), (120, 30), (200, 60)] {
         let mut terminal = demo(columns, rows, &[]);
@@ -204,4 +211,15 @@ fn completions_and_manual_name_every_command() {
             assert!(text.contains(word), "{arguments:?} does not name {word}");
         }
     }
+}
+
+#[test]
+fn the_manual_goes_through_man_on_a_terminal_that_has_it() {
+    let home = super::scripts::Home::new("man");
+    let show = || Terminal::start(&[HATUI, "man"], 200, 2000, &[("PATH", home.0.to_str().unwrap())]);
+    show().wait_for(".SH NAME", 20);
+    std::os::unix::fs::symlink("/usr/bin/wc", home.0.join("man")).unwrap();
+    let lines = include_str!("../../docs/hatui.1").lines().count();
+    show()
+        .wait("the lines that `wc -l -` got", Duration::from_secs(20), |screen| screen.trim() == format!("{lines} -"));
 }

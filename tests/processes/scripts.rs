@@ -82,6 +82,9 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
         "unknown command\n  fix:   hatui plan resource move RESOURCE [NODE]",
     ),
     ("run|--demo|two-nodes|--yes|resource stop store-clone --promoted", 64, "", "unknown option: --promoted"),
+    ("run|--demo|two-nodes|restart|web", 64, "", "fix:   hatui run resource restart RESOURCE"),
+    ("move|web", 64, "", "tip: an action follows 'plan' or 'run': hatui plan resource move"),
+    ("status|--all", 64, "", "hatui/clusters.toml: see"),
     ("plan|--demo|two-nodes|node standby", 64, "", "missing argument: NODE…\n  fix:   hatui plan node standby NODE…"),
     ("plan|--demo|nowhere|node standby ha-node-1", 64, "", "no such scenario: nowhere"),
     (

@@ -107,7 +107,15 @@ pub fn nearest(command: &str) -> Option<String> {
         let distance = strsim::levenshtein(&own, name);
         (distance <= 2).then(|| (distance, usage(name, args)))
     });
-    near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage)
+    near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage).or_else(|| usage_with(typed.first()?))
+}
+
+/// The usage of the first command that ends with a word, as `resource move` with `move`, or else begins with it.
+pub(crate) fn usage_with(word: &str) -> Option<String> {
+    let by_verb = VERBS.iter().find(|(name, ..)| name.rsplit(' ').next() == Some(word));
+    let (name, _, args, _) =
+        by_verb.or_else(|| VERBS.iter().find(|(name, ..)| name.split(' ').next() == Some(word)))?;
+    Some(usage(name, args))
 }
 
 /// The verbs of pcs and crmsh that edit the configuration.

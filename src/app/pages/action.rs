@@ -67,7 +67,7 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
         Stage::Over { plan, verdict, course: outage } => {
             let undo = undo_now(&plan.undo, app.situation());
             put_verdict(plan, verdict, outage.as_ref(), app, &mut page);
-            put_undo(&mut page, &undo, true);
+            put_undo(&mut page, &undo, layout == CommandLayout::Folded);
             commands(&mut page, plan, None, layout);
             let keys: ActionKeys = if matches!(undo, Undo::By(_)) { &[("u", "undo"), ("Y", "copy")] } else { COPY };
             (plan.title.clone(), keys)
@@ -424,13 +424,13 @@ pub(super) fn took(outcome: &str, length: &str) -> String {
     format!("{preposition} {length}")
 }
 
-/// How to undo the action; once it has ended, with the key.
-fn put_undo(page: &mut PageBuilder, undo: &Undo, is_over: bool) {
+/// How to undo the action; on the screen of one that has ended, with the key.
+fn put_undo(page: &mut PageBuilder, undo: &Undo, has_key: bool) {
     let (heading, line) = match undo {
-        Undo::By(intent) if is_over => ("Undo:", Line::plain(intent.title()).and(Tone::Key, "  (u)")),
+        Undo::By(intent) if has_key => ("Undo:", Line::plain(intent.title()).and(Tone::Key, "  (u)")),
         Undo::By(intent) => ("Undo:", Line::plain(intent.title())),
         Undo::Words(text) => ("Undo:", Line::plain(text.as_str())),
-        Undo::No(why) if is_over => ("No undo:", Line::plain(why.as_str())),
+        Undo::No(why) if has_key => ("No undo:", Line::plain(why.as_str())),
         Undo::No(why) => ("No undo:", Line::of(Tone::Warn, why.as_str())),
     };
     page.heading(heading);
@@ -456,7 +456,10 @@ pub(super) fn timeline(page: &mut PageBuilder, outage: &OutageTimeline, now: Sta
         if mark.phase == OutagePhase::Healthy {
             page.hanging(start, Line::plain(phase(mark.phase.word())));
         } else {
-            page.hanging(start.and(Tone::Plain, padded(mark.phase.word(), 10)), Line::plain(mark.of.as_str()));
+            let is_promotable =
+                outage.marks.iter().any(|other| other.phase == OutagePhase::Promoted && other.of == mark.of);
+            let event = if mark.phase == OutagePhase::Stopped && is_promotable { "demoted" } else { mark.phase.word() };
+            page.hanging(start.and(Tone::Plain, padded(event, 10)), Line::plain(mark.of.as_str()));
         }
     }
     for (id, service_outage) in &outage.down {

@@ -10,7 +10,7 @@ use crate::model::findings::manual_fencing_steps;
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let Some(explanation) = app.explanation() else { return Page::placeholder("why", "no resource selected", width) };
     let mut page = PageBuilder::new(width);
-    if let Some(node) = &explanation.node {
+    if let Some(node) = explanation.node.as_ref().filter(|_| !app.live().is_recorded()) {
         let state = if explanation.is_over() { "" } else { "; refreshing" };
         page.put(Line::of(Tone::Dim, format!("source: {node}, at {}{state}", context.time(explanation.since))));
     }

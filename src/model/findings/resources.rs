@@ -81,6 +81,11 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
             (Finding::new("resource-failed", id, severity, format!("{id} FAILED{what}")), "failed")
         } else if own_failures.is_empty() {
             continue;
+        } else if nodes.is_empty()
+            && running.iter().flat_map(|instance| &instance.on).any(|node| context.node_state(node).is_unclean())
+        {
+            let title = format!("{id} on a lost node; failed earlier{what}");
+            (warning("resource-failed", id, title), "failure not cleaned up")
         } else if nodes.is_empty() {
             let title = format!("{id} down: failed{what}");
             (critical("resource-failed", id, title), "failure not cleaned up")

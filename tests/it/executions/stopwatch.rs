@@ -274,7 +274,7 @@ fn the_cluster_history_gives_the_times_of_a_gap_without_data() {
     assert!(advance(&mut stopwatch, &mut world, 1));
     assert_eq!(
         timeline(&stopwatch.over()[0]),
-        "web-fs stopped: 19 stopped web-fs, 19 stopped web-ip, 19 started web-fs, 19 started web-ip, 19 healthy web-ip; \
+        "web-ip stopped: 19 stopped web-ip, 19 stopped web-fs, 19 started web-fs, 19 started web-ip, 19 healthy web-ip; \
          down: web-fs 5–7 s, web-ip 5–7 s; took 19 s"
     );
     assert!(!advance(&mut stopwatch, &mut world, 30), "it is told once");
@@ -520,7 +520,7 @@ fn standby_outage_has_no_lost_phase() {
     assert_eq!(outage.phase(OutagePhase::Lost), None, "a node in standby is not lost");
     assert_eq!(
         timeline(outage),
-        "standby ha-node-1: 0 command standby ha-node-1, 0 stopped db, 0 stopped web-fs, 0 stopped web-ip, 0 promoted db, \
+        "standby ha-node-1: 0 command standby ha-node-1, 0 stopped web-ip, 0 stopped web-fs, 0 stopped db, 0 promoted db, \
          2 started web-fs, 2 started web-ip, 2 healthy web-ip; down: web-fs 2 s, web-ip 2 s; took 2 s"
     );
 }

@@ -115,7 +115,7 @@ fn feeds(context: &PageContext<'_>, view: &View, page: &mut PageBuilder) {
         page.item(2, Line::of(Tone::Bad, age));
     }
     for ((_, tool), report) in &view.failing {
-        let age = format!("{tool} {}: ", report.value.kind.word());
+        let age = format!("{}: ", report.value.of_tool(tool));
         let line = Line::of(Tone::Bad, age)
             .then(format!("{},", report.value.cause))
             .and(Tone::Dim, format!(" {}", context.since(report.since)));

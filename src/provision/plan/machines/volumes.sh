@@ -57,6 +57,9 @@ copy-image() {
 
 set-aside() {
   exists "$1" "$3" || die "$1 does not exist"
+  if exists "$2" "$3" && ! exists "$2.hatui-new" "$3"; then
+    die "$2 exists, and $1 is intact. If it is the copy of an interrupted run: virsh vol-delete --pool $3 ${2##*/}"
+  fi
   begin "$2" "$3"
   copy "$1"
   finish

@@ -1,0 +1,27 @@
+//! `hatui man`: the manual page, formatted on a terminal, else its source.
+
+use std::io::{self, IsTerminal as _, Write as _};
+use std::process::{Command, ExitCode, ExitStatus, Stdio};
+
+use super::print;
+use crate::error::UserError;
+
+const MANUAL: &str = include_str!("../../docs/hatui.1");
+
+pub(super) fn show() -> Result<ExitCode, UserError> {
+    let was_shown = io::stdout().is_terminal() && run_man().is_ok_and(|status| status.success());
+    if !was_shown {
+        print(MANUAL)?;
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+#[expect(clippy::disallowed_methods, reason = "a program of this host, on the user's terminal")]
+fn run_man() -> io::Result<ExitStatus> {
+    let mut man = Command::new("man").args(["-l", "-"]).stdin(Stdio::piped()).spawn()?;
+    if let Some(mut input) = man.stdin.take() {
+        // The reader can quit before the end.
+        let _ = input.write_all(MANUAL.as_bytes());
+    }
+    man.wait()
+}
