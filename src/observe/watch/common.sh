@@ -53,10 +53,13 @@ heart() {
   trap '' TERM INT HUP PIPE
   clock; missing=$((now + keep * 100))
   while kill -0 $$; do
-    if read -r -t $((keep / 4 + 1)) -u 3 word; then
-      case $word in w|d|h|n) echo "$word" ;; esac
+    read -r -t $((keep / 4 + 1)) -u 3 word
+    rc=$?
+    # A word can arrive together with the timeout. The main loop may drop the space.
+    case $word in w|d|h|n) echo " $word" ;; esac
+    if [ $rc = 0 ]; then
       clock; missing=$((now + keep * 100))
-    elif [ $? -le 128 ]; then
+    elif [ $rc -le 128 ]; then
       kill -USR1 $$; sleep 2; break
     else
       clock
@@ -200,8 +203,8 @@ watch() {
     left=$((due - now))
     [ $left -ge 1 ] || left=1
     printf -v left '%d.%02d' $((left / 100)) $((left % 100))
-    read -r -t $left -u 6 ev || continue
-    handle
-    while read -t 0 -u 6 && read -r -t 1 -u 6 ev; do handle; done
+    # A `read` that times out can cut a line, and bash 4 then loses a byte. So this waits for the first byte only, which no line needs.
+    read -r -n 1 -t $left -u 6 _
+    while read -t 0 -u 6; do read -r -t 1 -u 6 ev; handle; done
   done
 }

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 pub(crate) const NONCE: &str = "0123456789abcdef";
 /// In seconds: keepalive, timeout of a tool, and a tenth of the interval of rare queries. On a busy machine a stub can need
 /// seconds to start.
-pub(crate) const TIMINGS: &str = "2,15,1";
+pub(crate) const TIMINGS: &str = "20,15,1";
 /// Below the 30 s after which a watcher finds a change without its trigger.
 const DEADLINE: Duration = Duration::from_secs(25);
 const STUBS: [&str; 12] = [
@@ -207,6 +207,11 @@ impl Node {
         self.watch_as(feed, "-", "document", TIMINGS)
     }
 
+    /// With so long an interval that no periodic query runs during a test.
+    pub(crate) fn watch_without_polling(&self, feed: &str) -> Watcher {
+        self.watch_as(feed, "-", "document", "20,15,100")
+    }
+
     /// Starts a feed with these arguments, as hatui does: the program comes first on its standard input.
     pub(crate) fn start(&self, feed: &str, args: [&str; 5]) -> Child {
         let mut command = env_with_default_sighup();
@@ -355,6 +360,10 @@ impl Watcher {
     /// The main shell. It is not always the started process: Rust's `env` can run its command as a child.
     pub(crate) fn pid(&self) -> u32 {
         self.nth("hello", 1).keys.rsplit_once("pid=").unwrap().1.parse().unwrap()
+    }
+
+    pub(crate) fn is_sleeping(&self) -> bool {
+        fs::read_to_string(format!("/proc/{}/stat", self.pid())).unwrap().contains(") S ")
     }
 
     pub(crate) fn frames(&self) -> Vec<Frame> {

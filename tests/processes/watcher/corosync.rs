@@ -118,8 +118,7 @@ fn corosync_log_line_triggers_query() {
         if std::os::unix::fs::MetadataExt::uid(&std::fs::metadata("/proc/self").unwrap()) != 0 {
             return;
         }
-        // The interval is so long that no periodic query runs during this test.
-        let watcher = node.watch_as("corosync", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("corosync");
         watcher.nth("latency", 1);
         until("who reads the log", || node.processes().iter().any(|(_, line)| line.starts_with("tail ")));
         watcher.wait_for_beats(2);
@@ -154,7 +153,7 @@ fn permission_error_is_reported_once_and_not_retried_soon() {
     under_each_shell(|node| {
         node.put("corosync-cfgtool.err", "Could not initialize corosync configuration API error 11\n");
         node.put("corosync-cfgtool.rc", "1");
-        let watcher = node.watch("corosync");
+        let watcher = node.watch_without_polling("corosync");
         let fail = watcher.nth("fail", 1);
         assert!(fail.keys.starts_with("tool=corosync-cfgtool kind=links rc=1 "));
         assert!(fail.text().contains("API error 11"));
@@ -202,7 +201,7 @@ fn drbd_config_is_reduced_to_policies() {
 fn endless_output_of_an_optional_tool_is_reported() {
     under_each_shell(|node| {
         node.put("drbdadm.-d_dump.flood", "");
-        let watcher = node.watch_as("corosync", "-", "document", "2,60,1");
+        let watcher = node.watch_as("corosync", "-", "document", "20,60,1");
         until("the failure of drbdadm", || {
             watcher.frames_of("fail").iter().any(|fail| fail.keys.starts_with("tool=drbdadm kind=policies rc=153 "))
         });
@@ -282,7 +281,7 @@ fn refusal_of_sudo_rs_is_not_retried_soon() {
             let node = node.with_same_shell();
             node.put("corosync-cfgtool.err", refusal);
             node.put("corosync-cfgtool.rc", "1");
-            (node.watch_as("corosync", "sudo", "document", "2,15,100"), node)
+            (node.watch_as("corosync", "sudo", "document", "20,15,100"), node)
         });
         for (watcher, node) in &nodes {
             let refusal = watcher.nth("fail", 1).text();

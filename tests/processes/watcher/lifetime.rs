@@ -1,38 +1,42 @@
 //! When a watcher ends, everything that it started ends too.
 
-use super::bench::{NONCE, Node, TIMINGS, Watcher, kill, run_in_our_group, under_each_shell, until};
+use super::bench::{NONCE, Node, Watcher, kill, run_in_our_group, under_each_shell, until};
+
+/// With a keepalive whose timeout a test can wait for.
+const TIMINGS: &str = "5,15,1";
 
 /// A feed with all processes that can run at the same time.
 fn start_busy_watcher(node: &Node, feed: &str) -> Watcher {
+    let watch = |feed| node.watch_as(feed, "-", "document", TIMINGS);
     let watcher = match feed {
         "drbd" => {
             node.put("proc-drbd", "version: 9.2.18 (api:2/proto:118-124)\n");
             node.put("drbdadm.out", "DRBDADM_VERSION=9.22.0\n");
-            let watcher = node.watch("drbd");
+            let watcher = watch("drbd");
             until("drbdsetup", || node.calls("drbdsetup events2_--full_--poll") == 1);
             watcher
         }
         "corosync" => {
             node.put("corosync-cfgtool.out", "LINK ID 0 udp\n");
-            let watcher = node.watch("corosync");
+            let watcher = watch("corosync");
             until("the waker", || node.calls("corosync-quorumtool -m") == 1);
             watcher
         }
         "hung" => {
             node.put("crm_mon.hang", "");
-            let watcher = node.watch_as("pacemaker", "-", "document", "2,15,10");
+            let watcher = watch("pacemaker");
             until("a look", || node.calls("crm_mon -1_--output-as=xml_-r_-R_--fence-history=3") == 1);
             watcher
         }
         "starting" => {
             node.put("crm_mon.late", "");
-            let watcher = node.watch("pacemaker");
+            let watcher = watch("pacemaker");
             until("the waker", || node.daemon_starts() == 1);
             assert!(node.daemon_pid_files()[0].parent().unwrap().exists());
             watcher
         }
         _ => {
-            let watcher = node.watch("pacemaker");
+            let watcher = watch("pacemaker");
             until("the waker", || node.daemon_starts() == 1);
             watcher
         }

@@ -1,6 +1,6 @@
 //! The feed `pacemaker`.
 
-use super::bench::{Node, TIMINGS, Watcher, under_each_shell, until};
+use super::bench::{Node, TIMINGS, Watcher, kill, under_each_shell, until};
 use std::time::Duration;
 
 const STATUS: &str = "crm_mon -1_--output-as=xml_-r_-R_--fence-history=3";
@@ -77,7 +77,7 @@ fn payload_equals_tool_output() {
 fn daemon_document_is_sent_at_once_without_header_change() {
     under_each_shell(|node| {
         // The interval is so long that no periodic query runs during this test.
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "20,2,100");
         until("its first word", || node.calls("brought") == 1);
         watcher.wait_for_beats(3);
         let odd =
@@ -105,7 +105,7 @@ fn daemon_document_is_sent_at_once_without_header_change() {
 #[test]
 fn busy_daemon_is_stopped_until_cib_is_stable() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         until("its first word", || node.calls("brought") == 1);
         watcher.wait_for_beats(3);
         let daemon = || node.processes().iter().any(|(_, line)| line.contains("awk ") || line.contains("crm_mon -d"));
@@ -138,7 +138,7 @@ fn daemon_document_is_followed_by_query() {
         };
         node.put(&status_stub_file("out"), &document("so it is"));
         node.put("crm_mon.out", &document("so it is"));
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         until("its first word", || node.calls("brought") == 1);
         watcher.wait_for_beats(3);
         // A late document of the daemon, computed before the last query.
@@ -152,7 +152,7 @@ fn daemon_document_is_followed_by_query() {
 #[test]
 fn daemon_error_document_triggers_query() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         until("its first word", || node.calls("brought") == 1);
         watcher.wait_for_beats(3);
         let queries = node.calls(STATUS);
@@ -168,7 +168,7 @@ fn daemon_is_restarted_after_much_output() {
     under_each_shell(|node| {
         // Room for one document.
         node.replace_limit("most_kept=8000000", "most_kept=200");
-        let _watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let _watcher = node.watch_without_polling("pacemaker");
         until("its first document", || node.calls("brought") == 1);
         node.trigger("draw");
         until("another daemon", || node.daemon_starts() == 2);
@@ -179,7 +179,7 @@ fn daemon_is_restarted_after_much_output() {
 fn daemon_is_restarted_after_large_documents_in_a_row() {
     under_each_shell(|node| {
         node.replace_limit("large=100000", "large=100");
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         until("its first document", || node.calls("brought") == 1);
         let mut beats = 0;
         until("another daemon", || {
@@ -196,8 +196,7 @@ fn daemon_is_restarted_after_large_documents_in_a_row() {
 fn text_mode_triggers_queries_without_xml_daemon() {
     under_each_shell(|node| {
         node.put("crm_mon.old", "");
-        // The interval is so long that no periodic query runs during this test.
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         until("crm_mon as a text", || node.calls(TEXT_MODE) == 1);
         watcher.wait_for_beats(3);
         node.set_document("second");
@@ -228,7 +227,7 @@ fn dc_delays_query_for_first_other_node() {
         // This node is the DC: ha-node-3 queries first.
         three_nodes(node, "ha-node-1", 3, "first");
         node.put("crm_mon.old", "");
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         until("the waker", || node.calls(TEXT_MODE) == 1);
         watcher.wait_for_beats(3);
         three_nodes(node, "ha-node-1", 3, "second");
@@ -247,7 +246,7 @@ fn dc_of_more_than_two_nodes_queries_instead_of_forwarding() {
         for (dc, nodes, sent) in [("ha-node-1", 3, false), ("ha-node-1", 2, true), ("ha-node-3", 3, true)] {
             let node = node.with_same_shell();
             three_nodes(&node, dc, nodes, "first");
-            let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
+            let watcher = node.watch_as("pacemaker", "-", "document", "20,2,100");
             until("its first word", || node.calls("brought") == 1);
             // For 3 s the header is polled: a document of the daemon during a poll triggers a query instead.
             watcher.wait_for_beats(3);
@@ -295,7 +294,7 @@ fn slow_tool_does_not_delay_heartbeats() {
 fn hung_tool_is_killed_and_failure_and_recovery_are_reported() {
     under_each_shell(|node| {
         node.put("crm_mon.hang", "");
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,4,1");
+        let watcher = node.watch_as("pacemaker", "-", "document", "20,4,1");
         let fail = watcher.nth("fail", 1);
         assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=124 "), "{}", fail.keys);
         assert!(!watcher.frames_of("beat").is_empty(), "beats went on");
@@ -311,7 +310,7 @@ fn endless_output_is_cut_and_reported_before_the_timeout() {
     for sudo in ["-", "sudo"] {
         under_each_shell(|node| {
             node.put("crm_mon.flood", "");
-            let watcher = node.watch_as("pacemaker", sudo, "document", "2,60,1");
+            let watcher = node.watch_as("pacemaker", sudo, "document", "20,60,1");
             let fail = watcher.nth("fail", 1);
             assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=153 "), "{}", fail.keys);
             assert!(node.calls("cut crm_mon") > 0, "all output was written");
@@ -335,7 +334,7 @@ fn endless_output_of_the_daemon_is_cut() {
 fn tool_ignoring_sigterm_is_killed() {
     under_each_shell(|node| {
         node.put("crm_mon.stubborn", "");
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,4,1");
+        let watcher = node.watch_as("pacemaker", "-", "document", "20,4,1");
         let fail = watcher.nth("fail", 1);
         assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=124 "), "{}", fail.keys);
     });
@@ -372,7 +371,7 @@ fn permission_error_is_reported_once_and_not_retried_soon() {
         node.put("crm_mon.out", "<status code=\"4\" message=\"Insufficient privileges\"/>\n");
         node.put("cibadmin.-Q_-n.out", "");
         node.put("cibadmin.rc", "102");
-        let watcher = node.watch("pacemaker");
+        let watcher = node.watch_without_polling("pacemaker");
         let fail = watcher.nth("fail", 2);
         assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=4 "), "{}", fail.keys);
         assert!(fail.text().contains("Insufficient privileges"), "what it said instead of its standard error");
@@ -436,7 +435,7 @@ fn slow_node_uses_daemon_documents_instead_of_queries() {
     under_each_shell(|node| {
         // 0.1 s of CPU or more.
         node.put("crm_mon.burn", "250000");
-        let watcher = node.watch_as("pacemaker", "-", "document", "20,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         until("the first document of the daemon", || node.calls("brought") == 1);
         until("the query that follows it", || node.calls(&format!("end {STATUS}")) >= 2);
         watcher.wait_for_beats(1);
@@ -521,12 +520,33 @@ fn assert_idle(watcher: &Watcher) {
     assert!(woken <= 100, "woke {woken} times in some 4 s for nothing");
 }
 
+/// Gives a test time to act before such a query is due, also on a busy machine. `assert_idle` takes longer.
+fn delay_configuration_queries(node: &Node) {
+    node.replace_limit("config_at:-$((now + 100))", "config_at:-$((now + 600))");
+}
+
+#[test]
+fn command_that_arrives_as_the_wait_ends_is_obeyed() {
+    under_each_shell(|node| {
+        let watcher = node.watch_as("pacemaker", "-", "header", TIMINGS);
+        let other_node = node.with_same_shell();
+        let timer = other_node.watch("drbd");
+        watcher.nth("cib", 1);
+        until("a sleeping shell", || watcher.is_sleeping());
+        // As on a node that is too busy to run the shell before the timeout of its `read`.
+        kill(watcher.pid(), "STOP");
+        watcher.send("d");
+        timer.wait_for_beats(3);
+        kill(watcher.pid(), "CONT");
+        watcher.nth("document", 1);
+    });
+}
+
 #[test]
 fn switch_to_header_mode_defers_pending_queries_and_idles() {
     under_each_shell(|node| {
-        // The switch must arrive before the query is due, also on a busy machine.
-        node.replace_limit("config_at:-$((now + 100))", "config_at:-$((now + 400))");
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        delay_configuration_queries(node);
+        let watcher = node.watch_without_polling("pacemaker");
         watcher.nth("attributes", 1);
         node.put("cibadmin.-Q_-o_nodes.out", "<nodes><changed/></nodes>\n");
         node.set_cib_version(6, 0);
@@ -543,7 +563,8 @@ fn switch_to_header_mode_defers_pending_queries_and_idles() {
 #[test]
 fn reverted_epoch_triggers_no_configuration_query() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        delay_configuration_queries(node);
+        let watcher = node.watch_without_polling("pacemaker");
         watcher.nth("attributes", 1);
         for (count, epoch) in [(2, 6), (3, 5)] {
             node.set_cib_version(epoch, 1);
@@ -587,7 +608,7 @@ fn daemon_stopped_before_first_document_causes_no_text_fallback() {
 #[test]
 fn mode_toggle_during_query_resends_document() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         watcher.nth("attributes", 1);
         watcher.wait_for_beats(3);
         let queries = node.calls(STATUS);
@@ -603,7 +624,7 @@ fn mode_toggle_during_query_resends_document() {
 #[test]
 fn failed_query_does_not_resend_header() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         watcher.nth("attributes", 1);
         node.put(&status_stub_file("rc"), "124");
         watcher.send("w");
@@ -629,7 +650,7 @@ fn sudo_uses_fixed_commands_and_no_daemon() {
 fn late_line_of_a_stopped_daemon_causes_no_text_fallback() {
     under_each_shell(|node| {
         node.replace_limit("most_kept=8000000", "most_kept=200");
-        let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
+        let watcher = node.watch_without_polling("pacemaker");
         until("its first document", || node.calls("brought") == 1);
         let has_awk = || node.processes().iter().any(|(_, line)| line.contains("awk "));
         until("the reader of the daemon", has_awk);
