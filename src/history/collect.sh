@@ -52,7 +52,7 @@ cibs | awk -v mark="@hatui $nonce " -v secrets="$secrets" -v within="$within" '
   {
     number[$0] = ++count
     line = tolower($0)
-    is_score = line ~ / name="(fail-count|last-failure|master)-[^"]*" value="[-+]?([0-9]+|infinity)"/
+    is_score = line ~ / id="(status|nodes)-[^"]*" name="(fail-count|last-failure|master)-[^"]*" value="[-+]?([0-9]+|infinity)"/
     if (line ~ secret && !is_score) gsub(/ value="[^"]*"/, " value=\"****\"")
     if (line ~ " exit-reason=\"[^\"]*(" within ")") gsub(/ exit-reason="[^"]*"/, " exit-reason=\"****\"")
     if (line ~ " (options|run-command)=(\"[^\"]*)?(" within ")") gsub(/ (options|run-command)="[^"]*"/, "")

@@ -125,7 +125,10 @@ secrets='<nvpair name="master-password" value="hunter2"/>
 <nvpair name="curl" value="-u admin:hunter2"/>
 <nvpair name="json" value="{&quot;password&quot; : &quot;hunter2&quot;}"/>
 <podman image="db" options="-e ROOT_PASSWORD=hunter2"/>
-<nvpair name="master-passdb" value="10000"/>'
+<nvpair name="extra" value="requirepass hunter2"/>
+<nvpair name="query" value="CREATE USER app IDENTIFIED BY hunter2"/>
+<nvpair id="db-pin" name="master-password" value="47114711"/>
+<nvpair id="status-1-master-passdb" name="master-passdb" value="10000"/>'
 for at in 800 900 1500 2100 2200; do
   echo "$secrets" | bzip2 >pe-input-$at.bz2
   touch -d @$at pe-input-$at.bz2
@@ -145,5 +148,6 @@ stub crm_node 'echo one'"#;
     let inputs: Vec<_> = output.lines().filter_map(|line| line.strip_prefix("cib pe-input-")).collect();
     assert_eq!(inputs, ["1500.bz2", "2100.bz2", "900.bz2"]);
     assert!(output.contains("Node recent state") && !output.contains("Node old state"), "{output}");
+    assert!(!output.contains("value=\"47114711"), "{output}");
     assert!(output.contains("value=\"10000\"") && !output.contains("hunter2") && output.ends_with("bye\n"), "{output}");
 }
