@@ -9,7 +9,7 @@ use crate::action::{
     preview::phrase,
 };
 use crate::app::units::millis;
-use crate::app::{App, Stage, action_to_copy};
+use crate::app::{App, Line, Stage, action_to_copy};
 use crate::format::{Document, with_deprecated_keys};
 use crate::model::{Change, Simulation};
 
@@ -131,6 +131,10 @@ fn command(plan: &ActionPlan, step: &ActionStep) -> Value {
 /// The current action as text of at most `width` columns. Commands are not wrapped.
 pub fn plan_text(app: &App, width: usize, ascii: bool) -> String {
     let page = action_to_copy(app, width);
+    // A refusal and a verdict begin with the action; a preview has it only in the frame of the page.
+    let is_preview = app.actions().current().is_some_and(|current| matches!(current.stage, Stage::Ready { .. }));
+    let title = is_preview.then(|| Line::plain(format!("Preview: {}", page.title)));
     // The fixed lines are the keys for the confirmation, which do not work here.
-    plain(page.lines.into_iter().skip(page.fixed).skip_while(|line| line.0.is_empty()), ascii)
+    let lines = page.lines.into_iter().skip(page.fixed).skip_while(|line| line.0.is_empty());
+    plain(title.into_iter().chain(lines), ascii)
 }

@@ -83,6 +83,8 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
     ),
     ("run|--demo|two-nodes|--yes|resource stop store-clone --promoted", 64, "", "unknown option: --promoted"),
     ("run|--demo|two-nodes|restart|web", 64, "", "fix:   hatui run resource restart RESOURCE"),
+    ("run|--demo|two-nodes|stonith|history", 64, "", "for all actions"),
+    ("plan|--demo|two-nodes|resource move web ha-node-2", 0, "Preview: move web to ha-node-2\n", ""),
     ("move|web", 64, "", "tip: an action follows 'plan' or 'run': hatui plan resource move"),
     ("status|--all", 64, "", "hatui/clusters.toml: see"),
     ("plan|--demo|two-nodes|node standby", 64, "", "missing argument: NODE…\n  fix:   hatui plan node standby NODE…"),

@@ -110,11 +110,9 @@ pub fn nearest(command: &str) -> Option<String> {
     near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage).or_else(|| usage_with(typed.first()?))
 }
 
-/// The usage of the first command that ends with a word, as `resource move` with `move`, or else begins with it.
+/// The usage of the first command that ends with a word, as `resource move` with `move`.
 pub(crate) fn usage_with(word: &str) -> Option<String> {
-    let by_verb = VERBS.iter().find(|(name, ..)| name.rsplit(' ').next() == Some(word));
-    let (name, _, args, _) =
-        by_verb.or_else(|| VERBS.iter().find(|(name, ..)| name.split(' ').next() == Some(word)))?;
+    let (name, _, args, _) = VERBS.iter().find(|(name, ..)| name.rsplit(' ').next() == Some(word))?;
     Some(usage(name, args))
 }
 
