@@ -59,6 +59,8 @@ pub(super) struct SimCopy {
     pub(super) past_generations: Vec<u64>,
     /// It lost its power while Primary: its activity log must be resynced.
     pub(super) crashed: bool,
+    /// It saw the peer become Outdated as the connection ended. Later changes of the peer are not known here.
+    pub(super) saw_peer_outdated: bool,
     /// It was connected with `--discard-my-data`.
     pub(super) discards: bool,
     /// Data that the peer may not have.
@@ -103,6 +105,12 @@ pub(super) struct SimDrbd {
 }
 
 impl SimDrbd {
+    /// For a Secondary that leaves its Primary in order: both record it.
+    fn outdate_on_leaving(&mut self, end: usize) {
+        self.copies[end].data = SimDiskState::Outdated;
+        self.copies[1 - end].saw_peer_outdated = true;
+    }
+
     pub(super) fn all(scenario: &Scenario) -> Vec<Self> {
         let copy = |name: &String| SimCopy {
             node: scenario.node.iter().position(|node| node.name == *name).unwrap_or(0),
@@ -242,10 +250,10 @@ impl World {
             AgentTask::Stop => {
                 copy.up = false;
                 copy.primary = false;
-                if peer_primary {
-                    copy.data = SimDiskState::Outdated;
-                }
                 copy.connection = SimConnectionState::Connecting;
+                if peer_primary {
+                    disk.outdate_on_leaving(end);
+                }
             }
             AgentTask::Promote if copy.data != SimDiskState::UpToDate => {
                 refused = Some("(-2) Need access to UpToDate data");
@@ -319,7 +327,7 @@ impl World {
         let left = disk.abort_resync();
         disk.copies[1 - end].ahead = disk.copies[1 - end].ahead.max(left);
         if disk.copies[end].data == SimDiskState::UpToDate && peer_primary && disk.connected() {
-            disk.copies[end].data = SimDiskState::Outdated;
+            disk.outdate_on_leaving(end);
         }
         disk.copies[end].connection = SimConnectionState::StandAlone;
         if disk.copies[1 - end].connection == SimConnectionState::Connected {

@@ -78,6 +78,7 @@ impl World {
                 copy.connection = SimConnectionState::Connected;
                 (copy.sent, copy.received) = (0, 0);
                 copy.crashed = false;
+                copy.saw_peer_outdated = false;
             } else {
                 copy.connection = SimConnectionState::StandAlone;
             }

@@ -6,6 +6,7 @@ use hatui::action::{Danger, Outcome, Statement};
 use hatui::app::{App, Key, Overlay, Stage, page};
 use hatui::model::Verdict;
 use hatui::runtime::state::StateDir;
+use hatui::wire::Argv;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
 
@@ -163,4 +164,39 @@ async fn survive_can_be_repeated_after_each_step_and_an_old_copy_never_becomes_c
         complete(&mut session, "cluster survive ha-node-1").await;
         assert_eq!(session.app.situation().services_down(), Some(Vec::new()), "step {step}");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn survivor_cannot_know_that_the_other_copy_was_outdated_without_a_connection() {
+    let mut session = Session::start("two-nodes").await;
+    complete(&mut session, "resource move web ha-node-2").await;
+    complete(&mut session, "cluster stop").await;
+    session.run_on_first_node(Argv::new("drbdadm").args(["outdate", "store"]));
+    pass(&mut session, 5).await;
+    session.demo.inject('X').unwrap();
+    pass(&mut session, 10).await;
+    session.demo.inject('k').unwrap();
+    pass(&mut session, 120).await;
+    let preview = enter(&mut session, "cluster survive ha-node-2").await;
+    assert!(preview.contains("the copy of store on ha-node-2 is possibly old"), "{preview}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_does_not_stop_services_that_run_without_quorum_and_warns() {
+    let mut session = Session::start("three-nodes").await;
+    session.run_on_first_node(Argv::new("crm_attribute").args([
+        "-t",
+        "crm_config",
+        "-n",
+        "no-quorum-policy",
+        "-v",
+        "freeze",
+    ]));
+    for _ in 0..2 {
+        pass(&mut session, 60).await;
+        session.demo.inject('x').unwrap();
+    }
+    pass(&mut session, 60).await;
+    let preview = enter(&mut session, "cluster start").await;
+    assert!(preview.contains("services run without quorum") && !preview.contains("systemctl stop"), "{preview}");
 }

@@ -24,7 +24,7 @@ fn identifiers(disk: &SimDrbd, end: usize) -> String {
         copy.primary,
         connected,
         false,
-        peer.data == SimDiskState::Outdated,
+        if connected { peer.data == SimDiskState::Outdated } else { copy.saw_peer_outdated },
         copy.crashed,
     ];
     format!("{numbers}:{}", flags.map(|flag| if flag { "1" } else { "0" }).join(":"))
