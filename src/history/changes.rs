@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use hatui_parsers::history::Setting;
 
-use crate::model::LEASE_PREFIX;
 use crate::model::stored::STOP_MARK;
+use crate::model::{LEASE_PREFIX, LeftoverKind};
 use crate::observe::quotes_secret;
 
 /// The most differences that a sentence names.
@@ -64,7 +64,7 @@ fn is_part_of_move(name: &str) -> bool {
 fn requested_move(name: &str, settings: &SettingValues) -> Option<String> {
     let id = name
         .strip_prefix("rsc_location ")
-        .filter(|id| id.starts_with(LEASE_PREFIX) || id.starts_with("cli-prefer-"))?;
+        .filter(|id| matches!(LeftoverKind::of(id), Some(LeftoverKind::Lease | LeftoverKind::Prefer)))?;
     let attribute = |element: &str, key: &str| {
         settings.get(element)?.as_deref()?.split(' ').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
     };

@@ -18,14 +18,15 @@ exec </dev/null
 [ "$UID" = 0 ] || { echo 'needs root' >&2; exit 77; }
 
 metadata() { # RESOURCE
-  local volume sets set volumes
+  local volume sets set volumes xml
+  xml=$(drbdadm dump-xml "$1")
   # A node without a disk for it has none.
-  volumes=$(drbdadm dump-xml "$1" | awk -F '"' -v own="$HOSTNAME" '
+  volumes=$(printf '%s\n' "$xml" | awk -F '"' -v own="$HOSTNAME" '
     /<host name=/ { is_own = $2 == own } /<\/host>/ { is_own = 0 } /<volume vnr=/ { number = $2 }
     is_own && /<disk>\// { print number }')
   # A resource with `floating` names no host.
   [ -n "$volumes" ] || [[ $(drbdadm sh-ll-dev "$1") != /* ]] ||
-    volumes=$(drbdadm dump-xml "$1" | awk -F '"' '/<volume vnr=/ && !seen[$2]++ { print $2 }')
+    volumes=$(printf '%s\n' "$xml" | awk -F '"' '/<volume vnr=/ && !seen[$2]++ { print $2 }')
   for volume in $volumes; do
     sets=$(drbdadm get-gi "$1/$volume" 2>&1)
     [[ $sets =~ [0-9A-F]{16}: ]] || frame "unread resource=$1" "$sets"
