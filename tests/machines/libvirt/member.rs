@@ -61,6 +61,7 @@ fn volumes_are_copied_and_set_aside_through_libvirt() {
 
         # A volume that exists is never overwritten, and a failed copy leaves nothing.
         volumes set-aside $pool/disk.qcow2 $pool/uploaded.qcow2 && exit 1
+        volumes set-aside $pool/disk.qcow2 $pool/uploaded.qcow2 2>&1 | grep 'vol-delete --pool default uploaded.qcow2$'
         volumes copy-image "$PWD/data.raw" qcow2 $pool/failed.qcow2 2097152 && exit 1
 
         # The host crashed during an earlier copy.
