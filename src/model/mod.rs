@@ -15,6 +15,7 @@ mod facts;
 mod fence_setup;
 mod fenceability;
 pub mod findings;
+mod first_round;
 pub mod generations;
 mod headline;
 mod history;

@@ -12,7 +12,6 @@ use tokio::sync::watch;
 
 use super::clock::instant;
 use super::headless::HeadlessSession;
-use super::once;
 use crate::app::{App, CheckScope, ClusterSummary};
 use crate::error::UserError;
 use crate::model::{Contact, View};
@@ -98,13 +97,13 @@ impl Fleet {
             Err(UserError { what, cause, .. }) => return ClusterSummary::invalid(name, &what, &cause),
         };
         let began = instant();
-        let is_connected = |view: &&View| view.contact.value == Contact::Connected;
+        let is_connected = |view: &View| view.contact.value == Contact::Connected;
         let is_logging_in = |app: &App| {
             let views = app.live().views();
             let logins = views.values().filter(|view| view.contact.value == Contact::Connecting).count();
             report(if logins > 0 && began.elapsed() < USUAL_LOGIN {
                 ReadingLoad::Logins(logins)
-            } else if views.values().filter(is_connected).all(once::is_complete) {
+            } else if app.live().incomplete_nodes().is_empty() {
                 ReadingLoad::Nothing
             } else {
                 ReadingLoad::Data
@@ -112,7 +111,7 @@ impl Fleet {
             logins > 0
         };
         session.wait_while(self.wait, is_logging_in).await;
-        if session.app.live().views().values().any(|view| is_connected(&view)) {
+        if session.app.live().views().values().any(is_connected) {
             report(ReadingLoad::Data);
             session.gather(self.wait.saturating_sub(began.elapsed()).max(FIRST_DATA)).await;
             session.settle().await;

@@ -3,15 +3,12 @@
 use core::time::Duration;
 
 use tokio::sync::mpsc;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::timeout_at;
 
 use super::clock::{Clock, instant};
 use super::effects::dispatch;
 use crate::app::{App, Effect, Event};
-use crate::model::{Contact, DrbdMode, Feed, View};
-
-/// The longest wait for other data after every node has sent its status.
-const EXTRA_WAIT: Duration = Duration::from_millis(1500);
+use crate::model::{Contact, View};
 
 /// Processes events until the data is complete or `wait` is over. `perform` runs the effects.
 pub async fn gather(
@@ -22,56 +19,74 @@ pub async fn gather(
     mut perform: impl FnMut(Effect) -> Option<Event>,
 ) {
     let deadline = instant() + wait;
-    let mut status_since: Option<Instant> = None;
-    loop {
-        if app.live().views().values().all(is_complete) {
-            break;
-        }
-        if app.live().views().values().all(has_status) {
-            // Its status is the last that a recorded state sends.
-            if app.live().is_recorded() {
-                break;
-            }
-            let since = *status_since.get_or_insert_with(instant);
-            if since.elapsed() > EXTRA_WAIT {
-                break;
-            }
-        }
-        let next = status_since.map_or(deadline, |since| deadline.min(since + EXTRA_WAIT + Duration::from_millis(1)));
-        match timeout_at(next, events.recv()).await {
-            Ok(Some(event)) => dispatch(app, event, clock, &mut perform),
-            Ok(None) => break,
-            Err(_) if instant() >= deadline => break,
-            Err(_) => {}
-        }
+    let is_connecting = |view: &View| view.contact.value == Contact::Connecting;
+    while app.live().views().values().any(is_connecting) || !app.live().incomplete_nodes().is_empty() {
+        let Ok(Some(event)) = timeout_at(deadline, events.recv()).await else { break };
+        dispatch(app, event, clock, &mut perform);
     }
 }
 
-/// Whether there is no connection to the node, and none is being opened.
-fn is_disconnected(view: &View) -> bool {
-    matches!(view.contact.value, Contact::Refused(_) | Contact::Lost { .. } | Contact::NotMonitored)
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::ClusterKind;
+    use crate::model::{Feed, Verdict};
+    use crate::observe::FeedOptions;
+    use crate::report::check::{self, CheckOptions};
+    use crate::runtime::NodePool;
+    use crate::runtime::node_task::MonitoredNode;
+    use crate::sim::{Scenario, Sim};
+    use crate::transport::{SimulatedCluster, Transport};
+    use crate::wire::{NodeKey, Stamp};
 
-fn has_status(view: &View) -> bool {
-    is_disconnected(view) || view.pacemaker.is_some() || delegates_status(view)
-}
+    const WAIT: Duration = Duration::from_secs(4);
 
-/// Whether another node of its partition sends the status instead (large clusters).
-fn delegates_status(view: &View) -> bool {
-    view.headers_only && view.cib.is_some()
-}
+    /// Reads a healthy cluster in which the Corosync watcher of ha-node-2 is late.
+    async fn read_with_delay(delay: Duration) -> App {
+        let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
+        let scenario = Scenario::from_toml(include_str!("../sim/scenarios/two-nodes.toml")).unwrap();
+        let demo = SimulatedCluster::new(Sim::new(&scenario, 7, clock.now()), move || clock.now());
+        let keys = ["ha-node-1", "ha-node-2"].map(NodeKey::new);
+        let mut app = App::new(ClusterKind::Real, None, &keys, clock.now());
+        let nodes = keys.clone().map(|key| MonitoredNode {
+            transport: Transport::Simulated(demo.clone(), key.clone()),
+            key,
+            options: FeedOptions::default(),
+        });
+        let (_pool, _, mut prompt) = NodePool::start(nodes.into(), clock);
+        let (sender, mut events) = mpsc::channel(1000);
+        let due = instant() + delay;
+        tokio::spawn(async move {
+            let mut held = Vec::new();
+            while let Some(event) = prompt.recv().await {
+                held.push(event);
+                let is_slow = |event: &Event| matches!(event, Event::FeedBytes { node, feed: Feed::Corosync, .. } if *node == keys[1]);
+                for event in held.extract_if(.., |event| instant() >= due || !is_slow(event)) {
+                    let _ = sender.try_send(event);
+                }
+            }
+        });
+        gather(&mut app, &mut events, clock, WAIT, |_| None).await;
+        app
+    }
 
-/// Whether each watcher has sent the last frame of its first round: the clock for Corosync, the node attributes for Pacemaker.
-pub(super) fn is_complete(view: &View) -> bool {
-    let fails = |feed: Feed| view.failing.keys().any(|(failing, _)| *failing == feed) || view.ended.contains_key(&feed);
-    let corosync = view.clock_ahead_ms.is_some() || view.ended.contains_key(&Feed::Corosync);
-    let drbd = match view.drbd_mode {
-        None => fails(Feed::Drbd),
-        Some(DrbdMode::Absent) => true,
-        Some(DrbdMode::Events | DrbdMode::Polled) => view.drbd.is_some() || fails(Feed::Drbd),
-    };
-    let configuration =
-        view.node_attributes.is_some() || view.pacemaker.as_ref().is_some_and(|report| report.value.is_err());
-    is_disconnected(view)
-        || (corosync && drbd && (delegates_status(view) || (view.pacemaker.is_some() && configuration)))
+    #[tokio::test(start_paused = true)]
+    async fn slow_node_is_waited_for() {
+        let app = read_with_delay(Duration::from_millis(1900)).await;
+        assert!(app.live().views().values().all(|view| view.quorum.is_some()));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn check_is_unknown_while_data_of_a_node_is_missing() {
+        let app = read_with_delay(WAIT * 2).await;
+        let options = CheckOptions {
+            if_unreachable: Verdict::Critical,
+            with_fixes: false,
+            ascii: true,
+            took: WAIT,
+            timeout: WAIT,
+        };
+        let text = check::result(&app, &options).text;
+        assert!(text.starts_with("HATUI UNKNOWN: timeout 4 s: data of ha-node-2 incomplete |"), "{text}");
+    }
 }
