@@ -77,9 +77,9 @@ exec_limited() {
   [ "$1" != sudo ] || exec > >(exec head -c $most_output)
   exec "$@"
 }
-# Sets out. Fails if it has reached the limit.
+# Sets out. Fails if it has reached the limit. With `-d ''`, bash before 5.2 would read byte by byte.
 read_output() {
-  IFS= read -r -d '' out </proc/self/fd/8
+  IFS= read -r -N $most_output out </proc/self/fd/8
   [ ${#out} -lt $most_output ]
 }
 # run KIND TOOL ARG...: runs a tool, and sets out, rc, err and took (hundredths of a second). After the limit the tool is killed: rc 124.

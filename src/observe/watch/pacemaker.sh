@@ -90,7 +90,7 @@ woken() { if [ -n "$streams" ]; then brought=1; else wake=1; fi; }
 # status has priority over that of the other nodes, and must not be older.
 take() {
   brought=
-  IFS= read -r -d '' -u 4 out
+  IFS= read -r -N $most_output -u 4 out
   # A line can arrive after `dismiss`. A count of 0 would then mean that the daemon does not work.
   [ -z "$taken" ] || taken=$((taken + ${#out}))
   [ "${taken:-0}" -le $most_kept ] || dismiss
