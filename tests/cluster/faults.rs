@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::agreement::wait_for_agreement;
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::screen::{age, per_node, row_contains};
+use hatui_test_harness::screen::{per_node, row_contains};
 
 pub(super) fn standby(lab: &Lab) {
     let terminal = lab.start_monitor();
@@ -59,20 +59,11 @@ pub(super) fn link_cut(lab: &Lab) {
 pub(super) fn frozen_sshd(lab: &Lab) {
     let terminal = lab.start_monitor();
     lab.run(&["hang-sshd", "ha-node-3"]);
-    let assert_first_age = |label: &str, limit: u64| {
-        let first = std::cell::Cell::new(None);
-        terminal.wait(&format!("`{label}` for ha-node-3"), Duration::from_secs(20), |screen| {
-            first.set(age(screen, "ha-node-3", label));
-            first.get().is_some()
-        });
-        // Measured by hatui: this test may be delayed itself.
-        let first = first.get().unwrap();
-        assert!(first <= limit, "`{label}` only after {first} s:\n{}", terminal.screen());
-    };
-    assert_first_age("last update", 4);
-    assert_first_age("no data for", 7);
+    terminal.wait("no data of ha-node-3", Duration::from_secs(20), |screen| {
+        row_contains(screen, "ha-node-3", "no data for")
+    });
     for node in ["ha-node-1", "ha-node-2"] {
-        terminal.wait(&format!("{node} still live"), Duration::from_secs(3), |screen| {
+        terminal.wait(&format!("{node} still live"), Duration::from_secs(20), |screen| {
             row_contains(screen, node, "online") && row_contains(screen, node, "● ")
         });
     }

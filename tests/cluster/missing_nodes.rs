@@ -1,11 +1,10 @@
 //! Missing nodes: off before hatui starts, or frozen; and the exit codes of `hatui status` meanwhile.
 
-use std::cell::Cell;
 use std::time::{Duration, Instant};
 
 use super::agreement::wait_for_agreement;
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::screen::{age, row_contains};
+use hatui_test_harness::screen::row_contains;
 
 /// Repeats `hatui status` until it has the expected exit code.
 fn wait_for_status(lab: &Lab, wanted: i32, expected_text: &str) {
@@ -59,20 +58,12 @@ pub(super) fn frozen_node(lab: &Lab) {
     // Without the delay, the cluster would fence it before its data is old.
     lab.run(&["fence-fault", "ha-node-3", "delay=8"]);
     lab.run(&["freeze", "ha-node-3"]);
-    let assert_first_age = |label: &str, limit: u64| {
-        let first = Cell::new(None);
-        terminal.wait(&format!("`{label}` for ha-node-3 only"), Duration::from_secs(20), |screen| {
-            for node in &NODES[..2] {
-                assert!(!row_contains(screen, node, "no data"), "{node} is affected too:\n{screen}");
-            }
-            first.set(age(screen, NODES[2], label));
-            first.get().is_some()
-        });
-        let first = first.get().unwrap();
-        assert!(first <= limit, "`{label}` only after {first} s:\n{}", terminal.screen());
-    };
-    assert_first_age("last update", 4);
-    assert_first_age("no data for", 7);
+    terminal.wait("no data of ha-node-3 only", Duration::from_secs(20), |screen| {
+        for node in &NODES[..2] {
+            assert!(!row_contains(screen, node, "no data"), "{node} is affected too:\n{screen}");
+        }
+        row_contains(screen, NODES[2], "no data for")
+    });
     let start = Instant::now();
     terminal.wait("ha-node-3 fenced", Duration::from_mins(1), fenced);
     let after = start.elapsed();

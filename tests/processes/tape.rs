@@ -165,7 +165,8 @@ fn a_missing_program_is_reported_first() {
 
 #[test]
 fn a_wait_without_a_timeout_uses_the_setting() {
-    let message = failure_message("Set WaitTimeout 2s\nType 'echo on; sleep 9'\nEnter\nWait+Screen /(?m)^on$/\nWait");
+    let message =
+        failure_message("Set WaitTimeout 2s\nType 'echo on; sleep 9'\nEnter\nWait+Screen@30s /(?m)^on$/\nWait");
     assert!(message.contains("waited 2s") && message.contains("a.tape:5:1"), "{message}");
 }
 

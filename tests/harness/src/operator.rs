@@ -127,6 +127,9 @@ impl Operator {
                 can_be_confirmed(screen) || pressed > 0 && !screen.contains(previewing)
             });
             let screen = self.terminal.screen();
+            if screen.contains(previewing) {
+                continue;
+            }
             if !can_be_confirmed(&screen) {
                 return;
             }

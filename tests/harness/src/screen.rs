@@ -21,12 +21,6 @@ pub fn row_contains(screen: &str, node: &str, text: &str) -> bool {
     node_row(screen, node).is_some_and(|row| row.contains(text))
 }
 
-/// The age of a node's data in whole seconds: the number after `last update` or `no data for` in its row.
-pub fn age(screen: &str, node: &str, label: &str) -> Option<u64> {
-    let row = node_row(screen, node)?;
-    row.split_once(label)?.1.split_whitespace().next()?.parse().ok()
-}
-
 /// A resource as shown in the pane of resources.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Instance {

@@ -102,6 +102,10 @@ impl Sshd {
         let _ = Command::new("kill").arg(signal).args(pids).stderr(Stdio::null()).status();
     }
 
+    pub(crate) fn signal_daemon(&self, signal: &str) {
+        command("kill", &[signal, &self.daemon.id().to_string()]);
+    }
+
     /// Ends every session, not the daemon.
     pub(crate) fn break_connections(&self) {
         let sessions =

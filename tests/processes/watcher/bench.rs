@@ -96,8 +96,8 @@ fn until_with(awaited: impl Fn() -> String, mut met: impl FnMut() -> bool) {
 pub(crate) struct Node {
     pub(crate) dir: PathBuf,
     shell: PathBuf,
-    /// A constant of the script, and what replaces it.
-    setting: Mutex<Option<[&'static str; 2]>>,
+    /// Constants of the script, and what replaces them.
+    settings: Mutex<Vec<[&'static str; 2]>>,
 }
 
 impl Node {
@@ -120,7 +120,7 @@ impl Node {
         for fifo in ["draw", "membership"] {
             assert!(Command::new("mkfifo").arg(dir.join(fifo)).status().unwrap().success());
         }
-        let node = Self { dir, shell: shell.to_owned(), setting: Mutex::default() };
+        let node = Self { dir, shell: shell.to_owned(), settings: Mutex::default() };
         node.put("crm_node.out", "ha-node-1\n");
         node.put("calls", "");
         node.set_cib_updates(1);
@@ -141,10 +141,10 @@ impl Node {
         fs::rename(part, self.dir.join(name)).unwrap();
     }
 
-    /// Gives later watchers another limit, so that a test reaches it with little data.
+    /// Gives later watchers another limit: one that a test reaches with little data, or that a busy machine does not reach.
     pub(crate) fn replace_limit(&self, usual: &'static str, new: &'static str) {
         assert!(script("pacemaker").contains(usual), "the script has no {usual}");
-        *self.setting.lock().unwrap() = Some([usual, new]);
+        self.settings.lock().unwrap().push([usual, new]);
     }
 
     pub(crate) fn remove(&self, name: &str) {
@@ -225,7 +225,7 @@ impl Node {
         let script = script.replace("/boot/", &format!("{dir}/boot/"));
         let script = script.replace("/lib/modules/", &format!("{dir}/modules/"));
         let script = script.replace("in /dev/shm /tmp ", &format!("in {dir}/none {dir}/shm "));
-        let script = self.setting.lock().unwrap().map_or_else(|| script.clone(), |[old, new]| script.replace(old, new));
+        let script = self.settings.lock().unwrap().iter().fold(script, |script, [old, new]| script.replace(old, new));
         command.arg("hatui-watch").args(args).arg(script.len().to_string());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut child = command.spawn().unwrap();

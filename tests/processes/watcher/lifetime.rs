@@ -7,6 +7,9 @@ const TIMINGS: &str = "5,15,1";
 
 /// A feed with all processes that can run at the same time.
 fn start_busy_watcher(node: &Node, feed: &str) -> Watcher {
+    // On a busy machine, the main shell needs more time for its last frame.
+    node.replace_limit("sleep 1; end", "sleep 8; end");
+    node.replace_limit("sleep 2; break", "sleep 8; break");
     let watch = |feed| node.watch_as(feed, "-", "document", TIMINGS);
     let watcher = match feed {
         "drbd" => {
@@ -30,6 +33,7 @@ fn start_busy_watcher(node: &Node, feed: &str) -> Watcher {
         }
         "starting" => {
             node.put("crm_mon.late", "");
+            node.replace_limit("sleep 0.05", "sleep 2");
             let watcher = watch("pacemaker");
             until("the waker", || node.daemon_starts() == 1);
             assert!(node.daemon_pid_files()[0].parent().unwrap().exists());

@@ -70,6 +70,9 @@ fn payload_equals_tool_output() {
         node.put("crm_mon.out", &odd.repeat(3000));
         watcher.send("w");
         assert_eq!(watcher.nth("document", 2).text(), odd.repeat(3000));
+        node.put("crm_mon.out", "<a>\0</a>");
+        watcher.send("w");
+        assert_eq!(watcher.nth("document", 3).text(), "<a></a>");
     });
 }
 
@@ -77,7 +80,7 @@ fn payload_equals_tool_output() {
 fn daemon_document_is_sent_at_once_without_header_change() {
     under_each_shell(|node| {
         // The interval is so long that no periodic query runs during this test.
-        let watcher = node.watch_as("pacemaker", "-", "document", "20,2,100");
+        let watcher = node.watch_as("pacemaker", "-", "document", "20,6,100");
         until("its first word", || node.calls("brought") == 1);
         watcher.wait_for_beats(3);
         let odd =
@@ -105,6 +108,8 @@ fn daemon_document_is_sent_at_once_without_header_change() {
 #[test]
 fn busy_daemon_is_stopped_until_cib_is_stable() {
     under_each_shell(|node| {
+        // Also on a busy machine, the next change comes before the CIB counts as stable.
+        node.replace_limit("moving=$((now + 300))", "moving=$((now + 800))");
         let watcher = node.watch_without_polling("pacemaker");
         until("its first word", || node.calls("brought") == 1);
         watcher.wait_for_beats(3);
@@ -119,7 +124,7 @@ fn busy_daemon_is_stopped_until_cib_is_stable() {
             node.trigger("draw");
             !daemon()
         });
-        for updates in 2..6 {
+        for updates in 2..7 {
             node.set_cib_updates(updates);
             watcher.nth("cib", updates as usize);
             watcher.wait_for_beats(1);
@@ -246,7 +251,7 @@ fn dc_of_more_than_two_nodes_queries_instead_of_forwarding() {
         for (dc, nodes, sent) in [("ha-node-1", 3, false), ("ha-node-1", 2, true), ("ha-node-3", 3, true)] {
             let node = node.with_same_shell();
             three_nodes(&node, dc, nodes, "first");
-            let watcher = node.watch_as("pacemaker", "-", "document", "20,2,100");
+            let watcher = node.watch_without_polling("pacemaker");
             until("its first word", || node.calls("brought") == 1);
             // For 3 s the header is polled: a document of the daemon during a poll triggers a query instead.
             watcher.wait_for_beats(3);
