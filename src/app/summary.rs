@@ -57,6 +57,13 @@ pub(crate) fn is_unreachable(cluster: &Cluster) -> bool {
     })
 }
 
+impl App {
+    /// From now on, the cluster is not healthy while data of a connected node is still to come.
+    pub(crate) fn require_complete_data(&mut self) {
+        self.context.cluster.needs_complete_data = true;
+    }
+}
+
 /// The headline when the wait for data is over.
 pub(crate) fn final_headline(app: &App) -> Text {
     let is_silent = app.live().views().values().all(|view| view.contact.value == Contact::Connecting);

@@ -1,7 +1,6 @@
 //! `hatui status`: the cluster status, printed once.
 
 use core::time::Duration;
-use std::io::Write as _;
 use std::process::ExitCode;
 
 use super::{Context, print};
@@ -17,10 +16,6 @@ pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<E
     session.settle().await;
     session.check(CheckScope::Failover).await;
     let (app, cluster) = (&session.app, session.app.live());
-    if let Some(missing) = cluster.incomplete_data() {
-        let _ =
-            writeln!(std::io::stderr(), "hatui: {missing}: findings can be missing; raise --wait from {} s", args.wait);
-    }
     let title = app.title().map(Text::as_str);
     let simulated = args.demo.is_some();
     let (ascii, utc_offset_s) = (context.is_ascii(), app.utc_offset_s());

@@ -57,6 +57,8 @@ pub struct Cluster {
     readiness: Readiness,
     ignored: Vec<FindingPattern>,
     is_recorded: bool,
+    /// Whether it counts as healthy only with all data of the connected nodes. A screen corrects itself; a printed verdict stays.
+    pub(crate) needs_complete_data: bool,
     /// Also those that are no longer valid.
     pub(crate) stored: BTreeMap<NodeName, StoredReport>,
 }
@@ -197,7 +199,10 @@ impl Cluster {
     /// The verdict.
     pub fn verdict(&self) -> Verdict {
         let worst = self.counted_findings().map(|finding| finding.severity).max();
-        Verdict::with_worst(&self.state, &self.findings, worst, self.out_of_sync())
+        match Verdict::with_worst(&self.state, &self.findings, worst, self.out_of_sync()) {
+            Verdict::Healthy if self.incomplete_data().is_some() => Verdict::Unknown,
+            verdict => verdict,
+        }
     }
 
     /// Facts that differ between the nodes for longer than an update takes, or that mean a cluster split.

@@ -13,9 +13,9 @@ impl Cluster {
         connected.filter(|(_, view)| !is_complete(view)).map(|(node, _)| node.as_str()).collect()
     }
 
-    /// Names those nodes, for a result that cannot wait for them.
-    pub(crate) fn incomplete_data(&self) -> Option<String> {
-        let nodes = self.incomplete_nodes();
+    /// Names those nodes, if the verdict needs their data.
+    pub(super) fn incomplete_data(&self) -> Option<String> {
+        let nodes = self.needs_complete_data.then(|| self.incomplete_nodes())?;
         (!nodes.is_empty()).then(|| format!("data of {} incomplete", nodes.join(", ")))
     }
 }
@@ -31,14 +31,18 @@ impl View {
                 status.value.is_err() || self.node_attributes.is_some() || self.has_trouble(Feed::Pacemaker)
             }
             // Another node of its partition sends the status.
-            None => self.headers_only && self.cib.is_some(),
+            None if self.headers_only => self.cib.is_some() || self.has_trouble(Feed::Pacemaker),
+            // `cibadmin` fails before `crm_mon` says why.
+            None => self.is_broken(Feed::Pacemaker),
         };
         corosync && drbd && pacemaker
     }
 
     fn has_trouble(&self, feed: Feed) -> bool {
-        self.failing.keys().any(|(failing, _)| *failing == feed)
-            || self.ended.contains_key(&feed)
-            || self.unreadable.contains_key(&feed)
+        self.failing.keys().any(|(failing, _)| *failing == feed) || self.is_broken(feed)
+    }
+
+    fn is_broken(&self, feed: Feed) -> bool {
+        self.ended.contains_key(&feed) || self.unreadable.contains_key(&feed)
     }
 }

@@ -105,6 +105,9 @@ fn services_on<'a>(cluster: &'a Cluster, lost: &Finding) -> Vec<&'a ResourceId> 
 /// The line of a cluster without warnings.
 fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
     if cluster.verdict() == Verdict::Unknown {
+        if let Some(missing) = cluster.incomplete_data().filter(|_| cluster.state().has_fresh_status()) {
+            return Text::from(missing);
+        }
         let without_data: Vec<&str> = cluster
             .views()
             .iter()

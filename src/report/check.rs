@@ -27,13 +27,11 @@ pub(crate) struct CheckResult {
 
 pub(crate) fn result(app: &App, options: &CheckOptions) -> CheckResult {
     let (cluster, headline) = (app.live(), final_headline(app));
-    let missing = cluster.incomplete_data();
     let (verdict, headline) = match cluster.verdict() {
         Verdict::Unknown if is_unreachable(cluster) => (options.if_unreachable, headline.to_string()),
         // The rest of the check could have found a problem.
-        Verdict::Healthy if app.is_checking() || missing.is_some() => {
-            let reason = missing.unwrap_or_else(|| headline.to_string());
-            (Verdict::Unknown, format!("timeout {} s: {reason}", options.timeout.as_secs()))
+        Verdict::Healthy if app.is_checking() => {
+            (Verdict::Unknown, format!("timeout {} s: {headline}", options.timeout.as_secs()))
         }
         verdict => (verdict, headline.to_string()),
     };

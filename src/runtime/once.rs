@@ -18,6 +18,7 @@ pub async fn gather(
     wait: Duration,
     mut perform: impl FnMut(Effect) -> Option<Event>,
 ) {
+    app.require_complete_data();
     let deadline = instant() + wait;
     let is_connecting = |view: &View| view.contact.value == Contact::Connecting;
     while app.live().views().values().any(is_connecting) || !app.live().incomplete_nodes().is_empty() {
@@ -29,7 +30,7 @@ pub async fn gather(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::ClusterKind;
+    use crate::app::{ClusterKind, ClusterSummary};
     use crate::model::{Feed, Verdict};
     use crate::observe::FeedOptions;
     use crate::report::check::{self, CheckOptions};
@@ -77,7 +78,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn check_is_unknown_while_data_of_a_node_is_missing() {
+    async fn each_verdict_is_unknown_while_data_of_a_node_is_missing() {
         let app = read_with_delay(WAIT * 2).await;
         let options = CheckOptions {
             if_unreachable: Verdict::Critical,
@@ -87,6 +88,8 @@ mod tests {
             timeout: WAIT,
         };
         let text = check::result(&app, &options).text;
-        assert!(text.starts_with("HATUI UNKNOWN: timeout 4 s: data of ha-node-2 incomplete |"), "{text}");
+        assert!(text.starts_with("HATUI UNKNOWN: data of ha-node-2 incomplete |"), "{text}");
+        assert_eq!(ClusterSummary::of("slow", &app).verdict, Verdict::Unknown);
+        assert!(crate::report::json(app.live(), None, false, app.now()).contains(r#""exit_code": 3"#));
     }
 }
