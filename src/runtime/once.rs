@@ -42,6 +42,10 @@ mod tests {
 
     const WAIT: Duration = Duration::from_secs(4);
 
+    fn is_slow(event: &Event) -> bool {
+        matches!(event, Event::FeedBytes { node, feed: Feed::Corosync, .. } if node.as_str() == "ha-node-2")
+    }
+
     /// Reads a healthy cluster in which the Corosync watcher of ha-node-2 is late.
     async fn read_with_delay(delay: Duration) -> App {
         let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
@@ -49,7 +53,7 @@ mod tests {
         let demo = SimulatedCluster::new(Sim::new(&scenario, 7, clock.now()), move || clock.now());
         let keys = ["ha-node-1", "ha-node-2"].map(NodeKey::new);
         let mut app = App::new(ClusterKind::Real, None, &keys, clock.now());
-        let nodes = keys.clone().map(|key| MonitoredNode {
+        let nodes = keys.map(|key| MonitoredNode {
             transport: Transport::Simulated(demo.clone(), key.clone()),
             key,
             options: FeedOptions::default(),
@@ -61,7 +65,6 @@ mod tests {
             let mut held = Vec::new();
             while let Some(event) = prompt.recv().await {
                 held.push(event);
-                let is_slow = |event: &Event| matches!(event, Event::FeedBytes { node, feed: Feed::Corosync, .. } if *node == keys[1]);
                 for event in held.extract_if(.., |event| instant() >= due || !is_slow(event)) {
                     let _ = sender.try_send(event);
                 }

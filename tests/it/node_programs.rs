@@ -1,4 +1,4 @@
-//! The programs that read logs, files and stored state on a node, run in a mount namespace with stub tools.
+//! Programs for a node or a libvirt host, run in a mount namespace with stub tools.
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
@@ -150,4 +150,21 @@ stub crm_node 'echo one'"#;
     assert!(output.contains("Node recent state") && !output.contains("Node old state"), "{output}");
     assert!(!output.contains("value=\"47114711"), "{output}");
     assert!(output.contains("value=\"10000\"") && !output.contains("hunter2") && output.ends_with("bye\n"), "{output}");
+}
+
+#[test]
+fn question_of_debians_installer_is_found_behind_its_status_bar() {
+    // The end of a recorded console. The machine stops after ten looks.
+    let setup = r#"
+printf '%b\r\n' 'Downloading a file failed:' '  1: Retry [*],  2: Change mirror,      3: Cancel,' "Prompt: '?' for help, default=1> " \
+  '\033[H[   \033[31m (\033[37m1*installer\033[31m)\033[37m  2 shell  3 shell  4- log   \033[32m][\033[34m Dec 27 12:20 ]' >/run/console
+stub virsh 'case $2 in vol-download) cp /run/console "$6" ;; domstate) echo >>/run/looks; [ $(wc -l </run/looks) -lt 10 ] ;; esac'
+stub virt-install :
+stub sleep :
+set -- sh -c '"$@" 2>&1; echo "exit $?"' sh "$@""#;
+    let program = node_program("install-image", include_str!("../../src/provision/plan/machines/install.sh"));
+    let argv = program.args(["/dev/null", "default", "image.qcow2", "1048576", "default", "qemu"]);
+    let Some(output) = output_after(setup, &argv) else { return };
+    assert!(output.ends_with("the installer asks: Downloading a file failed\nexit 1\n"), "{output}");
+    assert!(!output.contains("shell"), "{output}");
 }

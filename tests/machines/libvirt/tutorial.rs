@@ -61,10 +61,7 @@ fn install(host: &Host) {
     }
     // Some mirrors and proxies have no .udeb files. hatui must then stop at the question of the installer, and leave no machine.
     let log = host.run(&["cat", "/root/.local/state/hatui/provision/my_cluster.log"]);
-    assert!(
-        text.contains("the installation did not finish") && log.contains("Download installer components"),
-        "{text}{log}"
-    );
+    assert!(text.contains("the installer asks") && log.contains("Download installer components"), "{text}{log}");
     eprintln!(
         "skipped: the rest of the installation, because the mirror has no installer components; a cloud image is used"
     );

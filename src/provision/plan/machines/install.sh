@@ -73,11 +73,13 @@ for one in $(virsh -q pool-list --all --name | grep -vxF "$pools"); do
 done
 [ $code = 0 ] || { cat "$work/errors"; grep -m 1 ERROR "$work/errors"; exit 1; }
 
-# The lines of the console, without control sequences.
+# The lines of the console, without control sequences, and without the status bar that Debian's installer draws each minute.
+bar='\[[^][]*\([0-9]\*[a-z]+\)[^][]*\]\[[^][]*\]'
 console=$work/console
 read_console() {
   virsh -q vol-download --pool "$pool" "$image.console" "$work/raw" >/dev/null 2>&1 || return 0
-  LC_ALL=C sed 's/\x1b[[(][0-9;?]*[A-Za-z]//g' "$work/raw" | tr -d '\000-\010\013-\037' | grep -a '[a-z]' >"$console" || true
+  LC_ALL=C sed -E -e 's/\x1b[[(][0-9;?]*[A-Za-z]//g' -e "s/$bar//g" "$work/raw" | tr -d '\000-\010\013-\037' |
+    grep -a '[a-z]' >"$console" || true
 }
 : >"$console"
 has() { grep -aqE "$1" "$console"; }
@@ -105,6 +107,10 @@ done
 is_running && is_off=no || is_off=yes
 read_console
 
+# The title of an error, else the line that introduces the choices: the prompt itself says nothing.
+debian_question() {
+  last '^!! ERROR: ' | cut -c 11- | grep -a . || last '^[A-Z].*[:?] *$' | sed 's/: *$//' | grep -a . || last .
+}
 # Prints why the image is not complete; nothing if it is.
 reason() {
   if has '^hatui-reason: .*No space left on device'; then
@@ -126,7 +132,7 @@ reason() {
   elif [[ $is_off = no && $SECONDS -gt $limit ]]; then
     echo "timeout $((limit / 60)) min, at: $(last .)"
   elif [ "$is_off" = no ]; then
-    echo "the installer asks: $(grep -aE '^!! ERROR: ' "$console" | tail -n 1 | cut -c 11- | grep -a . || last .)"
+    echo "the installer asks: $(debian_question)"
   elif ! has 'reboot: Power down' || { [ "$system" = ubuntu ] && ! has '^hatui-installed$'; }; then
     echo "the machine stopped early, at: $(last .)"
   fi
