@@ -107,7 +107,7 @@ done
 is_running && is_off=no || is_off=yes
 read_console
 
-# The title of an error, else the line that introduces the choices: the prompt itself says nothing.
+# The title of an error, else the line that introduces the choices.
 debian_question() {
   last '^!! ERROR: ' | cut -c 11- | grep -a . || last '^[A-Z].*[:?] *$' | sed 's/: *$//' | grep -a . || last .
 }
