@@ -148,7 +148,7 @@ fn drbdsetup_permission_error_is_not_retried_soon() {
         node.put("drbdsetup.err", "drbdsetup: Operation not permitted\n");
         node.put("drbdsetup.rc", "20");
         node.put("drbd.end", "");
-        let watcher = node.watch_without_polling("drbd");
+        let watcher = node.watch("drbd");
         watcher.nth("mode", 1);
         watcher.send("n");
         assert!(watcher.nth("fail", 1).text().contains("not permitted"));
