@@ -13,6 +13,7 @@ mod downtime;
 mod evidence;
 mod execution;
 mod expect;
+pub(crate) mod full_stop;
 mod intent;
 mod journal;
 mod lease;

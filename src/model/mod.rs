@@ -37,6 +37,7 @@ mod split;
 mod state_macros;
 mod status_refresh;
 pub(crate) mod stored;
+pub(crate) mod survival;
 mod text;
 mod traffic;
 pub mod units;

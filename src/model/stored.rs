@@ -14,6 +14,27 @@ use crate::wire::Stamp;
 /// The cluster option that shows that hatui has set `stop-all-resources`.
 pub(crate) const STOP_MARK: &str = "hatui-stopped";
 
+/// Pacemaker's option that stops all resources.
+pub(crate) const STOP_OPTION: &str = "stop-all-resources";
+
+/// The id of that option where provisioning set it, up to release 0.2.0.
+pub(crate) const PROVISIONING_STOP_ID: &str = "hatui-provision-apply";
+
+/// What a CIB says about a stop of all services.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) struct StopMarks {
+    pub(crate) stops_all: bool,
+    pub(crate) is_marked: bool,
+    pub(crate) has_provisioning_stop: bool,
+}
+
+impl StopMarks {
+    /// Whether the services are stopped, and not by hatui.
+    pub(crate) fn is_by_operator(self) -> bool {
+        self.stops_all && !self.is_marked && !self.has_provisioning_stop
+    }
+}
+
 /// Ends the id of the rule that hatui puts into the handler's constraint, which lasts until the next resync.
 pub(crate) const FORCED_MARK: &str = "-forced";
 

@@ -12,8 +12,8 @@ use super::policies::policies;
 use super::read_revision;
 use super::sources::root_program;
 use crate::model::stored::{
-    FORCED_MARK, HandlerConstraint, ManagedDrbd, PeerSigns, PowerReport, STOP_MARK, StoredCib, StoredState,
-    StoredVolume,
+    FORCED_MARK, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, PeerSigns, PowerReport, STOP_MARK, STOP_OPTION,
+    StopMarks, StoredCib, StoredState, StoredVolume,
 };
 use crate::model::{DiskState, DrbdName, NodeName, ResourceId, Text};
 use crate::wire::{Argv, Stamp};
@@ -115,6 +115,14 @@ fn cib(document: &[u8]) -> Option<StoredCib> {
         has_fencing: fence_setup(&root).is_enabled,
         drbd: root.all("primitive").into_iter().filter_map(|primitive| managed_drbd(&root, primitive)).collect(),
     })
+}
+
+pub(crate) fn stop_marks(root: &Entry<'_>) -> StopMarks {
+    StopMarks {
+        stops_all: root.option(STOP_OPTION).and_then(parse_bool) == Some(true),
+        is_marked: root.option(STOP_MARK).is_some(),
+        has_provisioning_stop: root.find(PROVISIONING_STOP_ID).is_some(),
+    }
 }
 
 fn managed_drbd(root: &Entry<'_>, primitive: &Entry<'_>) -> Option<(DrbdName, ManagedDrbd)> {

@@ -1,0 +1,64 @@
+//! The stop of all services and its end, for `cluster stop`, `cluster start` and provisioning.
+//!
+//! The mark is set first and removed last. So after an interruption at any step, `stop-all-resources` without the mark is the
+//! operator's own, and hatui leaves it alone.
+
+use super::command::native;
+use crate::model::stored::{PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION, StopMarks};
+use crate::wire::Argv;
+
+/// One change of the cluster options.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum StopStep {
+    Mark,
+    StopServices,
+    /// Removes the option that provisioning set up to release 0.2.0.
+    EndProvisioningStop,
+    ReleaseServices,
+    Unmark,
+}
+
+impl StopStep {
+    pub(crate) fn description(self) -> &'static str {
+        match self {
+            Self::Mark => "mark the stop, for the next start",
+            Self::StopServices => "stop all services",
+            Self::EndProvisioningStop => "end the stop of an interrupted `provision apply`",
+            Self::ReleaseServices => "let the services start",
+            Self::Unmark => "remove the mark of the stop",
+        }
+    }
+
+    pub(crate) fn argv(self) -> Argv {
+        match self {
+            Self::Mark => native::cluster_switch(STOP_MARK, true),
+            Self::StopServices => native::cluster_switch(STOP_OPTION, true),
+            Self::EndProvisioningStop => Argv::new("cibadmin")
+                .args(["--delete", "--scope", "crm_config", "--xml-text"])
+                .arg(format!("<nvpair id=\"{PROVISIONING_STOP_ID}\"/>")),
+            Self::ReleaseServices => native::cluster_switch(STOP_OPTION, false),
+            Self::Unmark => native::cluster_switch(STOP_MARK, false),
+        }
+    }
+}
+
+/// The steps that stop all services.
+pub(crate) fn stopping(marks: StopMarks) -> Vec<StopStep> {
+    if marks.is_by_operator() {
+        vec![StopStep::StopServices]
+    } else if marks.has_provisioning_stop && !marks.stops_all {
+        // It is a second pair without effect, and `crm_attribute` refuses a name that has two.
+        vec![StopStep::EndProvisioningStop, StopStep::Mark, StopStep::StopServices]
+    } else {
+        vec![StopStep::Mark, StopStep::StopServices]
+    }
+}
+
+/// The steps that end hatui's stop; none if there is no such stop.
+pub(crate) fn releasing(marks: StopMarks) -> Vec<StopStep> {
+    let mut steps = Vec::from_iter(marks.has_provisioning_stop.then_some(StopStep::EndProvisioningStop));
+    if marks.is_marked {
+        steps.extend([StopStep::ReleaseServices, StopStep::Unmark]);
+    }
+    steps
+}
