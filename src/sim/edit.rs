@@ -1,5 +1,6 @@
 //! Commands that change a CIB, a copy or the live one, with output and exit codes of Pacemaker 2.1.5.
 
+use super::answers::ToolOutput;
 use super::xml::Element;
 
 /// The result of a command: output, exit code, and whether the CIB changed.
@@ -12,6 +13,10 @@ pub(super) struct EditResult {
 }
 
 impl EditResult {
+    pub(super) fn into_output(self, ms: u64) -> ToolOutput {
+        ToolOutput { out: self.out.into_bytes(), err: self.err.into_bytes(), code: self.code, ms }
+    }
+
     fn changed(out: String) -> Self {
         Self { out, changed: true, ..Self::default() }
     }
@@ -42,6 +47,7 @@ pub(super) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> Option<Ed
         "cibadmin" if has(args, &["--create", "-C"]) => create(cib, value(args, &["--xml-text", "-X"])?),
         "cibadmin" if has(args, &["--replace", "-R"]) => replace(cib, value(args, &["--xml-text", "-X"])?),
         "cibadmin" if has(args, &["--delete", "-D"]) => delete(cib, value(args, &["--xml-text", "-X"])?),
+        "cibadmin" if has(args, &["--modify", "-M"]) => set_admin_epoch(cib, value(args, &["--xml-text", "-X"])?)?,
         "crm_standby" => {
             let node = value(args, &["-N", "--node"])?;
             node_attribute(cib, node, "standby", value(args, &["-v", "--update"]))
@@ -69,8 +75,8 @@ pub(super) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> Option<Ed
         }
         _ => return None,
     };
-    // Every change raises the epoch.
-    if edited.changed && *cib != before {
+    // Every change of the configuration raises the epoch.
+    if edited.changed && cib.child("configuration") != before.child("configuration") {
         let epoch = cib.get("epoch").and_then(|epoch| epoch.parse::<u64>().ok()).unwrap_or(0) + 1;
         cib.set("epoch", &epoch.to_string());
         cib.set("num_updates", "0");
@@ -80,6 +86,19 @@ pub(super) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> Option<Ed
 
 fn configuration<'a>(cib: &'a mut Element, section: &str) -> &'a mut Element {
     cib.child_mut("configuration").child_mut(section)
+}
+
+/// `None`: the text modifies something else.
+fn set_admin_epoch(cib: &mut Element, text: &str) -> Option<EditResult> {
+    let wanted: u64 = Element::parse(text).ok()?.get("admin_epoch")?.parse().ok()?;
+    if cib.get("admin_epoch").and_then(|old| old.parse().ok()) > Some(wanted) {
+        return Some(EditResult::refused(
+            "Call cib_modify failed (-205): Update was older than existing configuration\n",
+            103,
+        ));
+    }
+    cib.set("admin_epoch", &wanted.to_string());
+    Some(EditResult::changed(String::new()))
 }
 
 fn create(cib: &mut Element, text: &str) -> EditResult {

@@ -73,7 +73,7 @@ impl Watch {
     pub(super) fn poll_pacemaker(&mut self, world: &World, node: Ix) -> Vec<u8> {
         let (source, machine) = ((world, node), &world.machines[node]);
         let (epoch, updates) =
-            world.partition_of(node).map_or((0, 0), |partition| (partition.epoch, partition.updates));
+            world.partition_of(node).map_or((0, 0), |partition| (partition.loads, partition.updates));
         let state = Some((machine.partition, epoch, updates, machine.pacemaker));
         if core::mem::replace(&mut self.last_state, state) == state {
             return Vec::new();
@@ -83,7 +83,7 @@ impl Watch {
             let args = ["-1", "--output-as=xml", "-r", "-R", "--fence-history=3"];
             text.extend(self.report(source, "document", "crm_mon", &args));
         }
-        let epoch = Some((machine.partition, epoch));
+        let epoch = Some((machine.partition.filter(|_| machine.pacemaker), epoch));
         if core::mem::replace(&mut self.epoch, epoch) != epoch {
             for (kind, scope) in [("constraints", "constraints"), ("options", "crm_config"), ("attributes", "nodes")] {
                 text.extend(self.report(source, kind, "cibadmin", &["-Q", "-o", scope]));

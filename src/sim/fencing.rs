@@ -3,17 +3,28 @@
 use core::time::Duration;
 
 use super::status::{AgentTask, FenceAttempt, FenceState, Ix, NodeStatus, SimRole};
+use super::truth::FencingTruth;
 use super::world::{SimEvent, SimNode, World};
 
 /// How many fence events are kept.
 const HISTORY: usize = 100;
 
+/// `msgwait` of SBD: after this time a node counts as fenced, whether it has read its message or not.
+const SBD_WAIT_MS: u64 = 10_000;
+
+impl NodeStatus {
+    fn has_failed_stop(&self) -> bool {
+        let mut operations = self.instances.values().filter_map(|instance| instance.last.as_ref());
+        self.expected_up && operations.any(|last| last.task == AgentTask::Stop && last.rc != 0)
+    }
+}
+
 impl World {
-    /// The DC requests fencing of all UNCLEAN nodes.
+    /// The DC requests fencing of all UNCLEAN nodes. Without quorum it may fence only its own members, after a failed stop.
     pub(super) fn fence_unclean_nodes(&mut self, id: u64) {
         let now = self.now;
         let Some(partition) = self.partitions.get_mut(&id) else { return };
-        let Some(dc) = partition.dc.filter(|_| partition.quorate && partition.configuration.has_fencing()) else {
+        let Some(dc) = partition.dc.filter(|_| partition.configuration.has_fencing()) else {
             return;
         };
         for event in &mut partition.fences {
@@ -27,7 +38,12 @@ impl World {
         let is_pending = |target: &Ix| {
             partition.fences.iter().any(|event| event.state == FenceState::Pending && event.target == *target)
         };
-        let unclean = partition.status.nodes.iter().filter(|(_, status)| status.unclean).map(|(node, _)| *node);
+        let unclean = partition
+            .status
+            .nodes
+            .iter()
+            .filter(|(_, status)| if status.unclean { partition.quorate } else { status.has_failed_stop() })
+            .map(|(node, _)| *node);
         let targets: Vec<Ix> = unclean.filter(|target| !waiting(target) && !is_pending(target)).collect();
         for target in targets {
             let pid = 1099 + 13 * dc as u64 + 211 * self.machines[dc].boot;
@@ -49,10 +65,14 @@ impl World {
         let delegate = device.and_then(|device| {
             let runs =
                 partition.members.iter().find(|node| partition.status.role(&device.device, **node) != SimRole::Stopped);
-            let able = |node: &&Ix| !partition.configuration.is_banned(&device.device, self.name(**node));
+            let able = |node: &&Ix| {
+                self.machines[**node].pacemaker && !partition.configuration.is_banned(&device.device, self.name(**node))
+            };
             runs.or_else(|| partition.members.iter().find(able)).copied()
         });
+        let delegate = if self.needs_sbd(target) { Some(origin) } else { delegate };
         let delay = match device {
+            _ if self.needs_sbd(target) => SBD_WAIT_MS,
             Some(device) if self.fence_broken.contains(&target) => device.takes_ms / 2 + 600,
             Some(device) => device.takes_ms + device.delay_ms,
             None => 1500,
@@ -68,6 +88,25 @@ impl World {
         self.after(Duration::from_millis(delay + extra), SimEvent::Fenced(event, origin));
         self.touch(id);
         event
+    }
+
+    /// SBD is the last level: it fences a node that has no working power device.
+    fn needs_sbd(&self, target: Ix) -> bool {
+        self.scenario.sbd && (self.device_of(target).is_none() || self.fence_broken.contains(&target))
+    }
+
+    /// Carries out a fencing. SBD runs with Corosync, and has no effect on any other node.
+    fn switch_power(&mut self, target: Ix, action: &str) {
+        if self.needs_sbd(target) && !self.machines[target].corosync {
+            return;
+        }
+        if action != "on" {
+            self.fencings.push(FencingTruth { target, was_powered: self.machines[target].powered });
+            self.power_off(target);
+        }
+        if action != "off" {
+            self.after(Duration::from_millis(400), SimEvent::PowerOn(target));
+        }
     }
 
     /// Why a fence device cannot be started.
@@ -117,7 +156,7 @@ impl World {
         };
         let able = event.delegate.is_some_and(|d| partition.members.contains(&d) && self.machines[d].runs());
         let (target, action, is_manual) = (event.target, event.action, event.client.starts_with("stonith_admin"));
-        let success = able && !self.fence_broken.contains(&target);
+        let success = able && (self.scenario.sbd || !self.fence_broken.contains(&target));
         event.state = if success { FenceState::Success } else { FenceState::Failed };
         event.at = now;
         if success {
@@ -127,6 +166,9 @@ impl World {
             } else if action != "on" {
                 // From now on the loss of this node is expected.
                 partition.status.node(target).expected_up = false;
+                if partition.status.node(target).unclean {
+                    partition.status.nodes.insert(target, NodeStatus::default());
+                }
             }
             self.switch_power(target, action);
             self.soon(250, SimEvent::Schedule(partition_id));
@@ -142,6 +184,7 @@ impl World {
 
     /// A machine loses its power.
     pub(super) fn power_off(&mut self, node: Ix) {
+        self.save_cib(node);
         let machine = &mut self.machines[node];
         let was_on = machine.powered;
         *machine = SimNode { boot: machine.boot + 1, calls: machine.calls, ..SimNode::default() };
@@ -154,7 +197,7 @@ impl World {
 
     pub(super) fn power_on(&mut self, node: Ix) {
         let machine = &mut self.machines[node];
-        if !machine.powered {
+        if !machine.powered && !self.dead.contains(&node) {
             machine.powered = true;
             machine.boot += 1;
             let boot = machine.boot;
@@ -170,18 +213,28 @@ impl World {
     pub(super) fn ssh_up(&mut self, node: Ix, boot: u64) {
         let Some(machine) = self.machine_at_boot(node, boot) else { return };
         machine.ssh = true;
-        self.soon(self.scenario.boot_seconds * 200, SimEvent::CorosyncUp(node, boot));
-    }
-
-    pub(super) fn corosync_up(&mut self, node: Ix, boot: u64) {
-        if self.machine_at_boot(node, boot).is_some() {
-            self.start_corosync(node);
-            self.soon(2300, SimEvent::PacemakerUp(node, boot));
+        if self.scenario.starts_at_boot {
+            self.soon(self.scenario.boot_seconds * 200, SimEvent::CorosyncUp(node, boot));
         }
     }
 
-    pub(super) fn pacemaker_up(&mut self, node: Ix, boot: u64) {
+    pub(super) fn corosync_up(&mut self, node: Ix, boot: u64) {
         let Some(machine) = self.machine_at_boot(node, boot) else { return };
+        machine.starts_pacemaker = !machine.pacemaker;
+        if !machine.corosync {
+            self.start_corosync(node);
+        }
+        self.switch_qdevice(node, true);
+        self.soon(2300, SimEvent::PacemakerUp(node, boot));
+    }
+
+    pub(super) fn pacemaker_up(&mut self, node: Ix, boot: u64) {
+        if !self.machine_at_boot(node, boot).is_some_and(|machine| machine.starts_pacemaker) {
+            return;
+        }
+        self.bring_cib(node);
+        let machine = &mut self.machines[node];
+        machine.starts_pacemaker = false;
         machine.pacemaker = true;
         let partition = machine.partition;
         self.soon(1600, SimEvent::Joined(node));
@@ -192,17 +245,19 @@ impl World {
         }
     }
 
-    /// Nodes that shut down and run no resource any more leave the ring.
+    /// Nodes that shut down and run no managed resource any more leave the ring.
     pub(super) fn remove_shut_down_nodes(&mut self, id: u64) {
         let Some(partition) = self.partitions.get(&id) else { return };
-        let is_drained = |status: &NodeStatus| status.shutdown && status.active() == 0 && !status.busy();
+        let is_unmanaged = partition.configuration.option("maintenance-mode") == Some("true");
+        let is_drained =
+            |status: &NodeStatus| status.shutdown && (is_unmanaged || status.active() == 0) && !status.busy();
         let leaving = partition.members.iter().filter(|node| partition.status.nodes.get(*node).is_some_and(is_drained));
         let leaving: Vec<Ix> = leaving.copied().collect();
         if leaving.is_empty() {
             return;
         }
         for node in leaving {
-            self.end_pacemaker(id, node);
+            self.end_pacemaker(node);
         }
         self.touch(id);
     }
@@ -212,7 +267,7 @@ impl World {
         let machine = &mut self.machines[node];
         if machine.runs_corosync() && machine.pacemaker {
             machine.leaving = true;
-            let Some(id) = machine.partition else { return };
+            let Some(id) = machine.partition.filter(|_| machine.has_joined) else { return self.end_pacemaker(node) };
             if let Some(partition) = self.partitions.get_mut(&id) {
                 partition.status.node(node).shutdown = true;
             }

@@ -1,12 +1,13 @@
 //! Commands that change the live cluster: configuration, failures, power of the nodes.
 
 use core::fmt::Write as _;
-use core::time::Duration;
 
 use super::answers::{self, ToolOutput, cib, split_command};
+use super::cib_files::{CIB_FOLDER, CibFile};
 use super::edit::{edit, has, value};
 use super::status::{AgentTask, FenceAttempt, FenceState, FinishedOperation, Ix, NodeStatus, SimRole};
-use super::world::{ChangeAuthor, SimEvent, World};
+use super::votes::VoteCommand;
+use super::world::{SimEvent, World};
 use super::xml::Element;
 use crate::wire::{Argv, Exit, Output, RunId};
 
@@ -14,6 +15,12 @@ impl World {
     /// Runs a command on a node. `None`: the command ends later, when the event that it waits for occurs.
     pub(super) fn execute(&mut self, id: RunId, node: Ix, argv: &Argv) -> Option<ToolOutput> {
         let (program, args) = split_command(argv);
+        if let Some(command) = VoteCommand::read(program, &args) {
+            return Some(self.change_votes(node, command));
+        }
+        if argv.as_slice().iter().any(|word| word.starts_with("CIB_file=")) {
+            return Some(self.edit_cib_file(node, program, &args));
+        }
         let answer = match program {
             "crm_resource" if has(&args, &["--cleanup", "-C", "--refresh", "-R"]) => Some(self.clean_up(node, &args)),
             "crm_resource" if has(&args, &["--wait"]) => Some(ToolOutput::text("", 2000)),
@@ -22,13 +29,8 @@ impl World {
                 return None;
             }
             "systemctl" => return self.systemctl(id, node, &args),
-            "corosync-cmapctl" if has(&args, &["quorum.cancel_wait_for_all"]) => Some(self.force_quorum(node, program)),
-            "corosync-quorumtool" if has(&args, &["-e"]) => Some(self.force_quorum(node, program)),
-            // All simulated nodes share the CIB on their disks, so none can bring another one.
-            "cibadmin" if args.last().is_some_and(|xml| xml.starts_with("<cib admin_epoch=")) => {
-                Some(ToolOutput::text("", 35))
-            }
-            "cibadmin" | "crm_standby" | "crm_attribute" | "crm_resource" => self.configure(node, program, &args),
+            "mv" if has(&args, &[CIB_FOLDER]) => Some(self.set_cib_aside(node)),
+            "cibadmin" | "crm_standby" | "crm_attribute" | "crm_resource" => self.edit_cib(node, program, &args),
             "stonith_admin" if args.first() == Some(&"--query") => {
                 let is_broken =
                     self.fence_broken.iter().any(|target| self.device_of(*target).as_deref() == args.last().copied());
@@ -70,7 +72,7 @@ impl World {
     }
 
     /// Changes the configuration; `None`: it is another command.
-    fn configure(&mut self, node: Ix, program: &str, args: &[&str]) -> Option<ToolOutput> {
+    pub(super) fn edit_cib(&mut self, node: Ix, program: &str, args: &[&str]) -> Option<ToolOutput> {
         let partition = answers::pacemaker(self, node);
         let connected = partition.is_some();
         let mut copy = partition.map_or_else(Element::default, |partition| cib::document(self, partition));
@@ -81,19 +83,17 @@ impl World {
             let err = format!("{tool}Could not connect to the CIB: Transport endpoint is not connected\n");
             return Some(ToolOutput::error(err, 102, 20));
         }
+        let author = self.author(node, client);
         if edited.changed
             && let Some(id) = self.machines[node].partition
             && let Some(partition) = self.partitions.get_mut(&id)
         {
-            partition.configuration = core::mem::take(copy.child_mut("configuration"));
-            partition.epoch += 1;
-            partition.updates = 0;
-            partition.change = ChangeAuthor { at: self.now, client: client.to_owned(), origin: node };
+            partition.load(CibFile::from_document(copy, author));
             self.wake_partition(id);
             self.soon(60, SimEvent::Schedule(id));
         }
         let ms = if program == "crm_standby" { 60 } else { 35 };
-        Some(ToolOutput { out: edited.out.into_bytes(), err: edited.err.into_bytes(), code: edited.code, ms })
+        Some(edited.into_output(ms))
     }
 
     /// `crm_resource --cleanup` and `--refresh`: removes failures, and probes the resources again.
@@ -180,7 +180,8 @@ impl World {
         };
         let devices =
             self.scenario.fence.iter().filter(|device| device.target == target).map(|device| device.device.as_str());
-        let devices: Vec<&str> = devices.filter(is_registered).collect();
+        let sbd = configuration.resources().iter().filter(|device| device.get("type") == Some("fence_sbd"));
+        let devices: Vec<&str> = devices.chain(sbd.map(Element::id)).filter(is_registered).collect();
         let lines: String = devices.iter().flat_map(|device| [device, "\n"]).collect();
         let plural = if devices.len() == 1 { "" } else { "s" };
         ToolOutput::text(format!("{lines}{} fence device{plural} found\n", devices.len()), 30)
@@ -244,15 +245,5 @@ impl World {
             self.emit(run, Output::Stderr(err.into_bytes()));
         }
         self.emit(run, Output::Exit(Exit::Code(u8::from(!success))));
-    }
-
-    /// Sets the power of a node after its fence device ran.
-    pub(super) fn switch_power(&mut self, target: Ix, action: &str) {
-        if action != "on" {
-            self.power_off(target);
-        }
-        if action != "off" {
-            self.after(Duration::from_millis(400), SimEvent::PowerOn(target));
-        }
     }
 }

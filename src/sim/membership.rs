@@ -4,8 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::status::{Ix, Join, NodeStatus};
-use super::world::{ChangeAuthor, SimEvent, SimPartition, World};
-use crate::wire::Stamp;
+use super::world::{SimEvent, SimPartition, World};
 
 /// How long `crm_mon` shows the members without their history: it shows later changes with a delay.
 const COLLECT_DELAY: Duration = Duration::from_millis(1500);
@@ -102,8 +101,8 @@ impl World {
                 self.form_ring(&members);
             }
         }
-        self.saved = Some(self.blank_partition());
         self.partitions.retain(|id, _| self.machines.iter().any(|machine| machine.partition == Some(*id)));
+        self.update_device_vote();
     }
 
     /// Forms a new ring of `members`.
@@ -115,24 +114,16 @@ impl World {
                 (partition.dc.is_some(), partition.quorate, staying, partition.epoch, partition.updates)
             })
         };
-        let base = from.iter().copied().max_by_key(rank);
+        let running = members.iter().map(|node| &self.machines[*node]).filter(|machine| machine.pacemaker);
+        let base = running.filter_map(|machine| machine.partition).max_by_key(|id| (rank(id), *id));
         let seq =
             from.iter().filter_map(|id| self.partitions.get(id)).map(|partition| partition.seq).max().unwrap_or(0x1b)
                 + 4;
-        let mut partition = match base.and_then(|id| self.partitions.get(&id)) {
-            Some(partition) => partition.clone(),
-            None => self.blank_partition(),
-        };
+        let mut partition = self.merged_cibs(base, members);
         partition.seq = seq;
         partition.plan = None;
         partition.is_collecting = false;
         let fencing = partition.configuration.has_fencing();
-        if base.is_none() {
-            // `startup-fencing`: nodes that never joined may run resources.
-            for unseen in (0..self.machines.len()).filter(|node| !members.contains(node)) {
-                partition.status.node(unseen).unclean = fencing;
-            }
-        }
         for lost in partition.members.difference(members) {
             let status = partition.status.node(*lost);
             let was_up = status.join != Join::Down && status.expected_up;
@@ -149,17 +140,21 @@ impl World {
             if stays && partition.status.is_member(*node) {
                 continue;
             }
+            // A lost node that returns with Corosync alone is still fenced: "peer process is no longer available".
+            let status = partition.status.node(*node);
+            let machine = &self.machines[*node];
+            if status.unclean && status.expected_up && !machine.pacemaker && !machine.starts_pacemaker {
+                continue;
+            }
             partition.status.nodes.insert(*node, NodeStatus { join: Join::Pending, ..NodeStatus::default() });
             if self.machines[*node].pacemaker {
                 self.soon(1400, SimEvent::Joined(*node));
             }
         }
-        if members.len() == self.machines.len() {
-            self.machines.iter_mut().for_each(|machine| machine.has_seen_all = true);
-        }
-        partition.quorate = self.has_quorum(members);
-        partition.dc = partition.dc.filter(|dc| members.contains(dc));
+        partition.dc = partition.dc.filter(|dc| members.contains(dc) && self.machines[*dc].pacemaker);
         partition.members.clone_from(members);
+        partition.votes = self.merged_votes(members);
+        self.count_votes(&mut partition);
         let (wait, next) = match partition.dc {
             Some(_) => (300, SimEvent::Schedule(id)),
             None => (self.election_ms(members), SimEvent::Elect(id)),
@@ -173,30 +168,19 @@ impl World {
         self.touch(id);
     }
 
-    /// A ring of nodes that have just started: they have only the configuration on their disks.
-    pub(super) fn blank_partition(&self) -> SimPartition {
-        let newest = self
-            .partitions
-            .values()
-            .max_by_key(|partition| (partition.epoch, partition.updates))
-            .or(self.saved.as_ref());
-        let (configuration, epoch, change) = if let Some(partition) = newest {
-            (partition.configuration.clone(), partition.epoch, partition.change.clone())
-        } else {
-            let at = Stamp::from_secs(self.now.secs().saturating_sub(86_477));
-            (self.scenario.configuration.clone(), 24, ChangeAuthor { at, client: "cibadmin".to_owned(), origin: 0 })
-        };
-        SimPartition { configuration, epoch, change, ..SimPartition::default() }
-    }
-
-    /// The votes needed, by the expected votes.
-    pub(super) fn quorum(&self) -> usize {
-        if self.scenario.two_node { 1 } else { self.machines.len() / 2 + 1 }
-    }
-
-    fn has_quorum(&self, members: &BTreeSet<Ix>) -> bool {
-        let waited = !self.scenario.two_node || members.iter().any(|node| self.machines[*node].has_seen_all);
-        waited && members.len() >= self.quorum()
+    /// The status of `base`, with the highest CIB of the members that run Pacemaker.
+    fn merged_cibs(&self, base: Option<u64>, members: &BTreeSet<Ix>) -> SimPartition {
+        let running = members.iter().copied().filter(|node| self.machines[*node].pacemaker);
+        let joining = running.filter(|node| base.is_none() || self.machines[*node].partition != base);
+        let mut files = joining.map(|node| self.held_cib(node));
+        let mut partition = base.and_then(|id| self.partitions.get(&id)).cloned().unwrap_or_default();
+        if base.is_none()
+            && let Some(first) = files.next()
+        {
+            partition.begin_with(first, self.machines.len());
+        }
+        files.for_each(|file| partition.load_if_higher(file));
+        partition
     }
 
     /// How long nodes without a DC wait before they elect one, in milliseconds. If all have just started, they wait for
@@ -209,7 +193,8 @@ impl World {
         let Some(partition) = self.partitions.get_mut(&id).filter(|partition| partition.dc.is_none()) else { return };
         let able = |node: &&Ix| self.machines[**node].pacemaker && !self.machines[**node].leaving;
         let member = partition.members.iter().filter(able).find(|node| partition.status.is_member(**node));
-        let Some(dc) = member.or_else(|| partition.members.iter().find(able)).copied() else { return };
+        let leaving = partition.members.iter().find(|node| self.machines[**node].pacemaker);
+        let Some(dc) = member.or_else(|| partition.members.iter().find(able)).or(leaving).copied() else { return };
         let joins = |node: &&Ix| able(node) && !partition.status.is_member(**node) && **node != dc;
         let joining: Vec<Ix> = partition.members.iter().filter(joins).copied().collect();
         partition.dc = Some(dc);
@@ -235,8 +220,14 @@ impl World {
             return;
         }
         let (attributes, instances) = (machine.attributes.clone(), machine.lrm.clone());
-        let status =
-            NodeStatus { join: Join::Member, expected_up: true, attributes, instances, ..NodeStatus::default() };
+        let status = NodeStatus {
+            join: Join::Member,
+            expected_up: true,
+            shutdown: machine.leaving,
+            attributes,
+            instances,
+            ..NodeStatus::default()
+        };
         partition.status.nodes.insert(node, status);
         partition.is_collecting = partition.dc.is_some_and(|dc| dc != node && partition.status.is_member(dc));
         if partition.is_collecting {

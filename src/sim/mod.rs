@@ -5,6 +5,7 @@
 //! It has no clock and no randomness of its own: the same scenario, seed and calls give the same bytes.
 
 mod answers;
+mod cib_files;
 mod config;
 mod drbdadm;
 mod edit;
@@ -26,10 +27,14 @@ mod resync;
 mod rng;
 mod scenario;
 mod stack;
+#[cfg(test)]
+mod stack_tests;
 mod status;
 #[cfg(test)]
 mod tests;
 mod transition;
+mod truth;
+mod votes;
 mod watcher;
 mod world;
 mod xml;
@@ -37,6 +42,8 @@ mod xml;
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
 pub use policy::{SimulateOutput, Unsupported, simulate};
 pub use scenario::{Scenario, ScenarioError};
+#[doc(hidden)]
+pub use truth::{FencingTruth, NodeTruth};
 
 use crate::wire::{Argv, NodeKey, Output, RunId, Stamp};
 use world::World;

@@ -14,11 +14,21 @@ const THREE_NODES: &str = include_str!("scenarios/three-nodes.toml");
 /// A scenario; made by [`Scenario::from_toml`] or [`Scenario::named`], which check it.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::struct_excessive_bools, reason = "independent switches of a file")]
 pub struct Scenario {
     about: String,
     /// `two_node` of votequorum: one node alone has quorum after it has seen the other.
     #[serde(default)]
     pub(super) two_node: bool,
+    /// A qdevice with one vote.
+    #[serde(default)]
+    pub(super) qdevice: bool,
+    /// SBD with a shared disk fences the nodes that have no working power device. The CIB needs a `fence_sbd` resource.
+    #[serde(default)]
+    pub(super) sbd: bool,
+    /// Whether Corosync and Pacemaker are enabled.
+    #[serde(default = "enabled")]
+    pub(super) starts_at_boot: bool,
     pub(super) token_ms: u64,
     pub(super) consensus_ms: u64,
     /// From power-on to the start of Corosync.
@@ -44,6 +54,10 @@ pub struct Scenario {
     /// Whether a night with incidents comes before the start.
     #[serde(skip)]
     pub(super) has_past_night: bool,
+}
+
+const fn enabled() -> bool {
+    true
 }
 
 fn xml<'de, D: Deserializer<'de>>(text: D) -> Result<Element, D::Error> {

@@ -1,4 +1,4 @@
-//! `systemctl` for Corosync and Pacemaker, and the commands that give a lone node quorum.
+//! `systemctl` for Corosync and Pacemaker.
 
 use super::answers::ToolOutput;
 use super::status::{Ix, Join, NodeStatus};
@@ -10,6 +10,7 @@ impl World {
     pub(super) fn systemctl(&mut self, run: RunId, node: Ix, args: &[&str]) -> Option<ToolOutput> {
         let machine = &mut self.machines[node];
         match args {
+            ["stop", "corosync-qdevice"] => self.switch_qdevice(node, false),
             ["stop", ..] if machine.pacemaker => {
                 machine.stop_request = Some(run);
                 machine.keeps_corosync = args.contains(&"pacemaker");
@@ -17,19 +18,32 @@ impl World {
                 return None;
             }
             ["stop", "corosync", ..] => self.stop_corosync(node),
+            ["stop", "pacemaker"] => machine.starts_pacemaker = false,
             ["start", unit, ..] => {
                 let (boot, needs_corosync) = (machine.boot, !machine.corosync);
-                machine.leaving = false;
+                machine.leaving &= machine.pacemaker;
                 if *unit == "pacemaker" && !machine.pacemaker {
+                    machine.starts_pacemaker = true;
                     self.soon(if needs_corosync { 2300 } else { 300 }, SimEvent::PacemakerUp(node, boot));
                 }
                 if needs_corosync {
                     self.start_corosync(node);
                 }
+                if args.contains(&"corosync-qdevice") {
+                    self.switch_qdevice(node, true);
+                }
             }
             _ => {}
         }
         Some(ToolOutput::text("", 400))
+    }
+
+    pub(super) fn switch_qdevice(&mut self, node: Ix, runs: bool) {
+        if self.scenario.qdevice {
+            self.machines[node].qdevice = runs;
+            self.corosync_changes += 1;
+            self.soon(1000, SimEvent::DeviceVote);
+        }
     }
 
     pub(super) fn start_corosync(&mut self, node: Ix) {
@@ -43,20 +57,24 @@ impl World {
     fn stop_corosync(&mut self, node: Ix) {
         let machine = &mut self.machines[node];
         let SimNode { powered, boot, ssh, frozen, calls, .. } = *machine;
-        *machine = SimNode { powered, boot, ssh, frozen, calls, leaving: true, ..SimNode::default() };
+        let lrm = core::mem::take(&mut machine.lrm);
+        *machine = SimNode { powered, boot, ssh, frozen, calls, lrm, leaving: true, ..SimNode::default() };
         self.corosync_changes += 1;
         self.soon(60, SimEvent::Membership);
         self.soon(900, SimEvent::Knet);
     }
 
-    /// Pacemaker ends on a node of a partition, after its resources have stopped.
-    pub(super) fn end_pacemaker(&mut self, id: u64, node: Ix) {
+    /// Pacemaker ends on a node. Resources that it has not stopped keep running.
+    pub(super) fn end_pacemaker(&mut self, node: Ix) {
+        self.save_cib(node);
         let machine = &mut self.machines[node];
         let (request, keeps_corosync) = (machine.stop_request.take(), core::mem::take(&mut machine.keeps_corosync));
         (machine.pacemaker, machine.has_joined) = (false, false);
-        machine.lrm.clear();
+        machine.lrm.retain(|_, instance| instance.is_active());
         machine.attributes.clear();
-        if let Some(partition) = self.partitions.get_mut(&id) {
+        if let Some(id) = machine.partition
+            && let Some(partition) = self.partitions.get_mut(&id)
+        {
             partition.status.nodes.insert(node, NodeStatus { join: Join::Down, ..NodeStatus::default() });
             if keeps_corosync && partition.dc.take_if(|dc| *dc == node).is_some() {
                 self.soon(900, SimEvent::Elect(id));
@@ -68,20 +86,5 @@ impl World {
         if let Some(run) = request {
             self.soon(200, SimEvent::Output(run, Output::Exit(Exit::Code(0))));
         }
-    }
-
-    /// `corosync-cmapctl -s quorum.cancel_wait_for_all` gives no vote; `corosync-quorumtool -e 1` does.
-    pub(super) fn force_quorum(&mut self, node: Ix, program: &str) -> ToolOutput {
-        let Some(id) = self.machines[node].partition else {
-            return ToolOutput::error("Cannot initialize CMAP service\n", 1, 5);
-        };
-        self.machines[node].has_seen_all = true;
-        if let Some(partition) = self.partitions.get_mut(&id) {
-            partition.quorate |= self.scenario.two_node || program == "corosync-quorumtool";
-        }
-        self.corosync_changes += 1;
-        self.touch(id);
-        self.soon(200, SimEvent::Schedule(id));
-        ToolOutput::text("", 10)
     }
 }

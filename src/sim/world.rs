@@ -6,11 +6,14 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::cib_files::CibFile;
 use super::policy::TransitionStep;
 use super::replication::SimDrbd;
 use super::rng::Rng;
 use super::scenario::Scenario;
 use super::status::{AgentTask, CibStatus, FenceAttempt, Instance, Ix};
+use super::truth::FencingTruth;
+use super::votes::RingVotes;
 use super::watcher::SimRun;
 use super::xml::Element;
 use crate::wire::{Output, RunId, Stamp};
@@ -22,6 +25,8 @@ pub(super) enum SimEvent {
     Knet,
     /// Totem forms a new membership.
     Membership,
+    /// qnetd decides which ring gets its vote.
+    DeviceVote,
     Elect(u64),
     Joined(Ix),
     /// A DC has collected the history of its members.
@@ -66,7 +71,10 @@ pub(super) struct SimNode {
     pub(super) ssh: bool,
     pub(super) frozen: bool,
     pub(super) corosync: bool,
+    pub(super) qdevice: bool,
     pub(super) pacemaker: bool,
+    /// Pacemaker is about to start.
+    pub(super) starts_pacemaker: bool,
     /// Its Pacemaker has joined a DC since its start. Before, its CIB contains no cluster status.
     pub(super) has_joined: bool,
     /// Its cluster stack is being stopped cleanly.
@@ -74,8 +82,8 @@ pub(super) struct SimNode {
     /// The `systemctl stop` that waits for the end of Pacemaker, and whether Corosync stays then.
     pub(super) stop_request: Option<RunId>,
     pub(super) keeps_corosync: bool,
-    /// It has seen all nodes since it started (`wait_for_all`).
-    pub(super) has_seen_all: bool,
+    /// The votes that `corosync-quorumtool -v` has given it.
+    pub(super) votes: Option<usize>,
     pub(super) partition: Option<u64>,
     /// The real state of the resources here, with their history, as the executor records it.
     pub(super) lrm: BTreeMap<String, Instance>,
@@ -128,13 +136,17 @@ pub(super) struct SimPartition {
     pub(super) members: BTreeSet<Ix>,
     pub(super) seq: u64,
     pub(super) quorate: bool,
+    pub(super) votes: RingVotes,
     pub(super) dc: Option<Ix>,
     /// A node has joined: the DC has deleted the history of all members, and collects it again.
     pub(super) is_collecting: bool,
     /// The configuration half of the CIB.
     pub(super) configuration: Element,
     pub(super) status: CibStatus,
+    pub(super) admin_epoch: u64,
     pub(super) epoch: u64,
+    /// Counts the changes of the configuration. The epoch does not: the CIB of another node can have the same.
+    pub(super) loads: u64,
     pub(super) updates: u64,
     pub(super) change: ChangeAuthor,
     pub(super) fences: Vec<FenceAttempt>,
@@ -168,8 +180,12 @@ pub(super) struct World {
     pub(super) waiting: BTreeMap<u64, RunId>,
     /// A counter that increases whenever the output of Corosync's tools changes.
     pub(super) corosync_changes: u64,
-    /// The last partition with the newest CIB: the nodes have that on their disks.
-    pub(super) saved: Option<SimPartition>,
+    /// The CIB on the disk of each node.
+    pub(super) cib_files: Vec<Option<CibFile>>,
+    pub(super) is_qnetd_up: bool,
+    /// The nodes that nothing powers on.
+    pub(super) dead: BTreeSet<Ix>,
+    pub(super) fencings: Vec<FencingTruth>,
     /// `None`: the nodes keep none.
     pub(super) records: Option<super::records::SimRecords>,
     queue: BTreeMap<(Stamp, u64), SimEvent>,
@@ -184,7 +200,7 @@ impl World {
             corosync: true,
             pacemaker: true,
             has_joined: true,
-            has_seen_all: true,
+            qdevice: scenario.qdevice,
             calls: 5,
             ..SimNode::default()
         };
@@ -204,7 +220,10 @@ impl World {
             outputs: Vec::new(),
             waiting: BTreeMap::new(),
             corosync_changes: 0,
-            saved: None,
+            cib_files: vec![Some(CibFile::initial(scenario, start)); scenario.node.len()],
+            is_qnetd_up: true,
+            dead: BTreeSet::new(),
+            fencings: Vec::new(),
             records: None,
             queue: BTreeMap::new(),
             counter: 0,
@@ -263,6 +282,7 @@ impl World {
         match event {
             SimEvent::Knet => self.update_links(),
             SimEvent::Membership => self.form_membership(),
+            SimEvent::DeviceVote => self.update_device_vote(),
             SimEvent::Elect(partition) => self.elect(partition),
             SimEvent::Joined(node) => self.join_dc(node),
             SimEvent::Collected(partition) => self.finish_collecting(partition),

@@ -52,9 +52,10 @@ fn header(world: &World, partition: &SimPartition) -> Element {
     let (epoch, updates, quorum) = (partition.epoch, partition.updates, u8::from(partition.quorate));
     let (at, client, origin) =
         (ctime(partition.change.at), &partition.change.client, world.name(partition.change.origin));
+    let admin_epoch = partition.admin_epoch;
     let dc = partition.dc.map(|dc| format!(" dc-uuid='{}'", dc + 1)).unwrap_or_default();
     let text = format!(
-        "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='{epoch}' num_updates='{updates}' \
+        "<cib validate-with='pacemaker-3.9' admin_epoch='{admin_epoch}' epoch='{epoch}' num_updates='{updates}' \
          cib-last-written='{at}' update-origin='{origin}' update-client='{client}' update-user='root' \
          crm_feature_set='3.16.1' have-quorum='{quorum}'{dc}/>"
     );

@@ -5,7 +5,7 @@ use core::fmt::Write as _;
 use super::super::replication::{SimDiskState, SimDrbd};
 use super::super::status::{Ix, SimRole};
 use super::super::world::World;
-use super::{ToolOutput, cib, drbd};
+use super::{ToolOutput, drbd};
 
 /// The free space of every volume group, in KiB.
 const FREE_KIB: u64 = 10_485_760;
@@ -88,7 +88,7 @@ pub(super) fn files(world: &World, node: Ix, nonce: &str, volume: &str) -> ToolO
 
 /// The CIB and the metadata on the disks of a node, and the power of the others.
 pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
-    let document = cib::document(world, world.partition_of(node).unwrap_or(&world.blank_partition())).to_string();
+    let document = world.stored_cib(node).unwrap_or_default().to_string();
     let mut frames = vec![
         format!("cib bytes={}\n{document}", document.len()),
         format!("corosync qdevice=no two_node={}", if world.scenario.two_node { "yes" } else { "no" }),

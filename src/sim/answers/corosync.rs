@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use super::super::rng::Rng;
 use super::super::status::Ix;
+use super::super::votes::RingVotes;
 use super::super::world::World;
 use super::ToolOutput;
 use super::time::ctime;
@@ -61,21 +62,38 @@ pub(super) fn quorum(world: &World, node: Ix) -> ToolOutput {
     let partition = world.partition_of(node);
     let members = partition.map_or(&alone, |partition| &partition.members);
     let (seq, quorate) = partition.map_or((0, false), |partition| (partition.seq, partition.quorate));
-    let (expected, total, needed) = (world.machines.len(), members.len(), world.quorum());
+    let RingVotes { expected, needed, has_device_vote, .. } =
+        partition.map_or(world.configured_votes(), |ring| ring.votes);
+    let nodes = members.len();
+    let total = world.member_votes(members) + usize::from(has_device_vote);
+    let has_device = world.machines[node].qdevice;
+    let device_flag = if has_device { "Qdevice " } else { "" };
+    let device_column = if has_device { "   Qdevice " } else { "" };
     let (now, own, first) = (ctime(world.now), node + 1, members.first().map_or(0, |node| node + 1));
     let (yes, blocked, has) = if quorate { ("Yes", " ", "Quorate ") } else { ("No", "Activity blocked", "") };
     let (two, waits) = if world.scenario.two_node { ("2Node ", "WaitForAll ") } else { ("", "") };
     let mut out = format!(
         "Quorum information\n------------------\nDate:             {now}\nQuorum provider:  corosync_votequorum\n\
-         Nodes:            {total}\nNode ID:          {own}\nRing ID:          {first:x}.{seq:x}\n\
+         Nodes:            {nodes}\nNode ID:          {own}\nRing ID:          {first:x}.{seq:x}\n\
          Quorate:          {yes}\n\nVotequorum information\n----------------------\nExpected votes:   {expected}\n\
          Highest expected: {expected}\nTotal votes:      {total}\nQuorum:           {needed} {blocked}\n\
-         Flags:            {two}{has}{waits}\n\n\
-         Membership information\n----------------------\n    Nodeid      Votes Name\n"
+         Flags:            {two}{has}{waits}{device_flag}\n\n\
+         Membership information\n----------------------\n    Nodeid      Votes {device_column}Name\n"
     );
     for member in members {
         let local = if *member == node { " (local)" } else { "" };
-        let _ = writeln!(out, "{:>10} {:>10} {}{local}", member + 1, 1, world.name(*member));
+        let device = match (has_device, world.machines[*member].qdevice, has_device_vote) {
+            (false, _, _) => "",
+            (true, false, _) => "        NR ",
+            (true, true, false) => "  A,NV,NMW ",
+            (true, true, true) => "   A,V,NMW ",
+        };
+        let _ =
+            writeln!(out, "{:>10} {:>10} {device}{}{local}", member + 1, world.votes_of(*member), world.name(*member));
+    }
+    if has_device {
+        let withheld = if has_device_vote { "" } else { " (votes 1)" };
+        let _ = writeln!(out, "{:>10} {:>10}            Qdevice{withheld}", 0, u8::from(has_device_vote));
     }
     ToolOutput { code: if quorate { 0 } else { 2 }, ..ToolOutput::text(out, 20) }
 }

@@ -108,7 +108,8 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("cat", ["/proc/sys/kernel/random/boot_id"]) => {
             ToolOutput::text(format!("{:032x}\n", world.machines[node].boot), 1)
         }
-        ("true", _) => ToolOutput::text("", 1),
+        // No simulated daemon exits by itself, so none logs a reason.
+        ("sh", [.., "hatui-exit-reason", _]) | ("true", _) => ToolOutput::text("", 1),
         _ => ToolOutput::error(format!("env: '{program}': No such file or directory\n"), 127, 1),
     }
 }
