@@ -37,6 +37,7 @@ pub use screen::{Session, run};
 use crate::app::FaultOffer;
 use crate::model::Text;
 use crate::sim;
+use crate::transport::SimulatedCluster;
 
 pub use crate::compat::runtime::*;
 
@@ -48,4 +49,13 @@ pub fn fault_offers(offers: &[sim::FaultMenuEntry]) -> Vec<FaultOffer> {
         repairs: offer.fault.repairs,
     };
     offers.iter().map(offer).collect()
+}
+
+/// The whole menu of faults in the demo.
+fn fault_menu(demo: &SimulatedCluster) -> Vec<FaultOffer> {
+    let mut menu = fault_offers(&demo.faults());
+    for entry in demo.outage_faults() {
+        menu.push(FaultOffer { key: entry.key, words: Text::new(&entry.words), repairs: entry.repairs() });
+    }
+    menu
 }

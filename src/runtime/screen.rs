@@ -20,7 +20,7 @@ use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::state::StateDir;
 use super::terminal::TerminalGuard;
-use super::{fault_offers, input};
+use super::{fault_menu, input};
 use crate::app::{App, CheckScope, Effect, Event};
 use crate::history::History;
 use crate::model::Text;
@@ -264,14 +264,14 @@ impl Session {
 
     /// Tells the app which faults of the demo are possible now.
     fn update_faults(&mut self) {
-        let offers = self.demo.as_ref().map(|demo| fault_offers(&demo.faults()));
+        let offers = self.demo.as_ref().map(fault_menu);
         if let Some(offers) = offers.filter(|offers| offers != self.app.faults()) {
             self.send(Event::Faults(offers));
         }
     }
 
     fn inject(&mut self, key: char) {
-        if self.demo.as_ref().is_some_and(|demo| demo.inject(key).is_err()) {
+        if self.demo.as_ref().is_some_and(|demo| demo.press(key).is_err()) {
             self.send(Event::Failed(Text::new("fault not possible now")));
         }
         self.update_faults();

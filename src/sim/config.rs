@@ -1,6 +1,6 @@
 //! Queries on the `configuration` section of a CIB: options, nodes, resources and constraints.
 
-use super::status::SimRole;
+use super::status::{AgentTask, SimRole};
 use super::xml::Element;
 
 impl Element {
@@ -62,9 +62,18 @@ impl Element {
         parts.join(":")
     }
 
+    fn operations(&self, task: AgentTask) -> impl Iterator<Item = &Self> {
+        let operations = self.all("operations").flat_map(|operations| &operations.children);
+        operations.filter(move |op| op.get("name") == Some(task.name()))
+    }
+
+    pub(super) fn timeout_seconds(&self, task: AgentTask) -> Option<u64> {
+        self.operations(task).find_map(|op| op.get("timeout"))?.trim_end_matches('s').parse().ok()
+    }
+
     /// Milliseconds between the monitors of a primitive in a role.
     pub(super) fn monitor_ms(&self, role: SimRole) -> u32 {
-        let mut monitors = self.all("operations").flat_map(|operations| &operations.children);
+        let mut monitors = self.operations(AgentTask::Monitor);
         let monitor = monitors.find(|op| op.get("role").is_none_or(|wanted| wanted == role.name()));
         let interval = monitor.and_then(|op| op.get("interval")).unwrap_or_default();
         interval.trim_end_matches('s').parse().map_or(0, |seconds: u32| 1000 * seconds)

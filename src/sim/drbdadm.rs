@@ -1,161 +1,137 @@
 //! `drbdadm` on a node: roles, connections, resync and verify, with the errors of DRBD.
 
 use super::answers::ToolOutput;
-use super::replication::{SimConnectionState, SimDiskState, SimResync};
-use super::status::{Ix, SimRole};
+use super::drbd_quorum::QuorumOptions;
+use super::drbd_roles::{DrbdError, Promotion};
+use super::replication::{SimConnectionState, SimResync};
+use super::status::Ix;
 use super::world::{SimEvent, World};
 
-/// Why DRBD refuses something, and its exit code.
-type DrbdError = (&'static str, u8);
-
-const NO_GOOD_DATA: DrbdError = ("(-2) Need access to UpToDate data", 17);
+/// The commands that change something.
+const VERBS: [&str; 14] = [
+    "connect",
+    "disconnect",
+    "primary",
+    "secondary",
+    "pause-sync",
+    "resume-sync",
+    "verify",
+    "invalidate",
+    "attach",
+    "resize",
+    "adjust",
+    "outdate",
+    "up",
+    "down",
+];
 
 impl World {
-    /// Runs `drbdadm VERB RESOURCE`; `None`: it is a query.
+    /// Runs `drbdadm VERB RESOURCE[:PEER]`; `None`: it is a query.
     pub(super) fn drbdadm(&mut self, node: Ix, args: &[&str]) -> Option<ToolOutput> {
-        let verbs = [
-            "connect",
-            "disconnect",
-            "primary",
-            "secondary",
-            "pause-sync",
-            "resume-sync",
-            "verify",
-            "invalidate",
-            "attach",
-            "resize",
-            "adjust",
-            "outdate",
-        ];
-        let verb = args.iter().copied().find(|word| verbs.contains(word))?;
-        let name = args.iter().copied().rfind(|word| !word.starts_with('-') && *word != verb)?;
+        let verb = args.iter().copied().find(|word| VERBS.contains(word))?;
+        let mut object = args.iter().copied().rfind(|word| !word.starts_with('-') && *word != verb)?.split(':');
+        let name = object.next()?;
+        let named_peer = object.next();
         let found = self.disk_named(name).and_then(|index| Some((index, self.disks[index].end(node)?)));
         let Some((index, end)) = found else {
             return Some(ToolOutput::error(format!("'{name}' not defined in your config (for this host).\n"), 1, 8));
         };
+        let disk = &self.disks[index];
+        let peers: Vec<usize> =
+            disk.others(end).filter(|peer| named_peer.is_none_or(|named| disk.spec.nodes[*peer] == named)).collect();
+        let discards = args.contains(&"--discard-my-data");
         if args.iter().any(|word| matches!(*word, "-d" | "--dry-run")) {
-            let discards = if args.contains(&"--discard-my-data") { " --discard-my-data" } else { "" };
-            let out = self.dry_run(index, end, verb, name);
-            return Some(ToolOutput::text(format!("{}{discards}\n", out.trim_end()), 8));
+            let ending = if discards { " --discard-my-data\n" } else { "\n" };
+            return Some(ToolOutput::text(self.dry_run(index, &peers, verb).join(ending) + ending, 8));
         }
-        self.disk(index);
-        let refusal = match verb {
-            "connect" => {
-                self.connect(index, end, args.contains(&"--discard-my-data"));
-                None
-            }
-            "disconnect" => {
-                self.disconnect(index, end);
-                None
-            }
-            "adjust" | "outdate" | "primary" => {
-                let copy = &mut self.disks[index].copies[end];
-                copy.up |= verb == "adjust";
-                copy.data = match copy.data {
-                    SimDiskState::UpToDate if verb == "outdate" => SimDiskState::Outdated,
-                    SimDiskState::Outdated if args.contains(&"--force") => SimDiskState::UpToDate,
-                    unchanged => unchanged,
-                };
-                if verb == "primary" { self.promote(index, end) } else { None }
-            }
-            "secondary" => self.demote(index, end),
-            "pause-sync" | "resume-sync" => {
-                self.pause(index, end, verb == "pause-sync");
-                None
-            }
-            "verify" => self.verify(index, end),
-            "attach" => {
+        let is_up = self.disk(index).copies[end].up;
+        let mut result = Ok(());
+        match verb {
+            "up" | "attach" if is_up => {
                 let why = "0: Failure: (124) Device is attached to a disk (use detach first)\n";
                 return Some(ToolOutput::error(why, 10, 30));
             }
-            // The simulated disks have a fixed size.
-            "resize" => None,
-            _ => self.invalidate(index, end),
-        };
+            "up" | "adjust" => self.adjust(index, end),
+            "down" => result = self.take_down(index, end),
+            "outdate" => result = self.outdate(index, end),
+            _ if !is_up => result = Err(DrbdError::Down),
+            "connect" => {
+                for peer in &peers {
+                    let known = &mut self.disks[index].copies[end].peers[*peer];
+                    if known.connection == SimConnectionState::StandAlone {
+                        known.discards = discards;
+                    }
+                }
+                self.connect(index, end, &peers);
+            }
+            "disconnect" => result = self.disconnect(index, end, &peers),
+            "primary" if args.contains(&"--force") => result = self.promote(index, end, Promotion::Forced),
+            "primary" => result = self.promote(index, end, Promotion::ByHand),
+            "secondary" => result = self.demote(index, end),
+            "pause-sync" | "resume-sync" => self.pause(index, end, &peers, verb == "pause-sync"),
+            "verify" => result = peers.iter().try_for_each(|peer| self.verify(index, end, *peer)),
+            "invalidate" => result = self.invalidate(index, end),
+            // `resize`: the simulated disks have a fixed size.
+            _ => {}
+        }
         self.drbd_changed(index);
-        let Some((why, code)) = refusal else { return Some(ToolOutput::text("", 45)) };
-        let failed = format!("Command 'drbdsetup {verb} {name}' terminated with exit code {code}\n");
-        Some(ToolOutput::error(format!("{name}: State change failed: {why}\n{failed}"), code, 30))
+        self.inspect_copies(node);
+        let Err(error) = result else { return Some(ToolOutput::text("", 45)) };
+        let failed = format!("Command 'drbdsetup {verb} {name}' terminated with exit code {}\n", error.code());
+        Some(ToolOutput::error(format!("{name}: {}\n{failed}", error.message()), error.code(), 30))
+    }
+
+    /// `sed -i` on the file of a resource: it switches the quorum options off, or restores them.
+    pub(super) fn edit_resource_file(&mut self, node: Ix, args: &[&str]) -> Option<ToolOutput> {
+        let [.., script, path] = args else { return None };
+        let copies = self.disks.iter_mut().filter(|disk| disk.spec.file() == *path);
+        let Some(copy) = copies.flat_map(|disk| &mut disk.copies).find(|copy| copy.node == node) else {
+            return Some(ToolOutput::error(format!("sed: can't read {path}: No such file or directory\n"), 2, 5));
+        };
+        let switches_off = script.contains("off; # hatui-survive: was \\");
+        copy.quorum_in_file = if switches_off { QuorumOptions::SwitchedOff } else { QuorumOptions::Configured };
+        Some(ToolOutput::text("", 5))
     }
 
     /// The output of `drbdadm -d`: the commands that it would run.
-    fn dry_run(&self, index: usize, end: usize, verb: &str, name: &str) -> String {
+    fn dry_run(&self, index: usize, peers: &[usize], verb: &str) -> Vec<String> {
+        let spec = &self.disks[index].spec;
+        let name = &spec.name;
         match verb {
-            "primary" | "secondary" => format!("drbdsetup {verb} {name}\n"),
-            "connect" | "disconnect" => format!("drbdsetup {verb} {name} {}\n", 1 - end),
-            "invalidate" | "attach" | "resize" => format!("drbdsetup {verb} {}\n", self.disks[index].spec.minor),
-            _ => format!("drbdsetup {verb} {name} {} 0\n", 1 - end),
+            "primary" | "secondary" | "down" => vec![format!("drbdsetup {verb} {name}")],
+            "connect" | "disconnect" => peers.iter().map(|peer| format!("drbdsetup {verb} {name} {peer}")).collect(),
+            "invalidate" | "attach" | "resize" => vec![format!("drbdsetup {verb} {}", spec.minor)],
+            _ => peers.iter().map(|peer| format!("drbdsetup {verb} {name} {peer} 0")).collect(),
         }
     }
 
-    fn connect(&mut self, index: usize, end: usize, discards: bool) {
-        let copy = &mut self.disks[index].copies[end];
-        if copy.connection == SimConnectionState::StandAlone {
-            copy.connection = SimConnectionState::Connecting;
-            copy.discards = discards;
-            self.soon(900, SimEvent::DrbdConnect(index));
-        }
-    }
-
-    fn promote(&mut self, index: usize, end: usize) -> Option<DrbdError> {
-        let generation = self.next_id();
+    fn pause(&mut self, index: usize, end: usize, peers: &[usize], on: bool) {
         let disk = &mut self.disks[index];
-        let connected = disk.connected();
-        if connected && disk.copies[1 - end].primary {
-            return Some(("(-1) Multiple primaries not allowed by config", 11));
+        for peer in peers {
+            disk.copies[end].peers[*peer].paused = on;
         }
-        if disk.copies[end].data != SimDiskState::UpToDate {
-            return Some(NO_GOOD_DATA);
-        }
-        if !disk.copies[end].primary && !connected {
-            disk.diverge(end, generation);
-        }
-        disk.copies[end].primary = true;
-        None
-    }
-
-    /// Demotes one end. Fails if a file system on the device is mounted.
-    fn demote(&mut self, index: usize, end: usize) -> Option<DrbdError> {
-        let device = format!("/dev/drbd{}", self.disks[index].spec.minor);
-        let copy = &mut self.disks[index].copies[end];
-        let running = &self.machines[copy.node].lrm;
-        let mut mounts =
-            self.scenario.configuration.primitives().filter(|(_, primitive)| primitive.pair("device") == Some(&device));
-        if mounts.any(|(_, mount)| running.get(mount.id()).is_some_and(|instance| instance.role != SimRole::Stopped)) {
-            return Some(("(-12) Device is held open by someone", 11));
-        }
-        copy.primary = false;
-        None
-    }
-
-    fn pause(&mut self, index: usize, end: usize, on: bool) {
-        let disk = &mut self.disks[index];
-        disk.paused[end] = on;
-        if let Some(resync) = disk.resync.as_mut() {
+        for resync in disk.resyncs.iter_mut().filter(|resync| resync.involves(end)) {
             resync.rate = 0;
         }
         self.soon(120, SimEvent::Resync(index));
     }
 
-    fn verify(&mut self, index: usize, end: usize) -> Option<DrbdError> {
+    fn verify(&mut self, index: usize, source: usize, target: usize) -> Result<(), DrbdError> {
         let disk = &mut self.disks[index];
-        if !disk.connected() || disk.resync.is_some() {
-            return Some(("(-15) Need a connection to start verify or resync", 11));
+        if !disk.connected(source, target) || disk.resync(source, target).is_some() {
+            return Err(DrbdError::NeedsConnection);
         }
         let total = disk.spec.size_kib;
-        disk.resync = Some(SimResync { source: end, exchanging: false, verify: true, total, left: total, rate: 0 });
+        disk.resyncs.push(SimResync { source, target, exchanging: false, verify: true, total, left: total, rate: 0 });
         self.soon(120, SimEvent::Resync(index));
-        None
+        Ok(())
     }
 
-    fn invalidate(&mut self, index: usize, end: usize) -> Option<DrbdError> {
-        let disk = &mut self.disks[index];
-        if disk.copies[end].primary || !disk.connected() || disk.copies[1 - end].data != SimDiskState::UpToDate {
-            return Some(NO_GOOD_DATA);
-        }
-        disk.copies[end].data = SimDiskState::Outdated;
-        self.begin_resync(index, 1 - end, u64::MAX);
-        None
+    fn invalidate(&mut self, index: usize, end: usize) -> Result<(), DrbdError> {
+        let disk = &self.disks[index];
+        let source = disk.good_copies(end).find(|good| *good != end && !disk.copies[end].primary);
+        self.begin_resync(index, source.ok_or(DrbdError::NoGoodData)?, end, u64::MAX);
+        Ok(())
     }
 }
 

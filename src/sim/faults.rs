@@ -1,6 +1,6 @@
 //! Faults and repairs for the menu of the demo.
 
-use super::replication::SimConnectionState;
+use super::replication::SimCopy;
 use super::status::{Ix, SimRole};
 use super::world::{SimEvent, SimNode, World};
 
@@ -87,15 +87,18 @@ impl World {
             FaultTarget::Replication(disk) | FaultTarget::Data(disk) if repairs => self.reconnect(disk),
             FaultTarget::Replication(disk) => {
                 let end = usize::from(self.disks[disk].copies[0].primary);
-                self.disconnect(disk, end);
+                let peers: Vec<usize> = self.disks[disk].others(end).collect();
+                // A Primary that needs this copy refuses, and the fault is then an impossible one.
+                let _ = self.disconnect(disk, end, &peers);
+                self.drbd_changed(disk);
             }
             FaultTarget::Data(disk) => self.split_brain(disk, [48 * 1024; 2]),
             FaultTarget::Resync(index) => {
                 let disk = self.disk(index);
                 disk.slow = !repairs;
                 let rate = disk.rate();
-                if let Some(resync) = disk.resync.as_mut() {
-                    resync.rate = rate;
+                if !disk.resyncs.is_empty() {
+                    disk.resyncs.iter_mut().for_each(|resync| resync.rate = rate);
                     self.soon(100, SimEvent::Resync(index));
                 }
             }
@@ -179,7 +182,7 @@ impl World {
         }
         if let Some(disk) = self.disks.first() {
             let name = &disk.spec.name;
-            if disk.copies.iter().any(|copy| copy.up && copy.connection == SimConnectionState::StandAlone) {
+            if disk.copies.iter().any(SimCopy::is_standalone) {
                 offer('c', true, format!("reconnect DRBD resource {name}"), FaultTarget::Replication(0));
             } else {
                 offer('d', false, format!("disconnect DRBD resource {name}"), FaultTarget::Replication(0));
@@ -190,6 +193,10 @@ impl World {
             } else {
                 offer('w', false, format!("slow down the resync of {name}"), FaultTarget::Resync(0));
             }
+        }
+        if self.scenario.rehearses_outage {
+            // The faults of the outage need the room in the menu, and the keys.
+            offers.retain(|offer| matches!(offer.fault.what, FaultTarget::Fencing(_) | FaultTarget::Stack(_)));
         }
         offers
     }

@@ -41,6 +41,7 @@ impl World {
             }
             "stonith_admin" => return self.stonith_admin(id, node, &args),
             "drbdadm" => self.drbdadm(node, &args),
+            "sed" => self.edit_resource_file(node, &args),
             "lvcreate" => self.take_snapshot(node, &args),
             _ => None,
         };
@@ -54,21 +55,6 @@ impl World {
         let (end, (group, _)) = (disk.end(node)?, volume.split_once('/')?);
         disk.copies[end].snapshots.push(format!("{group}/{name}"));
         Some(ToolOutput::text(format!("  Logical volume \"{name}\" created.\n"), 300))
-    }
-
-    /// The writer of a failover test: adds `more` records to the first volume, and prints the last one.
-    pub(super) fn write_record(&mut self, id: RunId, more: u64) {
-        let (Some(run), Some(disk)) = (self.runs.get(&id), self.disks.first_mut()) else { return };
-        let Some(end) = disk.end_up(run.node).filter(|end| disk.copies[*end].primary) else {
-            return self.emit(id, Output::Exit(Exit::Code(74)));
-        };
-        let record = disk.copies[end].record + more;
-        disk.copies[end].record = record;
-        if disk.connected() {
-            disk.copies[1 - end].record = record;
-        }
-        self.emit(id, Output::Stdout(format!("{record}\n").into_bytes()));
-        self.soon(300, SimEvent::Record(id));
     }
 
     /// Changes the configuration; `None`: it is another command.

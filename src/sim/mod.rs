@@ -7,10 +7,19 @@
 mod answers;
 mod cib_files;
 mod config;
+mod data;
+mod drbd_agent;
+mod drbd_links;
+mod drbd_quorum;
+mod drbd_roles;
+mod drbd_states;
+#[cfg(test)]
+mod drbd_tests;
 mod drbdadm;
 mod edit;
 mod faults;
 mod feeds;
+mod fence_peer;
 mod fencing;
 #[cfg(test)]
 mod format_tests;
@@ -19,6 +28,7 @@ pub mod machines;
 mod membership;
 #[cfg(test)]
 mod operator_tests;
+mod outage_faults;
 mod policy;
 mod preview;
 mod records;
@@ -39,7 +49,10 @@ mod watcher;
 mod world;
 mod xml;
 
+#[doc(hidden)]
+pub use data::{Acknowledged, CopyTruth};
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
+pub(crate) use outage_faults::OutageMenuEntry;
 pub use policy::{SimulateOutput, Unsupported, simulate};
 pub use scenario::{Scenario, ScenarioError};
 #[doc(hidden)]

@@ -65,7 +65,7 @@ impl World {
     /// Logs what has changed since the last call.
     pub(super) fn write_logs(&mut self) {
         let Some(mut records) = self.records.take() else { return };
-        let resyncs = |disk: &usize| self.disks[*disk].resync.as_ref().is_some_and(|resync| !resync.verify);
+        let resyncs = |disk: &usize| self.disks[*disk].resyncs.iter().any(|resync| !resync.verify);
         let before = core::mem::replace(&mut records.resyncing, (0..self.disks.len()).filter(resyncs).collect());
         for node in 0..self.machines.len() {
             let members = self

@@ -1,25 +1,37 @@
-//! DRBD: two copies of a disk, the writes, and the commands of Pacemaker and administrators.
+//! DRBD: the copies of a disk, and what each of them knows of the others. An end is a copy, by its DRBD node id.
 
+use core::ops::Range;
+use std::collections::BTreeSet;
+
+use super::drbd_quorum::QuorumOptions;
 use super::rng::Rng;
 use super::scenario::{DrbdSpec, Scenario};
-use super::status::{AgentTask, Ix};
-use super::world::{SimEvent, World};
-use super::xml::Element;
+use super::status::{Ix, SimRole};
+use super::world::World;
 use crate::wire::Stamp;
 
-/// The state of a copy, as DRBD names it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+/// The generation of new metadata.
+pub(super) const NO_DATA: u64 = 0;
+
+/// The generation with which a scenario begins.
+const FIRST_GENERATION: u64 = 1;
+
+/// The state of a copy, as DRBD names it, from the worst to the best.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub(super) enum SimDiskState {
     #[default]
-    UpToDate,
-    Outdated,
     Inconsistent,
+    Outdated,
+    /// Complete, but a peer may have newer data.
+    Consistent,
+    UpToDate,
 }
 
 impl SimDiskState {
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::UpToDate => "UpToDate",
+            Self::Consistent => "Consistent",
             Self::Outdated => "Outdated",
             Self::Inconsistent => "Inconsistent",
         }
@@ -45,41 +57,114 @@ impl SimConnectionState {
     }
 }
 
+/// What a copy knows of one peer. Amounts are KiB.
+#[derive(Debug, Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent flags of DRBD")]
+pub(super) struct SimPeer {
+    pub(super) connection: SimConnectionState,
+    /// It was last seen Outdated or worse, or was fenced. Later changes of the peer are not known here.
+    pub(super) is_outdated: bool,
+    /// It is absent, and this side has had quorum since then.
+    pub(super) is_outvoted: bool,
+    /// Its states when the metadata was last written.
+    pub(super) was_connected: bool,
+    pub(super) was_up_to_date: bool,
+    /// The connection was made with `--discard-my-data`.
+    pub(super) discards: bool,
+    /// The resync was paused by hand on this side.
+    pub(super) paused: bool,
+    /// The last generation that both had, once this side has a newer one.
+    pub(super) bitmap: Option<u64>,
+    /// Data that the peer may not have.
+    pub(super) ahead: u64,
+    pub(super) sent: u64,
+    pub(super) received: u64,
+}
+
 /// The copy on one node. Amounts are KiB.
 #[derive(Debug, Clone, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "each is so or not by itself")]
+#[expect(clippy::struct_excessive_bools, reason = "independent flags of DRBD")]
 pub(super) struct SimCopy {
     pub(super) node: Ix,
     pub(super) up: bool,
     pub(super) primary: bool,
     pub(super) data: SimDiskState,
-    pub(super) connection: SimConnectionState,
+    /// One for each end; its own is not used.
+    pub(super) peers: Vec<SimPeer>,
     /// The generation of the data, and the earlier ones.
     pub(super) generation: u64,
     pub(super) past_generations: Vec<u64>,
     /// It lost its power while Primary: its activity log must be resynced.
     pub(super) crashed: bool,
-    /// It saw the peer become Outdated as the connection ended. Later changes of the peer are not known here.
-    pub(super) saw_peer_outdated: bool,
-    /// It was connected with `--discard-my-data`.
-    pub(super) discards: bool,
-    /// Data that the peer may not have.
-    pub(super) ahead: u64,
+    /// `MDF_PRIMARY_IND`: it was Primary or, with DRBD 9, connected to one.
+    pub(super) was_written_to: bool,
+    /// It was Primary without quorum, and has had none since.
+    pub(super) lost_quorum: bool,
+    /// Since when its fence handler runs.
+    pub(super) fences_since: Option<Stamp>,
+    pub(super) quorum_in_file: QuorumOptions,
+    pub(super) quorum_in_force: QuorumOptions,
+    pub(super) is_mounted_by_hand: bool,
+    /// The tracked writes that it has.
+    pub(super) records: BTreeSet<u64>,
     /// The last record of a failover test.
     pub(super) record: u64,
     pub(super) read: u64,
     pub(super) written: u64,
-    pub(super) sent: u64,
-    pub(super) received: u64,
     /// The LVM snapshots of its disk: `GROUP/VOLUME`.
     pub(super) snapshots: Vec<String>,
 }
 
-/// A running resync or verify.
-#[derive(Debug, Clone)]
+impl SimCopy {
+    /// A new disk, in a resource with this many copies.
+    pub(super) fn blank(node: Ix, copies: usize) -> Self {
+        Self { node, generation: NO_DATA, peers: vec![SimPeer::default(); copies], ..Self::default() }
+    }
+
+    fn healthy(node: Ix, copies: usize) -> Self {
+        Self {
+            node,
+            up: true,
+            data: SimDiskState::UpToDate,
+            peers: vec![SimPeer { connection: SimConnectionState::Connected, ..SimPeer::default() }; copies],
+            generation: FIRST_GENERATION,
+            read: 786_372,
+            written: 82_652,
+            ..Self::default()
+        }
+    }
+
+    pub(super) const fn is_blank(&self) -> bool {
+        self.generation == NO_DATA
+    }
+
+    pub(super) fn descends_from(&self, other: &Self) -> bool {
+        self.past_generations.contains(&other.generation)
+    }
+
+    pub(super) fn is_standalone(&self) -> bool {
+        self.up && self.peers.iter().any(|peer| peer.connection == SimConnectionState::StandAlone)
+    }
+
+    pub(super) fn outdate(&mut self) {
+        self.data = self.data.min(SimDiskState::Outdated);
+    }
+
+    /// What a monitor of the agent finds.
+    pub(super) const fn role(&self) -> SimRole {
+        match (self.up, self.primary) {
+            (false, _) => SimRole::Stopped,
+            (true, false) => SimRole::Unpromoted,
+            (true, true) => SimRole::Promoted,
+        }
+    }
+}
+
+/// A running resync or verify between two ends.
+#[derive(Debug, Clone, Copy)]
 pub(super) struct SimResync {
-    /// The copy that is the source: 0 or 1.
     pub(super) source: usize,
+    pub(super) target: usize,
     /// The bitmaps are still being exchanged.
     pub(super) exchanging: bool,
     /// It is a verify.
@@ -90,111 +175,227 @@ pub(super) struct SimResync {
     pub(super) rate: u64,
 }
 
-/// A DRBD resource with one volume and two copies.
+impl SimResync {
+    pub(super) const fn involves(&self, end: usize) -> bool {
+        self.source == end || self.target == end
+    }
+}
+
+/// The ids under which Pacemaker runs a DRBD resource.
+#[derive(Debug, Clone)]
+pub(super) struct DrbdAgentIds {
+    pub(super) clone: String,
+    pub(super) primitive: String,
+}
+
+/// A DRBD resource with one volume.
 #[derive(Debug, Clone)]
 pub(super) struct SimDrbd {
     pub(super) spec: DrbdSpec,
+    pub(super) is_84: bool,
+    pub(super) agent: Option<DrbdAgentIds>,
+    /// The resource that mounts it.
+    pub(super) filesystem: Option<String>,
     pub(super) slow: bool,
-    pub(super) copies: [SimCopy; 2],
-    pub(super) resync: Option<SimResync>,
-    /// Ends where resync was paused by hand.
-    pub(super) paused: [bool; 2],
-    /// When the connection was lost last.
+    pub(super) copies: Vec<SimCopy>,
+    pub(super) resyncs: Vec<SimResync>,
+    /// When a connection was lost last.
     pub(super) lost: Option<Stamp>,
+    /// When a fence handler that waits reads the CIB again.
+    pub(super) next_handler_poll: Stamp,
+    pub(super) last_generation: u64,
+    pub(super) last_record: u64,
     accounted: Option<Stamp>,
 }
 
 impl SimDrbd {
-    /// For a Secondary that leaves its Primary in order: both record it.
-    fn outdate_on_leaving(&mut self, end: usize) {
-        self.copies[end].data = SimDiskState::Outdated;
-        self.copies[1 - end].saw_peer_outdated = true;
-    }
-
     pub(super) fn all(scenario: &Scenario) -> Vec<Self> {
-        let copy = |name: &String| SimCopy {
-            node: scenario.node.iter().position(|node| node.name == *name).unwrap_or(0),
-            generation: 1,
-            read: 786_372,
-            written: 82_652,
-            ..SimCopy::default()
-        };
-        let disk = |spec: &DrbdSpec| Self {
-            spec: spec.clone(),
-            slow: false,
-            copies: spec.nodes.each_ref().map(copy),
-            resync: None,
-            paused: [false; 2],
-            lost: None,
-            accounted: None,
-        };
-        scenario.drbd.iter().map(disk).collect()
+        scenario.drbd.iter().map(|spec| Self::new(scenario, spec)).collect()
     }
 
-    /// Which of the two copies is on the node.
+    fn new(scenario: &Scenario, spec: &DrbdSpec) -> Self {
+        let nodes = spec.nodes.iter().filter_map(|name| scenario.node.iter().position(|node| node.name == *name));
+        let device = format!("/dev/drbd{}", spec.minor);
+        let cib = &scenario.configuration;
+        let agent = cib.primitives().find(|(_, member)| member.pair("drbd_resource") == Some(&spec.name));
+        let filesystem = cib.primitives().find(|(_, member)| member.pair("device") == Some(&device));
+        Self {
+            spec: spec.clone(),
+            is_84: scenario.drbd_84,
+            agent: agent
+                .map(|(top, member)| DrbdAgentIds { clone: top.id().to_owned(), primitive: member.id().to_owned() }),
+            filesystem: filesystem.map(|(_, member)| member.id().to_owned()),
+            slow: false,
+            copies: nodes.map(|node| SimCopy::healthy(node, spec.nodes.len())).collect(),
+            resyncs: Vec::new(),
+            lost: None,
+            next_handler_poll: Stamp::default(),
+            last_generation: FIRST_GENERATION,
+            last_record: 0,
+            accounted: None,
+        }
+    }
+
+    /// See [`DrbdSpec::fencing`].
+    pub(super) const fn is_lenient(&self) -> bool {
+        self.spec.fencing.is_none()
+    }
+
+    pub(super) const fn has_handlers(&self) -> bool {
+        self.spec.has_handlers()
+    }
+
+    pub(super) const fn has_metadata_of_9(&self) -> bool {
+        !self.is_84 && !self.is_lenient()
+    }
+
+    pub(super) fn ends(&self) -> Range<usize> {
+        0..self.copies.len()
+    }
+
+    pub(super) fn others(&self, end: usize) -> impl Iterator<Item = usize> + use<> {
+        self.ends().filter(move |other| *other != end)
+    }
+
+    pub(super) fn pairs(&self) -> impl Iterator<Item = [usize; 2]> + use<> {
+        self.ends().flat_map(|second| (0..second).map(move |first| [first, second]))
+    }
+
+    /// Which of the copies is on the node.
     pub(super) fn end(&self, node: Ix) -> Option<usize> {
         self.copies.iter().position(|copy| copy.node == node)
     }
 
-    /// Which of the two copies is on the node, if DRBD runs there.
+    /// Which of the copies is on the node, if DRBD runs there.
     pub(super) fn end_up(&self, node: Ix) -> Option<usize> {
         self.end(node).filter(|end| self.copies[*end].up)
     }
 
-    pub(super) fn connected(&self) -> bool {
-        self.copies.iter().all(|copy| copy.up && copy.connection == SimConnectionState::Connected)
+    /// Whether an end counts a peer as connected. It does so for a lost one, until the next check of the connection.
+    pub(super) fn sees(&self, end: usize, peer: usize) -> bool {
+        self.copies[end].up && self.copies[end].peers[peer].connection == SimConnectionState::Connected
+    }
+
+    pub(super) fn connected(&self, a: usize, b: usize) -> bool {
+        self.sees(a, b) && self.sees(b, a)
+    }
+
+    pub(super) fn has_connection(&self) -> bool {
+        self.pairs().any(|[a, b]| self.connected(a, b))
+    }
+
+    pub(super) fn seen_by(&self, end: usize) -> impl Iterator<Item = usize> {
+        self.others(end).filter(move |peer| self.sees(end, *peer))
+    }
+
+    pub(super) fn reached_by(&self, end: usize) -> impl Iterator<Item = usize> {
+        self.others(end).filter(move |peer| self.connected(end, *peer))
+    }
+
+    /// The peers whose disk is `DUnknown`.
+    pub(super) fn unknown_to(&self, end: usize) -> impl Iterator<Item = usize> {
+        self.others(end).filter(move |peer| !self.sees(end, *peer) && !self.copies[end].peers[*peer].is_outdated)
+    }
+
+    /// The UpToDate ones among an end and its connected peers.
+    pub(super) fn good_copies(&self, end: usize) -> impl Iterator<Item = usize> {
+        core::iter::once(end)
+            .chain(self.reached_by(end))
+            .filter(|copy| self.copies[*copy].data == SimDiskState::UpToDate)
+    }
+
+    pub(super) fn has_good_data(&self, end: usize) -> bool {
+        self.good_copies(end).next().is_some()
+    }
+
+    pub(super) fn reaches_primary(&self, end: usize) -> bool {
+        self.reached_by(end).any(|peer| self.copies[peer].primary)
+    }
+
+    /// Whether a Secondary knows of a Primary only through a peer, and so misses its writes.
+    pub(super) fn is_cut_off(&self, end: usize) -> bool {
+        !self.copies[end].primary
+            && !self.reaches_primary(end)
+            && self.reached_by(end).any(|peer| self.reaches_primary(peer))
+    }
+
+    /// Whether a Primary holds its writes back until its lost peers are fenced.
+    pub(super) fn is_suspended(&self, end: usize) -> bool {
+        self.has_handlers() && self.copies[end].primary && self.unknown_to(end).next().is_some()
+    }
+
+    pub(super) fn accepts_writes(&self, end: usize) -> bool {
+        self.copies[end].primary && self.has_good_data(end) && self.has_quorum(end) && !self.is_suspended(end)
+    }
+
+    /// The resync or verify between two ends, while they are connected.
+    pub(super) fn resync(&self, a: usize, b: usize) -> Option<&SimResync> {
+        self.resyncs.iter().find(|resync| resync.involves(a) && resync.involves(b) && self.connected(a, b))
+    }
+
+    pub(super) fn is_target(&self, end: usize) -> bool {
+        self.resyncs.iter().any(|resync| resync.target == end && !resync.verify && self.connected(resync.source, end))
+    }
+
+    /// Whether a copy is being overwritten, or was when a resync broke off.
+    pub(super) fn is_incomplete(&self, end: usize) -> bool {
+        self.copies[end].data == SimDiskState::Inconsistent || self.is_target(end)
     }
 
     /// Updates the amounts written and resynced since the last call.
     pub(super) fn account(&mut self, now: Stamp) {
         let since = self.accounted.replace(now).map_or(0, |last| now.since(last).as_millis());
         let millis = u64::try_from(since).unwrap_or(u64::MAX);
-        let wrote = self.spec.writes_kib.saturating_mul(millis) / 1000;
-        let connected = self.connected();
-        for end in 0..2 {
-            if !self.copies[end].primary {
+        for end in self.ends() {
+            if self.accepts_writes(end) {
+                self.account_write(end, self.spec.writes_kib.saturating_mul(millis) / 1000);
+            }
+        }
+        for at in 0..self.resyncs.len() {
+            let resync = self.resyncs[at];
+            if resync.exchanging || !self.progresses(&resync) {
                 continue;
             }
-            self.copies[end].written += wrote;
-            if connected {
-                self.copies[end].sent += wrote;
-                self.copies[1 - end].received += wrote;
-                self.copies[1 - end].written += wrote;
-            } else {
-                self.copies[end].ahead = (self.copies[end].ahead + wrote).min(self.spec.size_kib);
-            }
-        }
-        let progresses = connected && !self.is_paused();
-        if let Some(resync) = self.resync.as_mut().filter(|resync| progresses && !resync.exchanging) {
             let moved = (resync.rate.saturating_mul(millis) / 1000).min(resync.left);
-            resync.left -= moved;
+            self.resyncs[at].left -= moved;
+            self.copies[resync.source].read += moved;
             if resync.verify {
-                self.copies.iter_mut().for_each(|copy| copy.read += moved);
-                return;
+                self.copies[resync.target].read += moved;
+            } else {
+                self.account_transfer(resync.source, resync.target, moved);
             }
-            let source = resync.source;
-            self.copies[source].sent += moved;
-            self.copies[source].read += moved;
-            self.copies[1 - source].received += moved;
-            self.copies[1 - source].written += moved;
         }
     }
 
-    /// Whether a resync is paused. A verify cannot be paused.
-    pub(super) fn is_paused(&self) -> bool {
-        self.paused.contains(&true) && self.resync.as_ref().is_some_and(|resync| !resync.verify)
+    fn account_write(&mut self, end: usize, kib: u64) {
+        self.copies[end].written += kib;
+        for peer in self.others(end) {
+            if self.connected(end, peer) {
+                self.account_transfer(end, peer, kib);
+            } else {
+                let known = &mut self.copies[end].peers[peer];
+                known.ahead = (known.ahead + kib).min(self.spec.size_kib);
+            }
+        }
     }
 
-    /// Aborts a resync, and returns the amount that is still missing.
-    pub(super) fn abort_resync(&mut self) -> u64 {
-        self.resync.take().filter(|resync| !resync.verify).map_or(0, |resync| resync.left)
+    fn account_transfer(&mut self, from: usize, to: usize, kib: u64) {
+        self.copies[from].peers[to].sent += kib;
+        self.copies[to].peers[from].received += kib;
+        self.copies[to].written += kib;
     }
 
-    /// Writes without the peer start a new generation.
-    pub(super) fn diverge(&mut self, end: usize, generation: u64) {
-        let copy = &mut self.copies[end];
-        copy.past_generations.push(copy.generation);
-        copy.generation = generation;
+    /// Whether a resync has its connection, and is not paused. A verify cannot be paused.
+    pub(super) fn progresses(&self, resync: &SimResync) -> bool {
+        let is_paused = self.copies[resync.source].peers[resync.target].paused
+            || self.copies[resync.target].peers[resync.source].paused;
+        self.connected(resync.source, resync.target) && (resync.verify || !is_paused)
+    }
+
+    /// Aborts the resync between two ends, and returns the amount that is still missing.
+    pub(super) fn abort_resync(&mut self, a: usize, b: usize) -> u64 {
+        let found = self.resyncs.iter().position(|resync| resync.involves(a) && resync.involves(b));
+        found.map(|at| self.resyncs.remove(at)).filter(|resync| !resync.verify).map_or(0, |resync| resync.left)
     }
 
     pub(super) fn next_rate(&self, rng: &mut Rng) -> u64 {
@@ -219,154 +420,17 @@ impl World {
         disk
     }
 
-    /// Starts both copies, connected and UpToDate: a scenario begins healthy.
+    /// Connects all copies in one generation: a scenario begins healthy.
     pub(super) fn connect_at_start(&mut self) {
         for index in 0..self.disks.len() {
-            for copy in &mut self.disks[index].copies {
-                copy.generation = 1;
+            for copy in &mut self.disk(index).copies {
+                copy.generation = FIRST_GENERATION;
                 copy.past_generations.clear();
-                copy.connection = SimConnectionState::Connected;
-            }
-            self.disk(index);
-        }
-    }
-
-    /// Runs an operation of the DRBD agent on a node. The error is the reason of a failure.
-    pub(super) fn run_drbd_agent(&mut self, node: Ix, rsc: &str, task: AgentTask) -> Option<String> {
-        let name = self.scenario.configuration.primitive(rsc)?.1.pair("drbd_resource")?.to_owned();
-        let index = self.disk_named(&name)?;
-        let generation = self.next_id();
-        let disk = self.disk(index);
-        let end = disk.end(node)?;
-        let connected = disk.connected();
-        let peer_primary = connected && disk.copies[1 - end].primary;
-        let copy = &mut disk.copies[end];
-        let mut refused = None;
-        match task {
-            AgentTask::Start => {
-                copy.up = true;
-                copy.connection = SimConnectionState::Connecting;
-            }
-            AgentTask::Stop => {
-                copy.up = false;
-                copy.primary = false;
-                copy.connection = SimConnectionState::Connecting;
-                if peer_primary {
-                    disk.outdate_on_leaving(end);
-                }
-            }
-            AgentTask::Promote if copy.data != SimDiskState::UpToDate => {
-                refused = Some("(-2) Need access to UpToDate data");
-            }
-            AgentTask::Promote if peer_primary => refused = Some("(-1) Multiple primaries not allowed by config"),
-            AgentTask::Promote => {
-                copy.primary = true;
-                if !connected {
-                    disk.diverge(end, generation);
-                }
-            }
-            AgentTask::Demote => copy.primary = false,
-            AgentTask::Monitor => {}
-        }
-        if matches!(task, AgentTask::Start | AgentTask::Stop) {
-            self.soon(if task == AgentTask::Start { 700 } else { 60 }, SimEvent::DrbdConnect(index));
-        }
-        self.wake_drbd_watchers(index);
-        refused.map(|why| format!("{name}: State change failed: {why}"))
-    }
-
-    /// The promotion score that the DRBD agent sets on a node.
-    pub(super) fn drbd_score(&self, node: Ix, name: &str) -> Option<&'static str> {
-        let disk = &self.disks[self.disk_named(name)?];
-        match disk.copies[disk.end(node)?].data {
-            SimDiskState::UpToDate => Some("10000"),
-            SimDiskState::Inconsistent if disk.connected() => Some("10"),
-            SimDiskState::Inconsistent | SimDiskState::Outdated => None,
-        }
-    }
-
-    /// Reacts to a change of a disk: updates its watchers and the promotion scores.
-    pub(super) fn drbd_changed(&mut self, index: usize) {
-        self.wake_drbd_watchers(index);
-        let disk = &self.disks[index];
-        let nodes = [disk.copies[0].node, disk.copies[1].node];
-        let of_disk = |member: &Element| member.pair("drbd_resource") == Some(&disk.spec.name);
-        let agents = self.scenario.configuration.primitives().filter(|(_, member)| of_disk(member));
-        let ids: Vec<String> = agents.map(|(_, member)| member.id().to_owned()).collect();
-        for id in ids {
-            for node in nodes {
-                if self.machines[node].runs_corosync() && self.machines[node].pacemaker {
-                    self.update_agent_attributes(node, &id);
+                for peer in &mut copy.peers {
+                    peer.connection = SimConnectionState::Connected;
+                    peer.bitmap = None;
                 }
             }
         }
-    }
-
-    /// Updates the copies on a machine that lost its power.
-    pub(super) fn drbd_power_lost(&mut self, node: Ix) {
-        for index in 0..self.disks.len() {
-            let disk = self.disk(index);
-            let Some(end) = disk.end(node) else { continue };
-            let copy = &mut disk.copies[end];
-            copy.crashed |= copy.primary;
-            copy.up = false;
-            copy.primary = false;
-            copy.connection = SimConnectionState::Connecting;
-        }
-    }
-
-    /// `drbdadm disconnect` on one end.
-    pub(super) fn disconnect(&mut self, index: usize, end: usize) {
-        let (generation, now) = (self.next_id(), self.now);
-        let disk = self.disk(index);
-        if disk.copies[end].connection == SimConnectionState::StandAlone {
-            return;
-        }
-        disk.lost = Some(now);
-        let peer_primary = disk.copies[1 - end].primary;
-        let left = disk.abort_resync();
-        disk.copies[1 - end].ahead = disk.copies[1 - end].ahead.max(left);
-        if disk.copies[end].data == SimDiskState::UpToDate && peer_primary && disk.connected() {
-            disk.outdate_on_leaving(end);
-        }
-        disk.copies[end].connection = SimConnectionState::StandAlone;
-        if disk.copies[1 - end].connection == SimConnectionState::Connected {
-            disk.copies[1 - end].connection = SimConnectionState::Connecting;
-        }
-        if peer_primary {
-            disk.diverge(1 - end, generation);
-        }
-        self.report_helper(index, "disconnected");
-        self.drbd_changed(index);
-    }
-
-    /// `drbdadm connect`, with `--discard-my-data` on the end that is not primary where data diverged.
-    pub(super) fn reconnect(&mut self, index: usize) {
-        let disk = self.disk(index);
-        let victim = usize::from(disk.copies[0].primary);
-        let generation = disk.copies[victim].generation;
-        disk.copies[1 - victim].past_generations.push(generation);
-        for copy in disk.copies.iter_mut().filter(|copy| copy.connection == SimConnectionState::StandAlone) {
-            copy.connection = SimConnectionState::Connecting;
-        }
-        self.wake_drbd_watchers(index);
-        self.soon(900, SimEvent::DrbdConnect(index));
-    }
-
-    /// Creates a split brain: both ends were Primary while disconnected, and changed this many KiB.
-    pub(super) fn split_brain(&mut self, index: usize, changed: [u64; 2]) {
-        let (generations, now) = ([self.next_id(), self.next_id()], self.now);
-        let disk = self.disk(index);
-        disk.resync = None;
-        disk.lost = Some(now);
-        for (end, generation) in generations.into_iter().enumerate() {
-            disk.diverge(end, generation);
-            let copy = &mut disk.copies[end];
-            copy.connection = SimConnectionState::StandAlone;
-            copy.data = SimDiskState::UpToDate;
-            copy.ahead += changed[end];
-        }
-        self.report_helper(index, "split-brain");
-        self.drbd_changed(index);
     }
 }

@@ -1,144 +1,185 @@
-//! The connection between two copies of a disk: its loss, the comparison of the data, and the resync.
+//! The comparison of two copies of a disk, and the resync.
 
+use core::cmp::Reverse;
 use core::time::Duration;
 
-use super::replication::{SimConnectionState, SimDiskState, SimDrbd, SimResync};
+use super::replication::{SimDiskState, SimDrbd, SimResync};
 use super::world::{SimEvent, World};
 
+/// What DRBD concludes from the generations of two copies.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Comparison {
+    NoResync,
+    /// This copy overwrites the other.
+    Source(usize),
+    SplitBrain,
+}
+
+impl SimDrbd {
+    pub(super) fn compare(&self, first: usize, second: usize) -> Comparison {
+        let a = &self.copies[first];
+        let b = &self.copies[second];
+        if a.primary && b.primary {
+            return Comparison::SplitBrain;
+        }
+        match [first, second].map(|end| self.is_incomplete(end)) {
+            [false, false] => {}
+            [false, true] if !b.descends_from(a) => return Comparison::Source(first),
+            [true, false] if !a.descends_from(b) => return Comparison::Source(second),
+            _ => return Comparison::NoResync,
+        }
+        if a.generation == b.generation {
+            return self.compare_one_generation(first, second);
+        }
+        if a.descends_from(b) && !b.primary {
+            return Comparison::Source(first);
+        }
+        if b.descends_from(a) && !a.primary {
+            return Comparison::Source(second);
+        }
+        match [a.peers[second].discards && !a.primary, b.peers[first].discards && !b.primary] {
+            [false, true] => Comparison::Source(first),
+            [true, false] => Comparison::Source(second),
+            _ => Comparison::SplitBrain,
+        }
+    }
+
+    /// Copies of one generation differ in the blocks that a Primary was writing when it crashed.
+    fn compare_one_generation(&self, first: usize, second: usize) -> Comparison {
+        let states_differ = self.is_lenient() && self.copies[first].data != self.copies[second].data;
+        let has_crashed = self.copies[first].crashed || self.copies[second].crashed;
+        if !states_differ && !has_crashed && self.missing_kib(first, second) == 0 {
+            return Comparison::NoResync;
+        }
+        Comparison::Source(if self.rank_as_source(first) > self.rank_as_source(second) { first } else { second })
+    }
+
+    fn rank_as_source(&self, end: usize) -> impl Ord + use<> {
+        let copy = &self.copies[end];
+        (copy.primary, copy.generation, copy.data, copy.crashed)
+    }
+
+    fn missing_kib(&self, first: usize, second: usize) -> u64 {
+        let a = &self.copies[first];
+        let b = &self.copies[second];
+        if a.is_blank() || b.is_blank() {
+            return self.spec.size_kib;
+        }
+        a.peers[second].ahead
+            + b.peers[first].ahead
+            + if a.crashed || b.crashed { self.spec.activity_log_kib } else { 0 }
+    }
+
+    /// The target gets the data and the generations of the source.
+    fn complete_resync(&mut self, resync: &SimResync) {
+        self.copies[resync.source].peers[resync.target].bitmap = None;
+        let source = self.copies[resync.source].clone();
+        let data = if self.is_lenient() { SimDiskState::UpToDate } else { source.data };
+        let target = &mut self.copies[resync.target];
+        for (own, theirs) in target.peers.iter_mut().zip(&source.peers) {
+            own.bitmap = theirs.bitmap;
+            own.ahead = theirs.ahead;
+        }
+        target.data = data;
+        target.record = source.record;
+        target.records = source.records;
+        target.generation = source.generation;
+        target.past_generations = source.past_generations;
+        for other in self.reached_by(resync.target).collect::<Vec<_>>() {
+            self.copies[other].peers[resync.target].ahead = 0;
+        }
+    }
+}
+
 impl World {
-    /// Whether the network connection of DRBD between the ends of a disk works.
-    fn is_replication_link_up(&self, disk: &SimDrbd) -> bool {
-        let [a, b] = &disk.copies;
-        let alive = [a, b].iter().all(|copy| copy.up && self.machines[copy.node].runs());
-        alive && self.isolated.contains(&a.node) == self.isolated.contains(&b.node)
-    }
-
-    /// Checks the connection between the ends of a disk, and compares their data.
-    pub(super) fn check_drbd_connection(&mut self, index: usize) {
-        let (generation, now) = (self.next_id(), self.now);
-        let works = self.is_replication_link_up(&self.disks[index]);
-        let runs = self.disks[index].copies.each_ref().map(|copy| self.machines[copy.node].runs());
-        let awake = self.disks[index].copies.each_ref().map(|copy| !self.machines[copy.node].frozen);
-        let disk = self.disk(index);
-        let ends = [disk.copies[0].connection, disk.copies[1].connection];
-        if works && ends == [SimConnectionState::Connecting; 2] {
-            self.handshake(index);
-            return;
-        }
-        let broken = !works || ends != [SimConnectionState::Connected; 2];
-        let mut changed = false;
-        for (end, is_awake) in awake.into_iter().enumerate() {
-            let copy = &disk.copies[end];
-            if broken && copy.up && is_awake && copy.connection == SimConnectionState::Connected {
-                // The rest of an aborted resync is still missing.
-                let left = disk.abort_resync();
-                disk.copies[end].ahead = disk.copies[end].ahead.max(left);
-                disk.copies[end].connection = SimConnectionState::Connecting;
-                // A peer that goes down in order says so first.
-                disk.lost = (disk.copies[1 - end].up || !runs[1 - end]).then_some(now);
-                if disk.copies[end].primary {
-                    disk.diverge(end, generation);
+    /// Starts a resync to each copy that is connected to a better one, from the best of them.
+    pub(super) fn begin_due_resyncs(&mut self, index: usize) {
+        let mut sources: Vec<usize> = self.disks[index].ends().collect();
+        sources.sort_by_key(|end| Reverse(self.disks[index].rank_as_source(*end)));
+        let mut involved = Vec::new();
+        for source in sources {
+            for target in self.disks[index].others(source) {
+                let disk = &mut self.disks[index];
+                let may_begin = disk.connected(source, target) && !disk.is_target(target) && !disk.is_cut_off(target);
+                if !may_begin || disk.compare(source.min(target), source.max(target)) != Comparison::Source(source) {
+                    continue;
                 }
-                changed = true;
+                let missing = disk.missing_kib(source, target);
+                disk.copies[source].peers[target].ahead = 0;
+                disk.copies[target].peers[source].ahead = 0;
+                self.begin_resync(index, source, target, missing);
+                involved.extend([source, target]);
             }
         }
-        if changed {
-            if works {
-                self.soon(1000, SimEvent::DrbdConnect(index));
-            }
-            self.report_helper(index, "disconnected");
-            self.drbd_changed(index);
+        for end in involved {
+            self.disks[index].copies[end].crashed = false;
         }
     }
 
-    /// Connects two ends: equal data connect, older data is resynced, diverged data is a split brain.
-    fn handshake(&mut self, index: usize) {
+    /// Starts a resync of this many KiB. The bitmaps are exchanged first.
+    pub(super) fn begin_resync(&mut self, index: usize, source: usize, target: usize, missing: u64) {
         let disk = &mut self.disks[index];
-        let [a, b] = &disk.copies;
-        let crashed = a.crashed || b.crashed;
-        let [a_yields, b_yields] = [a, b].map(|copy| copy.discards && !copy.primary);
-        let source = if a.generation == b.generation {
-            let unequal = crashed || a.data != b.data || a.ahead + b.ahead > 0;
-            let first =
-                a.primary || (a.data == SimDiskState::UpToDate && (b.data != SimDiskState::UpToDate || a.crashed));
-            Ok(unequal.then_some(usize::from(!first)))
-        } else if a.past_generations.contains(&b.generation) && !b.primary {
-            Ok(Some(0))
-        } else if b.past_generations.contains(&a.generation) && !a.primary {
-            Ok(Some(1))
-        } else if a_yields != b_yields {
-            Ok(Some(usize::from(a_yields)))
-        } else {
-            Err(())
-        };
-        let missing = a.ahead + b.ahead + if crashed { disk.spec.activity_log_kib } else { 0 };
-        for copy in &mut disk.copies {
-            copy.discards = false;
-            if source.is_ok() {
-                copy.connection = SimConnectionState::Connected;
-                (copy.sent, copy.received) = (0, 0);
-                copy.crashed = false;
-                copy.saw_peer_outdated = false;
-            } else {
-                copy.connection = SimConnectionState::StandAlone;
-            }
-        }
-        match source {
-            Err(()) => self.report_helper(index, "split-brain"),
-            Ok(None) => {}
-            Ok(Some(source)) => {
-                disk.copies[1 - source].data = SimDiskState::Outdated;
-                disk.copies[0].ahead = 0;
-                disk.copies[1].ahead = 0;
-                self.begin_resync(index, source, missing);
-            }
-        }
-        self.drbd_changed(index);
-    }
-
-    /// Starts a resync from `source` of this many KiB. The bitmaps are exchanged first.
-    pub(super) fn begin_resync(&mut self, index: usize, source: usize, missing: u64) {
-        let total = missing.clamp(4, self.disks[index].spec.size_kib);
-        let resync = SimResync { source, exchanging: true, verify: false, total, left: total, rate: 0 };
-        self.disks[index].resync = Some(resync);
+        let total = missing.min(disk.spec.size_kib).max(4);
+        disk.copies[target].outdate();
+        disk.resyncs.retain(|resync| !resync.involves(target));
+        disk.resyncs.push(SimResync { source, target, exchanging: true, verify: false, total, left: total, rate: 0 });
         self.soon(240, SimEvent::Resync(index));
     }
 
     pub(super) fn resync_step(&mut self, index: usize) {
         let disk = &mut self.disks[index];
         disk.account(self.now);
-        if !disk.connected() {
+        if !disk.has_connection() {
             return;
         }
-        if disk.is_paused() {
-            self.wake_drbd_watchers(index);
-            return;
+        let moving: Vec<usize> = (0..disk.resyncs.len()).filter(|at| disk.progresses(&disk.resyncs[*at])).collect();
+        if moving.is_empty() && !disk.resyncs.is_empty() {
+            return self.wake_drbd_watchers(index);
         }
         let rate = disk.next_rate(&mut self.rng);
-        let Some(resync) = disk.resync.as_mut() else { return };
-        let (source, begins, ends, verify) = (resync.source, resync.exchanging, resync.left == 0, resync.verify);
-        let rest = resync.left.saturating_mul(1_000_000) / rate + 1000;
-        (resync.exchanging, resync.rate) = (false, rate);
-        if begins {
-            disk.copies[1 - source].data = SimDiskState::Inconsistent;
-            self.report_helper(index, "before-resync");
-        } else if ends {
-            disk.resync = None;
-            if !verify {
-                let (generation, past) = (disk.copies[source].generation, disk.copies[source].past_generations.clone());
-                disk.copies[1 - source].record = disk.copies[source].record;
-                let target = &mut disk.copies[1 - source];
-                (target.generation, target.past_generations, target.data) = (generation, past, SimDiskState::UpToDate);
-                self.report_helper(index, "after-resync");
-            }
+        if moving.is_empty() {
+            return;
         }
-        if !ends {
+        let mut has_changed = false;
+        // From the last one, since a resync that ends is removed.
+        for at in moving.into_iter().rev() {
+            has_changed |= self.advance_resync(index, at, rate);
+        }
+        let disk = &self.disks[index];
+        if let Some(left) = disk.resyncs.iter().filter(|resync| disk.progresses(resync)).map(|resync| resync.left).min()
+        {
+            let rest = left.saturating_mul(1_000_000) / rate + 1000;
             self.after(Duration::from_micros(rest.min(3_000_000)), SimEvent::Resync(index));
         }
-        if begins || ends {
+        if has_changed {
             self.drbd_changed(index);
         } else {
             self.wake_drbd_watchers(index);
         }
+    }
+
+    /// Returns whether the resync has begun or ended.
+    fn advance_resync(&mut self, index: usize, at: usize, rate: u64) -> bool {
+        let disk = &mut self.disks[index];
+        let resync = disk.resyncs[at];
+        let pair = [resync.source, resync.target];
+        disk.resyncs[at] = SimResync { exchanging: false, rate, ..resync };
+        if resync.exchanging {
+            let common = &disk.copies[resync.source].records & &disk.copies[resync.target].records;
+            disk.copies[resync.target].records = common;
+            disk.copies[resync.target].data = SimDiskState::Inconsistent;
+            self.report_helper(index, pair, "before-resync");
+        } else if resync.left == 0 {
+            disk.resyncs.remove(at);
+            if !resync.verify {
+                disk.complete_resync(&resync);
+                self.report_helper(index, pair, "after-resync");
+                // DRBD 8.4 unfences only here: a connection without a resync leaves the constraint.
+                if self.scenario.drbd_84 {
+                    self.unfence_peers(index, resync.target);
+                }
+            }
+        }
+        resync.exchanging || resync.left == 0
     }
 }

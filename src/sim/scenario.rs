@@ -6,9 +6,11 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde::de::{Deserializer, Error as _};
 
+use super::drbd_quorum::QuorumSize;
 use super::xml::Element;
 
 const TWO_NODES: &str = include_str!("scenarios/two-nodes.toml");
+const OUTAGE: &str = include_str!("scenarios/outage.toml");
 const THREE_NODES: &str = include_str!("scenarios/three-nodes.toml");
 
 /// A scenario; made by [`Scenario::from_toml`] or [`Scenario::named`], which check it.
@@ -54,6 +56,9 @@ pub struct Scenario {
     /// Whether a night with incidents comes before the start.
     #[serde(skip)]
     pub(super) has_past_night: bool,
+    /// Whether the menu has the faults of an outage.
+    #[serde(default)]
+    pub(super) rehearses_outage: bool,
 }
 
 const fn enabled() -> bool {
@@ -93,7 +98,15 @@ pub(super) struct FenceSpec {
 #[serde(deny_unknown_fields)]
 pub(super) struct DrbdSpec {
     pub(super) name: String,
-    pub(super) nodes: [String; 2],
+    /// The nodes with a copy, in the order of their DRBD node ids.
+    pub(super) nodes: Vec<String>,
+    /// Without it the resource is lenient: it has two copies, no handler runs, a lone disk is trusted, and the agent
+    /// neither probes nor waits. That is enough to show a failover, but not an outage.
+    pub(super) fencing: Option<DrbdFencing>,
+    #[serde(default)]
+    pub(super) quorum: QuorumSize,
+    #[serde(default)]
+    pub(super) quorum_minimum_redundancy: QuorumSize,
     pub(super) minor: u32,
     pub(super) port: u16,
     pub(super) backing: String,
@@ -104,6 +117,37 @@ pub(super) struct DrbdSpec {
     pub(super) writes_kib: u64,
     /// The minimum resync after the loss of a Primary: its activity log.
     pub(super) activity_log_kib: u64,
+}
+
+/// The fencing policy of DRBD.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum DrbdFencing {
+    DontCare,
+    /// With the handlers `crm-fence-peer` and `crm-unfence-peer`.
+    ResourceAndStonith,
+}
+
+impl DrbdSpec {
+    pub(super) const fn has_handlers(&self) -> bool {
+        matches!(self.fencing, Some(DrbdFencing::ResourceAndStonith))
+    }
+
+    pub(super) fn file(&self) -> String {
+        format!("/etc/drbd.d/{}.res", self.name)
+    }
+
+    fn check(&self, scenario: &Scenario) -> Result<(), ScenarioError> {
+        let is_plain_pair = self.nodes.len() == 2 && self.quorum == QuorumSize::Off;
+        let mistake = if self.nodes.len() < 2 {
+            "fewer than two copies"
+        } else if !is_plain_pair && (scenario.drbd_84 || self.fencing.is_none()) {
+            "quorum and a third copy need DRBD 9 and the key `fencing`"
+        } else {
+            return Ok(());
+        };
+        Err(ScenarioError(format!("{}: {mistake}", self.name)))
+    }
 }
 
 /// Why a scenario cannot be used.
@@ -121,7 +165,7 @@ impl core::error::Error for ScenarioError {}
 impl Scenario {
     /// The names of the scenarios that come with hatui.
     pub const fn names() -> &'static [&'static str] {
-        &["two-nodes", "three-nodes", "split-brain", "last-night"]
+        &["two-nodes", "three-nodes", "split-brain", "last-night", "outage"]
     }
 
     /// A scenario that comes with hatui; `None`: unknown name.
@@ -129,6 +173,7 @@ impl Scenario {
         let text = match name {
             "two-nodes" => TWO_NODES,
             "three-nodes" => THREE_NODES,
+            "outage" => OUTAGE,
             "split-brain" => {
                 let about = "The two nodes after a split brain: both copies have changed, Pacemaker shows no problem"
                     .to_owned();
@@ -166,6 +211,7 @@ impl Scenario {
     /// A scenario from TOML. Unknown keys and names of unknown nodes are errors.
     pub fn from_toml(text: &str) -> Result<Self, ScenarioError> {
         let scenario: Self = toml::from_str(text).map_err(|error| ScenarioError(error.to_string()))?;
+        scenario.drbd.iter().try_for_each(|drbd| drbd.check(&scenario))?;
         let copies = scenario.drbd.iter().flat_map(|drbd| &drbd.nodes);
         let mut referenced = scenario.fence.iter().map(|device| &device.target).chain(copies);
         match referenced.find(|name| scenario.node.iter().all(|node| node.name != **name)) {
@@ -210,6 +256,12 @@ mod tests {
     fn an_unknown_key_is_refused() {
         let text = format!("colour = \"red\"\n{TWO_NODES}");
         assert!(Scenario::from_toml(&text).unwrap_err().to_string().contains("colour"));
+    }
+
+    #[test]
+    fn drbd_84_with_three_copies_is_refused() {
+        let error = Scenario::from_toml(&format!("drbd_84 = true\n{OUTAGE}")).unwrap_err();
+        assert!(error.to_string().contains("need DRBD 9"), "{error}");
     }
 
     #[test]

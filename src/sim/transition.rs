@@ -3,10 +3,14 @@
 use core::time::Duration;
 
 use super::answers::cib;
+use super::drbd_agent::AgentResult;
 use super::policy;
 use super::status::{AgentTask, FinishedOperation, INFINITY, Instance, Ix, Join, SimRole};
 use super::world::{ActionProgress, RunningOperation, SimEvent, World};
 use crate::wire::Stamp;
+
+/// Pacemaker's timeout of an operation that names none.
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(20);
 
 fn task(word: &str) -> AgentTask {
     match word {
@@ -28,6 +32,9 @@ impl World {
             || partition.members.iter().any(joining)
         {
             return;
+        }
+        for node in partition.members.clone() {
+            self.inspect_copies(node);
         }
         self.fence_unclean_nodes(id);
         if let Some(partition) = self.partitions.get_mut(&id) {
@@ -94,6 +101,9 @@ impl World {
         machine.lrm.entry(rsc.clone()).or_default().pending = Some(task);
         let boot = machine.boot;
         self.publish(node, &rsc);
+        if task == AgentTask::Start {
+            self.begin_drbd_start(node, &rsc);
+        }
         self.after(duration, SimEvent::Finished(node, RunningOperation { rsc, task, began, boot }));
     }
 
@@ -114,14 +124,42 @@ impl World {
             self.after(Duration::from_secs(1), SimEvent::Finished(node, operation));
             return;
         }
+        let waited = self.now.since(operation.began);
+        let refused = match self.run_storage_agent(node, &operation.rsc, operation.task, waited) {
+            AgentResult::Done => {
+                let refused = self.device_start_error(&operation.rsc, operation.task);
+                return self.record_operation(node, operation, refused.as_deref());
+            }
+            AgentResult::Retries if waited < self.timeout(&operation) => {
+                return self.after(Duration::from_secs(1), SimEvent::Finished(node, operation));
+            }
+            AgentResult::Retries => "Resource agent did not complete in time".to_owned(),
+            AgentResult::Failed(reason) => reason,
+        };
+        // What was to follow this operation must not begin.
+        if let Some(partition) = self.machines[node].partition.and_then(|id| self.partitions.get_mut(&id)) {
+            partition.plan = None;
+        }
+        self.record_operation(node, operation, Some(&refused));
+    }
+
+    fn timeout(&self, operation: &RunningOperation) -> Duration {
+        let primitive = self.scenario.configuration.primitive(&operation.rsc);
+        let seconds = primitive.and_then(|(_, primitive)| primitive.timeout_seconds(operation.task));
+        seconds.map_or(DEFAULT_TIMEOUT, Duration::from_secs)
+    }
+
+    /// Writes the result of an operation into the history. `refused`: the reason of its failure.
+    fn record_operation(&mut self, node: Ix, operation: RunningOperation, refused: Option<&str>) {
         let RunningOperation { rsc, task, began, .. } = operation;
-        let refused = self.run_drbd_agent(node, &rsc, task).or_else(|| self.device_start_error(&rsc, task));
+        let before = self.machines[node].lrm.get(&rsc).map_or(SimRole::Stopped, |instance| instance.role);
         let role = match (task, refused.is_some()) {
             (AgentTask::Start, false) if self.is_promotable(&rsc) => SimRole::Unpromoted,
             (AgentTask::Start, false) | (AgentTask::Monitor, _) => SimRole::Started,
             (AgentTask::Promote, false) => SimRole::Promoted,
-            (AgentTask::Demote, _) | (AgentTask::Promote, true) => SimRole::Unpromoted,
-            (AgentTask::Stop, _) | (AgentTask::Start, true) => SimRole::Stopped,
+            (AgentTask::Demote | AgentTask::Stop, true) => before,
+            (AgentTask::Demote, false) | (AgentTask::Promote, true) => SimRole::Unpromoted,
+            (AgentTask::Stop, false) | (AgentTask::Start, true) => SimRole::Stopped,
         };
         let monitor_ms = self.operation_duration(&rsc, AgentTask::Monitor).as_millis() as u32;
         let queue_ms = self.rng.below(6).saturating_sub(3) as u32;
@@ -130,19 +168,20 @@ impl World {
         let machine = &mut self.machines[node];
         let Some(instance) = machine.lrm.get_mut(&rsc) else { return };
         machine.calls += 1;
-        let (call, rc, reason) = (machine.calls, u8::from(refused.is_some()), refused.clone().unwrap_or_default());
+        let (call, rc, reason) = (machine.calls, u8::from(refused.is_some()), refused.unwrap_or_default().to_owned());
         let done = FinishedOperation { call, task, rc, interval_ms: 0, at: began, exec_ms, queue_ms, reason };
         instance.pending = None;
         instance.role = role;
         instance.failed = refused.is_some() && role != SimRole::Stopped;
         if refused.is_some() {
-            instance.fail_count = if task == AgentTask::Start { INFINITY } else { instance.fail_count + 1 };
+            let is_fatal = matches!(task, AgentTask::Start | AgentTask::Stop);
+            instance.fail_count = if is_fatal { INFINITY } else { instance.fail_count + 1 };
             instance.last_failure = Some(now);
             instance.failure = Some(done.clone());
         }
         instance.last = Some(done);
         instance.monitor = None;
-        if role != SimRole::Stopped {
+        if role != SimRole::Stopped && refused.is_none() {
             machine.calls += 2;
             instance.monitor = Some(FinishedOperation::monitor(machine.calls, role, interval_ms, now, monitor_ms));
         }
@@ -188,8 +227,9 @@ impl World {
         let reason = self.scenario.fails_with.get(rsc).cloned().unwrap_or_default();
         let exec_ms = self.rng.about(45).as_millis() as u32;
         let now = self.now;
+        let is_unexpected = self.has_unexpected_role(node, rsc);
         let machine = &mut self.machines[node];
-        if !machine.broken.remove(rsc) {
+        if !machine.broken.remove(rsc) && !is_unexpected {
             return;
         }
         let Some(instance) = machine.lrm.get_mut(rsc) else { return };
@@ -198,7 +238,7 @@ impl World {
         }
         machine.calls += 2;
         let interval_ms = instance.monitor.as_ref().map_or(10_000, |monitor| monitor.interval_ms);
-        let (call, rc) = (machine.calls, if reason.is_empty() { 7 } else { 1 });
+        let (call, rc) = (machine.calls, if reason.is_empty() && !is_unexpected { 7 } else { 1 });
         let failed = FinishedOperation {
             call,
             task: AgentTask::Monitor,
@@ -250,9 +290,9 @@ impl World {
     fn place(&mut self, node: Ix, rsc: &str, role: SimRole, began: Stamp) {
         let task = if role == SimRole::Promoted { AgentTask::Promote } else { AgentTask::Start };
         if role == SimRole::Promoted {
-            self.run_drbd_agent(node, rsc, AgentTask::Start);
+            self.run_storage_agent(node, rsc, AgentTask::Start, Duration::ZERO);
         }
-        self.run_drbd_agent(node, rsc, task);
+        self.run_storage_agent(node, rsc, task, Duration::ZERO);
         let interval_ms = self.monitor_interval(rsc, role);
         let exec_ms = self.operation_duration(rsc, task).as_millis() as u32;
         let monitor_ms = self.operation_duration(rsc, AgentTask::Monitor).as_millis() as u32;

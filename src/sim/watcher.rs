@@ -145,7 +145,7 @@ impl World {
             FeedKind::Pacemaker => {}
             FeedKind::Corosync => {
                 text.extend(watch.frame("units", "rc=0", Some(answers::UNITS.as_bytes())));
-                let policies = answers::drbd::policies(self, node);
+                let policies = answers::drbd_config::policies(self, node);
                 if !policies.is_empty() {
                     text.extend(watch.frame("policies", "rc=0", Some(policies.as_bytes())));
                 }
@@ -299,9 +299,9 @@ impl World {
     }
 
     /// DRBD calls a helper program on both ends, which its watchers report.
-    pub(super) fn report_helper(&mut self, index: usize, name: &str) {
+    pub(super) fn report_helper(&mut self, index: usize, pair: [usize; 2], name: &str) {
         for (id, node) in self.drbd_watchers(index) {
-            let text = answers::drbd::helper_lines(self, &self.disks[index], node, name);
+            let text = answers::drbd::helper_lines(&self.disks[index], pair, node, name);
             if !text.is_empty() {
                 self.after(Duration::from_millis(10), SimEvent::Output(id, Output::Stdout(text.into_bytes())));
             }

@@ -9,7 +9,7 @@ use tokio::time::{Duration, sleep};
 use super::ConnectError;
 use super::lanes::LanePermit;
 use super::streams::{ClosedSignal, Streams, streams};
-use crate::sim::{FaultMenuEntry, Sim};
+use crate::sim::{FaultMenuEntry, OutageMenuEntry, Sim};
 use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
 /// A simulated cluster, shared by several connections. It runs by the given clock.
@@ -95,6 +95,22 @@ impl SimulatedCluster {
         };
         self.shared.changed.notify_one();
         Ok(offer)
+    }
+
+    /// The entries of the menu that follow those of [`Self::faults`].
+    pub(crate) fn outage_faults(&self) -> Vec<OutageMenuEntry> {
+        self.shared.lock().sim.outage_faults()
+    }
+
+    /// Injects what has this key, in either part of the menu.
+    #[doc(hidden)]
+    pub fn press(&self, key: char) -> Result<(), NoSuchFault> {
+        self.shared.advance();
+        if !self.shared.lock().sim.inject_outage(key) {
+            return self.inject(key).map(drop);
+        }
+        self.shared.changed.notify_one();
+        Ok(())
     }
 
     fn start(&self, node: &NodeKey, argv: &Argv) -> (mpsc::UnboundedReceiver<Output>, RunId) {

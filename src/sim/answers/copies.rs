@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{SimDiskState, SimDrbd};
+use super::super::replication::{NO_DATA, SimDiskState, SimDrbd};
 use super::super::status::{Ix, SimRole};
 use super::super::world::World;
 use super::{ToolOutput, drbd};
@@ -10,24 +10,40 @@ use super::{ToolOutput, drbd};
 /// The free space of every volume group, in KiB.
 const FREE_KIB: u64 = 10_485_760;
 
-/// The identifiers of a copy: its generation, the one that the peer had when it was lost, and two older ones.
-fn identifiers(disk: &SimDrbd, end: usize) -> String {
-    let (copy, peer, connected) = (&disk.copies[end], &disk.copies[1 - end], disk.connected());
-    let number = |generation: u64| (generation + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15) & !1;
-    let mut past = copy.past_generations.iter().rev().map(|generation| number(*generation));
-    let bitmap = if connected { None } else { past.next() };
-    let numbers = [Some(number(copy.generation) | u64::from(copy.primary)), bitmap, past.next(), past.next()];
-    let numbers = numbers.map(|number| format!("{:016X}", number.unwrap_or(0))).join(":");
-    let flags = [
-        copy.data != SimDiskState::Inconsistent,
-        copy.data == SimDiskState::UpToDate,
-        copy.primary,
-        connected,
-        false,
-        if connected { peer.data == SimDiskState::Outdated } else { copy.saw_peer_outdated },
-        copy.crashed,
-    ];
-    format!("{numbers}:{}", flags.map(|flag| if flag { "1" } else { "0" }).join(":"))
+/// The number that DRBD shows for a generation.
+const fn uuid(generation: u64) -> u64 {
+    if generation == NO_DATA { 4 } else { (generation + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15) & !1 }
+}
+
+/// `drbdadm get-gi`: the generation of a copy, the one that the peer had when it was lost, two older ones, and flags.
+pub(super) fn identifiers(disk: &SimDrbd, end: usize, peer: usize) -> String {
+    let copy = &disk.copies[end];
+    let known = &copy.peers[peer];
+    let mut past = copy
+        .past_generations
+        .iter()
+        .rev()
+        .copied()
+        .filter(|old| copy.peers.iter().all(|peer| peer.bitmap != Some(*old)));
+    // The metadata keeps the role of a Primary that crashed, until the disk is attached again.
+    let died_as_primary = !copy.up && copy.crashed && copy.was_written_to;
+    let is_primary = copy.primary || died_as_primary;
+    let is_connected = if copy.up { disk.sees(end, peer) } else { known.was_connected };
+    let mut text = format!("{:016X}", uuid(copy.generation) | u64::from(is_primary));
+    for generation in [known.bitmap, past.next(), past.next()] {
+        let _ = write!(text, ":{:016X}", generation.map_or(0, uuid));
+    }
+    let mut flags = vec![copy.data >= SimDiskState::Outdated, copy.data >= SimDiskState::Consistent];
+    if disk.has_metadata_of_9() {
+        let is_log_clean = !copy.up && copy.is_blank();
+        flags.extend([copy.was_written_to, copy.primary || copy.crashed, is_log_clean, false, copy.lost_quorum]);
+        let has_met = !copy.is_blank();
+        flags.extend([is_connected, known.is_outdated, has_met && disk.has_handlers(), false, has_met]);
+    } else {
+        flags.extend([is_primary, is_connected, false, known.is_outdated, copy.crashed && !died_as_primary]);
+    }
+    text.extend(flags.into_iter().map(|flag| if flag { ":1" } else { ":0" }));
+    text
 }
 
 /// What uses a volume on the node: mount points and programs.
@@ -35,6 +51,9 @@ fn uses(world: &World, node: Ix, disk: &SimDrbd) -> Vec<(&'static str, String)> 
     let device = format!("/dev/drbd{}", disk.spec.minor);
     let runs = |id: &str| world.machines[node].lrm.get(id).is_some_and(|instance| instance.role != SimRole::Stopped);
     let mut uses = Vec::new();
+    if disk.end(node).is_some_and(|end| disk.copies[end].is_mounted_by_hand) {
+        uses.push(("mount", "/mnt".to_owned()));
+    }
     for top in world.scenario.configuration.resources() {
         let mount = top.members().find(|member| member.pair("device") == Some(device.as_str()) && runs(member.id()));
         let Some(mount) = mount else { continue };
@@ -60,7 +79,9 @@ pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> ToolOu
         let (copy, spec) = (&disk.copies[end], &disk.spec);
         let head = format!("resource {name} {{\n");
         print(&format!("policies bytes={}\n{head}", head.len()));
-        print(&format!("gi peer={} volume=0 set={}", 1 - end, identifiers(disk, end)));
+        for peer in disk.others(end) {
+            print(&format!("gi peer={peer} volume=0 set={}", identifiers(disk, end, peer)));
+        }
         if let Some(volume) = spec.backing.strip_prefix("/dev/") {
             print(&format!("lvm volume=0 is={volume}/{}.00/{FREE_KIB}.00/", spec.size_kib));
         }
@@ -79,30 +100,9 @@ pub(super) fn files(world: &World, node: Ix, nonce: &str, volume: &str) -> ToolO
     let Some((disk, copy)) = disk.and_then(|disk| Some((disk, &disk.copies[disk.end(node)?]))) else {
         return ToolOutput::error(format!("  Snapshot origin LV {volume} not found.\n"), 5, 100);
     };
-    let lost = disk.lost.filter(|_| !disk.connected()).unwrap_or(world.now).secs();
+    let lost = disk.lost.filter(|_| disk.pairs().any(|[a, b]| !disk.connected(a, b))).unwrap_or(world.now).secs();
     let written = if copy.primary { world.now.secs() } else { lost };
-    let files =
-        format!("{written} {} orders.log\n{} 5120 index.html", (1024 + copy.ahead) * 1024, lost - lost % 86_400);
+    let ahead = copy.peers.iter().map(|peer| peer.ahead).max().unwrap_or(0);
+    let files = format!("{written} {} orders.log\n{} 5120 index.html", (1024 + ahead) * 1024, lost - lost % 86_400);
     ToolOutput::text(format!("@hatui {nonce} files bytes={}\n{files}\n", files.len()), 1500)
-}
-
-/// The CIB and the metadata on the disks of a node, and the power of the others.
-pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
-    let document = world.stored_cib(node).unwrap_or_default().to_string();
-    let mut frames = vec![
-        format!("cib bytes={}\n{document}", document.len()),
-        format!("corosync qdevice=no two_node={}", if world.scenario.two_node { "yes" } else { "no" }),
-    ];
-    for (disk, end) in world.disks.iter().filter_map(|disk| Some((disk, disk.end(node)?))) {
-        let name = &disk.spec.name;
-        frames.push(format!("gi resource={name} volume=0 set={}", identifiers(disk, end)));
-    }
-    for other in (0..world.machines.len()).filter(|other| *other != node) {
-        let code = if world.fence_broken.contains(&other) { 1 } else { 2 * u8::from(!world.machines[other].powered) };
-        frames.extend(
-            world.device_of(other).map(|device| format!("power node={} device={device} rc={code}", world.name(other))),
-        );
-    }
-    frames.push("bye".to_owned());
-    ToolOutput::text(frames.iter().fold(String::new(), |all, frame| format!("{all}@hatui {nonce} {frame}\n")), 300)
 }

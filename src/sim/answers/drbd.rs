@@ -1,8 +1,8 @@
-//! `drbdsetup events2` and `show`, `drbdadm dump` and `--version` of DRBD 9.2.18 with utils 9.22.
+//! `drbdsetup events2` and `drbdadm --version` of DRBD 9.2.18 with utils 9.22.
 
 use core::fmt::Write as _;
 
-use super::super::replication::{SimConnectionState, SimCopy, SimDiskState, SimDrbd, SimResync};
+use super::super::replication::{SimConnectionState, SimCopy, SimDiskState, SimDrbd, SimPeer, SimResync};
 use super::super::status::Ix;
 use super::super::world::World;
 
@@ -66,31 +66,32 @@ fn part_for_84(part: &str) -> String {
     format!("{sign}{}", fields.split(' ').filter(known).collect::<Vec<_>>().join(" "))
 }
 
-/// The key fields of the connection of an end.
-fn connection_key(world: &World, disk: &SimDrbd, end: usize) -> String {
+/// The key fields of the connection to a peer.
+fn connection_key(disk: &SimDrbd, peer: usize) -> String {
     let name = &disk.spec.name;
-    if world.scenario.drbd_84 {
+    if disk.is_84 {
         return format!("name:{name} peer-node-id:0 conn-name:peer");
     }
-    format!("name:{name} peer-node-id:{} conn-name:{}", 1 - end, world.name(disk.copies[1 - end].node))
+    format!("name:{name} peer-node-id:{peer} conn-name:{}", disk.spec.nodes[peer])
 }
 
 /// The replication state on one end.
-fn replication(disk: &SimDrbd, end: usize) -> &'static str {
-    let [source, target] = match &disk.resync {
-        _ if !disk.connected() => return "Off",
-        None => return "Established",
-        Some(resync) if resync.verify => ["VerifyS", "VerifyT"],
-        Some(resync) if resync.exchanging => ["WFBitMapS", "WFBitMapT"],
-        Some(_) if disk.is_paused() => ["PausedSyncS", "PausedSyncT"],
-        Some(_) => ["SyncSource", "SyncTarget"],
+fn replication(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
+    let Some(resync) = disk.resync(end, peer) else {
+        return if disk.connected(end, peer) { "Established" } else { "Off" };
     };
-    if disk.resync.as_ref().is_some_and(|resync| resync.source == end) { source } else { target }
+    let states = match resync {
+        SimResync { verify: true, .. } => ["VerifyS", "VerifyT"],
+        SimResync { exchanging: true, .. } => ["WFBitMapS", "WFBitMapT"],
+        _ if disk.progresses(resync) => ["SyncSource", "SyncTarget"],
+        _ => ["PausedSyncS", "PausedSyncT"],
+    };
+    states[usize::from(resync.target == end)]
 }
 
 /// Which end paused the resync, as one end reports it.
-fn suspended(disk: &SimDrbd, end: usize) -> &'static str {
-    match (disk.paused[end], disk.paused[1 - end]) {
+fn suspended(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
+    match (disk.copies[end].peers[peer].paused, disk.copies[peer].peers[end].paused) {
         (false, false) => "no",
         (true, false) => "user",
         (false, true) => "peer",
@@ -98,28 +99,44 @@ fn suspended(disk: &SimDrbd, end: usize) -> &'static str {
     }
 }
 
-/// Whether an end may be promoted, and its promotion score. The flag is set while DRBD counts the peer as connected.
-fn promotion(disk: &SimDrbd, end: usize, peer_connected: bool) -> (bool, u32) {
-    let [own, peer] = [&disk.copies[end], &disk.copies[1 - end]];
-    let own_good = own.data == SimDiskState::UpToDate;
-    let good = u32::from(own_good) + u32::from(peer_connected && peer.data == SimDiskState::UpToDate);
-    let score = match (own_good || own.data == SimDiskState::Inconsistent, good) {
-        (_, 0) => 0,
-        (true, good) => 10_000 + 100 * u32::from(own_good) + good,
-        (false, good) => good,
+/// The fields that say whether an end may be promoted, and with which score.
+fn promotion(disk: &SimDrbd, end: usize) -> String {
+    let visible: Vec<&SimCopy> = disk.seen_by(end).chain([end]).map(|copy| &disk.copies[copy]).collect();
+    let good = visible.iter().filter(|copy| copy.data == SimDiskState::UpToDate).count();
+    let score = match disk.copies[end].data {
+        _ if good == 0 || !disk.has_quorum(end) => 0,
+        SimDiskState::UpToDate => 10_100 + good,
+        SimDiskState::Inconsistent => 10_000 + good,
+        SimDiskState::Outdated | SimDiskState::Consistent => good,
     };
-    let primary = own.primary || (peer_connected && peer.primary);
-    (!primary && good > 0 && (own_good || peer_connected), score)
+    format!("may_promote:{} promotion_score:{score}", yes(score > 0 && visible.iter().all(|copy| !copy.primary)))
 }
 
 /// The data out of sync in KiB, as one end reports it.
-fn out_of_sync(disk: &SimDrbd, end: usize) -> u64 {
-    match &disk.resync {
-        Some(resync) if disk.connected() && resync.verify => 0,
-        Some(resync) if disk.connected() => resync.left,
-        _ if disk.copies[end].connection == SimConnectionState::Connected => 0,
-        _ => disk.copies[end].ahead,
+fn out_of_sync(disk: &SimDrbd, end: usize, peer: usize) -> u64 {
+    match disk.resync(end, peer) {
+        Some(resync) if !resync.verify => resync.left,
+        _ if disk.sees(end, peer) => 0,
+        _ => disk.copies[end].peers[peer].ahead,
     }
+}
+
+fn peer_role(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
+    if disk.sees(end, peer) { role(disk.copies[peer].primary) } else { "Unknown" }
+}
+
+fn peer_disk(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
+    if disk.sees(end, peer) {
+        disk.copies[peer].data.name()
+    } else if disk.copies[end].peers[peer].is_outdated && !disk.is_lenient() {
+        "Outdated"
+    } else {
+        "DUnknown"
+    }
+}
+
+pub(super) const fn yes(flag: bool) -> &'static str {
+    if flag { "yes" } else { "no" }
 }
 
 const fn role(primary: bool) -> &'static str {
@@ -130,22 +147,29 @@ const fn role(primary: bool) -> &'static str {
 pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
     let mut text = "version: 8.4.11 (api:1/proto:86-101)\nsrcversion: F73C670A7EC572DB9CF3E5B \n".to_owned();
     for (disk, end) in world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?))) {
-        let (own, peer) = (&disk.copies[end], &disk.copies[1 - end]);
-        let (state, peer_role, peer_data) = match (own.connection, replication(disk, end)) {
-            (SimConnectionState::StandAlone, _) => ("StandAlone", "Unknown", "DUnknown"),
-            (SimConnectionState::Connecting, _) => ("WFConnection", "Unknown", "DUnknown"),
-            (_, "Established" | "Off") => ("Connected", role(peer.primary), peer.data.name()),
-            (_, state) => (state, role(peer.primary), peer.data.name()),
+        let own = &disk.copies[end];
+        let peer = 1 - end;
+        let state = match (own.peers[peer].connection, replication(disk, end, peer)) {
+            (SimConnectionState::StandAlone, _) => "StandAlone",
+            (SimConnectionState::Connecting, _) => "WFConnection",
+            (_, "Established" | "Off") => "Connected",
+            (_, state) => state,
         };
-        let (minor, own_role, data, missing) =
-            (disk.spec.minor, role(own.primary), own.data.name(), out_of_sync(disk, end));
-        let SimCopy { sent, received, written, read, .. } = own;
+        let SimCopy { written, read, .. } = own;
+        let SimPeer { sent, received, .. } = own.peers[peer];
         let _ = writeln!(
             text,
-            "{minor:2}: cs:{state} ro:{own_role}/{peer_role} ds:{data}/{peer_data} C r-----\n    ns:{sent} nr:{received} \
-             dw:{written} dr:{read} al:8 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:{missing}"
+            "{minor:2}: cs:{state} ro:{own_role}/{peer_role} ds:{data}/{peer_data} C {io}-----\n    ns:{sent} nr:{received} \
+             dw:{written} dr:{read} al:8 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:{missing}",
+            minor = disk.spec.minor,
+            own_role = role(own.primary),
+            peer_role = peer_role(disk, end, peer),
+            data = own.data.name(),
+            peer_data = peer_disk(disk, end, peer),
+            io = if disk.is_suspended(end) { 's' } else { 'r' },
+            missing = out_of_sync(disk, end, peer),
         );
-        let running = disk.resync.as_ref().filter(|resync| !resync.exchanging && disk.connected() && !disk.is_paused());
+        let running = disk.resync(end, peer).filter(|resync| !resync.exchanging && disk.progresses(resync));
         let Some(&SimResync { verify, total, left, rate, .. }) = running else { continue };
         // The kernel counts in steps of 4 MiB: a small resync is shown as further than it is.
         let done = 1000 - (left >> 12) * 1000 / ((total >> 12) + 1);
@@ -164,62 +188,100 @@ pub(in super::super) fn objects(world: &World, node: Ix) -> Vec<Object> {
     local_disks.flat_map(|(disk, end)| disk_objects(world, disk, end)).collect()
 }
 
+/// An object from its head and its parts, with `|` between them.
+fn object(disk: &SimDrbd, line: &str) -> Object {
+    let mut parts = line.split('|');
+    let head = parts.next().unwrap_or_default().to_owned();
+    let parts = parts.map(|part| if disk.is_84 { part_for_84(part) } else { part.to_owned() }).collect();
+    Object { head, parts, syncing: false }
+}
+
 fn disk_objects(world: &World, disk: &SimDrbd, end: usize) -> Vec<Object> {
-    let (own, peer, spec) = (&disk.copies[end], &disk.copies[1 - end], &disk.spec);
-    // A frozen peer counts as connected until the next check of the connection.
-    let peer_connected = own.connection == SimConnectionState::Connected;
-    let yes = |flag| if flag { "yes" } else { "no" };
-    let (may, score) = promotion(disk, end, peer_connected);
-    let name = format!("name:{}", spec.name);
-    let (key, old) = (connection_key(world, disk, end), world.scenario.drbd_84);
-    let syncing = disk.resync.as_ref().filter(|resync| !resync.exchanging && disk.connected());
-    let missing = out_of_sync(disk, end);
+    let mut objects = vec![resource(disk, end)];
+    objects.extend(disk.others(end).map(|peer| connection(disk, end, peer)));
+    objects.push(device(disk, end));
+    objects.extend(disk.others(end).map(|peer| peer_device(disk, end, peer)));
+    // DRBD 8.4 has no paths.
+    objects.extend(disk.others(end).filter(|_| !disk.is_84).map(|peer| path(world, disk, end, peer)));
+    objects
+}
+
+fn resource(disk: &SimDrbd, end: usize) -> Object {
+    let line = format!(
+        "resource name:{}|~role:{}|~suspended:{}|+force-io-failures:no write-ordering:flush|~{}",
+        disk.spec.name,
+        role(disk.copies[end].primary),
+        if disk.is_suspended(end) { "fencing" } else { "no" },
+        promotion(disk, end),
+    );
+    object(disk, &line)
+}
+
+fn connection(disk: &SimDrbd, end: usize, peer: usize) -> Object {
+    let line = format!(
+        "connection {}|~connection:{}|~role:{}|+congested:no ap-in-flight:0 rs-in-flight:0",
+        connection_key(disk, peer),
+        disk.copies[end].peers[peer].connection.name(),
+        peer_role(disk, end, peer),
+    );
+    object(disk, &line)
+}
+
+fn device(disk: &SimDrbd, end: usize) -> Object {
+    let own = &disk.copies[end];
+    let line = format!(
+        "device name:{name} volume:0|%minor:{minor}|~backing_dev:{backing} disk:{data} client:no quorum:{quorum}|\
+         %size:{size} read:{read} written:{written} al-writes:{log_writes} bm-writes:{bitmap_writes} \
+         upper-pending:0 lower-pending:0|+al-suspended:no blocked:no",
+        name = disk.spec.name,
+        minor = disk.spec.minor,
+        backing = disk.spec.backing,
+        data = own.data.name(),
+        quorum = yes(disk.has_quorum(end)),
+        size = disk.spec.size_kib,
+        read = own.read,
+        written = own.written,
+        log_writes = 21 + own.written / 262_144,
+        bitmap_writes = 43 + own.peers.iter().map(|peer| peer.received).sum::<u64>() / 65_536,
+    );
+    object(disk, &line)
+}
+
+fn peer_device(disk: &SimDrbd, end: usize, peer: usize) -> Object {
+    let known = &disk.copies[end].peers[peer];
+    let syncing = disk.resync(end, peer).filter(|resync| !resync.exchanging);
     let done = syncing.map(|resync| 100.0 * (resync.total - resync.left) as f64 / resync.total.max(1) as f64);
-    let done = done.map(|done| format!("done:{done:.2}")).unwrap_or_default();
     let speed = syncing.map(|resync| match (resync.left < resync.total, resync.rate) {
         (true, rate) if rate > 0 => format!("dbdt1:{:.2} eta:{}", rate as f64 / 1024.0, resync.left / rate),
         _ => "dbdt1:0.00 eta:nan".to_owned(),
     });
-    let speed = speed.unwrap_or_default();
-    let (may, established, own_role) = (yes(may), yes(peer_connected), role(own.primary));
-    let (peer_role, peer_data) =
-        if peer_connected { (role(peer.primary), peer.data.name()) } else { ("Unknown", "DUnknown") };
-    let (connection, data, replication) = (own.connection.name(), own.data.name(), replication(disk, end));
-    let (suspended, minor, backing, size) = (suspended(disk, end), spec.minor, &spec.backing, spec.size_kib);
-    let (read, written, received, sent) = (own.read, own.written, own.received, own.sent);
-    let (log_writes, bitmap_writes) = (21 + written / 262_144, 43 + received / 65_536);
-    let [from, to] = [own, peer].map(|copy| &world.scenario.node[copy.node].replication);
-    let lines = [
-        format!(
-            "resource {name}|~role:{own_role}|~suspended:no|+force-io-failures:no write-ordering:flush|\
-             ~may_promote:{may} promotion_score:{score}"
-        ),
-        format!(
-            "connection {key}|~connection:{connection}|~role:{peer_role}|+congested:no ap-in-flight:0 rs-in-flight:0"
-        ),
-        format!(
-            "device {name} volume:0|%minor:{minor}|~backing_dev:{backing} disk:{data} client:no quorum:yes|\
-             %size:{size} read:{read} written:{written} al-writes:{log_writes} bm-writes:{bitmap_writes} \
-             upper-pending:0 lower-pending:0|+al-suspended:no blocked:no"
-        ),
-        format!(
-            "peer-device {key} volume:0|~replication:{replication}|~peer-disk:{peer_data} peer-client:no|\
-             ~resync-suspended:{suspended}|%{done}|%received:{received} sent:{sent} out-of-sync:{missing} pending:0 \
-             unacked:0|%{speed}"
-        ),
-        format!(
-            "path {key} local:ipv4:{from}:{port} peer:ipv4:{to}:{port}|~established:{established}",
-            port = spec.port
-        ),
-    ];
-    let object = |line: &String| {
-        let mut parts = line.split('|');
-        let head = parts.next().unwrap_or_default().to_owned();
-        let parts = parts.map(|part| if old { part_for_84(part) } else { part.to_owned() }).collect();
-        Object { syncing: !old && syncing.is_some() && head.starts_with("peer-device"), head, parts }
-    };
-    // DRBD 8.4 has no paths.
-    lines.iter().filter(|line| !old || !line.starts_with("path")).map(object).collect()
+    let line = format!(
+        "peer-device {key} volume:0|~replication:{replication}|~peer-disk:{data} peer-client:no|\
+         ~resync-suspended:{suspended}|%{done}|%received:{received} sent:{sent} out-of-sync:{missing} pending:0 \
+         unacked:0|%{speed}",
+        key = connection_key(disk, peer),
+        replication = replication(disk, end, peer),
+        data = peer_disk(disk, end, peer),
+        suspended = suspended(disk, end, peer),
+        done = done.map(|done| format!("done:{done:.2}")).unwrap_or_default(),
+        received = known.received,
+        sent = known.sent,
+        missing = out_of_sync(disk, end, peer),
+        speed = speed.unwrap_or_default(),
+    );
+    Object { syncing: !disk.is_84 && syncing.is_some(), ..object(disk, &line) }
+}
+
+fn path(world: &World, disk: &SimDrbd, end: usize, peer: usize) -> Object {
+    let line = format!(
+        "path {key} local:ipv4:{from}:{port} peer:ipv4:{to}:{port}|~established:{established}",
+        key = connection_key(disk, peer),
+        from = world.scenario.node[disk.copies[end].node].replication,
+        to = world.scenario.node[disk.copies[peer].node].replication,
+        port = disk.spec.port,
+        established = yes(disk.sees(end, peer)),
+    );
+    object(disk, &line)
 }
 
 /// The `exists` lines of all objects, and the end of the dump.
@@ -251,110 +313,19 @@ pub(in super::super) fn changes(before: &[Object], now: &[Object], with_statisti
     out
 }
 
-/// The parts of `drbdadm -d dump` that the watcher sends.
-pub(in super::super) fn policies(world: &World, node: Ix) -> String {
-    let local_disks = world.disks.iter().filter(|disk| disk.end(node).is_some());
-    let lines = "fencing          resource-and-stonith;\nfence-peer       /usr/lib/drbd/crm-fence-peer.9.sh;\n";
-    local_disks.flat_map(|disk| ["resource ", &disk.spec.name, " {\n", lines]).collect()
-}
-
-/// A resource as `drbdsetup show` prints it.
-const IN_FORCE: &str = r#"resource "NAME" {
-    _this_host {
-        node-id			OWN_ID;
-        volume 0 {
-            device			minor MINOR;
-            disk			"DISK";
-            meta-disk			internal;
-        }
-    }
-    connection {
-        _peer_node_id PEER_ID;
-        path {
-            _this_host ipv4 OWN_ADDRESS:PORT;
-            _remote_host ipv4 PEER_ADDRESS:PORT;
-        }
-        net {
-            fencing         	resource-and-stonith;
-            cram-hmac-alg   	"sha1";
-            shared-secret   	"known to the nodes only";
-            _name           	"PEER";
-        }
-    }
-}
-
-"#;
-
-/// A resource as `drbdadm dump` prints it.
-const FILE: &str = r#"# resource NAME on OWN: not ignored, not stacked
-# defined at /etc/drbd.d/NAME.res:1
-resource NAME {
-    device               /dev/drbdMINOR minor MINOR;
-    disk                 DISK;
-    meta-disk            internal;
-    on OWN {
-        node-id OWN_ID;
-        address          ipv4 OWN_ADDRESS:PORT;
-    }
-    on PEER {
-        node-id PEER_ID;
-        address          ipv4 PEER_ADDRESS:PORT;
-    }
-    net {
-        fencing          resource-and-stonith;
-        cram-hmac-alg    sha1;
-        shared-secret    "known to the nodes only";
-    }
-    handlers {
-        fence-peer       /usr/lib/drbd/crm-fence-peer.9.sh;
-    }
-}
-
-"#;
-
-/// `drbdsetup show`, without the defaults that `--show-defaults` adds.
-pub(in super::super) fn in_force(world: &World, node: Ix) -> String {
-    let local_disks = world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?)));
-    let text: String = local_disks.map(|(disk, end)| filled(IN_FORCE, world, disk, end)).collect();
-    if text.is_empty() { "# No currently configured DRBD found.\n".to_owned() } else { text }
-}
-
-/// `drbdadm dump`.
-pub(in super::super) fn file(world: &World, node: Ix) -> String {
-    let local_disks = world.disks.iter().filter_map(|disk| Some((disk, disk.end(node)?)));
-    let text: String = local_disks.map(|(disk, end)| filled(FILE, world, disk, end)).collect();
-    format!("# /etc/drbd.conf\nglobal {{\n    usage-count no;\n}}\n\ncommon {{\n}}\n\n{text}")
-}
-
-/// Replaces the placeholders of a text for one end of a disk, the longest first: some begin with another one.
-fn filled(text: &str, world: &World, disk: &SimDrbd, end: usize) -> String {
-    let [own, peer] = [end, 1 - end].map(|end| disk.copies[end].node);
-    let address = |node: Ix| world.scenario.node[node].replication.as_str();
-    text.replace("OWN_ADDRESS", address(own))
-        .replace("PEER_ADDRESS", address(peer))
-        .replace("OWN_ID", &end.to_string())
-        .replace("PEER_ID", &(1 - end).to_string())
-        .replace("OWN", world.name(own))
-        .replace("PEER", world.name(peer))
-        .replace("MINOR", &disk.spec.minor.to_string())
-        .replace("PORT", &disk.spec.port.to_string())
-        .replace("DISK", &disk.spec.backing)
-        .replace("NAME", &disk.spec.name)
-}
-
-/// The events2 lines when the kernel calls a helper on this end.
-pub(in super::super) fn helper_lines(world: &World, disk: &SimDrbd, node: Ix, name: &str) -> String {
-    let Some(end) = disk.end_up(node) else { return String::new() };
-    let source = disk.resync.as_ref().is_some_and(|resync| resync.source == end);
+/// The events2 lines on a node when the kernel calls a helper for a connection. The source of a resync is its first end.
+pub(in super::super) fn helper_lines(disk: &SimDrbd, pair: [usize; 2], node: Ix, name: &str) -> String {
+    let Some(end) = disk.end_up(node).filter(|end| pair.contains(end)) else { return String::new() };
+    let source = pair[0] == end;
     let helper = match name {
         "before-resync" if source => "before-resync-source",
         "before-resync" => "before-resync-target",
         "after-resync" if disk.copies[end].primary => return String::new(),
         "after-resync" => "after-resync-target",
-        "disconnected" if world.scenario.drbd_84 => return String::new(),
+        "disconnected" if disk.is_84 => return String::new(),
         other => other,
     };
-    let mut key = connection_key(world, disk, end);
+    let mut key = connection_key(disk, pair[usize::from(source)]);
     if name.ends_with("-resync") {
         let _ = write!(key, " volume:0 minor:{}", disk.spec.minor);
     }

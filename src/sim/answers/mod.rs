@@ -5,7 +5,9 @@ mod copies;
 mod corosync;
 mod crm_mon;
 pub(super) mod drbd;
+pub(super) mod drbd_config;
 pub(super) mod logs;
+mod stored;
 mod time;
 mod why;
 
@@ -91,14 +93,14 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("corosync-quorumtool", _) => corosync::quorum(world, node),
         ("corosync-cmapctl", _) => corosync::stats(world, node),
         ("drbdsetup", ["events2", ..]) => ToolOutput::text(drbd::dump(&drbd::objects(world, node)), 4),
-        ("drbdsetup", ["show", ..]) => ToolOutput::text(drbd::in_force(world, node), 4),
-        ("drbdadm", ["dump"]) => ToolOutput::text(drbd::file(world, node), 12),
+        ("drbdsetup", ["show", ..]) => ToolOutput::text(drbd_config::in_force(world, node), 4),
+        ("drbdadm", ["dump"]) => ToolOutput::text(drbd_config::file(world, node), 12),
         ("crm_resource", _) if args.contains(&"--why") => why::answer(world, node, args),
         ("bash", [.., "hatui-history", nonce, _, _, _, _, _]) => world.print_records(node, nonce),
         ("timeout", [.., "hatui-logs", nonce]) => logs::logs(world, node, nonce),
         ("timeout", [.., "hatui-copies", nonce, _, name]) => copies::copies(world, node, nonce, name),
         ("bash", [.., "hatui-stored", nonce] | [.., "hatui-stored", nonce, "peers"]) => {
-            copies::stored(world, node, nonce)
+            stored::stored(world, node, nonce)
         }
         ("sh", [.., "hatui-files", nonce, volume]) => copies::files(world, node, nonce, volume),
         ("crm_node", ["-n"]) if pacemaker(world, node).is_some() => {

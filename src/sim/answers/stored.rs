@@ -1,0 +1,63 @@
+//! Output of the program that reads what a node has on its disks.
+
+use super::super::drbd_quorum::{QuorumOptions, QuorumSize};
+use super::super::status::Ix;
+use super::super::world::World;
+use super::copies::identifiers;
+use super::drbd::yes;
+use super::{ToolOutput, drbd_config};
+
+fn with_payload(head: &str, payload: &str) -> String {
+    format!("{head} bytes={}\n{payload}", payload.len())
+}
+
+/// The CIB and the metadata on the disks of a node, and the power of the others.
+pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
+    let scenario = &world.scenario;
+    let mut frames = Vec::new();
+    if let Some(cib) = world.stored_cib(node) {
+        frames.push(with_payload(&format!("cib written={}", world.held_cib(node).change.at.secs()), &cib.to_string()));
+    }
+    frames.push(format!(
+        "corosync qdevice={} two_node={} wait_for_all={} weighted=no device_votes={} at_boot={}",
+        yes(scenario.qdevice),
+        yes(scenario.two_node),
+        yes(world.waits_for_all()),
+        u8::from(scenario.qdevice),
+        yes(scenario.starts_at_boot),
+    ));
+    frames.push(with_payload("drbd", &drbd_config::policies(world, node)));
+    for (index, disk) in world.disks.iter().enumerate() {
+        if let Some(end) = disk.end(node) {
+            frames.extend(copy_frames(world, index, end));
+        }
+    }
+    for other in (0..world.machines.len()).filter(|other| *other != node) {
+        let code = if world.fence_broken.contains(&other) { 1 } else { 2 * u8::from(!world.machines[other].powered) };
+        frames.extend(
+            world.device_of(other).map(|device| format!("power node={} device={device} rc={code}", world.name(other))),
+        );
+    }
+    frames.push("bye".to_owned());
+    let out: String = frames.iter().flat_map(|frame| ["@hatui ", nonce, " ", frame, "\n"]).collect();
+    ToolOutput::text(out, 300)
+}
+
+fn copy_frames(world: &World, index: usize, end: usize) -> Vec<String> {
+    let disk = &world.disks[index];
+    let name = &disk.spec.name;
+    let mut frames: Vec<String> =
+        disk.spec.nodes.iter().map(|host| format!("host resource={name} node={host} disk=yes")).collect();
+    for peer in disk.others(end) {
+        let named = if disk.has_metadata_of_9() { format!(" peer={}", disk.spec.nodes[peer]) } else { String::new() };
+        frames.push(format!("gi resource={name} volume=0{named} set={}", identifiers(disk, end, peer)));
+    }
+    if disk.spec.quorum != QuorumSize::Off {
+        let suspended = yes(disk.copies[end].quorum_in_file == QuorumOptions::SwitchedOff);
+        frames.push(with_payload(&format!("file resource={name} suspended={suspended}"), &disk.spec.file()));
+    }
+    if world.is_mounted(index, end) {
+        frames.push(format!("mounted resource={name}"));
+    }
+    frames
+}
