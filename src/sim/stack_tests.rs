@@ -70,7 +70,7 @@ fn lowered_expected_votes_rise_with_each_join() {
 }
 
 #[test]
-fn without_qnetd_only_an_added_vote_gives_quorum() {
+fn without_qnetd_lower_expected_votes_alone_give_no_quorum() {
     let mut bench = Bench::with_qdevice();
     bench.kill_nodes(&[NODE_1]);
     assert!(bench.sim.node_truth(NODE_2).has_quorum && !bench.succeeds(NODE_2, "corosync-quorumtool -e 1"));
@@ -80,6 +80,10 @@ fn without_qnetd_only_an_added_vote_gives_quorum() {
     assert!(bench.succeeds(NODE_2, "corosync-quorumtool -v 2") && bench.sim.node_truth(NODE_2).has_quorum);
     assert!(!bench.succeeds(NODE_2, "corosync-quorumtool -v 1"));
     assert!(bench.succeeds(NODE_2, "corosync-cfgtool -R") && !bench.sim.node_truth(NODE_2).has_quorum);
+    assert!(bench.succeeds(NODE_2, "corosync-cmapctl -s quorum.device.votes u32 0"));
+    assert!(bench.succeeds(NODE_2, "corosync-quorumtool -e 1") && bench.sim.node_truth(NODE_2).has_quorum);
+    assert!(bench.succeeds(NODE_2, "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"));
+    assert!(!bench.sim.node_truth(NODE_2).has_quorum);
 }
 
 #[test]

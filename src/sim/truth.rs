@@ -15,7 +15,8 @@ pub struct NodeTruth {
     pub runs_corosync: bool,
     pub runs_pacemaker: bool,
     pub has_quorum: bool,
-    pub votes: usize,
+    /// Its votes are those of `corosync.conf`, and its qdevice runs if it has one.
+    pub votes_as_configured: bool,
     /// The primitives that are started or promoted.
     pub serves: Vec<String>,
 }
@@ -41,7 +42,9 @@ impl Sim {
             runs_corosync: machine.corosync,
             runs_pacemaker: machine.pacemaker,
             has_quorum: self.world.partition_of(node).is_some_and(|ring| ring.quorate),
-            votes: self.world.votes_of(node),
+            votes_as_configured: self.world.votes_of(node) == 1
+                && machine.device_votes != Some(0)
+                && machine.qdevice == self.world.scenario.qdevice,
             serves: serving.map(|(id, _)| id.clone()).collect(),
         }
     }
@@ -80,5 +83,6 @@ impl Sim {
         self.world.power_off(node);
         self.world.dead.remove(&node);
         self.world.cib_files[node] = None;
+        self.world.blank_copies(node);
     }
 }

@@ -11,9 +11,16 @@ use super::world::{SimEvent, SimPartition, World};
 pub(super) struct RingVotes {
     pub(super) expected: usize,
     pub(super) needed: usize,
+    pub(super) device_votes: usize,
     pub(super) has_device_vote: bool,
     /// `wait_for_all` withholds quorum until all expected votes are there.
     is_waiting: bool,
+}
+
+impl RingVotes {
+    pub(super) const fn cast_by_device(self) -> usize {
+        if self.has_device_vote { self.device_votes } else { 0 }
+    }
 }
 
 /// A change of the votes by a command.
@@ -22,6 +29,7 @@ pub(super) enum VoteCommand {
     CancelWaitForAll,
     Expect(usize),
     OwnVotes(usize),
+    DeviceVotes(usize),
     /// The values of `corosync.conf` are in force again.
     Reload,
 }
@@ -32,6 +40,9 @@ impl VoteCommand {
             ("corosync-cmapctl", ["-s", "quorum.cancel_wait_for_all", ..]) => Some(Self::CancelWaitForAll),
             ("corosync-quorumtool", ["-e", votes]) => Some(Self::Expect(votes.parse::<u16>().ok()?.into())),
             ("corosync-quorumtool", ["-v", votes]) => Some(Self::OwnVotes(votes.parse::<u16>().ok()?.into())),
+            ("corosync-cmapctl", ["-s", "quorum.device.votes", "u32", votes]) => {
+                Some(Self::DeviceVotes(votes.parse::<u16>().ok()?.into()))
+            }
             ("corosync-cfgtool", ["-R"]) => Some(Self::Reload),
             _ => None,
         }
@@ -44,11 +55,12 @@ impl World {
         self.scenario.two_node
     }
 
-    /// The state of a Corosync that has just started.
+    /// The state of a Corosync that has just started. It expects the vote of a qdevice only when all nodes have joined.
     pub(super) fn configured_votes(&self) -> RingVotes {
-        let expected = self.machines.len() + usize::from(self.scenario.qdevice);
+        let expected = self.machines.len();
+        let device_votes = usize::from(self.scenario.qdevice);
         let needed = self.majority(expected, 0);
-        RingVotes { expected, needed, has_device_vote: false, is_waiting: self.waits_for_all() }
+        RingVotes { expected, needed, device_votes, has_device_vote: false, is_waiting: self.waits_for_all() }
     }
 
     fn majority(&self, expected: usize, total: usize) -> usize {
@@ -57,6 +69,11 @@ impl World {
 
     pub(super) fn votes_of(&self, node: Ix) -> usize {
         self.machines[node].votes.unwrap_or(1)
+    }
+
+    /// `quorum.device.votes` in the running Corosync of a node.
+    pub(super) fn device_votes_on(&self, node: Ix) -> usize {
+        self.machines[node].device_votes.unwrap_or(usize::from(self.scenario.qdevice))
     }
 
     pub(super) fn member_votes(&self, members: &BTreeSet<Ix>) -> usize {
@@ -81,15 +98,32 @@ impl World {
     }
 
     /// Decides on quorum. The expected votes rise to those present, and a qdevice counts there even if it does not vote.
-    pub(super) fn count_votes(&self, partition: &mut SimPartition) {
+    pub(super) fn count_votes(&mut self, partition: &mut SimPartition) {
+        // `ffsplit` needs one vote on each node: otherwise corosync-qdevice exits.
+        if partition.members.iter().any(|node| self.votes_of(*node) != 1) {
+            self.end_qdevices(&partition.members);
+        }
         let votes = &mut partition.votes;
         let of_members = self.member_votes(&partition.members);
         votes.has_device_vote = self.gets_device_vote(&partition.members);
-        let total = of_members + usize::from(votes.has_device_vote);
-        votes.expected = votes.expected.max(of_members + usize::from(self.scenario.qdevice));
+        votes.device_votes = partition.members.iter().map(|node| self.device_votes_on(*node)).max().unwrap_or(0);
+        let total = of_members + votes.cast_by_device();
+        votes.expected = votes.expected.max(of_members + votes.device_votes);
         votes.needed = self.majority(votes.expected, total);
         partition.quorate = total >= votes.needed && (!votes.is_waiting || total == votes.expected);
         votes.is_waiting = self.waits_for_all() && !partition.quorate;
+    }
+
+    fn end_qdevices(&mut self, members: &BTreeSet<Ix>) {
+        for node in members {
+            self.machines[*node].qdevice = false;
+        }
+    }
+
+    /// Each write to a key below `quorum` makes Corosync read its votes again, which undoes `-e` and `-v`.
+    fn reread_votes(&mut self, node: Ix, votes: &mut RingVotes) {
+        self.machines[node].votes = None;
+        votes.expected = self.configured_votes().expected;
     }
 
     fn recount(&mut self, id: u64) {
@@ -117,14 +151,25 @@ impl World {
             return ToolOutput::error("Cannot initialize CMAP service\n", 1, 5);
         };
         let mut votes = ring.votes;
-        let total = self.member_votes(&ring.members) + usize::from(votes.has_device_vote);
+        let total = self.member_votes(&ring.members) + votes.cast_by_device();
+        let members = ring.members.clone();
         match command {
-            VoteCommand::CancelWaitForAll => votes.is_waiting = false,
+            VoteCommand::CancelWaitForAll => {
+                self.reread_votes(node, &mut votes);
+                votes.is_waiting = false;
+            }
+            VoteCommand::DeviceVotes(count) => {
+                self.reread_votes(node, &mut votes);
+                self.machines[node].device_votes = Some(count);
+            }
             VoteCommand::Expect(expected) => {
                 if expected < total || (ring.quorate && self.majority(expected, total) > total) {
                     return ToolOutput::error("Unable to set expected votes: CS_ERR_INVALID_PARAM\n", 1, 10);
                 }
                 votes.expected = expected;
+                if votes.device_votes == 0 {
+                    self.end_qdevices(&members);
+                }
             }
             VoteCommand::OwnVotes(own) => {
                 let total = total - self.votes_of(node) + own;
@@ -135,9 +180,9 @@ impl World {
                 self.machines[node].votes = Some(own);
             }
             VoteCommand::Reload => {
-                votes.expected = self.configured_votes().expected;
-                for member in self.machines.iter_mut().filter(|member| member.partition == Some(id)) {
-                    member.votes = None;
+                for member in members {
+                    self.reread_votes(member, &mut votes);
+                    self.machines[member].device_votes = None;
                 }
             }
         }

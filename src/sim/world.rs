@@ -84,6 +84,8 @@ pub(super) struct SimNode {
     pub(super) keeps_corosync: bool,
     /// The votes that `corosync-quorumtool -v` has given it.
     pub(super) votes: Option<usize>,
+    /// The value that `corosync-cmapctl` has given to `quorum.device.votes`.
+    pub(super) device_votes: Option<usize>,
     pub(super) partition: Option<u64>,
     /// The real state of the resources here, with their history, as the executor records it.
     pub(super) lrm: BTreeMap<String, Instance>,

@@ -62,10 +62,10 @@ pub(super) fn quorum(world: &World, node: Ix) -> ToolOutput {
     let partition = world.partition_of(node);
     let members = partition.map_or(&alone, |partition| &partition.members);
     let (seq, quorate) = partition.map_or((0, false), |partition| (partition.seq, partition.quorate));
-    let RingVotes { expected, needed, has_device_vote, .. } =
-        partition.map_or(world.configured_votes(), |ring| ring.votes);
+    let votes = partition.map_or(world.configured_votes(), |ring| ring.votes);
+    let RingVotes { expected, needed, device_votes, has_device_vote, .. } = votes;
     let nodes = members.len();
-    let total = world.member_votes(members) + usize::from(has_device_vote);
+    let total = world.member_votes(members) + votes.cast_by_device();
     let has_device = world.machines[node].qdevice;
     let device_flag = if has_device { "Qdevice " } else { "" };
     let device_column = if has_device { "   Qdevice " } else { "" };
@@ -92,8 +92,8 @@ pub(super) fn quorum(world: &World, node: Ix) -> ToolOutput {
             writeln!(out, "{:>10} {:>10} {device}{}{local}", member + 1, world.votes_of(*member), world.name(*member));
     }
     if has_device {
-        let withheld = if has_device_vote { "" } else { " (votes 1)" };
-        let _ = writeln!(out, "{:>10} {:>10}            Qdevice{withheld}", 0, u8::from(has_device_vote));
+        let withheld = if has_device_vote { String::new() } else { format!(" (votes {device_votes})") };
+        let _ = writeln!(out, "{:>10} {:>10}            Qdevice{withheld}", 0, votes.cast_by_device());
     }
     ToolOutput { code: if quorate { 0 } else { 2 }, ..ToolOutput::text(out, 20) }
 }
