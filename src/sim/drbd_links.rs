@@ -37,7 +37,7 @@ impl SimDrbd {
             return Err(DrbdError::NoGoodData);
         }
         if self.has_quorum(primary) && !self.has_quorum_without(primary, &[secondary]) {
-            return Err(DrbdError::NoQuorum);
+            return Err(if primary == end { DrbdError::NoQuorum } else { DrbdError::RefusedByPeer });
         }
         if self.is_lenient() || self.has_handlers() || self.uses_quorum(end) {
             self.copies[secondary].outdate();
@@ -119,6 +119,7 @@ impl World {
         disk.set_connection([a, b], SimConnectionState::Connected);
         for [end, peer] in [[a, b], [b, a]] {
             let known = &mut disk.copies[end].peers[peer];
+            known.is_stalled = false;
             known.sent = 0;
             known.received = 0;
             known.is_outdated = false;

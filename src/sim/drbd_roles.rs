@@ -14,6 +14,7 @@ pub(super) enum DrbdError {
     NoGoodData,
     ConnectedOutdates,
     PeerNotOutdated,
+    RefusedByPeer,
     HeldOpen,
     NeedsConnection,
     LowerThanOutdated,
@@ -28,6 +29,7 @@ impl DrbdError {
             Self::NoGoodData => "State change failed: (-2) Need access to UpToDate data",
             Self::ConnectedOutdates => "State change failed: (-6) Refusing to be Outdated while Connected",
             Self::PeerNotOutdated => "State change failed: (-7) Refusing to be Primary while peer is not outdated",
+            Self::RefusedByPeer => "State change failed: (-10) State change was refused by peer node",
             Self::HeldOpen => "State change failed: (-12) Device is held open by someone",
             Self::NeedsConnection => "State change failed: (-15) Need a connection to start verify or resync",
             Self::LowerThanOutdated => "State change failed: (-16) Disk state is lower than outdated",
@@ -36,12 +38,14 @@ impl DrbdError {
         }
     }
 
-    /// The exit code of `drbdsetup`.
+    /// The exit code of `drbdadm`.
     pub(super) const fn code(self) -> u8 {
         match self {
             Self::NoGoodData => 17,
             Self::LowerThanOutdated => 5,
             Self::Down => 10,
+            // `drbdadm` then tries `drbdmeta`, which finds the device in use.
+            Self::ConnectedOutdates => 20,
             _ => 11,
         }
     }
@@ -166,10 +170,8 @@ impl World {
         let disk = &mut self.disks[index];
         disk.copies[end].primary = true;
         if lacks_data {
-            disk.resyncs.retain(|resync| resync.target != end);
-            disk.upgrade_disks();
-        }
-        if lacks_data || (disk.is_lenient() && !disk.has_connection()) {
+            disk.declare_newest(end);
+        } else if disk.is_lenient() && !disk.has_connection() {
             disk.start_generation(end);
         }
         Ok(())

@@ -31,6 +31,23 @@ impl SimDrbd {
         }
     }
 
+    /// Follows a promotion that has made the disk UpToDate.
+    pub(super) fn declare_newest(&mut self, end: usize) {
+        self.resyncs.retain(|resync| resync.target != end);
+        if !self.has_metadata_of_9() {
+            return self.start_generation(end);
+        }
+        let peers: Vec<usize> = self.reached_by(end).collect();
+        if peers.is_empty() {
+            return self.prepare_write(end);
+        }
+        for peer in peers {
+            let is_outdated = self.copies[peer].data == SimDiskState::Outdated;
+            self.copies[end].peers[peer].is_stalled = is_outdated && !self.is_target(peer);
+        }
+        self.start_generation(end);
+    }
+
     pub(super) fn outdate_absent_peers(&mut self, end: usize) {
         for peer in self.unknown_to(end).collect::<Vec<_>>() {
             self.copies[end].peers[peer].is_outdated = true;
@@ -38,7 +55,7 @@ impl SimDrbd {
     }
 
     /// Raises the state of each disk as far as its connections prove.
-    pub(super) fn upgrade_disks(&mut self) {
+    fn upgrade_disks(&mut self) {
         while let Some(end) = self.ends().find(|end| self.proven_state(*end) > self.copies[*end].data) {
             self.copies[end].data = self.proven_state(end);
         }

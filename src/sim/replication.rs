@@ -73,6 +73,9 @@ pub(super) struct SimPeer {
     pub(super) discards: bool,
     /// The resync was paused by hand on this side.
     pub(super) paused: bool,
+    /// A resync to it stays in `WFBitMapS` until they connect again. DRBD 9.3.3 did so when a copy was forced while
+    /// it was connected to an Outdated one.
+    pub(super) is_stalled: bool,
     /// The last generation that both had, once this side has a newer one.
     pub(super) bitmap: Option<u64>,
     /// Data that the peer may not have.
@@ -389,7 +392,8 @@ impl SimDrbd {
     pub(super) fn progresses(&self, resync: &SimResync) -> bool {
         let is_paused = self.copies[resync.source].peers[resync.target].paused
             || self.copies[resync.target].peers[resync.source].paused;
-        self.connected(resync.source, resync.target) && (resync.verify || !is_paused)
+        let is_stalled = self.copies[resync.source].peers[resync.target].is_stalled;
+        self.connected(resync.source, resync.target) && !is_stalled && (resync.verify || !is_paused)
     }
 
     /// Aborts the resync between two ends, and returns the amount that is still missing.
