@@ -33,10 +33,6 @@ impl Bench {
         self.sim.copies(volume).iter().find(|copy| copy.is_primary).unwrap().node
     }
 
-    fn accepts(&mut self, node: usize, line: &str) -> bool {
-        self.run(&name(node), &line.split(' ').collect::<Vec<_>>()).1 == Exit::Code(0)
-    }
-
     fn has_handler_constraint(&mut self, node: usize) -> bool {
         self.run(&name(node), &["cibadmin", "-Q"]).0.contains("drbd-fence-by-handler-store-store-clone")
     }
@@ -91,7 +87,7 @@ fn lone_disk_is_trusted_only_without_fencing_or_with_an_outdated_peer() {
         let mut bench = two_nodes(fencing, 9);
         let primary = bench.primary(STORE);
         if peer_left {
-            assert!(bench.accepts(1 - primary, "drbdadm down store"));
+            assert!(bench.succeeds(1 - primary, "drbdadm down store"));
         }
         bench.cycle_power();
         assert_eq!(bench.sim.mount_by_hand(STORE, primary), disk == "UpToDate");
@@ -103,7 +99,7 @@ fn lone_disk_is_trusted_only_without_fencing_or_with_an_outdated_peer() {
 fn copy_is_outdated_while_it_is_down() {
     let mut bench = two_nodes("dont-care", 9);
     bench.cycle_power();
-    assert!(bench.accepts(NODE_1, "drbdadm outdate store"));
+    assert!(bench.succeeds(NODE_1, "drbdadm outdate store"));
     assert!(!bench.sim.mount_by_hand(STORE, NODE_1));
 }
 
@@ -114,14 +110,14 @@ fn forced_old_copy_is_a_split_brain_and_a_resync_overwrites_the_loser() {
     bench.wait(40_000);
     let lost = bench.sim.write(STORE, NODE_1).unwrap();
     bench.cycle_power();
-    assert!(bench.accepts(NODE_2, "drbdadm up store"));
-    assert!(bench.accepts(NODE_2, "drbdadm primary --force store"));
-    assert!(bench.accepts(NODE_1, "drbdadm up store"));
+    assert!(bench.succeeds(NODE_2, "drbdadm up store"));
+    assert!(bench.succeeds(NODE_2, "drbdadm primary --force store"));
+    assert!(bench.succeeds(NODE_1, "drbdadm up store"));
     bench.wait(3000);
     assert!(bench.copy(STORE, NODE_1).is_standalone);
     assert!(bench.copy(STORE, NODE_1).records.contains(&lost));
-    assert!(bench.accepts(NODE_1, "drbdadm connect --discard-my-data store"));
-    assert!(bench.accepts(NODE_2, "drbdadm connect store"));
+    assert!(bench.succeeds(NODE_1, "drbdadm connect --discard-my-data store"));
+    assert!(bench.succeeds(NODE_2, "drbdadm connect store"));
     bench.wait(60_000);
     assert!(bench.copy(STORE, NODE_1).records.is_empty());
 }
@@ -166,7 +162,7 @@ fn primary_vetoes_the_stop_of_its_last_peer_which_is_then_fenced() {
     let peers: Vec<usize> = (0..3).filter(|node| *node != primary).collect();
     for peer in &peers {
         assert!(bench.sim.write(FILES, primary).is_some());
-        assert!(bench.accepts(primary, &format!("crm_standby -N {} -v on", name(*peer))));
+        assert!(bench.succeeds(primary, &format!("crm_standby -N {} -v on", name(*peer))));
         bench.wait(60_000);
     }
     assert_eq!(bench.sim.world.fencings.iter().map(|fencing| fencing.target).collect::<Vec<_>>(), [peers[1]]);
@@ -177,18 +173,18 @@ fn primary_vetoes_the_stop_of_its_last_peer_which_is_then_fenced() {
 fn minimum_redundancy_resists_force_until_the_edited_file_is_in_force() {
     let mut bench = outage();
     bench.cycle_power();
-    assert!(bench.accepts(NODE_3, "drbdadm up files"));
+    assert!(bench.succeeds(NODE_3, "drbdadm up files"));
     bench.run("ha-node-3", &["sed", "-i", r"s/(.*);/off; # hatui-survive: was \1/", "/etc/drbd.d/files.res"]);
-    assert!(!bench.accepts(NODE_3, "drbdadm primary --force files"));
-    assert!(bench.accepts(NODE_3, "drbdadm adjust files"));
-    assert!(bench.accepts(NODE_3, "drbdadm primary files"));
+    assert!(!bench.succeeds(NODE_3, "drbdadm primary --force files"));
+    assert!(bench.succeeds(NODE_3, "drbdadm adjust files"));
+    assert!(bench.succeeds(NODE_3, "drbdadm primary files"));
 }
 
 #[test]
 fn start_over_a_mount_by_hand_gets_the_node_fenced() {
     for (keys, fenced) in [("m", vec![NODE_1]), ("mu", vec![])] {
         let mut bench = outage();
-        assert!(bench.accepts(NODE_1, "crm_attribute -t crm_config -n stop-all-resources -v true"));
+        assert!(bench.succeeds(NODE_1, "crm_attribute -t crm_config -n stop-all-resources -v true"));
         bench.wait(30_000);
         bench.cycle_power();
         assert!(keys.chars().all(|key| bench.sim.inject_outage(key)));

@@ -16,7 +16,7 @@ impl Bench {
         bench
     }
 
-    fn succeeds(&mut self, node: usize, command: &str) -> bool {
+    pub(super) fn succeeds(&mut self, node: usize, command: &str) -> bool {
         let name = self.sim.world.name(node).to_owned();
         self.run(&name, &command.split(' ').collect::<Vec<_>>()).1.success()
     }
