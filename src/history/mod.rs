@@ -12,6 +12,7 @@ mod incidents;
 mod inputs;
 mod logs;
 mod occurrence;
+mod older_tools;
 mod period;
 mod records;
 mod story;
@@ -22,6 +23,7 @@ mod uptime;
 
 use jiff::tz::TimeZone;
 
+pub(crate) use older_tools::FeatureSet;
 pub(crate) use period::{Period, parse_time};
 pub(crate) use records::{Records, SavedCib};
 pub(crate) use story::{Incident, Redundancy, Sentence, ServiceDowntime};
@@ -77,9 +79,9 @@ impl History {
         history
     }
 
-    /// The text of a state, for the tools of any version.
-    pub(crate) fn document(&self, state: &SavedCib) -> String {
-        self.documents.text(&state.document).split_inclusive('>').map(for_older_tools).collect()
+    /// The text of a state, for tools with this feature set.
+    pub(crate) fn document(&self, state: &SavedCib, tools: Option<&FeatureSet>) -> String {
+        older_tools::adapt(&self.documents.text(&state.document), tools)
     }
 
     /// The position of the first state that can show what happened at a time.
@@ -130,22 +132,6 @@ impl History {
     pub(crate) fn format(&self, at: Stamp, format: &str) -> String {
         period::timestamp(at).to_zoned(self.zone.clone()).strftime(format).to_string()
     }
-}
-
-/// From 2.1.7, Pacemaker writes the time at which a node joined. Older tools take that for "no member".
-fn for_older_tools(tag: &str) -> String {
-    // They also refuse to change the copy of a CIB with a newer feature set.
-    if let Some((start, rest)) = tag.split_once(" crm_feature_set=\"").filter(|_| tag.contains("<cib ")) {
-        return format!("{start}{}", rest.split_once('"').map_or(rest, |(_, end)| end));
-    }
-    let mut tag = tag.to_owned();
-    for (start, no, yes) in [(" in_ccm=\"", "false", "true"), (" crmd=\"", "offline", "online")] {
-        let since = tag.split_once(start).and_then(|(_, rest)| rest.split('"').next()?.parse::<u64>().ok());
-        if let Some(since) = since {
-            tag = tag.replace(&format!("{start}{since}"), &format!("{start}{}", if since == 0 { no } else { yes }));
-        }
-    }
-    tag
 }
 
 /// Text from a node that may quote a secret.

@@ -43,7 +43,7 @@ impl RecordedCib {
                     feed,
                 ]));
             }
-            ["crm_mon", "-1"] | ["cibadmin", "-Q" | "--query", ..] => true,
+            ["crm_mon", "-1"] | ["cibadmin", "--empty"] | ["cibadmin", "-Q" | "--query", ..] => true,
             ["crm_resource", options @ ..] => options.contains(&"--why"),
             _ => !argv.input().is_empty() && command.contains(&"hatui-preview"),
         };

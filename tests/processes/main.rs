@@ -11,6 +11,7 @@ mod history;
 mod monitoring;
 mod options;
 mod pty;
+mod recorded;
 mod scheduler;
 mod scripts;
 mod sudoers;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::app::{App, ClusterKind};
 use crate::error::UserError;
-use crate::history::History;
+use crate::history::{FeatureSet, History};
 use crate::model::Text;
 use crate::observe::{FeedOptions, tool_path, without_secrets};
 use crate::runtime::Clock;
@@ -45,7 +45,8 @@ impl PastCluster {
             let past = demo.at_input(&state.source.file, move || clock.now()).ok_or_else(missing)?;
             (ClusterKind::Simulated("demo".to_owned()), Transport::Simulated(past, key.clone()))
         } else {
-            let cib = RecordedCib::new(&key, &history.document(state)).map_err(|why| {
+            let tools = feature_set_of_tools(&key).await;
+            let cib = RecordedCib::new(&key, &history.document(state, tools.as_ref())).map_err(|why| {
                 UserError::outside(
                     "cannot hand the CIB to Pacemaker's tools",
                     why.to_string(),
@@ -61,6 +62,14 @@ impl PastCluster {
         app.show_recorded(Arc::clone(history), position);
         Ok(Self { app, node: MonitoredNode { transport, key, options: FeedOptions::default() }, clock })
     }
+}
+
+/// The tools write their own feature set into a new CIB. If they cannot run, [`check_tools`] says why.
+async fn feature_set_of_tools(key: &NodeKey) -> Option<FeatureSet> {
+    let transport = Transport::Recorded(RecordedCib::new(key, "").ok()?);
+    let connection = transport.connect(TOOL_TIMEOUT).await.ok()?;
+    let finished = connection.run(&tool_path("cibadmin").arg("--empty"), Lane::Command, TOOL_TIMEOUT).await;
+    FeatureSet::of(&String::from_utf8_lossy(&finished.stdout))
 }
 
 async fn check_tools(transport: &Transport, file: &str) -> Result<(), UserError> {

@@ -1,0 +1,78 @@
+//! Small CIBs through `--from`, which the real tools of Pacemaker read.
+
+use hatui_test_harness::require_command;
+
+use super::scripts::{CommandOutput, Home, hatui};
+
+/// The exit code of an operation that has no result yet.
+const PENDING: u32 = 193;
+const DB: &str = r#"<primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/>"#;
+
+fn has_tools() -> bool {
+    require_command(&["crm_mon", "--version"])
+}
+
+/// A cluster of the nodes a and b, with the content of each `node_state`.
+fn cib(resources: &str, [on_a, on_b]: [&str; 2]) -> String {
+    let online = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
+    format!(
+        r#"<cib crm_feature_set="3.2.0" validate-with="pacemaker-3.2" admin_epoch="0" epoch="1" num_updates="1" have-quorum="1" dc-uuid="1">
+<configuration><crm_config><cluster_property_set id="options">
+<nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes>
+<resources>{resources}</resources><constraints/></configuration>
+<status><node_state id="1" uname="a" {online}>{on_a}</node_state>
+<node_state id="2" uname="b" {online}>{on_b}</node_state></status></cib>"#
+    )
+}
+
+/// The history of a resource on a node: tasks with their exit codes, oldest first.
+fn operations(resource: &str, agent: &str, results: &[(&str, u32)]) -> String {
+    let entries = results.iter().zip(1..).map(|((task, code), number)| {
+        let status = if *code == PENDING { -1 } else { 0 };
+        let call = if *code == PENDING { -1 } else { number };
+        let key = format!("1:{number}:{}:00000000-0000-0000-0000-000000000000", if *task == "monitor" { 7 } else { 0 });
+        format!(
+            r#"<lrm_rsc_op id="{resource}_{task}_0" operation_key="{resource}_{task}_0" operation="{task}" call-id="{call}"
+rc-code="{code}" op-status="{status}" interval="0" transition-key="{key}" transition-magic="{status}:{code};{key}"
+last-rc-change="170000000{number}" migrate_source="a" migrate_target="b" exit-reason=""/>"#
+        )
+    });
+    let entries = entries.collect::<Vec<_>>().concat();
+    let provider = if agent == "podman" { "heartbeat" } else { "pacemaker" };
+    format!(
+        r#"<lrm_resource id="{resource}" class="ocf" provider="{provider}" type="{agent}">{entries}</lrm_resource>"#
+    )
+}
+
+fn lrm(resources: &str) -> String {
+    format!("<lrm><lrm_resources>{resources}</lrm_resources></lrm>")
+}
+
+fn history_of_db(results: &[(&str, u32)]) -> String {
+    lrm(&operations("db", "Dummy", results))
+}
+
+fn run_on(home: &Home, cib: &str, command: &str) -> CommandOutput {
+    let file = home.0.join("cib.xml");
+    std::fs::write(&file, cib).unwrap();
+    hatui(home, &format!("--from|{}|{command}", file.display()))
+}
+
+#[test]
+fn fail_counts_are_kept_with_an_older_and_a_newer_feature_set() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-fail-count");
+    let spare = history_of_db(&[("stop", 0)])
+        + r#"<transient_attributes id="2"><instance_attributes id="status-2">
+<nvpair id="count" name="fail-count-db#start_0" value="INFINITY"/></instance_attributes></transient_attributes>"#;
+    for feature_set in ["3.2.0", "3.99.0"] {
+        let cib = cib(DB, [&history_of_db(&[("start", 0)]), &spare]).replace("3.2.0", feature_set);
+        let status = run_on(&home, &cib, "status").out;
+        assert!(status.contains("[fail-count-reached]"), "{status}");
+        let answer = run_on(&home, &cib, "what-if|node-down|a").out;
+        assert!(answer.contains("fail count") && !answer.contains("recovers"), "{answer}");
+    }
+}
