@@ -76,3 +76,34 @@ fn fail_counts_are_kept_with_an_older_and_a_newer_feature_set() {
         assert!(answer.contains("fail count") && !answer.contains("recovers"), "{answer}");
     }
 }
+
+/// A promotable bundle whose first replica runs on a. `task` is the last operation of the database in it.
+fn bundle(replicas: u32, target_role: &str, task: &str) -> String {
+    let bundle = format!(
+        r#"<bundle id="box"><podman image="db" replicas="{replicas}" promoted-max="1"/><network control-port="3123"/>
+<meta_attributes id="meta"><nvpair id="role" name="target-role" value="{target_role}"/></meta_attributes>{DB}</bundle>"#
+    );
+    let host = operations("box-podman-0", "podman", &[("start", 0)]) + &operations("box-0", "remote", &[("start", 0)]);
+    let guest = history_of_db(&[(task, 0)]);
+    let guest = format!(
+        r#"<node_state id="box-0" uname="box-0" remote_node="true" in_ccm="true">{guest}</node_state></status>"#
+    );
+    cib(&bundle, [&lrm(&host), ""]).replace("</status>", &guest)
+}
+
+#[test]
+fn a_bundle_that_is_promoted_nowhere_is_critical() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-bundle");
+    for (cib, code, text) in [
+        (bundle(1, "Started", "start"), 2, "box: no instance promoted"),
+        (bundle(2, "Started", "start"), 2, "box: no instance promoted"),
+        (bundle(2, "Started", "promote"), 1, "box: 1 of 2 replicas stopped"),
+        (bundle(1, "Unpromoted", "start"), 1, "box not promoted (target-role=Unpromoted)"),
+    ] {
+        let status = run_on(&home, &cib, "status");
+        assert!(status.code == code && status.out.contains(text), "{text}\n{}{}", status.out, status.err);
+    }
+}

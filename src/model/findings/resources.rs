@@ -6,7 +6,7 @@ use super::context::{RuleContext, count, in_maintenance, list, on};
 use super::fencing::ADD_FENCE_DEVICE;
 use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
-    CloneSet, Failure, Item, NodeName, NodeState, Primitive, ResourceId, Restriction, RestrictionOrigin, Role,
+    Bundle, CloneSet, Failure, Item, NodeName, NodeState, Primitive, ResourceId, Restriction, RestrictionOrigin, Role,
 };
 
 /// All instances of each resource, without fence devices.
@@ -154,20 +154,44 @@ fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleResult> {
             down_finding(context, &group.id, member)
         }
         Item::Clone(clone) => return clone_stopped(context, clone),
-        Item::Bundle(bundle) => {
-            let stopped: Vec<_> = bundle
-                .replicas
-                .iter()
-                .filter(|replica| replica.members.iter().any(|member| should_run(member) && is_down(context, member)))
-                .collect();
-            let first = stopped.first()?.members.iter().find(|member| is_down(context, member))?;
-            let title = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
-            let severity = if stopped.len() == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
-            let finding = Finding::new("resource-stopped", &bundle.id, severity, title).help(why_fix(&first.id));
-            context.with_status_evidence(finding, "Stopped")
-        }
+        Item::Bundle(bundle) => bundle_unpromoted(context, item).or_else(|| replicas_stopped(context, bundle))?,
     };
     Some(raise_after(finding, down_delay(context)))
+}
+
+/// The status does not say whether a bundle is promotable, but only then do its instances have these roles.
+fn bundle_unpromoted(context: &RuleContext<'_>, bundle: &Item) -> Option<Finding> {
+    let instance =
+        bundle.primitives().find(|part| matches!(part.role, Role::Unpromoted | Role::Promoting | Role::Demoting))?;
+    let is_promoted = bundle.primitives().any(|part| part.role == Role::Promoted);
+    if is_promoted || !should_run(instance) || is_kept_unpromoted(bundle) {
+        return None;
+    }
+    let id = bundle.id();
+    let finding = critical("resource-stopped", id, format!("{id}: no instance promoted")).help(why_fix(id));
+    Some(context.with_status_evidence(finding, "0 promoted"))
+}
+
+/// Whether the `target-role` of a clone or bundle forbids its promotion.
+fn is_kept_unpromoted(item: &Item) -> bool {
+    match item {
+        Item::Clone(set) => set.target == Some(Role::Unpromoted),
+        Item::Bundle(_) => item.primitives().any(|part| part.target == Some(Role::Unpromoted)),
+        Item::Primitive(_) | Item::Group(_) => false,
+    }
+}
+
+fn replicas_stopped(context: &RuleContext<'_>, bundle: &Bundle) -> Option<Finding> {
+    let stopped: Vec<_> = bundle
+        .replicas
+        .iter()
+        .filter(|replica| replica.members.iter().any(|member| should_run(member) && is_down(context, member)))
+        .collect();
+    let first = stopped.first()?.members.iter().find(|member| is_down(context, member))?;
+    let title = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
+    let severity = if stopped.len() == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
+    let finding = Finding::new("resource-stopped", &bundle.id, severity, title).help(why_fix(&first.id));
+    Some(context.with_status_evidence(finding, "Stopped"))
 }
 
 pub(super) fn why_fix(id: &str) -> String {
@@ -276,12 +300,14 @@ pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let disabled_items = items.filter(|item| match item {
         Item::Primitive(primitive) => !primitive.is_fence_device() && stopped(primitive),
         Item::Group(group) => is_set(group.disabled) || group.members.iter().all(stopped),
-        Item::Clone(_) | Item::Bundle(_) => item.is_disabled() || item.primitives().map(stopped).min() == Some(true),
+        Item::Clone(_) | Item::Bundle(_) => {
+            item.is_disabled() || is_kept_unpromoted(item) || item.primitives().map(stopped).min() == Some(true)
+        }
     });
     let results = disabled_items.map(|item| {
         let id = item.id();
         // The status also shows a clone as disabled if only its promotion is.
-        let (restriction, state, role) = if matches!(item, Item::Clone(set) if set.target == Some(Role::Unpromoted)) {
+        let (restriction, state, role) = if is_kept_unpromoted(item) {
             (Restriction::Unpromoted, "not promoted", Role::Unpromoted)
         } else {
             (Restriction::Stopped, "disabled", Role::Stopped)
