@@ -12,7 +12,7 @@ use std::sync::Arc;
 use super::facts::known_name;
 use super::{
     CibVersion, ConnectionError, Contact, Dc, Feed, Freshness, Latency, LinkState, Member, NodeId, NodeKind, NodeName,
-    NodeState, PacemakerStatus, Primitive, QuorumStatus, RingId, Role, Text, View,
+    NodeState, PacemakerStatus, Primitive, QuorumStatus, RingId, Text, View,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -168,7 +168,7 @@ impl ClusterState {
     /// The nodes on which a resource is active although it must run once; empty if it does. UNCLEAN nodes do not count:
     /// their resources are recovered only after fencing.
     pub fn active_twice<'a>(&self, part: &'a Primitive) -> Vec<&'a NodeName> {
-        if part.on.len() < 2 || part.role == Role::Migrating || part.orphaned == Some(true) {
+        if !part.is_on_too_many_nodes() || part.orphaned == Some(true) {
             return Vec::new();
         }
         let is_unclean = |node: &NodeName| self.node(node).is_some_and(|row| row.state.is_unclean());

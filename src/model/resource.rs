@@ -145,6 +145,11 @@ impl Primitive {
         self.target != Some(Role::Stopped)
     }
 
+    /// Whether it is active on more than one node; during a live migration, on more than its source and its target.
+    pub(crate) fn is_on_too_many_nodes(&self) -> bool {
+        self.on.len() > if self.role == Role::Migrating { 2 } else { 1 }
+    }
+
     /// A stopped resource with only an id and an agent.
     pub fn named(id: &str, agent: &str) -> Self {
         Self {

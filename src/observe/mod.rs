@@ -15,6 +15,7 @@ mod errors;
 mod fence_setup;
 mod files;
 mod logs;
+mod migration;
 mod pacemaker;
 mod policies;
 mod preview;

@@ -4,6 +4,7 @@ use core::time::Duration;
 
 use hatui_parsers::{cib, crm_mon};
 
+use super::migration::with_migrations;
 use crate::model::{
     Ban, Bundle, BundleReplica, CibHeader, CibVersion, CloneSet, ClusterOption, ClusterOptions, Colocation,
     CompletedOperation, ConnectionError, ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health,
@@ -24,7 +25,8 @@ fn name(text: Option<&RawText<'_>>) -> Option<NodeName> {
 /// The status in a document of `crm_mon`.
 pub(super) fn status(status: &crm_mon::Status<'_>) -> PacemakerStatus {
     let current = status.current_dc.as_ref();
-    let history = || status.node_history.iter().flatten();
+    let histories = status.node_history.as_deref().unwrap_or_default();
+    let items = status.resources.iter().flatten().filter_map(item);
     let members: Vec<Member> = status.nodes.iter().flatten().filter_map(member).collect();
     PacemakerStatus {
         dc: match current.map(|dc| (dc.present, name(dc.name.as_ref()))) {
@@ -42,15 +44,15 @@ pub(super) fn status(status: &crm_mon::Status<'_>) -> PacemakerStatus {
         }),
         options: status.cluster_options.as_ref().map_or_else(ClusterOptions::default, options),
         members,
-        resources: status.resources.iter().flatten().filter_map(item).collect(),
+        resources: items.map(|item| with_migrations(item, histories)).collect(),
         failures: status.failures.iter().flatten().filter_map(failure).collect(),
-        failed_probes: history().filter_map(failed_probe).collect(),
-        fail_counts: history().filter_map(fail_count).collect(),
+        failed_probes: histories.iter().filter_map(failed_probe).collect(),
+        fail_counts: histories.iter().filter_map(fail_count).collect(),
         fencing: Some(status.fence_history.iter().flatten().filter_map(fence_event).collect()),
         bans: status.bans.iter().flatten().filter_map(ban).collect(),
         attributes: status.node_attributes.iter().flatten().filter_map(attribute).collect(),
-        monitored: history().filter_map(monitored).collect(),
-        operations: history().flat_map(operations).collect(),
+        monitored: histories.iter().filter_map(monitored).collect(),
+        operations: histories.iter().flat_map(operations).collect(),
     }
 }
 

@@ -107,3 +107,44 @@ fn a_bundle_that_is_promoted_nowhere_is_critical() {
         assert!(status.code == code && status.out.contains(text), "{text}\n{}{}", status.out, status.err);
     }
 }
+
+fn status_of_migration(home: &Home, on_source: &[(&str, u32)], on_target: &[(&str, u32)]) -> CommandOutput {
+    run_on(home, &cib(DB, [&history_of_db(on_source), &history_of_db(on_target)]), "status")
+}
+
+#[test]
+fn no_stage_of_a_live_migration_is_critical() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-migration");
+    let sent = [("start", 0), ("migrate_to", 0)];
+    for (on_source, on_target, role) in [
+        (&[("start", 0), ("migrate_to", PENDING)][..], ("monitor", 7), "Migrating"),
+        (&sent, ("monitor", 7), "Migrating"),
+        (&sent, ("migrate_from", PENDING), "Migrating"),
+        (&sent, ("migrate_from", 0), "Started"),
+        (&[("migrate_to", 0), ("stop", PENDING)], ("migrate_from", 0), "Migrating"),
+        (&[("monitor", 0), ("migrate_to", 0), ("stop", PENDING)], ("migrate_from", 0), "Migrating"),
+        (&[("migrate_to", 0), ("stop", 0)], ("migrate_from", 0), "Started"),
+    ] {
+        let CommandOutput { code, out, .. } = status_of_migration(&home, on_source, &[on_target]);
+        assert!(code == 1 && out.contains(role) && !out.contains("--force-stop"), "{on_source:?} {on_target:?}\n{out}");
+    }
+}
+
+#[test]
+fn a_resource_that_is_active_twice_is_critical_also_after_a_migration() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-twice");
+    for (on_source, on_target) in [
+        (&[("start", 0)][..], ("monitor", 0)),
+        (&[("migrate_to", 0), ("stop", 0), ("monitor", 0)], ("migrate_from", 0)),
+        (&[("start", 0), ("migrate_to", 0)], ("migrate_from", 1)),
+    ] {
+        let CommandOutput { code, out, .. } = status_of_migration(&home, on_source, &[on_target]);
+        assert!(code == 2 && out.contains("--force-stop"), "{on_source:?} {on_target:?}\n{out}");
+    }
+}

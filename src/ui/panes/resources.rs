@@ -155,7 +155,7 @@ impl StateLabel {
             (tone, sign) = (Tone::Warn, symbols::WARN);
             notes.push((Tone::Warn, "orphaned".to_owned()));
         }
-        if primitive.on.len() > 1 && *role != Role::Migrating {
+        if primitive.is_on_too_many_nodes() {
             (tone, sign) = (Tone::Bad, symbols::BAD);
             notes.push((Tone::Bad, format!("{ALSO}{}", joined(primitive.on.iter().skip(1), " and "))));
         }
