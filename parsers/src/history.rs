@@ -44,10 +44,13 @@ pub fn fencings(document: &[u8]) -> Result<Vec<Fencing<'_>>, ParseError> {
     })
 }
 
+/// An extended regular expression for the words that a secret follows after a space.
+#[doc(hidden)]
+pub const SECRET_KEYWORDS: &str = "requirepass|masterauth|auth[-_]pass|shared-secret|identified by|bearer";
+
 /// An extended regular expression for the start of a secret within a text in lower case: `passwd=`, `"password" :`,
 /// `--password `, `-p`, `-u user:`, a URL. A name before a space counts only where it is no prose: `requirepass `.
 pub fn secret_pattern() -> String {
-    const KEYWORDS: &str = "requirepass|masterauth|auth[-_]pass|shared-secret|identified by|bearer";
     let names = crate::cib::SECRET_WORDS.join("|");
-    format!(r#"({names})[a-z_-]*("|&quot;)? *[=:]|--[a-z-]*({names})|[ "(]-(p|u *[^ ]*:)|://|({KEYWORDS}) "#)
+    format!(r#"({names})[a-z_-]*("|&quot;)? *[=:]|--[a-z-]*({names})|[ "(]-(p|u *[^ ]*:)|://|({SECRET_KEYWORDS}) "#)
 }

@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use hatui_parsers::history::{Message, message};
 use hatui_parsers::log::{self, When};
 
-use super::cleaned;
 use super::occurrence::{
     AgentCall, CallResult, DrbdNews, NodeNews, Occurrence, OccurrenceKind, RecordName, end_of_second, program_of,
 };
 use crate::model::{NodeName, Text};
+use crate::observe::cleaned_text;
 use crate::wire::Stamp;
 
 #[derive(Debug, Default)]
@@ -79,7 +79,9 @@ fn kind_of(message: Message<'_>, reporter: &NodeName) -> Option<OccurrenceKind> 
         Message::QuorumLost => about(own, NodeNews::QuorumLost),
         Message::Shutdown => about(own, NodeNews::Shutdown),
         Message::Start => about(own, NodeNews::Started),
-        Message::WillBeFenced { target, reason } => about(target, NodeNews::WillBeFenced { reason: cleaned(reason) }),
+        Message::WillBeFenced { target, reason } => {
+            about(target, NodeNews::WillBeFenced { reason: cleaned_text(reason) })
+        }
         Message::FenceAsked { target, client } => about(target, NodeNews::FenceAsked { program: program_of(client) }),
         Message::FenceAgent { target, device, is_done } => {
             about(target, NodeNews::FenceAgent { device: Text::new(device), is_done })

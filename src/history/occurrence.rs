@@ -3,9 +3,8 @@
 use core::fmt;
 use core::time::Duration;
 
-use super::cleaned;
 use crate::model::{NodeName, Text};
-use crate::observe::quotes_secret;
+use crate::observe::cleaned_text;
 use crate::wire::Stamp;
 
 /// A file or log of a node.
@@ -155,9 +154,9 @@ impl AgentCall {
 impl CallResult {
     /// From `error (REASON)`. Agents quote their commands in the reason, and an archive has not passed the filter of a node.
     pub(super) fn failed(text: &str) -> Self {
-        Self::Failed(match text.split_once(" (") {
-            Some((result, _)) if quotes_secret(text) => cleaned(&format!("{result} (****)")),
-            _ => cleaned(text),
+        Self::Failed(match text.strip_suffix(')') {
+            Some(open) => Text::from(format!("{})", cleaned_text(open))),
+            None => cleaned_text(text),
         })
     }
 }

@@ -146,10 +146,12 @@ fn times_are_read_by_the_rules_of_the_zone() {
 }
 
 #[test]
-fn a_reason_that_quotes_a_secret_is_hidden() {
-    for (reason, shown) in
-        [("mysql -phunter2", "****"), ("Password: hunter2", "****"), ("wrong password", "wrong password")]
-    {
+fn the_secret_in_a_reason_is_hidden() {
+    for (reason, shown) in [
+        ("mysql -phunter2", "mysql -p****"),
+        ("Password: hunter2", "Password: ****"),
+        ("wrong password", "wrong password"),
+    ] {
         let line =
             format!("Oct 25 12:00:01.500 a crmd[1]: notice: Result of monitor operation for db on a: error ({reason})");
         let history = history(&["2026-10-25T11:00:00"], &line);

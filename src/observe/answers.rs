@@ -21,7 +21,7 @@ pub fn read_revision(output: &[u8]) -> Option<CibVersion> {
 pub fn read_parameters(output: &[u8]) -> Result<Parameters, Text> {
     let found = cib::parameters(output).map_err(|error| Text::from(error.to_string()))?;
     let pair = |property: &cib::Property<'_>| {
-        Some((Text::new(property.name.as_deref()?), property.value.as_ref()?.plain().map(Text::new)))
+        Some((Text::new(property.name.as_deref()?), property.value.as_ref()?.plain().map(super::cleaned_text)))
     };
     let entry = |primitive: &cib::Parameters<'_>| {
         Some((

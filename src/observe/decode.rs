@@ -5,7 +5,8 @@ use std::sync::Arc;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd, quorumtool};
 
-use super::{corosync, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies, redact::redact};
+use super::redact::{cleaned_status, errors_without_secrets, redact};
+use super::{corosync, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::{
     ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, NodeId, NodeName,
@@ -162,7 +163,7 @@ impl FeedDecoder {
             "beat" => emit(self.observation(Observed::Beat(self.feed), at)),
             "fail" => {
                 let tool = text("tool", "a tool");
-                let failure = tool_error(&tool, code, payload);
+                let failure = tool_error(&tool, code, &errors_without_secrets(payload.to_vec()));
                 if tool == "crm_mon" {
                     emit(self.observation(Observed::NoPacemaker(failure.clone()), at));
                 }
@@ -176,6 +177,8 @@ impl FeedDecoder {
                 if let Some(ms) = frame.number("ms").and_then(|ms| u64::try_from(ms).ok()) {
                     emit(self.observation(Observed::Took(core::time::Duration::from_millis(ms.min(MAX_QUERY_MS))), at));
                 }
+                // This comes before the parser, whose errors quote the document.
+                let payload = &cleaned_status(payload);
                 emit(self.raw("crm_mon -1 --output-as=xml", payload, at));
                 emit(self.document(payload, code, at));
             }
@@ -477,6 +480,31 @@ fn version(line: &str) -> Option<(Text, Text)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn exit_reasons_leave_the_decoder_without_secrets() {
+        const NONCE: &str = "0123456789abcdef";
+        for part in [
+            r#"<failures><failure op_key="db_start_0" node="a" exitreason="mysql -phunter2"/></failures>"#,
+            r#"<fence_history><fence_event target="a" status="failed" exit-reason="passwd=hunter2"/></fence_history>"#,
+            r#"<failures><failure exitreason="passwd=hunter2" unreadable"#,
+        ] {
+            let document = format!("<crm_mon><summary/>{part}</crm_mon>");
+            let frame = format!(
+                "@hatui {NONCE} hello v=1\n@hatui {NONCE} document rc=0 bytes={}\n{document}\n",
+                document.len()
+            );
+            let mut decoder = FeedDecoder::new(NodeKey::new("a"), Feed::Pacemaker, NONCE).unwrap();
+            let mut all = String::new();
+            decoder.push(frame.as_bytes(), Stamp::from_secs(1), |item| {
+                all += &match item {
+                    Decoded::Observed(observation) => format!("{observation:?}"),
+                    Decoded::Raw(raw) => String::from_utf8(raw.bytes).unwrap(),
+                };
+            });
+            assert!(all.contains("****") && !all.contains("hunter2"), "{all}");
+        }
+    }
 
     #[test]
     fn units_have_the_node_list_and_no_version_from_it() {

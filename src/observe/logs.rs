@@ -5,6 +5,7 @@ use core::time::Duration;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use hatui_parsers::log::{self, Entry, When};
 
+use super::cleaned_text;
 use super::sources::{program, tool_path};
 use crate::model::{LogLevel, LogLine, NodeLog, Text};
 use crate::wire::{Argv, Stamp, civil};
@@ -97,7 +98,7 @@ impl NodeClock {
         };
         let text = if entry.text.is_empty() { "(several lines: see journalctl)" } else { entry.text };
         let level = LogLevel::of(entry.level.unwrap_or(6));
-        Some(LogLine { at, program: Text::new(entry.program), level, text: Text::new(text.trim_end()) })
+        Some(LogLine { at, program: Text::new(entry.program), level, text: cleaned_text(text.trim_end()) })
     }
 
     /// A time within the last year.
@@ -143,6 +144,12 @@ mod tests {
                 (at("2027-01-01 00:05:00Z"), "notice"),
             ]
         );
+    }
+
+    #[test]
+    fn secrets_in_messages_are_hidden() {
+        let node_log = read("@part of=kernel how=dmesg\n<1>[   60.5] bad line: requirepass hunter2 in redis.conf\n");
+        assert!(node_log.lines[0].text.ends_with("requirepass **** in redis.conf"), "{node_log:?}");
     }
 
     #[test]

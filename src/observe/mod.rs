@@ -39,7 +39,7 @@ pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_progr
 pub(crate) use answers::read_fence_devices;
 pub(crate) use configuration::read_configuration;
 pub(crate) use errors::is_denied;
-pub(crate) use redact::quotes_secret;
+pub(crate) use redact::{cleaned_text, errors_without_secrets, quotes_secret};
 
 pub use crate::model::Observation;
 

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use hatui_parsers::frame::{Bounds, Item as FrameItem, Nonce, WatchFrames};
 use hatui_parsers::{cib, simulate, skeleton};
 
+use super::cleaned_text;
 use super::errors::read_permission_hint;
 use super::pacemaker;
 use super::sources::{program, tool_path};
@@ -50,7 +51,7 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> PreviewO
             }
         };
         let payload = frame.payload.as_deref().unwrap_or_default();
-        let (rc, message) = (frame.number("rc").unwrap_or(-1), || Text::from_bytes(payload));
+        let (rc, message) = (frame.number("rc").unwrap_or(-1), || cleaned_text(&String::from_utf8_lossy(payload)));
         match (frame.kind.as_str(), rc) {
             ("cib", 0) => match cib::parse(payload) {
                 Ok(document) => {
@@ -101,9 +102,9 @@ fn simulation(found: &simulate::Simulation<'_>, mode: Option<&str>) -> Simulatio
         result.troubles.push(Text::new("this version of crm_simulate prints only text: resulting state unknown"));
     }
     if let Some(status) = &found.status {
-        result.troubles.extend(status.errors.iter().map(|error| Text::new(error)));
+        result.troubles.extend(status.errors.iter().map(|error| cleaned_text(error)));
     }
-    result.troubles.extend(found.unread.iter().map(|line| Text::new(line)));
+    result.troubles.extend(found.unread.iter().map(|line| cleaned_text(line)));
     result.changes = found.plan().map(|plan| {
         let mut changes = Vec::new();
         for action in plan {

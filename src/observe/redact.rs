@@ -1,29 +1,94 @@
 //! Removes secrets from the output of tools: values of XML attributes, name-value pairs and options with a secret name.
 
+mod free_text;
+mod xml;
+
 use core::ops::Range;
+use std::borrow::Cow;
 use std::sync::LazyLock;
 
 use hatui_parsers::cib::is_secret;
 use hatui_parsers::history::secret_pattern;
 use regex_lite::Regex;
 
-/// The placeholder for a secret.
+use crate::model::Text;
+use xml::Attribute;
+
+/// The placeholder for a secret within a text. It does not tell the length.
+const HIDDEN_IN_TEXT: &str = "****";
+
+/// The placeholder for a whole value.
 const HIDDEN: &str = "•••";
 
 /// The output of a command without secrets: values in XML, in options, since `drbdadm` prints failed commands
 /// (`--shared-secret=x`), in DRBD's configuration (`shared-secret x;`), and in assignments, since logs contain them (`passwd=x`).
 /// Each byte becomes a `*`, so that lengths in the output stay correct.
 pub fn without_secrets(output: Vec<u8>) -> Vec<u8> {
-    let output = masked(output);
-    let output = if output.contains(&b';') { hide(output, configured_secrets) } else { output };
-    let output = if output.windows(2).any(|two| two == b"--") { hide(output, option_secrets) } else { output };
-    if output.contains(&b'=') { hide(output, assigned_secrets) } else { output }
+    let text = to_ascii(&output);
+    let mut secrets = configured_secrets(&text);
+    let mut values = Vec::new();
+    for tag in xml::tags(&text) {
+        secrets.extend(named_secrets(&tag));
+        for attribute in tag {
+            if attribute.is_exit_reason() {
+                secrets.extend(attribute.search(free_text::secrets));
+            } else if attribute.value.contains(['=', ' ']) {
+                secrets.extend(attribute.search(argument_secrets));
+            }
+            values.push(attribute.position());
+        }
+    }
+    // The values were searched one by one, so that a secret at the end of one does not take the closing quote with it.
+    secrets.extend(argument_secrets(&to_ascii(&masked(text.into_bytes(), values))));
+    masked(output, secrets)
+}
+
+/// The same for error output, which is free text: the tools quote exit reasons there.
+pub(crate) fn errors_without_secrets(output: Vec<u8>) -> Vec<u8> {
+    let output = without_secrets(output);
+    let secrets = free_text::secrets(&to_ascii(&output));
+    masked(output, secrets)
+}
+
+/// A free text without its secrets.
+pub(crate) fn cleaned_text(text: &str) -> Text {
+    Text::from_bytes(&replaced(text.as_bytes(), free_text::secrets(text), HIDDEN_IN_TEXT))
+}
+
+/// A document of `crm_mon` without the secrets in the exit reasons of its operations and fencings.
+pub(super) fn cleaned_status(document: &[u8]) -> Cow<'_, [u8]> {
+    if str::from_utf8(document).is_ok_and(|text| !text.contains("reason=")) {
+        return Cow::Borrowed(document);
+    }
+    let text = to_ascii(document);
+    let reasons = xml::tags(&text).flatten().filter(Attribute::is_exit_reason);
+    let secrets = reasons.flat_map(|reason| reason.search(free_text::secrets)).collect();
+    Cow::Owned(replaced(document, secrets, HIDDEN_IN_TEXT))
+}
+
+/// XML for the raw view, without the values that have a secret name.
+pub(super) fn redact(text: &str) -> String {
+    let secrets = xml::tags(text).flat_map(|tag| named_secrets(&tag)).collect();
+    String::from_utf8_lossy(&replaced(text.as_bytes(), secrets, HIDDEN)).into_owned()
+}
+
+/// The positions of the values in a tag that have a secret name.
+fn named_secrets(tag: &[Attribute<'_>]) -> Vec<Range<usize>> {
+    let is_secret_pair = tag.iter().any(|attribute| attribute.name == "name" && is_secret(attribute.value));
+    let hidden =
+        tag.iter().filter(|attribute| is_secret(attribute.name) || (is_secret_pair && attribute.name == "value"));
+    hidden.map(Attribute::position).collect()
+}
+
+fn argument_secrets(text: &str) -> Vec<Range<usize>> {
+    [option_secrets(text), assigned_secrets(text)].concat()
 }
 
 /// Whether a free text seems to contain a secret.
 pub(crate) fn quotes_secret(text: &str) -> bool {
     static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(&secret_pattern()).ok());
     PATTERN.as_ref().is_none_or(|pattern| pattern.is_match(&text.to_ascii_lowercase()))
+        || !free_text::secrets(text).is_empty()
 }
 
 /// The positions of the secrets in DRBD's configuration, in order: `shared-secret "x";`, one option per line.
@@ -50,7 +115,7 @@ fn assigned_secrets(text: &str) -> Vec<Range<usize>> {
         // Each value is searched once: a node could print a line of many assignments.
         let before = text.get(..at).filter(|_| at >= end)?;
         let name = before.rsplit(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_').next()?;
-        // Values of options are hidden already: they may contain spaces.
+        // Values of options have their own rule: they may contain spaces.
         if name.starts_with("--") || !is_secret(name) {
             return None;
         }
@@ -107,45 +172,14 @@ fn value_end(value: &str) -> usize {
     value.len()
 }
 
-/// The text with hidden secrets. A truncated tag extends to the end.
-pub(super) fn redact(text: &str) -> String {
-    let mut clean = String::with_capacity(text.len());
-    let mut from = 0;
-    for secret in secrets(text) {
-        clean.push_str(text.get(from..secret.start).unwrap_or(""));
-        clean.push_str(HIDDEN);
-        from = secret.end;
-    }
-    clean.push_str(text.get(from..).unwrap_or(""));
-    clean
-}
-
-/// The positions of the secrets in a text, in order.
-fn secrets(text: &str) -> Vec<Range<usize>> {
-    let mut found = Vec::new();
-    let mut from = 0;
-    while let Some(open) = text.get(from..).and_then(|rest| rest.find('<')).map(|at| from + at) {
-        let rest = text.get(open..).unwrap_or("");
-        let end = open + tag_end(rest).unwrap_or(rest.len());
-        let tag = text.get(open..end).unwrap_or("");
-        found.extend(secrets_of_tag(tag).into_iter().map(|range| open + range.start..open + range.end));
-        from = end;
-    }
-    found
-}
-
 /// One character per byte, so that positions stay the same. Bytes above ASCII are replaced: no searched name has them.
 fn to_ascii(bytes: &[u8]) -> String {
     bytes.iter().map(|&byte| if byte.is_ascii() { char::from(byte) } else { '?' }).collect()
 }
 
-/// The bytes with hidden XML secrets, with the same length.
-fn masked(bytes: Vec<u8>) -> Vec<u8> {
-    if bytes.contains(&b'<') { hide(bytes, secrets) } else { bytes }
-}
-
-fn hide(mut bytes: Vec<u8>, secrets: impl FnOnce(&str) -> Vec<Range<usize>>) -> Vec<u8> {
-    for secret in secrets(&to_ascii(&bytes)) {
+/// The bytes with a `*` for each byte of a secret.
+fn masked(mut bytes: Vec<u8>, secrets: impl IntoIterator<Item = Range<usize>>) -> Vec<u8> {
+    for secret in secrets {
         if let Some(secret) = bytes.get_mut(secret) {
             secret.fill(b'*');
         }
@@ -153,53 +187,20 @@ fn hide(mut bytes: Vec<u8>, secrets: impl FnOnce(&str) -> Vec<Range<usize>>) -> 
     bytes
 }
 
-/// The end of the tag at the start of the text, after the `>` outside quotes; `None`: the tag is truncated.
-fn tag_end(tag: &str) -> Option<usize> {
-    let mut quote = None;
-    for (at, c) in tag.char_indices() {
-        match (quote, c) {
-            (None, '>') => return Some(at + 1),
-            (None, '"' | '\'') => quote = Some(c),
-            (Some(open), c) if open == c => quote = None,
-            _ => {}
-        }
-    }
-    None
-}
-
-/// An attribute of a tag, with the position of its value.
-struct Attribute<'a> {
-    name: &'a str,
-    value: Range<usize>,
-}
-
-fn secrets_of_tag(tag: &str) -> Vec<Range<usize>> {
-    let attributes = attributes(tag);
-    let text = |attribute: &Attribute<'_>| tag.get(attribute.value.clone()).unwrap_or("").to_owned();
-    let named_secret = attributes.iter().any(|attribute| attribute.name == "name" && is_secret(&text(attribute)));
-    let hidden = |attribute: &Attribute<'_>| is_secret(attribute.name) || (named_secret && attribute.name == "value");
-    attributes.iter().filter(|attribute| hidden(attribute)).map(|attribute| attribute.value.clone()).collect()
-}
-
-fn attributes(tag: &str) -> Vec<Attribute<'_>> {
-    let mut found = Vec::new();
+/// The bytes with one placeholder for each secret, or for secrets that overlap.
+fn replaced(bytes: &[u8], mut secrets: Vec<Range<usize>>, placeholder: &str) -> Vec<u8> {
+    secrets.sort_by_key(|secret| secret.start);
+    let mut clean = Vec::with_capacity(bytes.len());
     let mut from = 0;
-    while let Some(equals) = tag.get(from..).and_then(|rest| rest.find('=')).map(|at| at + from) {
-        let head = tag.get(from..equals).unwrap_or("").trim_end();
-        let name = head.rsplit(|c: char| c.is_whitespace() || matches!(c, '<' | '"' | '\'')).next().unwrap_or("");
-        let value = tag.get(equals + 1..).unwrap_or("");
-        let skipped = value.len() - value.trim_start().len();
-        let open = value.trim_start().chars().next();
-        let Some(quote @ ('"' | '\'')) = open else {
-            from = equals + 1;
-            continue;
-        };
-        let start = equals + 1 + skipped + 1;
-        let end = tag.get(start..).and_then(|rest| rest.find(quote)).map_or(tag.len(), |at| start + at);
-        found.push(Attribute { name, value: start.min(tag.len())..end });
-        from = (end + 1).min(tag.len());
+    for secret in secrets {
+        if let Some(before) = bytes.get(from..secret.start) {
+            clean.extend_from_slice(before);
+            clean.extend_from_slice(placeholder.as_bytes());
+        }
+        from = from.max(secret.end);
     }
-    found
+    clean.extend_from_slice(bytes.get(from..).unwrap_or_default());
+    clean
 }
 
 #[cfg(test)]
@@ -246,6 +247,7 @@ mod tests {
             "token=\"|cut off|\nPRIORITY=5",
             "op_key=web_monitor_0 transition_key=1:2 a=b pass= c",
             "<nvpair name=\"passwd\" value=\"|hunter2|\"/>",
+            "<nvpair name=\"options\" value=\"user=a,password=|hunter2|\"/>",
             "drbdsetup primary store",
             "--",
             "--shared-secret",
@@ -278,7 +280,7 @@ mod tests {
             "<lrm_rsc_op operation_key=\"a\" transition-key=\"b\" op_key=\"c\"/>",
         ] {
             assert_eq!(redact(raw), raw);
-            assert_eq!(masked(raw.as_bytes().to_vec()), raw.as_bytes());
+            assert_eq!(without_secrets(raw.as_bytes().to_vec()), raw.as_bytes());
         }
     }
 }

@@ -17,7 +17,8 @@ use super::state::PendingWrite;
 use crate::action::preview::PROGRAM;
 use crate::app::{Event, NodeJob};
 use crate::observe::{
-    FeedOptions, copies_argv, files_argv, logs_argv, preview_argv, stored, tool_argv, without_secrets,
+    FeedOptions, copies_argv, errors_without_secrets, files_argv, logs_argv, preview_argv, stored, tool_argv,
+    without_secrets,
 };
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
@@ -162,7 +163,8 @@ impl NodePool {
             let fallback = Finished { exit: fallback, stdout: Vec::new(), stderr: Vec::new() };
             let Finished { exit, stdout, stderr } = result.await.unwrap_or(fallback);
             // All output of commands enters the app here, so secrets are removed here.
-            let (stdout, stderr) = (without_secrets(stdout), without_secrets(stderr));
+            let stdout = without_secrets(stdout);
+            let stderr = errors_without_secrets(stderr);
             let _ = events.send(Event::Ran { run, exit, stdout, stderr, nonce }).await;
         });
     }

@@ -41,7 +41,20 @@ pub struct NodeEntry<'a> {
 
 /// Parts of the names of secrets in fence agents and resource agents (`passwd`, `secret_key`, `community`, …).
 #[doc(hidden)]
-pub const SECRET_WORDS: &[&str] = &["pass", "pwd", "secret", "key", "token", "credential", "community", "auth"];
+pub const SECRET_WORDS: &[&str] = &[
+    "pass",
+    "pwd",
+    "secret",
+    "key",
+    "token",
+    "credential",
+    "community",
+    "auth",
+    "cookie",
+    "bindpw",
+    "psk",
+    "hexadecimal_kg",
+];
 
 /// Words that contain such a part but are no secrets. They are removed from a name before the check.
 const PUBLIC: &[&str] = &["bypass", "passive", "operation_key", "op_key", "transition_key", "reskey"];
@@ -87,6 +100,10 @@ mod tests {
             "identity_file_key",
             "pin",
             "snmp_auth",
+            "erlang_cookie",
+            "bindpw",
+            "tls-psk",
+            "hexadecimal-kg",
             "bypass_pwd",
             "OCF_RESKEY_passwd",
         ] {

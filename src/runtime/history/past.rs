@@ -7,7 +7,7 @@ use crate::app::{App, ClusterKind};
 use crate::error::UserError;
 use crate::history::{FeatureSet, History};
 use crate::model::Text;
-use crate::observe::{FeedOptions, tool_path, without_secrets};
+use crate::observe::{FeedOptions, errors_without_secrets, tool_path};
 use crate::runtime::Clock;
 use crate::runtime::node_task::MonitoredNode;
 use crate::transport::{Lane, RecordedCib, SimulatedCluster, Transport};
@@ -91,7 +91,7 @@ async fn check_tools(transport: &Transport, file: &str) -> Result<(), UserError>
         )),
         exit => Err(unreadable(format!(
             "{exit}: {:.300}",
-            Text::from_bytes(without_secrets(finished.stderr).trim_ascii()).as_str()
+            Text::from_bytes(errors_without_secrets(finished.stderr).trim_ascii()).as_str()
         ))),
     }
 }
