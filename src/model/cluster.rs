@@ -182,8 +182,7 @@ impl Cluster {
         let has_finding =
             self.findings().iter().any(|finding| matches!(finding.key.rule, "cluster-down" | "without-pacemaker"));
         // It may run on a node that hatui does not see: a member of Corosync, or a peer of DRBD.
-        let views =
-            self.views().values().filter(|view| view.contact.value == Contact::Connected && is_absent(view)).count();
+        let views = self.views().values().filter(|view| view.is_connected() && is_absent(view)).count();
         let members = self.state().quorum.iter().map(|quorum| quorum.members.len());
         let resources =
             self.views().values().flat_map(|view| &view.drbd).flat_map(|status| status.value.resources.values());

@@ -1,6 +1,6 @@
 //! Whether the nodes have sent all their data once. Until then, a missing finding means nothing.
 
-use super::{Cluster, Contact, DrbdMode, Feed, View};
+use super::{Cluster, DrbdMode, Feed, View};
 
 impl Cluster {
     /// The connected nodes from which data of the first round is still to come.
@@ -9,7 +9,7 @@ impl Cluster {
             // A recorded state has only Pacemaker's data, of which the status comes last.
             if self.is_recorded() { view.pacemaker.is_some() } else { view.has_first_round() }
         };
-        let connected = self.views().iter().filter(|(_, view)| view.contact.value == Contact::Connected);
+        let connected = self.views().iter().filter(|(_, view)| view.is_connected());
         connected.filter(|(_, view)| !is_complete(view)).map(|(node, _)| node.as_str()).collect()
     }
 

@@ -118,6 +118,11 @@ impl View {
         (!self.versions.is_empty()).then(|| self.versions.iter().any(|(known, _)| *known == component))
     }
 
+    /// Whether hatui has a connection to the node.
+    pub(crate) fn is_connected(&self) -> bool {
+        self.contact.value == Contact::Connected
+    }
+
     /// The last update of any feed.
     pub fn last_update(&self) -> Option<Stamp> {
         self.updated.values().max().copied()

@@ -97,7 +97,6 @@ impl Fleet {
             Err(UserError { what, cause, .. }) => return ClusterSummary::invalid(name, &what, &cause),
         };
         let began = instant();
-        let is_connected = |view: &View| view.contact.value == Contact::Connected;
         let is_logging_in = |app: &App| {
             let views = app.live().views();
             let logins = views.values().filter(|view| view.contact.value == Contact::Connecting).count();
@@ -111,7 +110,7 @@ impl Fleet {
             logins > 0
         };
         session.wait_while(self.wait, is_logging_in).await;
-        if session.app.live().views().values().any(is_connected) {
+        if session.app.live().views().values().any(View::is_connected) {
             report(ReadingLoad::Data);
             session.gather(self.wait.saturating_sub(began.elapsed()).max(FIRST_DATA)).await;
             session.settle().await;

@@ -15,7 +15,7 @@ pub use families::table;
 use super::current;
 use super::json::node_name;
 use crate::app::App;
-use crate::model::{Contact, Failovers, Feed, Primitive, Severity, Takeover, Verdict};
+use crate::model::{Failovers, Feed, Primitive, Severity, Takeover, Verdict};
 use crate::wire::Stamp;
 
 /// All metrics of a cluster, with this value of the label `cluster`.
@@ -75,7 +75,7 @@ fn add_verdict(metrics: &mut Exposition<'_>, app: &App) {
 fn add_sources(metrics: &mut Exposition<'_>, app: &App) {
     let (cluster, now) = (app.live(), app.now());
     for (host, view) in cluster.views() {
-        metrics.add(&families::CONNECTED, [host], view.contact.value == Contact::Connected);
+        metrics.add(&families::CONNECTED, [host], view.is_connected());
         for feed in [Feed::Pacemaker, Feed::Corosync, Feed::Drbd] {
             let age = view.updated.get(&feed).map_or(f64::INFINITY, |at| now.since(*at).as_secs_f64());
             metrics.add(&families::SOURCE_AGE, [host, &feed], age);
