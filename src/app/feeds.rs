@@ -66,6 +66,9 @@ impl Feeds {
         let mut decoded = Vec::new();
         if let Some(decoder) = self.decoders.get_mut(feed) {
             decoder.push(bytes, context.now, |item| decoded.push(item));
+            if let (node, Feed::Pacemaker) = feed {
+                context.cluster.set_last_cib(node, decoder.last_cib());
+            }
         }
         self.apply(decoded, context);
     }

@@ -129,6 +129,7 @@ impl App {
     #[must_use]
     pub fn utc_offset(mut self, seconds: i32) -> Self {
         self.utc_offset_s = seconds;
+        self.context.cluster.audience.utc_offset_s = seconds;
         self
     }
 
@@ -253,7 +254,11 @@ impl App {
         match event {
             Event::Key(key) => self.press(key),
             Event::Mouse(mouse) => self.mouse(mouse),
-            Event::Resize { columns, rows } => (context.screen.size, context.screen.is_drawn) = ((columns, rows), true),
+            Event::Resize { columns, rows } => {
+                context.screen.size = (columns, rows);
+                context.screen.is_drawn = true;
+                context.cluster.audience.has_keys = !context.read_only;
+            }
             Event::Tick => feeds.tick(context),
             Event::Contact(node, contact) => feeds.observe(node, Observed::Contact(contact), context),
             Event::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, context),

@@ -10,6 +10,7 @@ use super::cluster_state::host_names;
 use super::facts::differing;
 use super::findings::{self, Finding, FindingKey, FindingPattern, Verdict};
 use super::history;
+use super::planned_stop::{Audience, LastCib, PlannedStop};
 use super::readiness::Readiness;
 use super::replication_history::ReplicationHistory;
 use super::stored::StoredReport;
@@ -56,6 +57,8 @@ pub struct Cluster {
     history_loaded: bool,
     readiness: Readiness,
     ignored: Vec<FindingPattern>,
+    planned_stop: Option<PlannedStop>,
+    pub(crate) audience: Audience,
     is_recorded: bool,
     /// Whether it counts as healthy only with all data of the connected nodes. A screen corrects itself; a printed verdict stays.
     pub(crate) needs_complete_data: bool,
@@ -231,6 +234,17 @@ impl Cluster {
         }
     }
 
+    pub(crate) fn set_last_cib(&mut self, key: &NodeKey, cib: Option<LastCib>) {
+        if let Some(view) = self.views.get_mut(key) {
+            view.last_cib = cib;
+        }
+    }
+
+    /// The stop by hatui that the cluster is in, as of the last [`refresh`](Self::refresh).
+    pub(crate) fn planned_stop(&self) -> Option<&PlannedStop> {
+        self.planned_stop.as_ref()
+    }
+
     /// Adds an observation. The cluster state changes with the next [`refresh`](Self::refresh).
     pub fn apply(&mut self, observation: &Observation) {
         let view = self
@@ -274,6 +288,7 @@ impl Cluster {
         }
         self.facts.retain(|key, _| self.views.contains_key(key));
         self.state = ClusterState::of(&self.views, self.state.source.as_ref().map(|(key, _)| key), now);
+        self.planned_stop = PlannedStop::of(self, now);
         self.progress.update(&mut self.state.replicas, now);
         self.meters.read(&self.views, now);
         self.first_status = self.first_status.or(self.state.status.as_ref().map(|_| now));
@@ -419,6 +434,11 @@ impl Cluster {
     /// Whether the cluster options are known, and with them whether the cluster has a name.
     pub fn has_options(&self) -> bool {
         self.views.values().any(|view| view.options.is_some())
+    }
+
+    /// Whether any node reports its votes now. The watcher of a stopped Corosync is current too, but reports none.
+    pub(crate) fn has_current_quorum(&self, now: Stamp) -> bool {
+        self.views.values().any(|view| view.is_fresh(Feed::Corosync, now) && view.quorum.is_some())
     }
 
     /// Whether any node sends current data of a feed.

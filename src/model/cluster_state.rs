@@ -2,7 +2,8 @@
 //!
 //! Partitions are grouped by ring id; a booting node counts as one only when its Pacemaker has a DC. Each DRBD copy is
 //! as its own node reports it. The source of the status is selected in this order: fresh before stale, with quorum
-//! before without, the newest data until the DC has had time for it, then the DC.
+//! before without, the newest data until the DC has had time for it, then the DC. The last data of a silent node is shown
+//! only while no other node has sent any since.
 
 use core::cmp::Reverse;
 use core::time::Duration;
@@ -299,14 +300,21 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
             Reverse(key.clone()),
         )
     };
-    let candidates = views.iter().filter(|(_, view)| view.status().is_some());
+    let candidates =
+        views.iter().filter(|(_, view)| view.status().is_some() && !is_superseded(view, Feed::Pacemaker, views, now));
     candidates.max_by_key(|(key, view)| weight(key, view)).map(|(key, _)| key.clone())
+}
+
+/// Whether a node is silent, and another one has reported a later state. That holds also after the other has stopped its daemons.
+fn is_superseded(view: &View, feed: Feed, views: &BTreeMap<NodeKey, View>, now: Stamp) -> bool {
+    !view.is_fresh(feed, now) && views.values().any(|other| other.last_state_at.get(&feed) > view.updated.get(&feed))
 }
 
 fn quorum(views: &BTreeMap<NodeKey, View>, partition: Option<&Partition>, now: Stamp) -> Option<QuorumStatus> {
     let reporter = partition.and_then(|partition| partition.sources.first());
     let newest = || {
-        let stale = views.values().filter(|view| view.quorum.is_some());
+        let stale =
+            views.values().filter(|view| view.quorum.is_some() && !is_superseded(view, Feed::Corosync, views, now));
         stale.max_by_key(|view| (view.is_fresh(Feed::Corosync, now), view.updated.get(&Feed::Corosync).copied()))
     };
     let view = reporter.and_then(|key| views.get(key)).or_else(newest)?;

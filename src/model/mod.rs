@@ -27,6 +27,7 @@ mod observation;
 mod options;
 mod pacemaker;
 mod placement_rules;
+mod planned_stop;
 mod readiness;
 mod replication;
 mod replication_history;
@@ -77,6 +78,7 @@ pub(crate) use pacemaker::exit_code_label;
 pub(crate) use placement_rules::{
     AttributeColocation, Dependencies, ExclusiveLocation, LocationRule, PlacementRules, TicketRule, Utilization,
 };
+pub(crate) use planned_stop::LastCib;
 pub(crate) use readiness::{Configuration, FailoverObstacle, Failovers, FencePair, ObstacleKind, Takeover, Takeovers};
 pub(crate) use restrictions::{Meta, MetaAttributes, Restriction, RestrictionOrigin};
 pub(crate) use state_macros::states;

@@ -23,7 +23,9 @@ pub(super) fn option_in<'a>(options: &'a [ClusterOption], name: &str) -> Option<
 impl Cluster {
     /// The value of a cluster option in the CIB, by its old name; `None`: it is not set, or the options are unknown.
     pub(crate) fn option(&self, name: &str) -> Option<&Text> {
-        let options = self.source().into_iter().chain(self.views().values()).find_map(|view| view.options.as_ref())?;
+        let of_source = self.source().and_then(|view| view.options.as_ref());
+        let of_all = self.views().values().filter_map(|view| view.options.as_ref());
+        let options = of_source.or_else(|| of_all.max_by_key(|options| options.since))?;
         option_in(&options.value, name)
     }
 

@@ -62,6 +62,10 @@ pub struct View {
     /// The Pacemaker status that is held back while the cluster collects it again, and since when.
     held_status: Option<Stamped<Arc<PacemakerStatus>>>,
     latest: Latest,
+    /// When the last Pacemaker status and the last votes arrived. The times stay when a stopped daemon invalidates the data.
+    pub(super) last_state_at: BTreeMap<Feed, Stamp>,
+    /// Its CIB while Pacemaker does not run.
+    pub(super) last_cib: Option<super::LastCib>,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
     pub latency_trail: BTreeMap<(super::NodeId, u32), Vec<u32>>,
     /// How far its clock is ahead of hatui's, in milliseconds: of the last two reports the one with the smaller delay.
@@ -195,6 +199,9 @@ impl View {
         }
         if let Some(feed) = observation.seen.feed() {
             self.updated.insert(feed, at);
+            if matches!(observation.seen, Observed::Pacemaker(_) | Observed::Quorum(_)) {
+                self.last_state_at.insert(feed, at);
+            }
         }
         self.clear_unreadable(&observation.seen, at);
         match &observation.seen {

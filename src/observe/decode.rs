@@ -9,8 +9,8 @@ use super::redact::{cleaned_status, errors_without_secrets, redact};
 use super::{corosync, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, NodeId, NodeName,
-    Observation, Observed, Text,
+    CibVersion, ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, LastCib,
+    NodeId, NodeName, Observation, Observed, Text,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -59,6 +59,7 @@ pub struct FeedDecoder {
     line_count: u64,
     /// The command that prints these lines.
     stream_command: &'static str,
+    last_cib: Option<LastCib>,
 }
 
 /// The amount of a tool's output to keep for the raw view, in bytes.
@@ -95,6 +96,7 @@ impl FeedDecoder {
             local: None,
             lines: Vec::new(),
             line_count: 0,
+            last_cib: None,
             stream_command: "drbdsetup events2 --full --poll",
         })
     }
@@ -110,6 +112,11 @@ impl FeedDecoder {
         if self.line_count != before {
             emit(self.raw(self.stream_command, &self.lines, at));
         }
+    }
+
+    /// What the last frame `stopped` has reported. It is no observation, because the released [`Observed`] cannot gain a variant.
+    pub(crate) fn last_cib(&self) -> Option<LastCib> {
+        self.last_cib
     }
 
     /// Ends the stream, and reports an incomplete frame.
@@ -172,6 +179,7 @@ impl FeedDecoder {
             "ok" => {
                 emit(self.observation(Observed::ToolWorks(self.feed, text("tool", "a tool"), text("kind", "")), at));
             }
+            "stopped" => self.last_cib = last_cib(frame),
             "bye" => emit(self.observation(Observed::Ended(self.feed, text("why", "ended")), at)),
             "document" => {
                 if let Some(ms) = frame.number("ms").and_then(|ms| u64::try_from(ms).ok()) {
@@ -413,6 +421,21 @@ impl FeedDecoder {
             }
         }
     }
+}
+
+/// The CIB in a frame `stopped`; `None`: the node has none that the user may read.
+fn last_cib(frame: &Frame) -> Option<LastCib> {
+    let version = CibVersion {
+        admin_epoch: frame.text("admin_epoch")?.parse().ok()?,
+        epoch: frame.text("epoch")?.parse().ok()?,
+        num_updates: 0,
+    };
+    let written = frame.text("written").and_then(|seconds| seconds.parse::<u32>().ok());
+    Some(LastCib {
+        version,
+        has_stop_mark: frame.text("mark") == Some("yes"),
+        written: written.map(|seconds| Stamp::from_secs(seconds.into())),
+    })
 }
 
 /// The logical volumes in a payload of `snapshots`. Their names become part of a fix: only those that LVM allows count.

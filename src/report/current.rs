@@ -7,11 +7,6 @@ fn any_current_view(cluster: &Cluster, feed: Feed, now: Stamp, has_data: impl Fn
     cluster.views().values().any(|view| view.feed_freshness(feed, now) <= Freshness::Late && has_data(view))
 }
 
-/// Whether any node reports its votes.
-pub(super) fn quorum(cluster: &Cluster, now: Stamp) -> bool {
-    any_current_view(cluster, Feed::Corosync, now, |view| view.quorum.is_some())
-}
-
 /// Whether any node reports its links.
 pub(super) fn links(cluster: &Cluster, now: Stamp) -> bool {
     any_current_view(cluster, Feed::Corosync, now, |view| view.links.is_some())

@@ -248,7 +248,8 @@ fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
     match &cluster_state.quorum {
         Some(quorum) => {
             let flags = units::joined(&quorum.flags, " ");
-            let old = if current::quorum(context.cluster, context.now) { "" } else { "no current data, last known: " };
+            let old =
+                if context.cluster.has_current_quorum(context.now) { "" } else { "no current data, last known: " };
             let line = format!(
                 "{old}quorum {}: votes {}, needed {}, expected {}; ring {}; flags {}",
                 labels::yes_no(quorum.quorate),
@@ -299,7 +300,9 @@ fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
         }
     }
     for (key, view) in context.cluster.views() {
-        for ((_, tool), observed) in &view.failing {
+        for ((_, tool), observed) in
+            view.failing.iter().filter(|(_, failure)| !context.cluster.is_due_to_stop(&failure.value))
+        {
             let error = &observed.value;
             let line = format!("{}: {}: {}", context.node_name(key), error.of_tool(tool), error.cause);
             let help = if error.hint.is_empty() { String::new() } else { format!("; fix: {}", error.hint) };

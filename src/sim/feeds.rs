@@ -80,6 +80,7 @@ impl Watch {
         }
         let mut text = self.report(source, "cib", "cibadmin", &["-Q", "-n"]);
         if !self.headers_only {
+            text.extend(self.last_cib(world, node).unwrap_or_default());
             let args = ["-1", "--output-as=xml", "-r", "-R", "--fence-history=3"];
             text.extend(self.report(source, "document", "crm_mon", &args));
         }
@@ -90,6 +91,15 @@ impl Watch {
             }
         }
         text
+    }
+
+    /// The frame with the CIB file of a node on which Pacemaker does not run.
+    fn last_cib(&self, world: &World, node: Ix) -> Option<Vec<u8>> {
+        let file = world.cib_files[node].as_ref().filter(|_| !world.machines[node].pacemaker)?;
+        let cib = world.stored_cib(node)?;
+        let mark = if file.configuration.option("hatui-stopped").is_some() { "yes" } else { "no" };
+        let version = format!("admin_epoch={} epoch={}", cib.get("admin_epoch")?, cib.get("epoch")?);
+        Some(self.frame("stopped", &format!("{version} mark={mark} written={}", file.change.at.secs()), None))
     }
 
     pub(super) fn poll_corosync(&mut self, world: &World, node: Ix) -> Vec<u8> {

@@ -8,7 +8,7 @@ use super::symbols;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, fit, put, put_line, width};
 use crate::app::{Branch, ClusterKind, Line, RecoveryState, Tone, clock, labels};
-use crate::model::{Dc, Equality, Feed, FenceStatus, Freshness, NodeConnection, Primitive, Severity, verdict_word};
+use crate::model::{Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Severity, verdict_word};
 
 /// The widest name of a DRBD resource.
 const MAX_NAME_WIDTH: usize = 20;
@@ -114,7 +114,7 @@ fn facts(scene: &Scene<'_>, room: usize) -> Line {
 
 fn quorum(scene: &Scene<'_>) -> Line {
     let line = Line::of(Tone::Dim, "quorum ");
-    let fresh = scene.cluster.is_fresh(Feed::Corosync, scene.now);
+    let fresh = scene.cluster.has_current_quorum(scene.now);
     let Some(quorum) = scene.state.quorum.as_ref().filter(|_| fresh) else {
         let dc = scene.state.status.as_ref().filter(|_| scene.status_is_fresh()).map(|status| &status.dc);
         return match dc {

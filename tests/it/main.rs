@@ -23,6 +23,7 @@ mod node_identity;
 mod node_programs;
 mod ordinary_states;
 mod pages;
+mod planned_stop;
 mod plans;
 mod previews;
 mod provision;

@@ -144,7 +144,7 @@ impl<'a> RuleContext<'a> {
     /// Whether the partition that is shown has quorum, from Corosync, else from Pacemaker.
     pub(super) fn has_quorum(&self) -> Option<bool> {
         let corosync = || {
-            let fresh = self.fresh(Feed::Corosync).any(|(_, view)| view.quorum.is_some());
+            let fresh = self.cluster.has_current_quorum(self.now);
             self.state.quorum.as_ref().filter(|_| fresh).and_then(|quorum| quorum.quorate)
         };
         let pacemaker = || match &self.status()?.dc {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list, span};
 use super::{Finding, RuleResult, critical, info, raise, raise_after, warning};
+use crate::model::stored::STOP_MARK;
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, OUTPUT_CUT,
     PERMIT, View,
@@ -18,7 +19,8 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if context.cluster.views().is_empty() || context.status_is_fresh() {
         return Vec::new();
     }
-    if let Some(state) = cluster_down(context).or_else(|| without_pacemaker(context)) {
+    if let Some(state) = planned_stop(context).or_else(|| cluster_down(context)).or_else(|| without_pacemaker(context))
+    {
         return vec![state];
     }
     // Without any data yet the verdict is UNKNOWN; for some seconds that is normal.
@@ -50,6 +52,19 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleResult> {
         .meaning("Everything shown may have changed since then")
         .help("on a node: crm_mon -1");
     vec![raise(finding)]
+}
+
+/// hatui has stopped the cluster. That changes the text, but not the rule and the verdict: no service runs.
+fn planned_stop(context: &RuleContext<'_>) -> Option<RuleResult> {
+    let stop = context.cluster.planned_stop()?;
+    let finding = if cluster_down(context).is_some() {
+        critical("cluster-down", "cluster", &stop.description)
+            .meaning("The services stay down until then, also after a reboot")
+    } else {
+        critical("blind", "cluster", &stop.description).meaning("The state of the nodes without data is unknown")
+    };
+    let finding = finding.evidence(&stop.source, context.now, format!("{STOP_MARK}=true"));
+    Some(raise(finding.help("press O, or: hatui run cluster start")))
 }
 
 /// The cluster is down: Pacemaker is stopped on every monitored node, or starting on one and without a DC.
@@ -250,6 +265,7 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleResult> {
             Feed::Corosync => needs_pacemaker || context.state.quorum.is_some(),
         };
         failing.retain(|(feed, _, error)| is_needed(*feed) || error.kind != ConnectionErrorKind::Missing);
+        failing.retain(|(.., error)| !context.cluster.is_due_to_stop(error));
         let mut by_kind: BTreeMap<&str, Vec<FeedFailure<'_>>> = BTreeMap::new();
         for entry in failing {
             by_kind.entry(entry.2.kind.word()).or_default().push(entry);

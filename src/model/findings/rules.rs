@@ -13,10 +13,8 @@ use crate::wire::Stamp;
 type RuleRequirement = (fn(&RuleContext<'_>) -> bool, &'static str);
 
 const STATUS: RuleRequirement = (has_fresh_status, "no current cluster status");
-const QUORUM: RuleRequirement = (
-    |context| has_fresh_status(context) || context.fresh(Feed::Corosync).any(|(_, view)| view.quorum.is_some()),
-    "no current quorum data",
-);
+const QUORUM: RuleRequirement =
+    (|context| has_fresh_status(context) || context.cluster.has_current_quorum(context.now), "no current quorum data");
 const LINKS: RuleRequirement =
     (|context| context.fresh(Feed::Corosync).any(|(_, view)| view.links.is_some()), "no current link data");
 const DRBD: RuleRequirement = (

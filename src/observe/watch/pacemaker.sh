@@ -1,13 +1,14 @@
 # Pacemaker: the cluster status, from crm_mon as a daemon, and from `crm_mon -1` after the version of the CIB has changed.
 feed=pacemaker
 options='--output-as=xml -r -R --fence-history=3' most_kept=8000000 large=100000
-mon="-1 $options"
+mon="-1 $options" cib_file=/var/lib/pacemaker/cib/cib.xml
 start() {
   exec 4</dev/null
   free=0 used=0 price=0 dirty=1 turn=0 sure= others= moving=0 resting=0 header_at=0 header_free=0 safe_at=0
   # A short session, such as `hatui status`, ends before it needs the daemon.
   waker_at=$((now + 150)) first=1
   config_at=0 epoch= config_epoch= well= busy= streams=1 waker= taken= lead=0 brought= brought_at=0 bustle=
+  live_header= live_cib=
   header
 }
 # cost: CPU time of the tools since the last call, in hundredths of a second.
@@ -79,7 +80,26 @@ look() {
       run_root document crm_mon $mon ;;
   esac
   lead=$took
+  [ $rc = 0 ] || last_cib
   told $took
+}
+# Reports whether the last CIB has the mark of `cluster stop`. A user who may not read the file gets what this watcher saw last.
+last_cib() {
+  # The caller still needs the result of its own tool.
+  local out=$live_cib rc err took kind tool cut name keys= mark=no written=
+  [ ! -r $cib_file ] || run stopped awk '/<cib |"hatui-stopped"/; /<\/crm_config>/ { exit }' $cib_file
+  [ "$out" != "${last[stopped]}" ] || return 0
+  last[stopped]=$out
+  for name in admin_epoch epoch; do
+    [[ ! $out =~ \ $name=\"([0-9]+) ]] || keys+=" $name=${BASH_REMATCH[1]}"
+  done
+  [[ $out != *' name="hatui-stopped"'* ]] || mark=yes
+  if [[ $out =~ \ cib-last-written=\"([^\"]+) ]]; then
+    # Pacemaker writes the local time of the node, without a zone.
+    run stopped env -u TZ date -d "${BASH_REMATCH[1]}" +%s
+    written=${out%%[!0-9]*}
+  fi
+  say "stopped$keys mark=$mark written=$written"
 }
 # A subshell that has just started can lose SIGTERM.
 dismiss() { [ -z "$waker" ] || { kill -9 "$waker"; waker= taken=; }; }
@@ -139,6 +159,7 @@ header() {
   if give; then
     if [ -n "$changed" ]; then
       stir
+      live_header=$out
       epoch=${out#* epoch=\"} && epoch=${epoch%%\"*}
       major=${out#* admin_epoch=\"} && epoch=${major%%\"*}.$epoch
     fi
@@ -214,6 +235,7 @@ step() {
         config_at= config_epoch=$epoch
         section constraints constraints
         section options crm_config
+        [ $rc != 0 ] || live_cib=$live_header$out
         section attributes nodes
       fi
     else

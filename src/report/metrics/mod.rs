@@ -82,7 +82,7 @@ fn add_sources(metrics: &mut Exposition<'_>, app: &App) {
         }
     }
     metrics.add(&families::SCRAPE, [&Feed::Pacemaker], cluster.state().has_fresh_status());
-    metrics.add(&families::SCRAPE, [&Feed::Corosync], current::quorum(cluster, now));
+    metrics.add(&families::SCRAPE, [&Feed::Corosync], cluster.has_current_quorum(now));
     metrics.add(&families::SCRAPE, [&Feed::Drbd], current::replication(cluster, now));
 }
 

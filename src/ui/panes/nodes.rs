@@ -64,6 +64,9 @@ pub(super) fn line(name: &NodeName, columns: &NodeColumns, scene: &Scene<'_>) ->
 
 /// The state in the cluster status: tone, text and sign.
 pub(in crate::ui) fn state(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String, &'static str) {
+    if scene.cluster.planned_stop().is_some() && row.sight.is_fresh() {
+        return (Tone::Dim, "stopped".to_owned(), symbols::INACTIVE);
+    }
     let (tone, sign) = match row.state {
         NodeState::Online => (Tone::Good, symbols::GOOD),
         state if state.is_unclean() => (Tone::Bad, symbols::BAD),

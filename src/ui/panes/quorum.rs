@@ -42,7 +42,7 @@ fn quorum_label(quorate: Option<bool>) -> (Tone, &'static str, &'static str) {
 }
 
 fn votes(quorum: &QuorumStatus, room: usize, scene: &Scene<'_>) -> Vec<Line> {
-    let old = !scene.cluster.is_fresh(crate::model::Feed::Corosync, scene.now);
+    let old = !scene.cluster.has_current_quorum(scene.now);
     let (tone, sign, word) = quorum_label(if old { None } else { quorum.quorate });
     let number = |value: Option<u32>| value.map_or_else(|| "?".to_owned(), |value| value.to_string());
     let mut first = Line::of(tone, format!("{sign} {word}"))

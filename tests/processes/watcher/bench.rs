@@ -31,8 +31,8 @@ const STUBS: [&str; 12] = [
     "modinfo",
 ];
 /// The programs that the watcher needs besides the cluster tools.
-const REAL: [&str; 12] =
-    ["awk", "bash", "cat", "env", "head", "id", "mkdir", "rm", "setsid", "sleep", "stdbuf", "tail"];
+const REAL: [&str; 13] =
+    ["awk", "bash", "cat", "date", "env", "head", "id", "mkdir", "rm", "setsid", "sleep", "stdbuf", "tail"];
 
 const TOOL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/processes/watcher/bin/tool");
 const START: &str = include_str!("../../../src/observe/watch/start.sh");
@@ -222,6 +222,7 @@ impl Node {
         command.arg(&self.shell).arg("-c").arg(format!("eval \"$(head -c {})\"", START.len()));
         let dir = self.dir.display();
         let script = script(feed).replace("/proc/drbd", &format!("{dir}/proc-drbd"));
+        let script = script.replace("/var/lib/pacemaker/cib/", &format!("{dir}/"));
         let script = script.replace("/boot/", &format!("{dir}/boot/"));
         let script = script.replace("/lib/modules/", &format!("{dir}/modules/"));
         let script = script.replace("in /dev/shm /tmp ", &format!("in {dir}/none {dir}/shm "));

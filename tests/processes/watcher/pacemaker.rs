@@ -370,6 +370,33 @@ fn stopped_cluster_and_its_restart_are_reported() {
 }
 
 #[test]
+fn mark_of_a_stop_comes_from_the_file_or_else_from_the_last_options() {
+    const OPTIONS: &str = "<crm_config>\n<nvpair id=\"a\" name=\"hatui-stopped\" value=\"true\"/>\n</crm_config>\n";
+    const HEADER_ON_DISK: &str = "<cib epoch=\"9\" admin_epoch=\"2\" cib-last-written=\"Mon Jan  5 15:59:00 2026\">\n";
+    let written =
+        jiff::civil::datetime(2026, 1, 5, 15, 59, 0, 0).to_zoned(jiff::tz::TimeZone::UTC).unwrap().timestamp();
+    under_each_shell(|node| {
+        node.put("cibadmin.-Q_-o_crm_config.out", OPTIONS);
+        node.set_cib_version(7, 1);
+        let watcher = node.watch("pacemaker");
+        watcher.nth("options", 1);
+        node.put("crm_mon.rc", "102");
+        watcher.send("w");
+        assert!(watcher.nth("stopped", 1).keys.contains(" epoch=7 mark=yes"));
+
+        node.put("cib.xml", &format!("{HEADER_ON_DISK}{OPTIONS}"));
+        let later = node.watch("pacemaker");
+        assert!(later.nth("document", 1).keys.starts_with("rc=102 "));
+        let keys = later.frames_of("stopped").remove(0).keys;
+        let seconds: i64 = keys.strip_prefix("admin_epoch=2 epoch=9 mark=yes written=").unwrap().parse().unwrap();
+        assert!((seconds - written.as_second()).abs() <= 14 * 3600, "in no time zone: {keys}");
+
+        node.put("cib.xml", HEADER_ON_DISK);
+        assert!(later.nth("stopped", 2).keys.contains("mark=no"));
+    });
+}
+
+#[test]
 fn permission_error_is_reported_once_and_not_retried_soon() {
     under_each_shell(|node| {
         node.put("crm_mon.rc", "4");

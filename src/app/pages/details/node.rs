@@ -114,7 +114,9 @@ fn feeds(context: &PageContext<'_>, view: &View, page: &mut PageBuilder) {
         let age = format!("{feed} not running: {}, {}", report.value, context.since(report.since));
         page.item(2, Line::of(Tone::Bad, age));
     }
-    for ((_, tool), report) in &view.failing {
+    for ((_, tool), report) in
+        view.failing.iter().filter(|(_, failure)| !context.cluster.is_due_to_stop(&failure.value))
+    {
         let age = format!("{}: ", report.value.of_tool(tool));
         let line = Line::of(Tone::Bad, age)
             .then(format!("{},", report.value.cause))
@@ -124,7 +126,9 @@ fn feeds(context: &PageContext<'_>, view: &View, page: &mut PageBuilder) {
             page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, report.value.hint.to_string()));
         }
     }
-    if let Some(Err(error)) = view.pacemaker.as_ref().map(|report| report.value.as_ref()) {
+    if let Some(stop) = context.cluster.planned_stop().filter(|_| view.runs_pacemaker() == Some(false)) {
+        page.item(2, Line::of(Tone::Dim, stop.description.clone()));
+    } else if let Some(Err(error)) = view.pacemaker.as_ref().map(|report| report.value.as_ref()) {
         let age = format!("no Pacemaker status: {}", error.cause);
         page.item(2, Line::of(Tone::Bad, age));
     }

@@ -3,15 +3,14 @@
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, reported_by_nodes};
 use crate::app::labels::{self, or_unknown, yes_no};
 use crate::app::units::{count, joined};
-use crate::model::{FactKey, Feed, Freshness, Partition, QuorumStatus, View};
+use crate::model::{FactKey, Partition, QuorumStatus};
 
 /// Writes the page of the votes.
 pub(super) fn write(context: &PageContext<'_>, page: &mut PageBuilder) {
     let state = context.cluster.state();
     match &state.quorum {
         Some(quorum) => {
-            let fresh = |view: &View| view.feed_freshness(Feed::Corosync, context.now) <= Freshness::Late;
-            let old = !context.cluster.views().values().any(|view| fresh(view) && view.quorum.is_some());
+            let old = !context.cluster.has_current_quorum(context.now);
             if old {
                 page.put(Line::of(Tone::Bad, "last known state: no current quorum data"));
             }
