@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::downtime::TimeRange;
 use super::situation::Situation;
-use crate::model::{FenceStatus, NodeName, ResourceId, Task};
+use crate::model::{DrbdRole, FenceStatus, NodeName, Primitive, ResourceId, Task};
 use crate::wire::Stamp;
 
 /// The longest interval between two reports of a node: that of the heartbeats.
@@ -93,4 +93,17 @@ pub(super) fn outage_in_gap(
     };
     let from = stopped.or_else(fenced).unwrap_or_else(|| TimeRange::between(gap_start, recovery.latest));
     Some((from, recovery))
+}
+
+/// Whether an instance that the status shows as Promoted may only have attempted it.
+///
+/// Pacemaker sets the role when the promotion begins, and shows only one pending operation, so that a monitor can hide it.
+pub(super) fn is_promotion_doubtful(situation: Situation<'_>, instance: &Primitive) -> bool {
+    let Some(node) = instance.on.first() else { return false };
+    if let Some(role) = situation.replica_of(instance).and_then(|replica| replica.roles.get(node)) {
+        return *role == DrbdRole::Secondary;
+    }
+    let mut operations = situation.status().into_iter().flat_map(|status| &status.operations);
+    instance.pending.is_some()
+        && !operations.any(|done| done.task == Task::Promote && done.resource == instance.id && done.node == *node)
 }

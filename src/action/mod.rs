@@ -10,6 +10,7 @@ mod command;
 mod danger;
 mod dependencies;
 mod downtime;
+mod drbd_quorum;
 mod evidence;
 mod execution;
 mod expect;

@@ -60,6 +60,20 @@ pub(super) struct DownService<'a> {
 }
 
 impl ServiceSnapshot {
+    /// Drops the promotions since an earlier observation that may still fail.
+    pub(super) fn drop_doubtful_promotions(&mut self, before: &Self, situation: Situation<'_>) {
+        for instance in situation.primitives().filter(|part| part.role == Role::Promoted) {
+            let is_known =
+                before.serving.get(&instance.id).is_some_and(|on| instance.on.iter().all(|node| on.contains(node)));
+            if !is_known
+                && evidence::is_promotion_doubtful(situation, instance)
+                && let Some(on) = self.serving.get_mut(&instance.id)
+            {
+                on.retain(|node| !instance.on.contains(node));
+            }
+        }
+    }
+
     /// The events since an earlier observation.
     pub(super) fn marks_since(&self, before: &Self) -> Vec<(OutagePhase, Text)> {
         let mut marks: Vec<(OutagePhase, Text)> = Vec::new();

@@ -356,7 +356,7 @@ impl<'a> Situation<'a> {
     }
 
     /// All primitives, each instance once.
-    pub(super) fn primitives(&self) -> impl Iterator<Item = &'a Primitive> {
+    pub(super) fn primitives(&self) -> impl Iterator<Item = &'a Primitive> + use<'a> {
         let mut all = Vec::new();
         for item in self.status().into_iter().flat_map(|status| &status.resources) {
             item.each_primitive(&mut |primitive| all.push(primitive));

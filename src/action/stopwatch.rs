@@ -317,7 +317,10 @@ impl Stopwatch {
         if !situation.is_live() {
             return;
         }
-        let Some(snapshot) = observe(situation) else { return };
+        let Some(mut snapshot) = observe(situation) else { return };
+        if let Some(before) = &self.before {
+            snapshot.drop_doubtful_promotions(before, situation);
+        }
         // The status is as old as the start of its query. The duration of the query must not count as downtime.
         let (now, at) = (situation.now, situation.status_at().max(self.observed_at));
         self.observed_at = at;

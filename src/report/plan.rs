@@ -1,5 +1,7 @@
 //! An action with its preview and result, as JSON (`docs/plan-json.md`) and text.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 use super::JsonError;
@@ -34,6 +36,8 @@ fn preview_json(app: &App, plan: Option<&ActionPlan>, preview: &Preview) -> Valu
     let changes_json = |simulation: &Simulation| changes_to_json(simulation.changes.as_deref().unwrap_or_default());
     let nodes = preview.simulation.iter().flat_map(|simulation| &simulation.nodes);
     let last = plan.and_then(|plan| app.last_similar(&plan.intent));
+    let mut stays_down: BTreeSet<_> = preview.stays_down(app.situation()).into_iter().collect();
+    stays_down.extend(plan.into_iter().flat_map(|plan| plan.stopped_by_drbd(app.situation())));
     json!({
         "cib": preview.revision.map(|version| version.to_string()),
         "missing": preview.missing,
@@ -41,7 +45,7 @@ fn preview_json(app: &App, plan: Option<&ActionPlan>, preview: &Preview) -> Valu
         "changes": changes_to_json(preview.changes()),
         "then": preview.cleared.as_ref().map(changes_json),
         "then_unknown": preview.then_unknown,
-        "stays_down": preview.stays_down(app.situation()),
+        "stays_down": stays_down,
         "order": preview.order(),
         "dry_run": preview.dry_run,
         "budget_ms": preview.budget(app.situation()).map(millis),

@@ -3,6 +3,7 @@
 mod actions;
 mod driver;
 mod faults;
+mod services;
 mod stopwatch;
 
 use std::fmt::Write as _;

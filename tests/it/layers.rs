@@ -62,8 +62,10 @@ const CRATES: &[&str] = &[
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
     "intent", "command", "lease", "situation", "dependencies", "stack_state", "expect", "change", "basis", "danger", "remark", "journal",
-    "plan", "preview", "why", "whatif", "rolling", "catalog", "verdict", "execution",
-    "downtime", "evidence", "service_snapshot", "stopwatch", "options", "syntax",
+    "plan",
+    "drbd_quorum",
+    "downtime",
+    "evidence", "preview", "why", "whatif", "rolling", "catalog", "verdict", "execution",
 ];
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {

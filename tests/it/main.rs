@@ -9,6 +9,7 @@
 mod action_screens;
 mod command_syntax;
 mod docs;
+mod drbd_quorum;
 mod executions;
 mod failover;
 mod feed_throttling;

@@ -6,7 +6,7 @@ mod move_back;
 mod program;
 mod real;
 mod rows;
-mod short_simulations;
+pub(crate) mod short_simulations;
 mod time;
 
 use std::fmt::Write as _;

@@ -6,4 +6,4 @@ mod questions;
 mod real;
 mod rolling;
 mod session;
-mod stub_scheduler;
+pub(crate) mod stub_scheduler;

@@ -5,8 +5,8 @@ use super::super::danger::Danger;
 use super::super::expect::ExpectResult;
 use super::super::intent::{DrbdTask, list};
 use super::{
-    ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel, StepNode,
-    Undo,
+    ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
+    StepNode, Undo, check_drbd_quorum,
 };
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, ReplicaSet, ReplicaVolume, VolumeCopy};
 use crate::steps::NEWS;
@@ -204,6 +204,7 @@ fn disconnect(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) 
     if is_resyncing(replica, node) {
         draft.remark(RemarkLevel::Raise, "resync running: its target stays Inconsistent", "wait for the resync");
     }
+    check_drbd_quorum(draft, replica, core::slice::from_ref(node), Departure::Disconnect);
     undo_by(replica, node, DrbdTask::Connect)
 }
 
@@ -318,6 +319,7 @@ fn invalidate(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) 
         draft.warn(format!("the copy on {node} is UpToDate: it is discarded and fully resynced"));
     }
     draft.warn(format!("{}: redundancy reduced until the full resync is finished", replica.name));
+    check_drbd_quorum(draft, replica, core::slice::from_ref(node), Departure::Invalidate);
     Undo::No("the local copy is discarded".to_owned())
 }
 

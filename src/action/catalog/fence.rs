@@ -8,8 +8,8 @@ use super::super::danger::{Danger, Statement};
 use super::super::intent::FenceAction;
 use super::super::whatif::{self, Outlook};
 use super::{
-    ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo, Votes,
-    warn_of_copies,
+    ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo,
+    Votes, warn_of_copies,
 };
 use crate::model::findings::START_MISSING;
 use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Freshness, NodeState};
@@ -233,7 +233,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
         draft.remark(RemarkLevel::Warn, message, START_MISSING);
     }
     warn_if_fencing_failed(&mut draft, node);
-    for copies in whatif::data::reasons_without(draft.situation, core::slice::from_ref(node)) {
+    for copies in whatif::data::reasons_without(draft.situation, core::slice::from_ref(node), Departure::Loss) {
         // The preview warns about the others.
         if copies.level == Outlook::Fine {
             draft.note(copies.words);

@@ -19,13 +19,14 @@ pub(super) use stack::closing_notes;
 use super::basis::Basis;
 use super::change::{ConfigChange, PreviewStep};
 use super::danger::{Confirmation, Danger, Statement};
+use super::drbd_quorum::{Departure, LeavingCopies, agents};
 use super::expect::Expect;
 use super::intent::Intent;
 use super::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo, Wait};
 use super::remark::{Refusal, Remark, RemarkLevel};
 use super::situation::{FoundResource, Situation};
 use super::whatif::Votes;
-use crate::model::{Dc, FactKey, Item as Resource, NodeName, NodeState, ResourceId, Score, Text};
+use crate::model::{Dc, FactKey, Item as Resource, NodeName, NodeState, ReplicaSet, ResourceId, Score, Text};
 use crate::wire::Argv;
 
 /// The timeout of a command that only changes the CIB.
@@ -360,31 +361,39 @@ fn root_id(found: &FoundResource<'_>) -> ResourceId {
     found.root.id().clone()
 }
 
-/// Warns about DRBD copies that depend on a node.
+/// Warns about DRBD copies that depend on a node, and refuses to stop one that the quorum of its volume needs.
 fn warn_of_copies(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let situation = draft.situation;
     for (name, why, fix) in situation.dependent_replicas(node) {
         draft.remark(RemarkLevel::Raise, format!("{name} on {node}: {why}"), fix);
     }
-    warn_of_too_few_copies(draft, core::slice::from_ref(node));
+    for replica in &situation.cluster.state().replicas {
+        check_emptied_nodes(draft, replica, node);
+    }
     for (name, progress) in situation.incoming_resyncs(node) {
         let message = format!("{name} on {node}: target of a resync{progress}, which resumes when the node is back");
         draft.remark(RemarkLevel::Warn, message, "wait for the resync");
     }
 }
 
-/// Warns if copies stay UpToDate without these nodes, but fewer than DRBD's quorum needs.
-fn warn_of_too_few_copies(draft: &mut PlanDraft<'_>, nodes: &[NodeName]) {
-    let situation = draft.situation;
-    for replica in &situation.cluster.state().replicas {
-        let is_short = |volume: &crate::model::ReplicaVolume| {
-            let (needed, left) = (replica.copies_needed(volume), replica.without(volume, nodes).current.len());
-            volume.up_to_date() >= needed && (1..needed).contains(&left)
-        };
-        if replica.volumes.iter().any(is_short) {
-            let message = format!("{} would stop: too few UpToDate copies (quorum-minimum-redundancy)", replica.name);
-            draft.remark(RemarkLevel::Raise, message, "keep another node with an UpToDate copy online");
-        }
+/// Checks the quorum of a DRBD resource without a node, and without those that the plan empties before it.
+fn check_emptied_nodes(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) {
+    if matches!(draft.intent, Intent::Fence(..)) {
+        return check_drbd_quorum(draft, replica, core::slice::from_ref(node), Departure::Loss);
+    }
+    let emptied = draft.intent.emptied().iter().take_while(|earlier| *earlier != node).chain([node]);
+    let stopped = emptied.filter(|node| agents(draft.situation, replica).any(|agent| agent.on.contains(node)));
+    let nodes: Vec<NodeName> = stopped.cloned().collect();
+    check_drbd_quorum(draft, replica, &nodes, Departure::Stop);
+}
+
+/// Checks the quorum of a DRBD resource without the copies on these nodes.
+fn check_drbd_quorum(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, nodes: &[NodeName], departure: Departure) {
+    if let Some(remark) = (LeavingCopies { situation: draft.situation, replica, nodes, departure }).remark()
+        && draft.remarks.iter().all(|known| known.words != remark.words)
+    {
+        // The stop of a service comes before all other remarks of its level.
+        draft.remarks.insert(0, remark);
     }
 }
 

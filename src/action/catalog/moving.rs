@@ -6,9 +6,9 @@ use super::super::journal::TemporaryChange;
 use super::super::lease::Lease;
 use super::super::preview::{chosen_copy_remark, copies_in_use};
 use super::{
-    ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, NodeName, PlanDraft, PreviewRequest,
-    PreviewStep, Refusal, RemarkLevel, ResourceId, Text, Undo, could_run, existing_constraints, kind, node_obstacle,
-    root_id, unmanaged_reason,
+    ActionPlan, ActionStep, ConfigChange, Departure, Expect, FoundResource, Guard, Intent, NodeName, PlanDraft,
+    PreviewRequest, PreviewStep, Refusal, RemarkLevel, ResourceId, Text, Undo, check_drbd_quorum, could_run,
+    existing_constraints, kind, node_obstacle, root_id, unmanaged_reason,
 };
 use crate::model::{Location, NodeState, Role};
 
@@ -290,6 +290,10 @@ pub(super) fn ban(
         for (name, why, fix) in situation.dependent_replicas(node) {
             draft.remark(RemarkLevel::Raise, format!("{name} on {node}: {why}; no other copy can be promoted"), fix);
         }
+    }
+    let stopped = found.primitives().into_iter().filter(|part| !promoted_only && part.on.contains(node));
+    for replica in stopped.filter_map(|part| situation.replica_of(part)) {
+        check_drbd_quorum(&mut draft, replica, core::slice::from_ref(node), Departure::Stop);
     }
     let mut others = situation.nodes().into_iter().filter(|other| *other != node);
     if on.contains(node) && on.len() == 1 && !others.any(|other| could_run(situation, &found, other)) {

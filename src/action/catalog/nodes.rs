@@ -101,7 +101,6 @@ fn warn_of_last_copies(draft: &mut PlanDraft<'_>, nodes: &[NodeName]) {
     if nodes.len() < 2 {
         return;
     }
-    super::warn_of_too_few_copies(draft, nodes);
     let situation = draft.situation;
     for replica in &situation.cluster.state().replicas {
         for volume in &replica.volumes {

@@ -2,6 +2,7 @@
 
 mod checks;
 mod progress;
+mod services;
 mod verifier;
 
 use core::time::Duration;
@@ -246,7 +247,8 @@ impl Execution {
         let not_reached = unreached(&self.verifier.predicted, situation);
         let timed_out = situation.now.since(since) >= self.verifier.timeout(self.step()).max(SETTLE_TIMEOUT);
         let is_idle = self.verifier.is_idle(since, situation.now);
-        if missing.is_empty() && not_reached.is_empty() {
+        let down = self.verifier.services.failure(situation);
+        if missing.is_empty() && not_reached.is_empty() && down.is_none() {
             // An undo and the next move use a constraint with the same id: wait until the status shows that this one is
             // removed.
             let removed = self.done().any(|step| step.releases);
@@ -256,12 +258,16 @@ impl Execution {
         } else if let Some(stuck) = self.verifier.stuck(since, &self.plan().expected, situation) {
             if missing.is_empty() {
                 self.run.notes.push(stuck);
+                self.run.failed = down;
             } else {
                 self.run.failed.get_or_insert(stuck);
             }
             self.conclude(situation, orders);
         } else if (timed_out || is_idle) && missing.is_empty() {
-            self.run.notes.push(format!("not as previewed: {}", list(&not_reached)));
+            if !not_reached.is_empty() {
+                self.run.notes.push(format!("not as previewed: {}", list(&not_reached)));
+            }
+            self.run.failed = down;
             self.conclude(situation, orders);
         } else if timed_out {
             self.run.failed.get_or_insert_with(|| format!("required state not reached: {}", list(&missing)));
@@ -296,6 +302,7 @@ impl Execution {
     fn finish(&mut self, situation: Situation<'_>) {
         let mut notes = core::mem::take(&mut self.run.notes);
         notes.extend(self.verifier.recovery_without_quorum(situation).filter(|_| !self.run.is_stopped()));
+        notes.extend(self.verifier.services.warning().filter(|_| !self.run.is_stopped()));
         let outcome = if self.run.unknown {
             Outcome::Unknown
         } else if self.run.failed.is_some() {

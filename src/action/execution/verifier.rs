@@ -12,6 +12,7 @@ use super::super::preview::Preview;
 use super::super::situation::Situation;
 use super::super::stack_state::StackState;
 use super::SETTLE_TIMEOUT;
+use super::services::PreviewedServices;
 use crate::model::findings::START_MISSING;
 use crate::model::{
     ConnectionState, Failure, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text, units,
@@ -31,6 +32,7 @@ pub(super) struct Verifier {
     pub(super) predicted: Vec<(Expect, bool)>,
     /// The previewed state before the last step.
     pub(super) predicted_first: Vec<(Expect, bool)>,
+    pub(super) services: PreviewedServices,
     /// The placements of all resources, and since when they are unchanged.
     idle_since: Option<(Placement, Stamp)>,
     budget: Option<Duration>,
@@ -78,7 +80,9 @@ impl PriorProblems {
 
 impl Verifier {
     pub(super) fn new(plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> Self {
-        let changed: BTreeSet<&ResourceId> = preview.changes().iter().map(|change| &change.resource).collect();
+        let services = PreviewedServices::of(&plan, preview, situation);
+        let mut changed: BTreeSet<&ResourceId> = preview.changes().iter().map(|change| &change.resource).collect();
+        changed.retain(|id| !services.stopped_by_drbd.contains(id));
         let expectations = |placements: Option<Placement>| -> Vec<(Expect, bool)> {
             let placements = placements.into_iter().flatten().filter(|(id, _)| changed.contains(id));
             // After a stop of the cluster there is no status to compare.
@@ -88,6 +92,7 @@ impl Verifier {
         Self {
             predicted: expectations(preview.placements()),
             predicted_first: expectations(preview.first_placements()),
+            services,
             idle_since: None,
             budget: preview.budget(situation).filter(|_| !plan.intent.is_of_stack()),
             command_node: plan.asked.0.clone(),

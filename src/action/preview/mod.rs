@@ -11,6 +11,7 @@ mod copies;
 mod interrupted;
 mod move_back;
 mod placement;
+mod quorum;
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -108,6 +109,14 @@ impl Preview {
         self.afterwards().map(SimulatedStatus::placements)
     }
 
+    /// The same, also if the scheduler printed only the changes; `None`: unknown.
+    pub(super) fn final_placements(&self, situation: Situation<'_>) -> Option<Placement> {
+        let is_final = self.cleared.as_ref().is_none_or(Simulation::is_noop) && self.then_unknown.is_none();
+        let changes =
+            self.simulation.as_ref().filter(|_| is_final).and_then(|simulation| simulation.changes.as_deref());
+        self.placements().or_else(|| Some(apply_changes(&situation.placements(), changes?)))
+    }
+
     /// The cluster in the end; `None`: unknown.
     fn afterwards(&self) -> Option<&SimulatedStatus> {
         if self.then_unknown.is_some() {
@@ -137,15 +146,9 @@ impl Preview {
     /// Primitives that would not run afterwards: those that run now, and those that should run but do not run now either.
     fn down(&self, situation: Situation<'_>) -> (Vec<ResourceId>, Vec<ResourceId>) {
         let now = situation.placements();
-        let is_final = self.cleared.as_ref().is_none_or(Simulation::is_noop) && self.then_unknown.is_none();
-        let (after, kept) = match (self.afterwards(), &self.simulation) {
-            (Some(after), _) => (after.placements(), Some(kept_down(after))),
-            // Only the changes are known, not the resulting state: nothing is known about resources that do not run now.
-            (None, Some(simulation)) if is_final => {
-                (apply_changes(&now, simulation.changes.as_deref().unwrap_or_default()), None)
-            }
-            (None, _) => return Default::default(),
-        };
+        let Some(after) = self.final_placements(situation) else { return Default::default() };
+        // Without the resulting state, nothing is known about resources that do not run now.
+        let kept = self.afterwards().map(kept_down);
         let runs = |id: &ResourceId| now.get(id).is_some_and(|placements| !placements.is_empty());
         let nowhere = after.into_iter().filter(|(_, placements)| placements.is_empty()).map(|(id, _)| id);
         let (stopping, mut absent): (Vec<_>, Vec<_>) = nowhere.partition(runs);
@@ -203,6 +206,7 @@ impl Preview {
             return remarks;
         }
         let Some(simulation) = &self.simulation else { return remarks };
+        remarks.extend(quorum::remarks(plan, self.changes(), situation));
         for (node, task, reason) in &simulation.nodes {
             let is_intended = plan.intent.victim() == Some(node);
             if !is_intended {

@@ -1,26 +1,37 @@
 //! The DRBD copies that remain when nodes are lost. The scheduler does not consider them.
 
+use super::super::drbd_quorum::{Departure, LeavingCopies};
 use super::super::intent::list;
 use super::super::situation::{Situation, is_drbd, progress_suffix};
 use super::{AnswerReason, Outlook};
 use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};
 
 /// The reasons from DRBD if these nodes are lost.
-pub(in crate::action) fn reasons_without(situation: Situation<'_>, lost: &[NodeName]) -> Vec<AnswerReason> {
+pub(in crate::action) fn reasons_without(
+    situation: Situation<'_>,
+    lost: &[NodeName],
+    departure: Departure,
+) -> Vec<AnswerReason> {
     let replicas = &situation.cluster.state().replicas;
     if replicas.is_empty() && situation.primitives().any(is_drbd) {
         let message = "state of the DRBD copies unknown";
         return vec![AnswerReason::new(Outlook::Unknown, message)];
     }
-    replicas.iter().flat_map(|replica| replica_reasons(replica, lost)).collect()
+    replicas
+        .iter()
+        .flat_map(|replica| replica_reasons(LeavingCopies { situation, replica, nodes: lost, departure }))
+        .collect()
 }
 
-fn replica_reasons(replica: &ReplicaSet, lost: &[NodeName]) -> Vec<AnswerReason> {
+fn replica_reasons(leaving: LeavingCopies<'_>) -> Vec<AnswerReason> {
+    let replica = leaving.replica;
     let mut reasons: Vec<AnswerReason> = Vec::new();
     let many = replica.volumes.len() > 1;
     for volume in &replica.volumes {
         let name = if many { format!("{}/{}", replica.name, volume.number) } else { replica.name.to_string() };
-        reasons.extend(volume_reasons(&name, replica, volume, lost));
+        reasons.extend(volume_reasons(&name, replica, volume, leaving.nodes));
+        let shortage = leaving.shortage_of(volume);
+        reasons.extend(shortage.map(|shortage| AnswerReason::new(Outlook::Down, shortage).help(leaving.fix())));
     }
     reasons
 }
@@ -53,11 +64,6 @@ fn volume_reasons(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost
             };
             let states: Vec<String> = rest.iter().map(describe).collect();
             let message = format!("no UpToDate copy of {name} would be left: {}", list(&states));
-            reasons.push(AnswerReason::new(Outlook::Down, message).help("wait until another copy is UpToDate"));
-        }
-        few if few.len() < replica.copies_needed(volume) => {
-            let (needed, left) = (replica.copies_needed(volume), list(few));
-            let message = format!("{name} needs {needed} UpToDate copies (quorum-minimum-redundancy), left: {left}");
             reasons.push(AnswerReason::new(Outlook::Down, message).help("wait until another copy is UpToDate"));
         }
         [one] => {

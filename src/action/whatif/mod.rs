@@ -22,6 +22,7 @@ pub use reboot::interrupted;
 pub(super) use votes::Votes;
 
 use super::change::ConfigChange;
+use super::drbd_quorum::Departure;
 use super::intent::list;
 use super::preview::PreviewStep;
 use super::situation::Situation;
@@ -73,6 +74,11 @@ impl Question {
             Self::Reboot(node) => core::slice::from_ref(node),
             Self::LinkDown(_) | Self::ResourceFails(..) => &[],
         }
+    }
+
+    /// How the DRBD copies of the lost nodes go away.
+    fn departure(&self) -> Departure {
+        if matches!(self, Self::Reboot(_)) { Departure::Stop } else { Departure::Loss }
     }
 
     /// The way to answer the question; `skeleton` is the configuration of the resources.

@@ -50,7 +50,7 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
         return Vec::new();
     }
     let mut reasons = vec![votes.reason()];
-    reasons.extend(data::reasons_without(situation, question.lost()));
+    reasons.extend(data::reasons_without(situation, question.lost(), question.departure()));
     if let Some(obstacle) = takeover::fence_obstacle(question, situation) {
         reasons.push(takeover::as_reason(&obstacle, Outlook::Degraded));
     } else if let Some(what) = unchecked_fencing(question, situation).filter(|_| !votes.stops_recovery()) {

@@ -7,14 +7,15 @@
 
 use std::collections::BTreeMap;
 
+use super::super::drbd_quorum::LeavingCopies;
 use super::super::preview::promotions;
 use super::super::remark::RemarkLevel;
 use super::super::situation::Situation;
-use super::super::why::{Cause, Exclusions, Reason, contained_ids};
+use super::super::why::{Cause, Exclusions, Reason};
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
-    ReplicaVolume, ResourceId, Score, Takeover, Takeovers, Text,
+    ReplicaVolume, ResourceId, Takeover, Takeovers, Text,
 };
 
 /// The loss of nodes, with its simulation.
@@ -89,7 +90,7 @@ impl Loss<'_> {
             let waiting = services.iter().filter(|service| self.is_hit(service) && self.needs_fencing(&service.id));
             blocked.extend(waiting.map(|service| (service.id.clone(), obstacle.clone())));
         }
-        self.add_dependents(&mut blocked);
+        self.situation.add_dependents(&mut blocked);
         let exclusions = Exclusions::new(self.situation, self.previewed);
         let mut takeovers = Takeovers::new();
         for service in services.iter_mut().filter(|service| !service.fence_device) {
@@ -150,11 +151,11 @@ impl Loss<'_> {
         let is_short = |volume: &ReplicaVolume| {
             let is_known = volume.copies.iter().all(|copy| copy.disk.is_some());
             let loses_copy = is_hit || volume.copies.iter().any(|copy| is_lost(&copy.node) && !copy.client);
-            is_known
-                && loses_copy
-                && replica.without(volume, self.question.lost()).current.len() < replica.copies_needed(volume)
+            is_known && loses_copy && replica.without(volume, self.question.lost()).current.is_empty()
         };
-        if replica.volumes.iter().any(is_short) {
+        let leaving =
+            LeavingCopies { situation, replica, nodes: self.question.lost(), departure: self.question.departure() };
+        if replica.volumes.iter().any(is_short) || leaving.shortage().is_some() {
             let fix = "wait until another copy is connected and UpToDate".to_owned();
             return Some(obstacle(
                 ObstacleKind::Copies,
@@ -166,41 +167,6 @@ impl Loss<'_> {
         let hangs = findings
             .find(|finding| finding.key.rule == "failover-hangs" && finding.key.subject == replica.name.as_str())?;
         Some(obstacle(ObstacleKind::Handler, hangs.words.clone(), hangs.help.first().map(Text::to_string)))
-    }
-
-    /// Gives an obstacle also to the resources that must wait for the one that has it.
-    fn add_dependents(&self, blocked: &mut Blocked) {
-        if blocked.is_empty() {
-            return;
-        }
-        // Each resource with those of which it needs one.
-        let of_promotions = self.situation.cluster.readiness().rules().map(|rules| &rules.of_promotions);
-        let colocations = self.situation.colocations().chain(of_promotions.iter().flat_map(|all| &all.colocations));
-        let colocated = colocations.filter(|rule| rule.score == Score::Infinity);
-        let mut needs: Vec<_> = colocated.map(|rule| (&rule.resource, vec![&rule.with])).collect();
-        for any in self.situation.orders().chain(of_promotions.iter().flat_map(|all| &all.orders).map(Vec::as_slice)) {
-            needs.extend(any.first().map(|order| (&order.then, any.iter().map(|order| &order.first).collect())));
-        }
-        // Their direction is unknown.
-        for (_, ids) in self.situation.other_constraints() {
-            needs.extend(ids.windows(2).flat_map(|pair| [(&pair[0], vec![&pair[1]]), (&pair[1], vec![&pair[0]])]));
-        }
-        let items = self.situation.status().into_iter().flat_map(|status| &status.resources);
-        let roots: BTreeMap<_, _> =
-            items.flat_map(|item| contained_ids(item).into_iter().map(|id| (id, item.id()))).collect();
-        let root = |id: &ResourceId| roots.get(id).copied();
-        let of_roots =
-            |(dependent, any): (_, Vec<_>)| Some((root(dependent)?, any.into_iter().filter_map(root).collect()));
-        let needs: Vec<(_, Vec<_>)> = needs.into_iter().filter_map(of_roots).collect();
-        while let Some((dependent, obstacle)) = needs
-            .iter()
-            .filter(|(dependent, any)| {
-                !blocked.contains_key(*dependent) && any.iter().all(|id| blocked.contains_key(*id))
-            })
-            .find_map(|(dependent, any)| Some(((*dependent).clone(), blocked.get(*any.first()?)?.clone())))
-        {
-            blocked.insert(dependent, obstacle);
-        }
     }
 
     /// Why the scheduler would leave a service down. If no node is excluded, it waits for the `known` obstacle.

@@ -17,7 +17,6 @@ use std::collections::BTreeSet;
 pub use cause::{Cause, Reason};
 pub(super) use exclusion::Exclusions;
 use reasons::WhyContext;
-pub(super) use reasons::contained_ids;
 
 use super::preview::PreviewStep;
 use super::situation::{FoundResource, Situation};

@@ -1,7 +1,8 @@
 //! The reasons why the instance of a promotable clone on a node is not promoted.
 
 use super::cause::{Cause, Reason, reason};
-use super::reasons::{WhyContext, contained_ids};
+use super::reasons::WhyContext;
+use crate::action::dependencies::contained_ids;
 use crate::model::{Item, NodeName, ResourceId, Restriction, Role, Score};
 
 impl WhyContext<'_> {

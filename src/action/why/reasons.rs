@@ -3,23 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::cause::{Cause, Reason, reason};
+use crate::action::dependencies::contained_ids;
 use crate::action::situation::Situation;
 use crate::model::{
     Ban, Colocation, Item, LeftoverKind, Location, Member, NodeKind, NodeName, NodeScore, NodeState, Placement,
     PreviewOutput, ResourceId, Role, Score, SimulatedStatus, Simulation, Stamped, StartOrder,
 };
-
-/// All ids in a top-level resource, to match constraints and failures.
-pub(in crate::action) fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
-    let mut ids = BTreeSet::from([root.id()]);
-    if let Item::Clone(set) = root {
-        ids.extend(set.instances.iter().map(Item::id));
-    }
-    root.each_primitive(&mut |primitive| {
-        ids.insert(&primitive.id);
-    });
-    ids
-}
 
 /// The data in which the reasons are searched.
 pub(super) struct WhyContext<'a> {

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::cause::{Cause, Reason, reason};
-use super::reasons::{WhyContext, contained_ids};
+use super::reasons::WhyContext;
+use crate::action::dependencies::contained_ids;
 use crate::model::{Ban, Failure, Health, Item, LeftoverKind, LocationRule, NodeName, ResourceId, Score, Text};
 
 /// The exit code `not configured`, with which a resource runs on no node.

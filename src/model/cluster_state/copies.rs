@@ -243,18 +243,6 @@ impl ReplicaSet {
         RemainingCopies { current, maybe_old }
     }
 
-    /// The number of UpToDate copies without which a Primary gets I/O errors, or is frozen.
-    pub(crate) fn copies_needed(&self, volume: &ReplicaVolume) -> usize {
-        let with_quorum =
-            self.policies.values().filter(|policies| policies.quorum.as_deref().is_some_and(|quorum| quorum != "off"));
-        let needed = with_quorum.filter_map(|policies| match policies.minimum_redundancy.as_deref()? {
-            "all" => Some(volume.wanted()),
-            "majority" => Some(volume.wanted() / 2 + 1),
-            number => number.parse().ok(),
-        });
-        needed.max().unwrap_or(0).max(1)
-    }
-
     /// The end of a connection with the older copy, and its state. If it is known, there is no split brain.
     pub fn older_end(&self, connection: &DrbdConnection) -> Option<(&NodeName, &DiskState)> {
         let old = |copy: &&VolumeCopy| {

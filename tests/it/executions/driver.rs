@@ -160,6 +160,11 @@ impl Run<'_> {
         self.scheduled = later;
         for (_, toml) in now {
             self.world.apply(&toml);
+            // The agent has made DRBD Primary before Pacemaker shows the promotion.
+            if toml.contains("store-clone") && toml.contains("Promoted ha-node-2") {
+                self.world.apply("by = ['ha-node-1']\ndrbd.store = { role = 'Secondary' }");
+                self.world.apply("by = ['ha-node-2']\ndrbd.store = { role = 'Primary' }");
+            }
         }
         let mut orders = self.execution.poll(self.world.situation());
         if self.cancel_at == Some(self.second) {

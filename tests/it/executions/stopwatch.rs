@@ -126,6 +126,7 @@ const LOST: &str = "by = [\"ha-node-2\"]\ndc = \"ha-node-2\"\nupdates = 31\nnode
 const FENCED: &str = "nodes = { ha-node-1 = \"offline\" }\n\
                       fencing = [\"reboot ha-node-1 success by ha-node-2 at 1800000005\"]";
 const STORE_ON_2: &str = "resources = { \"store-clone+/store\" = [\"Stopped\", \"Promoted ha-node-2\"] }";
+const PRIMARY_ON_2: &str = "by = ['ha-node-2']\ndrbd.store = { role = 'Primary' }";
 const SILENT: &str = "by = [\"ha-node-1\"]\nsilent = true";
 
 #[test]
@@ -139,6 +140,7 @@ fn a_power_cut_counts_from_the_last_report_of_the_node() {
     advance(&mut stopwatch, &mut world, 4);
     world.apply(FENCED);
     advance(&mut stopwatch, &mut world, 1);
+    world.apply(PRIMARY_ON_2);
     world.apply(STORE_ON_2);
     advance(&mut stopwatch, &mut world, 2);
     world.apply(WEB_ON_2);
@@ -161,7 +163,7 @@ fn a_power_cut_counts_from_the_last_report_of_the_node() {
 fn a_start_that_ends_during_a_slow_query_is_not_dated_before_it() {
     let (mut world, mut stopwatch) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
     advance(&mut stopwatch, &mut world, 1);
-    for (event, seconds) in [(SILENT, 4), (LOST, 4), (FENCED, 1), (STORE_ON_2, 2), (WEB_ON_2, 0)] {
+    for (event, seconds) in [(SILENT, 4), (LOST, 4), (FENCED, 1), (PRIMARY_ON_2, 0), (STORE_ON_2, 2), (WEB_ON_2, 0)] {
         world.apply(event);
         advance(&mut stopwatch, &mut world, seconds);
     }
@@ -185,6 +187,7 @@ fn a_lost_node_that_still_reports_may_run_services_until_it_is_fenced() {
     world.apply(SILENT);
     world.apply(FENCED);
     advance(&mut stopwatch, &mut world, 2);
+    world.apply(PRIMARY_ON_2);
     world.apply(STORE_ON_2);
     world.apply(WEB_ON_2);
     advance(&mut stopwatch, &mut world, 1);

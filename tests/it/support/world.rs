@@ -9,6 +9,7 @@ use crate::support::cases::cluster::{healthy_nodes, node_ids};
 use crate::support::cases::situation::{Base, Case, Step};
 use crate::support::cases::{Cache, FINDINGS, parse};
 use hatui::action::Situation;
+use hatui::app::{App, ClusterKind};
 use hatui::model::{Cluster, Feed, Item, Observation, Observed, PacemakerStatus};
 use hatui::wire::{NodeKey, Stamp};
 use std::sync::LazyLock;
@@ -160,6 +161,11 @@ impl World {
         let senders = self.nodes.values().filter(|node| node.silent.is_empty());
         let observations = senders.flat_map(|node| node.observations(node.facts(), at)).collect();
         self.apply_all(observations);
+    }
+
+    /// An app that shows the cluster.
+    pub(crate) fn app(&self) -> App {
+        App::new(ClusterKind::Real, None, &[], self.now).with_cluster(self.cluster.clone())
     }
 
     /// The current state of the cluster.

@@ -384,31 +384,3 @@ fn reboot_answer_has_expected_outlook_and_reason() {
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
-
-#[test]
-fn minimum_redundancy_counts_in_what_if_and_in_a_standby() {
-    let mut world = crate::support::world::World::named(THREE);
-    for (me, peer) in [(1, 2), (1, 3), (2, 1), (2, 3), (3, 1), (3, 2)] {
-        let role = if me == 1 { "Primary" } else { "Secondary" };
-        world.apply(&format!(
-            "by = ['ha-node-{me}']\npolicies = {{ quorum = 'majority', quorum-minimum-redundancy = '2' }}\n\
-             drbd.store = {{ role = '{role}', disk = 'UpToDate', peer = {peer}, connection = 'Connected', \
-             peer_disk = 'UpToDate', replication = 'Established' }}"
-        ));
-    }
-    let warns = |world: &crate::support::world::World, command: &str| {
-        let intent = hatui::action::parse(command, world.situation()).unwrap();
-        let plan = hatui::action::plan(&intent, world.situation()).unwrap();
-        plan.remarks.iter().any(|remark| remark.words.contains("quorum-minimum-redundancy"))
-    };
-    assert!(!warns(&world, "node standby ha-node-2") && warns(&world, "node standby ha-node-2 ha-node-3"));
-    world.apply("by = ['ha-node-3']\ndrbd.store = { disk = 'Inconsistent' }");
-    assert!(warns(&world, "node standby ha-node-2") && warns(&world, "node fence ha-node-2"));
-    let mut app = App::new(hatui::app::ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
-    let answer = answer_to(&mut app, lost(&["ha-node-2"]));
-    assert!(answer.outlook == Outlook::Down && has_reason(&answer, "store needs 2 UpToDate copies"), "{answer:#?}");
-    // The service stops although its own node stays.
-    world.apply("resources = { 'disk-clone+/drbd-store' = ['Promoted ha-node-1', 'Unpromoted ha-node-2'] }");
-    let mut app = App::new(hatui::app::ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
-    assert_eq!(outcome(&answer_to(&mut app, lost(&["ha-node-2"])), "disk-clone"), &ResourceOutcome::Down);
-}

@@ -1,0 +1,92 @@
+//! The services that run after an action according to its preview. If one of them stays down, the action has failed.
+
+use std::collections::BTreeMap;
+
+use super::super::evidence::is_promotion_doubtful;
+use super::super::intent::list;
+use super::super::plan::ActionPlan;
+use super::super::preview::Preview;
+use super::super::situation::Situation;
+use crate::model::{NodeState, Primitive, ResourceId, Role};
+
+/// The instances of each primitive that have not failed.
+type WorkingInstances<'a> = BTreeMap<&'a ResourceId, Vec<&'a Primitive>>;
+
+fn working_instances(situation: Situation<'_>) -> WorkingInstances<'_> {
+    let mut instances = WorkingInstances::new();
+    for part in situation.primitives().filter(|part| !part.has_failed()) {
+        instances.entry(&part.id).or_default().push(part);
+    }
+    instances
+}
+
+/// A primitive that must run on some node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct PromisedService {
+    id: ResourceId,
+    is_promoted: bool,
+    /// Whether the preview has a change for it.
+    changes: bool,
+}
+
+impl PromisedService {
+    fn runs(&self, instances: &WorkingInstances<'_>, situation: Situation<'_>) -> bool {
+        instances.get(&self.id).into_iter().flatten().any(|part| {
+            let has_role = if self.is_promoted {
+                part.role == Role::Promoted && !(self.changes && is_promotion_doubtful(situation, part))
+            } else {
+                !matches!(part.role, Role::Starting | Role::Stopping)
+            };
+            has_role && part.on.iter().any(|node| !situation.state(node).is_some_and(NodeState::is_gone))
+        })
+    }
+}
+
+/// What the preview has said about the services.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct PreviewedServices {
+    promised: Vec<PromisedService>,
+    /// The primitives whose stop hatui has announced, against the scheduler.
+    pub(super) stopped_by_drbd: Vec<ResourceId>,
+}
+
+impl PreviewedServices {
+    pub(super) fn of(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> Self {
+        let stopped_by_drbd = plan.stopped_by_drbd(situation);
+        let mut placements = preview.final_placements(situation).unwrap_or_default();
+        for device in situation.primitives().filter(|part| part.is_fence_device()) {
+            placements.remove(&device.id);
+        }
+        let instances = working_instances(situation);
+        let mut promised = Vec::new();
+        for (id, mut on) in placements {
+            // The scheduler still shows what it cannot move away from a node.
+            on.retain(|(node, _)| !plan.intent.emptied().contains(node));
+            if on.is_empty() || stopped_by_drbd.contains(&id) || plan.intent.stops_cluster() {
+                continue;
+            }
+            let changes = preview.changes().iter().any(|change| change.resource == id && !change.blocked);
+            let service =
+                PromisedService { id, is_promoted: on.iter().any(|(_, role)| *role == Role::Promoted), changes };
+            if changes || service.runs(&instances, situation) {
+                promised.push(service);
+            }
+        }
+        Self { promised, stopped_by_drbd }
+    }
+
+    /// The failure if the action ended now; `None`: all promised services run, or there is no current status.
+    pub(super) fn failure(&self, situation: Situation<'_>) -> Option<String> {
+        let instances = working_instances(situation);
+        let down = self.promised.iter().filter(|service| situation.is_fresh() && !service.runs(&instances, situation));
+        let ids: Vec<&ResourceId> = down.map(|service| &service.id).collect();
+        let first = ids.first()?;
+        Some(format!("down, against the preview: {}; fix: hatui why {first}", list(&ids)))
+    }
+
+    /// The warning about an announced stop. Pacemaker may show these services as running for a long time.
+    pub(super) fn warning(&self) -> Option<String> {
+        let ids = &self.stopped_by_drbd;
+        (!ids.is_empty()).then(|| format!("DRBD has no quorum until a copy is back; down, as previewed: {}", list(ids)))
+    }
+}

@@ -1,0 +1,155 @@
+//! Actions that take a DRBD copy away while the volume needs it for its quorum.
+
+use hatui::action::whatif::{Answer, Outlook, Question, ResourceOutcome};
+use hatui::action::{Preview, Remark, RemarkLevel, parse, plan};
+use hatui::app::QueryKind;
+use hatui::model::NodeName;
+
+use crate::previews::short_simulations::preview_output;
+use crate::support::world::World;
+use crate::whatif::stub_scheduler::answer_all;
+
+pub(crate) const REDUNDANCY: &str = "quorum = 'majority', quorum-minimum-redundancy = '2'";
+const MAJORITY: &str = "quorum = 'majority'";
+
+/// Three connected copies of `store` with these options. The first one is Primary.
+fn three_copies(options: &str) -> World {
+    let mut world = World::named("three nodes, healthy");
+    for (me, peer) in [(1, 2), (1, 3), (2, 1), (2, 3), (3, 1), (3, 2)] {
+        let role = if me == 1 { "Primary" } else { "Secondary" };
+        let policies = if options.is_empty() { String::new() } else { format!("policies = {{ {options} }}") };
+        world.apply(&format!(
+            "by = ['ha-node-{me}']\n{policies}\n\
+             drbd.store = {{ role = '{role}', disk = 'UpToDate', peer = {peer}, connection = 'Connected', \
+             peer_disk = 'UpToDate', replication = 'Established' }}"
+        ));
+    }
+    world.apply(
+        "resources = { 'disk-clone+/drbd-store' = ['Promoted ha-node-1', 'Unpromoted ha-node-2', 'Unpromoted ha-node-3'] }",
+    );
+    world
+}
+
+/// The same without the third copy, which the others know in the state `absent`.
+pub(crate) fn two_copies(options: &str, absent: &str) -> World {
+    let mut world = three_copies(options);
+    world.apply("by = ['ha-node-3']\ndrbd.store = { gone = true }");
+    world.apply(&format!(
+        "by = ['ha-node-1', 'ha-node-2']\n\
+         drbd.store = {{ peer = 3, connection = 'Connecting', peer_disk = '{absent}', replication = 'Off' }}"
+    ));
+    world.apply("resources = { 'disk-clone+/drbd-store' = ['Promoted ha-node-1', 'Unpromoted ha-node-2', 'Stopped'] }");
+    world
+}
+
+/// The remarks on a command for which the scheduler plans these changes, or the reasons of its refusal.
+fn remarks(world: &World, command: &str, changes: &str) -> Vec<Remark> {
+    let situation = world.situation();
+    match plan(&parse(command, situation).unwrap(), situation) {
+        Ok(plan) => plan.previewed(&Preview::of(preview_output(changes, world)), situation).remarks,
+        Err(refusal) => refusal.reasons,
+    }
+}
+
+fn is_refused(world: &World, command: &str, changes: &str) -> bool {
+    let remarks = remarks(world, command, changes);
+    let refusal = remarks.iter().find(|remark| remark.level == RemarkLevel::Refuse);
+    refusal.inspect(|refusal| assert!(refusal.words.contains("store needs"), "{command}: {refusal:?}")).is_some()
+}
+
+fn answer(world: &World, question: Question) -> Answer {
+    let mut app = world.app();
+    let effects = app.query(QueryKind::Matrix, vec![question]);
+    answer_all(&mut app, effects);
+    app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap()
+}
+
+#[test]
+fn a_needed_copy_may_leave_only_after_the_demotion() {
+    let complete = three_copies(REDUNDANCY);
+    let reduced = two_copies(REDUNDANCY, "Outdated");
+    let mut demoted = reduced.clone();
+    demoted.apply("by = ['ha-node-1']\ndrbd.store = { role = 'Secondary' }");
+    for command in [
+        "node standby ha-node-1",
+        "node standby ha-node-2",
+        "resource ban disk-clone ha-node-1",
+        "resource ban disk-clone ha-node-2",
+        "drbd disconnect store ha-node-2",
+    ] {
+        assert!(is_refused(&reduced, command, "nothing"), "{command}");
+        let fix = remarks(&reduced, command, "nothing").remove(0).helps.unwrap();
+        assert!(fix.contains("ha-node-3") && fix.ends_with(": resource demote disk-clone"), "{fix}");
+        assert!(!is_refused(&complete, command, "nothing") && !is_refused(&demoted, command, "nothing"), "{command}");
+    }
+}
+
+#[test]
+fn refusals_follow_the_count_of_drbd() {
+    let mut inconsistent = three_copies(REDUNDANCY);
+    inconsistent.apply("by = ['ha-node-3']\ndrbd.store = { disk = 'Inconsistent' }");
+    let mut tiebreaker = three_copies(MAJORITY);
+    tiebreaker.apply("by = ['ha-node-3']\ndrbd.store = { disk = 'Diskless', client = true }");
+    let table = [
+        (three_copies(REDUNDANCY), "node standby ha-node-2 ha-node-3", true),
+        (three_copies(REDUNDANCY), "node standby ha-node-3 ha-node-2 ha-node-1", true),
+        (three_copies(REDUNDANCY), "drbd disconnect store ha-node-1", true),
+        (three_copies(REDUNDANCY), "drbd invalidate store ha-node-2", false),
+        (three_copies("quorum = '3'"), "node standby ha-node-2", true),
+        (inconsistent.clone(), "drbd invalidate store ha-node-2", true),
+        (inconsistent, "node standby ha-node-3", false),
+        (two_copies(REDUNDANCY, "Outdated"), "node standby ha-node-3", false),
+        (two_copies(REDUNDANCY, "Outdated"), "resource ban disk-clone ha-node-1 --promoted", false),
+        (two_copies(MAJORITY, "Outdated"), "node standby ha-node-2", false),
+        (two_copies(MAJORITY, "Outdated"), "node standby ha-node-1", true),
+        (two_copies(MAJORITY, "DUnknown"), "node standby ha-node-2", true),
+        (two_copies("quorum = 'off', quorum-minimum-redundancy = '2'", "DUnknown"), "node standby ha-node-2", false),
+        (tiebreaker.clone(), "node standby ha-node-1", false),
+        (tiebreaker, "node standby ha-node-3 ha-node-1", true),
+    ];
+    for (row, (world, command, expected)) in table.iter().enumerate() {
+        assert_eq!(is_refused(world, command, "nothing"), *expected, "row {row}: {command}");
+    }
+}
+
+#[test]
+fn unknown_quorum_options_are_a_danger() {
+    let first = remarks(&two_copies("", "Outdated"), "node standby ha-node-2", "nothing").remove(0);
+    assert!(first.level == RemarkLevel::Raise && first.words.contains("quorum of store unknown"), "{first:?}");
+}
+
+#[test]
+fn the_scheduler_may_stop_a_needed_copy_only_with_a_demotion() {
+    const BOTH: &str = "stop drbd-store ha-node-1; stop drbd-store ha-node-2";
+    let mut world = two_copies(REDUNDANCY, "Outdated");
+    assert!(!is_refused(&world, "resource stop disk-clone", BOTH));
+    assert!(is_refused(&world, "resource ban db-clone ha-node-2", "stop drbd-store ha-node-2"));
+    // Pacemaker does not demote a copy that was made Primary by hand.
+    world.apply("resources = { 'disk-clone+/drbd-store' = ['Unpromoted ha-node-1', 'Unpromoted ha-node-2'] }");
+    assert!(is_refused(&world, "resource stop disk-clone", BOTH));
+}
+
+#[test]
+fn fencing_a_needed_copy_is_possible_and_announces_the_stop() {
+    for node in ["ha-node-1", "ha-node-2"] {
+        let first = remarks(&two_copies(REDUNDANCY, "Outdated"), &format!("fence {node}"), "nothing").remove(0);
+        assert!(first.level == RemarkLevel::Raise && first.words.starts_with("disk-clone would stop: "), "{first:?}");
+    }
+}
+
+#[test]
+fn what_if_counts_the_quorum_of_drbd() {
+    let node = NodeName::new("ha-node-2");
+    let table = [
+        (REDUNDANCY, Question::Reboot(node.clone()), true),
+        (REDUNDANCY, Question::NodesDown(vec![node.clone()]), true),
+        (MAJORITY, Question::Reboot(node.clone()), false),
+        (MAJORITY, Question::NodesDown(vec![node]), true),
+    ];
+    for (options, question, stops) in table {
+        let answer = answer(&two_copies(options, "Outdated"), question);
+        let disk = answer.services.iter().find(|service| service.id.as_str() == "disk-clone").unwrap();
+        assert_eq!(answer.outlook == Outlook::Down, stops, "{answer:#?}");
+        assert_eq!(disk.fate == ResourceOutcome::Down, stops, "{answer:#?}");
+    }
+}
