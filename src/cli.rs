@@ -467,7 +467,7 @@ pub enum CliCommand {
     /// Predict the effect of a node, link or resource failure, or of a reboot, without changing the cluster.
     ///
     /// The cluster's own scheduler (`crm_simulate`) runs on a copy of the configuration.
-    /// Exit code: 0 all services keep running (safe to reboot), 1 services keep running, redundancy reduced, 2 a service stays
+    /// Exit code: 0 all services keep running (safe to reboot), 1 services run or recover, redundancy reduced, 2 a service stays
     /// down (not safe to reboot), 3 unknown or interrupted.
     WhatIf {
         /// Question.

@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use super::basis::BasisChange;
+use super::headline::{Headline, WorstFirst};
 
 /// How an action ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -13,6 +14,41 @@ pub struct ActionVerdict {
     pub took: Duration,
     /// Notes, most important first: the cause, missing states, temporary changes that are left.
     pub notes: Vec<String>,
+}
+
+/// What a note means for the outcome, from harmless to bad.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum NoteLevel {
+    Information,
+    Warning,
+    Cancelled,
+    Failure,
+    Unknown,
+}
+
+impl ActionVerdict {
+    /// The verdict whose outcome is that of its worst note.
+    pub(super) fn of(notes: WorstFirst<NoteLevel>, took: Duration) -> Self {
+        let outcome = match notes.headline().map(Headline::level) {
+            None | Some(NoteLevel::Information) => Outcome::Done,
+            Some(NoteLevel::Warning) => Outcome::DoneWithWarnings,
+            Some(NoteLevel::Cancelled) => Outcome::Cancelled,
+            Some(NoteLevel::Failure) => Outcome::NotDone,
+            Some(NoteLevel::Unknown) => Outcome::Unknown,
+        };
+        Self { outcome, took, notes: notes.into_lines().into_iter().map(|note| note.words).collect() }
+    }
+
+    /// The verdict of an action that was not started, because of these changes since its preview.
+    pub(super) fn not_started(changes: Vec<BasisChange>, took: Duration) -> Self {
+        Self { outcome: Outcome::Moved(changes), took, notes: Vec::new() }
+    }
+
+    /// The outcome with the first note.
+    pub(crate) fn headline(&self) -> String {
+        let word = self.outcome.word();
+        self.notes.first().map_or_else(|| word.to_owned(), |note| format!("{word}: {note}"))
+    }
 }
 
 /// The outcome of an action.

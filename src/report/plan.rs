@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use super::JsonError;
 use super::lines::plain;
 use crate::action::{
-    ActionPlan, ActionStep, ActionVerdict, Danger, OutageTimeline, Preview, Remark, RemarkLevel, StepNode, Undo,
-    preview::phrase,
+    ActionPlan, ActionStep, ActionVerdict, Danger, Headline, OutageTimeline, Preview, Remark, RemarkLevel, StepNode,
+    Undo, preview::phrase,
 };
 use crate::app::units::millis;
 use crate::app::{App, Line, Stage, action_to_copy};
@@ -100,6 +100,7 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
         "cluster": app.title(),
         "title": plan.map(|plan| &plan.title).or(refusal.map(|refusal| &refusal.title)).map_or("", String::as_str),
         "state": state,
+        "headline": stage.and_then(|stage| headline(app, stage)),
         "refused": refused,
         "danger": confirmation.map(|confirmation| confirmation.danger.word()),
         "confirm": confirmation.filter(|required| required.danger > Danger::Confirm).map(|required| &required.name),
@@ -121,6 +122,16 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
         "error": error,
     });
     format!("{:#}\n", with_deprecated_keys(Document::Plan, json))
+}
+
+/// The worst line of a refusal, a preview or a verdict.
+fn headline(app: &App, stage: &Stage) -> Option<String> {
+    match stage {
+        Stage::Refused { refusal, .. } => Some(Headline::of(&refusal.reasons)?.text().to_owned()),
+        Stage::Ready { plan, preview } => Some(app.preview_summary(plan, preview).headline()?.text().to_owned()),
+        Stage::Over { verdict, .. } => Some(verdict.headline()),
+        Stage::Previewing { .. } | Stage::Running { .. } => None,
+    }
 }
 
 fn remark(remark: &Remark) -> Value {

@@ -1,5 +1,6 @@
 //! The answers of `hatui what-if`, as JSON (`docs/what-if-json.md`) and text.
 
+use core::cmp::Reverse;
 use core::slice;
 use std::collections::BTreeSet;
 
@@ -57,6 +58,7 @@ fn answer_json(app: &App, row: &MatrixRow) -> Value {
         "question": question_json(&row.question),
         "words": row.question.title(),
         "outlook": answer.map_or(Outlook::Unknown, |answer| answer.outlook).word(),
+        "headline": answer.map(Answer::headline),
         "quorum_kept": answer.and_then(|answer| answer.quorum),
         "fences": fences
             .map(|(node, action, why)| json!({ "node": node, "how": action, "why": why }))
@@ -99,16 +101,18 @@ pub fn what_if_json(app: &App, kind: Result<QueryKind, JsonError<'_>>) -> String
 
 /// The answers as text of at most `width` columns; empty if no such question was asked.
 ///
-/// A few answers are printed in full. Many are printed as a table, with the reasons of those that are not fine.
+/// A few answers are printed in full, the worst first. Many are printed as a table, with the reasons of those that are not fine.
 pub fn what_if_text(app: &App, kind: QueryKind, width: usize, ascii: bool) -> String {
     let Some(query) = app.queries().of(kind) else { return String::new() };
     let rows = query.matrix.rows();
     let is_grid = kind == QueryKind::Matrix && rows.len() > FEW;
+    let mut worst_first: Vec<_> = rows.iter().enumerate().collect();
+    worst_first.sort_by_key(|(_, row)| Reverse(row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook)));
     let pages = match kind {
         QueryKind::Reboots => vec![Overlay::Reboots { scroll: 0 }],
         // No row has this number: none is selected.
         _ if rows.len() > FEW => vec![Overlay::Matrix { chosen: usize::MAX, scroll: 0 }],
-        _ => (0..rows.len()).map(|row| Overlay::Answer { row, scroll: 0 }).collect(),
+        _ => worst_first.iter().map(|&(row, _)| Overlay::Answer { row, scroll: 0 }).collect(),
     };
     let mut lines: Vec<Line> = Vec::new();
     for (index, overlay) in pages.iter().enumerate() {

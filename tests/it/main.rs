@@ -16,6 +16,7 @@ mod feed_throttling;
 mod feeds;
 mod fencing;
 mod findings;
+mod first_line;
 mod keys;
 mod layers;
 mod leftovers;

@@ -9,12 +9,14 @@ use core::time::Duration;
 
 use super::catalog::{QUICK, closing_notes};
 use super::command::native;
+use super::headline::WorstFirst;
 use super::intent::{DrbdTask, Intent, list};
 use super::journal::TemporaryChange;
 use super::plan::{ActionPlan, ActionStep, StepNode};
 use super::preview::Preview;
+use super::remark::Remark;
 use super::situation::Situation;
-use super::verdict::{ActionVerdict, Outcome};
+use super::verdict::{ActionVerdict, NoteLevel};
 use crate::model::{NodeName, NodeState, Text};
 use crate::observe::read_why;
 use crate::steps::{self, GRACE, JobResult, JournalRecord, NEWS, Run, RunTag};
@@ -205,7 +207,9 @@ impl Execution {
             return orders;
         }
         match self.verifier.changes.take() {
-            Some(moved) if !self.has_begun() => self.end(Outcome::Moved(moved), Vec::new(), situation.now),
+            Some(moved) if !self.has_begun() => {
+                self.stage = ExecutionStage::Ended(ActionVerdict::not_started(moved, situation.now.since(self.began)));
+            }
             _ if self.run.is_stopped() => self.conclude(situation, &mut orders),
             _ => {
                 self.stage = ExecutionStage::Settling { since: situation.now };
@@ -300,51 +304,59 @@ impl Execution {
     }
 
     fn finish(&mut self, situation: Situation<'_>) {
-        let mut notes = core::mem::take(&mut self.run.notes);
-        notes.extend(self.verifier.recovery_without_quorum(situation).filter(|_| !self.run.is_stopped()));
-        notes.extend(self.verifier.services.warning().filter(|_| !self.run.is_stopped()));
-        let outcome = if self.run.unknown {
-            Outcome::Unknown
-        } else if self.run.failed.is_some() {
-            Outcome::NotDone
-        } else if self.run.cancelled.is_some() {
-            Outcome::Cancelled
-        } else if notes.is_empty() {
-            Outcome::Done
-        } else {
-            Outcome::DoneWithWarnings
-        };
-        if let Some(failed) = &self.run.failed {
-            notes.insert(0, self.cause(failed, situation));
+        let notes =
+            if self.run.is_stopped() { self.notes_of_stop(situation) } else { self.notes_of_success(situation) };
+        self.stage = ExecutionStage::Ended(ActionVerdict::of(WorstFirst::new(notes), situation.now.since(self.began)));
+    }
+
+    /// The notes on an action that has reached its required result.
+    fn notes_of_success(&self, situation: Situation<'_>) -> Vec<Remark<NoteLevel>> {
+        // Services that are down come before the other warnings.
+        let mut warnings: Vec<String> = self.verifier.services.warning().into_iter().collect();
+        warnings.extend(self.verifier.recovery_without_quorum(situation));
+        warnings.extend(self.run.notes.iter().cloned());
+        let mut information = closing_notes(self.plan(), situation);
+        if warnings.is_empty() && matches!(self.plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
+            information.push("no differences".to_owned());
         }
-        if self.run.is_stopped() && !self.has_begun() {
-            notes.push("nothing was changed".to_owned());
-        } else {
+        // The result of an undo can be unknown although the action has succeeded.
+        let level = if self.run.unknown { NoteLevel::Unknown } else { NoteLevel::Warning };
+        let warnings = warnings.into_iter().map(|text| Remark::new(level, text));
+        warnings.chain(information.into_iter().map(|text| Remark::new(NoteLevel::Information, text))).collect()
+    }
+
+    /// The notes on an action that has failed or was cancelled: the cause, and what is left.
+    fn notes_of_stop(&self, situation: Situation<'_>) -> Vec<Remark<NoteLevel>> {
+        let mut notes: Vec<String> = self.run.failed.iter().map(|failed| self.cause(failed, situation)).collect();
+        notes.extend(self.run.notes.iter().cloned());
+        if self.has_begun() {
             notes.extend(self.run.cancelled.clone());
+        } else {
+            notes.push("nothing was changed".to_owned());
         }
         let descriptions: Vec<&str> = self.done().map(|step| step.words.as_str()).collect();
-        if self.run.is_stopped() && self.done().any(|step| step.releases) {
+        if self.done().any(|step| step.releases) {
             // A change that did not take effect was not undone either.
             if self.run.unknown || self.done().any(|step| step.leaves.is_some()) {
                 notes.push("temporary changes were undone".to_owned());
             }
-        } else if self.run.is_stopped() && !descriptions.is_empty() {
+        } else if !descriptions.is_empty() {
             notes.push(format!("still in effect: {}", descriptions.join("; ")));
+            notes.extend(self.verifier.recovery_without_quorum(situation));
         }
         notes.extend(self.remaining_commands());
-        if matches!(outcome, Outcome::Done | Outcome::DoneWithWarnings) {
-            notes.extend(closing_notes(self.plan(), situation));
-        }
-        if outcome == Outcome::Done && matches!(self.plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
-            notes.push("no differences".to_owned());
-        }
-        self.end(outcome, notes, situation.now);
+        let level = match self.run.failed {
+            _ if self.run.unknown => NoteLevel::Unknown,
+            Some(_) => NoteLevel::Failure,
+            None => NoteLevel::Cancelled,
+        };
+        notes.into_iter().map(|text| Remark::new(level, text)).collect()
     }
 
     /// The commands that were not run, to end a split brain by hand.
     fn remaining_commands(&self) -> Option<String> {
         let plan = self.plan();
-        if !matches!(plan.intent, Intent::Resolve { .. }) || !self.run.is_stopped() || !self.has_begun() {
+        if !matches!(plan.intent, Intent::Resolve { .. }) || !self.has_begun() {
             return None;
         }
         let next = self.run.done().last().map_or(0, |last| last + 1);
@@ -354,10 +366,6 @@ impl Execution {
         };
         let commands: Vec<String> = plan.steps.iter().skip(next).map(command).collect();
         (!commands.is_empty()).then(|| format!("left to run by hand, in this order: {}", commands.join("; ")))
-    }
-
-    fn end(&mut self, outcome: Outcome, notes: Vec<String>, now: Stamp) {
-        self.stage = ExecutionStage::Ended(ActionVerdict { outcome, took: now.since(self.began), notes });
     }
 }
 

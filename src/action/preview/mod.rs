@@ -12,6 +12,7 @@ mod interrupted;
 mod move_back;
 mod placement;
 mod quorum;
+mod summary;
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -28,6 +29,7 @@ use crate::model::{
 pub use super::change::{Owner, PreviewStep};
 pub(super) use copies::{chosen_copy_remark, copies_in_use, promotions};
 pub use interrupted::interrupted;
+pub(crate) use summary::SummaryLevel;
 
 pub use crate::compat::action_preview::*;
 pub(super) use placement::apply_changes;
@@ -143,6 +145,24 @@ impl Preview {
         down
     }
 
+    /// Primitives that are promoted now, and would run afterwards without a promoted instance.
+    fn stays_demoted(&self, situation: Situation<'_>) -> Vec<ResourceId> {
+        let mut after = self.final_placements(situation).unwrap_or_default();
+        after.retain(|_, on| !on.is_empty() && on.iter().all(|(_, role)| *role != Role::Promoted));
+        // An agent offers an instance for promotion only once it runs, which the scheduler cannot foresee.
+        let later = self.cleared.iter().flat_map(|cleared| cleared.changes.iter().flatten());
+        for start in self
+            .changes()
+            .iter()
+            .chain(later)
+            .filter(|change| matches!(change.kind, ChangeKind::Start | ChangeKind::Move))
+        {
+            after.remove(&start.resource);
+        }
+        after.retain(|id, _| situation.primitives().any(|part| part.id == *id && part.role == Role::Promoted));
+        after.into_keys().collect()
+    }
+
     /// Primitives that would not run afterwards: those that run now, and those that should run but do not run now either.
     fn down(&self, situation: Situation<'_>) -> (Vec<ResourceId>, Vec<ResourceId>) {
         let now = situation.placements();
@@ -235,6 +255,11 @@ impl Preview {
         if !unintended.is_empty() {
             let names = list(&unintended);
             remarks.push(Remark::new(RemarkLevel::Raise, format!("{names} would stay down")));
+        }
+        let mut demoted = self.stays_demoted(situation);
+        demoted.retain(|id| !matches!(plan.intent, Intent::Demote(_)) || !plan.is_about(id, situation));
+        if unintended.is_empty() && !demoted.is_empty() {
+            remarks.push(Remark::new(RemarkLevel::Raise, format!("{} would be promoted nowhere", list(&demoted))));
         }
         let absent: Vec<&ResourceId> = absent.iter().filter(|id| plan.is_about(id, situation)).collect();
         if !absent.is_empty() && plan.may_start() {

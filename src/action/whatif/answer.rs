@@ -3,14 +3,15 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
+use super::super::headline::{Headline, WorstFirst};
 use super::super::intent::list;
 use super::super::preview::{Preview, promotions};
 use super::super::remark::{Remark, RemarkLevel};
 use super::super::situation::Situation;
 use super::outcome::{outcome, placements_after, serving};
 use super::reasons::{
-    blocked, fencing, fewer_instances, services_down, unchecked_fencing, unhandled_failure, unmonitored_remote,
-    without_scheduler,
+    already_down, blocked, devices_down, fencing, fewer_instances, unchecked_fencing, unhandled_failure,
+    unmonitored_remote, without_scheduler,
 };
 use super::takeover::{self, Loss};
 use super::{Question, Votes};
@@ -150,7 +151,7 @@ impl Answer {
             service.fate =
                 if Some(&service.id) == root.as_ref() { ResourceOutcome::Down } else { ResourceOutcome::Unchanged };
         }
-        answer
+        answer.with(Vec::new())
     }
 
     /// The answer if there is no simulation, with the reason.
@@ -168,11 +169,24 @@ impl Answer {
     #[must_use]
     pub(in crate::action) fn with(mut self, reasons: Vec<AnswerReason>) -> Self {
         self.reasons.extend(reasons);
-        self.reasons.sort_by_key(|reason| core::cmp::Reverse(reason.level));
+        // The services that stay down come before the causes.
+        let down = self.services_down();
+        if !down.is_empty() {
+            let reason = AnswerReason::new(Outlook::Down, format!("stays down: {}", list(&down)));
+            self.reasons.insert(0, reason);
+        }
+        let reasons = WorstFirst::new(self.reasons);
+        self.outlook = reasons.headline().map_or(Outlook::Fine, Headline::level);
+        self.reasons = reasons.into_lines();
         let mut known = BTreeSet::new();
         self.reasons.retain(|reason| known.insert(reason.words.clone()));
-        self.outlook = self.reasons.first().map_or(Outlook::Fine, |reason| reason.level);
         self
+    }
+
+    /// The worst reason, or that nothing is wrong.
+    pub(crate) fn headline(&self) -> &str {
+        let worst = Headline::of(&self.reasons).filter(|worst| worst.level() > Outlook::Fine);
+        worst.map_or("all services keep running or are recovered", Headline::text)
     }
 
     /// The services that would stay down: a fence device serves nobody.
@@ -191,7 +205,7 @@ impl Answer {
             .collect()
     }
 
-    /// A summary: services that stay down, or the new nodes of the others.
+    /// A summary: services that stay down, else the worst reason, else the new nodes of the services.
     pub fn summary(&self) -> String {
         let down = self.services_down();
         if !down.is_empty() {
@@ -204,10 +218,10 @@ impl Answer {
             _ => None,
         });
         let moved: Vec<String> = moved.collect();
-        match self.reasons.first().filter(|reason| reason.level > Outlook::Fine) {
-            Some(reason) if moved.is_empty() => reason.words.clone(),
-            _ if moved.is_empty() => "nothing moves".to_owned(),
-            _ => moved.join(", "),
+        match self.outlook {
+            Outlook::Fine if moved.is_empty() => "nothing moves".to_owned(),
+            Outlook::Fine => moved.join(", "),
+            _ => self.headline().to_owned(),
         }
     }
 }
@@ -258,7 +272,9 @@ impl Assessment {
         let missing = unknown.map(|reason| reason.words.clone()).or_else(|| unchecked_fencing(&question, situation));
         let takeovers = loss.judge(&mut services, missing.as_deref());
         reasons.extend(fencing(&question, simulation, &votes, situation));
-        reasons.extend(services_down(&question, &services, situation));
+        reasons.extend(devices_down(&question, &services, situation));
+        // A service that is down is worse than all other reasons of its level.
+        reasons.splice(..0, already_down(&question, &services, situation));
         reasons.extend(takeover::reasons(&takeovers));
         let undecided = services.iter().filter(|service| service.fate == ResourceOutcome::Unknown);
         reasons.extend(undecided.filter_map(|service| takeover::undecided(takeovers.get(&service.id)?)));

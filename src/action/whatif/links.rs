@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::intent::list;
 use super::super::situation::Situation;
-use super::{Answer, AnswerReason, Outlook, Question, votes};
+use super::{Answer, AnswerReason, Outlook, Question, takeover, votes};
 use crate::model::{LinkState, NodeName};
 
 /// The answer for a link that is down between all nodes.
@@ -45,7 +45,8 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
             left.iter().filter(|(_, connected)| !connected.is_empty()).map(|(pair, _)| *pair).collect();
         let parts = connected_groups(&nodes, &joined);
         let (reason, quorum) = partitioned(&parts, situation);
-        reasons.extend(reason);
+        // The consequence comes before its causes.
+        reasons.splice(..0, reason);
         kept = quorum;
     }
     let mut answer = Answer::of_reasons(question, situation, reasons);
@@ -82,31 +83,57 @@ fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<Answer
         };
         reasons.push(AnswerReason::new(Outlook::Degraded, message));
     }
-    let quorate = sides.iter().filter(|(_, votes)| votes.kept == Some(true)).count();
-    let unknown = sides.iter().any(|(_, votes)| votes.kept.is_none());
-    let kept = match quorate {
-        0 if unknown => {
-            reasons.push(AnswerReason::new(Outlook::Unknown, "unknown whether any partition keeps quorum"));
-            None
-        }
-        0 => {
-            reasons.push(AnswerReason::new(Outlook::Down, "no partition keeps quorum: all services stop"));
-            Some(false)
-        }
-        1 => {
-            let winner = sides.iter().find(|(_, votes)| votes.kept == Some(true)).map_or("", |(side, _)| side.as_str());
-            let losers: Vec<&NodeName> = parts.iter().filter(|part| list(part) != winner).flatten().collect();
-            let message = format!("{winner} would fence {} and recover the resources there", list(&losers));
-            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("see `hatui what-if node-down NODE…`"));
-            Some(true)
-        }
-        _ => {
-            let message = "several partitions keep quorum: they fence each other, the first one wins";
-            reasons.push(AnswerReason::new(Outlook::Degraded, message));
-            Some(true)
-        }
+    let quorate = parts.iter().zip(&sides).filter(|(_, (_, votes))| votes.kept == Some(true));
+    let quorate: Vec<&Vec<NodeName>> = quorate.map(|(part, _)| part).collect();
+    let is_unknown = quorate.is_empty() && sides.iter().any(|(_, votes)| votes.kept.is_none());
+    let consequence = if situation.cluster.ignores_quorum() {
+        split_reason(parts, &parts.iter().collect::<Vec<_>>(), situation)
+    } else if is_unknown {
+        AnswerReason::new(Outlook::Unknown, "the cluster splits: unknown whether any partition keeps quorum")
+    } else {
+        split_reason(parts, &quorate, situation)
     };
-    (reasons, kept)
+    reasons.insert(0, consequence);
+    (reasons, (!is_unknown).then_some(!quorate.is_empty()))
+}
+
+/// The consequence of a split, after which the `active` partitions fence the others and run the services.
+fn split_reason(parts: &[Vec<NodeName>], active: &[&Vec<NodeName>], situation: Situation<'_>) -> AnswerReason {
+    let has_fencing = situation.status().and_then(|status| status.options.fencing_enabled) != Some(false);
+    let obstacles: Option<Vec<_>> = active
+        .iter()
+        .map(|winner| takeover::fence_obstacle(&Question::NodesDown(losers(parts, winner)), situation))
+        .collect();
+    match (active, obstacles.as_deref()) {
+        ([], _) => {
+            AnswerReason::new(Outlook::Down, "the cluster splits, and no partition keeps quorum: all services stop")
+        }
+        ([_], _) if !has_fencing => {
+            AnswerReason::new(Outlook::Degraded, "the cluster splits without fencing: services may run twice")
+                .help("configure fencing")
+        }
+        _ if !has_fencing => AnswerReason::new(Outlook::Down, "the cluster splits without fencing: services run twice")
+            .help("configure fencing"),
+        (_, Some([obstacle, ..])) => AnswerReason {
+            words: format!("the cluster splits, and nothing is recovered: {}", obstacle.description),
+            ..takeover::as_reason(obstacle, Outlook::Down)
+        },
+        ([winner], _) => {
+            let losers = list(&losers(parts, winner));
+            let message =
+                format!("the cluster splits: {} would fence {losers} and recover the resources there", list(winner));
+            AnswerReason::new(Outlook::Degraded, message).help("see `hatui what-if node-down NODE…`")
+        }
+        _ => AnswerReason::new(
+            Outlook::Degraded,
+            "the cluster splits, and one side is fenced with its services: the faster side wins",
+        ),
+    }
+}
+
+/// The nodes outside a partition.
+fn losers(parts: &[Vec<NodeName>], winner: &[NodeName]) -> Vec<NodeName> {
+    parts.iter().flatten().filter(|node| !winner.contains(node)).cloned().collect()
 }
 
 #[cfg(test)]

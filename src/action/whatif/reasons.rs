@@ -85,38 +85,35 @@ fn is_broken(device: &Primitive) -> bool {
     device.failed == Some(true) || (device.on.is_empty() && device.is_enabled())
 }
 
-/// Reasons about services that stay down.
-pub(super) fn services_down(
+/// The reason about services that are down with or without the loss.
+pub(super) fn already_down(
     question: &Question,
     services: &[ServiceOutcome],
     situation: Situation<'_>,
-) -> Vec<AnswerReason> {
-    let down = |fence: bool| -> Vec<&ResourceId> {
-        let matching =
-            services.iter().filter(|service| service.fate == ResourceOutcome::Down && service.fence_device == fence);
-        matching.map(|service| &service.id).collect()
-    };
-    let mut reasons = Vec::new();
-    let (services_down, devices) = (down(false), down(true));
-    if !services_down.is_empty() {
-        reasons.push(AnswerReason::new(Outlook::Down, format!("stays down: {}", list(&services_down))));
-    }
+) -> Option<AnswerReason> {
     let roots = situation.status().into_iter().flat_map(|status| &status.resources);
     let is_down_now = |(root, service): &(&Item, &ServiceOutcome)| {
         let should_run = !service.fence_device && !root.is_disabled() && root.primitives().any(Primitive::is_enabled);
         should_run && service.now.is_empty() && service.fate == ResourceOutcome::Unchanged
     };
     let already: Vec<_> = roots.zip(services).filter(is_down_now).map(|(_, service)| &service.id).collect();
-    if let (Question::NodesDown(_), Some(first)) = (question, already.first()) {
-        let message = format!("down now, and afterwards too: {}", list(&already));
-        reasons.push(AnswerReason::new(Outlook::Degraded, message).help(format!("hatui why {first}")));
-    }
+    let first = already.first().filter(|_| matches!(question, Question::NodesDown(_)))?;
+    let message = format!("down now, and afterwards too: {}", list(&already));
+    Some(AnswerReason::new(Outlook::Degraded, message).help(format!("hatui why {first}")))
+}
+
+/// The reason about fence devices that stay down.
+pub(super) fn devices_down(
+    question: &Question,
+    services: &[ServiceOutcome],
+    situation: Situation<'_>,
+) -> Option<AnswerReason> {
+    let down = services.iter().filter(|service| service.fate == ResourceOutcome::Down && service.fence_device);
+    let devices: Vec<&ResourceId> = down.map(|service| &service.id).collect();
     // With one node left, there is no node to fence.
     let left = super::members(situation).into_iter().filter(|node| !question.lost().contains(node)).count();
-    if !devices.is_empty() && left > 1 {
-        reasons.push(AnswerReason::new(Outlook::Degraded, format!("fence devices stay down: {}", list(&devices))));
-    }
-    reasons
+    (!devices.is_empty() && left > 1)
+        .then(|| AnswerReason::new(Outlook::Degraded, format!("fence devices stay down: {}", list(&devices))))
 }
 
 /// Reasons about clones with fewer instances. Instances on lost nodes do not count.

@@ -44,8 +44,7 @@ impl App {
             }
             Stage::Over { verdict, .. } => {
                 let tone = if verdict.outcome == Outcome::Done { Tone::Good } else { Tone::Warn };
-                let note = verdict.notes.first().map_or_else(String::new, |note| format!(": {note}"));
-                (tone, format!("{}{note}", verdict.outcome.word()), None)
+                (tone, verdict.headline(), None)
             }
             Stage::Refused { refusal, .. } => {
                 let why = refusal.reasons.first().map_or("", |remark| remark.words.as_str());

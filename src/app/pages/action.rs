@@ -1,15 +1,15 @@
 //! The page of the current action: preview, confirmation, progress, verdict.
 
 use super::{Line, Page, PageBuilder, Tone, padded};
-use crate::action::preview::{in_order, interrupted, phrase};
+use crate::action::preview::{SummaryLevel, in_order, phrase};
 use crate::action::{
     self, ActionPlan, ActionVerdict, Danger, Execution, Intent, OutagePhase, OutageTimeline, Outcome, Preview,
-    PreviewRequest, Refusal, RemarkLevel, Situation, StepNode, TemporaryChange, Undo,
+    PreviewRequest, Refusal, Remark, Situation, StepNode, TemporaryChange, Undo, WorstFirst,
 };
 use crate::app::clock::{span, time};
 use crate::app::units::{format_seconds, percent};
-use crate::app::{App, CurrentAction, Stage, units};
-use crate::model::{Change, ChangeKind, FindingKey, NodeName, ResourceId, Simulation, Text};
+use crate::app::{App, CurrentAction, Stage};
+use crate::model::{Change, ChangeKind, FindingKey, NodeName, Simulation, Text};
 use crate::wire::Stamp;
 
 /// Keys of the page, with their labels.
@@ -155,21 +155,15 @@ fn ready(
     layout: CommandLayout,
 ) {
     let refused = plan.refused();
-    if !refused {
-        interruption(app, plan, preview, page);
+    let mut summary = app.preview_summary(plan, preview).into_lines().into_iter();
+    if let Some(headline) = summary.next() {
+        put_summary_line(page, &headline);
     }
     if let Some(reason) = current.refreshed.as_ref().filter(|_| !refused) {
         page.put(Line::of(Tone::Warn, format!("▲ {reason}")));
     }
-    // Warnings do not matter while the action is refused.
-    for entry in plan.remarks.iter().filter(|entry| !refused || entry.level == RemarkLevel::Refuse) {
-        let (tone, sign) = match entry.level {
-            RemarkLevel::Refuse => (Tone::Bad, "✗"),
-            RemarkLevel::Raise => (Tone::Bad, "▲"),
-            RemarkLevel::Warn => (Tone::Warn, "▲"),
-            RemarkLevel::Note => (Tone::Dim, "·"),
-        };
-        remark(page, tone, sign, &entry.words, entry.helps.as_deref());
+    for line in summary {
+        put_summary_line(page, &line);
     }
     match &plan.request {
         PreviewRequest::Copy(_) => changes(page, "The cluster would:", preview.simulation.as_ref()),
@@ -179,7 +173,10 @@ fn ready(
                 page.note(line);
             }
         }
-        PreviewRequest::None(why) => page.note(why),
+        PreviewRequest::None(source) => {
+            page.blank();
+            page.note(source);
+        }
     }
     if let Some(cleared) = &preview.cleared {
         let undone = plan.steps.iter().find_map(|step| step.leaves.as_ref());
@@ -208,26 +205,23 @@ fn ready(
     put_undo(page, &plan.undo, false);
 }
 
-/// The services that the action interrupts, with the downtime expected from the last move.
-fn interruption(app: &App, plan: &ActionPlan, preview: &Preview, page: &mut PageBuilder) {
-    if preview.missing.is_some() || preview.simulation.is_none() {
-        return;
+impl App {
+    /// The lines at the top of a preview, with the downtimes expected from the last moves.
+    pub(crate) fn preview_summary(&self, plan: &ActionPlan, preview: &Preview) -> WorstFirst<SummaryLevel> {
+        preview.summary(plan, self.situation(), |parts| self.last_downtime(parts))
     }
-    let down = preview.stays_down(app.situation());
-    let moves = matches!(plan.intent, Intent::Move { .. } | Intent::Standby(..));
-    let services = interrupted(preview.changes(), app.situation());
-    let describe = |(id, parts): &(ResourceId, Vec<ResourceId>)| {
-        let downtime = app.last_downtime(parts).filter(|_| moves);
-        downtime.map_or_else(|| format!("{id} interrupted"), |downtime| format!("{id} down {}", downtime.about()))
-    };
-    let recovering = services.iter().filter(|(_, parts)| !parts.iter().any(|part| down.contains(part)));
-    let summary = units::joined(recovering.map(describe), ", ");
-    let mut nodes = app.live().state().nodes.iter();
-    let empties = nodes.any(|row| row.state.is_up() && plan.intent.emptied().contains(&row.name));
-    if !summary.is_empty() {
-        page.item(2, Line::of(Tone::Accent, summary));
-    } else if services.is_empty() && empties {
-        page.item(2, Line::of(Tone::Good, "no service interrupted"));
+}
+
+fn put_summary_line(page: &mut PageBuilder, line: &Remark<SummaryLevel>) {
+    let text = line.words.as_str();
+    let fix = line.helps.as_deref();
+    match line.level {
+        SummaryLevel::Refusal => remark(page, Tone::Bad, "✗", text, fix),
+        SummaryLevel::Danger => remark(page, Tone::Bad, "▲", text, fix),
+        SummaryLevel::Interruption => page.item(2, Line::of(Tone::Accent, text)),
+        SummaryLevel::Warning => remark(page, Tone::Warn, "▲", text, fix),
+        SummaryLevel::NoInterruption => page.item(2, Line::of(Tone::Good, text)),
+        SummaryLevel::Note => remark(page, Tone::Dim, "·", text, fix),
     }
 }
 
@@ -400,10 +394,11 @@ fn put_verdict(
     // The stopwatch may have more data since the verdict.
     let outage = outage.filter(|_| !plan.intent.stops_cluster());
     let outage = outage.map(|recorded| app.actions().stopwatch().of_action(recorded.began).unwrap_or(recorded));
-    if let Some((id, downtime)) = outage.and_then(|outage| outage.longest(app.now())) {
-        let is_back = outage
-            .is_some_and(|outage| outage.down.get(id).is_some_and(|service_outage| service_outage.back.is_some()));
-        line = if is_back {
+    // A service that is still down is worse than any that is back.
+    let services = outage.into_iter().flat_map(|outage| &outage.down);
+    if let Some((id, worst)) = services.max_by_key(|(_, down)| (down.back.is_none(), down.span(app.now()).most())) {
+        let downtime = worst.span(app.now());
+        line = if worst.back.is_some() {
             line.and(Tone::Accent, format!(", {id} down {downtime}"))
         } else {
             line.and(Tone::Bad, format!(", {id} still down, {downtime} so far"))

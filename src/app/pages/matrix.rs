@@ -267,14 +267,9 @@ pub(super) fn answer(app: &App, row: usize, width: usize) -> Page {
 
 fn put_answer(answer: &Answer, page: &mut PageBuilder) {
     let (tone, sign) = sign(answer.outlook);
-    let meaning = match answer.outlook {
-        Outlook::Fine => "all services keep running or are recovered",
-        Outlook::Degraded => "services keep running, redundancy reduced",
-        Outlook::Unknown => "result unknown",
-        Outlook::Down => "some services stay down",
-    };
-    page.put(Line::of(tone, format!("{sign} {}: ", answer.question.title())).then(meaning));
-    for reason in &answer.reasons {
+    page.put(Line::of(tone, format!("{sign} {}: ", answer.question.title())).then(answer.headline()));
+    // The first line is repeated only for its fix.
+    for reason in answer.reasons.iter().filter(|reason| reason.words != answer.headline() || reason.helps.is_some()) {
         put_reason(reason, 2, page);
     }
     if !answer.services.is_empty() && answer.revision.is_some() {

@@ -88,7 +88,7 @@ RequestTTY, ControlMaster, ControlPath and ControlPersist. Another value in \fBs
 \fBhatui run\fR: 0 done, 1 done with warnings, 2 refused, failed or cancelled, 3 result or cluster status unknown, 4 not started because the
 cluster changed after the preview.
 .br
-\fBhatui what\-if\fR: 0 all services keep running (safe to reboot), 1 services keep running, redundancy reduced, 2 a service stays down (not
+\fBhatui what\-if\fR: 0 all services keep running (safe to reboot), 1 services run or recover, redundancy reduced, 2 a service stays down (not
 safe to reboot), 3 unknown or interrupted.
 .br
 \fBhatui provision plan\fR: 0 nothing to do, 1 something to do, 2 refused, 3 a machine cannot be read.

@@ -1,0 +1,44 @@
+//! The first line of a preview, an answer or a verdict. It is selected from the details, and cannot be written beside them.
+
+use core::cmp::Reverse;
+
+use super::remark::Remark;
+
+/// Details, the worst first. Those of one level keep their order.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct WorstFirst<L>(Vec<Remark<L>>);
+
+/// The worst of some details.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Headline<'a, L>(&'a Remark<L>);
+
+impl<'a, L: Ord + Copy> Headline<'a, L> {
+    /// The first of the worst details; `None`: there are no details.
+    pub(crate) fn of(details: &'a [Remark<L>]) -> Option<Self> {
+        details.iter().min_by_key(|detail| Reverse(detail.level)).map(Self)
+    }
+
+    pub(crate) fn level(self) -> L {
+        self.0.level
+    }
+
+    pub(crate) fn text(self) -> &'a str {
+        &self.0.words
+    }
+}
+
+impl<L: Ord + Copy> WorstFirst<L> {
+    pub(super) fn new(mut details: Vec<Remark<L>>) -> Self {
+        details.sort_by_key(|detail| Reverse(detail.level));
+        Self(details)
+    }
+
+    pub(crate) fn headline(&self) -> Option<Headline<'_, L>> {
+        Headline::of(&self.0)
+    }
+
+    /// All details, beginning with the headline.
+    pub(crate) fn into_lines(self) -> Vec<Remark<L>> {
+        self.0
+    }
+}

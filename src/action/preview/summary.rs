@@ -1,0 +1,84 @@
+//! The lines at the top of a preview: its remarks and its effect on the services, in one order.
+
+use super::{Preview, interrupted};
+use crate::action::downtime::Downtime;
+use crate::action::headline::{Headline, WorstFirst};
+use crate::action::intent::{Intent, list};
+use crate::action::plan::ActionPlan;
+use crate::action::remark::{Remark, RemarkLevel};
+use crate::action::situation::Situation;
+use crate::model::{NodeState, ResourceId};
+
+/// The kind of a line of the summary, from harmless to bad.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum SummaryLevel {
+    Note,
+    NoInterruption,
+    Warning,
+    Interruption,
+    Danger,
+    Refusal,
+}
+
+fn summary_line(remark: &Remark) -> Remark<SummaryLevel> {
+    let level = match remark.level {
+        RemarkLevel::Note => SummaryLevel::Note,
+        RemarkLevel::Warn => SummaryLevel::Warning,
+        RemarkLevel::Raise => SummaryLevel::Danger,
+        RemarkLevel::Refuse => SummaryLevel::Refusal,
+    };
+    Remark { level, words: remark.words.clone(), helps: remark.helps.clone() }
+}
+
+impl Preview {
+    /// The summary of a previewed plan. `last_downtime` gives the downtime of primitives at their last move.
+    pub(crate) fn summary(
+        &self,
+        plan: &ActionPlan,
+        situation: Situation<'_>,
+        last_downtime: impl Fn(&[ResourceId]) -> Option<Downtime>,
+    ) -> WorstFirst<SummaryLevel> {
+        let mut lines: Vec<_> = plan.remarks.iter().map(summary_line).collect();
+        match Headline::of(&lines).map(Headline::level) {
+            // Warnings do not matter while the action is refused.
+            Some(SummaryLevel::Refusal) => lines.retain(|line| line.level == SummaryLevel::Refusal),
+            _ if self.missing.is_some() || self.simulation.is_none() => {}
+            // The scheduler may not know the danger, so neither a short downtime nor an undisturbed service is promised.
+            Some(SummaryLevel::Danger) => lines.extend(self.interruption(plan, situation, |_| None)),
+            _ => {
+                lines.extend(self.interruption(plan, situation, last_downtime));
+                lines.extend(self.no_interruption(plan, situation));
+            }
+        }
+        WorstFirst::new(lines)
+    }
+
+    /// The services that stop and start again.
+    fn interruption(
+        &self,
+        plan: &ActionPlan,
+        situation: Situation<'_>,
+        last_downtime: impl Fn(&[ResourceId]) -> Option<Downtime>,
+    ) -> Option<Remark<SummaryLevel>> {
+        let down =
+            [self.stays_down(situation), self.stays_demoted(situation), plan.stopped_by_drbd(situation)].concat();
+        let moves = matches!(plan.intent, Intent::Move { .. } | Intent::Standby(..));
+        let mut services = interrupted(self.changes(), situation);
+        services.retain(|(_, parts)| !parts.iter().any(|part| down.contains(part)));
+        let texts: Vec<String> = services
+            .iter()
+            .map(|(id, parts)| match last_downtime(parts).filter(|_| moves) {
+                Some(downtime) => format!("{id} down {}", downtime.about()),
+                None => format!("{id} interrupted"),
+            })
+            .collect();
+        (!texts.is_empty()).then(|| Remark::new(SummaryLevel::Interruption, list(&texts)))
+    }
+
+    /// The line for an active node that is emptied without any effect on the services.
+    fn no_interruption(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Remark<SummaryLevel>> {
+        let empties = plan.intent.emptied().iter().any(|node| situation.state(node).is_some_and(NodeState::is_up));
+        (empties && interrupted(self.changes(), situation).is_empty())
+            .then(|| Remark::new(SummaryLevel::NoInterruption, "no service interrupted"))
+    }
+}
