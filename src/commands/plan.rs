@@ -105,6 +105,8 @@ async fn act_in_session(
         show(session)?;
         return Err(error);
     }
+    // With --yes nobody has seen the preview.
+    let _ = write!(std::io::stderr(), "{}", report::warnings_text(&session.app, context.is_ascii()));
     let stated = is_stated(confirming, &plan.confirmation);
     let effects = session.app.confirm_with(confirming.confirm.as_deref().unwrap_or_default(), stated);
     session.perform(effects);

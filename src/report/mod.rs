@@ -37,6 +37,7 @@ pub use logs::logs;
 pub(crate) use overview::overview_lines;
 #[doc(hidden)]
 pub use overview::overview_text;
+pub(crate) use plan::warnings_text;
 pub use plan::{plan_json, plan_text};
 pub use provision::{
     answer_lines, check_lines, checks_text, provision_error_json, provision_json, provision_lines, provision_summary,

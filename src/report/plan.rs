@@ -8,7 +8,8 @@ use super::JsonError;
 use super::lines::plain;
 use crate::action::{
     ActionPlan, ActionStep, ActionVerdict, Danger, Headline, OutageTimeline, Preview, Remark, RemarkLevel, StepNode,
-    Undo, preview::phrase,
+    Undo,
+    preview::{SummaryLevel, phrase},
 };
 use crate::app::units::millis;
 use crate::app::{App, Line, Stage, action_to_copy};
@@ -152,4 +153,22 @@ pub fn plan_text(app: &App, width: usize, ascii: bool) -> String {
     // The fixed lines are the keys for the confirmation, which do not work here.
     let lines = page.lines.into_iter().skip(page.fixed).skip_while(|line| line.0.is_empty());
     plain(title.into_iter().chain(lines), ascii)
+}
+
+/// The dangers, interruptions and warnings of the current preview, the worst first.
+pub(crate) fn warnings_text(app: &App, ascii: bool) -> String {
+    let Some(Stage::Ready { plan, preview }) = app.actions().current().map(|current| &current.stage) else {
+        return String::new();
+    };
+    let mut lines = Vec::new();
+    for line in app.preview_summary(plan, preview).into_lines() {
+        let level = match line.level {
+            SummaryLevel::Refusal | SummaryLevel::Danger => RemarkLevel::Raise,
+            SummaryLevel::Interruption | SummaryLevel::Warning => RemarkLevel::Warn,
+            SummaryLevel::NoInterruption | SummaryLevel::Note => continue,
+        };
+        lines.push(Line::plain(format!("{}: {}", level.word(), line.words)));
+        lines.extend(line.helps.map(|fix| Line::plain(format!("  fix: {fix}"))));
+    }
+    plain(lines, ascii)
 }

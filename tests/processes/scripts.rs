@@ -349,3 +349,15 @@ fn plan_out_fails_for_unreadable_machines() {
     let output = hatui(&home, &format!("provision|plan|{}|--out|{}", file.display(), folder.display()));
     assert!(output.code == 3 && output.err.contains("away-2: cannot be read"), "{} {}", output.code, output.err);
 }
+
+#[test]
+fn run_prints_the_warnings_before_the_first_step() {
+    let home = Home::new("warnings");
+    let call = "run|--demo|two-nodes|--yes|--confirm|ha-node-2|drbd disconnect store ha-node-2";
+    let text = hatui(&home, call);
+    let json = hatui(&home, &call.replace("--yes", "--yes|--json"));
+    assert_eq!(json.json()["state"], "over");
+    for output in [text, json] {
+        assert!(output.err.starts_with("danger: store: redundancy reduced"), "{}", output.err);
+    }
+}
