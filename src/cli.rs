@@ -62,6 +62,11 @@ impl Cli {
         scope::command_name(&Self::command(), words).is_some_and(|name| name == "check")
     }
 
+    /// Whether these arguments contain a command.
+    pub(crate) fn has_command(words: &[String]) -> bool {
+        scope::command_name(&Self::command(), words.iter().cloned()).is_some()
+    }
+
     /// Parses the command line, and refuses options that their command would not obey.
     pub(crate) fn parse_in_scope() -> Result<(Self, Extras), clap::Error> {
         let mut command = scope::hide_unused(Self::command().version(VERSION));

@@ -52,7 +52,7 @@ pub use situation::{RemainingResource, Situation};
 pub use stack_state::StackState;
 pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
 pub use syntax::{SyntaxError, completions, nearest, parse};
-pub(crate) use syntax::{refused_edit, usage_with};
+pub(crate) use syntax::{intended_usage, refused_edit};
 pub use verdict::{ActionVerdict, Outcome};
 pub use whatif::interrupted;
 

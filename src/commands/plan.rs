@@ -7,9 +7,9 @@ use clap::error::{ContextKind, ContextValue};
 
 use super::confirmation::{confirmation_error, is_stated};
 use super::{Context, print, print_json_error, require_status};
-use crate::action::{Intent, Outcome, Refusal, SyntaxError, nearest, parse, usage_with};
+use crate::action::{Intent, Outcome, Refusal, SyntaxError, intended_usage, nearest, parse};
 use crate::app::{App, CheckScope, CopiesQuery, Event, Key, Stage};
-use crate::cli::{ConfirmArgs, QueryArgs};
+use crate::cli::{Cli, ConfirmArgs, QueryArgs};
 use crate::error::UserError;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
@@ -147,10 +147,18 @@ fn invalid_action_error(error: SyntaxError, subcommand: &str, action: &str) -> U
     UserError::usage(what, hint)
 }
 
-/// Adds a tip to the error for an action without `run`, such as `hatui move web`.
+/// Gives the error for an action without `run`, such as `hatui resource move web`, a tip in place of similar subcommands.
 pub(super) fn with_action_tip(mut error: clap::Error) -> clap::Error {
-    if let Some(usage) = error.get(ContextKind::InvalidSubcommand).and_then(|typed| usage_with(&typed.to_string())) {
+    let Some(unknown) = error.get(ContextKind::InvalidSubcommand).map(ToString::to_string) else { return error };
+    let words: Vec<String> = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
+    let (before, action) = words.split_at(words.iter().position(|word| *word == unknown).unwrap_or(words.len()));
+    // A word after `provision` is not meant as an action.
+    if Cli::has_command(before) {
+        return error;
+    }
+    if let Some(usage) = intended_usage(&action.join(" ")) {
         let tip = format!("an action follows 'plan' or 'run': hatui plan {usage}");
+        error.remove(ContextKind::SuggestedSubcommand);
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
     }
     error

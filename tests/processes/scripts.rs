@@ -85,7 +85,6 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
     ("run|--demo|two-nodes|restart|web", 64, "", "fix:   hatui run resource restart RESOURCE"),
     ("run|--demo|two-nodes|stonith|history", 64, "", "for all actions"),
     ("plan|--demo|two-nodes|resource move web ha-node-2", 0, "Preview: move web to ha-node-2\n", ""),
-    ("move|web", 64, "", "tip: an action follows 'plan' or 'run': hatui plan resource move"),
     ("status|--all", 64, "", "hatui/clusters.toml: see"),
     ("plan|--demo|two-nodes|node standby", 64, "", "missing argument: NODE…\n  fix:   hatui plan node standby NODE…"),
     ("plan|--demo|nowhere|node standby ha-node-1", 64, "", "no such scenario: nowhere"),
@@ -359,5 +358,25 @@ fn run_prints_the_warnings_before_the_first_step() {
     assert_eq!(json.json()["state"], "over");
     for output in [text, json] {
         assert!(output.err.starts_with("danger: store: redundancy reduced"), "{}", output.err);
+    }
+}
+
+#[test]
+fn an_action_without_plan_gets_one_tip_that_fits() {
+    let home = Home::new("tips");
+    let table = [
+        ("move|web", Some("an action follows 'plan' or 'run': hatui plan resource move RESOURCE")),
+        ("resource|move|web", Some("hatui plan resource move RESOURCE")),
+        ("pcs|node|online|a", Some("hatui plan node online NODE")),
+        ("start|web", Some("hatui plan resource start RESOURCE")),
+        ("cluster", Some("hatui plan cluster maintenance|stop|start|survive")),
+        ("stats", Some("'status'")),
+        ("provision|start", None),
+    ];
+    for (call, tip) in table {
+        let output = hatui(&home, call);
+        assert_eq!(output.code, 64, "{call}");
+        assert_eq!(output.err.matches("tip:").count(), usize::from(tip.is_some()), "{}", output.err);
+        assert!(output.err.contains(tip.unwrap_or_default()), "{}", output.err);
     }
 }

@@ -110,8 +110,19 @@ pub fn nearest(command: &str) -> Option<String> {
     near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage).or_else(|| usage_with(typed.first()?))
 }
 
+/// The usage for words that begin with a command, a group such as `resource`, or a verb; `None`: they begin with another word.
+pub(crate) fn intended_usage(command: &str) -> Option<String> {
+    let typed: Vec<&str> = command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).collect();
+    if let Some(((name, _, args, _), _)) = verb(&typed) {
+        return Some(usage(name, args));
+    }
+    let first = typed.first()?;
+    let verbs: Vec<&str> = VERBS.iter().filter_map(|(name, ..)| name.strip_prefix(first)?.strip_prefix(' ')).collect();
+    if verbs.is_empty() { usage_with(first) } else { Some(format!("{first} {}", verbs.join("|"))) }
+}
+
 /// The usage of the first command that ends with a word, as `resource move` with `move`.
-pub(crate) fn usage_with(word: &str) -> Option<String> {
+fn usage_with(word: &str) -> Option<String> {
     let (name, _, args, _) = VERBS.iter().find(|(name, ..)| name.rsplit(' ').next() == Some(word))?;
     Some(usage(name, args))
 }
