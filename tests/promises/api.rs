@@ -1,7 +1,16 @@
-//! Every public path of both crates in release 0.1.0, with its fields, variants and signature, as rustdoc listed them.
+//! Every public path of both crates in the releases, with its fields, variants and signature, as rustdoc listed them.
 //!
-//! Nothing here runs. If an item goes or changes, this test program no longer compiles.
+//! Nothing here runs. If an item goes or changes, or a type gains a field or a variant, this test program no longer compiles.
+//! ARCHITECTURE.md says how a released type can grow.
 #![allow(deprecated, unused, clippy::all, clippy::pedantic, reason = "one statement for each item, under its old name")]
+
+/// Compiles only if a type has these traits.
+macro_rules! implements {
+    ($type:ty: $($traits:tt)+) => {{
+        fn check<T: $($traits)+>() {}
+        check::<$type>();
+    }};
+}
 
 mod action_items;
 mod app_items;
@@ -13,6 +22,8 @@ mod model_items;
 mod observe_items;
 mod parsers_items;
 mod provision_items;
+mod release_0_2_items;
+mod release_0_2_types;
 mod report_items;
 mod runtime_items;
 mod sim_items;
@@ -22,6 +33,9 @@ mod ui_items;
 mod wire_items;
 mod wizard_items;
 
+use core::error::Error;
+use core::fmt::{Debug, Display};
+use core::hash::Hash;
 use core::time::Duration;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -33,6 +47,7 @@ use std::sync::Arc;
 
 use hatui::*;
 use hatui_parsers as parsers;
+use serde::Serialize;
 
 /// A value of any type.
 fn any<T>() -> T {

@@ -13,9 +13,9 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-/// Release 0.1.0.
-const RELEASE: &str = "0473c7f";
-/// The release before it.
+const RELEASE_0_2: &str = "dd2e9a8";
+const RELEASE_0_1: &str = "0473c7f";
+/// The release before 0.1.0.
 const EARLIER_RELEASE: &str = "25b6147";
 
 fn released_path(release: &str, name: &str) -> PathBuf {

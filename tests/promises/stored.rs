@@ -14,7 +14,7 @@ use hatui::runtime::state::StateDir;
 use hatui::wire::{Argv, Exit, NodeKey, Stamp};
 use serde_json::{Value, json};
 
-use crate::{EARLIER_RELEASE, Home, RELEASE, released, released_path, shape};
+use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, released, released_path, shape};
 
 const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
 
@@ -37,12 +37,23 @@ fn json_lines(text: &str) -> Vec<Value> {
     text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
 }
 
+/// The lines of a file, without the keys that are about the line itself.
+fn records(release: &str, name: &str) -> Vec<Value> {
+    let mut lines = json_lines(&released(release, name));
+    for line in lines.iter_mut().filter_map(Value::as_object_mut) {
+        line.remove("version");
+        line.remove("session");
+    }
+    lines
+}
+
 #[test]
-fn times_of_the_release_open_whole() {
-    let (_home, state) = state_of(RELEASE, "times");
-    // The second line replaces the first.
-    let stored = &json_lines(&released(RELEASE, "times.jsonl"))[1..];
-    assert_eq!(json!(read(&state).1), json!(stored));
+fn times_of_the_releases_open_whole() {
+    for release in [RELEASE_0_1, RELEASE_0_2] {
+        let (_home, state) = state_of(release, "times");
+        // The second line replaces the first.
+        assert_eq!(json!(read(&state).1), json!(records(release, "times.jsonl")[1..]));
+    }
 }
 
 #[test]
@@ -65,10 +76,9 @@ fn times_of_the_earlier_release_open_whole() {
 
 #[test]
 fn journals_open_whole_and_their_entries_can_be_removed() {
-    for release in [EARLIER_RELEASE, RELEASE] {
+    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2] {
         let (home, state) = state_of(release, "journal");
-        let mut stored = json_lines(&released(release, "journal.jsonl"));
-        stored[0].as_object_mut().unwrap().remove("session");
+        let stored = records(release, "journal.jsonl");
         let entries = read(&state).0;
         assert_eq!(json!(entries), json!(stored));
         state.forget(&entries[0]).unwrap();
@@ -78,7 +88,7 @@ fn journals_open_whole_and_their_entries_can_be_removed() {
 
 #[test]
 fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
-    for release in [EARLIER_RELEASE, RELEASE] {
+    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2] {
         let (home, state) = state_of(release, "audit");
         let audit = Audit {
             at: Stamp::from_secs(1_800_000_000),
@@ -105,12 +115,12 @@ fn lines_of_a_later_release_are_named_and_kept() {
     let home = Home::new("later-lines");
     let directory = home.0.join(".local/state/hatui");
     let state = StateDir::within(&directory, "admin", "desk").unwrap();
-    let later = |name: &str| released(RELEASE, name).replace("{\"cluster\"", "{\"version\":9,\"cluster\"");
+    let later = |name: &str| released(RELEASE_0_1, name).replace("{\"cluster\"", "{\"version\":9,\"cluster\"");
     for name in ["times.jsonl", "journal.jsonl"] {
         std::fs::write(directory.join(name), later(name)).unwrap();
     }
     assert_eq!(read(&state), (Vec::new(), Vec::new()));
-    state.forget(&serde_json::from_str(&released(RELEASE, "journal.jsonl")).unwrap()).unwrap();
+    state.forget(&serde_json::from_str(&released(RELEASE_0_1, "journal.jsonl")).unwrap()).unwrap();
     let stderr = String::from_utf8(home.hatui("run --node 127.0.0.1:1 --wait 1 resource cleanup").stderr).unwrap();
     for name in ["times.jsonl", "journal.jsonl"] {
         assert!(stderr.contains(&format!("{name} not read: format version 9 is from a later release")), "{stderr}");
@@ -125,7 +135,7 @@ fn configurations_open_whole() {
     let shop = earlier.cluster("shop").unwrap();
     assert_eq!(shop.nodes, ["ha-node-1", "admin@ha-node-2:2222"]);
     assert!(shop.sudo && shop.read_only && shop.user.is_some() && shop.ssh_options["ProxyJump"] == "bastion");
-    let text = released(RELEASE, "clusters.toml");
+    let text = released(RELEASE_0_1, "clusters.toml");
     let config = parse(&text).unwrap();
     let cluster = config.cluster("my_cluster").unwrap();
     assert_eq!(cluster.nodes, ["root@192.168.122.220", "root@192.168.122.222"]);
@@ -137,8 +147,8 @@ fn configurations_open_whole() {
 
 #[test]
 fn cluster_files_open_whole() {
-    for name in ["cluster.toml", "adopted.toml"] {
-        let text = released(RELEASE, name);
+    for (release, name) in [(RELEASE_0_1, "cluster.toml"), (RELEASE_0_1, "adopted.toml"), (RELEASE_0_2, "init.toml")] {
+        let text = released(release, name);
         let draft = Draft::parse(&text).unwrap();
         assert_eq!(draft.text().parse::<toml::Table>(), text.parse::<toml::Table>(), "{name}");
         Spec::of(&draft).unwrap();
@@ -157,64 +167,112 @@ fn cluster_file_of_a_later_release_asks_for_an_upgrade() {
     assert_eq!(output.status.code(), Some(64));
 }
 
-/// The cluster that the release built, with a change to the text of each report.
-fn built_cluster(change: impl Fn(String) -> String) -> (Spec, Facts) {
-    let report = |name: &str| change(released(RELEASE, &format!("{name}.report"))).into_bytes();
+/// The cluster that a release built, with a change to the text of each report.
+fn built_cluster(release: &str, change: impl Fn(String) -> String) -> (Spec, Facts) {
+    let report = |name: &str| change(released(release, &format!("{name}.report"))).into_bytes();
     // The clocks differ, as they did for the recorded plan: that is a warning.
     let now = Stamp::default();
     let node = |name: &str| Probe::Read(Box::new(read_machine("00000000", &report(name), now, now).unwrap()));
     let host = read_host("00000000", &report("host"), now, now);
     let host = host.map_or_else(Probe::Unread, |host| Probe::Read(Box::new(host)));
-    let facts = Facts { hosts: vec![host], nodes: NODES.map(node).into(), ..Facts::default() };
-    (Spec::parse(&released(RELEASE, "cluster.toml")).unwrap(), facts)
+    let spec = Spec::parse(&released(release, "cluster.toml")).unwrap();
+    let nodes = spec.nodes.iter().map(|own| node(&own.name)).collect();
+    (spec, Facts { hosts: vec![host], nodes, ..Facts::default() })
 }
 
 #[test]
-fn cluster_of_the_release_is_known_as_own_and_upgraded_without_downtime() {
-    let (spec, facts) = built_cluster(|report| report);
+fn cluster_of_release_0_1_is_upgraded_without_downtime() {
+    let (spec, facts) = built_cluster(RELEASE_0_1, |report| report);
     let plan = plan(&spec, &facts);
     let overview = hatui::report::overview_text(&spec, &facts, &plan, plan.is_new);
     let is_harmless = overview.contains("destroys:    nothing") && overview.contains("interrupts:  nothing");
     assert!(plan.exit_code() == 1 && is_harmless && !overview.contains("formats:"), "{overview}");
-    let removal = destroy(&spec, &facts, &["store".to_owned()]);
-    assert!(!removal.is_refused() && removal.steps.len() > 6, "{removal:?}");
-    let json = serde_json::from_str(&hatui::report::provision_json(&spec, &facts, &plan)).unwrap();
-    assert!(shape(&serde_json::from_str(&released(RELEASE, "provision-plan.json")).unwrap()).is_subset(&shape(&json)));
-    for (node, line) in spec.nodes.iter().zip(released(RELEASE, "provision/my_cluster.known_hosts").lines()) {
-        let key = line.strip_prefix(&format!("{} ", node.address)).unwrap();
-        assert!(hatui::provision::host_key(&spec, &facts, node).unwrap().starts_with(key));
+}
+
+#[test]
+fn cluster_of_release_0_2_needs_no_change() {
+    let (spec, facts) = built_cluster(RELEASE_0_2, |report| report);
+    let plan = plan(&spec, &facts);
+    assert_eq!(plan.exit_code(), 0, "{plan:?}");
+}
+
+#[test]
+fn clusters_of_the_releases_are_known_as_own() {
+    for release in [RELEASE_0_1, RELEASE_0_2] {
+        let (spec, facts) = built_cluster(release, |report| report);
+        let removal = destroy(&spec, &facts, &["store".to_owned()]);
+        assert!(!removal.is_refused() && removal.steps.len() > 6, "{removal:?}");
+        let json = serde_json::from_str(&hatui::report::provision_json(&spec, &facts, &plan(&spec, &facts))).unwrap();
+        assert!(
+            shape(&serde_json::from_str(&released(release, "provision-plan.json")).unwrap()).is_subset(&shape(&json))
+        );
+        for (node, line) in spec.nodes.iter().zip(released(release, "provision/my_cluster.known_hosts").lines()) {
+            let key = line.strip_prefix(&format!("{} ", node.address)).unwrap();
+            assert!(hatui::provision::host_key(&spec, &facts, node).unwrap().starts_with(key));
+        }
+        let config = Config::parse(&released(release, "clusters.toml"), Path::new("clusters.toml")).unwrap();
+        let logins: Vec<_> = spec.nodes.iter().map(|node| format!("root@{}", node.address)).collect();
+        assert_eq!(config.cluster(&spec.name).unwrap().nodes, logins);
     }
+}
+
+/// The checks of the plan for two nodes that report a CIB of release 0.2.0.
+fn checks_with_cib(name: &str, admin_epoch: u64) -> String {
+    let cib = released(RELEASE_0_2, name);
+    let configuration = &cib[cib.find("<configuration>").unwrap()..cib.find("</cib>").unwrap()];
+    let frames = format!(
+        "@hatui 00000000 revision admin_epoch={admin_epoch}\n@hatui 00000000 cib bytes={}\n{configuration}\n@hatui 00000000 bye",
+        configuration.len()
+    );
+    let (spec, facts) = built_cluster(RELEASE_0_1, |report| report.replace("@hatui 00000000 bye", &frames));
+    hatui::report::checks_text(&plan(&spec, &facts).checks)
+}
+
+#[test]
+fn stop_of_release_0_2_is_recognised() {
+    let checks = checks_with_cib("cib-after-stop.xml", 0);
+    assert!(checks.contains("the cluster was stopped"), "{checks}");
+}
+
+#[test]
+fn survivor_of_release_0_2_is_recognised() {
+    let checks = checks_with_cib("cib-after-survive.xml", 29_973_301);
+    assert!(checks.contains("ha-node-1 survived without the others at 2026-12-27"), "{checks}");
+    // Its `drbd resolve` set the same constraint, but did not raise `admin_epoch`.
+    assert!(!checks_with_cib("cib-after-survive.xml", 0).contains("survived"));
 }
 
 #[test]
 fn full_volume_of_the_release_gets_no_monitor_that_writes() {
     let writes = |kind: &str| {
         let path = format!("@hatui 00000000 path kind={kind} bytes=10\n/srv/store\n@hatui 00000000 bye");
-        let (spec, facts) = built_cluster(|report| report.replace("@hatui 00000000 bye", &path));
+        let (spec, facts) = built_cluster(RELEASE_0_1, |report| report.replace("@hatui 00000000 bye", &path));
         hatui::report::provision_json(&spec, &facts, &plan(&spec, &facts)).contains("OCF_CHECK_LEVEL")
     };
     assert_eq!([writes("mounted"), writes("unwritable")], [true, false]);
 }
 
 #[test]
-fn etc_hatui_of_the_release_opens_whole() {
-    let (spec, facts) = built_cluster(|report| report);
-    let machine = facts.nodes[0].read().unwrap();
-    for line in released(RELEASE, "etc/hatui/files").lines() {
-        let (sum, path) = line.split_once("  ").unwrap();
-        assert_eq!(machine.files[path].written.as_deref(), Some(sum), "{path}");
-        let stored = std::fs::read_to_string(released_path(RELEASE, &path[1..])).ok();
-        assert!(stored.is_none() || machine.text(path) == stored.as_deref(), "{path}");
+fn etc_hatui_of_the_releases_opens_whole() {
+    for release in [RELEASE_0_1, RELEASE_0_2] {
+        let (spec, facts) = built_cluster(release, |report| report);
+        let machine = facts.nodes[0].read().unwrap();
+        for line in released(release, "etc/hatui/files").lines() {
+            let (sum, path) = line.split_once("  ").unwrap();
+            assert_eq!(machine.files[path].written.as_deref(), Some(sum), "{path}");
+            let stored = std::fs::read_to_string(released_path(release, &path[1..])).ok();
+            assert!(stored.is_none() || machine.text(path) == stored.as_deref(), "{path}");
+        }
+        // The record is written again without a loss.
+        let steps = record_failover_test(&spec, &facts, "due");
+        let Job::Write { content, .. } = &steps[0].job else { panic!("{steps:?}") };
+        assert_eq!(*content, hatui::provision::Input::Text(released(release, "etc/hatui/cluster.json")));
     }
-    // The record is written again without a loss.
-    let steps = record_failover_test(&spec, &facts, "due");
-    let Job::Write { content, .. } = &steps[0].job else { panic!("{steps:?}") };
-    assert_eq!(*content, hatui::provision::Input::Text(released(RELEASE, "etc/hatui/cluster.json")));
 }
 
 #[test]
 fn node_of_a_later_release_refuses_every_plan() {
-    let (spec, facts) = built_cluster(|report| report.replace("\"version\": 1,", "\"version\": 2,"));
+    let (spec, facts) = built_cluster(RELEASE_0_1, |report| report.replace("\"version\": 1,", "\"version\": 2,"));
     for plan in [plan(&spec, &facts), destroy(&spec, &facts, &[]), replace(&spec, &facts, NODES[0]).unwrap()] {
         assert!(plan.steps.is_empty() && plan.checks.len() == NODES.len(), "{plan:?}");
         assert_eq!(plan.checks[0].level, Level::Refused);
@@ -225,7 +283,7 @@ fn node_of_a_later_release_refuses_every_plan() {
 
 #[test]
 fn machine_of_a_later_release_is_not_changed() {
-    let (spec, facts) = built_cluster(|report| report.replace(" domain name=", " domain version=2 name="));
+    let (spec, facts) = built_cluster(RELEASE_0_1, |report| report.replace(" domain name=", " domain version=2 name="));
     for plan in [plan(&spec, &facts), destroy(&spec, &facts, &[])] {
         assert_eq!((plan.state(), plan.exit_code()), (hatui::provision::PlanState::Unknown, 3));
         assert!(plan.checks[0].what.contains("metadata of ha-node-1: format version 2 is from a later"), "{plan:?}");

@@ -1,11 +1,12 @@
-//! Commands, options, exit codes, JSON keys and finding ids of the releases.
+//! Commands, options, exit codes, JSON keys, finding ids, metrics and performance data of the releases.
 
 use std::collections::BTreeSet;
 
 use clap::CommandFactory as _;
+use regex::Regex;
 use serde_json::Value;
 
-use crate::{EARLIER_RELEASE, Home, RELEASE, released, shape};
+use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, released, shape};
 
 /// Adds a line for a command, each spelling of its options and each of their values, and does the same for its subcommands.
 fn describe(path: &str, command: &clap::Command, lines: &mut BTreeSet<String>) {
@@ -35,15 +36,38 @@ fn commands_options_findings_and_scenarios_of_the_release_exist() {
     describe("hatui", &command, &mut present);
     present.extend(hatui::model::findings::rule_names().map(|id| format!("finding {id}")));
     present.extend(hatui::sim::Scenario::names().iter().map(|name| format!("scenario {name}")));
-    let promised = released(RELEASE, "names.txt");
+    let promised = released(RELEASE_0_1, "names.txt") + &released(RELEASE_0_2, "names.txt");
     let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
-    assert!(gone.is_empty() && promised.lines().count() > 700, "gone: {gone:#?}");
+    assert!(gone.is_empty() && promised.lines().count() >= 1000, "gone: {gone:#?}");
 }
 
-/// Repeats the recorded calls of a release. Each is `$ ARGUMENTS`, its exit code if that is promised, and the shape of its JSON.
+/// `metric NAME LABEL,LABEL` for each sample. One more label would make it another series.
+fn metrics(output: &str) -> Vec<String> {
+    let label = Regex::new(r#"(\w+)="[^"]*""#).unwrap();
+    let samples = output.lines().filter_map(|line| line.split_once('{'));
+    samples
+        .map(|(name, rest)| {
+            let labels: BTreeSet<_> = label.captures_iter(rest).map(|found| found[1].to_owned()).collect();
+            format!("metric {name} {}", Vec::from_iter(labels).join(","))
+        })
+        .collect()
+}
+
+/// `performance LABEL UNIT` for each value in the first line of a check.
+fn performance_data(output: &str) -> Vec<String> {
+    let value = Regex::new(r"(\w+)=(?:U|[\d.]+)([a-z%]*)").unwrap();
+    let data = output.lines().next().and_then(|line| line.split(" | ").nth(1)).unwrap_or_default();
+    value
+        .captures_iter(data)
+        .map(|found| format!("performance {} {}", &found[1], &found[2]).trim_end().to_owned())
+        .collect()
+}
+
+/// Repeats the recorded calls of a release. Each is `$ ARGUMENTS`, its exit code if that is promised, and the shape of its output.
 fn assert_calls(release: &str) {
     let home = Home::new(&format!("calls-{release}"));
     std::fs::write(home.0.join("invalid.toml"), "name = ").unwrap();
+    std::fs::write(home.0.join("unreachable.toml"), "[cluster.shop]\nnodes = ['127.0.0.1:1']").unwrap();
     let recorded = released(release, "calls.txt");
     let calls: Vec<&str> = recorded.split("$ ").skip(1).collect();
     assert!(calls.len() > 5);
@@ -52,6 +76,11 @@ fn assert_calls(release: &str) {
         let output = home.hatui(arguments);
         let documents = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>().map_while(Result::ok);
         let mut present: BTreeSet<String> = documents.flat_map(|document| shape(&document)).collect();
+        match arguments.split(' ').next() {
+            Some("metrics") => present.extend(metrics(&String::from_utf8_lossy(&output.stdout))),
+            Some("check") => present.extend(performance_data(&String::from_utf8_lossy(&output.stdout))),
+            _ => {}
+        }
         present.insert(format!("exit {}", output.status.code().unwrap()));
         let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
         assert!(gone.is_empty(), "hatui {arguments}: {}: gone: {gone:#?}", output.status);
@@ -65,8 +94,13 @@ fn assert_calls(release: &str) {
 }
 
 #[test]
-fn calls_of_the_release_keep_their_exit_codes_and_json_keys() {
-    assert_calls(RELEASE);
+fn calls_of_release_0_2_keep_their_exit_codes_json_keys_metrics_and_performance_data() {
+    assert_calls(RELEASE_0_2);
+}
+
+#[test]
+fn calls_of_release_0_1_keep_their_exit_codes_and_json_keys() {
+    assert_calls(RELEASE_0_1);
 }
 
 #[test]
@@ -77,13 +111,21 @@ fn calls_of_the_earlier_release_keep_their_json_keys() {
 /// The simulator does not print every key. Other tests hold these documents to the output for all situations.
 #[test]
 fn documented_json_keys_of_the_release_are_still_documented() {
-    let promised = released(RELEASE, "documented-keys.txt");
+    let promised = released(RELEASE_0_1, "documented-keys.txt") + &released(RELEASE_0_2, "documented-keys.txt");
     assert!(promised.lines().count() > 300);
     for line in promised.lines() {
         let (document, key) = line.split_once(' ').unwrap();
         let text = std::fs::read_to_string(format!("{}/docs/{document}", env!("CARGO_MANIFEST_DIR"))).unwrap();
         assert!(text.contains(&format!("\n| `{key}`")), "{line}");
     }
+}
+
+/// The simulator has no sample of some metrics. Another test holds this document to the code.
+#[test]
+fn documented_metrics_keep_their_names_and_labels() {
+    let promised = released(RELEASE_0_2, "documented-metrics.txt");
+    let gone: Vec<&str> = promised.lines().filter(|row| !include_str!("../../docs/metrics.md").contains(row)).collect();
+    assert!(gone.is_empty() && promised.lines().count() > 40, "gone: {gone:#?}");
 }
 
 #[test]
@@ -114,6 +156,6 @@ fn version_names_the_commit_of_a_checkout() {
     let head = git.output().map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default();
     match head.strip_prefix('\n') {
         Some(head) => assert_eq!(commit, format!(" ({})", head.trim())),
-        None => assert!(regex::Regex::new(r"^( \([0-9a-f]{7,}\))?$").unwrap().is_match(commit), "{version}"),
+        None => assert!(Regex::new(r"^( \([0-9a-f]{7,}\))?$").unwrap().is_match(commit), "{version}"),
     }
 }
