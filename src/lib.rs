@@ -2,9 +2,12 @@
 //!
 //! # Stability
 //!
-//! Every documented public item stays in later releases, with its signature; a renamed one keeps its old name too. A struct or
-//! an enum gets a new field or variant only where a new type cannot hold the data; `docs/upgrading.md` lists each. Hidden
-//! items, `Debug` output and texts for people can change at any time.
+//! Every documented public item stays in later releases, with its signature; a renamed one keeps its old name too. From 0.2.0 on,
+//! no struct, enum or variant gains a field or a variant, unless it is `#[non_exhaustive]` or has private fields. Where a released
+//! type cannot hold newer data, the function returns an error instead of losing it.
+//!
+//! Release 0.2.0 did add fields and variants to types of 0.1.0; `docs/upgrading.md` lists them. Hidden items, `Debug` output and
+//! texts for people can change at any time.
 //!
 //! # Layers
 //!

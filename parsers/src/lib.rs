@@ -22,8 +22,10 @@
 //!
 //! # Stability
 //!
-//! Every documented public item stays in later releases, with its signature; a renamed one keeps its old name too. A struct or
-//! an enum gets a new field or variant only where a new type cannot hold the data; hatui's `docs/upgrading.md` lists each.
+//! Every documented public item stays in later releases, with its signature; a renamed one keeps its old name too. From 0.2.0 on,
+//! no struct, enum or variant gains a field or a variant, unless it is `#[non_exhaustive]` or has private fields. Where a released
+//! type cannot hold newer data, the function returns an error instead of losing it.
+//!
 //! Hidden items, `Debug` output and the texts of errors can change at any time.
 
 pub mod cfgtool;

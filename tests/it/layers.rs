@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use clap::CommandFactory as _;
+use regex::{Captures, Regex};
 
 /// A layer, the layers of hatui it may import, and the crates.
 struct Layer {
@@ -226,4 +227,102 @@ fn upward_import_is_detected_in_every_form() {
         assert_eq!(violations(layer, code).len(), 1, "{code}");
     }
     assert!(violations(layer, "use crate::wire::Stamp;\nuse serde::Serialize;").is_empty());
+}
+
+/// The only statement that may name `compat`.
+static REEXPORT: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"pub use crate::compat::(\w+)::\*;").unwrap());
+
+/// A source file of either crate.
+struct Module {
+    /// `crate::action::why`.
+    path: String,
+    code: String,
+}
+
+impl Module {
+    /// The modules below a directory, except `compat`.
+    fn all(src: &Path) -> Vec<Self> {
+        let mut files = Vec::new();
+        sources(src, &mut files);
+        let modules = files.iter().map(|file| {
+            let name = file.strip_prefix(src).unwrap().with_extension("").display().to_string();
+            Self { path: format!("crate::{}", name.trim_end_matches("/mod").replace('/', "::")), code: code(file) }
+        });
+        modules.filter(|module| !module.path.starts_with("crate::compat")).collect()
+    }
+
+    /// The items of `compat` that it re-exports, each behind the name of this module: `why::Place`.
+    fn reexports(&self, compat: &str) -> Vec<String> {
+        static ITEM: LazyLock<Regex> = LazyLock::new(|| {
+            Regex::new(r"\n    pub (?:use [^;]*[ :]|(?:async |const )?(?:struct|enum|type|fn|const) )(\w+)").unwrap()
+        });
+        let Some(found) = REEXPORT.captures(&self.code) else { return Vec::new() };
+        let block = compat.split(&format!("mod {} {{", &found[1])).nth(1).unwrap().split("\n}").next().unwrap();
+        let name = self.path.rsplit("::").next().unwrap();
+        ITEM.captures_iter(block).map(|item| format!("{name}::{}", &item[1])).collect()
+    }
+
+    /// The paths in its code, without braces and without `super`.
+    fn paths(&self) -> BTreeSet<String> {
+        static GROUP: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"([a-zA-Z0-9_:]+)::\{([^{}]*)\}").unwrap());
+        let mut code = REEXPORT.replace_all(&self.code, "").into_owned();
+        while GROUP.is_match(&code) {
+            let flat = GROUP.replace_all(&code, |group: &Captures<'_>| {
+                group[2].split(',').map(|item| format!("{}::{}", &group[1], item.trim())).collect::<Vec<_>>().join(",")
+            });
+            code = flat.into_owned();
+        }
+        let words = code.split(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != ':');
+        words.filter(|word| word.contains("::")).map(|path| self.resolve(path)).collect()
+    }
+
+    fn resolve(&self, path: &str) -> String {
+        match path.matches("super::").count() {
+            0 => path.to_owned(),
+            levels => {
+                let parent = self.path.rsplitn(levels + 1, "::").last().unwrap();
+                format!("{parent}::{}", path.trim_start_matches("super::"))
+            }
+        }
+    }
+
+    fn uses_of_compat(&self, reexports: &BTreeSet<String>) -> Vec<String> {
+        let used = self.paths().into_iter().filter(|path| {
+            let names: Vec<_> = path.split("::").collect();
+            names.contains(&"compat") || names.windows(2).any(|pair| reexports.contains(&pair.join("::")))
+        });
+        used.map(|path| format!("{} uses {path}", self.path)).collect()
+    }
+}
+
+/// The compiler reports the use of a deprecated method.
+#[test]
+fn compat_is_only_reexported() {
+    let mut reexports = BTreeSet::new();
+    for folder in ["parsers/src", "src"] {
+        let src = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
+        let compat = code(&src.join("compat.rs"));
+        let modules = Module::all(&src);
+        reexports.extend(modules.iter().flat_map(|module| module.reexports(&compat)));
+        let bad: Vec<_> = modules.iter().flat_map(|module| module.uses_of_compat(&reexports)).collect();
+        assert!(bad.is_empty(), "{bad:#?}");
+    }
+    assert!(reexports.len() > 100, "{reexports:?}");
+}
+
+#[test]
+fn use_of_compat_is_detected_also_through_a_released_path() {
+    let compat = "pub(crate) mod action {\n    pub use crate::action::ActionPlan as Plan;\n    pub enum Intent {}\n}";
+    let action = Module { path: "crate::action".to_owned(), code: "pub use crate::compat::action::*;".to_owned() };
+    let reexports = action.reexports(compat).into_iter().collect();
+    assert!(action.uses_of_compat(&reexports).is_empty());
+    for (code, uses) in [
+        ("use crate::compat::model::Sight;", 1),
+        ("use crate::{action::{ActionStep, Plan}, wire};", 1),
+        ("fn f() { super::super::Intent::Stop }", 1),
+        ("use crate::action::intent::Intent;", 0),
+    ] {
+        let module = Module { path: "crate::action::why::cause".to_owned(), code: code.to_owned() };
+        assert_eq!(module.uses_of_compat(&reexports).len(), uses, "{code}");
+    }
 }
