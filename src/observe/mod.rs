@@ -22,6 +22,7 @@ mod preview;
 mod redact;
 mod sources;
 pub(crate) mod stored;
+pub(crate) mod survival;
 
 pub use answers::{read_parameters, read_revision, read_why};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};

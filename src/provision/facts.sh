@@ -394,7 +394,7 @@ probe() { # PATH
   tell "$1" path kind=$kind
 }
 corosync() {
-  local line id votes members= quorate=no vote=no
+  local line id votes members= quorate=no vote=no added=no
   has corosync-quorumtool || return
   ask corosync-quorumtool -s
   # 2: no quorum.
@@ -406,13 +406,17 @@ corosync() {
   while read -r id votes line; do
     case $id$votes in Quorate:Yes) quorate=yes ;; esac
     case $line in A,V,*'(local)') vote=yes ;; esac
+    case $line in *'(local)') [ "$votes" = 1 ] || added=yes ;; esac
     [[ $id.$votes =~ ^[1-9][0-9]*\.[0-9]+$ ]] && members+=,$id
   done < <(printf '%s\n' "${said}")
-  say corosync members="${members#,}" quorate=$quorate vote=$vote
+  say corosync members="${members#,}" quorate=$quorate vote=$vote added=$added
 }
 pacemaker() {
   local line name node= online= unclean= standby= unfenced= active=, failed= cib=/var/lib/pacemaker/cib/cib.xml
   has cibadmin || return
+  if [ -r "$cib" ] && read -r line <"$cib" && [[ $line =~ admin_epoch=\"([0-9]+) ]]; then
+    say revision admin_epoch="${BASH_REMATCH[1]}"
+  fi
   ask cibadmin -Q -o configuration
   if [ $code != 0 ]; then
     # 102: Pacemaker does not run. The file belongs to the cluster that did.

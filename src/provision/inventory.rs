@@ -16,6 +16,8 @@ pub(super) use record::{NodeRecord, RECORD, RecordedDisk};
 pub(super) use resource::ConfiguredResource;
 
 use super::{Disk, Facts, Machine, MachineId};
+use crate::model::survival::Survival;
+use crate::observe::survival;
 
 /// The machines that were read, without the libvirt hosts.
 pub(super) struct Inventory<'a> {
@@ -32,6 +34,7 @@ pub(super) struct MachineInventory<'a> {
     pub(super) corosync: Option<CorosyncConf>,
     pub(super) resources: Vec<ConfiguredResource>,
     pub(super) cib: Cib<'a>,
+    survival: Option<Survival>,
     /// What is unknown. The other values may lack something then.
     pub(super) gaps: Vec<Gap>,
 }
@@ -74,9 +77,20 @@ impl<'a> Inventory<'a> {
         self.cib_source.map_or(&Cib::Missing, |id| &self.machines[&id].cib)
     }
 
-    /// That configuration as XML.
+    /// The configuration of the cluster as XML.
     pub(super) fn cib_text(&self) -> &'a str {
         self.cib_source.and_then(|id| self.machines[&id].report.cib.as_deref()).unwrap_or_default()
+    }
+
+    /// Whether a node is online in the cluster with that configuration.
+    pub(super) fn is_online(&self, node: &str) -> bool {
+        self.cib_source.is_some_and(|id| self.machines[&id].report.online.iter().any(|name| name == node))
+    }
+
+    /// What `cluster survive` has left in the cluster, or else on a node outside it.
+    pub(super) fn survival(&self) -> Option<&Survival> {
+        let source = self.cib_source.and_then(|id| self.machine(id));
+        source.into_iter().chain(self.nodes()).find_map(|node| node.survival.as_ref())
     }
 
     /// `corosync.conf` of each node, unless it is that of the package.
@@ -99,7 +113,16 @@ impl<'a> MachineInventory<'a> {
     fn of(report: &'a Machine) -> Self {
         let (resources, cib) = (ConfiguredResource::all(report), Cib::parse(report.cib.as_deref()));
         let gaps = gap::find(report, &cib, &resources);
-        Self { report, record: NodeRecord::of(report), corosync: CorosyncConf::on(report), resources, cib, gaps }
+        let survival = cib.root().and_then(|root| survival::read(root, report.details.admin_epoch));
+        Self {
+            report,
+            record: NodeRecord::of(report),
+            corosync: CorosyncConf::on(report),
+            resources,
+            cib,
+            survival,
+            gaps,
+        }
     }
 
     /// The DRBD resource with this name.

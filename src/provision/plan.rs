@@ -33,6 +33,7 @@ mod restart;
 mod sbd;
 pub(super) mod service;
 mod storage;
+mod survival;
 mod system;
 mod workstation;
 

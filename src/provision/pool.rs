@@ -33,6 +33,11 @@ pub(super) fn set_aside_prefix(node: &str, volume: &str) -> String {
     format!("{node}-{volume}.replaced-")
 }
 
+/// The same for a disk that may have writes which no other one has. No release deletes it after the resync.
+pub(super) fn kept_prefix(node: &str, volume: &str) -> String {
+    format!("{node}-{volume}.kept.replaced-")
+}
+
 /// Whether a name or a path is that of a disk that was set aside.
 pub(super) fn is_set_aside(name: &str) -> bool {
     name.rsplit_once(".replaced-")

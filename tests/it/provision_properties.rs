@@ -8,6 +8,7 @@ mod changes;
 mod deployment;
 mod mistakes;
 mod operator;
+mod outage;
 
 use std::time::Duration;
 

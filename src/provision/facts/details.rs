@@ -13,6 +13,10 @@ pub struct MachineDetails {
     /// The metadata on the disks, by the names of the DRBD resources. A missing one is unknown.
     pub(in crate::provision) metadata: BTreeMap<String, CopyMetadata>,
     pub(in crate::provision) fail_counts: Vec<ResourceFailures>,
+    /// Whether it has more than one vote in Corosync.
+    pub(in crate::provision) has_added_votes: bool,
+    /// That of the CIB on its disk; `None`: unknown.
+    pub(in crate::provision) admin_epoch: Option<u64>,
     /// Whether its processor is emulated.
     pub(in crate::provision) is_emulated: bool,
     /// The programs, agents and kernel headers that were looked for in vain.

@@ -281,7 +281,9 @@ impl Machine {
             "corosync" => {
                 self.members = list("members").iter().filter_map(|number| number.parse().ok()).collect();
                 (self.quorate, self.has_vote) = (flag("quorate"), flag("vote"));
+                self.details.has_added_votes = flag("added");
             }
+            "revision" => self.details.admin_epoch = text("admin_epoch").parse().ok(),
             "pacemaker" => {
                 [self.online, self.unclean, self.standby, self.unfenced, self.failed] =
                     ["online", "unclean", "standby", "unfenced", "failed"].map(list);

@@ -3,6 +3,9 @@
 use hatui_parsers::cib::{Entry, configuration};
 use hatui_parsers::skeleton::parse_bool;
 
+use crate::model::stored::StopMarks;
+use crate::observe::stored::stop_marks;
+
 /// The configuration of Pacemaker on a machine.
 pub(in crate::provision) enum Cib<'a> {
     /// Pacemaker never ran there.
@@ -34,6 +37,11 @@ impl<'a> Cib<'a> {
     /// The element with this id.
     pub(in crate::provision) fn find(&self, id: &str) -> Option<&Entry<'a>> {
         self.root()?.find(id)
+    }
+
+    /// What it says about a stop of all services.
+    pub(in crate::provision) fn stop_marks(&self) -> StopMarks {
+        self.root().map(stop_marks).unwrap_or_default()
     }
 
     /// Whether it has resources, or may have some.

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use hatui_parsers::cib::{Entry, configuration};
 use hatui_parsers::skeleton::parse_bool;
 
-use super::{Level, Planner, Section, checks};
+use super::{Level, Planner, Section, checks, survival};
 use crate::observe::read_fence_setup;
 use crate::provision::adopt::configured;
 use crate::provision::inventory::Cib;
@@ -19,6 +19,7 @@ use crate::provision::{Spec, adopt, adoption_obstacle};
 
 /// The plan of an adopted cluster: what will break a failover, what differs from the file, and what the file does not contain.
 pub(super) fn check(planner: &mut Planner<'_>) {
+    planner.section(Section::Service, survival::report);
     if !checks::check_readable(planner) {
         return;
     }

@@ -1,5 +1,6 @@
 //! Removes what hatui made. Data stays, unless its volume is named.
 
+use super::files::marker_path;
 use super::{Level, Phase, Planner, cluster, identity, machines, qdevice, restart, sbd};
 use crate::provision::inventory::{MachineInventory, NodeRecord, RECORD, RecordedDisk};
 use crate::provision::{Disk, ExpectedDisk, Input, Job, MachineId, Module, ModuleSource, Probe, os};
@@ -114,7 +115,7 @@ fn keep_in_sync(planner: &mut Planner<'_>, delete: &[String]) {
             planner.check(Level::Warning, Some(&spec.nodes[active].name), what, "");
         }
     }
-    if can_stop && !planner.running_volumes().is_empty() && planner.cib().find(restart::STOP_OPTION_ID).is_none() {
+    if can_stop && !planner.running_volumes().is_empty() && !planner.cib().stop_marks().stops_all {
         restart::stop_resources(planner);
     }
 }
@@ -207,6 +208,12 @@ pub(super) fn clean(
     if !written.is_empty() {
         let paths = written.into_iter().map(|(path, _)| path.clone()).collect();
         planner.step(place, "remove the files that hatui wrote", Job::Remove(paths), 1);
+    }
+    // This plan may have written the marker after the node was read.
+    if let MachineId::Node(index) = place
+        && !machine.files.contains_key(&marker_path(restart::MARKER))
+    {
+        planner.clear_marker(index, restart::MARKER);
     }
     if machine.packages.contains_key("pacemaker") {
         // Purging the package leaves the CIB, and the next cluster would start with it.

@@ -2,7 +2,7 @@
 
 use super::{
     Level, Phase, PlanState, Planner, Section, adopted, alert, checks, cluster, conversion, fencing, grow, identity,
-    machines, module, objections, qdevice, remove, resource_file, restart, sbd, service, storage, system,
+    machines, module, objections, qdevice, remove, resource_file, restart, sbd, service, storage, survival, system,
 };
 use crate::provision::Volume;
 use crate::provision::inventory::MachineInventory;
@@ -17,7 +17,8 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
     }
     checks::check(planner);
     planner.section(Section::Service, adopted::report_manual_changes);
-    if !planner.is_known() {
+    planner.section(Section::Service, survival::report);
+    if !planner.is_known() || !planner.section(Section::Service, restart::check_stopped) || !survival::check(planner) {
         return;
     }
     let is_in_use = !planner.running_volumes().is_empty();

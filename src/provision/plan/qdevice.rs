@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::{Level, Planner, cluster};
+use super::{Level, Planner, cluster, survival};
 use crate::provision::os::QNETD_PACKAGE;
 use crate::provision::{Job, MachineId, Probe};
 use crate::wire::Argv;
@@ -101,7 +101,9 @@ pub(super) fn start(planner: &mut Planner<'_>, started: &[usize]) {
             if unit.enabled && planner.machines[index].files.contains_key(SIGNER) {
                 planner.step(place, "disable the qdevice", Job::run("systemctl", &["disable", "--now", UNIT]), 2);
             }
-        } else if started.contains(&index) || !(unit.active && unit.enabled) {
+        } else if started.contains(&index)
+            || !((unit.active && unit.enabled) || survival::suspends_qdevice(planner, index))
+        {
             planner.step(place, "start the qdevice", cluster::enable(&["--now", UNIT]), 2);
         }
     }
@@ -113,6 +115,7 @@ pub(super) fn wait(planner: &mut Planner<'_>) {
     let lacking: Vec<_> = spec
         .node_indexes()
         .filter(|index| spec.corosync.qdevice.is_some() && !planner.machines[*index].has_vote)
+        .filter(|index| !survival::suspends_qdevice(planner, *index))
         .collect();
     for place in lacking.into_iter().map(MachineId::Node) {
         let job = Job::Await(cluster::JOIN_TIMEOUT, Argv::new("sh").args(["-c", HAS_VOTE, "votes"]));

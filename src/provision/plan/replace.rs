@@ -5,13 +5,14 @@
 //! starts there. A deleted machine does not count as fenced by itself (`missing_as_off`): it may have been moved to
 //! another host.
 
-use super::{Level, Planner, Request, Step, Task, identity, machines};
-use crate::provision::Input;
+use super::{Level, Planner, Request, Task, identity, machines, survival};
+use crate::model::units::joined;
 use crate::provision::inventory::MachineInventory;
+use crate::provision::{Input, Probe};
 
 /// Plans what comes before the ordinary plan. Returns whether there is anything.
 pub(super) fn steps(planner: &mut Planner<'_>, name: &str) -> bool {
-    let (spec, facts) = (planner.spec, planner.facts);
+    let spec = planner.spec;
     let Some(index) = spec.nodes.iter().position(|node| node.name == name) else {
         let fix = format!("use {}", spec.names().join(" or "));
         planner.check(Level::Refused, None, format!("no node {name}"), fix);
@@ -20,7 +21,9 @@ pub(super) fn steps(planner: &mut Planner<'_>, name: &str) -> bool {
     if !identity::check(planner) {
         return true;
     }
-    for other in spec.node_indexes().filter(|other| *other != index) {
+    let given_up: Vec<_> =
+        spec.node_indexes().filter(|other| *other != index && survival::is_given_up(planner, *other)).collect();
+    for other in spec.node_indexes().filter(|other| *other != index && !given_up.contains(other)) {
         let Some(machine) = planner.inventory.node(other) else {
             let what = format!("cannot be read: the newest data may be on {name}");
             planner.check(Level::Unread, Some(&spec.nodes[other].name), what, "repair this node first");
@@ -32,32 +35,68 @@ pub(super) fn steps(planner: &mut Planner<'_>, name: &str) -> bool {
             planner.refuse(other, what, fix);
         }
     }
+    // A volume can have no copy on any survivor.
+    if !planner.is_refused()
+        && let Some((what, fix)) = spec.volumes_on(index).find_map(|volume| left_down(planner, &volume.name, name))
+    {
+        planner.refuse(index, what, fix);
+    }
     if !planner.is_refused() {
         machines::discard(planner, index);
     }
     if !planner.plan().steps.is_empty() {
-        // The old disks are deleted only if the new machine can be made.
-        let next = Request { task: Task::Apply, ..planner.request.clone() }
-            .plan(spec, &machines::facts_without(spec, facts, &spec.nodes[index]));
-        let lacks =
-            |step: &Step| matches!(step.job.input(), Input::Secret(secret) if !facts.secrets.contains_key(secret));
-        if next.steps.iter().any(lacks) {
-            planner.refuse(
-                index,
-                "a secret of the cluster file is missing on this host",
-                "create it, or use another host",
-            );
-        }
-        for check in next.checks.into_iter().filter(|check| check.level <= Level::Refused) {
-            planner.check(check.level, check.node.as_deref(), check.what, check.fix);
-        }
-        let what = format!(
-            "then it is built again in {} steps; its old data is deleted when the resync has ended",
-            next.steps.len()
-        );
-        planner.check(Level::Note, Some(name), what, "");
+        check_rebuild(planner, index, &given_up);
     }
-    planner.is_refused() || !planner.plan().steps.is_empty()
+    let is_planned = planner.is_refused() || !planner.plan().steps.is_empty();
+    if is_planned {
+        survival::report(planner);
+    }
+    is_planned
+}
+
+/// Refuses the removal of a machine unless the new one can be made. `given_up`: the other nodes that the survivors run without.
+fn check_rebuild(planner: &mut Planner<'_>, node_index: usize, given_up: &[usize]) {
+    let spec = planner.spec;
+    let name = spec.nodes[node_index].name.as_str();
+    let mut facts = machines::facts_without(spec, planner.facts, &spec.nodes[node_index]);
+    // Otherwise each of two dead nodes would have to be replaced before the other.
+    for &other in given_up {
+        let node = &spec.nodes[other];
+        if matches!(facts.nodes[other], Probe::Absent) && !machines::is_new_machine(spec, &facts, node) {
+            facts = machines::facts_without(spec, &facts, node);
+            let what = format!("off too: this run stops before {name} is built again");
+            let fix = format!("afterwards repair it, or: hatui provision apply --replace {}", node.name);
+            planner.check(Level::Warning, Some(&node.name), what, fix);
+        }
+    }
+    let next = Request { task: Task::Apply, ..planner.request.clone() }.plan(spec, &facts);
+    let mut inputs = next.steps.iter().map(|step| step.job.input());
+    if inputs.any(|input| matches!(input, Input::Secret(secret) if !facts.secrets.contains_key(secret))) {
+        planner.refuse(
+            node_index,
+            "a secret of the cluster file is missing on this host",
+            "create it, or use another host",
+        );
+    }
+    for check in next.checks.into_iter().filter(|check| check.level <= Level::Refused) {
+        planner.check(check.level, check.node.as_deref(), check.what, check.fix);
+    }
+    let fate = if survival::keeps_old_disks(planner) { "kept" } else { "deleted when the resync has ended" };
+    let what = format!("then it is built again in {} steps; its old data is {fate}", next.steps.len());
+    planner.check(Level::Note, Some(name), what, "");
+}
+
+fn is_served_without(planner: &Planner<'_>, volume: &str, dead: &str) -> bool {
+    planner.inventory.nodes().any(|node| node.report.name != dead && node.report.replica(volume).is_primary())
+}
+
+/// The refusal and its fix for a volume that the survivors do not run: nobody has given up the writes of the dead node.
+fn left_down(planner: &Planner<'_>, volume: &str, dead: &str) -> Option<(String, String)> {
+    let survivors = joined(&planner.inventory.survival()?.nodes, " ");
+    (planner.manages(volume) && !is_served_without(planner, volume, dead)).then(|| {
+        let what = format!("the survivors do not run {volume}: the newest data may be on {dead}");
+        (what, format!("repair that node; to lose its latest writes: hatui run cluster survive {survivors}"))
+    })
 }
 
 /// Why the other node cannot replace the data of a dead one, and the fix.
@@ -97,12 +136,13 @@ pub(super) fn dead_copy_obstacle(
         let fix = format!("wait until it is fenced; if that fails and it is off: stonith_admin --confirm {dead}");
         return Some((format!("{dead} is UNCLEAN: not proved to be off"), fix));
     }
+    let file = machine.resource(volume).filter(|file| file.disk(dead).is_some());
+    if let Some(reason) = file.and_then(|_| left_down(planner, volume, dead)) {
+        return Some(reason);
+    }
     // With a quorum there is no constraint, and an old copy boots as UpToDate. But only a current one becomes Primary.
-    let has_quorum =
-        machine.resource(volume).is_some_and(|file| file.option("quorum").is_some() && file.disk(dead).is_some());
-    let is_served =
-        planner.inventory.nodes().any(|node| node.report.name != dead && node.report.replica(volume).is_primary());
-    if has_quorum && !is_served && planner.manages(volume) {
+    let has_quorum = file.is_some_and(|file| file.option("quorum").is_some());
+    if has_quorum && !is_served_without(planner, volume, dead) && planner.manages(volume) {
         let what = format!("{volume} is Primary on no node: the newest data may be on {dead}");
         let lose =
             format!("drbdsetup resource-options {volume} --quorum=off; after the resync: drbdadm adjust {volume}");

@@ -154,6 +154,17 @@ fn options(planner: &Planner<'_>, volume: &Volume, storage: &Storage) -> String 
         .concat()
 }
 
+/// The file `wanted`, with the lines for the quorum options that the file `current` has.
+pub(super) fn with_quorum_of(current: &str, wanted: &str) -> String {
+    let lines = wanted.split_inclusive('\n').filter_map(|line| match line.split_whitespace().next() {
+        option @ Some("quorum" | REDUNDANCY) => {
+            current.split_inclusive('\n').find(|own| own.split_whitespace().next() == option)
+        }
+        _ => Some(line),
+    });
+    lines.collect()
+}
+
 /// The resource file, which is the same on all nodes.
 pub(super) fn text(planner: &Planner<'_>, volume: &Volume, storage: &Storage) -> String {
     let files: Vec<_> = planner.inventory.resources(&volume.name).collect();

@@ -3,15 +3,18 @@
 //! This is the one way for all that Corosync, SBD or DRBD cannot change while they run. All that can fail is done
 //! before the stop.
 
-use super::{Level, Planner, cib, corosync_conf, grow, module, resource_file, sbd};
+use super::files::marker_path;
+use super::{Level, Planner, cib, corosync_conf, grow, module, resource_file, sbd, survival};
+use crate::action::full_stop::{self, StopStep};
+use crate::model::stored::StopMarks;
 use crate::provision::inventory::CorosyncConf;
-use crate::provision::{DrbdCopy, Job, MachineId, Volume, os};
+use crate::provision::{DrbdCopy, Input, Job, MachineId, Volume, os};
 
 /// From the stop of the services to their start, in seconds: the usual times of the steps.
 const DOWNTIME: u32 = 100;
 
-/// The id of the option that stops all resources. It stays after an interrupted change, so that no half-changed node takes over.
-pub(super) const STOP_OPTION_ID: &str = "hatui-provision-apply";
+/// The marker for a stop that provisioning has begun. In the CIB, that stop looks like one by `cluster stop`.
+pub(super) const MARKER: &str = "start-services";
 
 const MODULE: &str = "the DRBD module";
 
@@ -71,43 +74,93 @@ fn obstacle(planner: &Planner<'_>) -> Option<String> {
 }
 
 /// Stops all resources in their order. Pacemaker alone would stop a Secondary while its Primary still writes.
+///
+/// They stay stopped after an interruption, so that no half-changed node takes over.
 pub(super) fn stop_resources(planner: &mut Planner<'_>) {
-    let (set, timeout) = ("cib-bootstrap-options", "stonith-watchdog-timeout");
-    let mut pairs = format!("<nvpair id=\"{STOP_OPTION_ID}\" name=\"stop-all-resources\" value=\"true\"/>\n");
-    let old = planner.cib().root().and_then(|cib| cib.option(timeout)?.trim_end_matches('s').parse::<u32>().ok());
-    // Pacemaker does not start if this is shorter than the timeout of the watchdog.
-    if let Some((old, sbd)) = old.filter(|old| *old > 0).zip(planner.spec.sbd.as_ref()) {
-        pairs += &cib::pairs(set, [(timeout, format!("{}s", old.max(sbd.reset_wait())).as_str())]);
-    }
+    let marks = planner.cib().stop_marks();
     planner.barrier();
-    let xml =
-        format!("<crm_config>\n<cluster_property_set id=\"{set}\">\n{pairs}</cluster_property_set>\n</crm_config>\n");
-    planner.step(planner.leader_place(), "stop all resources", cib::modify(xml), 1);
+    planner.mark_due(planner.leader().unwrap_or_default(), MARKER);
+    if !marks.stops_all {
+        add_steps(planner, &full_stop::stopping(marks));
+        planner.machines.stop_resources();
+    }
     cib::wait(planner, "all resources have stopped", 20);
-    planner.machines.stop_resources();
+}
+
+fn add_steps(planner: &mut Planner<'_>, steps: &[StopStep]) {
+    for step in steps {
+        planner.step(planner.leader_place(), step.description(), Job::Run(step.argv(), Input::Empty), 1);
+    }
+}
+
+/// Pacemaker does not start again if `stonith-watchdog-timeout` is shorter than the new timeout of the watchdog.
+fn raise_watchdog_timeout(planner: &mut Planner<'_>) {
+    const SET: &str = "cib-bootstrap-options";
+    const OPTION: &str = "stonith-watchdog-timeout";
+    let Some(sbd) = &planner.spec.sbd else { return };
+    let old = planner.cib().root().and_then(|cib| cib.option(OPTION)?.trim_end_matches('s').parse::<u32>().ok());
+    if old.is_some_and(|old| (1..sbd.reset_wait()).contains(&old)) {
+        let pair = cib::pairs(SET, [(OPTION, format!("{}s", sbd.reset_wait()).as_str())]);
+        let xml = format!(
+            "<crm_config>\n<cluster_property_set id=\"{SET}\">\n{pair}</cluster_property_set>\n</crm_config>\n"
+        );
+        planner.step(planner.leader_place(), format!("raise {OPTION}"), cib::modify(xml), 1);
+    }
+}
+
+/// Whether an earlier run has begun a stop, and not ended it.
+fn has_unfinished_stop(planner: &Planner<'_>) -> bool {
+    let marks = planner.cib().stop_marks();
+    let has_marker = planner.inventory.nodes().any(|node| node.report.files.contains_key(&marker_path(MARKER)));
+    has_marker || (marks.has_provisioning_stop && !marks.is_marked)
 }
 
 /// Whether an earlier run has stopped all resources, and not let them start again.
 pub(super) fn was_interrupted(planner: &Planner<'_>) -> bool {
-    planner.cib().find(STOP_OPTION_ID).is_some()
+    let marks = planner.cib().stop_marks();
+    marks.stops_all && !marks.is_by_operator() && has_unfinished_stop(planner)
 }
 
-/// Lets the resources start again. Returns whether hatui had stopped them.
-pub(super) fn resume(planner: &mut Planner<'_>) -> bool {
-    let was_interrupted = was_interrupted(planner);
-    if was_interrupted {
+/// Reports a stop of all services. Returns `false` if the operator has stopped the cluster: work on its volumes may be going on.
+pub(super) fn check_stopped(planner: &mut Planner<'_>) -> bool {
+    let marks = planner.cib().stop_marks();
+    if marks.stops_all && !has_unfinished_stop(planner) && (marks.is_marked || planner.leader().is_none()) {
         planner.check(
-            Level::Warning,
+            Level::Refused,
             None,
-            "all resources are stopped: a change was interrupted",
-            "hatui provision apply",
+            "the cluster was stopped, and provisioning does not start it",
+            survival::START,
         );
+        return false;
     }
-    let is_stopped = was_interrupted || planner.machines.are_resources_stopped();
-    if is_stopped {
-        planner.step(planner.leader_place(), "let the resources start again", cib::delete("nvpair", STOP_OPTION_ID), 1);
+    if marks.is_by_operator() {
+        let what = "set by hand, and left so: stop-all-resources; no service runs";
+        planner.check(Level::Warning, None, what, "crm_attribute -n stop-all-resources -D");
+    } else if marks.stops_all {
+        let what = "all resources are stopped: a change was interrupted, and this plan starts them";
+        planner.check(Level::Warning, None, what, "hatui provision apply");
     }
-    is_stopped
+    true
+}
+
+/// Lets the resources start again. Returns whether provisioning had stopped them.
+pub(super) fn resume(planner: &mut Planner<'_>) -> bool {
+    let marks = if planner.machines.are_resources_stopped() {
+        StopMarks { stops_all: true, is_marked: true, has_provisioning_stop: false }
+    } else if has_unfinished_stop(planner) {
+        planner.cib().stop_marks()
+    } else {
+        StopMarks::default()
+    };
+    let steps = full_stop::releasing(marks);
+    add_steps(planner, &steps);
+    for index in planner.spec.node_indexes() {
+        if planner.is_due(index, MARKER) {
+            planner.barrier();
+            planner.clear_marker(index, MARKER);
+        }
+    }
+    !steps.is_empty()
 }
 
 pub(super) fn stop(planner: &mut Planner<'_>) {
@@ -137,6 +190,7 @@ pub(super) fn stop(planner: &mut Planner<'_>) {
     }
     if planner.leader().is_some() {
         stop_resources(planner);
+        raise_watchdog_timeout(planner);
     }
     // Without Corosync on one node, Pacemaker on the others could lose its quorum too early.
     for (unit, name, seconds) in [("pacemaker", "Pacemaker", 5), ("corosync", "Corosync", 2)] {

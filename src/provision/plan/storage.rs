@@ -9,7 +9,7 @@ mod start;
 use core::time::Duration;
 
 use super::disks::{choose, gib};
-use super::{Level, Planner, erase, machines, module, resource_file};
+use super::{Level, Planner, erase, machines, module, resource_file, survival};
 use crate::provision::{Disk, DrbdCopy, ExpectedDisk, Filesystem, Job, MachineId, Volume};
 use crate::wire::Argv;
 
@@ -92,11 +92,19 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
     };
     let text = resource_file::text(planner, volume, &storage);
     for node_index in volume.members() {
+        let text = match planner.machines[node_index].text(&resource_file::path(&volume.name)) {
+            Some(current) if survival::suspends_quorum(planner, node_index, &volume.name) => {
+                resource_file::with_quorum_of(current, &text)
+            }
+            _ => text.clone(),
+        };
         prepare(planner, volume, node_index, copies.iter().find(|copy| copy.node_index == node_index), &text);
     }
     // The quorum was turned off by hand: `drbdadm adjust` puts that of the file into force again.
-    let is_adjusted =
-        planner.active_node(&volume.name).is_some_and(|active| planner.is_due(active, &start::marker(&volume.name)));
+    let is_adjusted = planner.active_node(&volume.name).is_some_and(|active| {
+        planner.is_due(active, &start::marker(&volume.name))
+            && !survival::suspends_quorum(planner, active, &volume.name)
+    });
     let complete = copies.iter().filter(|copy| copy.replica.is_up_to_date()).count();
     if is_adjusted && copies.len() > 2 && complete < 2 && resource_file::has_redundancy(planner, volume) {
         let what = format!("{} down until a second copy is UpToDate: its DRBD quorum is in force again", volume.name);
@@ -179,8 +187,21 @@ fn note_choices(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
         let fix = "drbdadm verify reports differences in blocks that were never written; they are harmless";
         planner.check(Level::Note, None, what, fix);
     }
-    if uses_drbd9(planner, volume) {
-        planner.check(Level::Note, None, format!("{name}: hatui provision is not tested on DRBD 9"), "");
+    if let Some(what) = untested_on_drbd9(volume, copies).filter(|_| uses_drbd9(planner, volume)) {
+        planner.check(Level::Note, None, format!("{name}: {what} is not tested on real DRBD 9"), "");
+    }
+}
+
+/// What has run only on simulated machines. New volumes with two and with three copies have run on the real module.
+fn untested_on_drbd9(volume: &Volume, copies: &[NodeCopy]) -> Option<&'static str> {
+    if copies.iter().any(|copy| copy.replica.format == 8) {
+        Some("the conversion")
+    } else if volume.members().len() > copies.len() {
+        Some("a tiebreaker")
+    } else if copies.len() > 3 {
+        Some("a fourth copy")
+    } else {
+        (copies.iter().any(NodeCopy::has_data) && !copies.iter().all(NodeCopy::has_data)).then_some("adding a copy")
     }
 }
 

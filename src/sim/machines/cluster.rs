@@ -32,6 +32,20 @@ pub(super) struct Ring {
     has_two_nodes: bool,
     /// `wait_for_all`: the first quorum needs all nodes.
     has_seen_all: bool,
+    forced: Option<ForcedQuorum>,
+}
+
+/// How a node got quorum alone. A reload or a restart of Corosync ends it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum ForcedQuorum {
+    FewerExpected,
+    AddedVote,
+}
+
+impl Ring {
+    pub(super) fn force_quorum(&mut self) {
+        self.forced = Some(ForcedQuorum::FewerExpected);
+    }
 }
 
 impl SimMachine {
@@ -66,6 +80,7 @@ impl SimMachine {
             has_device: quorum.all("device").next().is_some(),
             has_two_nodes: quorum.get("two_node") == "1",
             has_seen_all: false,
+            forced: None,
             kind: ["cluster_name", "transport"].map(|key| totem.get(key).to_owned()),
             key: if is_encrypted { key } else { Vec::new() },
         });
@@ -95,7 +110,20 @@ impl SimulatedMachines {
             2 * (self.members(at).len() + usize::from(self.has_vote(at)))
                 > ring.nodes.len() + usize::from(ring.has_device)
                 || (ring.has_two_nodes && ring.has_seen_all)
+                || ring.forced.is_some()
         })
+    }
+
+    pub(super) fn has_added_vote(&self, at: usize) -> bool {
+        self.ring(at).is_some_and(|ring| ring.forced == Some(ForcedQuorum::AddedVote))
+    }
+
+    /// `corosync-quorumtool -v 2`.
+    pub(super) fn add_vote(&mut self, at: usize) -> CommandOutput {
+        if let Some(ring) = &mut self.machines[at].ring {
+            ring.forced = Some(ForcedQuorum::AddedVote);
+        }
+        CommandOutput::ok("", 1)
     }
 
     /// The machines that are online in Pacemaker, seen from one of them; empty: it does not run, or has no DC yet.
@@ -118,10 +146,11 @@ impl SimulatedMachines {
             let members = self.members(at).len();
             if let Some(ring) = &mut self.machines[at].ring {
                 ring.has_seen_all |= members >= ring.nodes.len();
+                ring.forced.take_if(|forced| *forced == ForcedQuorum::FewerExpected && 2 * members > ring.nodes.len());
             }
             let online = self.online(at);
             let cibs = online.iter().rev().filter_map(|at| self.machines[*at].cib.as_ref());
-            let Some(newest) = cibs.max_by_key(|cib| epoch(cib)) else { continue };
+            let Some(newest) = cibs.max_by_key(|cib| (admin_epoch(cib), epoch(cib))) else { continue };
             let is_listed = |cib: &Element, name: &str| {
                 let nodes = cib.child("configuration").and_then(|all| all.child("nodes"));
                 nodes.is_some_and(|nodes| nodes.children.iter().any(|node| node.get("uname") == Some(name)))
@@ -254,6 +283,30 @@ impl SimulatedMachines {
         CommandOutput::ok("", 1)
     }
 
+    /// `crm_attribute` for a cluster option. It changes the pair with that name, whatever its id is, and refuses if there are two.
+    pub(super) fn crm_attribute(&mut self, at: usize, args: &[&str]) -> CommandOutput {
+        const SET: &str = "cib-bootstrap-options";
+        let ["-t", "crm_config", "-n", name, change @ ..] = args else {
+            return CommandOutput::unknown("crm_attribute", args);
+        };
+        let pairs = self.machines[at].cib.iter().filter_map(|cib| cib.find_id(SET)).flat_map(|set| &set.children);
+        let id = match pairs.filter(|pair| pair.get("name") == Some(name)).collect::<Vec<_>>()[..] {
+            [] => format!("{SET}-{name}"),
+            [pair] => pair.id().to_owned(),
+            _ => return CommandOutput::failed(109, format!("Multiple attributes match name={name}\n")),
+        };
+        let mut pair = Element::new("nvpair", &[("id", &id), ("name", name)]);
+        match change {
+            ["-D"] => self.cibadmin(at, change, pair.to_string().as_bytes()),
+            ["-v", value] => {
+                pair.set("value", value);
+                let set = Element::new("cluster_property_set", &[("id", SET)]).with(pair);
+                self.cibadmin(at, &["-M", "-c"], Element::new("crm_config", &[]).with(set).to_string().as_bytes())
+            }
+            _ => CommandOutput::unknown("crm_attribute", args),
+        }
+    }
+
     /// A query for the nodes that are members: `//status[node_state[@uname='NAME'][@join='member'] and …]`.
     fn find_states(&self, path: &str, online: &[usize]) -> CommandOutput {
         let mut names = path.split("@uname='").skip(1).filter_map(|rest| rest.split('\'').next());
@@ -275,7 +328,7 @@ impl SimulatedMachines {
             let new =
                 new.filter(|new| new.nodes.iter().all(|(name, own)| old.nodes.get(name).is_none_or(|was| was == own)));
             let Ring { nodes, has_two_nodes, .. } = new.unwrap_or_else(|| old.clone());
-            machine.ring = Some(Ring { nodes, has_two_nodes, ..old });
+            machine.ring = Some(Ring { nodes, has_two_nodes, forced: None, ..old });
         }
         if members.is_empty() {
             CommandOutput::failed(1, "Could not initialize corosync configuration API error 2\n")
@@ -308,6 +361,10 @@ fn empty_cib() -> Element {
         sections.iter().fold(Element::new("configuration", &[]), |all, name| all.with(Element::new(name, &[])));
     let cib = Element::new("cib", &[("epoch", "1"), ("validate-with", "pacemaker-3.9")]);
     cib.with(configuration).with(Element::new("status", &[]))
+}
+
+pub(super) fn admin_epoch(cib: &Element) -> u64 {
+    cib.get("admin_epoch").and_then(|epoch| epoch.parse().ok()).unwrap_or_default()
 }
 
 fn epoch(cib: &Element) -> u64 {

@@ -37,7 +37,7 @@ pub struct SavedMachine(SimMachine);
 
 #[doc(hidden)]
 impl SimulatedMachines {
-    fn index_of(&self, hostname: &str) -> Option<usize> {
+    pub(super) fn index_of(&self, hostname: &str) -> Option<usize> {
         self.machines.iter().position(|machine| machine.name == hostname)
     }
 

@@ -17,6 +17,7 @@ mod replica;
 mod report;
 mod service;
 mod step;
+mod survival;
 #[cfg(test)]
 mod tests;
 mod tools;
@@ -31,6 +32,7 @@ use host::SimHost;
 use machine::{Power, SimDisk, SimMachine};
 pub use mishaps::{ReadFault, SavedMachine};
 use pool::PoolVolume;
+pub use survival::SurviveRelease;
 
 pub use crate::compat::sim_machines::*;
 
@@ -147,6 +149,8 @@ pub struct SimulatedMachines {
     outages: usize,
     /// The writes to each volume that were acknowledged. No two have the same number.
     acknowledged: BTreeMap<String, BTreeSet<usize>>,
+    /// The acknowledged writes that a survivor lacked. They must stay on some disk. `None`: no node has survived alone.
+    abandoned: Option<BTreeSet<usize>>,
     /// Whether the running command was allowed to write to a disk.
     is_erasing: bool,
     /// The disks that may be erased, as machine and path.
@@ -166,6 +170,7 @@ impl SimulatedMachines {
             outages: 0,
             idle_reason: String::new(),
             acknowledged: BTreeMap::new(),
+            abandoned: None,
             is_erasing: false,
             confirmed: BTreeSet::new(),
             violations: Vec::new(),
@@ -393,7 +398,7 @@ impl SimulatedMachines {
     fn has_all_writes(&self, without: Option<usize>) -> bool {
         let machines = self.machines.iter().enumerate().filter(|(at, _)| Some(*at) != without);
         let disks: Vec<_> = machines.flat_map(|(_, machine)| &machine.disks).chain(&self.shelf).collect();
-        self.acknowledged.values().all(|writes| {
+        self.acknowledged.values().chain(&self.abandoned).all(|writes| {
             // Files from before the cluster are the write 0.
             let is_untouched =
                 |disk: &SimDisk| disk.filled > 0 && !disk.signatures.is_empty() && writes.last() == Some(&0);

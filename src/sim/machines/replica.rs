@@ -65,7 +65,7 @@ impl SimMachine {
 
     /// Whether a resource has the quorum of DRBD 9 instead of fence handlers.
     pub(super) fn uses_quorum(&self, name: &str) -> bool {
-        self.text(&format!("/etc/drbd.d/{name}.res")).contains("majority")
+        self.text(&format!("/etc/drbd.d/{name}.res")).contains("majority;")
     }
 
     /// A keyword of DRBD 9 in the configuration that the loaded DRBD 8.4 cannot parse.

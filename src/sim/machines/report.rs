@@ -201,10 +201,14 @@ impl SimulatedMachines {
         let members = names(members, |ring| ring.number.to_string());
         if !members.is_empty() && report.fault != Some(ReadFault::Corosync) {
             report.line(&format!(
-                "corosync members={members} quorate={} vote={}",
+                "corosync members={members} quorate={} vote={} added={}",
                 yes_no(self.is_quorate(at)),
-                yes_no(self.has_vote(at))
+                yes_no(self.has_vote(at)),
+                yes_no(self.has_added_vote(at))
             ));
+        }
+        if let Some(cib) = &self.machines[at].cib {
+            report.line(&format!("revision admin_epoch={}", super::cluster::admin_epoch(cib)));
         }
         if report.fails(ReadFault::Cib, "cib") {
             return;

@@ -34,6 +34,13 @@ fn constraints<'a>(configuration: &'a Element, kind: &'a str) -> impl Iterator<I
     configuration.child("constraints").into_iter().flat_map(move |all| all.all(kind))
 }
 
+/// Whether a location constraint names a node, or has a rule against all nodes but another one.
+fn excludes(ban: &Element, node: &str) -> bool {
+    let mut tests = ban.all("rule").flat_map(|rule| rule.all("expression"));
+    ban.get("node") == Some(node)
+        || tests.any(|test| test.get("attribute") == Some("#uname") && test.get("value") != Some(node))
+}
+
 /// The volumes with their clones.
 fn volumes(configuration: &Element) -> impl Iterator<Item = (&str, &Element)> {
     resources(configuration).filter_map(|clone| Some((value(clone, "drbd_resource")?, clone)))
@@ -175,7 +182,7 @@ impl SimulatedMachines {
         let mut nodes = self.online(dc);
         nodes.retain(|at| {
             !constraints(cib, "rsc_location")
-                .any(|ban| ban.get("rsc") == clone.get("id") && ban.get("node") == Some(&self.machines[*at].name))
+                .any(|ban| ban.get("rsc") == clone.get("id") && excludes(ban, &self.machines[*at].name))
         });
         nodes.sort_by_key(|at| !self.serves(*at, name));
         for at in nodes {
@@ -243,7 +250,12 @@ impl SimulatedMachines {
     /// The service writes a record, which is acknowledged when all connected copies have it.
     pub(super) fn write_record(&mut self) {
         for (name, at) in self.active.clone() {
-            let record = 1 + self.acknowledged.values().map(std::collections::BTreeSet::len).sum::<usize>();
+            let record = 1 + self
+                .acknowledged
+                .values()
+                .chain(&self.abandoned)
+                .map(std::collections::BTreeSet::len)
+                .sum::<usize>();
             self.replicate(at, &name, |data| data.writes.extend([record]));
             self.acknowledged.entry(name).or_default().insert(record);
         }

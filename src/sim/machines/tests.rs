@@ -117,7 +117,7 @@ fn manual_setup_starts_service() {
     let argv = Argv::new("bash").args(["hatui-facts", "00000000", "n1,n2", "10.0.0.9"]);
     let report = String::from_utf8(world.run("n2", &argv, b"").1).unwrap();
     let lines = [
-        "corosync members=1,2 quorate=yes vote=no",
+        "corosync members=1,2 quorate=yes vote=no added=no",
         "pacemaker online=n1,n2",
         "name of=n2 is=127.0.1.1",
         "replica name=store format=8 size=4294799360 new=no role=Secondary disk=UpToDate connection=Connected filesystem=ext4 \

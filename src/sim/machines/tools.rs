@@ -24,6 +24,8 @@ impl SimulatedMachines {
         let has = |option: &str| args.contains(&option);
         match name {
             "systemctl" => self.systemctl(at, args),
+            "crm_attribute" => self.crm_attribute(at, args),
+            "corosync-quorumtool" if args == ["-v", "2"] => self.add_vote(at),
             "corosync-quorumtool" => self.quorum(at),
             "cibadmin" => self.cibadmin(at, args, input),
             "corosync-cfgtool" if has("-R") => self.reload(at),

@@ -224,7 +224,8 @@ fn with_status(sandbox: &Sandbox, fixture: &str, edit: &str) -> Machine {
     let status = format!("{}/parsers/fixtures/{fixture}/crm_mon.xml", env!("CARGO_MANIFEST_DIR"));
     let tools = format!("echo \"echo '<configuration/>'\" >cibadmin && echo \"sed '{edit}' {status}\" >crm_mon");
     sandbox.shell(&format!(
-        "cd /usr/sbin && {tools} && sed -i '1i#!/bin/sh' cibadmin crm_mon && chmod 755 cibadmin crm_mon"
+        "cd /usr/sbin && rm -f cibadmin corosync-quorumtool
+         {tools} && sed -i '1i#!/bin/sh' cibadmin crm_mon && chmod 755 cibadmin crm_mon"
     ));
     sandbox.facts()
 }
@@ -244,6 +245,22 @@ fn joining_node_is_not_reported_as_standby() {
     let standby = |fixture| with_status(&sandbox, fixture, "").standby;
     assert_eq!(standby("pacemaker-2.1.5/node-standby/ha-node-1"), ["ha-node-2"]);
     assert_eq!(standby("pacemaker-2.1.5/corosync-without-pacemaker/ha-node-1"), [""; 0]);
+}
+
+#[test]
+fn a_node_reports_an_added_vote_and_its_admin_epoch() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let cib = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/released/dd2e9a8/cib-after-survive.xml");
+    sandbox.shell(&format!(
+        "install -D '{cib}' /var/lib/pacemaker/cib/cib.xml
+         cd /usr/sbin && echo 'exit 102' >cibadmin && echo 'cat /run/votes' >corosync-quorumtool
+         chmod 755 cibadmin corosync-quorumtool"
+    ));
+    for (votes, expected) in [(1, " added=no\n"), (2, " added=yes\n")] {
+        sandbox.shell(&format!("echo '  1  {votes}  A,NV,NMW ha-node-1 (local)' >/run/votes"));
+        let report = sandbox.run(&facts_argv(NONCE, None), b"").1;
+        assert!(report.contains(expected) && report.contains(" revision admin_epoch=2997"), "{report}");
+    }
 }
 
 #[test]
@@ -458,14 +475,21 @@ fn a_host_reports_the_machines_of_the_cluster() {
     }
 
     // The disks of machines that exist cannot be seen.
-    // The metadata as release 0.1.0 wrote it, and as a later one might.
+    // The metadata as the releases wrote it, and as a later one might.
     let stored = include_str!("../../promises/released/0473c7f/ha-node-1.metadata.xml").trim();
     let with_metadata = |line: &str| sandbox.shell(&format!("sed -i 's|^<machine .*|{line}|' /usr/sbin/virsh"));
     with_metadata(&stored.replace("<machine ", r#"<machine version="2" "#));
     assert!(read().unwrap_err().contains("metadata of ha-node-1: format version 2 is from a later release"));
-    with_metadata(stored);
-    let machine = &read().unwrap().domains["ha-node-1"];
-    assert!(machine.cluster.as_deref() == Some("my_cluster") && stored.contains(&format!("\"{}\"", machine.host_key)));
+    // `virsh metadata` prints this element of the definition without its namespace.
+    let definition = include_str!("../../promises/released/dd2e9a8/ha-node-1.xml");
+    let attributes = definition.lines().find_map(|line| line.split("hatui.dev/provision\"").nth(1)).unwrap();
+    for stored in [stored, &format!("<machine{attributes}")] {
+        with_metadata(stored);
+        let machine = &read().unwrap().domains["ha-node-1"];
+        assert!(
+            machine.cluster.as_deref() == Some("my_cluster") && stored.contains(&format!("\"{}\"", machine.host_key))
+        );
+    }
 
     sandbox.shell("sed -i 's/^State: .*/State:          inactive/' /usr/sbin/virsh");
     let why = "libvirt: the storage pool default is off or missing: virsh pool-start default";

@@ -505,7 +505,7 @@ fn foreign_resources_refuse_plan() {
 fn the_service_stops_before_its_copies_are_disconnected() {
     let mut deployment = simulate("", "", 0);
     let mut facts = deployment.read();
-    assert_eq!(destroy(&deployment.spec, &facts, &[]).steps[0].words, "ha-node-1: stop all resources");
+    assert_eq!(destroy(&deployment.spec, &facts, &[]).steps[2].words, "ha-node-1: stop all services");
     node(&mut facts, 1).drbd.replicas.clear();
     let warning = &destroy(&deployment.spec, &facts, &[]).checks[0];
     assert!(warning.node.as_deref() == Some("ha-node-1") && warning.what.contains("newest data"), "{warning:?}");

@@ -21,7 +21,7 @@ fn play(features: &str, mishap: Mishap, slip: Slip, command: Move) -> Transcript
 }
 
 #[track_caller]
-fn assert_has(plan: &Plan, level: Level, text: &str) {
+pub(super) fn assert_has(plan: &Plan, level: Level, text: &str) {
     let is_there =
         plan.checks.iter().any(|check| check.level == level && format!("{} {}", check.what, check.fix).contains(text));
     assert!(is_there, "no {level:?} with `{text}`:\n{}", checks_text(&plan.checks));

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use hatui::provision::{Draft, Erasure, Job, Level, Spec, Step};
 use hatui::report::checks_text;
-use hatui::sim::machines::{HOST, ReadFault, SavedMachine};
+use hatui::sim::machines::{HOST, ReadFault, SavedMachine, SurviveRelease};
 use hatui::wire::Argv;
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -48,6 +48,8 @@ pub(super) enum Mishap {
     NewestCopyDies,
     /// The same, and the subject boots with blank disks.
     NewestCopyIsSwapped,
+    /// Its peer crashes, the subject writes on, all nodes die, and `cluster survive` forces the old copy of the peer.
+    OldCopySurvives(SurviveRelease),
     AllAreOff,
     ServiceIsStopped,
     DisksAreRenumbered,
@@ -108,6 +110,8 @@ fn round() -> impl Strategy<Value = Round> {
         NodeDies,
         NewestCopyDies,
         NewestCopyIsSwapped,
+        OldCopySurvives(SurviveRelease::WithRecord),
+        OldCopySurvives(SurviveRelease::WithoutRecord),
         AllAreOff,
         ServiceIsStopped,
         DisksAreRenumbered,
@@ -136,6 +140,8 @@ fn round() -> impl Strategy<Value = Round> {
     let tempting = select(vec![
         (ServiceIsStopped, None, repeat(false)),
         (NewestCopyDies, None, Move::ReplaceSubject),
+        (OldCopySurvives(SurviveRelease::WithRecord), None, Move::ReplaceSubject),
+        (OldCopySurvives(SurviveRelease::WithoutRecord), None, Move::ReplaceSubject),
         (Nothing, SecondFile, Move::Destroy),
         (AllAreOff, SecondFile, Move::Destroy),
         (AllAreOff, OtherPool, Move::Apply),
@@ -214,8 +220,10 @@ fn build(features: &str) -> Deployment {
 impl Operator {
     pub(super) fn of(features: &str) -> Self {
         static BUILT: [OnceLock<Deployment>; CLUSTERS.len()] = [const { OnceLock::new() }; CLUSTERS.len()];
-        let index = CLUSTERS.iter().position(|known| *known == features).unwrap();
-        let deployment = BUILT[index].get_or_init(|| build(features)).copy();
+        let deployment = match CLUSTERS.iter().position(|known| *known == features) {
+            Some(index) => BUILT[index].get_or_init(|| build(features)).copy(),
+            None => build(features),
+        };
         let snapshots = deployment.spec.nodes.iter().filter_map(|node| deployment.world.save(&node.name)).collect();
         Self { deployment, file: draft(features), snapshots, diary: String::new() }
     }
@@ -232,7 +240,18 @@ impl Operator {
         }
     }
 
-    fn suffer(&mut self, mishap: Mishap, subject: usize) {
+    /// All nodes lose power, and only this one comes back.
+    pub(super) fn survive(&mut self, survivor: &str, release: SurviveRelease) {
+        for name in self.names() {
+            self.deployment.world.cut_power(&name);
+        }
+        self.deployment.world.turn_on(survivor);
+        self.wait();
+        self.deployment.world.survive(survivor, "store", release);
+        self.wait();
+    }
+
+    pub(super) fn suffer(&mut self, mishap: Mishap, subject: usize) {
         let names = self.names();
         let (name, peer) = (&names[subject], &names[1 - subject]);
         let world = &mut self.deployment.world;
@@ -249,6 +268,11 @@ impl Operator {
                     world.swap_disks(name);
                     world.turn_on(name);
                 }
+            }
+            Mishap::OldCopySurvives(release) => {
+                world.cut_power(peer);
+                self.wait();
+                self.survive(peer, release);
             }
             Mishap::AllAreOff => names.iter().for_each(|name| world.cut_power(name)),
             Mishap::ServiceIsStopped => {

@@ -53,7 +53,12 @@ pub(in crate::provision::plan) fn remove_node<'a>(planner: &mut Planner<'a>, nod
             if is_deleted {
                 guest.delete_aside(planner, &file, &[]);
             } else {
-                planner.check(Level::Note, Some(guest.name), format!("older data stays in the volume {file}"), "");
+                planner.check(
+                    Level::Note,
+                    Some(guest.name),
+                    format!("the data of a replaced disk stays in the volume {file}"),
+                    "",
+                );
                 guest.clear_marker(planner, &file);
             }
         }

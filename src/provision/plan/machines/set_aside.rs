@@ -1,9 +1,11 @@
 //! The data disk of a replaced node keeps its data under another name, until the new disk has all of it.
+//!
+//! After `cluster survive` the new disk may never get all of it. That is recorded in the name, which outlasts the record in the CIB.
 
 use sha2::{Digest as _, Sha256};
 
 use super::{Guest, layers, login};
-use crate::provision::plan::{Level, Planner};
+use crate::provision::plan::{Level, Planner, survival};
 use crate::provision::{Job, MachineId, pool};
 
 /// Renames a file of a pool. libvirt has no command for that.
@@ -14,8 +16,16 @@ impl Guest<'_> {
     pub(super) fn set_aside(&self, planner: &mut Planner<'_>, volume: &str) {
         // Each machine of a node has another host key.
         let tag = format!("{:x}", Sha256::digest(self.host_key));
-        let file = format!("{}{tag:.8}.qcow2", pool::set_aside_prefix(self.name, volume));
-        let (marker, text) = (self.host.marker(&file), "hatui provision apply deletes this disk after the resync.\n");
+        let is_kept = survival::keeps_old_disks(planner);
+        let prefix = if is_kept { pool::kept_prefix } else { pool::set_aside_prefix };
+        let file = format!("{}{tag:.8}.qcow2", prefix(self.name, volume));
+        let marker = self.host.marker(&file);
+        let text = if is_kept {
+            self.report_kept(planner, &file, volume);
+            "This disk may have writes that no other one has. hatui provision apply keeps it.\n"
+        } else {
+            "hatui provision apply deletes this disk after the resync.\n"
+        };
         planner.step(
             MachineId::Host(self.node.host),
             format!("{}: write {marker}", self.name),
@@ -27,11 +37,20 @@ impl Guest<'_> {
         self.job(planner, &format!("set the disk for {volume} aside as {file}"), job);
     }
 
+    fn report_kept(&self, planner: &mut Planner<'_>, file: &str, volume: &str) {
+        let what = format!("its old disk is kept as {file}: it may have writes to {volume} that the cluster lacks");
+        let fix = format!("{}; when it is deleted: rm {}", self.deletion_hint(file), self.host.marker(file));
+        planner.check(Level::Warning, Some(self.name), what, fix);
+    }
+
     /// The disks of a volume that were set aside.
     pub(super) fn disks_aside(&self, volume: &str) -> Vec<String> {
-        let prefix = pool::set_aside_prefix(self.name, volume);
+        let prefixes = [pool::set_aside_prefix(self.name, volume), pool::kept_prefix(self.name, volume)];
         let files = self.host.machine.files.keys().filter_map(|path| path.strip_prefix(&self.host.marker("")));
-        files.filter(|file| file.starts_with(&prefix) && !file.contains('/')).map(str::to_owned).collect()
+        files
+            .filter(|file| prefixes.iter().any(|prefix| file.starts_with(prefix)) && !file.contains('/'))
+            .map(str::to_owned)
+            .collect()
     }
 
     /// Deletes such a disk after some steps, unless a machine uses it.
@@ -56,7 +75,7 @@ impl Guest<'_> {
     }
 }
 
-/// Deletes the old disks of a copy that is complete, or will be after the steps `synced`.
+/// Deletes the old disks of a copy that is complete, or will be after the steps `synced`, and names those that are kept.
 pub(in crate::provision::plan) fn delete_set_aside(
     planner: &mut Planner<'_>,
     node_index: usize,
@@ -65,6 +84,10 @@ pub(in crate::provision::plan) fn delete_set_aside(
 ) {
     let Some(guest) = Guest::of(planner.spec, planner.facts, &planner.spec.nodes[node_index]) else { return };
     for file in guest.disks_aside(volume) {
-        guest.delete_aside(planner, &file, synced);
+        if file.starts_with(&pool::kept_prefix(guest.name, volume)) || survival::keeps_old_disks(planner) {
+            guest.report_kept(planner, &file, volume);
+        } else {
+            guest.delete_aside(planner, &file, synced);
+        }
     }
 }
