@@ -12,7 +12,7 @@ use crate::ParseError;
 use crate::xml::{self, Element, Fault};
 
 pub use constraints::{Colocation, Constraints, Location, Order, TicketConstraint};
-pub use elements::{Entry, configuration};
+pub use elements::{Entry, configuration, whole_cib};
 pub use parameters::{Parameters, parameters};
 pub use properties::{NodeEntry, Property, SECRET_WORDS, Value, is_secret};
 

@@ -34,6 +34,8 @@ pub mod cmap;
 mod compat;
 pub mod crm_mon;
 pub mod drbd_config;
+#[doc(hidden)]
+pub mod drbd_log;
 mod error;
 pub mod events2;
 pub mod frame;

@@ -138,12 +138,31 @@ pub mod native {
     /// Allows the promotion of a clone on one node only, by the constraint of DRBD's fence-peer handler, which accepts it as
     /// its own and removes it after the resync. `exists`: it exists, and is replaced.
     pub fn promote_only_on(node: &NodeName, clone: &ResourceId, id: &str, role: &str, exists: bool) -> Argv {
-        let (clone, id, node) = (escaped(clone.as_str()), escaped(id), escaped(node.as_str()));
-        let (role, forced) = (escaped(role), crate::model::stored::FORCED_MARK);
+        promote_only_among(&[node], clone, id, role, exists)
+    }
+
+    /// [`promote_only_on`] for several nodes.
+    pub(in crate::action) fn promote_only_among(
+        nodes: &[&NodeName],
+        clone: &ResourceId,
+        id: &str,
+        role: &str,
+        exists: bool,
+    ) -> Argv {
+        let clone = escaped(clone.as_str());
+        let id = escaped(id);
         let prefix = id.strip_suffix(&format!("-{clone}")).unwrap_or(&id);
+        let tests = nodes.iter().enumerate().map(|(position, node)| {
+            let suffix = if position == 0 { String::new() } else { format!("-{position}") };
+            let node = escaped(node.as_str());
+            format!("<expression attribute=\"#uname\" operation=\"ne\" value=\"{node}\" id=\"{prefix}-expr-{clone}{suffix}\"/>")
+        });
         let xml = format!(
-            "<rsc_location rsc=\"{clone}\" id=\"{id}\"><rule role=\"{role}\" score=\"-INFINITY\" id=\"{prefix}-rule-{clone}{forced}\">\
-             <expression attribute=\"#uname\" operation=\"ne\" value=\"{node}\" id=\"{prefix}-expr-{clone}\"/></rule></rsc_location>"
+            "<rsc_location rsc=\"{clone}\" id=\"{id}\"><rule role=\"{}\" score=\"-INFINITY\" id=\"{prefix}-rule-{clone}{}\">\
+             {}</rule></rsc_location>",
+            escaped(role),
+            crate::model::stored::FORCED_MARK,
+            crate::model::units::joined(tests, ""),
         );
         let flag = if exists { "--replace" } else { "--create" };
         tool("cibadmin", &[flag, "--scope", "constraints", "--xml-text", &xml])

@@ -83,7 +83,7 @@ pub enum StackTask {
     Stop(NodeName),
     /// Start the stack on these nodes; none: on all.
     Start(Vec<NodeName>),
-    /// Run the services on this node alone, because the others are dead.
+    /// Run the services on this node, and on each other one that is connected, because the rest is dead.
     Survive(NodeName),
 }
 
@@ -168,6 +168,11 @@ pub(super) fn list<T: ToString>(names: &[T]) -> String {
 }
 
 impl Intent {
+    /// Whether it is `cluster start` or `cluster survive`.
+    pub(crate) fn starts_stack(&self) -> bool {
+        matches!(self, Self::Stack(StackTask::Start(_) | StackTask::Survive(_)))
+    }
+
     /// Whether the target is the whole cluster.
     pub fn is_about_the_whole_cluster(&self) -> bool {
         matches!(self, Self::Maintenance(targets, _) | Self::Cleanup(targets) if targets.contains(&ActionTarget::Cluster))

@@ -34,6 +34,7 @@ pub mod whatif;
 pub mod why;
 
 pub use basis::{Basis, BasisChange};
+pub(crate) use catalog::open_question;
 pub use catalog::plan;
 pub use command::native;
 pub use danger::{Confirmation, Danger, Statement};

@@ -1,9 +1,17 @@
 //! The states that a stop and a start pass through. Most are read from single nodes: there is no cluster status then.
 
+use core::time::Duration;
+
 use super::intent::list;
 use super::situation::Situation;
-use crate::model::stored::STOP_MARK;
-use crate::model::{ConnectionErrorKind, Contact, DrbdName, DrbdRole, Feed, NodeConnection, NodeName, Relation, View};
+use crate::model::stored::{STOP_MARK, StoredState};
+use crate::model::{
+    ConnectionErrorKind, ConnectionState, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeConnection, NodeName,
+    NodeState, Relation, ResourceId, View,
+};
+
+/// The longest wait for the services.
+pub(super) const SERVICES_LIMIT: Duration = Duration::from_mins(20);
 
 /// A state during a stop or a start.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,6 +43,14 @@ pub enum StackState {
     Silent(NodeName),
     /// Only the exit code of its command shows this.
     Unobserved,
+    /// These top-level resources serve.
+    ServicesUp(Vec<ResourceId>),
+    /// Pacemaker has started a primitive on a node.
+    RunsOn(ResourceId, NodeName),
+    /// The copies of a DRBD resource on these nodes are connected and UpToDate.
+    InSync(DrbdName, Vec<NodeName>),
+    /// The cluster has quorum, and so the step that would give it is left out.
+    EnoughVotes,
 }
 
 /// Why a state does not hold, or is unknown.
@@ -58,7 +74,7 @@ impl StackState {
             Self::Corosync(node, on) => format!("Corosync {} on {node}", runs(on)),
             Self::Membership(nodes) => format!("Corosync has the members {}", list(nodes)),
             Self::Joined(node) => format!("{node} has joined"),
-            Self::Quorum => "the cluster has quorum".to_owned(),
+            Self::Quorum | Self::EnoughVotes => "the cluster has quorum".to_owned(),
             Self::StopsAll(on) => format!("stop-all-resources is {}", set(on)),
             Self::Marked(on) => format!("{STOP_MARK} is {}", set(on)),
             Self::ServicesStopped => "all services are stopped".to_owned(),
@@ -66,6 +82,9 @@ impl StackState {
             Self::NoPrimary(node) => format!("no DRBD resource is Primary on {node}"),
             Self::CopiesEqual(name) => format!("the copies of {name} are equal"),
             Self::Silent(node) => format!("{node} shows no sign of life"),
+            Self::ServicesUp(_) => "the services run".to_owned(),
+            Self::RunsOn(id, node) => format!("{id} runs on {node}"),
+            Self::InSync(name, _) => format!("the resync of {name} has ended"),
             Self::Unobserved => "the command has succeeded".to_owned(),
         }
     }
@@ -99,7 +118,9 @@ impl StackState {
                     format!("{node} has not joined")
                 })
             }
-            Self::Quorum => require(situation.has_quorum().ok_or_else(unknown)?, || "no quorum".to_owned()),
+            Self::Quorum | Self::EnoughVotes => {
+                require(situation.has_quorum().ok_or_else(unknown)?, || "no quorum".to_owned())
+            }
             Self::StopsAll(on) => {
                 require(stops_all(situation).ok_or_else(unknown)? == *on, || Self::StopsAll(!on).description())
             }
@@ -134,9 +155,60 @@ impl StackState {
                 })
             }
             Self::Silent(node) => sign_of_life(situation, node).map_or(Ok(()), |sign| Err(Unmet::Differs(sign))),
+            Self::ServicesUp(ids) => {
+                let down = status()?.resources.iter().filter(|item| {
+                    let is_up =
+                        item.serving_nodes().iter().any(|node| !situation.state(node).is_some_and(NodeState::is_gone));
+                    ids.contains(item.id()) && !is_up
+                });
+                let down: Vec<_> = down.map(crate::model::Item::id).collect();
+                require(down.is_empty(), || format!("still down: {}", list(&down)))
+            }
+            Self::RunsOn(id, node) => {
+                let runs = status()?
+                    .primitives()
+                    .any(|part| part.id == *id && part.on.contains(node) && !part.role.is_moving());
+                require(runs, || format!("{id} does not run on {node}"))
+            }
+            Self::InSync(name, nodes) => nodes.iter().try_for_each(|node| {
+                let is_synced = is_in_sync(view(node, Feed::Drbd)?, name, nodes.len() - 1);
+                require(is_synced, || format!("{name} on {node} is not connected and UpToDate"))
+            }),
             Self::Unobserved => Err(unknown()),
         }
     }
+}
+
+impl Situation<'_> {
+    /// What a start must know, and a node that is booting does not report at once.
+    pub(crate) fn missing_stack_state(&self) -> Option<String> {
+        // A slow node must not be taken for a dead one.
+        let slow = self.cluster.views().iter().find(|(_, view)| match view.contact.value {
+            Contact::Connecting => true,
+            Contact::Connected => view.name().is_none(),
+            _ => false,
+        });
+        if let Some((key, _)) = slow {
+            return Some(format!("{key} has not answered yet"));
+        }
+        let mut members =
+            self.cluster.connected().filter(|(node, _)| self.member(node).is_none() || self.is_member(node));
+        members.find_map(|(node, view)| match view.runs_pacemaker() {
+            None => Some(format!("{node} has not reported whether Pacemaker runs yet")),
+            Some(true) if !self.is_fresh() => Some(format!("{node} has no current Pacemaker status yet")),
+            Some(_) => None,
+        })
+    }
+}
+
+/// Whether a node reports its copy, and those of this many peers, as UpToDate.
+fn is_in_sync(view: &View, name: &DrbdName, peers: usize) -> bool {
+    let Some(resource) = view.drbd.as_ref().and_then(|status| status.value.resources.get(name)) else { return false };
+    let synced = resource.peers.values().filter(|peer| {
+        let is_connected = peer.connection == Some(ConnectionState::Connected) && !peer.volumes.is_empty();
+        is_connected && peer.volumes.values().all(|volume| volume.disk == Some(DiskState::UpToDate))
+    });
+    synced.count() >= peers && resource.volumes.values().all(|volume| volume.disk == Some(DiskState::UpToDate))
 }
 
 /// Older versions show the option only in the CIB.
@@ -154,7 +226,7 @@ pub(super) fn primaries(view: &View) -> impl Iterator<Item = &DrbdName> {
     resources.filter(|(_, resource)| resource.role == Some(DrbdRole::Primary)).map(|(name, _)| name)
 }
 
-/// What shows that a node is alive, where only one other node should be.
+/// What shows that a node is alive, beside the connected ones.
 pub(super) fn sign_of_life(situation: Situation<'_>, node: &NodeName) -> Option<String> {
     let cluster = situation.cluster;
     let by_ssh = cluster.views().iter().find_map(|(key, view)| match &view.contact.value {
@@ -167,12 +239,16 @@ pub(super) fn sign_of_life(situation: Situation<'_>, node: &NodeName) -> Option<
         _ => None,
     });
     let is_connected = matches!(cluster.state().node(node).map(|row| &row.sight), Some(NodeConnection::Connected(..)));
-    let views = || cluster.connected().map(|(_, view)| view);
-    let has_member = views().flat_map(|view| &view.quorum).any(|quorum| quorum.value.members.len() > 1);
-    let resources = views().flat_map(|view| &view.drbd).flat_map(|status| status.value.resources.values());
-    let has_peer = resources
-        .flat_map(|resource| resource.peers.values())
-        .any(|peer| peer.connection == Some(crate::model::ConnectionState::Connected));
+    let states: Vec<_> = cluster.stored.values().filter_map(|report| report.state.as_ref().ok()).collect();
+    let cibs: Vec<_> = states.iter().filter_map(|state| state.cib.as_ref()).collect();
+    let survivors = cluster.connected().filter(|(name, _)| cibs.iter().any(|cib| cib.members.contains_key(*name)));
+    let views: Vec<_> = survivors.map(|(_, view)| view).collect();
+    let has_member = views.iter().flat_map(|view| &view.quorum).any(|quorum| quorum.value.members.len() > views.len());
+    let mut resources = views.iter().flat_map(|view| &view.drbd).flat_map(|status| &status.value.resources);
+    let has_peer = resources.any(|(name, resource)| {
+        let peers = resource.peers.values().filter(|peer| peer.connection == Some(ConnectionState::Connected));
+        peers.count() >= surviving_hosts(situation, name).max(1)
+    });
     if is_connected {
         Some(format!("{node} answers over ssh"))
     } else if has_member {
@@ -180,11 +256,32 @@ pub(super) fn sign_of_life(situation: Situation<'_>, node: &NodeName) -> Option<
     } else if has_peer {
         Some("DRBD is connected to a peer".to_owned())
     } else {
-        by_ssh.or_else(|| {
-            cluster
-                .stored
-                .iter()
-                .find_map(|(reporter, report)| report.state.as_ref().ok()?.peers.as_ref()?.of_life(node, reporter))
-        })
+        by_ssh.or_else(|| reported_sign_of_life(&states, node))
     }
+}
+
+/// The number of connected nodes that have a DRBD resource. DRBD 8.4 does not name its peer, so peers are only counted.
+fn surviving_hosts(situation: Situation<'_>, name: &DrbdName) -> usize {
+    let hosts = situation.cluster.connected().filter(|(node, _)| {
+        let state = situation.cluster.stored.get(*node).and_then(|report| report.state.as_ref().ok());
+        state.is_some_and(|state| {
+            let is_named =
+                state.files.get(name).is_some_and(|file| file.holders.contains(*node) || file.diskless.contains(*node));
+            is_named || state.copies.contains_key(name)
+        })
+    });
+    hosts.count()
+}
+
+/// What the survivors have found out about a node.
+fn reported_sign_of_life(states: &[&StoredState], node: &NodeName) -> Option<String> {
+    let signs: Vec<_> = states.iter().filter_map(|state| state.peers.as_ref()).collect();
+    let powered =
+        signs.iter().flat_map(|own| &own.power).find(|report| report.is_on == Some(true) && report.node == *node);
+    if let Some(report) = powered {
+        return Some(format!("{} reports that {node} is on", report.device));
+    }
+    let mut answering = signs.iter().flat_map(|own| &own.answering);
+    let address = answering.find(|address| !signs.iter().any(|own| own.own_addresses.contains(address)))?;
+    Some(format!("{address} answers a ping"))
 }

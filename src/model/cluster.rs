@@ -13,7 +13,7 @@ use super::history;
 use super::planned_stop::{Audience, LastCib, PlannedStop};
 use super::readiness::Readiness;
 use super::replication_history::ReplicationHistory;
-use super::stored::StoredReport;
+use super::stored::{Forecasts, StoredReport};
 use super::traffic::Meters;
 use super::{
     ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName,
@@ -64,6 +64,8 @@ pub struct Cluster {
     pub(crate) needs_complete_data: bool,
     /// Also those that are no longer valid.
     pub(crate) stored: BTreeMap<NodeName, StoredReport>,
+    /// The scheduler's answers for the start that is being planned.
+    pub(crate) forecasts: Forecasts,
 }
 
 impl Cluster {

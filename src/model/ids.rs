@@ -102,7 +102,7 @@ impl fmt::Display for NodeId {
 }
 
 /// The version of a CIB. It is equal on all nodes of a partition, apart from updates in transit.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct CibVersion {
     /// Changed only by administrators, to restore a configuration.
     pub admin_epoch: u64,

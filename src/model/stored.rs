@@ -2,48 +2,31 @@
 //!
 //! A report is valid only as long as the daemons, the configuration and the copies of its node are as they were before it.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod cib;
+mod copy;
+mod forecast;
 
-use super::generations::compare;
+use std::collections::BTreeMap;
+
+pub(crate) use cib::{
+    AgentAttribute, FORCED_MARK, HELD, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
+    StopMarks, StoredCib, StoredMember, handler_constraint_id,
+};
+pub(crate) use copy::{DrbdFile, StoredCopy, StoredVolume};
+pub(crate) use forecast::{Forecast, ForecastQuestion, Forecasts};
+
 use super::{
-    CibVersion, Cluster, ConnectionErrorKind, Contact, DiskState, DrbdName, DrbdRole, Feed, Generations, NodeName,
-    Relation, ResourceId, Text, View,
+    Cluster, ConnectionErrorKind, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeName, ResourceId, Text, View,
 };
 use crate::wire::Stamp;
-
-/// The cluster option that shows that hatui has set `stop-all-resources`.
-pub(crate) const STOP_MARK: &str = "hatui-stopped";
-
-/// Pacemaker's option that stops all resources.
-pub(crate) const STOP_OPTION: &str = "stop-all-resources";
-
-/// The id of that option where provisioning set it, up to release 0.2.0.
-pub(crate) const PROVISIONING_STOP_ID: &str = "hatui-provision-apply";
-
-/// What a CIB says about a stop of all services.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) struct StopMarks {
-    pub(crate) stops_all: bool,
-    pub(crate) is_marked: bool,
-    pub(crate) has_provisioning_stop: bool,
-}
-
-impl StopMarks {
-    /// Whether the services are stopped, and not by hatui.
-    pub(crate) fn is_by_operator(self) -> bool {
-        self.stops_all && !self.is_marked && !self.has_provisioning_stop
-    }
-}
-
-/// Ends the id of the rule that hatui puts into the handler's constraint, which lasts until the next resync.
-pub(crate) const FORCED_MARK: &str = "-forced";
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct StoredState {
     /// `None`: Pacemaker has never run here.
     pub(crate) cib: Option<StoredCib>,
-    pub(crate) has_qdevice: bool,
-    pub(crate) is_two_node: bool,
+    pub(crate) votes: StoredVotes,
+    pub(crate) starts_at_boot: bool,
+    pub(crate) files: BTreeMap<DrbdName, DrbdFile>,
     pub(crate) copies: BTreeMap<DrbdName, StoredCopy>,
     /// The resources whose metadata cannot be read, with the reason.
     pub(crate) unread: BTreeMap<DrbdName, Text>,
@@ -51,49 +34,56 @@ pub(crate) struct StoredState {
     pub(crate) peers: Option<PeerSigns>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StoredCib {
-    pub(crate) version: CibVersion,
-    /// Without Remote nodes.
-    pub(crate) members: BTreeSet<NodeName>,
-    pub(crate) stops_all: bool,
-    pub(crate) has_stop_mark: bool,
-    pub(crate) has_fencing: bool,
-    pub(crate) drbd: BTreeMap<DrbdName, ManagedDrbd>,
+/// What `corosync.conf` says about quorum.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) struct StoredVotes {
+    /// The votes of the qdevice; `None`: there is no qdevice.
+    pub(crate) qdevice: Option<usize>,
+    pub(crate) tie: TieRule,
+    pub(crate) waits_for_all: bool,
+    /// Whether a node has another number of votes than one.
+    pub(crate) is_weighted: bool,
 }
 
-/// A DRBD resource under Pacemaker.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ManagedDrbd {
-    pub(crate) clone: ResourceId,
-    pub(crate) handler_constraint: Option<HandlerConstraint>,
+/// Whether exactly half of the votes give quorum.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum TieRule {
+    #[default]
+    Never,
+    /// `auto_tie_breaker`.
+    OneHalf,
+    /// `two_node`.
+    BothHalves,
 }
 
-/// The constraint by which DRBD's fence handler allows a promotion only on some nodes.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct HandlerConstraint {
-    pub(crate) role: Text,
-    pub(crate) allowed: Vec<NodeName>,
-    pub(crate) is_forced: bool,
+/// Whether some nodes that start together get quorum without help.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OwnQuorum {
+    Yes,
+    /// If the qdevice or the tie breaker decides for them.
+    Possibly,
+    No,
 }
 
-/// The metadata of a DRBD resource on one node.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct StoredCopy {
-    /// For each volume; with DRBD 9 one for each peer.
-    pub(crate) volumes: BTreeMap<u32, Vec<StoredVolume>>,
-    pub(crate) needs_quorum: bool,
-    /// The last moment at which it is known to have been connected.
-    pub(crate) replicated_until: Option<Stamp>,
-}
+impl StoredVotes {
+    pub(crate) fn expected(self, nodes: usize) -> usize {
+        nodes + self.qdevice.unwrap_or(0)
+    }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StoredVolume {
-    pub(crate) generations: Generations,
-    /// Inconsistent, Outdated or Consistent.
-    pub(crate) disk: DiskState,
-    pub(crate) was_primary: bool,
-    pub(crate) is_peer_outdated: bool,
+    /// The quorum of `count` nodes of a cluster with `nodes`.
+    pub(crate) fn quorum_of(self, count: usize, nodes: usize) -> OwnQuorum {
+        let needed = if self.tie == TieRule::BothHalves { 1 } else { self.expected(nodes) / 2 + 1 };
+        let may_win = self.expected(count) >= needed || (self.tie == TieRule::OneHalf && 2 * count == nodes);
+        if self.waits_for_all && count < nodes {
+            OwnQuorum::No
+        } else if count >= needed {
+            OwnQuorum::Yes
+        } else if may_win {
+            OwnQuorum::Possibly
+        } else {
+            OwnQuorum::No
+        }
+    }
 }
 
 /// What a node finds of the others.
@@ -101,6 +91,8 @@ pub(crate) struct StoredVolume {
 pub(crate) struct PeerSigns {
     /// The addresses that answer a ping.
     pub(crate) answering: Vec<Text>,
+    /// The node's own addresses, which other survivors can ping.
+    pub(crate) own_addresses: Vec<Text>,
     pub(crate) power: Vec<PowerReport>,
 }
 
@@ -131,44 +123,10 @@ pub(crate) struct StoredBasis {
     disks: Vec<Option<DiskState>>,
 }
 
-impl PeerSigns {
-    /// What has shown to `reporter` that another node is alive.
-    pub(crate) fn of_life(&self, node: &NodeName, reporter: &NodeName) -> Option<String> {
-        let powered = self.power.iter().find(|report| report.is_on == Some(true) && report.node == *node);
-        let pings = self.answering.first().map(|address| format!("{address} answers a ping from {reporter}"));
-        powered.map(|report| format!("{} reports that {node} is on", report.device)).or(pings)
-    }
-}
-
-impl StoredCopy {
-    pub(crate) fn all(&self) -> impl Iterator<Item = &StoredVolume> {
-        self.volumes.values().flatten()
-    }
-
-    pub(crate) fn has_disk(&self, state: &DiskState) -> bool {
-        self.all().any(|volume| volume.disk == *state)
-    }
-
-    /// How it relates to the copy of another node. A copy that is being filled is behind a complete one.
-    pub(crate) fn relation(&self, other: &Self) -> Relation {
-        match [self, other].map(|copy| copy.has_disk(&DiskState::Inconsistent)) {
-            [true, false] => return Relation::Behind,
-            [false, true] => return Relation::AheadOf,
-            _ => {}
-        }
-        let of_volume = |(number, own): (&u32, &Vec<StoredVolume>)| {
-            let theirs = other.volumes.get(number).into_iter().flatten();
-            let all = theirs.flat_map(|theirs| own.iter().map(|own| compare(&own.generations, &theirs.generations)));
-            // The sets for other peers lack the generation at which these two parted.
-            let rank = |relation: &Relation| match relation {
-                Relation::Equal | Relation::AheadOf | Relation::Behind => 0,
-                Relation::Diverged { .. } => 1,
-                Relation::Unrelated | Relation::Unknown => 2,
-            };
-            all.min_by_key(rank).unwrap_or(Relation::Unknown)
-        };
-        let unequal = self.volumes.iter().map(of_volume).filter(|relation| *relation != Relation::Equal);
-        unequal.reduce(|one, next| if one == next { one } else { Relation::Unknown }).unwrap_or(Relation::Equal)
+impl StoredState {
+    /// Why the metadata of a resource cannot be read.
+    pub(crate) fn unread(&self, name: &DrbdName) -> Option<&Text> {
+        self.unread.get(name).or_else(|| self.unread.get(&DrbdName::new("all")))
     }
 }
 

@@ -128,7 +128,7 @@ fn locations(cib: &Entry<'_>) -> BTreeMap<Text, LocationRule> {
     locations
 }
 
-fn ticket(constraint: &Entry<'_>) -> TicketRule {
+pub(super) fn ticket(constraint: &Entry<'_>) -> TicketRule {
     let in_sets = constraint.all("resource_ref").into_iter().map(|resource| resource.get("id"));
     TicketRule {
         constraint: Text::new(constraint.get("id")),

@@ -97,7 +97,7 @@ pub fn tool_path(tool: &str) -> Argv {
 pub fn tool_argv(tool: &Argv, sudo: bool) -> Argv {
     let arguments = tool.arguments().iter().cloned();
     if sudo {
-        let folder = if tool.program() == "systemctl" { "" } else { "/usr/sbin/" };
+        let folder = if ["systemctl", "env", "mv", "sed", "sh"].contains(&tool.program()) { "" } else { "/usr/sbin/" };
         return tool_path("sudo").arg("-n").arg(format!("{folder}{}", tool.program())).args(arguments);
     }
     tool_path(tool.program()).args(arguments)

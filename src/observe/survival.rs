@@ -2,7 +2,7 @@
 
 use hatui_parsers::cib::Entry;
 
-use crate::model::stored::FORCED_MARK;
+use crate::model::stored::{FORCED_MARK, HELD};
 use crate::model::survival::{SURVIVAL_OPTION, Survival};
 use crate::model::{CibVersion, LeftoverKind, NodeName};
 
@@ -13,7 +13,10 @@ pub(crate) fn read(root: &Entry<'_>, admin_epoch: Option<u64>) -> Option<Surviva
 
 /// Release 0.2.0 wrote no record: it left a raised `admin_epoch`, and its rule in the constraint of DRBD's fence handler.
 fn unrecorded(root: &Entry<'_>, admin_epoch: Option<u64>) -> Option<Survival> {
-    let rule = root.all("rule").into_iter().find(|rule| is_forced(rule.get("id")))?;
+    let rule = root
+        .all("rule")
+        .into_iter()
+        .find(|rule| is_forced(rule.get("id")) && rule.children.iter().all(|test| test.get("value") != HELD))?;
     let at = match admin_epoch {
         Some(admin_epoch) => Some(CibVersion { admin_epoch, epoch: 0, num_updates: 0 }.raised_at()?),
         None => None,

@@ -73,14 +73,16 @@ impl World {
 
     fn run_preview_items(&self, node: Ix, items: &[String], writer: &mut FrameWriter) -> Option<()> {
         writer.line(STARTUP_MS, &format!("hello v=1 node={}", self.name(node)));
-        let Some(partition) = answers::pacemaker(self, node) else {
+        let is_stored = items.first().is_some_and(|item| item == "stored");
+        let items = items.get(usize::from(is_stored)..)?;
+        let live = answers::pacemaker(self, node).map(|partition| cib::document(self, partition));
+        let Some(mut copy) = live.or_else(|| self.stored_cib(node).filter(|_| is_stored)) else {
             let message = "Could not connect to the CIB: Transport endpoint is not connected\n\
                          Init failed, could not perform requested operations\n";
             writer.frame(TOOL_MS, "cib rc=102", message);
             writer.line(0, "bye why=failed");
             return Some(());
         };
-        let mut copy = cib::document(self, partition);
         let header = Element { children: Vec::new(), ..copy.clone() };
         writer.frame(TOOL_MS, "cib rc=0", &header.to_string());
         writer.frame(2, "skeleton", &skeleton(&copy));
@@ -113,6 +115,17 @@ impl World {
                     };
                     change(&mut copy, rsc, node);
                     writer.frame(tools * TOOL_MS, &format!("tried n={number} rc=0"), "");
+                    false
+                }
+                "reset" | "status" => {
+                    let value = rest.split_off_first()?;
+                    if item == "reset" {
+                        copy.child_mut("status").children.retain(|state| state.get("uname") != Some(value));
+                    } else {
+                        copy.set("have-quorum", "1");
+                        merge(copy.child_mut("status"), Element::parse(value).ok()?);
+                    }
+                    writer.frame(TOOL_MS, &format!("tried n={number} rc=0"), "");
                     false
                 }
                 "plan" => self.run_plan(&mut copy, take_counted(&mut rest)?, number, writer),
@@ -164,6 +177,19 @@ fn attribute(copy: &mut Element, args: &[String], number: usize, writer: &mut Fr
     };
     args.extend(value.map(|value| ["-v", value]).into_iter().flatten());
     Some(run_on_copy(copy, program, &args, number, writer))
+}
+
+/// Like `cibadmin --modify`: elements with the same name and id are one.
+fn merge(target: &mut Element, update: Element) {
+    for (key, value) in &update.attributes {
+        target.set(key, value);
+    }
+    for child in update.children {
+        match target.children.iter_mut().find(|own| own.name == child.name && own.id() == child.id()) {
+            Some(own) => merge(own, child),
+            None => target.children.push(child),
+        }
+    }
 }
 
 /// Runs a tool on the copy. Returns whether it failed.

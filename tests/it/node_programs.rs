@@ -92,28 +92,70 @@ cat >/var/lib/pacemaker/cib/cib.xml <<'END'
 END
 stub cibadmin 'exit 102'
 stub fence_stub 'case $(cat) in *=list) printf "other,\nstranger,\n" ;; "password=a&b"*plug=other*) exit 2 ;; *plug=7*) ;; *) exit 1 ;; esac'
-stub journalctl 'case $* in *"-b -1 "*) echo "1700000000.5 host kernel: drbd store: conn( Connected -> NetworkFailure )" ;; esac'
+stub journalctl 'case $* in
+  *"-b 0 "*) echo "1700000900.1 host systemd: started" ;;
+  *"-b -1 "*) echo "1700000000.5 host kernel: drbd store: conn( Connected -> NetworkFailure )" ;;
+esac'
+stub systemctl :
 stub drbdadm 'case $1 in
   sh-resources) echo store ;;
   sh-ll-dev) echo /dev/vdb ;;
   dump-xml) printf "<host floating=\"1\">\n<volume vnr=\"0\">\n<volume vnr=\"3\">\n" ;;
   sh-minor) echo 0 ;;
   get-gi) echo 0123456789ABCDEF:0:1 ;;
-  dump) printf "resource store {\n  shared-secret hunter2;\n  quorum majority;\n" ;;
+  -d) printf "resource store {\n  shared-secret hunter2;\n  quorum majority;\n" ;;
 esac'"#;
     let argv = node_program("hatui-stored", include_str!("../../src/observe/stored.sh")).args([NONCE, "peers"]);
     let Some(output) = output_after(setup, &argv) else { return };
     for line in [
-        "corosync qdevice=no two_node=yes",
+        "corosync qdevice=no two_node=yes wait_for_all=yes tie_breaker=no weighted=no at_boot=yes device_votes=1",
         "quorum majority;",
         "gi resource=store volume=3 set=0123456789ABCDEF:0:1",
         "power node=other device=listed rc=2",
         "power node=other device=mapped rc=0",
-        "replicated resource=store until=1700000000",
+        "boot ended=1700000000 bytes=73",
     ] {
         assert!(output.contains(&format!(" {line}\n")), "{line}\n{output}");
     }
     assert!(output.ends_with(" bye\n") && !output.contains("stranger") && !output.contains("hunter2"), "{output}");
+}
+
+#[test]
+fn stored_state_names_the_peers_and_an_editable_file_with_the_real_drbdadm() {
+    let has_drbdadm = std::path::Path::new("/usr/sbin/drbdadm").exists();
+    hatui_test_harness::require(has_drbdadm, "drbd-utils");
+    let setup = r#"
+export DRBD_DRIVER_VERSION_OVERRIDE=9.2.0
+resource() { cat <<END
+resource $1 {
+  device minor $2; meta-disk internal;
+  options {$3}
+  on $(uname -n) { node-id 0; disk /dev/$1; address 127.0.0.1:778$2; }
+  on second { node-id 1; disk /dev/$1; address 127.0.0.2:778$2; }
+  on client { node-id 2; disk none; address 127.0.0.3:778$2; }
+  connection-mesh { hosts $(uname -n) second client; }
+}
+END
+}
+resource store 0 '
+  quorum off; # hatui-survive: was majority;
+' >/etc/store.res
+resource inline 1 ' quorum majority; ' >/etc/inline.res
+echo 'global { usage-count no; } include "store.res"; include "inline.res";' >/etc/drbd.conf
+stub cibadmin 'echo "<cib cib-last-written=\"Sun Dec 27 03:00:00 2026\"><configuration/></cib>"'
+stub drbdsetup 'echo 0123456789ABCDEF:$3'"#;
+    let argv = node_program("hatui-stored", include_str!("../../src/observe/stored.sh")).arg(NONCE);
+    let Some(output) = has_drbdadm.then(|| output_after(setup, &argv)).flatten() else { return };
+    for part in [
+        " cib written=1798",
+        " host resource=store node=second disk=yes\n",
+        " host resource=store node=client disk=no\n",
+        " file resource=store suspended=yes bytes=14\n/etc/store.res\n",
+        " gi resource=store volume=0 peer=second set=0123456789ABCDEF:1\n",
+    ] {
+        assert!(output.contains(part), "{part}\n{output}");
+    }
+    assert!(!output.contains("file resource=inline") && !output.contains("peer=client"), "{output}");
 }
 
 #[test]

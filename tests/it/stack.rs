@@ -1,5 +1,7 @@
 //! Stopping and starting the simulated cluster, and running it on a survivor.
 
+mod outage;
+
 use std::time::Duration;
 
 use hatui::action::{Danger, Outcome, Statement};

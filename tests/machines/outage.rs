@@ -59,7 +59,11 @@ fn power(lab: &Lab, state: &str, nodes: &[&str]) {
     }
 }
 
-fn wait_for_resync(lab: &Lab) {
+/// Lets `cluster start` undo what `cluster survive` has set.
+fn end_survival(lab: &Lab) {
+    hatui(lab, 0, &["run", "--yes", "cluster start"]);
+    let cib = shell(lab, lab.nodes[0], "cibadmin -Q -o configuration");
+    assert!(!cib.contains("hatui-survived") && !cib.contains("-forced"), "{cib}");
     until("both copies UpToDate", Duration::from_mins(4), || {
         shell(lab, lab.nodes[0], "drbdadm dstate store || true") == "UpToDate/UpToDate\n"
     });
@@ -72,11 +76,9 @@ pub(super) fn stop_power_off_start(lab: &Lab) {
     assert!(text.contains("the copies of store are equal") && text.contains("safe to power off"), "{text}");
     let acknowledged = writer.end();
     for node in lab.nodes {
-        shell(
-            lab,
-            node,
-            "drbdadm dstate store | grep -v Outdated; rm -f /etc/systemd/system/*.wants/corosync.service /etc/systemd/system/*.wants/pacemaker.service; sync",
-        );
+        // The stack starts at boot, as on the machines of `hatui provision`.
+        shell(lab, node, "drbdadm dstate store | grep -v Outdated; sync");
+        assert_eq!(shell(lab, node, "systemctl is-enabled corosync pacemaker"), "enabled\nenabled\n");
     }
     power(lab, "off", lab.nodes);
     power(lab, "on", lab.nodes);
@@ -98,8 +100,7 @@ fn survive_and_return(lab: &Lab, survivor: &str, was: &str) {
 
     shell(lab, survivor, &format!("echo {} >>/srv/store/records; sync", acknowledged + 100));
     power(lab, "on", &[dead]);
-    hatui(lab, 0, &["run", "--yes", "cluster start"]);
-    wait_for_resync(lab);
+    end_survival(lab);
     assert_eq!(stored_record(lab, active_node(lab)), acknowledged + 100);
 }
 
@@ -133,7 +134,6 @@ pub(super) fn old_copy_survives(lab: &Lab) {
     shell(lab, survivor, "echo 8000 >>/srv/store/records; sync");
 
     power(lab, "on", &[dead]);
-    lab.run(&["stack", "start", dead]);
     until("the split brain", Duration::from_mins(4), || {
         !shell(lab, dead, "dmesg | grep Split-Brain || true").is_empty()
     });
@@ -152,7 +152,7 @@ pub(super) fn old_copy_survives(lab: &Lab) {
             survivor,
         ],
     );
-    wait_for_resync(lab);
+    end_survival(lab);
     assert_eq!(stored_record(lab, active_node(lab)), 8000);
 
     let history = hatui(lab, 0, &["history"]);

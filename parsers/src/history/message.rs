@@ -1,5 +1,6 @@
 //! The messages of Pacemaker (from 1.1.15), Corosync and DRBD that tell what happened.
 
+use crate::drbd_log::{DrbdLine, drbd_line};
 use crate::log::Entry;
 
 /// An extended regular expression that matches each line in which [`message`] finds something.
@@ -125,12 +126,10 @@ fn corosync(text: &str) -> Option<Message<'_>> {
     after(text, "A new membership ").map(Message::Membership)
 }
 
-/// DRBD 9 names the resource: `drbd store/0 drbd0 peer: `. DRBD 8.4 often only the device: `block drbd0: `.
 fn kernel(text: &str) -> Option<Message<'_>> {
-    let rest =
-        text.strip_prefix("drbd ").or_else(|| text.strip_prefix("block ").filter(|rest| rest.starts_with("drbd")))?;
-    let name = rest.split([' ', '/', ':']).next()?;
-    let next_state = after(rest, "conn( Connected -> ");
+    let line = drbd_line(text)?;
+    let DrbdLine { name, rest } = line;
+    let next_state = line.change("conn").filter(|change| change.from == "Connected").map(|change| change.to);
     if matches!(next_state, Some("NetworkFailure" | "BrokenPipe" | "Timeout" | "ProtocolError")) {
         Some(Message::ReplicationLost(name))
     } else if rest.contains("Split-Brain detected but unresolved") {

@@ -14,7 +14,8 @@ mod stack;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-pub(super) use stack::closing_notes;
+pub(crate) use stack::open_question;
+pub(super) use stack::{closing_notes, shortfall};
 
 use super::basis::Basis;
 use super::change::{ConfigChange, PreviewStep};

@@ -271,8 +271,10 @@ fn promote_kept_node(
     }
     draft.about.push(clone.clone());
     draft.keys.extend(situation.keys(&[&clone]));
-    let id = existing
-        .map_or_else(|| Text::from(format!("drbd-fence-by-handler-{name}-{clone}")), |location| location.id.clone());
+    let id = existing.map_or_else(
+        || Text::from(crate::model::stored::handler_constraint_id(name, &clone)),
+        |location| location.id.clone(),
+    );
     // The handler compares the text: it always writes the old name of the role.
     let role = existing.and_then(|location| location.role.as_ref()).map_or("Master", Text::as_str);
     let argv = native::promote_only_on(keep, &clone, &id, role, existing.is_some());

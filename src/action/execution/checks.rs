@@ -8,6 +8,8 @@ use super::super::intent::list;
 use super::super::journal::TemporaryChange;
 use super::super::plan::{ActionStep, Guard, StepNode};
 use super::super::situation::Situation;
+use super::super::stack_state::StackState;
+use super::exited::exited_daemon;
 use super::verifier::{Verifier, missing, unreached};
 use crate::observe::read_revision;
 use crate::steps::{Checks, Gate, JobResult, WaitState};
@@ -85,7 +87,9 @@ impl Checks<Argv> for StepChecks<'_> {
         }
         if let Some(ActionStep { guard: Guard::Holds(states), effect, .. }) = self.step(step) {
             // Commands for the stack can be repeated. A step that is skipped would also skip its wait.
-            return self.states_hold(states, if self.verifier.plan.intent.is_of_stack() { &[] } else { effect });
+            let is_repeated =
+                self.verifier.plan.intent.is_of_stack() && *effect != [Expect::Stack(StackState::EnoughVotes)];
+            return self.states_hold(states, if is_repeated { &[] } else { effect });
         }
         let changes = self.changed_facts(step);
         if !changes.is_empty() {
@@ -140,6 +144,11 @@ impl Checks<Argv> for StepChecks<'_> {
         // A later step removes the temporary constraint: the services must have moved by then.
         if missing.is_empty() && (last || verifier.predicted_first.iter().all(|(_, reached)| *reached)) {
             return verifier.reached(since, situation);
+        }
+        if let Some(exited) = exited_daemon(verifier.plan.steps.iter().take(step + 1), since, situation) {
+            let message = exited.to_string();
+            self.verifier.exited = Some(exited);
+            return WaitState::Failed(message);
         }
         if let Some(stuck) = verifier.stuck(since, &wait.until, situation) {
             return WaitState::Failed(stuck);

@@ -1,13 +1,14 @@
 //! A running plan: [`crate::steps`] runs the commands, and the model shows their effects.
 
 mod checks;
+mod exited;
 mod progress;
 mod services;
 mod verifier;
 
 use core::time::Duration;
 
-use super::catalog::{QUICK, closing_notes};
+use super::catalog::{QUICK, closing_notes, shortfall};
 use super::command::native;
 use super::headline::WorstFirst;
 use super::intent::{DrbdTask, Intent, list};
@@ -155,7 +156,9 @@ impl Execution {
                 self.advance(situation, |run, checks| run.ended(tag, &end, checks))
             }
             ExecutionStage::Diagnosing { tag: due, .. } if *due == tag => {
-                if exit.success() {
+                if let Some(daemon) = &self.verifier.exited {
+                    self.run.notes.extend(daemon.reasons(stdout));
+                } else if exit.success() {
                     self.run.notes.extend(read_why(stdout).into_iter().map(|reason| reason.to_string()));
                 }
                 self.finish(situation);
@@ -282,11 +285,14 @@ impl Execution {
     /// Ends the action. If it failed, the cause is queried first.
     fn conclude(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
         let about = self.plan().about.first().cloned().filter(|_| self.run.failed.is_some() && self.has_begun());
-        if let Some(about) = about
-            && self.verifier.choose_node(situation)
-        {
-            let (tag, node) = (self.run.tag(), self.verifier.command_node.clone());
-            let argv = native::why(&about, None);
+        let query = match &self.verifier.exited {
+            Some(daemon) => situation.key_of(&daemon.node).map(|node| (node, daemon.query())),
+            None => about
+                .filter(|_| self.verifier.choose_node(situation))
+                .map(|about| (self.verifier.command_node.clone(), native::why(&about, None))),
+        };
+        if let Some((node, argv)) = query {
+            let tag = self.run.tag();
             orders.push(ExecutionOrder::Run { tag, node, argv, deadline: QUICK, changes: false });
             self.stage = ExecutionStage::Diagnosing { tag, since: situation.now };
             return;
@@ -312,7 +318,8 @@ impl Execution {
     /// The notes on an action that has reached its required result.
     fn notes_of_success(&self, situation: Situation<'_>) -> Vec<Remark<NoteLevel>> {
         // Services that are down come before the other warnings.
-        let mut warnings: Vec<String> = self.verifier.services.warning().into_iter().collect();
+        let mut warnings: Vec<String> =
+            self.verifier.services.warning().or_else(|| shortfall(self.plan(), situation)).into_iter().collect();
         warnings.extend(self.verifier.recovery_without_quorum(situation));
         warnings.extend(self.run.notes.iter().cloned());
         let mut information = closing_notes(self.plan(), situation);

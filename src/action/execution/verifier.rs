@@ -10,7 +10,7 @@ use super::super::lease::Lease;
 use super::super::plan::ActionPlan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
-use super::super::stack_state::StackState;
+use super::super::stack_state::{SERVICES_LIMIT, StackState};
 use super::SETTLE_TIMEOUT;
 use super::services::PreviewedServices;
 use crate::model::findings::START_MISSING;
@@ -44,6 +44,8 @@ pub(super) struct Verifier {
     /// When the resync or verify that the action waits for was last seen running.
     pub(super) last_sync: Option<Stamp>,
     pub(super) before: PriorProblems,
+    /// The daemon whose exit has ended a wait.
+    pub(super) exited: Option<super::exited::ExitedDaemon>,
 }
 
 /// Problems that existed before the action.
@@ -99,6 +101,7 @@ impl Verifier {
             revision_step: 0,
             changes: None,
             last_sync: None,
+            exited: None,
             before: PriorProblems::of(situation),
             plan,
         }
@@ -107,7 +110,8 @@ impl Verifier {
     /// The timeout of the wait after a step: by the operation timeouts of the preview, with a reserve.
     pub(super) fn timeout(&self, step: usize) -> Duration {
         let wait = self.plan.steps.get(step).and_then(|step| step.wait.as_ref());
-        let default = wait.map_or(SETTLE_TIMEOUT, |wait| wait.at_most);
+        let default = wait
+            .map_or(if self.plan.intent.starts_stack() { SERVICES_LIMIT } else { SETTLE_TIMEOUT }, |wait| wait.at_most);
         self.budget.map_or(default, |budget| {
             (budget + Duration::from_secs(15)).clamp(Duration::from_secs(45), Duration::from_mins(30))
         })
@@ -140,7 +144,12 @@ impl Verifier {
     /// The resyncs or verifies that the action waits for, unless they are stalled.
     pub(super) fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Resync> {
         let awaits = matches!(self.plan.intent, Intent::Drbd { task: DrbdTask::Verify, .. } | Intent::Resolve { .. });
-        let all = situation.cluster.state().replicas.iter().filter(|_| self.plan.intent.stops_cluster());
+        let all = situation
+            .cluster
+            .state()
+            .replicas
+            .iter()
+            .filter(|_| self.plan.intent.stops_cluster() || self.plan.intent.starts_stack());
         let volumes =
             self.replica(situation).filter(|_| awaits).into_iter().chain(all).flat_map(|replica| &replica.volumes);
         volumes.flat_map(|volume| &volume.syncs).filter(|resync| resync.stalled(situation.now).is_none()).collect()
@@ -219,11 +228,26 @@ impl Verifier {
             .or_else(|| self.nothing_starts(since, awaited, situation))
     }
 
-    /// Services are still down, although the cluster has long been idle. DRBD's promotion can wait for its next monitor.
+    /// A start does not get on, although the cluster has long been idle. DRBD's promotion can wait for its next monitor.
     fn nothing_starts(&self, since: Stamp, awaited: &[Expect], situation: Situation<'_>) -> Option<String> {
+        let since = self.last_sync.map_or(since, |synced| synced.max(since));
         let is_idle = self.is_idle(since, situation.now.before(IDLE_TIME));
-        let is_awaited = awaited.contains(&Expect::Stack(StackState::ServicesRun));
-        (is_idle && is_awaited).then(|| format!("{}; fix: hatui why RESOURCE", missing(awaited, situation).join(", ")))
+        // Without quorum the absent nodes stay UNCLEAN, so the cluster never counts as idle.
+        let stays_without_quorum = situation.has_quorum() == Some(false) && situation.now.since(since) >= 2 * IDLE_TIME;
+        let fix =
+            awaited.iter().filter(|state| state.holds(situation) != ExpectResult::Yes).find_map(
+                |state| match state {
+                    Expect::Stack(StackState::Quorum) if stays_without_quorum => Some("hatui status"),
+                    Expect::Stack(StackState::InSync(..)) if is_idle => Some("hatui status; then: cluster start"),
+                    Expect::Stack(StackState::ServicesRun | StackState::ServicesUp(_) | StackState::RunsOn(..))
+                        if is_idle =>
+                    {
+                        Some("hatui why RESOURCE")
+                    }
+                    _ => None,
+                },
+            )?;
+        Some(format!("{}; fix: {fix}", missing(awaited, situation).join(", ")))
     }
 
     /// The target node or the quorum was lost.

@@ -124,6 +124,15 @@ else
   cibadmin -Q >"$d/cib.xml" 2>"$d/err" </dev/null
 fi
 rc=$?
+if [ "${1-}" = stored ]; then
+  shift
+  if [ $rc != 0 ]; then
+    as_root=
+    [ "$sudo" = - ] || as_root='sudo -n'
+    $as_root cat /var/lib/pacemaker/cib/cib.xml >"$d/cib.xml" 2>"$d/err" </dev/null
+    rc=$?
+  fi
+fi
 if [ $rc != 0 ]; then
   head -c 2000 "$d/err" >"$d/out"
   frame "cib rc=$rc" "$d/out"
@@ -176,6 +185,16 @@ while [ $# -gt 0 ]; do
       named "$2"
       change remove "//node_state[@uname='$2']/lrm//lrm_resource[@id='$1' or starts-with(@id,'$1:')]"
       shift 2
+      ;;
+    reset)
+      named "${1-}"
+      change remove "//node_state[@uname='$1']"
+      shift
+      ;;
+    status)
+      [ $# -ge 1 ] || refuse status
+      change cibadmin --modify --xml-text "<cib have-quorum='1'>$1</cib>"
+      shift
       ;;
     plan)
       counted "$@"

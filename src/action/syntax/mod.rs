@@ -222,7 +222,11 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
         Verb::Start => Intent::Start(resource(0).ok_or_else(missing)?),
         Verb::StopStack => Intent::Stack(node(0).map_or(StackTask::StopAll, StackTask::Stop)),
         Verb::StartStack => Intent::Stack(StackTask::Start(nodes())),
-        Verb::Survive => Intent::Stack(StackTask::Survive(node(0).ok_or_else(missing)?)),
+        Verb::Survive => {
+            // All connected nodes survive. A named one that is not among them is passed on, so that the plan refuses it.
+            let unknown = nodes().into_iter().find(|node| situation.cluster.connected_view(node).is_none());
+            Intent::Stack(StackTask::Survive(unknown.or_else(|| node(0)).ok_or_else(missing)?))
+        }
         Verb::Demote => Intent::Demote(resource(0).ok_or_else(missing)?),
         Verb::Stop => Intent::Stop(resource(0).ok_or_else(missing)?),
         Verb::Restart => Intent::Restart(resource(0).ok_or_else(missing)?),

@@ -121,7 +121,7 @@ pub(super) const VERBS: &[VerbEntry] = &[
     ("cluster maintenance", Verb::ClusterMaintenance(None), &[OnOff], "start or end maintenance of the cluster"),
     ("cluster stop", Verb::StopStack, &[Maybe(&Node)], "stop the whole cluster, or its stack on one node"),
     ("cluster start", Verb::StartStack, &[Maybe(&Nodes)], "start the whole cluster, or its stack on some nodes"),
-    ("cluster survive", Verb::Survive, &[Node], "run on this node alone: the others are dead"),
+    ("cluster survive", Verb::Survive, &[Nodes], "run on the nodes that are left: the others are dead"),
     ("failover", Verb::Move, &[Resource, Maybe(&Node)], "move a resource to a node"),
     ("promote", Verb::Promote, &[Resource, Maybe(&Node)], "promote a clone instance on a node"),
     ("demote", Verb::Demote, &[Resource], "demote all instances of a clone"),

@@ -4,6 +4,7 @@ use super::Offer;
 use crate::action::{Intent, StackTask};
 use crate::app::App;
 use crate::model::stored::STOP_MARK;
+use crate::model::survival::SURVIVAL_OPTION;
 
 impl App {
     /// What starts something comes first.
@@ -16,15 +17,22 @@ impl App {
         let mut offers = Vec::new();
         let mut offer = |task, doc: &str| {
             let intent = Intent::Stack(task);
-            offers.push(Offer { words: intent.title(), intent, doc: doc.to_owned() });
+            let is_for_several = matches!(intent, Intent::Stack(StackTask::Survive(_))) && nodes.len() > 1;
+            let title =
+                if is_for_several { "run the cluster on the nodes that are left".to_owned() } else { intent.title() };
+            offers.push(Offer { words: title, intent, doc: doc.to_owned() });
         };
-        if !stopped.is_empty() || !is_serving || cluster.option(STOP_MARK).is_some() {
+        if !stopped.is_empty()
+            || !is_serving
+            || [STOP_MARK, SURVIVAL_OPTION].iter().any(|name| cluster.option(name).is_some())
+        {
             offer(StackTask::Start(Vec::new()), "with the newest copy, and without a fencing");
         }
         for (node, _) in stopped.iter().filter(|_| stopped.len() < nodes.len()) {
             offer(StackTask::Start(vec![(*node).clone()]), "it joins the cluster");
         }
-        if let ([(node, _)], false) = (&nodes[..], is_serving) {
+        let has_absent = nodes.len() == 1 || nodes.len() < cluster.state().nodes.len().max(cluster.views().len());
+        if let Some((node, _)) = nodes.first().filter(|_| has_absent && !is_serving) {
             offer(StackTask::Survive((*node).clone()), "only if the other nodes are dead");
         }
         for (node, _) in &running {

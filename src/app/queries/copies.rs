@@ -204,7 +204,9 @@ impl App {
         {
             self.queries.query_copies(resource, &mut self.context);
         }
-        self.forget_stored();
+        if !self.actions.is_running() {
+            self.forget_stored();
+        }
         self.actions.start(intent, &mut self.context);
         self.poll_stored();
     }

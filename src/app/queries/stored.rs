@@ -1,23 +1,28 @@
 //! Reads the disks of the nodes while the cluster is to be stopped or started, again after each change of a node.
+//! For a start, it then passes the questions of the planner to the scheduler.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use crate::action::{Intent, StackTask};
+use crate::action::{Intent, StackTask, open_question};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, NodeJob, Stage};
-use crate::model::stored::{StoredBasis, StoredReport};
+use crate::model::stored::{ForecastQuestion, Forecasts, StoredBasis, StoredReport};
 use crate::model::{NodeName, Text};
-use crate::observe::stored;
+use crate::observe::{PREVIEW_LIMIT, stored};
 use crate::wire::RunId;
 
 /// When a valid report is read again: the power of other nodes changes without a sign.
 const REPEAT: Duration = Duration::from_secs(30);
 
+/// How long an action waits for the daemons of a node that is booting.
+const BOOT_DELAY: Duration = Duration::from_mins(1);
+
 #[derive(Debug, Default)]
 pub(in crate::app) struct StoredQuery {
     running: BTreeMap<RunId, StoredReading>,
+    asking: BTreeMap<RunId, ForecastQuestion>,
 }
 
 #[derive(Debug)]
@@ -45,8 +50,23 @@ impl StoredQuery {
         }
     }
 
+    /// One question at a time: the next one depends on the answer.
+    fn ask_scheduler(&mut self, task: &StackTask, context: &mut AppContext) {
+        if self.asking.is_empty()
+            && let Some(question) = open_question(task, context.situation())
+            && let Some(key) = context.situation().key_of(&question.node)
+        {
+            self.asking
+                .insert(context.run_check(key, NodeJob::Preview(question.args.clone()), PREVIEW_LIMIT), question);
+        }
+    }
+
     /// Returns whether the command was one of these.
     pub(in crate::app) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
+        if let Some(question) = self.asking.remove(&run) {
+            context.cluster.forecasts.add(question, ended.preview_output());
+            return true;
+        }
         let Some(StoredReading { node, basis, with_peers }) = self.running.remove(&run) else { return false };
         let state = if ended.exit.success() {
             stored::read(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout, with_peers)
@@ -61,7 +81,8 @@ impl StoredQuery {
 impl App {
     /// A new action relies on no earlier report.
     pub(in crate::app) fn forget_stored(&mut self) {
-        self.queries.stored.running.clear();
+        self.queries.stored = StoredQuery::default();
+        self.context.cluster.forecasts = Forecasts::new(self.context.now);
         self.context.cluster.stored.clear();
     }
 
@@ -85,13 +106,25 @@ impl App {
         };
         if let Intent::Stack(task) = intent {
             self.queries.stored.poll(task, &mut self.context);
+            if intent.starts_stack() && self.is_action_refused() {
+                self.queries.stored.ask_scheduler(task, &mut self.context);
+            }
         }
+    }
+
+    fn is_action_refused(&self) -> bool {
+        self.actions.current().is_some_and(|current| matches!(current.stage, Stage::Refused { .. }))
     }
 
     /// Whether the plan of the current action waits for a reading of the nodes.
     pub(crate) fn is_reading_for_action(&self) -> bool {
-        let is_refused = self.actions.current().is_some_and(|current| matches!(current.stage, Stage::Refused { .. }));
         let is_missing = |reading: &StoredReading| self.context.cluster.stored(&reading.node).is_none();
-        is_refused && self.queries.stored.running.values().any(is_missing)
+        let query = &self.queries.stored;
+        let is_young =
+            self.context.cluster.forecasts.asked_at.is_some_and(|at| self.context.now.since(at) < BOOT_DELAY);
+        let is_booting = is_young
+            && !self.context.cluster.stored.is_empty()
+            && self.context.situation().missing_stack_state().is_some();
+        self.is_action_refused() && (is_booting || !query.asking.is_empty() || query.running.values().any(is_missing))
     }
 }

@@ -69,7 +69,9 @@ pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleResult> {
 
 fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<RuleResult> {
     let kind = location.left_by_move()?;
-    if location.is_under_way(context.now) {
+    // The finding `survived` has the fix that undoes all in the right order.
+    let is_of_survival = kind == LeftoverKind::DrbdHandler && super::survival::survival(context).is_some();
+    if is_of_survival || location.is_under_way(context.now) {
         return None;
     }
     let id = &location.id;

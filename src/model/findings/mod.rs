@@ -25,6 +25,7 @@ mod readiness;
 mod replication;
 mod resources;
 mod rules;
+mod survival;
 
 use context::RuleContext;
 pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};

@@ -3,7 +3,7 @@
 use super::context::RuleContext;
 use super::{
     Rule, RuleResult, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, readiness,
-    replication, resources, unknown,
+    replication, resources, survival, unknown,
 };
 use crate::model::{Cluster, DrbdMode, Feed};
 use crate::wire::Stamp;
@@ -38,6 +38,7 @@ const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
     (&["link-on-loopback"], LINKS, links::on_loopback),
     (&["split-cluster"], QUORUM, quorum::partitioned),
     (&["waits-for-all", "no-quorum"], QUORUM, quorum::no_quorum),
+    (&["survived"], STATUS, survival::survived),
     (&["drbd-split-brain", "drbd-standalone", "drbd-two-primaries"], DRBD, replication::replication),
     (
         &[

@@ -1,61 +1,61 @@
-//! A start in which no slow node is fenced.
-//!
-//! With quorum, Pacemaker fences each node that is no member of Corosync. So Corosync is complete before Pacemaker has quorum.
+//! A start that forces nothing: after a stop, after a power loss, or of nodes that return.
 
-use core::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
-use super::{Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, StackTask, Undo, copies, list, undo_by};
+use super::forecast::Prospect;
+use super::lineup::{Lineup, Outset, QdeviceStart};
+use super::volume::{Decision, StartingVolume};
+use super::votes::{self, OwnQuorum};
+use super::{Answered, ConnectedMember, Members, PlanDraft, RemarkLevel, StackState, joined, list, reunion, winner};
 use crate::model::NodeName;
 
-pub(super) fn plan(draft: &mut PlanDraft<'_>, members: &Members<'_>, named: &[NodeName]) -> Undo {
-    let situation = draft.situation;
-    let is_active =
-        situation.is_fresh() && situation.has_quorum() == Some(true) && !members.running(Daemon::Pacemaker).is_empty();
-    let nodes = nodes_to_start(draft, members, named, is_active);
-    if !is_active && !named.is_empty() && !draft.is_refused() {
-        check_absent(draft, members, &nodes);
+pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &[NodeName]) -> Answered<()> {
+    let nodes = nodes_to_start(draft, members, named);
+    let Some(lineup) = Lineup::new(draft, members, nodes) else { return Ok(()) };
+    let is_partial = lineup.outset == Outset::Cold && !lineup.absent.is_empty();
+    lineup.check_primaries(draft);
+    check_outranking(draft, &lineup, named);
+    votes::check_added_votes(draft, &lineup);
+    let conditions = check_absent(draft, &lineup);
+    let mut volumes = StartingVolume::all(draft.situation, members, &lineup);
+    for volume in &mut volumes {
+        volume.decision = decide(draft, &lineup, volume);
     }
-    copies::protect_newest(draft, members, &nodes, is_active);
-    let mut starting: Vec<_> = nodes.iter().filter_map(|node| Some((*node, *members.connected.get(node)?))).collect();
-    // The first node may act on its CIB before the others have joined.
-    starting.sort_by_key(|(_, member)| Reverse(member.stored.cib.as_ref().map(|cib| cib.version)));
-    let without_corosync = starting.iter().filter(|(_, member)| member.runs(Daemon::Corosync) != Some(true)).count();
-    let is_idle = StackState::ServicesStopped.check(situation).is_ok() || !situation.is_fresh();
-    let gets_quorum_early = !is_active && without_corosync > 1;
-    let restarts = gets_quorum_early && is_idle;
-    if gets_quorum_early && !is_idle {
-        let message = "services run without quorum: with quorum, Pacemaker can fence the last node before it joins";
-        draft.remark(RemarkLevel::Raise, message, "to avoid that, first: cluster stop");
+    if draft.is_refused() {
+        return Ok(());
     }
-    for (node, member) in starting.iter().filter(|(_, member)| restarts && member.runs(Daemon::Pacemaker) == Some(true))
-    {
-        draft.note(format!("Pacemaker on {node} stops first: with quorum it would fence the last node"));
-        draft.switch(Daemon::Pacemaker, node, *member, false);
+    let prospect = Prospect::ask(draft.situation, &lineup, &mut volumes)?;
+    let has_split = volumes.iter().any(|volume| volume.decision == Decision::Hold);
+    let lacks_copy = volumes.iter().any(|volume| !volume.may_be_promoted());
+    let is_futile = prospect.runs_nothing(&lineup) && ((is_partial && lacks_copy) || has_split);
+    prospect.report_down(draft, &lineup, &volumes, if is_futile { RemarkLevel::Refuse } else { RemarkLevel::Warn });
+
+    for volume in &volumes {
+        volume.protect_newest(draft, &lineup);
     }
-    for (node, member) in &starting {
-        draft.switch_if_due(Daemon::Corosync, node, *member, true);
+    reunion::before_start(draft, &lineup, &volumes);
+    lineup.start_daemons(draft, QdeviceStart::WithCorosync);
+    if is_partial {
+        // Nodes that get no quorum must not outrank a cluster that has it.
+        if !lineup.cib().ignores_quorum {
+            lineup.wait_for(draft, StackState::Quorum);
+        }
+        winner::outrank_absent(draft, lineup.leader, &lineup.absent);
     }
-    let membership = Expect::Stack(StackState::Membership(nodes.iter().copied().cloned().collect()));
-    draft.wait_for(&format!("until {}", membership.description()), [membership.clone()]);
-    let first = draft.steps.len();
-    for (node, member) in starting.iter().filter(|(_, member)| restarts || member.runs(Daemon::Pacemaker) != Some(true))
-    {
-        draft.switch(Daemon::Pacemaker, node, *member, true);
+    votes::restore_qdevice(draft, &lineup);
+    lineup.release_services(draft);
+    prospect.await_services(draft, &lineup, &conditions);
+    for staying in reunion::after_start(draft, &lineup, &volumes) {
+        let level = if draft.steps.is_empty() && named.is_empty() { RemarkLevel::Refuse } else { RemarkLevel::Warn };
+        draft.remark(level, staying.cause, staying.fix);
     }
-    draft.guard_from(first, &membership);
-    draft.expected.extend(nodes.iter().map(|node| Expect::Stack(StackState::Joined((*node).clone()))));
-    draft.wait_for("until the nodes have joined", draft.expected.clone());
-    let cib = starting.first().and_then(|(_, member)| member.stored.cib.as_ref());
-    if !is_active || named.is_empty() || cib.is_some_and(|cib| cib.has_stop_mark) {
-        let first = draft.steps.len();
-        draft.release_services(cib);
-        draft.guard_from(first, &membership);
+    if draft.steps.is_empty() && !lineup.absent.is_empty() {
+        prospect.report_down(draft, &lineup, &volumes, RemarkLevel::Refuse);
     }
     if draft.steps.is_empty() && !draft.is_refused() {
-        draft.refuse_needless(&format!("Corosync and Pacemaker run on {}", list(&Vec::from_iter(&nodes))));
+        draft.refuse_needless(&format!("Corosync and Pacemaker run on {}", lineup.names()));
     }
-    undo_by(if let [node] = named { StackTask::Stop(node.clone()) } else { StackTask::StopAll })
+    Ok(())
 }
 
 /// The nodes that are to run in the end.
@@ -63,42 +63,89 @@ fn nodes_to_start<'a>(
     draft: &mut PlanDraft<'_>,
     members: &Members<'a>,
     named: &[NodeName],
-    is_active: bool,
-) -> BTreeSet<&'a NodeName> {
+) -> BTreeMap<&'a NodeName, ConnectedMember<'a>> {
     for node in named {
         members.named(draft, node);
     }
-    let present: Vec<_> = members.connected.keys().map(|node| node.as_str()).collect();
+    let is_serving = members.is_active(draft.situation) && StackState::ServicesRun.check(draft.situation).is_ok();
+    let instead =
+        format!("cluster {} {}", if is_serving { "start" } else { "survive" }, joined(members.connected.keys(), " "));
     for node in members.names.iter().filter(|node| named.is_empty() && !members.connected.contains_key(**node)) {
-        let verb = if present.len() == 1 && !is_active { "survive" } else { "start" };
-        let fix = format!("power it on, or add it with --node; if it is dead: cluster {verb} {}", present.join(" "));
+        let fix = format!("power it on, or add it with --node; if it is dead: {instead}");
         draft.refuse(format!("waiting for {node}: not connected"), fix);
     }
-    let running = members.running(Daemon::Pacemaker);
-    members
-        .connected
-        .keys()
-        .copied()
-        .filter(|node| named.is_empty() || named.contains(node) || running.contains(node))
-        .collect()
+    let mut nodes = members.connected.clone();
+    nodes.retain(|node, member| named.is_empty() || named.contains(node) || member.runs_pacemaker());
+    nodes
 }
 
-/// A cluster that starts without some nodes needs a majority, and fences them.
-fn check_absent(draft: &mut PlanDraft<'_>, members: &Members<'_>, nodes: &BTreeSet<&NodeName>) {
-    let absent: Vec<_> = members.names.iter().filter(|node| !nodes.contains(**node)).collect();
-    let has_qdevice = members.connected.values().any(|member| member.stored.has_qdevice);
-    if absent.is_empty() {
-        return;
+/// A CIB is set aside only on a node that the operator has named.
+fn check_outranking(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, named: &[NodeName]) {
+    draft.name = joined(&lineup.outranking, " ");
+    let joiners =
+        lineup.nodes.iter().filter(|(node, member)| !member.runs_pacemaker() || lineup.outranking.contains(node));
+    let mut fix = format!("to set that CIB aside: cluster start {}", joined(joiners.map(|(node, _)| node), " "));
+    if lineup.outset == Outset::Cold {
+        let other_way =
+            format!("run `{}` on each other node while its Pacemaker is stopped", winner::set_aside_command());
+        fix = format!("if that CIB is the right one, {other_way}; {fix}");
     }
-    draft.name = absent.iter().map(|node| node.as_str()).collect::<Vec<_>>().join(" ");
-    if nodes.len() + usize::from(has_qdevice) <= absent.len() {
-        let message = format!("no quorum without {}", list(&absent));
-        draft.refuse(message, "start all nodes: cluster start; if only one is left: cluster survive NODE");
+    for node in lineup.outranking.iter().filter(|node| !named.contains(node)) {
+        let message = format!("the CIB of {node} would replace that of {}, which has run since", lineup.leader.node);
+        draft.refuse(message, fix.as_str());
+    }
+}
+
+/// A cluster that starts without some nodes needs quorum, and fences them. Returns what the services then depend on.
+fn check_absent(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) -> Vec<String> {
+    let absent = list(&lineup.absent);
+    let mut conditions = Vec::new();
+    if lineup.outset != Outset::Cold || lineup.absent.is_empty() {
+        let unclean = lineup.absent.iter().filter(|node| draft.situation.unclean().contains(node));
+        return unclean.map(|node| format!("the fencing of {node} succeeds")).collect();
+    }
+    draft.name = joined(&lineup.absent, " ");
+    match lineup.own_quorum() {
+        OwnQuorum::No => {
+            let fix = format!("start all nodes: cluster start; if the others are dead: {}", lineup.command("survive"));
+            draft.refuse(format!("no quorum without {absent}"), fix);
+        }
+        OwnQuorum::Possibly => conditions.push("the qdevice or the tie breaker gives quorum".to_owned()),
+        OwnQuorum::Yes => {}
+    }
+    let message = if lineup.cib().fencing.is_enabled {
+        conditions.push(format!("the fencing of {absent} succeeds"));
+        format!("the cluster will fence {absent}")
     } else {
-        draft.remark(
-            RemarkLevel::Raise,
-            format!("the cluster will fence {}", list(&absent)),
-            "start all nodes: cluster start",
-        );
+        format!("fencing is disabled: if {absent} runs, the services run twice")
+    };
+    draft.remark(RemarkLevel::Raise, message, "start all nodes: cluster start");
+    conditions
+}
+
+fn decide(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<'_>) -> Decision {
+    let name = volume.name;
+    if let Some(split) = volume.split_brain() {
+        let Some(user) = volume.user else { return Decision::Hold };
+        draft.remark(RemarkLevel::Raise, split, format!("afterwards: drbd resolve {name} --keep {user}"));
+        let is_exposed = volume.parted.iter().any(|node| volume.managed.allows(node));
+        let has_joiner = volume.hosts.values().any(|member| !member.runs_pacemaker());
+        return if is_exposed && has_joiner { Decision::Shield } else { Decision::Leave };
     }
+    if !volume.newest.is_empty()
+        && volume.user.is_none()
+        && !volume.newest.iter().any(|node| lineup.nodes.contains_key(node))
+    {
+        let message = format!("the newest copy of {name} is on {}", list(&volume.newest));
+        draft.refuse(message, "start all nodes: cluster start");
+    }
+    for (node, member) in lineup.nodes.iter().filter(|(node, _)| volume.user.is_none() && volume.unseen.contains(node))
+    {
+        let why = member.stored.unread(name).map_or("it has no metadata", |why| why.as_str());
+        draft.remark(RemarkLevel::Raise, format!("{name}: {node} may have a newer copy: {why}"), "");
+    }
+    if let Some(verdict) = volume.age(lineup).filter(|_| volume.may_be_promoted()) {
+        volume.report_age(draft, &verdict);
+    }
+    if volume.managed.is_held() && volume.unseen.is_empty() { Decision::Release } else { Decision::Leave }
 }

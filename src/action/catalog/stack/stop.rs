@@ -5,21 +5,35 @@
 
 use super::super::{ConfigChange, Danger, Votes, warn_of_copies};
 use super::{
-    ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, STOP_MARK, StackState, StackTask, Undo, list,
-    native, undo_by,
+    ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, joined, list, names, primaries,
 };
-use crate::action::stack_state::primaries;
-use crate::model::{NodeName, ReplicaSet};
+use crate::action::full_stop::{self, StopStep};
+use crate::model::stored::{STOP_OPTION, StoredCib};
+use crate::model::{NodeName, NodeState, ReplicaSet};
 
-pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>) -> Undo {
+pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
+    draft.danger = Danger::Name;
+    draft.name = joined(members.connected.keys(), " ");
+    stop_everything(draft, members);
+    if !members.running(Daemon::Pacemaker).is_empty() {
+        draft.on_copy.push(ConfigChange::cluster_switch(STOP_OPTION, true).on_copy);
+        draft.request = draft.preview_request();
+        draft.note("the services stay down until `cluster start`, also after a reboot");
+    }
+    if draft.steps.is_empty() && !draft.is_refused() {
+        let nodes = names(members.connected.keys().copied());
+        draft.refuse_needless(&format!("the cluster is stopped; safe to power off: {nodes}"));
+    }
+}
+
+/// Stops the services, and then the stack on all connected nodes.
+fn stop_everything(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
     let situation = draft.situation;
     let mut nodes: Vec<_> = members.connected.iter().map(|(node, member)| (*node, *member)).collect();
     // Each DC that leaves costs an election.
     nodes.sort_by_key(|(node, _)| situation.status().and_then(|status| status.dc.name()) == Some(*node));
-    let names: Vec<_> = members.connected.keys().map(|node| node.as_str()).collect();
-    (draft.danger, draft.name) = (Danger::Name, names.join(" "));
     for node in members.names.iter().filter(|node| !members.connected.contains_key(**node)) {
-        if situation.state(node).is_some_and(crate::model::NodeState::is_up) && situation.is_fresh() {
+        if situation.state(node).is_some_and(NodeState::is_up) && situation.is_fresh() {
             members.named(draft, node);
         } else {
             draft.warn(format!("{node} is not connected: nothing is checked or stopped there"));
@@ -37,21 +51,17 @@ pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>) -> Undo {
         draft.guard_from(first, &Expect::Stack(StackState::NoPrimary((*node).clone())));
     }
     stop_corosync(draft, &nodes);
-    if draft.steps.is_empty() && !draft.is_refused() {
-        draft.refuse_needless(&format!("the cluster is stopped; safe to power off: {}", list(&names)));
-    }
-    undo_by(StackTask::Start(Vec::new()))
 }
 
-pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeName) -> Undo {
-    let (situation, undo) = (draft.situation, undo_by(StackTask::Start(vec![node.clone()])));
-    let Some(member) = members.named(draft, node) else { return undo };
+pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeName) {
+    let situation = draft.situation;
+    let Some(member) = members.named(draft, node) else { return };
     (draft.danger, draft.name) = (Danger::Name, node.to_string());
     check_leftovers(draft, node, member);
     let others_run = situation
         .nodes()
         .into_iter()
-        .any(|other| other != node && situation.state(other).is_some_and(crate::model::NodeState::is_up));
+        .any(|other| other != node && situation.state(other).is_some_and(NodeState::is_up));
     let is_member = member.runs(Daemon::Corosync) != Some(false);
     let loses_quorum =
         is_member && situation.has_quorum() == Some(true) && Votes::loses_quorum_without(situation, node);
@@ -64,6 +74,7 @@ pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeN
         draft.keys.extend(situation.disk_keys());
         if !others_run {
             draft.remark(RemarkLevel::Raise, "no other node is online: all services stop", "");
+            warn_of_tickets(draft, member.stored.cib.as_ref());
         } else if situation.cluster.option("shutdown-lock").is_some_and(|value| value != "false") {
             let message = format!("shutdown-lock: the resources of {node} stay down until it is back");
             draft.remark(RemarkLevel::Raise, message, format!("to move them, first: node standby {node}"));
@@ -77,7 +88,6 @@ pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeN
     if draft.steps.is_empty() && !draft.is_refused() {
         draft.refuse_needless(&format!("the cluster stack is stopped; safe to power off: {node}"));
     }
-    undo
 }
 
 /// Refuses a cluster that cannot stop anything in order.
@@ -105,43 +115,50 @@ fn check_leftovers(draft: &mut PlanDraft<'_>, node: &NodeName, member: Connected
         let message = format!("would keep running on {node}: {}", list(&staying));
         draft.refuse(message, "end the maintenance (m), manage them (t), or clean up a failed stop (c)");
     }
-    let is_managed = |name| runs_pacemaker && member.stored.cib.as_ref().is_some_and(|cib| cib.drbd.contains_key(name));
-    for name in primaries(member.view).filter(|name| !is_managed(*name)) {
-        let message = format!("{name} is Primary on {node} outside Pacemaker");
-        draft.refuse(message, format!("unmount it, then: drbd secondary {name} {node}"));
+    for name in primaries::outside_pacemaker(draft.situation, node, member) {
+        primaries::refuse(draft, name, node);
+    }
+    let configured = member.stored.cib.as_ref().and_then(|cib| cib.members.get(node));
+    let is_in_standby = runs_pacemaker && draft.situation.state(node) == Some(NodeState::Standby);
+    if is_in_standby && configured.is_some_and(|configured| !configured.is_in_standby) {
+        let message = format!("the standby of {node} ends with the stop: it is set until the next reboot only");
+        draft.remark(RemarkLevel::Warn, message, format!("to keep it, first: crm_standby -N {node} -l forever -v on"));
+    }
+}
+
+/// A grant is part of the status, which is gone when the last node has stopped.
+fn warn_of_tickets(draft: &mut PlanDraft<'_>, cib: Option<&StoredCib>) {
+    for ticket in cib.iter().flat_map(|cib| &cib.granted_tickets) {
+        let message = format!("the stop drops the ticket {ticket}: its services stay down until it is granted again");
+        draft.remark(RemarkLevel::Warn, message, format!("after the start, {}", super::forecast::grant_fix(ticket)));
     }
 }
 
 fn stop_services(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
     let situation = draft.situation;
     require_order(draft);
-    let cib = members.cib();
+    let cib = members.running_cib();
+    let marks = cib.map(|cib| cib.stop).unwrap_or_default();
+    warn_of_tickets(draft, cib);
     // A node that rejoins with the newer CIB passes it on.
     let is_minority = situation.has_quorum() == Some(false) && members.connected.len() < members.names.len();
-    if is_minority && cib.is_none_or(|cib| !cib.stops_all) {
+    if is_minority && !marks.stops_all {
         let message = "no quorum, and the other nodes may run: they would stop their services when these rejoin";
         draft.refuse(message, "stop each node by itself: cluster stop NODE");
     }
-    if cib.is_none_or(|cib| !cib.stops_all || cib.has_stop_mark) {
-        draft.ensure(
-            None,
-            "mark the stop, for the next start",
-            native::cluster_switch(STOP_MARK, true),
-            Expect::Stack(StackState::Marked(true)),
-        );
+    let replicas = &situation.cluster.state().replicas;
+    for step in full_stop::stopping(marks) {
+        if step == StopStep::StopServices {
+            for replica in replicas.iter().filter(|replica| cib.is_some_and(|cib| cib.drbd.contains_key(&replica.name)))
+            {
+                wait_for_equal_copies(draft, replica);
+            }
+        }
+        draft.add_stop_step(step);
     }
-    let is_managed = |replica: &&ReplicaSet| cib.is_some_and(|cib| cib.drbd.contains_key(&replica.name));
-    for replica in situation.cluster.state().replicas.iter().filter(is_managed) {
-        wait_for_equal_copies(draft, replica);
-    }
-    let change = ConfigChange::cluster_switch("stop-all-resources", true);
-    draft.ensure(None, "stop all services", change.argv, Expect::Stack(StackState::StopsAll(true)));
     let demoted = members.connected.keys().map(|node| Expect::Stack(StackState::NoPrimary((*node).clone())));
     draft.wait_for("", demoted);
-    draft.wait_for_services(StackState::ServicesStopped);
-    draft.on_copy.push(change.on_copy);
-    draft.request = draft.preview_request();
-    draft.note("the services stay down until `cluster start`, also after a reboot");
+    draft.wait_long_for(StackState::ServicesStopped);
 }
 
 /// Lets a resync end while the services still run. Copies that are apart stay unequal.

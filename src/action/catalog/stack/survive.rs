@@ -1,265 +1,326 @@
-//! Running on the only node that came back.
+//! Running on the nodes that came back, without the others.
 //!
 //! Quorum comes last, so that an interrupted plan has started nothing. Before it, the return of the dead nodes is made safe: the
-//! survivor's CIB outranks theirs, and allows a promotion only here. Else a node that ran longer would bring its own constraint.
+//! survivors' CIB outranks theirs, and allows a promotion only here. Else a node that ran longer would bring its own constraint.
 
 use super::super::{Danger, Statement};
+use super::drbd_quorum::adjust;
+use super::forecast::Prospect;
+use super::lineup::{Lineup, Outset, QdeviceStart};
+use super::volume::{Decision, StartingVolume, demote};
+use super::votes::{self, OwnQuorum};
 use super::{
-    ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, Situation, StackState, Undo, copies, list, native,
+    Answered, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, joined, list, native, winner,
 };
 use crate::action::intent::{DrbdTask, FenceAction};
+use crate::action::options::fencing_limit;
 use crate::action::stack_state::sign_of_life;
-use crate::model::stored::{ManagedDrbd, PeerSigns, StoredCib, StoredCopy};
-use crate::model::{DiskState, DrbdName, DrbdRole, NodeName};
+use crate::model::survival::{CopyAge, SURVIVAL_OPTION, Survival};
+use crate::model::{DrbdName, DrbdRole, NodeName, NodeState};
 use crate::wire::Argv;
 
-const UNOBSERVED: Expect = Expect::Stack(StackState::Unobserved);
-
-struct Survivor<'a> {
-    name: &'a NodeName,
-    member: ConnectedMember<'a>,
-    cib: &'a StoredCib,
-    signs: &'a PeerSigns,
-    dead: Vec<&'a NodeName>,
-}
-
-/// What is known about the survivor's copy.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum CopyAge {
-    Current,
-    PossiblyOld,
-    Old,
-}
-
-pub(super) fn plan(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeName) -> Undo {
-    let undo = Undo::No("the services write to this copy".to_owned());
-    let Some(member) = members.named(draft, node) else { return undo };
-    let dead: Vec<_> = members.names.iter().copied().filter(|other| *other != node).collect();
-    let (Some(cib), Some(signs), false) = (&member.stored.cib, &member.stored.peers, dead.is_empty()) else {
-        draft.refuse(format!("{node} has no CIB with another node"), "cluster start");
-        return undo;
-    };
-    let survivor = Survivor { name: node, member, cib, signs, dead };
-    survivor.refuse_signs_of_life(draft);
+/// All members that answer are survivors, whichever of them is named: one that were left out would have to be powered off.
+pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &NodeName) -> Answered<()> {
+    members.named(draft, named);
+    let Some(lineup) = Lineup::new(draft, members, members.connected.clone()) else { return Ok(()) };
+    check_dead(draft, &lineup, named);
+    votes::check_countable(draft, &lineup);
+    lineup.check_primaries(draft);
     if draft.is_refused() {
-        return undo;
+        return Ok(());
     }
-    let holds = |state: StackState| state.check(draft.situation).is_ok();
-    if holds(StackState::Quorum) && holds(StackState::ServicesRun) && draft.situation.unclean().is_empty() {
-        draft.refuse_needless(&format!("{node} has quorum, and runs all services"));
-        return undo;
+    let mut volumes = StartingVolume::all(draft.situation, members, &lineup);
+    let prospect = decide(draft, &lineup, &mut volumes)?;
+    if draft.is_refused() {
+        return Ok(());
     }
-    survivor.start_stack(draft);
-    let unverified = survivor.fence_the_dead(draft);
-    let raise = format!("<cib admin_epoch=\"{}\"/>", survivor.next_admin_epoch());
-    draft.ensure(
-        Some(node),
-        "let this CIB outrank that of the other nodes",
-        Argv::new("cibadmin").args(["--modify", "--xml-text", &raise]),
-        UNOBSERVED,
-    );
-    let ages: Vec<_> = cib.drbd.iter().filter_map(|(name, managed)| survivor.take_copy(draft, name, managed)).collect();
-    survivor.gain_quorum(draft);
-    for other in &survivor.dead {
-        draft.guard_from(0, &Expect::Stack(StackState::Silent((*other).clone())));
-    }
-    draft.release_services(Some(cib));
-    draft.note(format!("changes of the configuration that only {} has are lost", list(&survivor.dead)));
 
-    let may_lose_data = ages.iter().any(|age| *age != CopyAge::Current);
-    draft.name = survivor.dead.iter().map(|other| other.as_str()).collect::<Vec<_>>().join(" ");
+    for volume in &volumes {
+        volume.protect_newest(draft, &lineup);
+    }
+    lineup.start_daemons(draft, QdeviceStart::Later);
+    lineup.wait_for(draft, StackState::Joined(lineup.leader.node.clone()));
+    let joined_at = draft.steps.len();
+    let unverified = fence_the_dead(draft, &lineup);
+    let taken: Vec<_> = volumes.iter().filter(|volume| volume.decision == Decision::Take).collect();
+    write_record(draft, &lineup, &taken);
+    winner::outrank_absent(draft, lineup.leader, &lineup.absent);
+    for volume in &taken {
+        take(draft, &lineup, volume);
+    }
+    votes::gain_quorum(draft, &lineup);
+    if lineup.nodes.len() > 1 {
+        draft.guard_from(joined_at, &lineup.membership());
+    }
+    for dead in &lineup.absent {
+        draft.guard_from(0, &Expect::Stack(StackState::Silent((*dead).clone())));
+    }
+    lineup.release_services(draft);
+    prospect.await_services(draft, &lineup, &[]);
+
+    draft.name = joined(&lineup.absent, " ");
     draft.danger = if unverified.is_empty() { Danger::Name } else { Danger::Statement };
     if !unverified.is_empty() {
         let names = NodeName::new(&list(&unverified));
+        let may_lose_data = taken.iter().any(|volume| may_be_old(volume, &lineup));
         draft.statement =
             if may_lose_data { Statement::OffAndGivenUp(names) } else { Statement::SeenPoweredOff(names) };
     }
-    undo
+    Ok(())
 }
 
 /// What to do when the other nodes return.
-pub(super) fn next_steps(node: &NodeName, situation: Situation<'_>) -> Vec<String> {
-    let resolve = |name: &DrbdName| {
-        format!(
-            "its copy of {name} is resynced from {node}; if both have changed, they stay apart until: drbd resolve {name} --keep {node}"
-        )
-    };
-    let copies = situation.cluster.state().replicas.iter().map(|replica| resolve(&replica.name));
-    let first = format!("after a reboot of {node}, run this action again");
-    [first, "when another node is repaired: power it on, then: cluster start".to_owned()]
-        .into_iter()
-        .chain(copies)
-        .collect()
+pub(super) fn next_steps(situation: Situation<'_>) -> Vec<String> {
+    let mut steps = vec![
+        "after a reboot without the other nodes, run this action again".to_owned(),
+        "when another node is repaired: power it on, then: cluster start".to_owned(),
+    ];
+    for replica in &situation.cluster.state().replicas {
+        let name = &replica.name;
+        steps.extend(replica.primaries().next().map(|node| {
+            format!("its copy of {name} is resynced from {node}; if both have changed, they stay apart until: drbd resolve {name} --keep {node}")
+        }));
+    }
+    steps
 }
 
-impl<'a> Survivor<'a> {
-    fn refuse_signs_of_life(&self, draft: &mut PlanDraft<'_>) {
-        if let Some(sign) = self.dead.iter().find_map(|node| sign_of_life(draft.situation, node)) {
-            draft.refuse(format!("another node is alive: {sign}"), "if it works: cluster start; else power it off");
+fn check_dead(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, named: &NodeName) {
+    if lineup.cib().members.len() < 2 {
+        return draft.refuse(format!("{named} has no CIB with another node"), "cluster start");
+    }
+    let other = lineup.nodes.keys().find(|node| **node != named).filter(|_| lineup.absent.is_empty());
+    if let Some(sign) = lineup.absent.iter().chain(other).find_map(|node| sign_of_life(draft.situation, node)) {
+        draft.refuse(format!("another node is alive: {sign}"), "if it works: cluster start; else power it off");
+    }
+}
+
+fn may_be_old(volume: &StartingVolume<'_>, lineup: &Lineup<'_>) -> bool {
+    volume.age(lineup).is_some_and(|verdict| verdict.age != CopyAge::Current)
+}
+
+/// The decision for a volume that is not taken. DRBD without fencing would promote an old copy by itself.
+fn keep_down(volume: &StartingVolume<'_>, lineup: &Lineup<'_>) -> Decision {
+    let is_unread = volume.newest.is_empty() && volume.unseen.iter().any(|node| lineup.nodes.contains_key(node));
+    let is_risky = !volume.parted.is_empty() || is_unread || (may_be_old(volume, lineup) && volume.may_be_promoted());
+    if is_risky && volume.user.is_none() { Decision::Hold } else { Decision::Leave }
+}
+
+/// Decides about each volume, and refuses a plan that would start nothing.
+fn decide<'a>(
+    draft: &mut PlanDraft<'a>,
+    lineup: &Lineup<'_>,
+    volumes: &mut [StartingVolume<'_>],
+) -> Answered<Prospect<'a>> {
+    let situation = draft.situation;
+    for volume in volumes.iter_mut() {
+        if DrbdName::other_meaning(volume.name).is_some() {
+            volume.postponed =
+                Some(Hindrance::new(format!("drbdadm takes {} for other resources", volume.name), "rename it"));
+        }
+        let is_whole = volume.unseen.is_empty() && volume.is_promotable(&volume.running) && volume.may_be_promoted();
+        let is_usable = volume.defect(lineup).is_none() && volume.postponed.is_none();
+        let needs_help = is_usable && !is_whole && !volume.is_served(lineup);
+        volume.decision = if needs_help { Decision::Take } else { keep_down(volume, lineup) };
+    }
+    let prospect = match without_old_copies(situation, lineup, volumes)? {
+        Some(prospect) => prospect,
+        None => Prospect::ask(situation, lineup, volumes)?,
+    };
+    let is_of_use = prospect.starts_a_service(situation, lineup) || takes_one_in_use(prospect, lineup, volumes);
+    let is_settled = lineup.outset == Outset::Active && situation.unclean().is_empty() && !lineup.cib().stop.is_marked;
+    let would_force = volumes.iter().any(|volume| volume.user.is_none() && !volume.unseen.is_empty());
+    if !is_of_use && (is_settled || would_force) {
+        prospect.report_down(draft, lineup, volumes, RemarkLevel::Refuse);
+        if !draft.is_refused() && is_settled {
+            draft.refuse_needless(&format!("{} has quorum, and runs all services", lineup.names()));
         }
     }
-
-    /// A dead node can have been a survivor before, with an `admin_epoch` that is unknown here. So the time decides: in
-    /// minutes, since Pacemaker has 31 bits for it, and that of the connection, so that the plan stays the same.
-    fn next_admin_epoch(&self) -> u64 {
-        self.cib.version.admin_epoch.saturating_add(1).max(self.member.view.contact.since.secs() / 60)
-    }
-
-    fn start_stack(&self, draft: &mut PlanDraft<'_>) {
-        if self.member.stored.has_qdevice {
-            let message = "with the vote of the qdevice, Pacemaker can fence at once, which powers a node on";
-            draft.remark(RemarkLevel::Warn, message, "unplug a node that must stay off");
+    prospect.report_down(draft, lineup, volumes, RemarkLevel::Warn);
+    for volume in volumes.iter_mut().filter(|volume| volume.decision == Decision::Take) {
+        if !prospect.uses(volume, lineup) {
+            volume.decision = keep_down(volume, lineup);
+            let message = format!("{} is not forced: no service would run on it", volume.name);
+            draft.remark(RemarkLevel::Warn, message, format!("when one would: {}", lineup.command("survive")));
         }
-        draft.switch_if_due(Daemon::Corosync, self.name, self.member, true);
-        // Also if it runs: it may have no DC yet.
-        draft.switch(Daemon::Pacemaker, self.name, self.member, true);
-        draft.wait_for("until it is the DC", [Expect::Stack(StackState::Joined(self.name.clone()))]);
     }
+    Ok(prospect)
+}
 
-    /// Returns the nodes for which only the operator can state that they are off.
-    fn fence_the_dead(&self, draft: &mut PlanDraft<'_>) -> Vec<&'a NodeName> {
-        let mut unverified = Vec::new();
-        for &node in &self.dead {
-            let reports: Vec<_> = self.signs.power.iter().filter(|report| report.node == *node).collect();
-            let (action, description) = match reports.first() {
-                Some(first) if reports.iter().all(|report| report.is_on == Some(false)) => {
-                    draft.note(format!("{} reports that {node} is off", first.device));
-                    (FenceAction::Off, format!("let the fence device confirm that {node} is off"))
-                }
-                _ => {
-                    let message = format!("no fence device reports the power of {node}: if it runs, data is destroyed");
-                    draft.remark(RemarkLevel::Warn, message, "check it on site, and keep it off");
-                    unverified.push(node);
-                    (FenceAction::Confirm, format!("tell the cluster that {node} is off"))
-                }
-            };
-            if self.cib.has_fencing {
-                let argv = native::fence(node, action, draft.situation.fencing_limit());
-                draft.ensure(Some(self.name), description, argv, Expect::NotUnclean(node.clone()));
-                draft.wait_for(&format!("until {node} is not UNCLEAN"), [Expect::NotUnclean(node.clone())]);
-            }
+fn takes_one_in_use(prospect: Prospect<'_>, lineup: &Lineup<'_>, volumes: &[StartingVolume<'_>]) -> bool {
+    volumes.iter().any(|volume| volume.decision == Decision::Take && prospect.uses(volume, lineup))
+}
+
+/// A current copy must not cost the data of another volume. If a service can start on the current copies, the others wait for a
+/// second run; else nothing is postponed, and the result is `None`.
+fn without_old_copies<'a>(
+    situation: Situation<'a>,
+    lineup: &Lineup<'_>,
+    volumes: &mut [StartingVolume<'_>],
+) -> Answered<Option<Prospect<'a>>> {
+    let mut careful = volumes.to_vec();
+    let mut has_postponed = false;
+    for volume in
+        careful.iter_mut().filter(|volume| volume.decision == Decision::Take && volume.accepted_age(lineup).is_none())
+    {
+        if let Some(verdict) = volume.age(lineup).filter(|verdict| verdict.age != CopyAge::Current) {
+            let fix = format!("to use this copy anyway, afterwards: {}", lineup.command("survive"));
+            volume.postponed = Some(Hindrance::new(volume.age_text(&verdict), fix));
+            volume.decision = keep_down(volume, lineup);
+            has_postponed = true;
         }
-        unverified
     }
+    if !has_postponed || careful.iter().all(|volume| volume.postponed.is_some() || volume.is_served(lineup)) {
+        return Ok(None);
+    }
+    let prospect = Prospect::ask(situation, lineup, &mut careful)?;
+    if !careful
+        .iter()
+        .any(|volume| volume.postponed.is_none() && !volume.is_served(lineup) && prospect.uses(volume, lineup))
+    {
+        return Ok(None);
+    }
+    volumes.clone_from_slice(&careful);
+    Ok(Some(prospect))
+}
 
-    /// Makes the copy promotable, here only. `None`: it cannot be used.
-    fn take_copy(&self, draft: &mut PlanDraft<'_>, name: &DrbdName, managed: &ManagedDrbd) -> Option<CopyAge> {
-        let (node, copy) = (self.name, self.usable_copy(draft, name)?);
-        let (clone, existing) = (&managed.clone, managed.handler_constraint.as_ref());
-        let id = format!("drbd-fence-by-handler-{name}-{clone}");
-        let role = existing.map_or("Master", |constraint| constraint.role.as_str());
-        let argv = native::promote_only_on(node, clone, &id, role, existing.is_some());
-        draft.ensure(Some(node), format!("allow the promotion of {clone} on {node} only"), argv, UNOBSERVED);
-        if draft.situation.is_fresh()
-            && draft.situation.find(clone).is_some_and(|found| found.serves_on().contains(node))
-        {
-            return Some(CopyAge::Current);
+/// Returns the nodes for which only the operator can state that they are off.
+fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a NodeName> {
+    let situation = draft.situation;
+    let has_fencing = lineup.cib().fencing.is_enabled;
+    let may_act = match lineup.own_quorum() {
+        OwnQuorum::Yes => true,
+        // This plan starts the qdevice only after the fencing.
+        OwnQuorum::Possibly => {
+            lineup.leader.member.stored.votes.qdevice.is_none() || lineup.leader.member.runs_pacemaker()
         }
-        let age = self.judge(draft, name, copy, managed);
-        let role = |role| Expect::DrbdRole(name.clone(), node.clone(), role);
-        let attach = Argv::new("drbdadm").args(["adjust", name.as_str()]);
-        draft.ensure(
-            Some(node),
-            format!("attach the copy of {name}"),
-            attach,
-            Expect::DrbdAttached(name.clone(), node.clone()),
-        );
-        draft.ensure(
-            Some(node),
-            format!("declare this copy of {name} the newest"),
-            native::drbd(DrbdTask::FirstSync, name),
-            role(DrbdRole::Primary),
-        );
-        draft.wait_for("until it is Primary", [role(DrbdRole::Primary)]);
-        draft.ensure(
-            Some(node),
-            format!("leave {name} to Pacemaker"),
-            native::drbd(DrbdTask::Secondary, name),
-            role(DrbdRole::Secondary),
-        );
-        Some(age)
+        OwnQuorum::No => false,
+    };
+    if has_fencing && lineup.outset == Outset::Cold && may_act {
+        let message =
+            format!("the cluster will fence {} as soon as it runs, which can power a node on", list(&lineup.absent));
+        draft.remark(RemarkLevel::Warn, message, "unplug a node that must stay off");
     }
-
-    fn usable_copy(&self, draft: &mut PlanDraft<'_>, name: &DrbdName) -> Option<&'a StoredCopy> {
-        let (node, stored) = (self.name, self.member.stored);
-        let repair = "repair another node, or restore a backup";
-        let (message, fix) = match (copies::unread(stored, name), stored.copies.get(name)) {
-            (Some(why), _) => (format!("the copy of {name} on {node} cannot be read: {why}"), repair),
-            (None, None) => {
-                draft.warn(format!("{node} has no copy of {name}: its services stay down"));
-                return None;
-            }
-            _ if DrbdName::other_meaning(name).is_some() => {
-                (format!("drbdadm takes {name} for other resources"), "rename it")
-            }
-            (_, Some(copy)) if copy.has_disk(&DiskState::Inconsistent) => {
-                (format!("the copy of {name} on {node} is Inconsistent: its resync had not ended"), repair)
-            }
-            (_, Some(copy)) if copy.needs_quorum => (
-                format!("{name} needs DRBD quorum"),
-                "set `quorum off;` in its file on this node until the others are back, and run drbdadm adjust",
-            ),
-            (None, copy) => return copy,
-        };
-        draft.refuse(message, fix);
-        None
-    }
-
-    /// Says what is known about the copy, and what can be lost. Even the last Primary cannot know whether another node took over.
-    fn judge(&self, draft: &mut PlanDraft<'_>, name: &DrbdName, copy: &StoredCopy, managed: &ManagedDrbd) -> CopyAge {
-        let (node, others) = (self.name, list(&self.dead));
-        let is_excluded =
-            managed.handler_constraint.as_ref().is_some_and(|constraint| !constraint.allowed.contains(node));
-        let (age, evidence) = if copy.has_disk(&DiskState::Outdated) {
-            (CopyAge::Old, "it is marked as Outdated")
-        } else if is_excluded {
-            (CopyAge::Old, "DRBD's fence handler has excluded it")
-        } else if managed.handler_constraint.as_ref().is_some_and(|constraint| constraint.is_forced) {
-            (CopyAge::PossiblyOld, "only an earlier action of hatui has declared it the newest")
-        } else if copy.all().all(|volume| volume.is_peer_outdated) {
-            (
-                CopyAge::Current,
-                "it has marked the other copy as Outdated. If someone has forced that one since, its writes are lost",
-            )
-        } else if copy.all().all(|volume| volume.was_primary) {
-            (CopyAge::PossiblyOld, "it was Primary, but another node may have taken over")
-        } else {
-            (CopyAge::PossiblyOld, "it was Secondary, and another node may have run longer")
-        };
-        // With several peers, the last connection need not be that to the Primary.
-        let since = copy
-            .replicated_until
-            .filter(|_| copy.volumes.values().all(|peers| peers.len() == 1))
-            .map_or_else(|| "their last connection (time unknown)".to_owned(), |at| format!("about {}", at.utc()));
-        let (state, loss) = match age {
-            CopyAge::Current => {
-                draft.note(format!("the copy of {name} on {node} is current: {evidence}"));
-                return age;
-            }
-            CopyAge::PossiblyOld => ("possibly old", format!("anything that {others} may have written")),
-            CopyAge::Old => ("OLD", format!("all that {others} has written")),
-        };
-        let message = format!("the copy of {name} on {node} is {state}: {evidence}. Lost: {loss} since {since}");
-        draft.remark(RemarkLevel::Raise, message, format!("to lose nothing, repair {others}, then: cluster start"));
-        age
-    }
-
-    fn gain_quorum(&self, draft: &mut PlanDraft<'_>) {
-        let quorum = Expect::Stack(StackState::Quorum);
-        let cancel = Argv::new("corosync-cmapctl").args(["-s", "quorum.cancel_wait_for_all", "u8", "1"]);
-        draft.ensure(Some(self.name), "stop waiting for the other nodes", cancel, quorum.clone());
-        if !self.member.stored.is_two_node {
-            draft.ensure(
-                Some(self.name),
-                "expect only one vote",
-                Argv::new("corosync-quorumtool").args(["-e", "1"]),
-                quorum.clone(),
+    let mut unverified = Vec::new();
+    for &node in &lineup.absent {
+        let is_fenced = situation.is_fresh()
+            && situation.state(node) == Some(NodeState::Offline)
+            && situation.last_fenced(node).is_some();
+        let (action, description) = if let Some(device) = device_that_reports_off(lineup, node) {
+            draft.note(format!("{device} reports that {node} is off"));
+            (FenceAction::Off, format!("let the fence device confirm that {node} is off"))
+        } else if has_fencing && !is_fenced && sbd_can_fence(lineup, node) {
+            let fix = format!(
+                "if that fails, and you have seen it off, on {}: stonith_admin --confirm {node}",
+                lineup.leader.node
             );
+            draft.remark(RemarkLevel::Note, format!("the cluster will fence {node} by SBD"), fix);
+            (FenceAction::Off, format!("fence {node} by SBD"))
+        } else {
+            let message = format!("no fence device reports the power of {node}: if it runs, data is destroyed");
+            draft.remark(RemarkLevel::Warn, message, "check it on site, and keep it off");
+            unverified.push(node);
+            (FenceAction::Confirm, format!("tell the cluster that {node} is off"))
+        };
+        if has_fencing {
+            let argv = native::fence(node, action, fencing_limit(lineup.cib().fencing_timeout.as_deref()));
+            draft.ensure(Some(lineup.leader.node), description, argv, Expect::NotUnclean(node.clone()));
+            draft.wait_for(&format!("until {node} is not UNCLEAN"), [Expect::NotUnclean(node.clone())]);
         }
-        draft.wait_for("until there is quorum", [quorum]);
-        if self.dead.len() > 1 {
-            let message = "the other nodes have quorum without this one, if they return together and cannot reach it";
-            draft.remark(RemarkLevel::Warn, message, "power them on one at a time");
+    }
+    unverified
+}
+
+/// All devices of the node must agree, as seen from one survivor: it can have two power supplies.
+fn device_that_reports_off<'a>(lineup: &Lineup<'a>, node: &NodeName) -> Option<&'a str> {
+    lineup.nodes.values().filter_map(|member| member.stored.peers.as_ref()).find_map(|signs| {
+        let reports: Vec<_> = signs.power.iter().filter(|report| report.node == *node).collect();
+        let first = reports.first().filter(|_| reports.iter().all(|report| report.is_on == Some(false)))?;
+        Some(first.device.as_str())
+    })
+}
+
+/// SBD without a disk resets only a node that has no quorum, so it proves nothing unless the survivors have their own.
+fn sbd_can_fence(lineup: &Lineup<'_>, node: &NodeName) -> bool {
+    let fencing = &lineup.cib().fencing;
+    let has_disk = fencing.fence_methods(node).iter().any(|(_, devices)| {
+        devices.iter().all(|device| {
+            ["fence_sbd", "external/sbd"].contains(&device.agent.as_str()) && device.serves(lineup.leader.node)
+        })
+    });
+    has_disk
+        || (fencing.relies_on_watchdog(node)
+            && lineup.nodes.len() > lineup.absent.len()
+            && !lineup.cib().ignores_quorum)
+}
+
+/// The record comes before what it lists, so that an interrupted plan leaves nothing unrecorded.
+fn write_record(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, taken: &[&StartingVolume<'_>]) {
+    let mut record = Survival {
+        at: draft.situation.cluster.forecasts.asked_at,
+        nodes: lineup.nodes.keys().copied().cloned().collect(),
+        dead: lineup.absent.iter().copied().cloned().collect(),
+        ..lineup.cib().survival.clone().unwrap_or_default()
+    };
+    // "Current" was said against the nodes that were dead then.
+    if lineup.cib().survival.as_ref().is_some_and(|earlier| !record.dead.is_subset(&earlier.dead)) {
+        record.copies.retain(|_, age| *age != CopyAge::Current);
+    }
+    for volume in taken {
+        let age = volume.age(lineup).map(|verdict| verdict.age).or(volume.accepted_age(lineup));
+        record.copies.insert(volume.name.clone(), age.unwrap_or(CopyAge::Current));
+        if !volume.blocked_by_quorum().is_empty() {
+            record.without_quorum.insert(volume.name.clone());
         }
+    }
+    let argv = Argv::new("crm_attribute").args(["-t", "crm_config", "-n", SURVIVAL_OPTION, "-v", &record.to_string()]);
+    draft.run_on(lineup.leader.node, "record who has survived, and what is forced", argv);
+}
+
+/// Makes a volume promotable, on the survivors only.
+fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<'_>) {
+    let name = volume.name;
+    if let Some(verdict) = volume.age(lineup) {
+        volume.report_age(draft, &verdict);
+    }
+    if let Some(argv) = volume.constraint_change() {
+        draft.run_on(lineup.leader.node, volume.constraint_description(), argv);
+    }
+    let blocked = volume.blocked_by_quorum();
+    for node in &blocked {
+        volume.suspend_quorum(draft, node);
+    }
+    if !blocked.is_empty() {
+        draft.warn(format!("{name} runs without DRBD's quorum until `cluster start` has resynced all copies"));
+    }
+    let forced = volume.keeper(&volume.running).filter(|keeper| volume.needs_force(keeper, &volume.running));
+    // Where Pacemaker brings DRBD up by itself, a second `drbdadm` at the same time would fail.
+    let is_started = lineup.own_quorum() == OwnQuorum::Yes && !lineup.cib().stop.stops_all;
+    for (&node, member) in volume.hosts.iter().filter(|(node, _)| volume.running.contains(*node)) {
+        let has_new_file = blocked.contains(&node) || volume.is_suspended_on(node);
+        if forced == Some(node) || (has_new_file && (is_started || member.drbd(name).is_some())) {
+            if is_started {
+                draft.wait_long_for(StackState::RunsOn(volume.managed.primitive.clone(), node.clone()));
+            }
+            draft.run_on(node, format!("bring {name} up on {node}, as its file says"), adjust(name));
+        }
+    }
+    if let Some(node) = forced {
+        force(draft, volume, node);
+    }
+}
+
+fn force(draft: &mut PlanDraft<'_>, volume: &StartingVolume<'_>, node: &NodeName) {
+    let name = volume.name;
+    // DRBD 9 does not resync an Outdated peer that is connected while the copy is forced.
+    let has_peer = volume.running.iter().any(|other| *other != node && volume.copies.contains_key(other));
+    if has_peer {
+        draft.run_on(node, format!("disconnect {name} on {node}"), native::drbd(DrbdTask::Disconnect, name));
+    }
+    let primary = Expect::DrbdRole(name.clone(), node.clone(), DrbdRole::Primary);
+    let description = format!("declare the copy of {name} on {node} the newest");
+    draft.ensure(Some(node), description, native::drbd(DrbdTask::FirstSync, name), primary);
+    demote(draft, name, node);
+    if has_peer {
+        draft.run_on(node, format!("connect {name} on {node} again"), adjust(name));
     }
 }

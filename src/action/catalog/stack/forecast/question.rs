@@ -1,0 +1,87 @@
+//! The question for the scheduler: the CIB of the leader, with the status that the nodes will report once they run.
+
+use core::fmt::Write as _;
+
+use super::super::lineup::Lineup;
+use super::super::native::escaped;
+use super::super::volume::{Decision, StartingVolume};
+use crate::action::change::{Owner, PreviewStep};
+use crate::action::situation::Situation;
+use crate::model::stored::{ForecastQuestion, STOP_OPTION};
+use crate::model::{NodeName, NodeState};
+
+const ONLINE: &str = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
+const OFFLINE: &str = r#"in_ccm="false" crmd="offline" join="down" expected="down""#;
+
+pub(super) fn question(
+    situation: Situation<'_>,
+    lineup: &Lineup<'_>,
+    volumes: &[StartingVolume<'_>],
+) -> ForecastQuestion {
+    let cib = lineup.cib();
+    let has_status = lineup.leader.member.runs_pacemaker();
+    let mut args = vec!["stored".to_owned()];
+    let mut states = String::new();
+    for (node, member) in &cib.members {
+        let is_up = situation.is_fresh() && situation.state(node).is_some_and(NodeState::is_up);
+        let keeps_status = has_status && is_up;
+        if has_status && !keeps_status {
+            args.extend(["reset".to_owned(), node.to_string()]);
+        }
+        let id = escaped(&member.id);
+        let starts = lineup.nodes.contains_key(node);
+        let state = if starts || keeps_status { ONLINE } else { OFFLINE };
+        let _ = write!(states, r#"<node_state id="{id}" uname="{}" {state}>"#, escaped(node));
+        if starts {
+            let _ = write!(states, r#"<transient_attributes id="{id}"><instance_attributes id="status-{id}">"#);
+            for attribute in &cib.agent_attributes {
+                let mut instances = situation.primitives().filter(|part| part.id == attribute.primitive);
+                if !(keeps_status && instances.any(|part| part.on.contains(node))) {
+                    states += &pair(&id, &attribute.name, &attribute.value.to_string());
+                }
+            }
+            for volume in volumes.iter().filter(|volume| !volume.is_served(lineup)) {
+                states += &pair(&id, &format!("master-{}", volume.managed.primitive), promotion_score(volume, node));
+            }
+            states += "</instance_attributes></transient_attributes>";
+        }
+        states += "</node_state>";
+    }
+    args.extend(["status".to_owned(), format!("<status>{states}</status>")]);
+    let mut steps: Vec<_> =
+        volumes.iter().filter_map(StartingVolume::constraint_change).map(PreviewStep::Try).collect();
+    if cib.stop.stops_all && !cib.stop.is_by_operator() {
+        steps.push(PreviewStep::Attribute(Owner::Cluster, STOP_OPTION.to_owned(), None));
+    }
+    // A promotion score may count only once its instance runs, which takes a second transition.
+    steps.extend([PreviewStep::Plan(Vec::new()), PreviewStep::Plan(Vec::new())]);
+    args.extend(steps.iter().flat_map(PreviewStep::args));
+    ForecastQuestion {
+        node: lineup.leader.node.clone(),
+        args,
+        rank: cib.rank(),
+        node_states: cib.members.keys().map(|node| situation.state(node)).collect(),
+        failures: situation.status().map_or(0, |status| status.failures.len()),
+    }
+}
+
+/// A node attribute with the id that Pacemaker gives it, so that it replaces the present value.
+fn pair(node_id: &str, name: &str, value: &str) -> String {
+    let name = escaped(name);
+    format!(r#"<nvpair id="status-{node_id}-{name}" name="{name}" value="{value}"/>"#)
+}
+
+/// The score that DRBD's agent will set: by default 10000 for an UpToDate disk, and 10 for access to one.
+fn promotion_score(volume: &StartingVolume<'_>, node: &NodeName) -> &'static str {
+    let is_usable = match volume.decision {
+        Decision::Take => volume.keeper(&volume.running).is_some() && volume.quorum_hindrance().is_none(),
+        _ => volume.is_promotable(&volume.running),
+    };
+    if !is_usable || !volume.hosts.contains_key(node) || volume.parted.contains(&node) {
+        "-INFINITY"
+    } else if volume.newest.contains(&node) {
+        "10000"
+    } else {
+        "10"
+    }
+}

@@ -1,0 +1,192 @@
+//! The nodes that are to run, and the start of their daemons in which no slow node is fenced.
+//!
+//! With quorum, Pacemaker fences each node that is no member of Corosync. So Corosync is complete before Pacemaker has quorum.
+
+use std::collections::BTreeMap;
+
+use super::winner::{self, CibOwner};
+use super::{ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, joined, names, primaries};
+use crate::action::full_stop;
+use crate::model::NodeName;
+use crate::model::stored::StoredCib;
+use crate::wire::Argv;
+
+/// What the plan begins with.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Outset {
+    /// No Pacemaker has quorum.
+    Cold,
+    /// The cluster has quorum, and further nodes only join it.
+    Active,
+}
+
+/// When the qdevice starts. Its vote can give quorum, and with that Pacemaker begins to act.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum QdeviceStart {
+    WithCorosync,
+    Later,
+}
+
+pub(super) struct Lineup<'a> {
+    pub(super) nodes: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
+    /// The other members.
+    pub(super) absent: Vec<&'a NodeName>,
+    pub(super) outset: Outset,
+    /// The node whose CIB all get.
+    pub(super) leader: CibOwner<'a>,
+    /// The nodes whose CIB must be set aside for that.
+    pub(super) outranking: Vec<&'a NodeName>,
+}
+
+impl<'a> Lineup<'a> {
+    /// `None`: there are no nodes, or the plan is refused.
+    pub(super) fn new(
+        draft: &mut PlanDraft<'_>,
+        members: &Members<'a>,
+        nodes: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
+    ) -> Option<Self> {
+        let situation = draft.situation;
+        let is_active = members.is_active(situation);
+        if let Some(missing) = situation.missing_stack_state() {
+            draft.refuse(missing, "wait until it reports");
+        }
+        for node in situation.unclean().into_iter().filter(|node| {
+            is_active
+                && nodes.get(node).is_some_and(|member| !member.runs_pacemaker())
+                && situation.status().is_some_and(|status| status.dc.name().is_some())
+        }) {
+            let fix = format!("wait for its fencing; or, if nothing runs there: stonith confirm {node}");
+            draft.remark(RemarkLevel::Raise, format!("the cluster will fence {node}: it is UNCLEAN"), fix);
+        }
+        let owners = CibOwner::all(&nodes);
+        let leader = winner::choose(&owners, is_active).filter(|_| !draft.is_refused())?;
+        winner::warn_of_losers(draft, &owners, leader);
+        Some(Self {
+            absent: members.names.iter().copied().filter(|node| !nodes.contains_key(node)).collect(),
+            nodes,
+            outset: if is_active { Outset::Active } else { Outset::Cold },
+            leader,
+            outranking: winner::outranking(&owners, leader),
+        })
+    }
+
+    pub(super) fn cib(&self) -> &'a StoredCib {
+        self.leader.cib
+    }
+
+    pub(super) fn names(&self) -> String {
+        names(self.nodes.keys().copied())
+    }
+
+    /// `cluster VERB` for these nodes.
+    pub(super) fn command(&self, verb: &str) -> String {
+        format!("cluster {verb} {}", joined(self.nodes.keys(), " "))
+    }
+
+    pub(super) fn membership(&self) -> Expect {
+        Expect::Stack(StackState::Membership(self.nodes.keys().copied().cloned().collect()))
+    }
+
+    /// Refuses a Primary that Pacemaker would find, and could not demote.
+    pub(super) fn check_primaries(&self, draft: &mut PlanDraft<'_>) {
+        let cib = self.cib();
+        for (node, member) in &self.nodes {
+            for name in primaries::outside_pacemaker(draft.situation, node, *member) {
+                let Some(managed) = cib.drbd.get(name) else { continue };
+                let is_mounted = member.stored.copies.get(name).is_none_or(|copy| copy.is_mounted);
+                if cib.is_in_maintenance || cib.members.get(*node).is_some_and(|own| own.is_in_maintenance) {
+                    let message =
+                        format!("{name} is Primary on {node}: Pacemaker takes it over when the maintenance ends");
+                    draft.remark(RemarkLevel::Warn, message, "if it is in use by hand, end that work first");
+                } else if managed.is_forced() && managed.allows(node) && member.runs_pacemaker() && !is_mounted {
+                    // An interrupted `cluster survive` leaves this. The command fails if anything has the device open.
+                    super::volume::demote(draft, name, node);
+                } else {
+                    primaries::refuse(draft, name, node);
+                }
+            }
+        }
+    }
+
+    /// Starts Corosync on all nodes, then Pacemaker, and waits until they have joined.
+    pub(super) fn start_daemons(&self, draft: &mut PlanDraft<'_>, qdevice: QdeviceStart) {
+        let mut nodes: Vec<_> = self.nodes.iter().map(|(node, member)| (*node, *member)).collect();
+        // The first node may act on its CIB before the others have joined.
+        nodes.sort_by_key(|(node, _)| *node != self.leader.node);
+        let restarted = self.stop_early_pacemakers(draft);
+        for node in &self.outranking {
+            let first = draft.steps.len();
+            winner::set_aside(draft, node);
+            draft.guard_from(first, &Expect::Stack(StackState::Pacemaker((*node).clone(), false)));
+        }
+        for (node, member) in nodes.iter().filter(|(_, member)| member.runs(Daemon::Corosync) != Some(true)) {
+            draft.switch(Daemon::Corosync, node, *member, true);
+            if let Some(step) = draft.steps.last_mut().filter(|_| qdevice == QdeviceStart::Later) {
+                step.argv = Argv::new("systemctl").args(["start", "corosync"]);
+            }
+        }
+        let membership = self.membership();
+        draft.wait_for(&format!("until {}", membership.description()), [membership.clone()]);
+        for (node, member) in nodes {
+            if restarted.contains(&node) || !member.runs_pacemaker() {
+                let first = draft.steps.len();
+                draft.switch(Daemon::Pacemaker, node, member, true);
+                draft.guard_from(first, &membership);
+            }
+        }
+        let joined: Vec<_> = self.nodes.keys().map(|node| Expect::Stack(StackState::Joined((*node).clone()))).collect();
+        draft.wait_for("until the nodes have joined", joined.clone());
+        draft.expected.extend(joined);
+    }
+
+    /// Stops each Pacemaker that would get quorum before all nodes have joined, or pass on the wrong CIB. Returns their nodes.
+    fn stop_early_pacemakers(&self, draft: &mut PlanDraft<'_>) -> Vec<&'a NodeName> {
+        let situation = draft.situation;
+        let joiners = self.nodes.iter().filter(|(_, member)| member.runs(Daemon::Corosync) != Some(true));
+        let joiners: Vec<_> = joiners.map(|(node, _)| *node).collect();
+        // Pacemaker fences a lost member that returns with Corosync alone.
+        let has_lost_one =
+            joiners.iter().any(|node| situation.member(node).is_some_and(|own| own.expected_up == Some(true)));
+        let would_fence = self.outset == Outset::Cold && (joiners.len() > 1 || has_lost_one);
+        let is_idle = !self.has_active_resources(draft);
+        if would_fence && !is_idle {
+            let message = "services run without quorum: with quorum, Pacemaker can fence the last node before it joins";
+            draft.remark(RemarkLevel::Raise, message, "to avoid that, first: cluster stop");
+        }
+        let mut stopped = Vec::new();
+        for (&node, member) in self.nodes.iter().filter(|(_, member)| member.runs_pacemaker()) {
+            if would_fence && is_idle {
+                draft.note(format!("Pacemaker on {node} stops first: with quorum it would fence the last node"));
+            } else if !self.outranking.contains(&node) {
+                continue;
+            }
+            draft.switch(Daemon::Pacemaker, node, *member, false);
+            draft.wait_for("until it has stopped", [Expect::Stack(StackState::Pacemaker(node.clone(), false))]);
+            stopped.push(node);
+        }
+        stopped
+    }
+
+    /// Whether a resource runs on a node with Pacemaker. The status also shows those of lost nodes as started.
+    fn has_active_resources(&self, draft: &PlanDraft<'_>) -> bool {
+        let parts = draft.situation.primitives().filter(|part| draft.situation.is_fresh() && !part.is_fence_device());
+        parts.flat_map(|part| &part.on).any(|node| self.nodes.get(node).is_some_and(|member| member.runs_pacemaker()))
+    }
+
+    /// Waits for a state, also at the beginning of a plan: a wait needs a step before it.
+    pub(super) fn wait_for(&self, draft: &mut PlanDraft<'_>, state: StackState) {
+        if draft.steps.is_empty() && state.check(draft.situation).is_err() {
+            draft.switch(Daemon::Pacemaker, self.leader.node, self.leader.member, true);
+        }
+        draft.wait_long_for(state);
+    }
+
+    /// Ends hatui's stop of all services.
+    pub(super) fn release_services(&self, draft: &mut PlanDraft<'_>) {
+        let first = draft.steps.len();
+        for step in full_stop::releasing(self.cib().stop) {
+            draft.add_stop_step(step);
+        }
+        draft.guard_from(first, &self.membership());
+    }
+}

@@ -1,0 +1,114 @@
+//! The end of what `cluster survive` has set, when the other nodes return.
+//!
+//! The order matters. The votes are restored as soon as the nodes have joined (`votes`). DRBD's quorum and the constraint follow
+//! only after the resync: before it, the quorum would stop the service, and without the constraint an old copy could be promoted.
+//! The record goes last, so that it stands as long as anything else does.
+
+use super::drbd_quorum::adjust;
+use super::lineup::Lineup;
+use super::volume::{Decision, StartingVolume};
+use super::{Expect, Hindrance, PlanDraft, StackState, list, names, native};
+use crate::model::NodeName;
+use crate::model::survival::SURVIVAL_OPTION;
+
+/// The steps before any other node starts.
+pub(super) fn before_start(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volumes: &[StartingVolume<'_>]) {
+    // A former survivor whose copy is not the newest any more must never write alone.
+    for volume in volumes.iter().filter(|volume| !volume.newest.is_empty()) {
+        for node in volume.hosts.keys().filter(|node| is_former_survivor(volume, node)) {
+            restore_quorum(draft, lineup, volume, node);
+        }
+    }
+}
+
+fn is_former_survivor(volume: &StartingVolume<'_>, node: &NodeName) -> bool {
+    let is_down = volume.hosts.get(node).is_some_and(|member| member.drbd(volume.name).is_none());
+    is_down && volume.copies.contains_key(node) && !volume.newest.contains(&node)
+}
+
+fn restore_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<'_>, node: &NodeName) {
+    if let Some(argv) = volume.quorum_restoration(node, lineup.cib().version.raised_at().is_some()) {
+        draft.run_on(node, format!("turn DRBD's quorum of {} on again on {node}", volume.name), argv);
+    }
+}
+
+/// The steps after the services run. Returns what must stay, and why.
+pub(super) fn after_start(
+    draft: &mut PlanDraft<'_>,
+    lineup: &Lineup<'_>,
+    volumes: &[StartingVolume<'_>],
+) -> Vec<Hindrance> {
+    let mut staying: Vec<_> = volumes.iter().filter_map(|volume| end_on_volume(draft, lineup, volume).err()).collect();
+    let Some(survival) = &lineup.cib().survival else { return staying };
+    draft.note(survival.summary());
+    if staying.is_empty() && lineup.absent.is_empty() {
+        let first = draft.steps.len();
+        draft.run_on(
+            lineup.leader.node,
+            "remove the record of `cluster survive`",
+            native::cluster_switch(SURVIVAL_OPTION, false),
+        );
+        draft.guard_from(first, &lineup.membership());
+    } else if staying.is_empty() {
+        let cause = format!("the record of `cluster survive` stays until {} is back", list(&lineup.absent));
+        staying.push(Hindrance::new(cause, "then: cluster start"));
+    }
+    staying
+}
+
+fn end_on_volume(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<'_>) -> Result<(), Hindrance> {
+    let name = volume.name;
+    let cib = lineup.cib();
+    let is_recorded = cib.survival.as_ref().is_some_and(|survival| survival.without_quorum.contains(name));
+    let mut suspended: Vec<_> = volume.hosts.keys().copied().filter(|node| !is_former_survivor(volume, node)).collect();
+    // The record also covers a file that is restored, but not yet in force.
+    suspended
+        .retain(|node| is_recorded || volume.quorum_restoration(node, cib.version.raised_at().is_some()).is_some());
+    if suspended.is_empty() && !volume.managed.is_forced() {
+        return Ok(());
+    }
+    let stays = format!("what `cluster survive` has set for {name} stays");
+    let has_source = volume.user.is_some()
+        || volume.keeper(&volume.running).is_some_and(|node| !volume.needs_force(node, &volume.running));
+    if !volume.parted.is_empty() {
+        let fix =
+            format!("drbd resolve {name} --keep {}; then: cluster start", volume.user.map_or("NODE", NodeName::as_str));
+        return Err(Hindrance::new(format!("{stays}: its copies have a split brain"), fix));
+    }
+    let (synced, missing): (Vec<_>, Vec<_>) =
+        volume.holders().into_iter().partition(|node| has_source && volume.running.contains(node));
+    let in_sync = StackState::InSync(name.clone(), synced.iter().copied().cloned().collect());
+    let widens = volume.managed.is_forced()
+        && volume.decision == Decision::Leave
+        && synced.iter().any(|node| !volume.managed.allows(node));
+    if missing.is_empty() || widens {
+        lineup.wait_for(draft, in_sync.clone());
+    }
+    let first = draft.steps.len();
+    if missing.is_empty() {
+        for node in suspended {
+            restore_quorum(draft, lineup, volume, node);
+            if volume.running.contains(node) {
+                draft.run_on(node, format!("put the file of {name} in force on {node}"), adjust(name));
+            }
+        }
+        draft.run_on(lineup.leader.node, volume.constraint_description(), volume.remove_constraint());
+    } else if widens {
+        let allowed: Vec<_> = volume
+            .hosts
+            .keys()
+            .copied()
+            .filter(|node| !missing.contains(node) || volume.managed.allows(node))
+            .collect();
+        let description = format!("allow the promotion of {} on {}", volume.managed.clone, list(&allowed));
+        draft.run_on(lineup.leader.node, description, volume.allow_only(&allowed));
+    }
+    draft.guard_from(first, &Expect::Stack(in_sync));
+    if missing.is_empty() {
+        return Ok(());
+    }
+    Err(Hindrance::new(
+        format!("{stays} until the copy on {} is UpToDate", names(missing)),
+        "when DRBD runs there: cluster start",
+    ))
+}

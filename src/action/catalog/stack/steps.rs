@@ -1,0 +1,101 @@
+//! The steps that all plans for the stack are made of.
+
+use core::time::Duration;
+
+use super::super::{ActionStep, Guard, StepNode};
+use super::{ConnectedMember, Daemon, Expect, PlanDraft, RemarkLevel, StackState};
+use crate::action::full_stop::StopStep;
+use crate::action::stack_state::SERVICES_LIMIT;
+use crate::model::NodeName;
+use crate::wire::Argv;
+
+/// The timeout of `systemctl` and of a fencing. Pacemaker gives up a shutdown after 20 minutes, and SBD can delay a start.
+const UNIT_LIMIT: Duration = Duration::from_mins(21);
+
+/// The timeout of other commands, on a node that has just booted.
+const COMMAND_LIMIT: Duration = Duration::from_mins(3);
+
+const UNFINISHED: &str = "the cluster stays as it is: run the action again to continue";
+
+impl PlanDraft<'_> {
+    pub(super) fn is_refused(&self) -> bool {
+        self.remarks.iter().any(|remark| remark.level == RemarkLevel::Refuse)
+    }
+
+    /// Adds a step that does no harm if its effect exists. `node`: where it runs; `None`: on any node with Pacemaker.
+    pub(super) fn ensure(
+        &mut self,
+        node: Option<&NodeName>,
+        description: impl Into<String>,
+        argv: Argv,
+        effect: Expect,
+    ) {
+        let at = node.cloned().map_or(StepNode::Asked, StepNode::Node);
+        let deadline =
+            if ["systemctl", "stonith_admin"].contains(&argv.program()) { UNIT_LIMIT } else { COMMAND_LIMIT };
+        self.steps.push(ActionStep {
+            at,
+            deadline,
+            ..ActionStep::new(description, argv, Guard::Holds(Vec::new()), vec![effect])
+        });
+    }
+
+    /// Lets the steps from this one on run only while a state holds.
+    pub(super) fn guard_from(&mut self, first: usize, state: &Expect) {
+        for step in self.steps.iter_mut().skip(first) {
+            if let Guard::Holds(states) = &mut step.guard {
+                states.push(state.clone());
+            }
+        }
+    }
+
+    /// Adds to what the last step waits for.
+    pub(super) fn wait_for(&mut self, description: &str, states: impl IntoIterator<Item = Expect>) {
+        let earlier = self.steps.last_mut().and_then(|step| step.wait.take()).into_iter().flat_map(|wait| wait.until);
+        self.wait(description, earlier.chain(states).collect(), UNFINISHED);
+    }
+
+    pub(super) fn wait_long_for(&mut self, state: StackState) {
+        self.wait_for(&format!("until {}", state.description()), [Expect::Stack(state)]);
+        if let Some(wait) = self.steps.last_mut().and_then(|step| step.wait.as_mut()) {
+            wait.at_most = SERVICES_LIMIT;
+        }
+    }
+
+    /// Starts or stops a daemon.
+    pub(super) fn switch(&mut self, daemon: Daemon, node: &NodeName, member: ConnectedMember<'_>, on: bool) {
+        let verb = if on { "start" } else { "stop" };
+        let (name, units, effect): (_, &[&str], _) = match daemon {
+            Daemon::Pacemaker => ("Pacemaker", &["pacemaker"], StackState::Pacemaker(node.clone(), on)),
+            Daemon::Corosync if member.stored.votes.qdevice.is_some() => {
+                ("Corosync", &["corosync", "corosync-qdevice"], StackState::Corosync(node.clone(), on))
+            }
+            Daemon::Corosync => ("Corosync", &["corosync"], StackState::Corosync(node.clone(), on)),
+        };
+        let (argv, effect) = (Argv::new("systemctl").arg(verb).args(units.iter().copied()), Expect::Stack(effect));
+        self.ensure(Some(node), format!("{verb} {name} on {node}"), argv, effect);
+    }
+
+    /// Starts or stops a daemon, unless it is known to be in that state.
+    pub(super) fn switch_if_due(&mut self, daemon: Daemon, node: &NodeName, member: ConnectedMember<'_>, on: bool) {
+        if member.runs(daemon) != Some(on) {
+            self.switch(daemon, node, member, on);
+        }
+    }
+
+    /// Adds a step whose effect only its exit code shows.
+    pub(super) fn run_on(&mut self, node: &NodeName, description: impl Into<String>, argv: Argv) {
+        self.ensure(Some(node), description, argv, Expect::Stack(StackState::Unobserved));
+    }
+
+    pub(super) fn add_stop_step(&mut self, step: StopStep) {
+        let effect = match step {
+            StopStep::Mark => StackState::Marked(true),
+            StopStep::StopServices => StackState::StopsAll(true),
+            StopStep::EndProvisioningStop => StackState::Unobserved,
+            StopStep::ReleaseServices => StackState::StopsAll(false),
+            StopStep::Unmark => StackState::Marked(false),
+        };
+        self.ensure(None, step.description(), step.argv(), Expect::Stack(effect));
+    }
+}

@@ -1,0 +1,153 @@
+//! Corosync's quorum for a part of the cluster: whether the nodes get it by themselves, how they are given it, and the undo.
+
+use core::time::Duration;
+
+use super::lineup::{Lineup, Outset};
+use super::{Daemon, Expect, PlanDraft, RemarkLevel, StackState, list};
+pub(super) use crate::model::stored::OwnQuorum;
+use crate::model::stored::TieRule;
+use crate::wire::Argv;
+
+/// How long a qdevice that has just started may take to get the vote of its server.
+const QDEVICE_DELAY: Duration = Duration::from_secs(15);
+
+const QUORUM: Expect = Expect::Stack(StackState::Quorum);
+const ENOUGH_VOTES: Expect = Expect::Stack(StackState::EnoughVotes);
+
+impl Lineup<'_> {
+    fn size(&self) -> usize {
+        self.nodes.len() + self.absent.len()
+    }
+
+    /// Whether Pacemaker runs services on this many nodes that start together.
+    pub(super) fn quorum_of(&self, count: usize) -> OwnQuorum {
+        self.leader.quorum_of(count, self.size())
+    }
+
+    /// Whether Corosync has quorum now, with or without Pacemaker.
+    fn is_quorate(&self) -> bool {
+        let mut reports = self.nodes.values().filter_map(|member| member.view.quorum.as_ref());
+        self.outset == Outset::Active || reports.any(|report| report.value.quorate == Some(true))
+    }
+
+    /// The quorum of the nodes that are to run.
+    pub(super) fn own_quorum(&self) -> OwnQuorum {
+        if self.is_quorate() { OwnQuorum::Yes } else { self.quorum_of(self.nodes.len()) }
+    }
+}
+
+/// A vote that was added by hand must go before another node returns: with it, both sides of a split can have quorum.
+pub(super) fn check_added_votes(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    for (node, member) in lineup.nodes.iter().filter(|(_, member)| !member.stored.votes.is_weighted) {
+        let Some(status) = member.view.quorum.as_ref().map(|report| &report.value) else { continue };
+        if status.members.iter().any(|voter| Some(voter.id) == status.local && voter.votes > Some(1)) {
+            // `corosync-quorumtool -v 1` is refused while quorum depends on the vote.
+            let fix = "a restart of Corosync removes it; first: cluster stop";
+            draft.refuse(format!("{node} has an added vote, which must go before the other nodes join"), fix);
+        }
+    }
+}
+
+/// Lets the qdevice count again. Before the other nodes have joined, that would cost the survivors their quorum.
+pub(super) fn restore_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    // A `cluster survive` that was interrupted before its record has left Corosync running without the qdevice.
+    let has_survived = lineup.cib().survival.is_some();
+    let is_due = has_survived || (lineup.outset == Outset::Cold && !draft.steps.is_empty());
+    if !is_due || lineup.quorum_of(lineup.nodes.len()) != OwnQuorum::Yes {
+        return;
+    }
+    let first = draft.steps.len();
+    for (node, member) in lineup.nodes.iter().filter(|(_, member)| member.runs(Daemon::Corosync) == Some(true)) {
+        if let Some(votes) = member.stored.votes.qdevice {
+            if has_survived {
+                draft.run_on(node, format!("count the qdevice again on {node}"), set_qdevice_votes(votes));
+            }
+            draft.run_on(node, format!("start the qdevice on {node}"), qdevice_unit("start"));
+        }
+    }
+    draft.guard_from(first, &lineup.membership());
+}
+
+fn set_qdevice_votes(votes: usize) -> Argv {
+    Argv::new("corosync-cmapctl").args(["-s", "quorum.device.votes", "u32", &votes.to_string()])
+}
+
+fn qdevice_unit(verb: &str) -> Argv {
+    Argv::new("systemctl").args([verb, "corosync-qdevice"])
+}
+
+/// Each node that joins later raises the number again.
+fn expect_votes(votes: usize) -> Argv {
+    Argv::new("corosync-quorumtool").args(["-e", &votes.to_string()])
+}
+
+/// Refuses votes that hatui cannot count, before anything is forced.
+pub(super) fn check_countable(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    if lineup.leader.member.stored.votes.is_weighted && lineup.outset == Outset::Cold {
+        let fix = "if the others are off: start Pacemaker, run `corosync-quorumtool -e VOTES` with the votes that are left, \
+                   and then this action again";
+        draft.refuse("corosync.conf has quorum_votes other than 1: hatui cannot give quorum safely", fix);
+    }
+}
+
+/// Gives the survivors quorum.
+pub(super) fn gain_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    let leader = lineup.leader.node;
+    let votes = lineup.leader.member.stored.votes;
+    // Each write to Corosync's keys `quorum.*` makes it read its configuration again, which would end a quorum that was given.
+    let is_missing = !lineup.is_quorate();
+    if is_missing && votes.waits_for_all {
+        let cancel = Argv::new("corosync-cmapctl").args(["-s", "quorum.cancel_wait_for_all", "u8", "1"]);
+        draft.ensure(Some(leader), "stop waiting for the other nodes", cancel, QUORUM);
+    }
+    for (node, member) in lineup.nodes.iter().filter(|_| votes.qdevice.is_some()) {
+        if is_missing || member.runs(Daemon::Corosync) != Some(true) {
+            draft.run_on(node, format!("start the qdevice on {node}"), qdevice_unit("start"));
+        }
+    }
+    if is_missing && votes.tie != TieRule::BothHalves && lineup.nodes.len() <= votes.expected(lineup.size()) / 2 {
+        if votes.qdevice.is_some() {
+            go_without_qdevice(draft, lineup);
+        } else {
+            let description = format!("expect only the votes of {}", lineup.names());
+            draft.ensure(Some(leader), description, expect_votes(lineup.nodes.len()), QUORUM);
+        }
+    }
+    draft.wait_for("until there is quorum", [QUORUM]);
+    warn_of_second_quorum(draft, lineup);
+}
+
+/// Corosync expects the votes of a qdevice even while it gives none, so they are set to 0. An added vote would work too, but only
+/// a loss of quorum removes that again, whereas a node that joins restores these numbers by itself.
+fn go_without_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    draft.wait_for("for the vote of the qdevice", []);
+    if let Some(wait) = draft.steps.last_mut().and_then(|step| step.wait.as_mut()) {
+        wait.at_least = QDEVICE_DELAY;
+    }
+    for node in lineup.nodes.keys() {
+        let description = format!("if there is no quorum yet: stop the qdevice on {node}");
+        draft.ensure(Some(node), description, qdevice_unit("stop"), ENOUGH_VOTES);
+        let description = format!("if there is no quorum yet: stop counting the qdevice on {node}");
+        draft.ensure(Some(node), description, set_qdevice_votes(0), ENOUGH_VOTES);
+    }
+    let description = format!("if there is no quorum yet: expect only the votes of {}", lineup.names());
+    draft.ensure(Some(lineup.leader.node), description, expect_votes(lineup.nodes.len()), ENOUGH_VOTES);
+    draft.note("if the qdevice gives no quorum, it is stopped until `cluster start`");
+}
+
+/// Nothing on the survivors can keep the dead nodes from forming a cluster of their own.
+fn warn_of_second_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    if lineup.quorum_of(lineup.absent.len()) == OwnQuorum::No {
+        return;
+    }
+    let survivors = lineup.names();
+    let mut message = format!("{} can get quorum without {survivors}, and serve old data", list(&lineup.absent));
+    let mut fix = format!("power on one at a time, and only while {survivors} can be reached");
+    if lineup.nodes.values().any(|member| member.stored.starts_at_boot) {
+        message = format!(
+            "{message}; after that, powering {survivors} on is enough to roll back their configuration and data"
+        );
+        fix = format!("{fix}. To prevent the roll-back, on {survivors}: systemctl disable pacemaker");
+    }
+    draft.remark(RemarkLevel::Warn, message, fix);
+}

@@ -1,0 +1,122 @@
+//! Outages of three nodes with two volumes: `web` on `store` with two copies, `nfs` on `files` with three and DRBD's quorum.
+
+use hatui::action::Outcome;
+use hatui::app::Stage;
+use hatui::model::Verdict;
+use hatui::wire::Argv;
+
+use super::{MINUTES, complete, enter, pass, shown};
+use crate::support::key_session::{Session, stage};
+
+/// Presses keys of the demo's menu of faults, and waits until the nodes have booted.
+async fn faults(session: &mut Session, keys: &str) {
+    for key in keys.chars() {
+        session.demo.inject(key).unwrap();
+        pass(session, 1).await;
+    }
+    pass(session, 70).await;
+}
+
+#[track_caller]
+fn assert_in_order(text: &str, parts: &[&str]) {
+    let flat = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    parts.iter().fold(flat.as_str(), |rest, part| rest.split_once(part).unwrap_or_else(|| panic!("{part}\n{text}")).1);
+}
+
+fn survived(session: &Session) -> Option<String> {
+    let mut findings = session.app.live().findings().iter();
+    findings.find(|finding| finding.key.rule == "survived").map(|finding| finding.words.to_string())
+}
+
+async fn assert_healthy(session: &mut Session) {
+    session.until("a healthy cluster", MINUTES, |app| app.live().verdict() == Verdict::Healthy).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_survivors_take_the_current_volume_first_and_the_doubtful_one_on_request() {
+    let mut session = Session::start("outage").await;
+    faults(&mut session, "KAbc").await;
+    let survive = "cluster survive ha-node-2 ha-node-3";
+    assert_in_order(&enter(&mut session, "cluster start").await, &["refused", survive]);
+    let start = enter(&mut session, "cluster start ha-node-2 ha-node-3").await;
+    assert_in_order(&start, &["web will not run: the copy of store on ha-node-2 waits for ha-node-1", survive]);
+
+    let preview = enter(&mut session, survive).await;
+    assert_in_order(
+        &preview,
+        &["web will not run", "possibly old", "nfs will run on", "files on ha-node-2 is current"],
+    );
+    assert!(!preview.contains("--force") && !preview.contains("Lost:"), "{preview}");
+    session.run_until_verdict(survive).await;
+    let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { unreachable!() };
+    assert_eq!(verdict.outcome, Outcome::DoneWithWarnings, "{}", shown(&session.app));
+
+    assert_in_order(
+        &enter(&mut session, survive).await,
+        &["store on ha-node-2 is possibly old", "primary --force store"],
+    );
+    complete(&mut session, survive).await;
+    assert_eq!(session.app.situation().services_down(), Some(Vec::new()));
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_ends_what_a_lone_survivor_has_set() {
+    let mut session = Session::start("outage").await;
+    faults(&mut session, "KBCa").await;
+    let preview = enter(&mut session, "cluster survive ha-node-1").await;
+    assert_in_order(
+        &preview,
+        &["files on ha-node-1 is possibly old", "(time unknown)", "can get quorum without ha-node-1"],
+    );
+    complete(&mut session, "cluster survive ha-node-1").await;
+    let parts =
+        ["ha-node-1 survived without ha-node-2, ha-node-3 at", "lowered to 1", "(possibly old)", "quorum of files off"];
+    assert_in_order(&survived(&session).unwrap(), &parts);
+
+    faults(&mut session, "b").await;
+    complete(&mut session, "cluster start ha-node-2").await;
+    assert!(survived(&session).is_some(), "one node is still missing");
+    faults(&mut session, "c").await;
+    let preview = enter(&mut session, "cluster start").await;
+    assert_in_order(&preview, &["start pacemaker", "sed -i", "adjust files", "--delete", "hatui-survived -D"]);
+    complete(&mut session, "cluster start").await;
+    assert_healthy(&mut session).await;
+    assert!(enter(&mut session, "cluster start").await.contains("nothing to do"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn volume_that_is_mounted_by_hand_refuses_stop_start_and_survive() {
+    let mut session = Session::start("outage").await;
+    complete(&mut session, "cluster stop").await;
+    faults(&mut session, "mC").await;
+    for command in ["cluster stop", "cluster start ha-node-1 ha-node-2", "cluster survive ha-node-1"] {
+        assert_in_order(&enter(&mut session, command).await, &["refused", "store is Primary on", "outside Pacemaker"]);
+    }
+    faults(&mut session, "uc").await;
+    complete(&mut session, "cluster start").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn survivor_that_would_start_nothing_is_refused_with_a_fix_that_works() {
+    for (before, cause) in
+        [("node standby ha-node-1", "is in standby"), ("cluster maintenance on", "maintenance-mode is on")]
+    {
+        let mut session = Session::start("outage").await;
+        complete(&mut session, before).await;
+        faults(&mut session, "KBCa").await;
+        let refusal = enter(&mut session, "cluster survive ha-node-1").await;
+        assert_in_order(&refusal, &["refused", "web will not run", cause]);
+        let fix = refusal.split_once("on ha-node-1: env ").unwrap().1.lines().next().unwrap();
+        session.run_on_first_node(Argv::new("env").args(fix.split(' ')));
+        pass(&mut session, 2).await;
+        complete(&mut session, "cluster survive ha-node-1").await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn last_primary_is_current_after_a_fencing_and_a_stop() {
+    let mut session = Session::start("two-nodes").await;
+    complete(&mut session, "stonith fence ha-node-1 --off").await;
+    complete(&mut session, "cluster stop").await;
+    assert_in_order(&enter(&mut session, "cluster survive ha-node-2").await, &["store on ha-node-2 is current"]);
+}
