@@ -79,17 +79,19 @@ log_tails() {
   done
 }
 
+skip() { printf 'skipped: %s\n' "$*" >&2; exit 77; }
+need_tools() {
+  local tool missing=()
+  for tool; do command -v "$tool" >/dev/null || missing+=("$tool"); done
+  [ ${#missing[@]} = 0 ] || skip "not installed: ${missing[*]} (run .ci/packages)"
+}
+
 # Prints why the lab cannot run here and exits 77, the code of test runners for "skipped". With a word: with virtual machines.
 check_can_run() {
-  local tool missing=()
-  skip() { printf 'skipped: %s\n' "$*" >&2; exit 77; }
   [ "$(uname -s)" = Linux ] || skip "the lab needs Linux namespaces"
   [ "$(id -u)" = 0 ] || skip "the lab needs root"
-  for tool in corosync pacemakerd crm_mon crm_resource cibadmin crmadmin sshd ssh ssh-keygen ip unshare nsenter pivot_root \
-    mount socat script sudo ps pgrep flock setsid; do
-    command -v "$tool" >/dev/null || missing+=("$tool")
-  done
-  [ ${#missing[@]} = 0 ] || skip "not installed: ${missing[*]} (run .ci/packages)"
+  need_tools corosync pacemakerd crm_mon crm_resource cibadmin crmadmin sshd ssh ssh-keygen ip unshare nsenter pivot_root \
+    mount socat script sudo ps pgrep flock setsid
   [ -x /usr/lib/ocf/resource.d/heartbeat/IPaddr2 ] && [ -x /usr/lib/ocf/resource.d/pacemaker/Stateful ] ||
     skip "no resource agents in /usr/lib/ocf (run .ci/packages)"
   getent group haclient >/dev/null || skip "no group haclient (run .ci/packages)"

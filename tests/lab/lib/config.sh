@@ -107,14 +107,16 @@ END
 END
 }
 
-# For virtual machines: a file system on DRBD, and its address.
-set_store() {
+# A file system on DRBD, and its address. Only the first two nodes have a copy.
+set_store() { # set_store FILE_SYSTEM_TYPE
+  local i two_copies=()
+  [ "$(node_count)" = 2 ] || two_copies=(clone-max=2)
   printf '<configuration>'
   properties dc-deadtime=2s stonith-enabled=true
   printf '<resources>\n'
   fence_devices
   printf '<clone id="store-clone">'
-  nvpairs meta_attributes store-clone promotable=true promoted-max=1 notify=true
+  nvpairs meta_attributes store-clone promotable=true promoted-max=1 notify=true "${two_copies[@]}"
   printf '<primitive id="store" class="ocf" provider="linbit" type="drbd">'
   nvpairs instance_attributes store drbd_resource=store
   cat <<'END'
@@ -125,11 +127,14 @@ set_store() {
 </operations></primitive></clone>
 END
   printf '<group id="web"><primitive id="web-fs" class="ocf" provider="heartbeat" type="Filesystem">'
-  nvpairs instance_attributes web-fs device=/dev/drbd0 directory=/srv/store fstype=ext4
+  nvpairs instance_attributes web-fs device=/dev/drbd0 directory=/srv/store "fstype=$1"
   printf '%s</primitive>\n' "$(monitor web-fs "$MONITOR")"
   address_of_web
+  printf '</group></resources><constraints>\n'
+  for ((i = 3; i <= $(node_count); i++)); do
+    printf '<rsc_location id="no-copy-%d" rsc="store-clone" node="ha-node-%d" score="-INFINITY" resource-discovery="never"/>\n' "$i" "$i"
+  done
   cat <<'END'
-</group></resources><constraints>
 <rsc_colocation id="web-with-store" rsc="web" with-rsc="store-clone" with-rsc-role="Promoted" score="INFINITY"/>
 <rsc_order id="store-then-web" first="store-clone" first-action="promote" then="web" then-action="start" kind="Mandatory"/>
 </constraints>
@@ -155,16 +160,18 @@ END
 check_set() {
   case $1 in
     demo | empty) ;;
+    records) [ -z "${2:-}" ] || die "records is for namespaces; machines have the set store" ;;
     store) [ -n "${2:-}" ] || die "store needs real disks and kernels: up --machines" ;;
     bench:*) [[ $1 =~ ^bench:[1-9][0-9]{0,3}$ ]] || die "bench:COUNT, with COUNT from 1 to 9999" ;;
-    *) die "no such set: '$1' (demo, empty, store, bench:COUNT)" ;;
+    *) die "no such set: '$1' (demo, empty, records, store, bench:COUNT)" ;;
   esac
 }
 set_xml() {
   case $1 in
     demo) set_demo ;;
     empty) set_empty ;;
-    store) set_store ;;
+    store) set_store ext4 ;;
+    records) MONITOR=20s set_store tmpfs ;;
     bench:*) set_bench "${1#bench:}" ;;
   esac
 }

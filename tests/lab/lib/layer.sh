@@ -27,7 +27,7 @@ logging {
 quorum {
   provider: corosync_votequorum
 END
-  [ "$(member_count)" != 2 ] || printf '  two_node: 1\n'
+  if has_qdevice; then qdevice_conf; elif [ "$(member_count)" = 2 ]; then printf '  two_node: 1\n'; fi
   printf '}\nnodelist {\n'
   for ((i = 1; i <= $(member_count); i++)); do
     printf '  node {\n    name: ha-node-%d\n    nodeid: %d\n    ring0_addr: 10.77.1.1%d\n    ring1_addr: 10.77.2.1%d\n  }\n' \
@@ -75,7 +75,7 @@ layer_common() {
   local root i
   root=$(disks)/common
   umask 022
-  mkdir -p "$root"/etc/{corosync,ssh,sudoers.d,default,pacemaker} "$root"/usr/sbin "$root"/usr/local/sbin "$root"/usr/lib/ocf/resource.d/lab
+  mkdir -p "$root"/etc/{corosync,ssh,sudoers.d,default,pacemaker,lab-enabled} "$root"/usr/sbin "$root"/usr/local/sbin "$root"/usr/lib/ocf/resource.d/lab
   corosync_conf >"$root/etc/corosync/corosync.conf"
   sshd_config >"$root/etc/ssh/sshd_config"
   install -m 644 "$LAB_DIR/ssh/id.pub" "$root/etc/ssh/lab_authorized_keys"
@@ -87,6 +87,8 @@ layer_common() {
   head -c 256 /dev/urandom | install -m 640 -g haclient /dev/stdin "$root/etc/pacemaker/authkey"
   install -m 755 "$LAB_HOME/node/lab-stack" "$root/usr/local/sbin/lab-stack"
   install -m 755 "$LAB_HOME/node/systemctl" "$root/usr/local/sbin/systemctl"
+  touch "$root"/etc/lab-enabled/{corosync,pacemaker}
+  ! has_qdevice || touch "$root/etc/lab-enabled/corosync-qdevice"
   printf '127.0.0.1 localhost\n' >"$root/etc/hosts"
   for ((i = 1; i <= $(node_count); i++)); do printf '10.77.0.1%d ha-node-%d\n' "$i" "$i"; done >>"$root/etc/hosts"
   accounts "$root/etc"

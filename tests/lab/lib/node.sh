@@ -33,6 +33,15 @@ node_off() {
     rm -f "$RUN/$name.pid" "$RUN/$name.frozen"
   ) 9>"$RUN/$name.lock"
 }
+# With one signal, so that no node sees the end of another.
+all_nodes_off() {
+  local name pid pids=()
+  for name in $(node_names); do
+    if pid=$(pid_of "$name"); then pids+=("$pid"); fi
+  done
+  kill -KILL "${pids[@]}" 2>/dev/null || true
+  for name in $(node_names); do node_off "$name"; done
+}
 gone() { ! pid_lives "$1"; }
 booted() { [ -s "$RUN/$1.booted" ] && pid_lives "$1"; }
 wait_booted() { wait_for 20 "$1 to have booted (see $LAB_DIR/log/$1/boot.log)" booted "$1"; }
