@@ -19,6 +19,7 @@ mod monitoring;
 mod moves;
 mod nodes;
 mod ordinary_states;
+mod outages;
 mod own_lab;
 mod placement;
 mod program;
@@ -93,6 +94,9 @@ const ACTING: &[Scene] = &[
 const MEASURING: &[Scene] =
     &[("time to preview", AsBefore, measure::previews), ("accuracy of the stopwatch", AsBefore, measure::stopwatch)];
 
+/// Labs mostly wait. So also on two cores, the short tests run one after the other beside the two long ones.
+const FEWEST_LABS: usize = 3;
+
 /// Unlike the built-in test runner, this one can report a test as ignored when it finds that the lab cannot run.
 fn main() -> ExitCode {
     let tests = vec![
@@ -100,13 +104,18 @@ fn main() -> ExitCode {
         test("acting_on_a_real_cluster", ACTING, leftovers::assert_no_leftovers, leftovers::heal),
         test("measuring_a_real_cluster", MEASURING, leftovers::assert_no_leftovers, leftovers::heal)
             .with_ignored_flag(true),
+        on_labs("some_outages_end_well", outages::some_end_well),
+        on_labs("all_outages_end_well", outages::all_end_well).with_ignored_flag(true),
         on_labs("some_failovers_are_as_answered", failover::some_answers_come_true),
         on_labs("all_failovers_are_as_answered", failover::all_answers_come_true).with_ignored_flag(true),
         on_labs("ordinary_states_are_shown", ordinary_states::all_are_shown),
         on_labs("some_fixes_work_as_printed", fixes::some_work),
         on_labs("all_fixes_work_as_printed", fixes::all_work).with_ignored_flag(true),
     ];
-    libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
+    let mut arguments = Arguments::from_args();
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    arguments.test_threads.get_or_insert(cores.max(FEWEST_LABS));
+    libtest_mimic::run(&arguments, tests).exit_code()
 }
 
 fn test(name: &str, scenes: &'static [Scene], check: fn(&Lab), heal: fn(&Lab)) -> Trial {

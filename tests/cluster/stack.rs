@@ -1,4 +1,4 @@
-//! `cluster stop`, `start` and `survive` with three nodes. A script stands in for `systemctl`; DRBD is tested on machines.
+//! `cluster stop`, `start` and `survive` with three nodes. A script stands in for `systemctl`; `outages` has the cases with DRBD.
 
 use hatui_test_harness::lab::{Lab, NODES};
 use hatui_test_harness::wait_until;
@@ -13,10 +13,6 @@ fn succeed(lab: &Lab, words: &[&str]) -> String {
     let (code, text) = run(lab, words);
     assert_eq!(code, 0, "{words:?}\n{text}");
     text
-}
-
-fn fencings(lab: &Lab) -> usize {
-    std::fs::read_to_string(lab.directory.join("log/power.log")).unwrap_or_default().matches(": asked").count()
 }
 
 fn status(lab: &Lab) -> String {
@@ -34,7 +30,7 @@ fn assert_serving(lab: &Lab) {
 }
 
 pub(super) fn stop_and_start(lab: &Lab) {
-    let before = fencings(lab);
+    let before = lab.fencings();
     assert!(
         succeed(lab, &["--confirm", NODES[2], "cluster stop", NODES[2]]).contains("safe to power off: ha-node-3\n")
     );
@@ -53,7 +49,7 @@ pub(super) fn stop_and_start(lab: &Lab) {
     wait_until("a DC without quorum", || status(lab).contains("WITHOUT quorum"));
     succeed(lab, &["cluster start"]);
     assert_serving(lab);
-    assert_eq!(fencings(lab), before);
+    assert_eq!(lab.fencings(), before);
 }
 
 pub(super) fn survive(lab: &Lab) {

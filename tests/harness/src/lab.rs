@@ -33,6 +33,11 @@ pub const PAIR_AND_REMOTE: Kind = Kind {
     up: &["up", "--nodes", "2", "--remote", "--set", "empty"],
     nodes: NODES.first_chunk::<2>().unwrap(),
 };
+/// Records on DRBD, with a stand-in for its kernel module. The first two nodes have the copies.
+pub const RECORDS_PAIR: Kind = Kind { up: &["up", "--nodes", "2", "--set", "records"], ..EMPTY_PAIR };
+pub const RECORDS_TRIO: Kind = Kind { up: &["up", "--nodes", "3", "--set", "records"], nodes: &NODES, ..RECORDS_PAIR };
+pub const RECORDS_PAIR_WITH_QDEVICE: Kind =
+    Kind { up: &["up", "--nodes", "2", "--qdevice", "--set", "records"], ..RECORDS_PAIR };
 pub const MACHINES: Kind =
     Kind { check: &["check", "--machines"], up: &["up", "--machines"], nodes: NODES.first_chunk::<2>().unwrap() };
 
@@ -205,6 +210,11 @@ impl Lab {
         // The next scene must not see the fencing history of this one.
         let _ = self.output(&["exec", NODES[0], "stonith_admin", "--cleanup", "--history", "*"]);
         self.run(&["settle", "90"]);
+    }
+
+    /// How often a fence device was asked to switch a node.
+    pub fn fencings(&self) -> usize {
+        std::fs::read_to_string(self.directory.join("log/power.log")).unwrap_or_default().matches(": asked").count()
     }
 
     /// The number of times that hatui was started.
