@@ -24,6 +24,7 @@ mod logs;
 mod node_identity;
 mod node_programs;
 mod ordinary_states;
+mod outage_laws;
 mod pages;
 mod planned_stop;
 mod plans;
