@@ -123,9 +123,10 @@ impl World {
         }
     }
 
-    /// Must be called before the Pacemaker of a node starts.
+    /// Must be called before the Pacemaker of a node starts. A start renews `cib-last-written`.
     pub(super) fn bring_cib(&mut self, node: Ix) {
-        let file = self.held_cib(node);
+        let mut file = self.held_cib(node);
+        file.change.at = self.now;
         let Some(id) = self.machines[node].partition else { return };
         let Some(partition) = self.partitions.get_mut(&id) else { return };
         if self.machines.iter().any(|other| other.pacemaker && other.partition == Some(id)) {

@@ -140,7 +140,7 @@ impl World {
             if stays && partition.status.is_member(*node) {
                 continue;
             }
-            // A lost node that returns with Corosync alone is still fenced: "peer process is no longer available".
+            // The worst case for a lost node that returns with Corosync alone: "peer process is no longer available".
             let status = partition.status.node(*node);
             let machine = &self.machines[*node];
             if status.unclean && status.expected_up && !machine.pacemaker && !machine.starts_pacemaker {
