@@ -1,11 +1,15 @@
 //! Actions that take a DRBD copy away while the volume needs it for its quorum.
 
+use std::time::Duration;
+
 use hatui::action::whatif::{Answer, Outlook, Question, ResourceOutcome};
 use hatui::action::{Preview, Remark, RemarkLevel, parse, plan};
 use hatui::app::QueryKind;
 use hatui::model::NodeName;
+use hatui::report::plan_text;
 
 use crate::previews::short_simulations::preview_output;
+use crate::support::key_session::Session;
 use crate::support::world::World;
 use crate::whatif::stub_scheduler::answer_all;
 
@@ -152,4 +156,49 @@ fn what_if_counts_the_quorum_of_drbd() {
         assert_eq!(answer.outlook == Outlook::Down, stops, "{answer:#?}");
         assert_eq!(disk.fate == ResourceOutcome::Down, stops, "{answer:#?}");
     }
+}
+
+async fn pass(session: &mut Session, seconds: u64) {
+    let end = session.app.now() + Duration::from_secs(seconds);
+    session.until("some time", Duration::from_mins(1), |app| app.now() >= end).await;
+}
+
+/// Plans a command on the simulator, and returns its page after the preview.
+async fn enter(session: &mut Session, command: &str) -> String {
+    pass(session, 20).await;
+    for effect in session.app.plan_action(&parse(command, session.app.situation()).unwrap()) {
+        session.perform(effect);
+    }
+    pass(session, 4).await;
+    plan_text(&session.app, 200, false)
+}
+
+async fn complete(session: &mut Session, command: &str) {
+    enter(session, command).await;
+    session.run_until_verdict(command).await;
+    let text = plan_text(&session.app, 200, false);
+    assert!(text.contains(": done in "), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_fix_of_the_refusal_works_without_a_fencing() {
+    let mut session = Session::start("outage").await;
+    complete(&mut session, "node standby ha-node-3").await;
+    for command in ["node standby ha-node-1", "node standby ha-node-2", "cluster stop ha-node-2"] {
+        let text = enter(&mut session, command).await;
+        assert!(text.starts_with("refused") && text.contains("nfs would stop: files needs 2"), "{text}");
+        assert!(text.contains(": resource demote files-clone\n"), "{text}");
+    }
+    let text = enter(&mut session, "fence ha-node-2").await;
+    assert!(text.lines().nth(1).unwrap().contains("nfs would stop"), "{text}");
+    for command in [
+        "resource demote files-clone",
+        "node standby ha-node-2",
+        "node online ha-node-2",
+        "resource promote files-clone",
+        "resource stop files-clone",
+    ] {
+        complete(&mut session, command).await;
+    }
+    assert_eq!(session.app.live().state().status.as_ref().unwrap().fencing.iter().flatten().count(), 0);
 }

@@ -62,11 +62,9 @@ const CRATES: &[&str] = &[
 /// The modules of `action`, from the bottom up: each imports only those listed before it.
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
-    "intent", "command", "lease", "situation", "dependencies", "stack_state", "expect", "change", "basis", "danger", "remark", "journal",
-    "plan",
-    "drbd_quorum",
-    "downtime",
-    "evidence", "preview", "why", "whatif", "rolling", "catalog", "verdict", "execution",
+    "intent", "command", "full_stop", "lease", "situation", "dependencies", "stack_state", "expect", "change", "basis", "danger",
+    "remark", "headline", "journal", "plan", "drbd_quorum", "downtime", "evidence", "preview", "why", "whatif", "rolling",
+    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "options", "syntax",
 ];
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
