@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use super::intent::list;
 use super::remark::{Remark, RemarkLevel};
 use super::situation::{Situation, is_drbd};
+use crate::model::stored::threshold;
 use crate::model::{
     CopyPair, DiskState, Item, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId, Role, VolumeCopy,
 };
@@ -46,15 +47,6 @@ enum CopyVote {
     Unknown,
     Tiebreaker,
     AbsentTiebreaker,
-}
-
-/// The number of copies that the value of a quorum option asks for; `None`: it is off.
-fn threshold(option: Option<&str>, voters: usize) -> Option<usize> {
-    match option? {
-        "all" => Some(voters),
-        "majority" => Some(voters / 2 + 1),
-        number => number.parse().ok().filter(|number| *number > 0),
-    }
 }
 
 impl LeavingCopies<'_> {

@@ -7,13 +7,13 @@ use super::situation::Situation;
 impl Situation<'_> {
     /// The timeout for fencing: the cluster's own, at least a minute.
     pub(super) fn fencing_limit(&self) -> Duration {
-        fencing_limit(self.cluster.option("stonith-timeout").map(|value| &**value))
+        Self::fencing_limit_of(self.cluster.option("stonith-timeout").map(|value| &**value))
     }
-}
 
-/// The timeout for fencing, by the value of `stonith-timeout`.
-pub(super) fn fencing_limit(option: Option<&str>) -> Duration {
-    option.and_then(parse_duration).unwrap_or(MIN_FENCING_TIMEOUT).clamp(MIN_FENCING_TIMEOUT, MAX_FENCING_TIMEOUT)
+    /// The timeout for fencing, by the value of `stonith-timeout`.
+    pub(super) fn fencing_limit_of(option: Option<&str>) -> Duration {
+        option.and_then(parse_duration).unwrap_or(MIN_FENCING_TIMEOUT).clamp(MIN_FENCING_TIMEOUT, MAX_FENCING_TIMEOUT)
+    }
 }
 
 /// Pacemaker's default for `stonith-timeout`.

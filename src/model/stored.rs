@@ -12,7 +12,7 @@ pub(crate) use cib::{
     AgentAttribute, FORCED_MARK, HELD, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
     StopMarks, StoredCib, StoredMember, handler_constraint_id,
 };
-pub(crate) use copy::{DrbdFile, StoredCopy, StoredVolume};
+pub(crate) use copy::{DrbdFile, StoredCopy, StoredVolume, threshold};
 pub(crate) use forecast::{Forecast, ForecastQuestion, Forecasts};
 
 use super::{

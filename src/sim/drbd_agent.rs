@@ -19,7 +19,7 @@ pub(super) enum AgentResult {
     Done,
     /// With the exit reason.
     Failed(String),
-    /// It goes on until its timeout.
+    /// It retries until its timeout.
     Retries,
 }
 

@@ -13,18 +13,13 @@ pub(super) fn survived(context: &RuleContext<'_>) -> Vec<RuleResult> {
         survival.copies.iter().map(|(name, age)| format!("{name} taken as the newest copy ({})", age.description())),
     );
     forced.extend(survival.without_quorum.iter().map(|name| format!("DRBD's quorum of {name} off")));
-    let mut title = survival.summary();
-    if !forced.is_empty() {
-        title = format!("{title}: {}", forced.join("; "));
-    }
+    let forced = if forced.is_empty() { "the constraint and the votes".to_owned() } else { forced.join("; ") };
     let members = context.status().into_iter().flat_map(|status| &status.members);
     let down = joined(members.filter(|member| !member.state().is_up()).map(|member| &member.name), ", ");
-    let first = if down.is_empty() { "all nodes are back".to_owned() } else { format!("repair and power on {down}") };
-    let finding = warning("survived", "cluster", title)
-        .meaning(
-            "Left by `cluster survive`. `cluster start` undoes it in order: votes, resync, DRBD's quorum, constraint",
-        )
-        .help(format!("{first}; then press O, or: hatui run cluster start"));
+    let first = if down.is_empty() { String::new() } else { format!("repair and power on {down}, then ") };
+    let finding = warning("survived", "cluster", survival.summary())
+        .meaning("Left by `cluster survive`. `cluster start` undoes it in order: votes, DRBD's quorum, constraint")
+        .help(format!("forced: {forced}. To end that, {first}press O, or: hatui run cluster start"));
     vec![raise(context.with_status_evidence(finding, format!("{SURVIVAL_OPTION}: {survival}")))]
 }
 

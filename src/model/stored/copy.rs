@@ -47,22 +47,22 @@ impl DrbdFile {
 
     /// The copies that DRBD's quorum needs after a start; `None`: it is off. A diskless node only helps to keep quorum.
     pub(crate) fn quorum(&self, copies: usize) -> Option<usize> {
-        number_of_copies(self.policies.quorum.as_deref()?, copies)
+        threshold(self.policies.quorum.as_deref(), copies)
     }
 
     /// The UpToDate copies that each write reaches.
     pub(crate) fn redundancy(&self, copies: usize) -> usize {
         let option = self.quorum(copies).and(self.policies.minimum_redundancy.as_deref());
-        option.and_then(|value| number_of_copies(value, copies)).unwrap_or(1)
+        threshold(option, copies).unwrap_or(1)
     }
 }
 
-/// The value of a quorum option, for a resource with this many copies; `None`: it is off.
-fn number_of_copies(value: &str, copies: usize) -> Option<usize> {
-    match value {
-        "all" => Some(copies),
-        "majority" => Some(copies / 2 + 1),
-        number => number.parse().ok(),
+/// The number of copies that the value of a quorum option asks for; `None`: it is off.
+pub(crate) fn threshold(option: Option<&str>, voters: usize) -> Option<usize> {
+    match option? {
+        "all" => Some(voters),
+        "majority" => Some(voters / 2 + 1),
+        number => number.parse().ok().filter(|number| *number > 0),
     }
 }
 

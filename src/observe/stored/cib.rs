@@ -155,7 +155,7 @@ fn dependents(root: &Entry<'_>, clone: &Entry<'_>) -> BTreeSet<ResourceId> {
     found
 }
 
-/// The resources that a mandatory constraint ties to `needed`. In sets, the direction is not told apart.
+/// The resources that a mandatory constraint ties to `needed`. In sets, each member counts as tied to all others.
 fn followers<'e>(constraint: &'e Entry<'_>, needed: &Entry<'_>) -> Vec<&'e str> {
     let is_optional = match constraint.name {
         "rsc_order" => matches!(constraint.get("kind"), "Optional" | "Serialize") || constraint.get("score") == "0",

@@ -76,6 +76,18 @@ mod tests {
     }
 
     #[test]
+    fn crashed_nodes_of_a_real_drbd_9_have_their_true_role() {
+        for (sets, role) in [
+            (include_str!("../../../tests/it/outage/drbd9/crashed-primary.gi"), DrbdRole::Primary),
+            (include_str!("../../../tests/it/outage/drbd9/crashed-secondary.gi"), DrbdRole::Secondary),
+            (include_str!("../../../tests/it/outage/drbd9/stopped.gi"), DrbdRole::Secondary),
+        ] {
+            let roles: Vec<_> = sets.lines().map(|set| volume(set, None).unwrap().last_role.unwrap()).collect();
+            assert_eq!(roles, [role.clone(), role]);
+        }
+    }
+
+    #[test]
     fn healed_disconnection_is_not_the_end_of_replication() {
         let lost = "100.5 a kernel: drbd store: conn( Connected -> NetworkFailure )\n";
         for (later, until) in [

@@ -11,7 +11,7 @@ use crate::support::key_session::{Session, stage};
 /// Presses keys of the demo's menu of faults, and waits until the nodes have booted.
 async fn faults(session: &mut Session, keys: &str) {
     for key in keys.chars() {
-        session.demo.inject(key).unwrap();
+        session.demo.press(key).unwrap();
         pass(session, 1).await;
     }
     pass(session, 70).await;
@@ -25,7 +25,9 @@ fn assert_in_order(text: &str, parts: &[&str]) {
 
 fn survived(session: &Session) -> Option<String> {
     let mut findings = session.app.live().findings().iter();
-    findings.find(|finding| finding.key.rule == "survived").map(|finding| finding.words.to_string())
+    findings
+        .find(|finding| finding.key.rule == "survived")
+        .map(|finding| format!("{} {}", finding.words, finding.help[0]))
 }
 
 async fn assert_healthy(session: &mut Session) {

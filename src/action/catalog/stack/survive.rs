@@ -13,7 +13,6 @@ use super::{
     Answered, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, joined, list, native, winner,
 };
 use crate::action::intent::{DrbdTask, FenceAction};
-use crate::action::options::fencing_limit;
 use crate::action::stack_state::sign_of_life;
 use crate::model::survival::{CopyAge, SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, DrbdRole, NodeName, NodeState};
@@ -222,7 +221,8 @@ fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a
             (FenceAction::Confirm, format!("tell the cluster that {node} is off"))
         };
         if has_fencing {
-            let argv = native::fence(node, action, fencing_limit(lineup.cib().fencing_timeout.as_deref()));
+            let argv =
+                native::fence(node, action, Situation::fencing_limit_of(lineup.cib().fencing_timeout.as_deref()));
             draft.ensure(Some(lineup.leader.node), description, argv, Expect::NotUnclean(node.clone()));
             draft.wait_for(&format!("until {node} is not UNCLEAN"), [Expect::NotUnclean(node.clone())]);
         }
