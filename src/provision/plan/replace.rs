@@ -24,6 +24,10 @@ pub(super) fn steps(planner: &mut Planner<'_>, name: &str) -> bool {
     let given_up: Vec<_> =
         spec.node_indexes().filter(|other| *other != index && survival::is_given_up(planner, *other)).collect();
     for other in spec.node_indexes().filter(|other| *other != index && !given_up.contains(other)) {
+        // The data comes from the survivors. This node may be new too, and still be in its resync.
+        if survival::was_dead(planner, index) && survival::was_dead(planner, other) {
+            continue;
+        }
         let Some(machine) = planner.inventory.node(other) else {
             let what = format!("cannot be read: the newest data may be on {name}");
             planner.check(Level::Unread, Some(&spec.nodes[other].name), what, "repair this node first");

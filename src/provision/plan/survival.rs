@@ -81,11 +81,15 @@ fn has_joined(planner: &Planner<'_>, node_index: usize) -> bool {
     planner.inventory.is_online(&planner.spec.nodes[node_index].name)
 }
 
-/// Whether the survivors run without this node.
-pub(super) fn is_given_up(planner: &Planner<'_>, node_index: usize) -> bool {
+/// Whether there are survivors, and this node is not among them.
+pub(super) fn was_dead(planner: &Planner<'_>, node_index: usize) -> bool {
     let name = NodeName::new(&planner.spec.nodes[node_index].name);
     planner.inventory.survival().is_some_and(|survival| !survival.nodes.contains(&name))
-        && !has_joined(planner, node_index)
+}
+
+/// Whether the survivors still run without this node.
+pub(super) fn is_given_up(planner: &Planner<'_>, node_index: usize) -> bool {
+    was_dead(planner, node_index) && !has_joined(planner, node_index)
 }
 
 /// Whether the disks of a replaced node stay. Even a copy that counted as current lacks the writes to one that was forced unseen.

@@ -146,7 +146,6 @@ impl SimulatedMachines {
             let members = self.members(at).len();
             if let Some(ring) = &mut self.machines[at].ring {
                 ring.has_seen_all |= members >= ring.nodes.len();
-                ring.forced.take_if(|forced| *forced == ForcedQuorum::FewerExpected && 2 * members > ring.nodes.len());
             }
             let online = self.online(at);
             let cibs = online.iter().rev().filter_map(|at| self.machines[*at].cib.as_ref());

@@ -253,7 +253,7 @@ impl Operator {
 
     pub(super) fn suffer(&mut self, mishap: Mishap, subject: usize) {
         let names = self.names();
-        let (name, peer) = (&names[subject], &names[1 - subject]);
+        let (name, peer) = (&names[subject], &names[usize::from(subject == 0)]);
         let world = &mut self.deployment.world;
         match mishap {
             Mishap::Nothing => {}
