@@ -69,7 +69,7 @@ fn assert_calls(release: &str) {
     std::fs::write(home.0.join("invalid.toml"), "name = ").unwrap();
     std::fs::write(home.0.join("unreachable.toml"), "[cluster.shop]\nnodes = ['127.0.0.1:1']").unwrap();
     let recorded = released(release, "calls.txt");
-    let calls: Vec<&str> = recorded.split("$ ").skip(1).collect();
+    let mut calls: Vec<&str> = recorded.split("$ ").skip(1).collect();
     assert!(calls.len() > 5);
     let assert_call = |call: &str| {
         let (arguments, promised) = call.split_once('\n').unwrap();
@@ -85,11 +85,13 @@ fn assert_calls(release: &str) {
         let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
         assert!(gone.is_empty(), "hatui {arguments}: {}: gone: {gone:#?}", output.status);
     };
-    // The calls on a simulated cluster wait for it, and do not depend on each other.
+    // The calls on a simulated cluster wait for it, and do not depend on each other. All at once, they would exceed their timeouts.
+    let simulated: Vec<_> = calls.extract_if(.., |call| call.contains(" --demo ")).collect();
     std::thread::scope(|scope| {
-        for call in calls {
-            if call.contains(" --demo ") { drop(scope.spawn(|| assert_call(call))) } else { assert_call(call) }
+        for share in simulated.chunks(simulated.len().div_ceil(3)) {
+            scope.spawn(|| share.iter().copied().for_each(assert_call));
         }
+        calls.into_iter().for_each(assert_call);
     });
 }
 
