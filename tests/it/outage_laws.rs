@@ -196,8 +196,9 @@ fn assert_lawful(shape: &Shape, history: &[Happening], due: Reached) {
 
 #[test]
 fn returning_survivor_does_not_outrank_the_cluster_that_has_served_since() {
-    let history = [Die(vec![0, 1, 2]), Boot(vec![2]), Recover, Die(vec![2]), Boot(vec![0, 1]), Recover, Configure];
-    assert_lawful(&Shape::plain(3, &[0, 1, 2]), &history, Reached::WritesGivenUp);
+    let history =
+        [Die(vec![2]), Die(vec![0, 1]), Boot(vec![2]), Recover, Die(vec![2]), Boot(vec![0, 1]), Recover, Configure];
+    assert_lawful(&Shape::plain(3, &[0, 2]), &history, Reached::WritesGivenUp);
 }
 
 #[test]

@@ -96,7 +96,13 @@ fn node_to_discard<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep:
         [one] => *one,
         several => {
             let message = format!("the data of several nodes would be discarded: {}", list(several));
-            draft.refuse(message, format!("keep one of them: drbd resolve {name} --keep NODE"));
+            let fix = format!(
+                "keep one of them: drbd resolve {name} --keep NODE; or, to lose their changes, on {}: \
+                 drbdadm disconnect {name}:{keep} && drbdadm connect --discard-my-data {name}:{keep}; \
+                 then on each node: drbdadm adjust {name}",
+                list(several)
+            );
+            draft.refuse(message, fix);
             return None;
         }
     };

@@ -194,10 +194,11 @@ impl Site {
 
     fn judge_service(&mut self, command: &str, plan: &ActionPlan, volume: usize, before: Option<usize>) {
         let Some(nodes) = self.promised_nodes(command, plan, volume, before) else { return };
+        let verb = command.split(' ').nth(1).unwrap();
         match self.server(volume) {
             Some(node) if nodes.contains(&node) => self.reached.extend([Reached::PromiseKept]),
             Some(node) => self.fail(Law::Promises, format!("fs{volume} runs on n{node}, against the preview")),
-            None => self.fail(Law::Promises, format!("fs{volume} does not run, against the preview of {command:.13}")),
+            None => self.fail(Law::Promises, format!("fs{volume} does not run, against the preview of {verb}")),
         }
     }
 

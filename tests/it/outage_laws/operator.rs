@@ -67,6 +67,10 @@ impl Site {
             tried.insert(Fix::Hatui(command.clone()));
             let action = Action::preview(self, &command);
             let fixes: Vec<_> = action.shown.remarks.iter().flat_map(|remark| self.fixes(remark)).collect();
+            // The same command can be due again as a part of another fix.
+            if fixes.iter().any(|fix| matches!(fix, Fix::Shell { .. }) && !tried.contains(fix)) {
+                tried.retain(|fix| !matches!(fix, Fix::Attach { .. }));
+            }
             let by_hand: Vec<_> =
                 fixes.iter().filter(|fix| !matches!(fix, Fix::Hatui(_)) && tried.insert((*fix).clone())).collect();
             let changes_something = !by_hand.is_empty() || action.shown.plan.is_some();

@@ -152,7 +152,7 @@ impl Volume {
     fn resources(&self, number: usize) -> String {
         let meta = format!("promotable=true notify=true clone-max={}", self.nodes.len());
         format!(
-            "<clone id='clone{number}'>{}<primitive id='agent{number}' class='ocf' provider='linbit' type='drbd'>{}\
+            "<clone id='clone{number}'>{}<primitive id='vol{number}' class='ocf' provider='linbit' type='drbd'>{}\
              <operations><op id='promoted{number}' name='monitor' interval='15s' role='Promoted'/>\
              <op id='unpromoted{number}' name='monitor' interval='20s' role='Unpromoted'/></operations></primitive></clone>\
              <primitive id='fs{number}' class='ocf' provider='heartbeat' type='Filesystem'>{}</primitive>",

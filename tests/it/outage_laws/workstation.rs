@@ -125,7 +125,10 @@ impl Workstation {
         for (run, exit) in ends {
             self.end(site, run, exit);
         }
-        self.handle(site, Event::Tick);
+        if !self.app.take_changed() {
+            self.handle(site, Event::Tick);
+            self.app.take_changed();
+        }
     }
 
     fn is_connected(&self, node: &NodeKey) -> bool {

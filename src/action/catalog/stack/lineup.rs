@@ -98,7 +98,10 @@ impl<'a> Lineup<'a> {
                     let message =
                         format!("{name} is Primary on {node}: Pacemaker takes it over when the maintenance ends");
                     draft.remark(RemarkLevel::Warn, message, "if it is in use by hand, end that work first");
-                } else if managed.is_forced() && managed.allows(node) && member.runs_pacemaker() && !is_mounted {
+                } else if (managed.is_held() || (managed.is_forced() && managed.allows(node)))
+                    && member.runs_pacemaker()
+                    && !is_mounted
+                {
                     // An interrupted `cluster survive` leaves this. The command fails if anything has the device open.
                     super::volume::demote(draft, name, node);
                 } else {

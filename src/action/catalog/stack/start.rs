@@ -44,12 +44,12 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     }
     votes::restore_qdevice(draft, &lineup);
     lineup.release_services(draft);
-    prospect.await_services(draft, &lineup, &conditions);
+    prospect.await_services(draft, &lineup, &volumes, &conditions);
     for staying in reunion::after_start(draft, &lineup, &volumes) {
         let level = if draft.steps.is_empty() && named.is_empty() { RemarkLevel::Refuse } else { RemarkLevel::Warn };
         draft.remark(level, staying.cause, staying.fix);
     }
-    if draft.steps.is_empty() && !lineup.absent.is_empty() {
+    if draft.steps.is_empty() && (named.is_empty() || !lineup.absent.is_empty()) {
         prospect.report_down(draft, &lineup, &volumes, RemarkLevel::Refuse);
     }
     if draft.steps.is_empty() && !draft.is_refused() {

@@ -55,7 +55,7 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
         draft.guard_from(0, &Expect::Stack(StackState::Silent((*dead).clone())));
     }
     lineup.release_services(draft);
-    prospect.await_services(draft, &lineup, &[]);
+    prospect.await_services(draft, &lineup, &volumes, &[]);
 
     draft.name = joined(&lineup.absent, " ");
     draft.danger = if unverified.is_empty() { Danger::Name } else { Danger::Statement };
@@ -282,7 +282,18 @@ fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<
     if let Some(verdict) = volume.age(lineup) {
         volume.report_age(draft, &verdict);
     }
-    if let Some(argv) = volume.constraint_change() {
+    let forced = volume.keeper(&volume.running).filter(|keeper| volume.needs_force(keeper, &volume.running));
+    // Where Pacemaker brings DRBD up by itself, a second `drbdadm` at the same time would fail.
+    let is_started = lineup.own_quorum() == OwnQuorum::Yes && !lineup.cib().stop.stops_all;
+    // It could also promote the forced copy just before this plan demotes it, and the mount would fail.
+    let is_held = is_started && forced.is_some();
+    if is_held {
+        draft.run_on(
+            lineup.leader.node,
+            format!("keep Pacemaker from promoting {name} while it is forced"),
+            volume.hold(),
+        );
+    } else if let Some(argv) = volume.constraint_change() {
         draft.run_on(lineup.leader.node, volume.constraint_description(), argv);
     }
     let blocked = volume.blocked_by_quorum();
@@ -292,9 +303,6 @@ fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<
     if !blocked.is_empty() {
         draft.warn(format!("{name} runs without DRBD's quorum until `cluster start` has resynced all copies"));
     }
-    let forced = volume.keeper(&volume.running).filter(|keeper| volume.needs_force(keeper, &volume.running));
-    // Where Pacemaker brings DRBD up by itself, a second `drbdadm` at the same time would fail.
-    let is_started = lineup.own_quorum() == OwnQuorum::Yes && !lineup.cib().stop.stops_all;
     for (&node, member) in volume.hosts.iter().filter(|(node, _)| volume.running.contains(*node)) {
         let has_new_file = blocked.contains(&node) || volume.is_suspended_on(node);
         if forced == Some(node) || (has_new_file && (is_started || member.drbd(name).is_some())) {
@@ -306,6 +314,9 @@ fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<
     }
     if let Some(node) = forced {
         force(draft, volume, node);
+    }
+    if is_held {
+        draft.run_on(lineup.leader.node, volume.constraint_description(), volume.end_hold());
     }
 }
 

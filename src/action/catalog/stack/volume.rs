@@ -11,7 +11,7 @@ use super::{
 };
 use crate::action::intent::DrbdTask;
 use crate::model::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
-use crate::model::{DiskState, DrbdName, DrbdRole, NodeName};
+use crate::model::{DiskState, DrbdName, DrbdRole, NodeName, ResourceId};
 use crate::wire::Argv;
 
 pub(super) type NodeSet<'a> = BTreeSet<&'a NodeName>;
@@ -128,6 +128,10 @@ impl<'a> StartingVolume<'a> {
         self.user.is_some() && lineup.outset == Outset::Active
     }
 
+    pub(super) fn carries(&self, service: &ResourceId) -> bool {
+        self.managed.clone == *service || self.managed.dependents.contains(service)
+    }
+
     pub(super) fn holders(&self) -> NodeSet<'a> {
         self.copies.keys().chain(&self.unseen).copied().collect()
     }
@@ -216,7 +220,7 @@ impl<'a> StartingVolume<'a> {
     pub(super) fn constraint_change(&self) -> Option<Argv> {
         match self.decision {
             Decision::Leave => None,
-            Decision::Hold => (!self.managed.is_held()).then(|| self.allow_only(&[&NodeName::new(HELD)])),
+            Decision::Hold => (!self.managed.is_held()).then(|| self.hold()),
             Decision::Release => Some(self.remove_constraint()),
             Decision::Shield | Decision::Take => Some(self.allow_only(&self.trusted_hosts())),
         }
@@ -237,11 +241,24 @@ impl<'a> StartingVolume<'a> {
         }
     }
 
+    pub(super) fn hold(&self) -> Argv {
+        self.allow_only(&[&NodeName::new(HELD)])
+    }
+
+    /// Replaces a hold of the same plan.
+    pub(super) fn end_hold(&self) -> Argv {
+        self.write_constraint(&self.trusted_hosts(), true)
+    }
+
     pub(super) fn allow_only(&self, nodes: &[&NodeName]) -> Argv {
+        self.write_constraint(nodes, self.managed.handler_constraint.is_some())
+    }
+
+    fn write_constraint(&self, nodes: &[&NodeName], exists: bool) -> Argv {
         let existing = self.managed.handler_constraint.as_ref();
         let role = existing.map_or("Master", |constraint| constraint.role.as_str());
         let id = handler_constraint_id(self.name, &self.managed.clone);
-        native::promote_only_among(nodes, &self.managed.clone, &id, role, existing.is_some())
+        native::promote_only_among(nodes, &self.managed.clone, &id, role, exists)
     }
 
     pub(super) fn remove_constraint(&self) -> Argv {

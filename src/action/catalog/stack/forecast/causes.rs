@@ -9,8 +9,7 @@ use crate::wire::Argv;
 
 pub(super) fn of_service(service: &Item, lineup: &Lineup<'_>, volumes: &[StartingVolume<'_>]) -> Hindrance {
     let id = service.id();
-    let mut needed =
-        volumes.iter().filter(|volume| volume.managed.clone == *id || volume.managed.dependents.contains(id));
+    let mut needed = volumes.iter().filter(|volume| volume.carries(id));
     let cause = of_cluster(lineup).or_else(|| needed.find_map(|volume| of_volume(volume, lineup)));
     cause.or_else(|| of_configuration(service, lineup)).unwrap_or_else(|| {
         let cause = format!("a constraint, a failure or a stopped resource keeps it from {}", lineup.names());

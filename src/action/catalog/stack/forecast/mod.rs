@@ -93,7 +93,13 @@ impl<'a> Prospect<'a> {
     }
 
     /// Says which services will run where, and waits for them. `conditions`: what that depends on, and cannot be known now.
-    pub(super) fn await_services(self, draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, conditions: &[String]) {
+    pub(super) fn await_services(
+        self,
+        draft: &mut PlanDraft<'_>,
+        lineup: &Lineup<'_>,
+        volumes: &[StartingVolume<'_>],
+        conditions: &[String],
+    ) {
         let state = match self.0 {
             Ok(forecast) => {
                 if !forecast.fenced.is_empty() {
@@ -101,7 +107,7 @@ impl<'a> Prospect<'a> {
                 }
                 let mut running = self.services(lineup);
                 running.retain(|service| !service.serving_nodes().is_empty());
-                draft.remarks.splice(0..0, running.iter().map(|service| will_run(service, conditions)));
+                draft.remarks.splice(0..0, running.iter().map(|service| will_run(service, volumes, conditions)));
                 draft.request = PreviewRequest::None(format!("by the scheduler, on the CIB of {}", lineup.leader.node));
                 StackState::ServicesUp(running.iter().map(|service| service.id().clone()).collect())
             }
@@ -121,14 +127,21 @@ impl<'a> Prospect<'a> {
     }
 }
 
-fn will_run(service: &Item, conditions: &[String]) -> Remark {
+/// The scheduler's choice, then the other nodes with an equal copy: the agent that reports its score first is promoted.
+fn places(service: &Item, volumes: &[StartingVolume<'_>]) -> String {
+    let chosen = service.serving_nodes();
+    let needed: Vec<_> = volumes.iter().filter(|volume| volume.carries(service.id())).collect();
+    let rivals = needed.first().into_iter().flat_map(|volume| &volume.running).filter(|node| {
+        !chosen.contains(*node) && needed.iter().all(|volume| volume.user.is_none() && volume.newest.contains(node))
+    });
+    rivals.fold(names(service.serving_nodes()), |places, node| format!("{places} or {node}"))
+}
+
+fn will_run(service: &Item, volumes: &[StartingVolume<'_>], conditions: &[String]) -> Remark {
     let mut conditions = conditions.to_vec();
     if service.is_promotable() && !service.primitives().any(Primitive::is_drbd) {
         conditions.push("its agent promotes it".to_owned());
     }
     let condition = if conditions.is_empty() { String::new() } else { format!(", if {}", conditions.join(" and ")) };
-    Remark::new(
-        RemarkLevel::Note,
-        format!("{} will run on {}{condition}", service.id(), names(service.serving_nodes())),
-    )
+    Remark::new(RemarkLevel::Note, format!("{} will run on {}{condition}", service.id(), places(service, volumes)))
 }
