@@ -23,7 +23,14 @@ pub fn tool_error(tool: &str, code: Option<i64>, stderr: &[u8]) -> ConnectionErr
         Some(127) => ConnectionErrorKind::Missing,
         _ if denied => ConnectionErrorKind::Denied,
         Some(102) => ConnectionErrorKind::NotRunning,
-        _ if any(&["api error 2", "cannot initialize cmap", "connection refused", "not connected"]) => {
+        _ if any(&[
+            "api error 2",
+            "cannot initialize cmap",
+            "cs_err_library",
+            "connection refused",
+            "not connected",
+        ]) =>
+        {
             ConnectionErrorKind::NotRunning
         }
         _ if lowercase.contains("not found") && lowercase.contains("command") => ConnectionErrorKind::Missing,

@@ -36,11 +36,10 @@ async fn a_stop_after_a_fencing_does_not_bring_back_the_view_of_the_dead_node() 
     pass(&mut session, 30).await;
     run(&mut session, "cluster stop").await;
     let screen = screen(&mut session).await;
-    for old in ["quorum yes", "ha-node-1 pending", "was Promoted", "API error", "not running"] {
+    for old in ["quorum yes", "ha-node-1 pending", "was Promoted", "API error", "stack not running", "cmapctl"] {
         assert!(!screen.contains(old), "{old}\n{screen}");
     }
     assert!(screen.contains("UNKNOWN  stopped by hatui at 14:0") && screen.contains("; O starts it"), "{screen}");
-    println!("{screen}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -59,7 +58,9 @@ async fn a_later_session_knows_the_stop_and_its_time_until_the_next_start() {
     // ha-node-2 stays down with the mark in its older CIB.
     session.run_on_first_node(Argv::new("systemctl").args(["start", "pacemaker"]));
     pass(&mut session, 40).await;
-    for command in ["crm_attribute -t crm_config -n hatui-stopped -D", "systemctl stop pacemaker"] {
+    for command in
+        ["crm_attribute -t crm_config -n hatui-stopped -D", "systemctl stop pacemaker", "systemctl stop corosync"]
+    {
         session.run_on_first_node(Argv::new("env").args(command.split(' ')));
         pass(&mut session, 10).await;
     }
