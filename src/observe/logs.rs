@@ -148,7 +148,8 @@ mod tests {
 
     #[test]
     fn secrets_in_messages_are_hidden() {
-        let node_log = read("@part of=kernel how=dmesg\n<1>[   60.5] bad line: requirepass hunter2 in redis.conf\n");
+        let node_log =
+            read("@hello v=1\n@part of=kernel how=dmesg\n<1>[   60.5] bad line: requirepass hunter2 in redis.conf\n");
         assert!(node_log.lines[0].text.ends_with("requirepass **** in redis.conf"), "{node_log:?}");
     }
 

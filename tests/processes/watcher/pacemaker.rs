@@ -383,6 +383,7 @@ fn mark_of_a_stop_comes_from_the_file_or_else_from_the_last_options() {
         node.put("crm_mon.rc", "102");
         watcher.send("w");
         assert!(watcher.nth("stopped", 1).keys.contains(" epoch=7 mark=yes"));
+        drop(watcher);
 
         node.put("cib.xml", &format!("{HEADER_ON_DISK}{OPTIONS}"));
         let later = node.watch("pacemaker");
