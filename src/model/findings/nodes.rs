@@ -92,7 +92,7 @@ fn how_to_start(context: &RuleContext<'_>, member: &Member) -> String {
         NodeKind::Member | NodeKind::Other(_)
             if context.state.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored) =>
         {
-            format!("once it is up, on {name}: systemctl start corosync pacemaker")
+            format!("once it is up: {}", start_fix(name, "corosync pacemaker"))
         }
         NodeKind::Member | NodeKind::Other(_) => {
             "it joins again by itself after its boot; if it stays off, power it on".to_owned()
@@ -199,13 +199,16 @@ fn stack_state(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static s
             Some(("Pacemaker starting", format!("wait; log on {name}: journalctl -u pacemaker")))
         }
         ConnectionErrorKind::NotRunning if view.quorum.is_some() => {
-            Some(("Pacemaker not running", format!("on {name}: systemctl start pacemaker")))
+            Some(("Pacemaker not running", start_fix(name, "pacemaker")))
         }
-        ConnectionErrorKind::NotRunning => {
-            Some(("cluster stack not running", format!("on {name}: systemctl start corosync pacemaker")))
-        }
+        ConnectionErrorKind::NotRunning => Some(("cluster stack not running", start_fix(name, "corosync pacemaker"))),
         _ => None,
     }
+}
+
+/// hatui's command comes first, because it refuses a node whose CIB would replace that of the running cluster.
+fn start_fix(node: &str, units: &str) -> String {
+    format!("`hatui run cluster start`; or unchecked, on {node}: systemctl start {units}")
 }
 
 /// Whether a node runs Corosync without Pacemaker.
@@ -227,7 +230,7 @@ pub(super) fn corosync_only(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let results = voting.map(|member| {
         let name = &member.name;
         let title = format!("{name} runs Corosync without Pacemaker: has a vote, runs no resources");
-        let finding = warning("no-pacemaker", name, title).help(format!("on {name}: systemctl start pacemaker"));
+        let finding = warning("no-pacemaker", name, title).help(start_fix(name, "pacemaker"));
         let delay = context.delay(&finding, 3);
         let set = member.feature_set.as_ref().map_or_else(String::new, |set| format!(", feature set {set}"));
         raise_after(context.with_status_evidence(finding, format!("{}{set}", member.state().word())), delay)

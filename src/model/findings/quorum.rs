@@ -11,8 +11,7 @@ use super::{RuleResult, critical, raise, raise_after, warning};
 use crate::model::{Dc, Feed, Freshness, NodeName, Partition, QuorumStatus, RingId, Stamped};
 use crate::wire::NodeKey;
 
-pub(crate) const START_MISSING: &str =
-    "reconnect the missing nodes, or on each of them: systemctl start corosync pacemaker";
+pub(crate) const START_MISSING: &str = "reconnect the missing nodes, or `hatui run cluster start`; or unchecked, on each: systemctl start corosync pacemaker";
 
 /// A cluster split: nodes in different memberships.
 pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleResult> {
