@@ -10,7 +10,7 @@ pub(super) const THIRD: &str = "ha-node-3";
 /// What a command of hatui has returned.
 pub(super) struct Answer {
     code: i32,
-    /// In one line, since hatui breaks long ones.
+    /// Its warnings and its result, in one line, since hatui breaks long ones.
     text: String,
 }
 
@@ -63,7 +63,12 @@ impl Site {
     }
 
     pub(super) fn hatui(&self, arguments: &[&str]) -> Answer {
-        let (code, text) = self.lab.run_hatui(&[arguments, &["-n", &self.lab.nodes.join(",")]].concat());
+        let nodes = self.lab.nodes.join(",");
+        // On a busy host, the first status can take longer than hatui waits by default.
+        let arguments = [arguments, &["--wait", "60", "-n", &nodes]].concat();
+        let output = self.lab.hatui_output(&self.lab.ssh_config(), &arguments);
+        let code = output.status.code().unwrap_or(-1);
+        let text = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
         Answer { code, text: text.split_whitespace().collect::<Vec<_>>().join(" ") }
     }
 

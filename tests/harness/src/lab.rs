@@ -165,12 +165,16 @@ impl Lab {
     }
 
     pub fn run_hatui_with_config(&self, config: &str, arguments: &[&str]) -> (i32, String) {
+        let output = self.hatui_output(config, arguments);
+        (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&output.stdout).into_owned())
+    }
+
+    pub fn hatui_output(&self, config: &str, arguments: &[&str]) -> Output {
         let home = self.home();
         let (home, state) = (format!("HOME={}", home.display()), format!("XDG_STATE_HOME={}/state", home.display()));
         let mut args = vec!["enter", "env", &home, &state, self.hatui, "--ssh-config", config];
         args.extend(arguments);
-        let output = self.output(&args);
-        (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&output.stdout).into_owned())
+        self.output(&args)
     }
 
     /// Waits until no process of hatui runs on any node.
