@@ -18,15 +18,37 @@ pub(super) fn with_migrations(mut item: Item, histories: &[ResourceHistory<'_>])
         // Their instances share an id, so the history cannot tell them apart.
         Item::Clone(_) | Item::Bundle(_) => return item,
     };
-    for primitive in primitives.iter_mut().filter(|primitive| is_migrating(primitive, histories)) {
-        primitive.role = Role::Migrating;
+    for primitive in primitives.iter_mut().filter(|primitive| primitive.failed != Some(true)) {
+        if let Some(source) = source_of_repeated_migration(primitive, histories) {
+            primitive.on = vec![source];
+            primitive.role = Role::Migrating;
+        } else if is_migrating(primitive, histories) {
+            primitive.role = Role::Migrating;
+        }
     }
     item
 }
 
+/// If the target still has the `migrate_from` of an earlier migration, `crm_mon` shows the resource as Stopped after `migrate_to`.
+fn source_of_repeated_migration(primitive: &Primitive, histories: &[ResourceHistory<'_>]) -> Option<NodeName> {
+    if primitive.role != Role::Stopped || !primitive.on.is_empty() {
+        return None;
+    }
+    let mut own = histories.iter().filter(|history| history.id.as_deref() == Some(primitive.id.as_str()));
+    let source =
+        own.clone().find(|history| history.operations.last().is_some_and(|last| is_successful(last, "migrate_to")))?;
+    let sent_at = last_change(source)?;
+    let is_newest = own.all(|other| other.node == source.node || last_change(other).is_some_and(|at| at < sent_at));
+    source.node.as_deref().filter(|_| is_newest).map(NodeName::new)
+}
+
+fn last_change(history: &ResourceHistory<'_>) -> Option<i64> {
+    history.operations.last()?.last_rc_change.as_ref()?.at
+}
+
 fn is_migrating(primitive: &Primitive, histories: &[ResourceHistory<'_>]) -> bool {
     let is_candidate = matches!((&primitive.role, primitive.on.len()), (Role::Started, 2) | (Role::Stopping, 1 | 2));
-    if !is_candidate || primitive.failed == Some(true) {
+    if !is_candidate {
         return false;
     }
     let on_nodes = primitive.on.iter().map(|node| operations_on(node, primitive, histories));

@@ -134,6 +134,19 @@ fn no_stage_of_a_live_migration_is_critical() {
 }
 
 #[test]
+fn an_earlier_migration_to_the_same_target_does_not_make_the_resource_stopped() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-repeated-migration");
+    let on_target = [("migrate_from", 0), ("stop", 0)];
+    let repeated = status_of_migration(&home, &[("monitor", 7), ("start", 0), ("migrate_to", 0)], &on_target);
+    assert!(repeated.code == 1 && repeated.out.contains("Migrating"), "{}", repeated.out);
+    let stopped_since = status_of_migration(&home, &[("migrate_to", 0)], &on_target);
+    assert!(stopped_since.out.contains("db DOWN"), "{}", stopped_since.out);
+}
+
+#[test]
 fn a_resource_that_is_active_twice_is_critical_also_after_a_migration() {
     if !has_tools() {
         return;
