@@ -150,8 +150,8 @@ fn invalid_action_error(error: SyntaxError, subcommand: &str, action: &str) -> U
 /// Gives the error for an action without `run`, such as `hatui resource move web`, a tip in place of similar subcommands.
 pub(super) fn with_action_tip(mut error: clap::Error) -> clap::Error {
     let Some(unknown) = error.get(ContextKind::InvalidSubcommand).map(ToString::to_string) else { return error };
-    let words: Vec<String> = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
-    let (before, action) = words.split_at(words.iter().position(|word| *word == unknown).unwrap_or(words.len()));
+    let typed: Vec<String> = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
+    let (before, action) = typed.split_at(typed.iter().position(|word| *word == unknown).unwrap_or(typed.len()));
     // A word after `provision` is not meant as an action.
     if Cli::has_command(before) {
         return error;

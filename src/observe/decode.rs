@@ -518,13 +518,14 @@ mod tests {
                 document.len()
             );
             let mut decoder = FeedDecoder::new(NodeKey::new("a"), Feed::Pacemaker, NONCE).unwrap();
-            let mut all = String::new();
+            let mut texts = Vec::new();
             decoder.push(frame.as_bytes(), Stamp::from_secs(1), |item| {
-                all += &match item {
+                texts.push(match item {
                     Decoded::Observed(observation) => format!("{observation:?}"),
                     Decoded::Raw(raw) => String::from_utf8(raw.bytes).unwrap(),
-                };
+                });
             });
+            let all = texts.concat();
             assert!(all.contains("****") && !all.contains("hunter2"), "{all}");
         }
     }

@@ -2,7 +2,6 @@
 
 use super::tests::{Bench, NODE_1, NODE_2, NODE_3};
 use super::{CopyTruth, Scenario, Sim};
-use crate::wire::Exit;
 
 /// The volumes of the scenario `outage`.
 const STORE: usize = 0;

@@ -2,7 +2,6 @@
 //!
 //! hatui is a black box here: commands go in as text, and the remarks of the confirmed plan are all that it has said. The
 //! simulator knows what is true. `HATUI_SEED=17` replays one history, and `HATUI_SEED=0..500` a range.
-#![expect(clippy::print_stdout, reason = "the histories that broke a law, and what all have reached")]
 
 mod action;
 mod history;

@@ -16,15 +16,15 @@ const WORD_START: &str = r#"(?:^|[\s"'(=,\[])"#;
 
 /// The forms in which a text has a secret. A form with a `name` counts only if that is the name of a secret.
 static FORMS: LazyLock<Option<Vec<Regex>>> = LazyLock::new(|| {
-    let words = SECRET_WORDS.join("|").replace('_', "[-_]");
-    let name = format!(r"(?<name>[\w-]*(?:{words})[\w-]*|\bpin)");
+    let names = SECRET_WORDS.join("|").replace('_', "[-_]");
+    let name = format!(r"(?<name>[\w-]*(?:{names})[\w-]*|\bpin)");
     let forms = [
         // passwd=x, --password=x, password = x
         format!(r#"(?i){name}["']?(?: *=> *| += *|=){VALUE}"#),
         // --password x
         format!("(?i){WORD_START}--{name} +{VALUE}"),
         // Password: x, "api_key": "x". The name must end with the word, because `keystone: no answer` has no secret.
-        format!(r#"(?i)(?<name>[\w-]*(?:{words})(?:word|wd|phrase|s|orization)?)["']? *: *(?:basic |bearer )?{VALUE}"#),
+        format!(r#"(?i)(?<name>[\w-]*(?:{names})(?:word|wd|phrase|s|orization)?)["']? *: *(?:basic |bearer )?{VALUE}"#),
         // requirepass x
         format!(r"(?i)\b(?:{SECRET_KEYWORDS}|bindpw|setcookie)[ \t]+{VALUE}"),
         // password 'x'

@@ -90,7 +90,9 @@ async fn start_ends_what_a_lone_survivor_has_set() {
 async fn volume_that_is_mounted_by_hand_refuses_stop_start_and_survive() {
     let mut session = Session::start("outage").await;
     complete(&mut session, "cluster stop").await;
-    faults(&mut session, "mC").await;
+    faults(&mut session, "m").await;
+    assert_in_order(&enter(&mut session, "cluster start ha-node-2 ha-node-3").await, &["refused", "outside Pacemaker"]);
+    faults(&mut session, "C").await;
     for command in ["cluster stop", "cluster start ha-node-1 ha-node-2", "cluster survive ha-node-1"] {
         assert_in_order(&enter(&mut session, command).await, &["refused", "store is Primary on", "outside Pacemaker"]);
     }
@@ -121,4 +123,13 @@ async fn last_primary_is_current_after_a_fencing_and_a_stop() {
     complete(&mut session, "stonith fence ha-node-1 --off").await;
     complete(&mut session, "cluster stop").await;
     assert_in_order(&enter(&mut session, "cluster survive ha-node-2").await, &["store on ha-node-2 is current"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn majority_is_not_current_after_a_survival_that_hatui_has_seen() {
+    let mut session = Session::start("outage").await;
+    faults(&mut session, "KACb").await;
+    complete(&mut session, "cluster survive ha-node-2").await;
+    faults(&mut session, "Bac").await;
+    assert_in_order(&enter(&mut session, "cluster start ha-node-1 ha-node-3").await, &["files on ha-node-1 is OLD"]);
 }

@@ -24,7 +24,9 @@ impl<'a> StartingVolume<'a> {
         let node = self.keeper(&self.holders()).filter(|_| !self.unseen.is_empty() && self.user.is_none())?;
         let copy = *self.copies.get(node)?;
         let is_excluded = !self.managed.is_held() && !self.newest.iter().any(|node| self.managed.allows(node));
-        let (age, evidence) = if let Some(age) = self.accepted_age(lineup).filter(|age| *age != CopyAge::Current) {
+        let (age, evidence) = if lineup.taken_elsewhere.contains(self.name) {
+            (CopyAge::Old, "`cluster survive` has taken another copy since")
+        } else if let Some(age) = self.accepted_age(lineup).filter(|age| *age != CopyAge::Current) {
             (age, "only an earlier `cluster survive` has declared it the newest")
         } else if self.has_each_write_by_quorum(lineup, node) {
             (CopyAge::Current, "by DRBD's quorum, each write has reached a node that is here")

@@ -84,7 +84,7 @@ impl<'a> StartingVolume<'a> {
 }
 
 #[cfg(test)]
-#[expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "the scripts run with the real sed")]
+#[expect(clippy::disallowed_methods, reason = "the scripts run with the real sed")]
 mod tests {
     use super::*;
 

@@ -7,8 +7,10 @@ use std::collections::BTreeMap;
 use super::winner::{self, CibOwner};
 use super::{ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, joined, names, primaries};
 use crate::action::full_stop;
-use crate::model::NodeName;
+use crate::action::situation::Situation;
 use crate::model::stored::StoredCib;
+use crate::model::survival::{SURVIVAL_OPTION, Survival};
+use crate::model::{DrbdName, NodeName};
 use crate::wire::Argv;
 
 /// What the plan begins with.
@@ -36,6 +38,8 @@ pub(super) struct Lineup<'a> {
     pub(super) leader: CibOwner<'a>,
     /// The nodes whose CIB must be set aside for that.
     pub(super) outranking: Vec<&'a NodeName>,
+    /// The volumes that hatui has seen absent nodes take by `cluster survive`, of which these nodes know nothing.
+    pub(super) taken_elsewhere: Vec<DrbdName>,
 }
 
 impl<'a> Lineup<'a> {
@@ -63,6 +67,7 @@ impl<'a> Lineup<'a> {
         winner::warn_of_losers(draft, &owners, leader);
         Some(Self {
             absent: members.names.iter().copied().filter(|node| !nodes.contains_key(node)).collect(),
+            taken_elsewhere: taken_elsewhere(situation, leader.cib),
             nodes,
             outset: if is_active { Outset::Active } else { Outset::Cold },
             leader,
@@ -189,7 +194,20 @@ impl<'a> Lineup<'a> {
         let first = draft.steps.len();
         for step in full_stop::releasing(self.cib().stop) {
             draft.add_stop_step(step);
+            if step == full_stop::StopStep::Unmark {
+                draft.wait_for("until the stop has ended", [Expect::Stack(StackState::StopsAll(false))]);
+            }
         }
         draft.guard_from(first, &self.membership());
     }
+}
+
+/// The last report of a dead node can have a record that is later than this CIB.
+fn taken_elsewhere(situation: Situation<'_>, cib: &StoredCib) -> Vec<DrbdName> {
+    let options = situation.cluster.views().values().flat_map(|view| &view.options).flat_map(|options| &options.value);
+    let records = options.filter(|(name, _)| *name == SURVIVAL_OPTION).map(|(_, value)| Survival::parse(value));
+    let known = cib.survival.as_ref().and_then(|survival| survival.at);
+    let later = records
+        .filter(|record| record.at > known && record.at.is_some_and(|at| at.secs() / 60 > cib.version.admin_epoch));
+    later.flat_map(|record| record.copies.into_keys()).collect()
 }

@@ -6,7 +6,9 @@ use super::forecast::Prospect;
 use super::lineup::{Lineup, Outset, QdeviceStart};
 use super::volume::{Decision, StartingVolume};
 use super::votes::{self, OwnQuorum};
-use super::{Answered, ConnectedMember, Members, PlanDraft, RemarkLevel, StackState, joined, list, reunion, winner};
+use super::{
+    Answered, ConnectedMember, Members, PlanDraft, RemarkLevel, StackState, joined, list, primaries, reunion, winner,
+};
 use crate::model::NodeName;
 
 pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &[NodeName]) -> Answered<()> {
@@ -14,6 +16,12 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     let Some(lineup) = Lineup::new(draft, members, nodes) else { return Ok(()) };
     let is_partial = lineup.outset == Outset::Cold && !lineup.absent.is_empty();
     lineup.check_primaries(draft);
+    // A node that is left out is fenced.
+    for (node, member) in members.connected.iter().filter(|(node, _)| is_partial && lineup.absent.contains(node)) {
+        for name in primaries::outside_pacemaker(draft.situation, node, *member) {
+            primaries::refuse(draft, name, node);
+        }
+    }
     check_outranking(draft, &lineup, named);
     votes::check_added_votes(draft, &lineup);
     let conditions = check_absent(draft, &lineup);

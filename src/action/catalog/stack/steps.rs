@@ -55,6 +55,14 @@ impl PlanDraft<'_> {
         self.wait(description, earlier.chain(states).collect(), UNFINISHED);
     }
 
+    /// Lets some time pass after the last step, for something that no node reports.
+    pub(super) fn pause(&mut self, description: &str, duration: Duration) {
+        self.wait_for(description, []);
+        if let Some(wait) = self.steps.last_mut().and_then(|step| step.wait.as_mut()) {
+            wait.at_least = duration;
+        }
+    }
+
     pub(super) fn wait_long_for(&mut self, state: StackState) {
         self.wait_for(&format!("until {}", state.description()), [Expect::Stack(state)]);
         if let Some(wait) = self.steps.last_mut().and_then(|step| step.wait.as_mut()) {

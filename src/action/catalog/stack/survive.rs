@@ -3,6 +3,8 @@
 //! Quorum comes last, so that an interrupted plan has started nothing. Before it, the return of the dead nodes is made safe: the
 //! survivors' CIB outranks theirs, and allows a promotion only here. Else a node that ran longer would bring its own constraint.
 
+use core::time::Duration;
+
 use super::super::{Danger, Statement};
 use super::drbd_quorum::adjust;
 use super::forecast::Prospect;
@@ -18,8 +20,16 @@ use crate::model::survival::{CopyAge, SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, DrbdRole, NodeName, NodeState};
 use crate::wire::Argv;
 
+/// A monitor follows each start at once. If it met the forced copy as Primary, it would count that as a failure.
+const FIRST_MONITOR: Duration = Duration::from_secs(5);
+
 /// All members that answer are survivors, whichever of them is named: one that were left out would have to be powered off.
 pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &NodeName) -> Answered<()> {
+    if members.names.contains(named) && !members.connected.contains_key(named) {
+        let fix = format!("name the nodes that are left: cluster survive {}", joined(members.connected.keys(), " "));
+        draft.refuse(format!("{named} is not connected"), fix);
+        return Ok(());
+    }
     members.named(draft, named);
     let Some(lineup) = Lineup::new(draft, members, members.connected.clone()) else { return Ok(()) };
     check_dead(draft, &lineup, named);
@@ -72,13 +82,14 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
 pub(super) fn next_steps(situation: Situation<'_>) -> Vec<String> {
     let mut steps = vec![
         "after a reboot without the other nodes, run this action again".to_owned(),
-        "when another node is repaired: power it on, then: cluster start".to_owned(),
+        "when another node is repaired: power it on, then: cluster start NODE".to_owned(),
     ];
     for replica in &situation.cluster.state().replicas {
         let name = &replica.name;
-        steps.extend(replica.primaries().next().map(|node| {
-            format!("its copy of {name} is resynced from {node}; if both have changed, they stay apart until: drbd resolve {name} --keep {node}")
-        }));
+        // The DRBD feed can lag behind the status that has ended the plan.
+        let node = replica.primaries().next().map_or("NODE", NodeName::as_str);
+        steps.push(
+            format!("a returning copy of {name} is resynced from {node}; if both have changed, they stay apart until: drbd resolve {name} --keep {node}"));
     }
     steps
 }
@@ -195,8 +206,10 @@ fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a
         OwnQuorum::No => false,
     };
     if has_fencing && lineup.outset == Outset::Cold && may_act {
-        let message =
-            format!("the cluster will fence {} as soon as it runs, which can power a node on", list(&lineup.absent));
+        let message = format!(
+            "the cluster will fence {} as soon as Pacemaker runs, which can power a node on",
+            list(&lineup.absent)
+        );
         draft.remark(RemarkLevel::Warn, message, "unplug a node that must stay off");
     }
     let mut unverified = Vec::new();
@@ -311,6 +324,9 @@ fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<
             }
             draft.run_on(node, format!("bring {name} up on {node}, as its file says"), adjust(name));
         }
+    }
+    if is_held {
+        draft.pause("for the first monitor of the agent", FIRST_MONITOR);
     }
     if let Some(node) = forced {
         force(draft, volume, node);

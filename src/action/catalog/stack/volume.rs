@@ -187,8 +187,13 @@ impl<'a> StartingVolume<'a> {
         pairs.find_map(|(node, (other_node, other))| {
             let own = self.copies.get(node)?;
             let is_in_conflict = !other.covers(own) && (!own.covers(other) || self.user == Some(other_node));
-            is_in_conflict
-                .then(|| format!("{} has no newest copy: {}", self.name, own.relation(other).explain(node, other_node)))
+            is_in_conflict.then(|| {
+                format!(
+                    "{} has no newest copy: {} (split brain)",
+                    self.name,
+                    own.relation(other).explain(node, other_node)
+                )
+            })
         })
     }
 

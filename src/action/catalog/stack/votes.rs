@@ -120,10 +120,7 @@ pub(super) fn gain_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
 /// Corosync expects the votes of a qdevice even while it gives none, so they are set to 0. An added vote would work too, but only
 /// a loss of quorum removes that again, whereas a node that joins restores these numbers by itself.
 fn go_without_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
-    draft.wait_for("for the vote of the qdevice", []);
-    if let Some(wait) = draft.steps.last_mut().and_then(|step| step.wait.as_mut()) {
-        wait.at_least = QDEVICE_DELAY;
-    }
+    draft.pause("for the vote of the qdevice", QDEVICE_DELAY);
     for node in lineup.nodes.keys() {
         let description = format!("if there is no quorum yet: stop the qdevice on {node}");
         draft.ensure(Some(node), description, qdevice_unit("stop"), ENOUGH_VOTES);
@@ -142,7 +139,7 @@ fn warn_of_second_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     }
     let survivors = lineup.names();
     let mut message = format!("{} can get quorum without {survivors}, and serve old data", list(&lineup.absent));
-    let mut fix = format!("power on one at a time, and only while {survivors} can be reached");
+    let mut fix = format!("power a repaired node on only while it can reach {survivors}");
     if lineup.nodes.values().any(|member| member.stored.starts_at_boot) {
         message = format!(
             "{message}; after that, powering {survivors} on is enough to roll back their configuration and data"

@@ -44,7 +44,9 @@ fn with_pacemaker(lineup: &Lineup<'_>, fix: &str) -> String {
 
 /// A change of the configuration by hand.
 fn edit(lineup: &Lineup<'_>, argv: Argv) -> String {
-    format!("on {}: {}", lineup.leader.node, lineup.leader.member.on_cib(argv))
+    // A Pacemaker that runs overwrites a change of its file.
+    let when = if lineup.leader.member.runs_pacemaker() { "" } else { "before the start, " };
+    format!("{when}on {}: {}", lineup.leader.node, lineup.leader.member.on_cib(argv))
 }
 
 fn of_node(node: &NodeName, lineup: &Lineup<'_>) -> Option<Hindrance> {
