@@ -26,6 +26,14 @@ pub(crate) fn is_secret(key: &str) -> bool {
     hatui_parsers::cib::is_secret(key) || (key.len() < 12 && strsim::damerau_levenshtein(key, "password") <= 2)
 }
 
+/// Whether the cluster file must give the value of a key by `file:` or `env:`. Release 0.2.0 accepted some secrets as plain text,
+/// and its files must still open.
+pub(crate) fn needs_reference(key: &str) -> bool {
+    const ONCE_ACCEPTED: [&str; 5] = ["cookie", "bindpw", "psk", "hexadecimal_kg", "hexadecimal-kg"];
+    let rest = ONCE_ACCEPTED.iter().fold(key.to_ascii_lowercase(), |rest, part| rest.replace(part, "x"));
+    is_secret(key) && is_secret(&rest)
+}
+
 /// A value for a message.
 pub(crate) fn quoted(value: &str) -> String {
     let shown = secret_start(value).map_or_else(|| value.to_owned(), |start| format!("{}{HIDDEN}", &value[..start]));

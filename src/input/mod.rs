@@ -6,5 +6,5 @@ mod schema;
 pub(crate) mod value;
 
 pub(crate) use encoding::decode;
-pub(crate) use mistake::{MAX_SHOWN, Mistake, is_secret, quoted, render};
+pub(crate) use mistake::{MAX_SHOWN, Mistake, is_secret, needs_reference, quoted, render};
 pub(crate) use schema::{Field, Kind, ReadError, locate, read};

@@ -10,7 +10,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::SpecError;
 use crate::format::{CLUSTER_FILE, NewerFormat};
-use crate::input::{self, ReadError, is_secret};
+use crate::input::{self, ReadError, needs_reference};
 
 /// The cluster file. Missing values have defaults.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -82,7 +82,7 @@ impl Draft {
         let more = draft.fences.iter_mut().flat_map(|fence| fence.nodes.values_mut().chain([&mut fence.parameters]));
         for parameters in of_nodes.chain(shared).chain(more) {
             parameters
-                .retain(|name, value| value.starts_with("file:") || value.starts_with("env:") || !is_secret(name));
+                .retain(|name, value| value.starts_with("file:") || value.starts_with("env:") || !needs_reference(name));
         }
         toml::to_string(&draft).unwrap_or_default()
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::check::{Checker, position_among, remaining_nodes};
 use super::{Agent, Corosync, Failover, Fence, Machines, Module, ModuleSource, Sbd, Secret, Value};
-use crate::input::{is_secret, quoted, value};
+use crate::input::{needs_reference, quoted, value};
 use crate::provision::{Draft, DrbdDraft, MachinesDraft, NodeDraft, SbdDraft};
 
 /// The parameters of fence agents that name a file with a key.
@@ -283,7 +283,7 @@ fn values(key: &str, parameters: &Texts, checker: &mut Checker) -> BTreeMap<Stri
         } else if let Some(variable) = text.strip_prefix("env:") {
             Value::Secret(Secret::Env(variable.to_owned()))
         } else {
-            if is_secret(name) {
+            if needs_reference(name) {
                 checker.report(
                     format!("{key}.{name}"),
                     "a secret does not belong into this file: use `file:PATH` or `env:NAME`",

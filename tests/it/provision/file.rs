@@ -88,6 +88,7 @@ fn a_parameter_that_defeats_fencing_is_refused() {
         assert!(with(line).contains(why), "{line}: {}", with(line));
     }
     assert_eq!(with("pcmk_reboot_action = 'off'"), "");
+    assert_eq!(with("hexadecimal_kg = '00ff'"), "", "release 0.2.0 accepted it");
 }
 
 #[test]
