@@ -15,9 +15,7 @@ pub(crate) use cib::{
 pub(crate) use copy::{DrbdFile, StoredCopy, StoredVolume, threshold};
 pub(crate) use forecast::{Forecast, ForecastQuestion, Forecasts};
 
-use super::{
-    Cluster, ConnectionErrorKind, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeName, ResourceId, Text, View,
-};
+use super::{Cluster, ConnectionErrorKind, DiskState, DrbdName, DrbdRole, Feed, NodeName, ResourceId, Text, View};
 use crate::wire::Stamp;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -169,7 +167,7 @@ impl View {
 impl Cluster {
     /// The nodes that hatui is connected to.
     pub(crate) fn connected(&self) -> impl Iterator<Item = (&NodeName, &View)> {
-        let views = self.views().values().filter(|view| view.contact.value == Contact::Connected);
+        let views = self.views().values().filter(|view| view.is_connected());
         views.filter_map(|view| Some((view.name()?, view)))
     }
 

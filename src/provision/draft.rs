@@ -81,8 +81,9 @@ impl Draft {
         let shared = draft.fencing.iter_mut().map(|fencing| &mut fencing.parameters);
         let more = draft.fences.iter_mut().flat_map(|fence| fence.nodes.values_mut().chain([&mut fence.parameters]));
         for parameters in of_nodes.chain(shared).chain(more) {
-            parameters
-                .retain(|name, value| value.starts_with("file:") || value.starts_with("env:") || !needs_reference(name));
+            parameters.retain(|name, value| {
+                value.starts_with("file:") || value.starts_with("env:") || !needs_reference(name)
+            });
         }
         toml::to_string(&draft).unwrap_or_default()
     }
