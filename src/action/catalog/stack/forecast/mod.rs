@@ -10,7 +10,7 @@ use super::volume::StartingVolume;
 use super::{Answered, Expect, PlanDraft, PreviewRequest, RemarkLevel, Situation, StackState, names};
 use crate::action::remark::Remark;
 use crate::model::stored::Forecast;
-use crate::model::{Item, Primitive, Text};
+use crate::model::{Item, NodeName, Primitive, Text};
 
 /// The scheduler's answer, or why there is none.
 #[derive(Clone, Copy)]
@@ -127,14 +127,20 @@ impl<'a> Prospect<'a> {
     }
 }
 
-/// The scheduler's choice, then the other nodes with an equal copy: the agent that reports its score first is promoted.
+/// The scheduler's choice, then the other nodes that may be promoted: the agent that reports its score first wins, also
+/// during the resync of its copy.
 fn places(service: &Item, volumes: &[StartingVolume<'_>]) -> String {
     let chosen = service.serving_nodes();
     let needed: Vec<_> = volumes.iter().filter(|volume| volume.carries(service.id())).collect();
     let rivals = needed.first().into_iter().flat_map(|volume| &volume.running).filter(|node| {
-        !chosen.contains(*node) && needed.iter().all(|volume| volume.user.is_none() && volume.newest.contains(node))
+        !chosen.contains(*node) && needed.iter().all(|volume| volume.user.is_none() && may_promote(volume, node))
     });
     rivals.fold(names(service.serving_nodes()), |places, node| format!("{places} or {node}"))
+}
+
+/// The handler's constraint does not count: it goes with the resync, which can end before the promotion.
+fn may_promote(volume: &StartingVolume<'_>, node: &NodeName) -> bool {
+    volume.running.contains(node) && !volume.parted.contains(&node)
 }
 
 fn will_run(service: &Item, volumes: &[StartingVolume<'_>], conditions: &[String]) -> Remark {
