@@ -253,7 +253,7 @@ fn a_node_reports_an_added_vote_and_its_admin_epoch() {
     let cib = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/released/dd2e9a8/cib-after-survive.xml");
     sandbox.shell(&format!(
         "install -D '{cib}' /var/lib/pacemaker/cib/cib.xml
-         cd /usr/sbin && echo 'exit 102' >cibadmin && echo 'cat /run/votes' >corosync-quorumtool
+         cd /usr/sbin && echo '#!/bin/sh\nexit 102' >cibadmin && echo '#!/bin/sh\ncat /run/votes' >corosync-quorumtool
          chmod 755 cibadmin corosync-quorumtool"
     ));
     for (votes, expected) in [(1, " added=no\n"), (2, " added=yes\n")] {
