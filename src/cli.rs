@@ -4,6 +4,7 @@ mod history;
 mod monitoring;
 mod scope;
 
+use std::ffi::OsString;
 use std::path::PathBuf;
 
 use clap::error::ErrorKind;
@@ -13,6 +14,7 @@ pub use crate::compat::cli::*;
 pub use history::HistoryArgs;
 pub use monitoring::{CheckArgs, MetricsArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
+pub(crate) use scope::options_with_value;
 
 /// The version, with the commit where it is known: `0.2.0 (1a2b3c4)`.
 pub(crate) const VERSION: &str = env!("HATUI_VERSION");
@@ -47,7 +49,8 @@ impl Cli {
     ///
     /// The exit code after such output: 0 for help and version, 64 for every usage error, since 1 to 3 are verdicts.
     pub fn read() -> Result<Self, u8> {
-        Self::parse_in_scope().map(|(cli, _)| cli).map_err(|error| Self::report(&error))
+        let words: Vec<OsString> = std::env::args_os().collect();
+        Self::parse_in_scope(Self::command(), &words).map(|(cli, _)| cli).map_err(|error| Self::report(&error))
     }
 
     /// Prints a usage error, the help or the version, and returns the exit code.
@@ -56,21 +59,16 @@ impl Cli {
         if error.use_stderr() { 64 } else { 0 }
     }
 
-    /// Whether the command of this process is `check`, even if its options are wrong.
-    pub(crate) fn is_check() -> bool {
-        let words = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned());
+    /// Whether the command is `check`, even if its options are wrong.
+    pub(crate) fn is_check(words: &[OsString]) -> bool {
+        let words = words.iter().skip(1).map(|word| word.to_string_lossy().into_owned());
         scope::command_name(&Self::command(), words).is_some_and(|name| name == "check")
     }
 
-    /// Whether these arguments contain a command.
-    pub(crate) fn has_command(words: &[String]) -> bool {
-        scope::command_name(&Self::command(), words.iter().cloned()).is_some()
-    }
-
-    /// Parses the command line, and refuses options that their command would not obey.
-    pub(crate) fn parse_in_scope() -> Result<(Self, Extras), clap::Error> {
-        let mut command = scope::hide_unused(Self::command().version(VERSION));
-        let matches = command.try_get_matches_from_mut(std::env::args_os())?;
+    /// Parses a command line, and refuses options that their command would not obey.
+    pub(crate) fn parse_in_scope(root: clap::Command, words: &[OsString]) -> Result<(Self, Extras), clap::Error> {
+        let mut command = scope::hide_unused(root.version(VERSION));
+        let matches = command.try_get_matches_from_mut(words)?;
         match scope::misuse(&matches) {
             Some(misuse) => Err(command.error(ErrorKind::ArgumentConflict, misuse)),
             None => Ok((Self::from_arg_matches(&matches)?, Extras::of(&matches))),
@@ -250,7 +248,7 @@ impl ActionArgs {
 /// The confirmation of an action.
 #[derive(Debug, Clone, Default, Args)]
 pub struct ConfirmArgs {
-    /// Run the action; without this option, only its preview is shown.
+    /// Run the action without a question. Without this option, hatui asks on a terminal, and elsewhere only shows the preview.
     #[arg(long)]
     pub yes: bool,
     /// Confirm a dangerous action with the name that its preview asks for, such as the node to fence. Quote several names. A
@@ -454,7 +452,8 @@ pub enum CliCommand {
         #[command(flatten)]
         how: QueryArgs,
     },
-    /// Run an action, with the same preview, checks and result as on the screen.
+    /// Run an action, with the same preview, checks and result as on the screen. The word `run` is optional:
+    /// `hatui resource move web`.
     ///
     /// Exit code: 0 done or nothing to do, 1 done with warnings, 2 refused, failed or cancelled, 3 result or cluster status
     /// unknown, 4 not started because the cluster changed after the preview, 64 not confirmed.

@@ -53,7 +53,7 @@ pub use situation::{RemainingResource, Situation};
 pub use stack_state::StackState;
 pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
 pub use syntax::{SyntaxError, completions, nearest, parse};
-pub(crate) use syntax::{intended_usage, refused_edit};
+pub(crate) use syntax::{begins_action, group_usage, names_action, refused_edit, usage_with};
 pub use verdict::{ActionVerdict, Outcome};
 pub use whatif::interrupted;
 

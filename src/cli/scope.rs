@@ -70,13 +70,19 @@ fn hide_below(parent: Command, path: &str, globals: &[Arg]) -> Command {
     })
 }
 
+/// The long and short spellings of the options of a command that take a value.
+pub(crate) fn options_with_value(command: &Command) -> Vec<String> {
+    let mut spellings = Vec::new();
+    for option in command.get_arguments().filter(|option| option.get_action().takes_values()) {
+        spellings.extend(option.get_long().map(|long| format!("--{long}")));
+        spellings.extend(option.get_short().map(|short| format!("-{short}")));
+    }
+    spellings
+}
+
 /// The first word that names a command, and is not the value of a global option.
 pub(super) fn command_name(root: &Command, mut words: impl Iterator<Item = String>) -> Option<String> {
-    let with_value = root.get_arguments().filter(|option| option.get_action().takes_values());
-    let spellings = |option: &Arg| {
-        [option.get_long().map(|long| format!("--{long}")), option.get_short().map(|short| format!("-{short}"))]
-    };
-    let options: Vec<String> = with_value.flat_map(spellings).flatten().collect();
+    let options = options_with_value(root);
     while let Some(word) = words.next() {
         if root.find_subcommand(&word).is_some() {
             return Some(word);

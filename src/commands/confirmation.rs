@@ -22,19 +22,23 @@ pub(super) fn is_stated(options: &ConfirmArgs, required: &Confirmation) -> bool 
     }
 }
 
+/// The error for `--confirm` with another name. It is one even if no name is required: the caller means something else.
+pub(super) fn wrong_name_error(options: &ConfirmArgs, required: &Confirmation) -> Option<UserError> {
+    let name = options.confirm.as_deref().filter(|name| !name.is_empty() && !required.is_named(name))?;
+    // Either name can be the typo: a ready-made option could confirm the wrong node.
+    let message = format!("not started: the action affects {}, but --confirm names {name}", required.name);
+    Some(UserError::usage(message, "check which one is meant, and correct the other"))
+}
+
 /// The missing or wrong confirmation; `None`: the action is confirmed.
 pub(super) fn confirmation_error(options: &ConfirmArgs, required: &Confirmation) -> Option<UserError> {
     let name = options.confirm.as_deref().unwrap_or_default();
     let stated = is_stated(options, required);
-    // A wrong name is refused even if none is required: the caller means something else.
-    let is_wrong_name = !name.is_empty() && !required.is_named(name);
-    if !is_wrong_name && required.is_given(name, stated) {
-        return None;
+    if let Some(error) = wrong_name_error(options, required) {
+        return Some(error);
     }
-    // Either name can be the typo: a ready-made option could confirm the wrong node.
-    if is_wrong_name {
-        let message = format!("not started: the action affects {}, but --confirm names {name}", required.name);
-        return Some(UserError::usage(message, "check which one is meant, and correct the other"));
+    if required.is_given(name, stated) {
+        return None;
     }
     let message = if name.is_empty() {
         format!("confirm it with the name {}", required.name)

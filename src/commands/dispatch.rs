@@ -6,6 +6,7 @@ use std::process::ExitCode;
 use clap::CommandFactory as _;
 use color_eyre::eyre::{Result, WrapErr as _};
 
+use super::arguments::Arguments;
 use super::context::is_stderr_coloured;
 use super::demo::run_demo;
 use super::provision::run_provision;
@@ -23,16 +24,23 @@ use crate::runtime::{crash, log_file};
 #[doc(hidden)]
 pub fn main() -> ExitCode {
     crash::install(is_stderr_coloured());
-    match Cli::parse_in_scope().map(execute) {
+    let arguments = Arguments::new(std::env::args_os().collect());
+    match arguments.parse().map(|(cli, extras)| execute(&arguments, cli, extras)) {
         Ok(Ok(code)) => code,
-        Ok(Err(error)) if Cli::is_check() => check::report_error(&UserError::from_report(&error)),
+        Ok(Err(error)) if arguments.is_check() => check::report_error(&UserError::from_report(&error)),
         Ok(Err(error)) => ExitCode::from(crash::report_error(error)),
-        Err(usage) if Cli::is_check() => check::report_usage(&usage),
-        Err(usage) => ExitCode::from(Cli::report(&plan::with_action_tip(usage))),
+        Err(usage) if arguments.is_check() => check::report_usage(&usage),
+        Err(usage) => ExitCode::from(Cli::report(&usage)),
     }
 }
 
-fn execute((Cli { options, command }, extras): (Cli, Extras)) -> Result<ExitCode> {
+fn execute(arguments: &Arguments, Cli { options, command }: Cli, extras: Extras) -> Result<ExitCode> {
+    // `hatui resource` is a usage error, also where no cluster can be reached.
+    if let Some(CliCommand::Run { action, .. }) = &command
+        && arguments.is_run_implied
+    {
+        plan::require_action(&action.clone().words().join(" "))?;
+    }
     if let Some(path) = &options.log {
         log_file::start(path)?;
     }

@@ -1,5 +1,6 @@
 //! The subcommands, one per file, and their shared functions.
 
+mod arguments;
 mod check;
 mod confirmation;
 mod connect;
@@ -14,6 +15,7 @@ mod man;
 mod metrics;
 mod plan;
 mod provision;
+mod question;
 mod status;
 pub mod sudoers;
 mod test_panic;

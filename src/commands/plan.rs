@@ -3,25 +3,27 @@
 use std::io::Write as _;
 use std::process::ExitCode;
 
-use clap::error::{ContextKind, ContextValue};
-
-use super::confirmation::{confirmation_error, is_stated};
+use super::confirmation::{confirmation_error, is_stated, wrong_name_error};
+use super::question::{Dialogue, Unconfirmed};
 use super::{Context, print, print_json_error, require_status};
-use crate::action::{Intent, Outcome, Refusal, SyntaxError, intended_usage, nearest, parse};
+use crate::action::{ActionPlan, Intent, Outcome, Refusal, SyntaxError, group_usage, names_action, nearest, parse};
 use crate::app::{App, CheckScope, CopiesQuery, Event, Key, Stage};
-use crate::cli::{Cli, ConfirmArgs, QueryArgs};
+use crate::cli::{ConfirmArgs, QueryArgs};
 use crate::error::UserError;
 use crate::report;
+use crate::runtime::console::{Console, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
 use crate::steps::Cancel;
+
+const NOT_CONFIRMED: &str = "not started: not confirmed";
 
 /// Prints the preview of an action.
 pub async fn plan(context: &Context, action: &[String], args: &QueryArgs) -> Result<ExitCode, UserError> {
     act(context, action, args, None).await
 }
 
-/// Runs an action, if it is confirmed as its plan requires.
+/// Runs an action, if it is confirmed as its plan requires: by options, or by answers on a terminal.
 pub async fn run(
     context: &Context,
     action: &[String],
@@ -38,130 +40,190 @@ async fn act(
     confirming: Option<&ConfirmArgs>,
 ) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, true).await?;
-    let outcome = act_in_session(&mut session, context, &action.join(" "), args, confirming).await;
+    let outcome = ActionCall { session: &mut session, context, args }.act(&action.join(" "), confirming).await;
     session.stop().await;
     outcome
 }
 
-async fn act_in_session(
-    session: &mut HeadlessSession,
-    context: &Context,
-    action: &str,
-    args: &QueryArgs,
-    confirming: Option<&ConfirmArgs>,
-) -> Result<ExitCode, UserError> {
-    let is_for_drbd = session.app.live().is_without_pacemaker()
-        && matches!(parse(action, session.app.situation()), Ok(Intent::Drbd { .. } | Intent::Resolve { .. }));
-    let is_of_stack = parse(action, session.app.situation()).is_ok_and(|intent| intent.is_of_stack())
-        && session.app.live().connected().next().is_some();
-    if let (Err(error), false) = (require_status(session), is_for_drbd || is_of_stack) {
-        print_json_error(args, &error, |failed| report::plan_json(&session.app, Some(failed)));
-        return Err(error);
-    }
-    let subcommand = if confirming.is_some() { "run" } else { "plan" };
-    let intent =
-        parse(action, session.app.situation()).map_err(|error| invalid_action_error(error, subcommand, action))?;
-    if matches!(intent, Intent::Fence(..)) {
-        session.check(CheckScope::Fencing).await;
-    }
-    let effects = session.app.plan_action(&intent);
-    session.perform(effects);
-    // The end of a split brain is planned after the copies are read.
-    let is_reading = |app: &App| app.copies().is_some_and(CopiesQuery::is_running) || app.is_reading_for_action();
-    while is_reading(&session.app) && session.step().await == StepResult::Handled {}
-    wait_for_stage(session, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
-    if matches!(stage(session), Some(Stage::Previewing { .. })) {
-        let cause = "interrupted or timed out; nothing was changed";
-        return Err(UserError::outside("no preview", cause, "run the command again"));
-    }
-    let show = |session: &HeadlessSession| {
-        print(&if args.json {
-            report::plan_json(&session.app, None)
+/// One call of `plan` or `run`.
+struct ActionCall<'a> {
+    session: &'a mut HeadlessSession,
+    context: &'a Context,
+    args: &'a QueryArgs,
+}
+
+impl ActionCall<'_> {
+    async fn act(&mut self, action: &str, confirming: Option<&ConfirmArgs>) -> Result<ExitCode, UserError> {
+        self.begin(action, if confirming.is_some() { "hatui run" } else { "hatui plan" }).await?;
+        if let Some(confirming) = confirming.filter(|confirming| !confirming.yes && !self.args.json)
+            && let Some(mut console) = TerminalConsole::open()
+        {
+            return self.ask_and_run(confirming, &mut console).await;
+        }
+        let Some(plan) = self.previewed_plan().await? else { return self.print_refusal() };
+        let Some(confirming) = confirming else {
+            self.print_stage()?;
+            return Ok(ExitCode::SUCCESS);
+        };
+        let refused = if confirming.yes {
+            confirmation_error(confirming, &plan.confirmation)
         } else {
-            report::plan_text(&session.app, 100, context.is_ascii())
-        })
-    };
-    let plan = match stage(session) {
-        Some(Stage::Ready { plan, .. }) if !plan.refused() => plan,
-        other => {
-            let refusal = if let Some(Stage::Refused { refusal, .. }) = other { Some(refusal) } else { None };
-            if let Some(reason) = refusal.and_then(Refusal::no_such_name) {
-                let error = UserError::usage(reason.words.as_str(), reason.helps.as_deref().unwrap_or_default());
-                print_json_error(args, &error, |failed| report::plan_json(&session.app, Some(failed)));
+            Some(UserError::usage(NOT_CONFIRMED, "add --yes"))
+        };
+        if let Some(error) = refused {
+            self.print_stage()?;
+            return Err(error);
+        }
+        // With --yes nobody has seen the preview.
+        let _ = write!(std::io::stderr(), "{}", self.warnings());
+        let name = confirming.confirm.as_deref().unwrap_or_default();
+        self.execute(name, is_stated(confirming, &plan.confirmation)).await;
+        self.print_result()
+    }
+
+    /// Shows each new preview and asks, until the action has run, is declined or is refused.
+    async fn ask_and_run(
+        &mut self,
+        confirming: &ConfirmArgs,
+        console: &mut impl Console,
+    ) -> Result<ExitCode, UserError> {
+        let mut dialogue = Dialogue::new(console);
+        while let Some(plan) = self.previewed_plan().await? {
+            if let Some(error) = wrong_name_error(confirming, &plan.confirmation) {
                 return Err(error);
             }
-            let is_needless = refusal.is_some_and(Refusal::is_needless);
-            show(session)?;
-            return Ok(ExitCode::from(if is_needless { 0 } else { 2 }));
+            // The warnings are repeated, because the top of a long preview has left the terminal.
+            let preview = format!("{}\n{}", self.stage_text(), self.warnings());
+            match dialogue.confirm(self.session, &plan, &preview).await {
+                Ok(()) => self.execute(&plan.confirmation.name, true).await,
+                Err(Unconfirmed::Outdated) => continue,
+                Err(Unconfirmed::Declined) => return Err(UserError::usage(NOT_CONFIRMED, "")),
+                Err(Unconfirmed::WrongName) => return Err(UserError::usage("not started: wrong name", "")),
+            }
+            if !is_planned_again(self.session) {
+                return self.print_result();
+            }
         }
-    };
-    let Some(confirming) = confirming else {
-        show(session)?;
-        return Ok(ExitCode::SUCCESS);
-    };
-    let unconfirmed = || UserError::usage("not started: not confirmed", "add --yes");
-    let refused = if confirming.yes { confirmation_error(confirming, &plan.confirmation) } else { Some(unconfirmed()) };
-    if let Some(error) = refused {
-        show(session)?;
-        return Err(error);
+        self.print_refusal()
     }
-    // With --yes nobody has seen the preview.
-    let _ = write!(std::io::stderr(), "{}", report::warnings_text(&session.app, context.is_ascii()));
-    let stated = is_stated(confirming, &plan.confirmation);
-    let effects = session.app.confirm_with(confirming.confirm.as_deref().unwrap_or_default(), stated);
-    session.perform(effects);
-    let on_progress = |action: &str| {
-        if !args.json {
-            let _ = writeln!(std::io::stderr(), "{action} {}", context.ellipsis());
+
+    /// Plans the action and starts its preview. `command`: the words before the action in a fix.
+    async fn begin(&mut self, action: &str, command: &str) -> Result<(), UserError> {
+        let app = &self.session.app;
+        let intent = parse(action, app.situation());
+        let is_for_drbd =
+            app.live().is_without_pacemaker() && matches!(intent, Ok(Intent::Drbd { .. } | Intent::Resolve { .. }));
+        let is_of_stack = intent.as_ref().is_ok_and(Intent::is_of_stack) && app.live().connected().next().is_some();
+        if !is_for_drbd && !is_of_stack {
+            require_status(self.session).inspect_err(|error| self.print_json_error(error))?;
         }
-    };
-    wait_for_stage(session, |stage| !stage.is_some_and(Stage::is_running), on_progress).await;
-    if stage(session).is_some_and(Stage::is_running) {
-        for action in session.app.exit_messages() {
-            let _ = writeln!(std::io::stderr(), "hatui: {action}");
+        let intent = intent.map_err(|error| invalid_action_error(error, command, action))?;
+        if matches!(intent, Intent::Fence(..)) {
+            self.session.check(CheckScope::Fencing).await;
+        }
+        let effects = self.session.app.plan_action(&intent);
+        self.session.perform(effects);
+        Ok(())
+    }
+
+    /// Waits for the preview; `None`: the action is refused.
+    async fn previewed_plan(&mut self) -> Result<Option<Box<ActionPlan>>, UserError> {
+        while is_reading(&self.session.app) && self.session.step().await == StepResult::Handled {}
+        wait_for_stage(self.session, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
+        match stage(self.session) {
+            Some(Stage::Previewing { .. }) => {
+                let cause = "interrupted or timed out; nothing was changed";
+                Err(UserError::outside("no preview", cause, "run the command again"))
+            }
+            Some(Stage::Ready { plan, .. }) if !plan.refused() => Ok(Some(plan.clone())),
+            _ => Ok(None),
         }
     }
-    show(session)?;
-    Ok(ExitCode::from(match stage(session) {
-        Some(Stage::Over { verdict, .. }) => verdict.outcome.exit_code(),
-        // The cluster changed: the preview was refreshed, and nothing was run.
-        Some(Stage::Ready { .. } | Stage::Refused { .. } | Stage::Previewing { .. }) => 4,
-        Some(Stage::Running { execution, .. }) if !execution.has_begun() => Outcome::Cancelled.exit_code(),
-        _ => 3,
-    }))
+
+    /// Confirms the action, and waits for its end.
+    async fn execute(&mut self, name: &str, is_stated: bool) {
+        let effects = self.session.app.confirm_with(name, is_stated);
+        self.session.perform(effects);
+        let on_progress = |action: &str| {
+            if !self.args.json {
+                let _ = writeln!(std::io::stderr(), "{action} {}", self.context.ellipsis());
+            }
+        };
+        wait_for_stage(self.session, |stage| !stage.is_some_and(Stage::is_running), on_progress).await;
+        if stage(self.session).is_some_and(Stage::is_running) {
+            for action in self.session.app.exit_messages() {
+                let _ = writeln!(std::io::stderr(), "hatui: {action}");
+            }
+        }
+    }
+
+    fn print_refusal(&self) -> Result<ExitCode, UserError> {
+        let refusal = if let Some(Stage::Refused { refusal, .. }) = stage(self.session) { Some(refusal) } else { None };
+        if let Some(reason) = refusal.and_then(Refusal::no_such_name) {
+            let error = UserError::usage(reason.words.as_str(), reason.helps.as_deref().unwrap_or_default());
+            self.print_json_error(&error);
+            return Err(error);
+        }
+        self.print_stage()?;
+        Ok(ExitCode::from(if refusal.is_some_and(Refusal::is_needless) { 0 } else { 2 }))
+    }
+
+    fn print_result(&self) -> Result<ExitCode, UserError> {
+        self.print_stage()?;
+        Ok(ExitCode::from(match stage(self.session) {
+            Some(Stage::Over { verdict, .. }) => verdict.outcome.exit_code(),
+            Some(Stage::Running { execution, .. }) if !execution.has_begun() => Outcome::Cancelled.exit_code(),
+            _ if is_planned_again(self.session) => 4,
+            _ => 3,
+        }))
+    }
+
+    fn print_stage(&self) -> Result<(), UserError> {
+        print(&if self.args.json { report::plan_json(&self.session.app, None) } else { self.stage_text() }).map(drop)
+    }
+
+    fn print_json_error(&self, error: &UserError) {
+        print_json_error(self.args, error, |failed| report::plan_json(&self.session.app, Some(failed)));
+    }
+
+    fn stage_text(&self) -> String {
+        report::plan_text(&self.session.app, 100, self.context.is_ascii())
+    }
+
+    fn warnings(&self) -> String {
+        report::warnings_text(&self.session.app, self.context.is_ascii())
+    }
+}
+
+/// Whether the plan waits for the nodes. The end of a split brain, for example, is planned after the copies are read.
+fn is_reading(app: &App) -> bool {
+    app.copies().is_some_and(CopiesQuery::is_running) || app.is_reading_for_action()
+}
+
+/// Whether the cluster changed between the confirmation and the first command, so that nothing was run.
+fn is_planned_again(session: &HeadlessSession) -> bool {
+    matches!(stage(session), Some(Stage::Ready { .. } | Stage::Refused { .. } | Stage::Previewing { .. }))
+}
+
+/// Fails if the words name no action. This needs no cluster.
+pub(super) fn require_action(action: &str) -> Result<(), UserError> {
+    if names_action(action) { Ok(()) } else { Err(invalid_action_error(SyntaxError::NoAction, "hatui", action)) }
 }
 
 /// The error for arguments that are not an action, with the usage of the command or of the closest one.
-fn invalid_action_error(error: SyntaxError, subcommand: &str, action: &str) -> UserError {
+fn invalid_action_error(error: SyntaxError, command: &str, action: &str) -> UserError {
     if let (SyntaxError::NoAction, Some(refusal)) = (&error, crate::action::refused_edit(action)) {
         return UserError::usage(refusal, "run this command with pcs or crm on a node");
     }
     let (what, usage) = match error {
         SyntaxError::Wrong { what, usage } => (what, Some(usage)),
-        SyntaxError::NoAction => (SyntaxError::NoAction.to_string(), nearest(action)),
+        SyntaxError::NoAction => (SyntaxError::NoAction.to_string(), nearest(action).or_else(|| group_usage(action))),
     };
     let hint = usage.map_or_else(
-        || format!("hatui {subcommand} resource move RESOURCE NODE; press : and Tab in the monitor for all actions"),
-        |usage| format!("hatui {subcommand} {usage}"),
+        || format!("{command} resource move RESOURCE NODE; press : and Tab in the monitor for all actions"),
+        |usage| format!("{command} {usage}"),
     );
     UserError::usage(what, hint)
-}
-
-/// Gives the error for an action without `run`, such as `hatui resource move web`, a tip in place of similar subcommands.
-pub(super) fn with_action_tip(mut error: clap::Error) -> clap::Error {
-    let Some(unknown) = error.get(ContextKind::InvalidSubcommand).map(ToString::to_string) else { return error };
-    let typed: Vec<String> = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
-    let (before, action) = typed.split_at(typed.iter().position(|word| *word == unknown).unwrap_or(typed.len()));
-    // A word after `provision` is not meant as an action.
-    if Cli::has_command(before) {
-        return error;
-    }
-    if let Some(usage) = intended_usage(&action.join(" ")) {
-        let tip = format!("an action follows 'plan' or 'run': hatui plan {usage}");
-        error.remove(ContextKind::SuggestedSubcommand);
-        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
-    }
-    error
 }
 
 /// The stage of the action.
@@ -208,5 +270,66 @@ async fn wait_for_stage(
             }
             StepResult::Ended => break,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use core::time::Duration;
+
+    use super::*;
+    use crate::cli::Options;
+    use crate::runtime::state::StateDir;
+    use crate::sim::FaultTarget;
+    use crate::transport::SimulatedCluster;
+    use crate::wire::Stamp;
+
+    /// A node leaves during the first question. The operator's yes comes just after the second one; then the input ends.
+    struct LateOperator {
+        cluster: SimulatedCluster,
+        shown: String,
+        questions: usize,
+    }
+
+    impl Console for LateOperator {
+        fn show(&mut self, text: &str) {
+            self.shown.push_str(text);
+        }
+
+        fn ask(&mut self, question: &str) {
+            self.show(question);
+            self.questions += 1;
+            if self.questions == 1 {
+                let stop =
+                    self.cluster.faults().into_iter().find(|entry| matches!(entry.fault.what, FaultTarget::Stack(_)));
+                self.cluster.inject(stop.unwrap().key).unwrap();
+            }
+        }
+
+        async fn answer(&mut self) -> Option<String> {
+            match self.questions {
+                1 => core::future::pending().await,
+                _ if self.shown.contains("answer again") => None,
+                _ => Some("y".to_owned()),
+            }
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn changed_plan_is_shown_again_and_not_confirmed_by_a_late_answer() {
+        let context = Context::new(Options::default());
+        let selected = context.scenario("two-nodes", 1, Stamp::from_secs(1_800_000_000)).unwrap();
+        let mut operator = LateOperator { cluster: selected.demo.unwrap(), shown: String::new(), questions: 0 };
+        let mut session =
+            HeadlessSession::start(selected.app, selected.selection.nodes, selected.clock, StateDir::nowhere());
+        session.gather(Duration::from_secs(10)).await;
+        let args = QueryArgs { json: false, demo: None, wait: 10 };
+        let mut call = ActionCall { session: &mut session, context: &context, args: &args };
+        call.begin("resource stop web", "hatui").await.unwrap();
+        let confirming = ConfirmArgs::default();
+        let outcome = tokio::time::timeout(Duration::from_secs(50), call.ask_and_run(&confirming, &mut operator)).await;
+        assert_eq!(outcome, Ok(Err(UserError::usage(NOT_CONFIRMED, ""))), "{}", operator.shown);
+        let (_, again) = operator.shown.split_once("The cluster has changed").unwrap();
+        assert!(again.contains("Preview: stop web") && again.contains("answer again"), "{again}");
     }
 }

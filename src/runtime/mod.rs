@@ -7,6 +7,7 @@ mod background;
 pub mod backoff;
 mod clipboard;
 pub mod clock;
+pub(crate) mod console;
 pub(crate) mod crash;
 pub mod effects;
 pub(crate) mod fleet;

@@ -14,6 +14,7 @@ mod pty;
 mod recorded;
 mod scheduler;
 mod scripts;
+mod shell;
 mod sudoers;
 mod tape;
 mod transports;

@@ -83,7 +83,13 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
     ),
     ("run|--demo|two-nodes|--yes|resource stop store-clone --promoted", 64, "", "unknown option: --promoted"),
     ("run|--demo|two-nodes|restart|web", 64, "", "fix:   hatui run resource restart RESOURCE"),
-    ("run|--demo|two-nodes|stonith|history", 64, "", "for all actions"),
+    ("run|--demo|two-nodes|stonith|history", 64, "", "fix:   hatui run stonith fence|confirm"),
+    ("run|--demo|two-nodes|fly", 64, "", "for all actions"),
+    ("node|standby|ha-node-2|--demo|two-nodes", 64, "Preview: standby ha-node-2", "fix:   add --yes"),
+    ("--yes|pcs node online ha-node-1|--demo|two-nodes", 0, "nothing to do", ""),
+    ("--read-only|cluster|start|--demo|two-nodes", 64, "", "the cluster is read-only"),
+    ("cluster", 64, "", "fix:   hatui cluster maintenance|stop|start|survive"),
+    ("resource|mve|check", 64, "", "fix:   hatui resource move RESOURCE"),
     ("plan|--demo|two-nodes|resource move web ha-node-2", 0, "Preview: move web to ha-node-2\n", ""),
     ("status|--all", 64, "", "hatui/clusters.toml: see"),
     ("plan|--demo|two-nodes|node standby", 64, "", "missing argument: NODE…\n  fix:   hatui plan node standby NODE…"),
@@ -362,14 +368,11 @@ fn run_prints_the_warnings_before_the_first_step() {
 }
 
 #[test]
-fn an_action_without_plan_gets_one_tip_that_fits() {
+fn an_unknown_command_gets_one_tip_that_fits() {
     let home = Home::new("tips");
     let table = [
-        ("move|web", Some("an action follows 'plan' or 'run': hatui plan resource move RESOURCE")),
-        ("resource|move|web", Some("hatui plan resource move RESOURCE")),
-        ("pcs|node|online|a", Some("hatui plan node online NODE")),
-        ("start|web", Some("hatui plan resource start RESOURCE")),
-        ("cluster", Some("hatui plan cluster maintenance|stop|start|survive")),
+        ("move|web", Some("a similar action exists: hatui resource move RESOURCE")),
+        ("start|web", Some("hatui resource start RESOURCE")),
         ("stats", Some("'status'")),
         ("provision|start", None),
     ];

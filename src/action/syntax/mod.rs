@@ -101,7 +101,7 @@ fn verb<'a>(tokens: &'a [&'a str]) -> Option<(&'static VerbEntry, &'a [&'a str])
 
 /// The usage of the command closest to a misspelled one; `None`: none is close.
 pub fn nearest(command: &str) -> Option<String> {
-    let typed: Vec<&str> = command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).collect();
+    let typed = without_tool(command);
     let near = VERBS.iter().filter_map(|(name, _, args, _)| {
         let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
         let distance = strsim::levenshtein(&own, name);
@@ -110,19 +110,30 @@ pub fn nearest(command: &str) -> Option<String> {
     near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage).or_else(|| usage_with(typed.first()?))
 }
 
-/// The usage for words that begin with a command, a group such as `resource`, or a verb; `None`: they begin with another word.
-pub(crate) fn intended_usage(command: &str) -> Option<String> {
-    let typed: Vec<&str> = command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).collect();
-    if let Some(((name, _, args, _), _)) = verb(&typed) {
-        return Some(usage(name, args));
-    }
-    let first = typed.first()?;
-    let verbs: Vec<&str> = VERBS.iter().filter_map(|(name, ..)| name.strip_prefix(first)?.strip_prefix(' ')).collect();
-    if verbs.is_empty() { usage_with(first) } else { Some(format!("{first} {}", verbs.join("|"))) }
+/// Whether an action can begin with this word.
+pub(crate) fn begins_action(word: &str) -> bool {
+    matches!(word, "crm" | "pcs") || VERBS.iter().any(|(name, ..)| name.split(' ').next() == Some(word))
+}
+
+/// Whether the words name an action, whatever its arguments are.
+pub(crate) fn names_action(command: &str) -> bool {
+    verb(&without_tool(command)).is_some()
+}
+
+/// The words after a leading `crm` or `pcs`.
+fn without_tool(command: &str) -> Vec<&str> {
+    command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).collect()
+}
+
+/// The verbs of the group that the words begin with: `cluster stop|start`; `None`: they begin with no group.
+pub(crate) fn group_usage(command: &str) -> Option<String> {
+    let group = *without_tool(command).first()?;
+    let verbs: Vec<&str> = VERBS.iter().filter_map(|(name, ..)| name.strip_prefix(group)?.strip_prefix(' ')).collect();
+    (!verbs.is_empty()).then(|| format!("{group} {}", verbs.join("|")))
 }
 
 /// The usage of the first command that ends with a word, as `resource move` with `move`.
-fn usage_with(word: &str) -> Option<String> {
+pub(crate) fn usage_with(word: &str) -> Option<String> {
     let (name, _, args, _) = VERBS.iter().find(|(name, ..)| name.rsplit(' ').next() == Some(word))?;
     Some(usage(name, args))
 }

@@ -130,6 +130,11 @@ impl Actions {
         self.current.as_ref()
     }
 
+    /// A number that rises each time an action is planned, also when its preview is refreshed.
+    pub(crate) fn plan_number(&self) -> u64 {
+        self.plan_number
+    }
+
     /// The stopwatch for downtimes.
     pub fn stopwatch(&self) -> &Stopwatch {
         &self.stopwatch

@@ -1,0 +1,55 @@
+//! Questions on a terminal that do not stop the event loop.
+
+use std::io::{IsTerminal as _, Write as _, stderr, stdin, stdout};
+
+use rustix::termios::{QueueSelector, tcflush, tcgetpgrp};
+use tokio::task::{JoinHandle, spawn_blocking};
+
+/// The place where an operator reads and answers.
+pub(crate) trait Console {
+    fn show(&mut self, text: &str);
+
+    /// Shows a question. What was typed before is discarded, because it cannot be meant for this question.
+    fn ask(&mut self, question: &str);
+
+    /// The next line; `None`: the input has ended. No input is lost if the future is dropped.
+    async fn answer(&mut self) -> Option<String>;
+}
+
+/// The terminal of this process.
+pub(crate) struct TerminalConsole {
+    reading: Option<JoinHandle<Option<String>>>,
+}
+
+impl TerminalConsole {
+    /// `None`: a standard stream is redirected, or hatui runs in the background, where a read would stop it.
+    pub(crate) fn open() -> Option<Self> {
+        let is_in_foreground = tcgetpgrp(stdin()).is_ok_and(|group| group == rustix::process::getpgrp());
+        (is_in_foreground && stdout().is_terminal() && stderr().is_terminal()).then_some(Self { reading: None })
+    }
+}
+
+impl Console for TerminalConsole {
+    fn show(&mut self, text: &str) {
+        let _ = stderr().write_all(text.as_bytes());
+    }
+
+    fn ask(&mut self, question: &str) {
+        let _ = tcflush(stdin(), QueueSelector::IFlush);
+        self.reading.take_if(|reading| reading.is_finished());
+        self.show(question);
+    }
+
+    async fn answer(&mut self) -> Option<String> {
+        let line = self.reading.get_or_insert_with(|| spawn_blocking(read_line)).await;
+        self.reading = None;
+        line.ok().flatten()
+    }
+}
+
+/// Text that ends with Ctrl-D in place of Enter is no answer.
+fn read_line() -> Option<String> {
+    let mut line = String::new();
+    stdin().read_line(&mut line).ok()?;
+    line.strip_suffix('\n').map(|line| line.trim().to_owned())
+}

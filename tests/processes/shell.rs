@@ -1,0 +1,76 @@
+//! The commands as an operator types them into a shell, on a real pty.
+
+use hatui_test_harness::terminal::Terminal;
+
+/// Runs a line of the shell. The clusters file of the user is not read.
+fn shell(line: &str) -> Terminal {
+    let line = line.replacen("hatui ", "\"$HATUI\" ", 1);
+    let environment = [("HATUI", env!("CARGO_BIN_EXE_hatui")), ("XDG_CONFIG_HOME", "/nonexistent")];
+    Terminal::start(&["sh", "-c", &line], 100, 150, &environment)
+}
+
+fn on_demo(command: &str) -> Terminal {
+    shell(&format!("exec hatui {command} --demo two-nodes"))
+}
+
+fn answer(terminal: &mut Terminal, question: &str, keys: &str) {
+    terminal.wait_for(question, 20);
+    terminal.keys(keys);
+}
+
+fn assert_ends(terminal: &mut Terminal, code: u32, text: &str) {
+    assert_eq!(terminal.wait_for_exit(40), code);
+    assert!(terminal.screen().contains(text), "{text}");
+}
+
+#[test]
+fn action_shows_its_preview_and_runs_after_yes() {
+    let mut terminal = on_demo("resource unmanage web");
+    answer(&mut terminal, "unmanage web? [y/N]", "y\n");
+    assert_ends(&mut terminal, 0, "unmanage web: done");
+    assert!(terminal.screen().starts_with("Preview: unmanage web"));
+}
+
+#[test]
+fn no_enter_interrupt_and_end_of_input_start_nothing() {
+    for keys in ["n\n", "\n", "\x03", "\x04", "y\x03", "y\x04\x04"] {
+        let mut terminal = on_demo("run resource move web");
+        answer(&mut terminal, "[y/N]", keys);
+        assert_ends(&mut terminal, 64, "\nhatui: not started: not confirmed");
+    }
+}
+
+#[test]
+fn yes_typed_before_the_preview_does_not_count() {
+    let mut terminal = shell("read -r _; exec hatui resource unmanage web --demo two-nodes");
+    terminal.keys("\ny\n");
+    answer(&mut terminal, "[y/N]", "n\n");
+    assert_ends(&mut terminal, 64, "not confirmed");
+}
+
+#[test]
+fn fencing_needs_the_name() {
+    let mut terminal = on_demo("node fence ha-node-2");
+    answer(&mut terminal, "Type ha-node-2 to confirm:", "y\n");
+    assert_ends(&mut terminal, 64, "not started: wrong name");
+    assert_ends(&mut on_demo("node fence ha-node-2 --confirm ha-node-1"), 64, "--confirm names ha-node-1");
+}
+
+#[test]
+fn highest_danger_needs_the_names_and_the_statement() {
+    for (keys, result) in [("y\n", "not confirmed"), ("yes\n", "put ha-node-1 in standby …")] {
+        let mut terminal = on_demo("node standby ha-node-1 ha-node-2");
+        answer(&mut terminal, "to confirm:", "ha-node-1 ha-node-2\n");
+        answer(&mut terminal, "Type yes to state \"I know what this does\":", keys);
+        terminal.wait_for(result, 20);
+    }
+}
+
+#[test]
+fn nothing_is_asked_with_json_a_redirection_or_in_the_background() {
+    for rest in ["--json", "</dev/null", ">/dev/null", "2>/dev/null", "& wait $!"] {
+        let mut terminal = shell(&format!("set -m; hatui resource unmanage web --demo two-nodes {rest}"));
+        assert_eq!(terminal.wait_for_exit(20), 64, "{rest}");
+        assert!(!terminal.screen().contains("[y/N]"), "{rest}");
+    }
+}
