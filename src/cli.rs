@@ -3,6 +3,7 @@
 mod history;
 mod monitoring;
 mod scope;
+mod seconds;
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -210,13 +211,14 @@ pub struct QueryArgs {
     /// Use a simulated cluster; `hatui demo --list` lists the scenarios.
     #[arg(long, value_name = "SCENARIO", conflicts_with_all = ["node", "cluster"])]
     pub demo: Option<String>,
-    /// Longest time to wait for data from the nodes, 1 to 600 seconds.
-    #[arg(long, default_value_t = 10, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=600))]
+    /// Longest time to wait for data from the nodes, 1 to 600 seconds: 30, 30s, 2min.
+    #[arg(long, default_value_t = 10, value_name = "SECONDS", value_parser = seconds::within(1..=600))]
     pub wait: u64,
 }
 
 /// An action.
 #[derive(Debug, Clone, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "flags of a command line are bools")]
 pub struct ActionArgs {
     /// Action in crmsh or pcs syntax: `resource move web ha-node-2`, `node standby ha-node-1`.
     #[arg(required = true, value_name = "WORDS")]
@@ -227,6 +229,9 @@ pub struct ActionArgs {
     /// Make no snapshot of the discarded data, with `drbd resolve`.
     #[arg(long)]
     no_snapshot: bool,
+    /// Only the promoted role, with `resource ban`.
+    #[arg(long, alias = "master")]
+    promoted: bool,
     /// Leave the node off, with `stonith fence`.
     #[arg(long)]
     off: bool,
@@ -239,7 +244,12 @@ impl ActionArgs {
     /// Its words, as typed in the monitor.
     pub fn words(self) -> Vec<String> {
         let keep = self.keep.map(|node| format!("--keep {node}"));
-        let flags = [("--no-snapshot", self.no_snapshot), ("--off", self.off), ("--all", self.all_nodes)];
+        let flags = [
+            ("--no-snapshot", self.no_snapshot),
+            ("--promoted", self.promoted),
+            ("--off", self.off),
+            ("--all", self.all_nodes),
+        ];
         let flags = flags.into_iter().filter(|(_, is_given)| *is_given).map(|(flag, _)| flag.to_owned());
         self.words.into_iter().chain(keep).chain(flags).collect()
     }

@@ -269,7 +269,7 @@ impl Config {
             } else {
                 format!("choose one of: {}", known.join(", "))
             };
-            UserError::usage(format!("no such cluster: {name}"), hint)
+            UserError::usage(crate::spelling::no_such("cluster", name, known), hint)
         })
     }
 }

@@ -16,6 +16,7 @@
 //! ```text
 //! wire       node keys, commands, their output, timestamps
 //! format     the versions of stored formats, and deprecated JSON keys (private)
+//! spelling   suggestions for mistyped names (private)
 //! model      the state of the cluster, and findings about it
 //! observe    output of the node-side watcher → observations
 //! steps      commands on nodes: run, undone, resumed
@@ -48,6 +49,7 @@ pub mod provision;
 pub mod report;
 pub mod runtime;
 pub mod sim;
+mod spelling;
 pub mod steps;
 pub mod transport;
 pub mod ui;

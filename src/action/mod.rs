@@ -19,6 +19,7 @@ mod headline;
 mod intent;
 mod journal;
 mod lease;
+mod names;
 mod options;
 mod plan;
 pub mod preview;
@@ -52,6 +53,8 @@ pub use service_snapshot::OutagePhase;
 pub use situation::{RemainingResource, Situation};
 pub use stack_state::StackState;
 pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
+#[doc(hidden)]
+pub use syntax::{ActionUsage, usages};
 pub use syntax::{SyntaxError, completions, nearest, parse};
 pub(crate) use syntax::{begins_action, group_usage, names_action, refused_edit, usage_with};
 pub use verdict::{ActionVerdict, Outcome};

@@ -170,7 +170,7 @@ impl App {
             Some(("why", name)) => return self.show_why(&ResourceId::new(name)),
             Some(("logs", name)) => match self.logs_of(name) {
                 Some(subject) => return self.show_logs(subject),
-                None => return self.context.notify(format!("no such node or resource: {name}")),
+                None => return self.context.notify(self.situation().no_such_node_or_resource(name)),
             },
             Some(("show", name)) if self.show(name) => return,
             _ => {}

@@ -4,6 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use super::seconds;
+
 /// The options that both commands have.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct MonitoringArgs {
@@ -11,7 +13,7 @@ pub(crate) struct MonitoringArgs {
     #[arg(long, value_name = "ID[:SUBJECT]", value_delimiter = ',')]
     pub(crate) ignore: Vec<String>,
     /// Longest time for one result, 2 to 600 seconds.
-    #[arg(long, short, default_value_t = 10, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(2..=600))]
+    #[arg(long, short, default_value_t = 10, value_name = "SECONDS", value_parser = seconds::within(2..=600))]
     pub(crate) timeout: u64,
     /// Use a simulated cluster; `hatui demo --list` lists the scenarios.
     #[arg(long, value_name = "SCENARIO", conflicts_with_all = ["node", "cluster"])]
@@ -47,7 +49,7 @@ pub struct MetricsArgs {
     #[arg(long, value_name = "FILE.prom")]
     pub(crate) file: Option<PathBuf>,
     /// Time between two updates of the file, 1 to 60 seconds.
-    #[arg(long, default_value_t = 5, value_name = "SECONDS", requires = "file", value_parser = clap::value_parser!(u64).range(1..=60))]
+    #[arg(long, default_value_t = 5, value_name = "SECONDS", requires = "file", value_parser = seconds::within(1..=60))]
     pub(crate) interval: u64,
     /// Write the file once, and exit.
     #[arg(long, requires = "file", conflicts_with = "interval")]

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::process::ExitCode;
 
-use super::{Context, print};
+use super::{Context, ignore, print};
 use crate::cli::{CheckArgs, UnreachableState};
 use crate::error::UserError;
 use crate::model::Verdict;
@@ -29,7 +29,8 @@ pub(super) async fn check(context: &Context, args: &CheckArgs) -> Result<ExitCod
         timeout,
     };
     let result = check::result(&session.app, &options);
-    let printed = print(&result.text);
+    let notes = check::without_separator(&ignore::mistyped_subjects(session.app.situation()));
+    let printed = print(&(result.text + &notes));
     session.stop_quickly().await;
     printed.map(|_| ExitCode::from(exit_code(result.verdict)))
 }

@@ -23,6 +23,7 @@ use crate::runtime::select::{HostPaths, Selection, read_config, select};
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir};
 use crate::sim::{Scenario, Sim};
+use crate::spelling::no_such;
 use crate::transport::{SimulatedCluster, Transport};
 use crate::ui::Appearance;
 use crate::wire::{NodeKey, Stamp};
@@ -189,7 +190,7 @@ impl Context {
     pub(super) fn scenario(&self, name: &str, seed: u64, start: Stamp) -> Result<SelectedCluster, UserError> {
         let scenario = Scenario::named(name).ok_or_else(|| {
             let hint = format!("choose one of: {}", Scenario::names().join(", "));
-            UserError::usage(format!("no such scenario: {name}"), hint)
+            UserError::usage(no_such("scenario", name, Scenario::names().iter().copied()), hint)
         })?;
         Ok(self.simulated(name, &scenario, seed, start))
     }

@@ -1,8 +1,12 @@
 //! The findings that `--ignore` and the key `ignore` name.
 
+use std::fmt::Write as _;
+
+use crate::action::Situation;
 use crate::error::UserError;
 use crate::input::quoted;
 use crate::model::findings::{FindingPattern, PatternError, rule_names};
+use crate::spelling::closest;
 
 pub(super) fn patterns(texts: &[String]) -> Result<Vec<FindingPattern>, UserError> {
     texts.iter().map(|text| FindingPattern::parse(text).map_err(|error| explain(text, error))).collect()
@@ -13,10 +17,24 @@ fn explain(text: &str, error: PatternError) -> UserError {
         return UserError::usage(format!("{} cannot be ignored: nothing would be checked", quoted(text)), "remove it");
     }
     let id = text.split(':').next().unwrap_or(text);
-    let distances = rule_names().map(|name| (strsim::damerau_levenshtein(name, id), name));
-    let fix = match distances.min() {
-        Some((distance, similar)) if distance <= id.len() / 3 => format!("write {similar}"),
-        _ => "`hatui check` prints the id of each finding in brackets".to_owned(),
+    let fix = match closest(id, rule_names()) {
+        Some(similar) => format!("write {similar}"),
+        None => "`hatui check` prints the id of each finding in brackets".to_owned(),
     };
     UserError::usage(format!("no such finding: {}", quoted(id)), fix)
+}
+
+/// A line for each subject that narrowly misses a current finding. It is no error, because the subject can exist at other times.
+pub(super) fn mistyped_subjects(situation: Situation<'_>) -> String {
+    let mut text = String::new();
+    for FindingPattern { rule, subject } in situation.cluster.unmatched_patterns() {
+        let Some(subject) = subject.as_deref().filter(|subject| !situation.all_names().contains(subject)) else {
+            continue;
+        };
+        let of_rule = situation.cluster.counted_findings().filter(|finding| finding.key.rule == *rule);
+        if let Some(meant) = closest(subject, of_rule.map(|finding| finding.key.subject.as_str())) {
+            let _ = writeln!(text, "note: no finding {rule}:{subject} to ignore; did you mean {rule}:{meant}?");
+        }
+    }
+    text
 }

@@ -26,7 +26,7 @@ async fn print_logs(
     let Some(subject) = session.app.logs_of(name) else {
         // Without Pacemaker a node still has logs, but its resources are unknown.
         require_status(session)?;
-        let what = format!("no such node or resource: {name}");
+        let what = session.app.situation().no_such_node_or_resource(name);
         return Err(UserError::usage(what, "`hatui status` lists the nodes and resources"));
     };
     let effects = session.app.query_logs(subject);

@@ -220,7 +220,7 @@ fn invalid_action_error(error: SyntaxError, command: &str, action: &str) -> User
         SyntaxError::NoAction => (SyntaxError::NoAction.to_string(), nearest(action).or_else(|| group_usage(action))),
     };
     let hint = usage.map_or_else(
-        || format!("{command} resource move RESOURCE NODE; press : and Tab in the monitor for all actions"),
+        || format!("{command} resource move RESOURCE NODE; see `hatui plan -h` for all actions"),
         |usage| format!("{command} {usage}"),
     );
     UserError::usage(what, hint)

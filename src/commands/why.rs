@@ -28,7 +28,7 @@ async fn print_explanation(
         if session.app.situation().has_resource(resource) {
             return Ok(());
         }
-        Err(UserError::usage(format!("no such resource: {resource}"), "`hatui status` lists the resources"))
+        Err(UserError::usage(session.app.situation().no_such_resource(resource), "`hatui status` lists the resources"))
     });
     if let Err(error) = known {
         print_json_error(args, &error, |failed| report::why_json(&session.app, resource, Some(failed)));

@@ -238,9 +238,7 @@ fn scalar(value: &DeValue<'_>, kind: Kind) -> Option<Result<Value, String>> {
 
 /// The key that was probably meant.
 fn nearest(typed: &str, fields: &[Field]) -> Option<&'static str> {
-    let typed = typed.get(..typed.len().min(40))?.to_lowercase().replace('_', "-");
-    let distances = fields.iter().map(|field| (strsim::damerau_levenshtein(&typed, field.key), field.key));
-    distances.filter(|(distance, key)| *distance <= 1 + key.len() / 5).min().map(|(_, key)| key)
+    crate::spelling::closest(&typed.replace('_', "-"), fields.iter().map(|field| field.key))
 }
 
 /// The bytes of a valid file for a key such as `node.1.address`: its value, or the table that lacks it. In a list, it is the

@@ -132,6 +132,11 @@ impl Cluster {
         self.is_recorded
     }
 
+    /// The patterns of ignored findings that match none of the current ones.
+    pub(crate) fn unmatched_patterns(&self) -> impl Iterator<Item = &FindingPattern> {
+        self.ignored.iter().filter(|pattern| !self.findings.iter().any(|finding| pattern.matches(&finding.key)))
+    }
+
     pub(crate) fn is_ignored(&self, finding: &Finding) -> bool {
         self.ignored.iter().any(|pattern| pattern.matches(&finding.key))
     }

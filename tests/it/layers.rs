@@ -64,7 +64,7 @@ const CRATES: &[&str] = &[
 const ACTION: &[&str] = &[
     "intent", "command", "full_stop", "lease", "situation", "dependencies", "stack_state", "expect", "change", "basis", "danger",
     "remark", "headline", "journal", "plan", "drbd_quorum", "downtime", "evidence", "preview", "why", "whatif", "rolling",
-    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "options", "syntax",
+    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "options", "names", "syntax",
 ];
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {

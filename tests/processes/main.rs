@@ -7,6 +7,7 @@
 
 mod demo;
 mod examples;
+mod habits;
 mod history;
 mod monitoring;
 mod options;

@@ -30,7 +30,9 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
             continue;
         }
         let Some(location) = locations.iter().find(|location| location.id == *id) else {
-            draft.refuse(format!("no such location constraint: {id}"), "see `:findings` for left-over constraints");
+            let known = locations.iter().map(|location| location.id.as_str());
+            let message = crate::spelling::no_such("location constraint", id, known);
+            draft.refuse(message, "see `:findings` for left-over constraints");
             continue;
         };
         match location.left_by_move() {

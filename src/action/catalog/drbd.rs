@@ -20,7 +20,9 @@ pub(super) fn find_replica<'a>(draft: &mut PlanDraft<'a>, name: &DrbdName) -> Op
     }
     let replica = draft.situation.replica(name);
     if replica.is_none() {
-        draft.refuse(format!("no such DRBD resource on the connected nodes: {name}"), "connect to its nodes");
+        let message =
+            crate::spelling::no_such("DRBD resource on the connected nodes", name, draft.situation.drbd_names());
+        draft.refuse(message, "connect to its nodes");
     }
     replica
 }
@@ -28,7 +30,13 @@ pub(super) fn find_replica<'a>(draft: &mut PlanDraft<'a>, name: &DrbdName) -> Op
 /// Refuses an action that needs `drbdadm` on a node without a connection to it.
 pub(super) fn require_connection(draft: &mut PlanDraft<'_>, node: &NodeName) {
     if draft.situation.key_of(node).is_none() {
-        draft.refuse(format!("not connected to {node}: drbdadm must run there"), format!("`:watch {node}`"));
+        // Without Pacemaker, a peer that is not monitored is known only to DRBD.
+        let mut known = draft.situation.node_names();
+        known.extend(
+            draft.situation.cluster.state().replicas.iter().flat_map(ReplicaSet::holders).map(NodeName::as_str),
+        );
+        let meant = crate::spelling::suggestion(node, known);
+        draft.refuse(format!("not connected to {node}: drbdadm must run there{meant}"), format!("`:watch {node}`"));
     }
 }
 

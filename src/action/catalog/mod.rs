@@ -171,7 +171,7 @@ impl<'a> PlanDraft<'a> {
         self.situation.find(id).ok_or_else(|| {
             Refusal::because(
                 self.intent.title(),
-                format!("no such resource: {id}"),
+                self.situation.no_such_resource(id),
                 "see `:resources`, or run `hatui status`",
             )
         })
@@ -328,7 +328,7 @@ impl<'a> PlanDraft<'a> {
 /// The refusal of a node that does not exist, with the existing ones.
 fn no_such_node(situation: Situation<'_>, node: &NodeName) -> (String, String) {
     let nodes = super::intent::list(&situation.nodes());
-    (format!("no such node: {node}"), format!("choose one of: {nodes}"))
+    (situation.no_such_node(node), format!("choose one of: {nodes}"))
 }
 
 /// Why a node cannot run a resource, with the next step; `None`: it can.

@@ -85,7 +85,9 @@ fn node_to_discard<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep:
     let name = &replica.name;
     let holders: Vec<&NodeName> = replica.holders().into_iter().collect();
     if !holders.contains(&keep) {
-        draft.refuse(format!("{keep} has no copy of {name}"), format!("choose one of: {}", list(&holders)));
+        let known = holders.iter().map(|node| node.as_str()).chain(draft.situation.node_names());
+        let meant = crate::spelling::suggestion(keep, known);
+        draft.refuse(format!("{keep} has no copy of {name}{meant}"), format!("choose one of: {}", list(&holders)));
         return None;
     }
     let discard = match replica.apart_from(keep).as_slice() {

@@ -50,19 +50,7 @@ impl Arg {
     /// The possible values.
     fn values(self, situation: Situation<'_>) -> Vec<String> {
         match self {
-            Self::Resource => {
-                let mut ids: Vec<String> = Vec::new();
-                for item in situation.status().into_iter().flat_map(|status| &status.resources) {
-                    ids.push(item.id().to_string());
-                    item.each_primitive(&mut |primitive| {
-                        let id = primitive.id.to_string();
-                        if !ids.contains(&id) {
-                            ids.push(id);
-                        }
-                    });
-                }
-                ids
-            }
+            Self::Resource => situation.resource_names().into_iter().map(str::to_owned).collect(),
             Self::Node | Self::Nodes => situation.nodes().into_iter().map(ToString::to_string).collect(),
             Self::Keep => situation.nodes().into_iter().map(|node| format!("--keep {node}")).collect(),
             Self::Constraints => {
@@ -71,7 +59,7 @@ impl Arg {
                     .map(|location| location.id.to_string())
                     .collect()
             }
-            Self::Drbd => situation.cluster.state().replicas.iter().map(|replica| replica.name.to_string()).collect(),
+            Self::Drbd => situation.drbd_names().into_iter().map(str::to_owned).collect(),
             Self::OnOff => vec!["on".to_owned(), "off".to_owned()],
             Self::How => vec!["reboot".to_owned(), "off".to_owned(), "on".to_owned()],
             Self::Maybe(inner) => inner.values(situation),
@@ -86,6 +74,27 @@ fn usage(name: &str, args: &[Arg]) -> String {
         usage.push_str(&arg.label());
     }
     usage
+}
+
+/// An action, for `--help` and the manual.
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+pub struct ActionUsage {
+    pub usage: String,
+    pub description: &'static str,
+}
+
+/// Each action once, in its first spelling.
+#[doc(hidden)]
+pub fn usages() -> Vec<ActionUsage> {
+    let mut all: Vec<ActionUsage> = Vec::new();
+    for (name, _, args, description) in VERBS {
+        if all.iter().all(|known| known.description != *description) {
+            all.push(ActionUsage { usage: usage(name, args).replace('…', "..."), description });
+        }
+    }
+    all.sort_by(|one, other| one.usage.cmp(&other.usage));
+    all
 }
 
 /// The command at the start of the words, and its arguments.
@@ -316,6 +325,9 @@ fn placement_intent(
         }
         Verb::ClearOf => {
             let ids = leftover_constraints(&resource, node.as_ref(), situation);
+            if ids.is_empty() && !situation.has_resource(&resource) {
+                return Err(situation.no_such_resource(&resource));
+            }
             if ids.is_empty() {
                 return Err(format!("no left-over constraint of {resource}"));
             }
@@ -361,7 +373,7 @@ fn cleanup_target(resource: Option<ResourceId>, node: Option<NodeName>, situatio
 
 /// The only possible target node of a move.
 fn only_target_node(resource: &ResourceId, situation: Situation<'_>) -> Result<NodeName, String> {
-    let Some(found) = situation.find(resource) else { return Err(format!("no such resource: {resource}")) };
+    let Some(found) = situation.find(resource) else { return Err(situation.no_such_resource(resource)) };
     let on = found.serves_on();
     let others: Vec<&NodeName> = situation.available_nodes().into_iter().filter(|node| !on.contains(*node)).collect();
     match others.as_slice() {
@@ -373,7 +385,7 @@ fn only_target_node(resource: &ResourceId, situation: Situation<'_>) -> Result<N
 
 /// The only node on which a resource runs.
 fn only_current_node(resource: &ResourceId, situation: Situation<'_>) -> Result<NodeName, String> {
-    let Some(found) = situation.find(resource) else { return Err(format!("no such resource: {resource}")) };
+    let Some(found) = situation.find(resource) else { return Err(situation.no_such_resource(resource)) };
     let on: Vec<NodeName> = found.serves_on().into_iter().collect();
     match on.as_slice() {
         [only] => Ok(only.clone()),

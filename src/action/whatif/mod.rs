@@ -240,7 +240,10 @@ fn failures_of(root: &Resource, wanted: &dyn Fn(&Primitive) -> bool, on: Option<
 ///
 /// The resource does not exist, or does not run (on that node).
 pub fn failures(situation: Situation<'_>, id: &ResourceId, on: Option<&NodeName>) -> Result<Vec<Question>, String> {
-    let found = situation.find(id).ok_or_else(|| format!("no such resource: {id}"))?;
+    let found = situation.find(id).ok_or_else(|| situation.no_such_resource(id))?;
+    if let Some(node) = on.filter(|node| situation.state(node).is_none()) {
+        return Err(situation.no_such_node(node));
+    }
     let is_part = found.member.is_some() && found.root.id() != id;
     let questions = failures_of(found.root, &|primitive| !is_part || primitive.id == *id, on);
     if questions.is_empty() {
@@ -261,7 +264,7 @@ pub fn nodes_down(situation: Situation<'_>, nodes: &[NodeName]) -> Result<Questi
     for node in nodes {
         if !known.contains(node) {
             return Err(match situation.state(node) {
-                None => format!("no such node: {node}"),
+                None => situation.no_such_node(node),
                 Some(state) => format!("{node} is not an active cluster member: {}", state.word()),
             });
         }
@@ -283,7 +286,9 @@ pub fn reboots(situation: Situation<'_>, node: Option<&NodeName>) -> Result<Vec<
     let wanted = full.filter(|member| node.is_none_or(|node| member.name == *node));
     let questions: Vec<Question> = wanted.map(|member| Question::Reboot(member.name.clone())).collect();
     match node {
-        Some(node) if questions.is_empty() => Err(format!("no such cluster member: {node}")),
+        Some(node) if questions.is_empty() => {
+            Err(crate::spelling::no_such("cluster member", node, situation.node_names()))
+        }
         _ => Ok(questions),
     }
 }

@@ -118,7 +118,7 @@ impl App {
     /// Opens the page for a resource.
     pub(in crate::app) fn show_why(&mut self, resource: &ResourceId) {
         if !self.situation().has_resource(resource) {
-            return self.context.notify(format!("no such resource: {resource}"));
+            return self.context.notify(self.situation().no_such_resource(resource));
         }
         self.context.screen.open(Overlay::Why { scroll: 0 });
         self.queries.query_why(resource, &mut self.context);

@@ -9,8 +9,8 @@ const ESSENTIAL: [&str; 2] = ["blind", "cluster-down"];
 /// The findings of one rule, or the one about one subject: `node-standby`, `node-standby:ha-node-3`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct FindingPattern {
-    rule: &'static str,
-    subject: Option<Text>,
+    pub(crate) rule: &'static str,
+    pub(crate) subject: Option<Text>,
 }
 
 /// Why a text is no pattern.

@@ -19,6 +19,10 @@ pub(crate) fn page() -> std::io::Result<String> {
             text.push_str(&options(&format!("{} {}", command.get_name(), task.get_name()), task));
         }
     }
+    text.push_str(".SH ACTIONS\nAn action follows \\fBhatui\\fR, \\fBhatui run\\fR or \\fBhatui plan\\fR.\n");
+    for action in hatui::action::usages() {
+        let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{}", roff(&action.usage), roff(action.description));
+    }
     text.push_str(".SH KEYS\n");
     for entry in COMMANDS {
         let keys: Vec<_> = entry.keys.iter().map(|key| roff(&key.label())).collect();

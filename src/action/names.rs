@@ -1,0 +1,45 @@
+//! The names that an operator can type, and the messages for mistyped ones.
+
+use super::situation::Situation;
+use crate::spelling::no_such;
+
+impl<'a> Situation<'a> {
+    /// The top-level resources, each followed by its primitives.
+    pub(super) fn resource_names(&self) -> Vec<&'a str> {
+        let mut names = Vec::new();
+        for item in self.status().into_iter().flat_map(|status| &status.resources) {
+            names.push(item.id().as_str());
+            item.each_primitive(&mut |primitive| {
+                if !names.contains(&primitive.id.as_str()) {
+                    names.push(primitive.id.as_str());
+                }
+            });
+        }
+        names
+    }
+
+    pub(super) fn node_names(&self) -> Vec<&'a str> {
+        self.cluster.state().nodes.iter().map(|row| row.name.as_str()).collect()
+    }
+
+    pub(super) fn drbd_names(&self) -> Vec<&'a str> {
+        self.cluster.state().replicas.iter().map(|replica| replica.name.as_str()).collect()
+    }
+
+    /// The names of nodes, resources and DRBD resources.
+    pub(crate) fn all_names(&self) -> Vec<&'a str> {
+        [self.node_names(), self.resource_names(), self.drbd_names()].concat()
+    }
+
+    pub(crate) fn no_such_resource(&self, typed: &str) -> String {
+        no_such("resource", typed, self.resource_names())
+    }
+
+    pub(super) fn no_such_node(&self, typed: &str) -> String {
+        no_such("node", typed, self.node_names())
+    }
+
+    pub(crate) fn no_such_node_or_resource(&self, typed: &str) -> String {
+        no_such("node or resource", typed, self.all_names())
+    }
+}

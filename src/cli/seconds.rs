@@ -1,0 +1,18 @@
+//! The value of an option that takes a time.
+
+use core::ops::RangeInclusive;
+use core::time::Duration;
+
+use crate::input::value;
+
+/// A parser for whole seconds, written as in the files of hatui: `30`, `30s`, `2min`.
+pub(super) fn within(range: RangeInclusive<u64>) -> impl Fn(&str) -> Result<u64, String> + Clone {
+    move |text| {
+        let time = value::duration(text.strip_prefix('+').unwrap_or(text), Duration::from_secs(1))?;
+        if time.subsec_nanos() == 0 && range.contains(&time.as_secs()) {
+            Ok(time.as_secs())
+        } else {
+            Err(format!("write whole seconds from {} to {}", range.start(), range.end()))
+        }
+    }
+}

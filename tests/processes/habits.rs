@@ -1,0 +1,58 @@
+//! What people type from the habit of other tools, and what they mistype.
+
+use crate::scripts::{Home, hatui};
+
+#[test]
+fn usual_spellings_are_understood() {
+    let home = Home::new("spellings");
+    assert_eq!(hatui(&home, "version").out, hatui(&home, "--version").out);
+    for (call, code, text) in [
+        ("plan -h", 0, "node standby NODE..."),
+        ("resource -h", 0, "resource move RESOURCE [NODE]"),
+        ("--demo two-nodes plan resource ban store-clone ha-node-2 --promoted", 0, "ban store-clone (Promoted)"),
+        ("--demo two-nodes events --wait 30s", 0, "web-app"),
+        ("--demo two-nodes check --timeout 1min", 0, ";;;0;60"),
+        ("--demo two-nodes events --wait 1h", 64, "from 1 to 600"),
+        ("--demo two-nodes provision apply", 64, "unexpected argument '--demo'"),
+    ] {
+        let output = hatui(&home, &call.replace(' ', "|"));
+        let printed = output.out + &output.err;
+        assert!(output.code == code && printed.contains(text), "{call}: {printed}");
+    }
+}
+
+#[test]
+fn mistyped_name_gets_a_suggestion() {
+    let home = Home::new("mistyped");
+    for (call, meant) in [
+        ("resource move wbe", "web"),
+        ("resource stop wbe", "web"),
+        ("resource clear wbe", "web"),
+        ("node standby hanode-2", "ha-node-2"),
+        ("drbd connect stroe", "store"),
+        ("why WEB", "web"),
+        ("logs web_ip", "web-ip"),
+        ("what-if node-down node-1", "ha-node-1"),
+        ("what-if reboot node-1", "ha-node-1"),
+        ("what-if resource-fail web node-1", "ha-node-1"),
+    ] {
+        let output = hatui(&home, &format!("{call} --demo two-nodes").replace(' ', "|"));
+        assert!(output.code == 64 && output.err.contains(&format!("did you mean {meant}?")), "{call}: {}", output.err);
+    }
+}
+
+#[test]
+fn mistyped_node_of_drbd_gets_a_suggestion_in_the_refusal() {
+    let home = Home::new("drbd-node");
+    for action in ["drbd verify store node-1", "drbd resolve store --keep node-1"] {
+        let output = hatui(&home, &format!("plan|--demo|split-brain|{action}"));
+        assert!(output.code == 2 && output.out.contains("did you mean ha-node-1?"), "{}", output.out);
+    }
+}
+
+#[test]
+fn mistyped_subject_of_ignore_gets_a_note_and_still_counts() {
+    let output = hatui(&Home::new("subject"), "check|--demo|split-brain|--ignore|drbd-split-brain:stroe");
+    assert_eq!(output.code, 2);
+    assert!(output.out.ends_with("did you mean drbd-split-brain:store?\n"), "{}", output.out);
+}
