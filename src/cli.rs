@@ -169,7 +169,7 @@ pub struct Options {
     /// Write a debug log.
     #[arg(long, value_name = "FILE", global = true, help_heading = "Program")]
     pub log: Option<PathBuf>,
-    /// Colour theme.
+    /// Colour theme of the screen, and of text on a terminal.
     #[arg(long, value_enum, global = true, help_heading = "Display")]
     pub theme: Option<ThemeChoice>,
     /// Use ASCII characters only; the default if the locale is not UTF-8.

@@ -54,7 +54,7 @@ pub use situation::{RemainingResource, Situation};
 pub use stack_state::StackState;
 pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
 #[doc(hidden)]
-pub use syntax::{ActionUsage, usages};
+pub use syntax::{ActionUsage, to_command, usages};
 pub use syntax::{SyntaxError, completions, nearest, parse};
 pub(crate) use syntax::{begins_action, group_usage, names_action, refused_edit, usage_with};
 pub use verdict::{ActionVerdict, Outcome};

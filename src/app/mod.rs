@@ -37,7 +37,7 @@ pub(crate) use history::{HistoryState, ReportFormat};
 pub use line::LineEdit;
 pub(crate) use pages::history as history_page;
 pub use pages::{Line, Page, Tone, action_to_copy, page};
-pub(crate) use pages::{PageBuilder, PageContext, cut, list_lines, padded, source_note};
+pub(crate) use pages::{PageBuilder, PageContext, cut, list_lines, padded, result_lines, source_note};
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
 #[doc(hidden)]
 pub use queries::CheckScope;

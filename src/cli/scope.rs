@@ -16,20 +16,23 @@ struct Scope {
 /// The options of the full screen.
 const SCREEN: &[&str] = &["theme", "no_mouse", "stage"];
 
+/// The same for the commands whose text has colours.
+const SCREEN_BUT_THEME: &[&str] = &["no_mouse", "stage"];
+
 /// The options of commands that connect to a cluster or draw a screen.
 const CLUSTER_AND_SCREEN: &[&str] =
     &["node", "cluster", "sudo", "read_only", "config", "ssh_config", "theme", "ascii", "no_mouse", "stage"];
 
 const SCOPES: &[Scope] = &[
     Scope { command: "demo", unused: &["node", "cluster", "sudo", "ssh_config"], refused: &[] },
-    Scope { command: "status", unused: SCREEN, refused: &[] },
+    Scope { command: "status", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "check", unused: SCREEN, refused: &[] },
     Scope { command: "metrics", unused: SCREEN, refused: &[] },
     Scope { command: "events", unused: SCREEN, refused: &[] },
-    Scope { command: "plan", unused: SCREEN, refused: &[] },
-    Scope { command: "run", unused: SCREEN, refused: &[] },
-    Scope { command: "what-if", unused: SCREEN, refused: &[] },
-    Scope { command: "why", unused: SCREEN, refused: &[] },
+    Scope { command: "plan", unused: SCREEN_BUT_THEME, refused: &[] },
+    Scope { command: "run", unused: SCREEN_BUT_THEME, refused: &[] },
+    Scope { command: "what-if", unused: SCREEN_BUT_THEME, refused: &[] },
+    Scope { command: "why", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "logs", unused: SCREEN, refused: &[] },
     Scope { command: "history", unused: SCREEN, refused: &[] },
     Scope { command: "provision", unused: &[], refused: &["node", "cluster"] },

@@ -26,7 +26,7 @@ use crate::sim::{Scenario, Sim};
 use crate::spelling::no_such;
 use crate::transport::{SimulatedCluster, Transport};
 use crate::ui::Appearance;
-use crate::wire::{NodeKey, Stamp};
+use crate::wire::{Argv, NodeKey, Stamp};
 
 /// The start time of a scenario without a screen, 2026-01-05 14:00 UTC: the same command prints the same output.
 const DEMO_START: Stamp = Stamp::from_secs(1_767_621_600);
@@ -111,6 +111,20 @@ impl Context {
     pub(super) fn with_cluster(&self, cluster: &str) -> Self {
         let options = Options { cluster: Some(cluster.to_owned()), node: Vec::new(), ..self.options.clone() };
         Self { options, extras: self.extras.clone(), paths: self.paths.clone(), environment: self.environment.clone() }
+    }
+
+    /// `hatui` with the options that select and reach this cluster. Without them, a printed command could change another one.
+    pub(super) fn call_on_same_cluster(&self, scenario: Option<&str>) -> Argv {
+        let Options { node, cluster, sudo, config, ssh_config, .. } = &self.options;
+        let options = [
+            ("--demo", scenario.map(str::to_owned)),
+            ("--node", (!node.is_empty()).then(|| node.join(","))),
+            ("--cluster", cluster.clone()),
+            ("--config", config.as_ref().map(|path| path.display().to_string())),
+            ("--ssh-config", ssh_config.as_ref().map(|path| path.display().to_string())),
+        ];
+        let given = options.into_iter().filter_map(|(option, value)| Some([option.to_owned(), value?]));
+        Argv::new("hatui").args(given.flatten()).args(sudo.then_some("--sudo"))
     }
 
     /// The clusters file.

@@ -13,6 +13,7 @@ mod ignore;
 mod logs;
 mod man;
 mod metrics;
+mod output;
 mod plan;
 mod provision;
 mod question;

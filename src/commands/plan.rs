@@ -1,13 +1,14 @@
 //! `hatui plan` and `hatui run`: preview and run an action, as the monitor does.
 
-use std::io::Write as _;
+use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
 use super::confirmation::{confirmation_error, is_stated, wrong_name_error};
+use super::output::prose_width;
 use super::question::{Dialogue, Unconfirmed};
 use super::{Context, print, print_json_error, require_status};
 use crate::action::{ActionPlan, Intent, Outcome, Refusal, SyntaxError, group_usage, names_action, nearest, parse};
-use crate::app::{App, CheckScope, CopiesQuery, Event, Key, Stage};
+use crate::app::{App, CheckScope, CopiesQuery, Event, Key, Stage, result_lines};
 use crate::cli::{ConfirmArgs, QueryArgs};
 use crate::error::UserError;
 use crate::report;
@@ -169,7 +170,16 @@ impl ActionCall<'_> {
     }
 
     fn print_result(&self) -> Result<ExitCode, UserError> {
-        self.print_stage()?;
+        let hatui = self.context.call_on_same_cluster(self.args.demo.as_deref());
+        // A person reads the last line first. A script finds the result in the first one.
+        if std::io::stdout().is_terminal()
+            && !self.args.json
+            && let Some(lines) = result_lines(&self.session.app, prose_width(), &hatui)
+        {
+            print(&format!("\n{}", self.context.render(lines)))?;
+        } else {
+            self.print_stage()?;
+        }
         Ok(ExitCode::from(match stage(self.session) {
             Some(Stage::Over { verdict, .. }) => verdict.outcome.exit_code(),
             Some(Stage::Running { execution, .. }) if !execution.has_begun() => Outcome::Cancelled.exit_code(),
@@ -187,11 +197,11 @@ impl ActionCall<'_> {
     }
 
     fn stage_text(&self) -> String {
-        report::plan_text(&self.session.app, 100, self.context.is_ascii())
+        self.context.render(report::plan_lines(&self.session.app, prose_width()))
     }
 
     fn warnings(&self) -> String {
-        report::warnings_text(&self.session.app, self.context.is_ascii())
+        self.context.render_for(&std::io::stderr(), report::warning_lines(&self.session.app))
     }
 }
 

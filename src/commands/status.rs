@@ -25,7 +25,7 @@ pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<E
     } else if line {
         report::line(app.situation(), title, &options)
     } else {
-        report::text(cluster, title, app.now(), &options)
+        context.render(report::status_lines(cluster, title, app.now(), &options))
     };
     let code = report::exit_code(match cluster.verdict() {
         verdict if cluster.views().is_empty() => Verdict::Unknown.max(verdict),
@@ -57,10 +57,6 @@ pub(super) async fn all(context: &Context, args: &QueryArgs) -> Result<ExitCode,
         .await;
     progress.refresh(&[]);
     summaries.sort_by(ClusterSummary::worst_first);
-    print(&if args.json {
-        report::fleet::json(&summaries)
-    } else {
-        report::fleet::text(&summaries, context.is_ascii())
-    })?;
+    print(&if args.json { report::fleet::json(&summaries) } else { context.render(report::fleet::lines(&summaries)) })?;
     Ok(ExitCode::from(report::exit_code(report::fleet::worst(&summaries))))
 }

@@ -3,6 +3,7 @@
 use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
+use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
 use crate::action::whatif::{self, Outlook, Question};
 use crate::app::{App, CheckScope, QueryKind};
@@ -43,7 +44,7 @@ async fn print_answers(
     let text = if args.json {
         report::what_if_json(&session.app, Ok(kind))
     } else {
-        report::what_if_text(&session.app, kind, text_width(), context.is_ascii())
+        context.render(report::what_if_lines(&session.app, kind, text_width()))
     };
     print(&text)?;
     Ok(ExitCode::from(outlook.exit_code()))
@@ -145,7 +146,5 @@ impl ProgressLine {
 /// The columns of the text: those of the terminal. In a pipe nothing is folded or cut.
 fn text_width() -> usize {
     const UNLIMITED: usize = 4000;
-    let is_terminal = std::io::IsTerminal::is_terminal(&std::io::stdout());
-    let columns = crossterm::terminal::size().ok().filter(|_| is_terminal).map(|(columns, _)| usize::from(columns));
-    columns.filter(|columns| *columns >= usize::from(crate::app::MIN_SIZE.0)).unwrap_or(UNLIMITED)
+    terminal_width().unwrap_or(UNLIMITED)
 }

@@ -2,6 +2,7 @@
 
 use std::process::ExitCode;
 
+use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
 use crate::app::CheckScope;
 use crate::cli::QueryArgs;
@@ -43,7 +44,7 @@ async fn print_explanation(
     let text = if args.json {
         report::why_json(&session.app, resource, None)
     } else {
-        report::why_text(&session.app, 100, context.is_ascii())
+        context.render(report::why_lines(&session.app, prose_width()))
     };
     print(&text)?;
     let why = session.app.explanation().and_then(|explanation| explanation.why.as_ref());

@@ -15,8 +15,14 @@ pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
     page.heading("NEXT FAILOVER");
     let rows: Vec<_> = failovers
         .answers()
-        .map(|(node, service, takeover)| [format!("{node} lost"), service.to_string(), description(takeover)])
-        .map(|cells| cells.map(|cell| (Tone::Plain, cell)).into())
+        .map(|(node, service, takeover)| {
+            let tone = if matches!(takeover, Takeover::Impossible(_)) { Tone::Bad } else { Tone::Plain };
+            vec![
+                (Tone::Plain, format!("{node} lost")),
+                (Tone::Plain, service.to_string()),
+                (tone, description(takeover)),
+            ]
+        })
         .collect();
     let summary = match failovers {
         Failovers::Unchecked(why) => format!("not checked: {why}"),

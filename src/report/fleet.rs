@@ -2,17 +2,17 @@
 
 use serde_json::{Value, json};
 
-use super::{exit_code, lines};
+use super::exit_code;
 use crate::app::clock::rfc3339;
-use crate::app::{ClusterSummary, list_lines};
+use crate::app::{ClusterSummary, Line, list_lines};
 use crate::model::Verdict;
 
 pub(crate) fn worst(summaries: &[ClusterSummary]) -> Verdict {
     summaries.first().map_or(Verdict::Unknown, |summary| summary.verdict)
 }
 
-pub(crate) fn text(summaries: &[ClusterSummary], ascii: bool) -> String {
-    lines::plain(list_lines(summaries.iter().map(ClusterSummary::cells).collect(), usize::MAX), ascii)
+pub(crate) fn lines(summaries: &[ClusterSummary]) -> Vec<Line> {
+    list_lines(summaries.iter().map(ClusterSummary::cells).collect(), usize::MAX)
 }
 
 pub(crate) fn json(summaries: &[ClusterSummary]) -> String {

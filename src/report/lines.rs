@@ -4,7 +4,7 @@ use crate::app::Line;
 use crate::app::ascii::to_ascii;
 
 /// The text of the lines, without trailing spaces.
-pub(super) fn plain(lines: impl IntoIterator<Item = Line>, ascii: bool) -> String {
+pub(crate) fn plain(lines: impl IntoIterator<Item = Line>, ascii: bool) -> String {
     let mut text = String::new();
     for line in lines {
         let content = line.text();

@@ -33,19 +33,23 @@ pub use failover_test::{failover_test_json, failover_test_text, outages_text, pa
 pub use json::{VERSION, json};
 pub use json_error::JsonError;
 pub use line::line;
+pub(crate) use lines::plain;
 pub use logs::logs;
 pub(crate) use overview::overview_lines;
 #[doc(hidden)]
 pub use overview::overview_text;
-pub(crate) use plan::warnings_text;
 pub use plan::{plan_json, plan_text};
+pub(crate) use plan::{plan_lines, warning_lines};
 pub use provision::{
     answer_lines, check_lines, checks_text, provision_error_json, provision_json, provision_lines, provision_summary,
     provision_text,
 };
 pub(crate) use provision::{step_lines, steps_text};
+pub(crate) use text::status_lines;
 pub use text::{TextOptions, text};
+pub(crate) use whatif::what_if_lines;
 pub use whatif::{WHAT_IF_VERSION, what_if_json, what_if_text};
+pub(crate) use why::why_lines;
 pub use why::{WHY_VERSION, why_json, why_text};
 
 pub use crate::compat::report::*;

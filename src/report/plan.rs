@@ -12,7 +12,7 @@ use crate::action::{
     preview::{SummaryLevel, phrase},
 };
 use crate::app::units::millis;
-use crate::app::{App, Line, Stage, action_to_copy};
+use crate::app::{App, Line, Stage, Tone, action_to_copy};
 use crate::format::{Document, with_deprecated_keys};
 use crate::model::{Change, Simulation};
 
@@ -146,19 +146,23 @@ fn command(plan: &ActionPlan, step: &ActionStep) -> Value {
 
 /// The current action as text of at most `width` columns. Commands are not wrapped.
 pub fn plan_text(app: &App, width: usize, ascii: bool) -> String {
+    plain(plan_lines(app, width), ascii)
+}
+
+pub(crate) fn plan_lines(app: &App, width: usize) -> Vec<Line> {
     let page = action_to_copy(app, width);
     // A refusal and a verdict begin with the action; a preview has it only in the frame of the page.
     let is_preview = app.actions().current().is_some_and(|current| matches!(current.stage, Stage::Ready { .. }));
-    let title = is_preview.then(|| Line::plain(format!("Preview: {}", page.title)));
+    let title = is_preview.then(|| Line::of(Tone::Title, format!("Preview: {}", page.title)));
     // The fixed lines are the keys for the confirmation, which do not work here.
     let lines = page.lines.into_iter().skip(page.fixed).skip_while(|line| line.0.is_empty());
-    plain(title.into_iter().chain(lines), ascii)
+    title.into_iter().chain(lines).collect()
 }
 
 /// The dangers, interruptions and warnings of the current preview, the worst first.
-pub(crate) fn warnings_text(app: &App, ascii: bool) -> String {
+pub(crate) fn warning_lines(app: &App) -> Vec<Line> {
     let Some(Stage::Ready { plan, preview }) = app.actions().current().map(|current| &current.stage) else {
-        return String::new();
+        return Vec::new();
     };
     let mut lines = Vec::new();
     for line in app.preview_summary(plan, preview).into_lines() {
@@ -167,8 +171,9 @@ pub(crate) fn warnings_text(app: &App, ascii: bool) -> String {
             SummaryLevel::Interruption | SummaryLevel::Warning => RemarkLevel::Warn,
             SummaryLevel::NoInterruption | SummaryLevel::Note => continue,
         };
-        lines.push(Line::plain(format!("{}: {}", level.word(), line.words)));
+        let tone = if level == RemarkLevel::Raise { Tone::Bad } else { Tone::Warn };
+        lines.push(Line::of(tone, level.word()).then(format!(": {}", line.words)));
         lines.extend(line.helps.map(|fix| Line::plain(format!("  fix: {fix}"))));
     }
-    plain(lines, ascii)
+    lines
 }

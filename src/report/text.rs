@@ -1,4 +1,4 @@
-//! The cluster status as plain text.
+//! The cluster status as text.
 
 use std::collections::BTreeMap;
 
@@ -33,6 +33,10 @@ impl Default for TextOptions {
 
 /// The status of `cluster`, called `title`, at `now`.
 pub fn text(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOptions) -> String {
+    lines::plain(status_lines(cluster, title, now, options), options.ascii)
+}
+
+pub(crate) fn status_lines(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOptions) -> Vec<Line> {
     let context = PageContext { cluster, now, utc_offset_s: options.utc_offset_s, filter: "" };
     let mut page = PageBuilder::new(options.width.max(20));
     head(&context, title, options, &mut page);
@@ -43,19 +47,30 @@ pub fn text(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOp
     replication(&context, &mut page);
     quorum(&context, &mut page);
     missing_data(&context, &mut page);
-    lines::plain(page.into_lines(), options.ascii)
+    page.into_lines()
 }
 
-/// A table row without colours.
-fn row<const N: usize>(cells: [&str; N]) -> Vec<(Tone, String)> {
-    cells.map(|cell| (Tone::Plain, cell.to_owned())).into()
+/// A table row with a state between plain cells.
+fn row(before: &[&str], tone: Tone, state: &str, after: &[&str]) -> Vec<(Tone, String)> {
+    before
+        .iter()
+        .copied()
+        .map(plain_cell)
+        .chain([(tone, state.to_owned())])
+        .chain(after.iter().copied().map(plain_cell))
+        .collect()
+}
+
+fn plain_cell(text: &str) -> (Tone, String) {
+    (Tone::Plain, text.to_owned())
 }
 
 fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, page: &mut PageBuilder) {
     let cluster = context.cluster;
     let simulated = if options.simulated { " (SIMULATED)" } else { "" };
     let name = title.unwrap_or("cluster");
-    page.put(Line::plain(format!("{}: {name}{simulated}: {}", cluster.verdict(), headline(cluster, context.now))));
+    let verdict = Line::of(labels::verdict_tone(cluster.verdict()), format!("{}:", cluster.verdict()));
+    page.put(verdict.then(format!(" {name}{simulated}: {}", headline(cluster, context.now))));
     let now = cluster.first_status().filter(|_| cluster.is_recorded()).unwrap_or(context.now);
     let moment = format!(
         "{} {} {}",
@@ -76,7 +91,7 @@ fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, p
             |last_update| format!("{} ago", span(context.now.since(*last_update))),
         );
         let node_name = context.node_name(key);
-        page.put(Line::plain(format!("NO CURRENT STATUS: last update from {node_name} {ago}")));
+        page.put(Line::of(Tone::Bad, format!("NO CURRENT STATUS: last update from {node_name} {ago}")));
     }
     if let Some(status) = &cluster.state().status {
         let dc = status.dc.name().map_or("none or unknown", NodeName::as_str);
@@ -106,7 +121,8 @@ fn one_finding(context: &PageContext<'_>, finding: &Finding, page: &mut PageBuil
         Severity::Critical => "CRITICAL",
     };
     let since = context.since(finding.since);
-    page.item(2, Line::plain(format!("{severity}: {} [{}], {since}", finding.words, finding.key.rule)));
+    let severity = Line::of(labels::severity_tone(finding.severity), format!("{severity}:"));
+    page.item(2, severity.then(format!(" {} [{}], {since}", finding.words, finding.key.rule)));
     if let Some(meaning) = &finding.meaning {
         page.item(6, Line::plain(meaning.to_string()));
     }
@@ -124,7 +140,10 @@ fn nodes(context: &PageContext<'_>, page: &mut PageBuilder) {
         let connection = if context.cluster.is_recorded() { String::new() } else { connection };
         let running =
             row.running.map_or_else(|| "? resources".to_owned(), |number| units::count(number as usize, "resource"));
-        self::row([row.name.as_str(), row.state.word(), if row.is_dc { "DC" } else { "" }, &running, &connection])
+        let dc = if row.is_dc { "DC" } else { "" };
+        // An old state must not look healthy.
+        let tone = if context.status_is_fresh() { labels::node_tone(row.state) } else { Tone::Dim };
+        self::row(&[row.name.as_str()], tone, row.state.word(), &[dc, &running, &connection])
     });
     let rows: Vec<_> = rows.collect();
     if rows.is_empty() {
@@ -168,10 +187,11 @@ fn branch(branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>)
         if let Some(target) = &primitive.target {
             notes.push(format!("target-role {target}"));
         }
-        rows.push(row([&id, primitive.role.word(), &notes.join("  ")]));
+        let tone = if primitive.has_failed() { Tone::Bad } else { labels::role_tone(&primitive.role) };
+        rows.push(row(&[&id], tone, primitive.role.word(), &[&notes.join("  ")]));
     } else {
         let kind = if branch.kind() == "promotable" { "promotable clone" } else { branch.kind() };
-        rows.push(row([&id, kind, ""]));
+        rows.push(row(&[&id], Tone::Dim, kind, &[""]));
     }
     for child in branch.children() {
         self::branch(child, depth + 1, rows);
@@ -209,7 +229,7 @@ fn replication(context: &PageContext<'_>, page: &mut PageBuilder) {
                 connection.b,
                 state_label(&connection.b_report)
             );
-            page.item(4, Line::plain(line));
+            page.item(4, Line::of(if replica.is_split(connection) { Tone::Bad } else { Tone::Plain }, line));
         }
     }
 }
@@ -219,7 +239,7 @@ fn copies(replica: &ReplicaSet, volume: &ReplicaVolume, page: &mut PageBuilder) 
         let role = replica.roles.get(&copy.node).map_or("role unknown", |role| role.word());
         let disk = copy.disk.as_ref().map_or("disk unknown", |disk| disk.word());
         let note = if copy.self_reported || copy.disk.is_none() { "" } else { "(reported by a peer)" };
-        row([copy.node.as_str(), role, disk, note])
+        row(&[copy.node.as_str(), role], copy.disk.as_ref().map_or(Tone::Dim, labels::disk_tone), disk, &[note])
     });
     page.table(4, rows.collect());
 }
@@ -284,7 +304,8 @@ fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
         let latency = average.map_or_else(|| "latency unknown".to_owned(), units::latency);
         let disputed = if row.disputed() { "  the two ends disagree" } else { "" };
         let (number, ends) = (format!("link {}", row.number), format!("{} to {}", row.a, row.b));
-        self::row([&number, &ends, state, &format!("{latency}{disputed}")])
+        let tone = row.state().map_or(Tone::Dim, labels::link_tone);
+        self::row(&[&number, &ends], tone, state, &[&format!("{latency}{disputed}")])
     });
     page.table(2, rows.collect());
 }

@@ -103,7 +103,11 @@ pub fn what_if_json(app: &App, kind: Result<QueryKind, JsonError<'_>>) -> String
 ///
 /// A few answers are printed in full, the worst first. Many are printed as a table, with the reasons of those that are not fine.
 pub fn what_if_text(app: &App, kind: QueryKind, width: usize, ascii: bool) -> String {
-    let Some(query) = app.queries().of(kind) else { return String::new() };
+    plain(what_if_lines(app, kind, width), ascii)
+}
+
+pub(crate) fn what_if_lines(app: &App, kind: QueryKind, width: usize) -> Vec<Line> {
+    let Some(query) = app.queries().of(kind) else { return Vec::new() };
     let rows = query.matrix.rows();
     let is_grid = kind == QueryKind::Matrix && rows.len() > FEW;
     let mut worst_first: Vec<_> = rows.iter().enumerate().collect();
@@ -126,5 +130,5 @@ pub fn what_if_text(app: &App, kind: QueryKind, width: usize, ascii: bool) -> St
         let reasons = answer.reasons.iter().filter(|reason| reason.level > Outlook::Fine);
         lines.extend(reasons.map(|reason| Line::plain(format!("  {}", reason.words))));
     }
-    plain(lines, ascii)
+    lines
 }

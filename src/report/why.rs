@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::JsonError;
 use super::lines::plain;
 use crate::action::why::{NodeAnswer, PlacementStatus, Reason};
-use crate::app::{App, Overlay, page};
+use crate::app::{App, Line, Overlay, page};
 use crate::model::ResourceId;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -57,9 +57,9 @@ pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) 
 
 /// The explanation as text of at most `width` columns; empty if there is none.
 pub fn why_text(app: &App, width: usize, ascii: bool) -> String {
-    if app.explanation().is_none() {
-        return String::new();
-    }
-    let lines = page(app, &Overlay::Why { scroll: 0 }, width).map(|page| page.lines);
-    plain(lines.unwrap_or_default(), ascii)
+    plain(why_lines(app, width), ascii)
+}
+
+pub(crate) fn why_lines(app: &App, width: usize) -> Vec<Line> {
+    app.explanation().and_then(|_| page(app, &Overlay::Why { scroll: 0 }, width)).unwrap_or_default().lines
 }

@@ -2,6 +2,7 @@
 //!
 //! Drawing and mouse use the same [`layout()`].
 
+mod coloured_text;
 mod details_preview;
 mod footer;
 mod header;
@@ -20,6 +21,7 @@ use ratatui::Frame;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Position;
 
+pub(crate) use coloured_text::coloured_text;
 pub use hits::hit;
 pub use layout::{DetailsArea, PaneArea, Regions, layout};
 pub use symbols::Symbols;

@@ -133,6 +133,16 @@ fn every_command_has_its_intent() {
 }
 
 #[test]
+fn every_intent_has_a_command_to_paste() {
+    let world = World::named("two nodes with DRBD 9, healthy");
+    for (_, intent) in table() {
+        let command = hatui::action::to_command(&intent, world.situation()).unwrap_or_default();
+        assert_eq!(parse(&command, world.situation()), Ok(intent));
+    }
+    assert_eq!(hatui::action::to_command(&move_to("web", "on"), world.situation()), None);
+}
+
+#[test]
 fn every_completed_command_is_in_the_table() {
     let world = World::named("two nodes with DRBD 9, healthy");
     // `clear` and `unmove` need a left-over constraint: see the next test.

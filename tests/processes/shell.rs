@@ -74,3 +74,32 @@ fn nothing_is_asked_with_json_a_redirection_or_in_the_background() {
         assert!(!terminal.screen().contains("[y/N]"), "{rest}");
     }
 }
+
+#[test]
+fn run_ends_with_the_undo_for_the_same_cluster_and_the_result() {
+    let mut terminal = on_demo("resource unmanage web --yes --sudo");
+    assert_ends(&mut terminal, 0, "Undo:\n  hatui --demo two-nodes --sudo resource manage web\n");
+    assert!(terminal.screen().trim_end().lines().last().unwrap().starts_with("● unmanage web: done"));
+}
+
+#[test]
+fn text_has_colours_only_on_a_terminal_that_wants_them() {
+    let cases = [
+        ("hatui --demo two-nodes status", true),
+        ("hatui --demo two-nodes plan resource move web", true),
+        ("hatui --demo two-nodes what-if reboot", true),
+        ("hatui --demo two-nodes why web --ascii", true),
+        ("NO_COLOR=1 hatui --demo two-nodes why web --theme light", true),
+        ("NO_COLOR=1 hatui --demo two-nodes why web", false),
+        ("TERM=dumb hatui --demo two-nodes why web", false),
+        ("hatui --demo two-nodes why web --theme none", false),
+        ("hatui --demo two-nodes why web --json", false),
+        ("hatui --demo two-nodes why web --theme dark | cat", false),
+    ];
+    let terminals = cases.map(|(line, _)| shell(line));
+    for ((line, is_coloured), mut terminal) in cases.into_iter().zip(terminals) {
+        terminal.wait_for_exit(40);
+        assert!(terminal.screen().contains("ha-node-1"), "{line}");
+        assert_eq!(String::from_utf8_lossy(&terminal.bytes()).contains("\x1b[0m"), is_coloured, "{line}");
+    }
+}

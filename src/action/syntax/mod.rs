@@ -1,6 +1,9 @@
 //! Typed commands → intents: those of crmsh and pcs, and a few shorter ones.
 
+mod to_command;
 mod verbs;
+
+pub use to_command::to_command;
 
 use super::intent::{ActionTarget, FenceAction, Intent, StackTask, Switch};
 use super::situation::Situation;

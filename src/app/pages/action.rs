@@ -10,7 +10,7 @@ use crate::app::clock::{span, time};
 use crate::app::units::{format_seconds, percent};
 use crate::app::{App, CurrentAction, Stage};
 use crate::model::{Change, ChangeKind, FindingKey, NodeName, Simulation, Text};
-use crate::wire::Stamp;
+use crate::wire::{Argv, Stamp};
 
 /// Keys of the page, with their labels.
 type ActionKeys = &'static [(&'static str, &'static str)];
@@ -66,7 +66,11 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
         }
         Stage::Over { plan, verdict, course: outage } => {
             let undo = undo_now(&plan.undo, app.situation());
-            put_verdict(plan, verdict, outage.as_ref(), app, &mut page);
+            let outage = outage_now(app, plan, outage.as_ref());
+            put_verdict(plan, verdict, outage, app, &mut page);
+            if let Some(outage) = outage {
+                timeline(&mut page, outage, app.now(), app.utc_offset_s());
+            }
             put_undo(&mut page, &undo, layout == CommandLayout::Folded);
             commands(&mut page, plan, None, layout);
             let keys: ActionKeys = if matches!(undo, Undo::By(_)) { &[("u", "undo"), ("Y", "copy")] } else { COPY };
@@ -74,6 +78,32 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
         }
     };
     Page { title, lines: page.into_lines(), fixed, keys }
+}
+
+/// An ended action for a shell: the undo as arguments of `hatui`, and the verdict last. `None`: no action has ended.
+pub(crate) fn result_lines(app: &App, width: usize, hatui: &Argv) -> Option<Vec<Line>> {
+    let Stage::Over { plan, verdict, course } = &app.actions().current()?.stage else { return None };
+    let mut page = PageBuilder::new(width);
+    // After a success nobody needs the commands again.
+    if verdict.outcome != Outcome::Done {
+        commands(&mut page, plan, None, CommandLayout::Whole);
+    }
+    let outage = outage_now(app, plan, course.as_ref());
+    if let Some(outage) = outage {
+        timeline(&mut page, outage, app.now(), app.utc_offset_s());
+    }
+    let undo = undo_now(&plan.undo, app.situation());
+    if let Undo::By(intent) = &undo
+        && let Some(command) = action::to_command(intent, app.situation())
+    {
+        page.heading("Undo:");
+        page.unwrapped(Line::plain("  ").and(Tone::Key, hatui.clone().args(command.split(' ')).to_string()));
+    } else {
+        put_undo(&mut page, &undo, false);
+    }
+    page.blank();
+    put_verdict(plan, verdict, outage, app, &mut page);
+    Some(page.into_lines())
 }
 
 fn refused(page: &mut PageBuilder, refusal: &Refusal) {
@@ -391,9 +421,6 @@ fn put_verdict(
     };
     let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
     line = line.and(Tone::Plain, format!(" {}", took(verdict.outcome.word(), &span(verdict.took))));
-    // The stopwatch may have more data since the verdict.
-    let outage = outage.filter(|_| !plan.intent.stops_cluster());
-    let outage = outage.map(|recorded| app.actions().stopwatch().of_action(recorded.began).unwrap_or(recorded));
     // A service that is still down is worse than any that is back.
     let services = outage.into_iter().flat_map(|outage| &outage.down);
     if let Some((id, worst)) = services.max_by_key(|(_, down)| (down.back.is_none(), down.span(app.now()).most())) {
@@ -408,9 +435,12 @@ fn put_verdict(
     for note in &verdict.notes {
         remark(page, tone, "·", note, None);
     }
-    if let Some(outage) = outage {
-        timeline(page, outage, app.now(), app.utc_offset_s());
-    }
+}
+
+/// The timeline of an ended action. The stopwatch may have more data than at the time of the verdict.
+fn outage_now<'a>(app: &'a App, plan: &ActionPlan, recorded: Option<&'a OutageTimeline>) -> Option<&'a OutageTimeline> {
+    let recorded = recorded.filter(|_| !plan.intent.stops_cluster())?;
+    Some(app.actions().stopwatch().of_action(recorded.began).unwrap_or(recorded))
 }
 
 /// The duration after the word of an outcome: done `in 6 s`, failed `after 11 s`.

@@ -27,6 +27,7 @@ mod rolling;
 mod times;
 mod why;
 
+pub(crate) use action::result_lines;
 pub(crate) use builder::{PageBuilder, cut, padded};
 pub(crate) use events::source_note;
 pub(crate) use list::list_lines;

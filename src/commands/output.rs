@@ -1,0 +1,55 @@
+//! Text for people: coloured and folded on a terminal, plain in a pipe.
+
+use std::io::{IsTerminal, stdout};
+
+use super::Context;
+use crate::app::ascii::to_ascii;
+use crate::app::{Line, MIN_SIZE};
+use crate::cli::ThemeChoice;
+use crate::report;
+use crate::ui::{Theme, coloured_text};
+
+impl Context {
+    /// The text of the lines for standard output.
+    pub(super) fn render(&self, lines: Vec<Line>) -> String {
+        self.render_for(&stdout(), lines)
+    }
+
+    pub(super) fn render_for(&self, stream: &impl IsTerminal, mut lines: Vec<Line>) -> String {
+        let theme = if stream.is_terminal() { self.text_theme() } else { None };
+        let Some(theme) = theme else { return report::plain(lines, self.is_ascii()) };
+        if self.is_ascii() {
+            for (_, piece) in lines.iter_mut().flat_map(|line| &mut line.0) {
+                *piece = piece.chars().map(to_ascii).collect();
+            }
+        }
+        coloured_text(&lines, theme)
+    }
+
+    /// The theme for text on a terminal; `None`: no escape sequence at all.
+    fn text_theme(&self) -> Option<Theme> {
+        if matches!(self.environment.term.as_str(), "" | "dumb") {
+            return None;
+        }
+        match self.options.theme.or_else(|| self.config().ok()?.theme).unwrap_or_default() {
+            ThemeChoice::None => None,
+            ThemeChoice::Auto if self.environment.no_color => None,
+            // The background is rarely known, and the terminal's own colours are made for it.
+            ThemeChoice::Auto | ThemeChoice::Sixteen => Some(Theme::Sixteen),
+            ThemeChoice::Dark => Some(Theme::Dark),
+            ThemeChoice::Light => Some(Theme::Light),
+        }
+    }
+}
+
+/// The columns of the terminal; `None`: standard output is none, or is too narrow to fold text to it.
+pub(super) fn terminal_width() -> Option<usize> {
+    let (columns, _) = stdout().is_terminal().then(crossterm::terminal::size)?.ok()?;
+    (columns >= MIN_SIZE.0).then_some(usize::from(columns))
+}
+
+/// The columns for running text.
+pub(super) fn prose_width() -> usize {
+    const WIDEST: usize = 100;
+    terminal_width().map_or(WIDEST, |columns| columns.min(WIDEST))
+}
