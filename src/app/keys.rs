@@ -82,13 +82,7 @@ impl App {
             }
             Command::Back => self.back(),
             Command::Zoom => screen.zoomed = !screen.zoomed,
-            Command::Filter => {
-                if !screen.overlays.last().is_some_and(Overlay::is_filtered) {
-                    screen.overlays.clear();
-                }
-                let line = LineEdit::new(screen.filter_mut());
-                screen.open(Overlay::FilterInput { line });
-            }
+            Command::Filter => self.open_filter(),
             Command::NextMatch => self.match_step(true),
             Command::PreviousMatch => self.match_step(false),
             Command::Palette => self.open_palette(LineEdit::default()),
@@ -238,6 +232,7 @@ impl App {
         }
         match Command::of_key(key) {
             Some(Command::Cleanup) => self.clean_up_instead(),
+            Some(Command::Help) => self.run(Command::Help),
             Some(command) => self.step(command),
             None => {}
         }
@@ -314,6 +309,17 @@ impl App {
         };
         self.context.screen.open(Overlay::Raw { node, which, scroll: 0 });
         true
+    }
+
+    fn open_filter(&mut self) {
+        let screen = &mut self.context.screen;
+        match screen.overlays.last_mut() {
+            Some(Overlay::Help { scroll }) => *scroll = 0,
+            Some(overlay) if overlay.is_filtered() => {}
+            _ => screen.overlays.clear(),
+        }
+        let line = LineEdit::new(screen.filter_mut());
+        screen.open(Overlay::FilterInput { line });
     }
 
     fn press_filter(&mut self, key: Key) {

@@ -75,6 +75,7 @@ pub struct App {
     queries: Queries,
     rolling: Option<crate::action::rolling::Rolling>,
     faults: Vec<FaultOffer>,
+    covered_filter: Option<screen::CoveredFilter>,
     clusters: clusters::ClusterList,
     past: history::HistoryBrowser,
     /// The jobs that the runtime has not started yet.
@@ -109,6 +110,7 @@ impl App {
             queries: Queries::default(),
             rolling: None,
             faults: Vec::new(),
+            covered_filter: None,
             clusters: clusters::ClusterList::default(),
             past: history::HistoryBrowser::default(),
             jobs: Vec::new(),
@@ -286,9 +288,7 @@ impl App {
             }
             Event::Terminate => self.actions.terminate(context),
         }
-        if self.context.screen.filtered_page() != page {
-            self.context.screen.page_filter.clear();
-        }
+        self.context.screen.follow_filtered_page(page, &mut self.covered_filter);
         if core::mem::take(&mut self.feeds.stale) {
             self.changed = true;
             self.refresh();

@@ -45,6 +45,13 @@ pub struct Screen {
     pub turned: BTreeMap<KeyTarget, Stamp>,
 }
 
+/// The filter of a page that the help covers.
+#[derive(Debug)]
+pub(super) struct CoveredFilter {
+    page: Discriminant<Overlay>,
+    text: String,
+}
+
 /// What a key acts on; it can change without user input.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum KeyTarget {
@@ -70,6 +77,25 @@ impl Screen {
     /// The kind of the page that [`Screen::page_filter`] applies to.
     pub(super) fn filtered_page(&self) -> Option<Discriminant<Overlay>> {
         self.overlays.iter().rev().find(|overlay| overlay.is_filtered()).map(core::mem::discriminant)
+    }
+
+    /// Clears the filter if it now applies to another page than `before`. A look at the help keeps it, in `covered`.
+    pub(super) fn follow_filtered_page(
+        &mut self,
+        before: Option<Discriminant<Overlay>>,
+        covered: &mut Option<CoveredFilter>,
+    ) {
+        let now = self.filtered_page();
+        if now == before {
+            return;
+        }
+        let text = core::mem::take(&mut self.page_filter);
+        if matches!(self.overlays.last(), Some(Overlay::Help { .. })) {
+            let is_still_open = self.overlays.iter().any(|overlay| Some(core::mem::discriminant(overlay)) == before);
+            *covered = before.filter(|_| is_still_open).map(|page| CoveredFilter { page, text });
+        } else if let Some(filter) = covered.take().filter(|filter| Some(filter.page) == now) {
+            self.page_filter = filter.text;
+        }
     }
 
     /// The filter that `/` changes.
@@ -250,7 +276,12 @@ impl Overlay {
     pub fn is_filtered(&self) -> bool {
         matches!(
             self,
-            Self::Events { .. } | Self::CommandLog { .. } | Self::PerNode { .. } | Self::Raw { .. } | Self::Logs { .. }
+            Self::Help { .. }
+                | Self::Events { .. }
+                | Self::CommandLog { .. }
+                | Self::PerNode { .. }
+                | Self::Raw { .. }
+                | Self::Logs { .. }
         )
     }
 

@@ -1,7 +1,7 @@
-//! The help: keys, from the table of commands, signs and terms.
+//! The help: the keys of the current page, all keys from the table of commands, signs and terms.
 
-use super::{Line, Page, PageBuilder, Tone, padded};
-use crate::app::{COMMANDS, ClusterKind, Command, CommandEntry, HelpGroup, Key};
+use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
+use crate::app::{App, COMMANDS, Command, CommandEntry, HelpGroup, Key, Overlay, Pane, Subject};
 
 /// From this width on, the help has two columns.
 const TWO_COLUMN_WIDTH: usize = 100;
@@ -34,7 +34,7 @@ const PAGE_KEYS: &[(&str, &str)] = &[
     ("d", "per-node view: only differences, or all"),
     ("h l", "raw output: previous or next tool"),
     ("Tab", "raw output: next node (Shift-Tab: previous)"),
-    ("/", "per-node view, events, logs, commands, raw output: filter"),
+    ("/", "help, per-node view, events, logs, commands, raw output: filter"),
     ("Tab Enter", "palette: complete, run"),
     ("Esc q", "close the page"),
 ];
@@ -53,43 +53,141 @@ const TERMS: &[(&str, &str)] = &[
     ("unknown", "not reported by any node; never means no"),
 ];
 
+/// A key, sign or term with its explanation.
+struct HelpRow {
+    tone: Tone,
+    name: String,
+    doc: &'static str,
+    /// The name of the command in the palette, by which a search finds it too.
+    palette_word: &'static str,
+}
+
+impl HelpRow {
+    fn new(tone: Tone, name: &str, doc: &'static str) -> Self {
+        Self { tone, name: name.to_owned(), doc, palette_word: "" }
+    }
+
+    fn of_command(entry: &CommandEntry) -> Self {
+        Self { tone: Tone::Key, name: keys(entry), doc: entry.doc, palette_word: entry.word }
+    }
+
+    fn matches(&self, context: &PageContext<'_>) -> bool {
+        let joined = self.palette_word.replace('-', "");
+        [self.name.as_str(), self.doc, self.palette_word, &joined].into_iter().any(|text| context.matches(text))
+    }
+
+    fn put(&self, page: &mut PageBuilder) {
+        page.hanging(Line::plain("  ").and(self.tone, padded(&self.name, KEYS_WIDTH)), Line::plain(self.doc));
+    }
+}
+
+/// Rows under a heading.
+struct HelpSection {
+    heading: String,
+    rows: Vec<HelpRow>,
+    /// Whether the rows are short enough for two columns.
+    has_short_rows: bool,
+}
+
 /// The help page.
-pub(super) fn page(source: &ClusterKind, read_only: bool, width: usize) -> Page {
-    let demo = matches!(source, ClusterKind::Simulated(_));
+pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
-    for group in HelpGroup::ALL {
-        let entries: Vec<&CommandEntry> = COMMANDS
-            .iter()
-            .filter(|entry| entry.group == group && (demo || entry.command != Command::Faults))
-            .filter(|_| group != HelpGroup::Act || !read_only)
-            .collect();
-        if entries.is_empty() {
+    for mut section in sections(app, width) {
+        section.rows.retain(|row| row.matches(context));
+        if section.rows.is_empty() {
             continue;
         }
-        page.heading(group.word());
-        if width >= TWO_COLUMN_WIDTH {
-            side_by_side(&mut page, &entries);
+        page.heading(&section.heading);
+        if section.has_short_rows && width >= TWO_COLUMN_WIDTH {
+            side_by_side(&mut page, &section.rows);
         } else {
-            for entry in entries {
-                row(&mut page, Tone::Key, &keys(entry), entry.doc);
+            for row in &section.rows {
+                row.put(&mut page);
             }
         }
     }
-    for (heading, rows) in [("On pages", PAGE_KEYS), ("Mouse", MOUSE)] {
-        page.heading(heading);
-        for (keys, doc) in rows {
-            row(&mut page, Tone::Key, keys, doc);
-        }
+    let mut lines = page.into_lines();
+    if lines.is_empty() {
+        lines = Page::placeholder("", &context.no_match(), width).lines;
     }
-    page.heading("Signs");
-    for (sign, tone, doc) in SIGNS {
-        row(&mut page, *tone, sign, doc);
+    Page { title: format!("help{}", context.filter_suffix()), lines, fixed: 0, keys: &[("/", "search")] }
+}
+
+fn sections(app: &App, width: usize) -> Vec<HelpSection> {
+    let mut sections = vec![current_keys(app, width)];
+    for group in HelpGroup::ALL {
+        let entries = COMMANDS.iter().filter(|entry| entry.group == group && is_listed(app, entry));
+        let rows = entries.map(HelpRow::of_command).collect();
+        sections.push(HelpSection { heading: group.word().to_owned(), rows, has_short_rows: true });
     }
-    page.heading("Terms");
-    for (word, doc) in TERMS {
-        row(&mut page, Tone::Accent, word, doc);
+    for (heading, rows) in [
+        ("On pages", rows_of(Tone::Key, PAGE_KEYS)),
+        ("Mouse", rows_of(Tone::Key, MOUSE)),
+        ("Signs", SIGNS.iter().map(|(sign, tone, doc)| HelpRow::new(*tone, sign, doc)).collect()),
+        ("Terms", rows_of(Tone::Accent, TERMS)),
+    ] {
+        sections.push(HelpSection { heading: heading.to_owned(), rows, has_short_rows: false });
     }
-    Page { title: "help".to_owned(), lines: page.into_lines(), fixed: 0, keys: &[] }
+    sections
+}
+
+fn is_listed(app: &App, entry: &CommandEntry) -> bool {
+    (app.is_simulated() || entry.command != Command::Faults) && (entry.group != HelpGroup::Act || !app.is_read_only())
+}
+
+fn rows_of(tone: Tone, table: &[(&str, &'static str)]) -> Vec<HelpRow> {
+    table.iter().map(|(name, doc)| HelpRow::new(tone, name, doc)).collect()
+}
+
+/// The keys of the page below the help, or else of the focused pane.
+fn current_keys(app: &App, width: usize) -> HelpSection {
+    let screen = app.screen();
+    let below = screen.overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. })).last();
+    let Some(overlay) = below else {
+        let common = [Command::Open, Command::Filter, Command::Zoom, Command::NextPane];
+        let rows = command_rows(app, &[commands_of(screen.focus), &common].concat());
+        return HelpSection { heading: format!("This pane: {}", screen.focus.title()), rows, has_short_rows: true };
+    };
+    if *overlay == Overlay::Stage || (matches!(overlay, Overlay::Action { .. }) && app.is_action_on_stage()) {
+        let rows = rows_of(Tone::Key, &app.stage_keys(!app.is_read_only()));
+        return HelpSection { heading: "This page: stage".to_owned(), rows, has_short_rows: true };
+    }
+    let page = super::filtered_page(app, overlay, width, "").unwrap_or_default();
+    let mut commands = match overlay {
+        Overlay::Details { subject: Subject::Node(_), .. } => commands_of(Pane::Nodes),
+        Overlay::Details { subject: Subject::Resource(_), .. } | Overlay::Why { .. } => commands_of(Pane::Resources),
+        Overlay::Details { subject: Subject::Finding(_), .. } => commands_of(Pane::Findings),
+        Overlay::Details { subject, .. } if subject.replica().is_some() => commands_of(Pane::Replication),
+        _ => &[],
+    }
+    .to_vec();
+    commands.extend(overlay.is_filtered().then_some(Command::Filter));
+    commands.extend(page.keys.iter().all(|(_, label)| *label != "copy").then_some(Command::Copy));
+    let mut rows = rows_of(Tone::Key, page.keys);
+    rows.extend(command_rows(app, &commands));
+    rows.push(HelpRow::new(Tone::Key, "Esc", "close the page"));
+    HelpSection { heading: format!("This page: {}", page.title), rows, has_short_rows: true }
+}
+
+/// The commands for the rows of a pane. Unlike the footer, the help also names those that the present state does not call for.
+fn commands_of(pane: Pane) -> &'static [Command] {
+    use Command::{
+        Cleanup, Compare, Drbd, Events, Failover, Fence, Fencing, History, Logs, Maintenance, PerNode, Promote,
+        Reboots, Standby, StartStop, Unmove, Why,
+    };
+    match pane {
+        Pane::Nodes => &[Standby, Maintenance, Fence, Cleanup, Promote, Logs, Reboots],
+        Pane::Resources => &[Failover, StartStop, Cleanup, Maintenance, Promote, Unmove, Why, Logs],
+        Pane::Replication => &[Drbd, Compare, Promote, Logs],
+        Pane::Quorum => &[PerNode, Fencing],
+        Pane::Events => &[Events, History],
+        Pane::Findings => &[Cleanup, Unmove, Drbd, Why, Logs],
+    }
+}
+
+fn command_rows(app: &App, commands: &[Command]) -> Vec<HelpRow> {
+    let entries = commands.iter().filter_map(|command| command.entry());
+    entries.filter(|entry| is_listed(app, entry) && app.has_command(entry.command)).map(HelpRow::of_command).collect()
 }
 
 /// The keys of a command, as many as fit.
@@ -107,20 +205,15 @@ fn keys(entry: &CommandEntry) -> String {
     labels
 }
 
-/// A key, sign or term with its explanation.
-fn row(page: &mut PageBuilder, tone: Tone, what: &str, doc: &str) {
-    page.hanging(Line::plain("  ").and(tone, padded(what, KEYS_WIDTH)), Line::plain(doc));
-}
-
 /// Two columns: the first half at the left, the second at the right.
-fn side_by_side(page: &mut PageBuilder, entries: &[&CommandEntry]) {
+fn side_by_side(page: &mut PageBuilder, entries: &[HelpRow]) {
     let half = page.width() / 2;
     let rows = entries.len().div_ceil(2);
     for at in 0..rows {
         let [left, right] = [entries.get(at), entries.get(at + rows)].map(|entry| {
             let mut side = PageBuilder::new(half - 2);
             if let Some(entry) = entry {
-                row(&mut side, Tone::Key, &keys(entry), entry.doc);
+                entry.put(&mut side);
             }
             side.into_lines()
         });

@@ -104,7 +104,7 @@ pub(crate) struct PageContext<'a> {
     pub(crate) now: Stamp,
     /// How far local time is ahead of UTC, in seconds.
     pub(crate) utc_offset_s: i32,
-    /// The filter for logs, raw output and the per-node view; empty: no filter.
+    /// The filter for the help, logs, raw output and the per-node view; empty: no filter.
     pub(crate) filter: &'a str,
 }
 
@@ -173,10 +173,13 @@ impl<'a> PageContext<'a> {
 
 /// The page of an overlay, in lines of at most `width` columns; `None`: it is a menu, an input line or the stage.
 pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
-    let filter = app.screen().page_filter.as_str();
+    filtered_page(app, overlay, width, &app.screen().page_filter)
+}
+
+fn filtered_page(app: &App, overlay: &Overlay, width: usize, filter: &str) -> Option<Page> {
     let context = PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter };
     match overlay {
-        Overlay::Help { .. } => Some(help::page(app.source(), app.is_read_only(), width)),
+        Overlay::Help { .. } => Some(help::page(app, &context, width)),
         Overlay::Details { subject, .. } => {
             let drbd = subject.replica().and_then(|name| app.drbd_settings(name));
             let mut page = details::page(&context, subject, app.parameters(), drbd, width);

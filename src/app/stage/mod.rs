@@ -68,6 +68,23 @@ fn presence(service: &Item, node: &NodeName) -> Option<Presence> {
 }
 
 impl App {
+    /// The keys of the stage, with their labels. `can_fail_over`: whether `f` is among them.
+    pub(crate) fn stage_keys(&self, can_fail_over: bool) -> Vec<(&'static str, &'static str)> {
+        if self.is_action_on_stage() {
+            let cancel = self.can_cancel().then_some(("x", "cancel"));
+            return cancel.into_iter().chain([("a", "commands"), ("Esc", "back")]).collect();
+        }
+        let all = [
+            ("f", "failover", can_fail_over),
+            ("!", "break", self.is_simulated()),
+            ("a", "action and its commands", self.actions().current().is_some()),
+            ("T", "times", self.recovery().is_some()),
+            ("P", "pause", true),
+            ("Esc", "back", true),
+        ];
+        all.into_iter().filter(|(.., applies)| *applies).map(|(key, label, _)| (key, label)).collect()
+    }
+
     /// Opens the stage at the start.
     #[must_use]
     pub(crate) fn on_stage(mut self, is_wanted: bool) -> Self {

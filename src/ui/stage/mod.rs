@@ -115,24 +115,7 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
     copies::draw(buffer, for_copies, if heights.copies_are_boxes { &row } else { &[] }, scene);
     outage::draw(buffer, for_outage, scene);
     footer::draw_status(buffer, status, scene);
-    keys(scene)
-}
-
-fn keys(scene: &Scene<'_>) -> KeyLabels {
-    let app = scene.app;
-    if app.is_action_on_stage() {
-        let cancel = app.can_cancel().then_some(("x", "cancel"));
-        return cancel.into_iter().chain([("a", "commands"), ("Esc", "back")]).collect();
-    }
-    let all = [
-        ("f", "failover", !app.offers(Command::Failover).is_empty()),
-        ("!", "break", app.is_simulated()),
-        ("a", "action and its commands", app.actions().current().is_some()),
-        ("T", "times", app.recovery().is_some()),
-        ("P", "pause", true),
-        ("Esc", "back", true),
-    ];
-    all.into_iter().filter(|(.., applies)| *applies).map(|(key, label, _)| (key, label)).collect()
+    scene.app.stage_keys(!scene.app.offers(Command::Failover).is_empty())
 }
 
 /// Writes a line into the middle of the first row of `area`.
