@@ -23,7 +23,7 @@ pub(crate) const VERSION: &str = env!("HATUI_VERSION");
 /// Monitor and manage Pacemaker, Corosync and DRBD clusters from a terminal.
 ///
 /// Without a command, hatui opens the full-screen monitor. It shows the nodes given with --node or the cluster given with
-/// --cluster; without these options, the cluster this host belongs to, or else the only cluster in the clusters file.
+/// --cluster; without these options, the cluster this host belongs to, or else the only cluster in clusters.toml.
 /// hatui connects with your ssh and installs nothing on the nodes. A package has its documentation in /usr/share/doc/hatui.
 #[derive(Debug, Parser)]
 #[command(
@@ -122,7 +122,7 @@ impl Extras {
     }
 
     fn all() -> clap::Arg {
-        let help = "Print a line for each cluster of the clusters file, worst first. Exit code: that of the worst";
+        let help = "Print a line for each cluster of clusters.toml, worst first. Exit code: that of the worst";
         clap::Arg::new("all").long("all").action(clap::ArgAction::SetTrue).help(help).conflicts_with("line")
     }
 
@@ -151,7 +151,7 @@ pub struct Options {
         help_heading = "Cluster"
     )]
     pub node: Vec<String>,
-    /// Cluster from the clusters file.
+    /// Cluster from clusters.toml.
     #[arg(long, short, value_name = "NAME", global = true, help_heading = "Cluster")]
     pub cluster: Option<String>,
     /// Run privileged tools with `sudo -n`; `hatui sudoers` prints the rules for it.
@@ -160,7 +160,7 @@ pub struct Options {
     /// Refuse every change to a cluster: actions, provisioning and failover tests.
     #[arg(long, global = true, help_heading = "Cluster")]
     pub read_only: bool,
-    /// Use this clusters file.
+    /// Use this file instead of ~/.config/hatui/clusters.toml.
     #[arg(long, value_name = "FILE", global = true, env = "HATUI_CONFIG", help_heading = "Cluster")]
     pub config: Option<PathBuf>,
     /// Use this ssh configuration instead of ~/.ssh/config.
@@ -534,7 +534,7 @@ pub enum CliCommand {
     },
     /// Connect once with plain ssh, which can ask for host keys and passphrases.
     Connect {
-        /// Nodes, with the ssh settings of their cluster in the clusters file; by default those that the monitor would connect to.
+        /// Nodes, with the ssh settings of their cluster in clusters.toml; by default those that the monitor would connect to.
         #[arg(value_name = "[USER@]HOST[:PORT]", value_delimiter = ',')]
         nodes: Vec<String>,
     },

@@ -1,4 +1,4 @@
-//! The clusters file: clusters, their nodes, and how to connect to them.
+//! `clusters.toml`: clusters, their nodes, and how to connect to them.
 //!
 //! ```toml
 //! theme = "dark"
@@ -24,7 +24,7 @@ use crate::error::UserError;
 use crate::format::{CONFIGURATION, NewerFormat};
 use crate::input::{self, Field, Kind, Mistake, ReadError, quoted};
 
-/// The clusters file.
+/// The content of `clusters.toml`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Config {
@@ -42,7 +42,7 @@ pub struct Config {
     pub clusters: BTreeMap<String, ClusterConfig>,
 }
 
-/// One cluster of the clusters file.
+/// One cluster of `clusters.toml`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct ClusterConfig {
@@ -222,16 +222,16 @@ const FIELDS: &[Field] = &[
 ];
 
 impl Config {
-    /// Parses the text of the clusters file `path`.
+    /// Parses the text of the `clusters.toml` at `path`.
     pub fn parse(text: &str, path: &Path) -> Result<Self, UserError> {
         let name = path.display().to_string();
         let invalid = |mistakes: &[Mistake]| {
             let cause = input::render(mistakes, text, &name);
-            UserError::config(format!("invalid clusters file {name}"), cause, "see CLUSTERS FILE in `hatui man`")
+            UserError::config(format!("invalid file {name}"), cause, "see CLUSTERS.TOML in `hatui man`")
         };
         let config: Self = input::read(text, CONFIGURATION, FIELDS).map_err(|error| match error {
             ReadError::Newer(newer) => {
-                UserError::config(format!("cannot read the clusters file {name}"), newer.to_string(), NewerFormat::FIX)
+                UserError::config(format!("cannot read {name}"), newer.to_string(), NewerFormat::FIX)
             }
             ReadError::Invalid(mistakes) => invalid(&mistakes),
         })?;
@@ -254,18 +254,18 @@ impl Config {
     pub fn cluster(&self, name: &str) -> Result<&ClusterConfig, UserError> {
         // The other clusters of the file stay usable.
         if self.clusters.get(name).is_some_and(|cluster| cluster.port == Some(0)) {
-            let what = format!("invalid cluster `{name}` in the clusters file");
+            let what = format!("invalid cluster `{name}` in clusters.toml");
             return Err(UserError::config(what, "port = 0", "write a port from 1 to 65535, or leave the key out"));
         }
         for node in self.clusters.get(name).into_iter().flat_map(|cluster| &cluster.nodes) {
             NodeAddress::parse(node).map_err(|error| {
-                UserError::config(format!("invalid cluster `{name}` in the clusters file"), error.what, error.hint)
+                UserError::config(format!("invalid cluster `{name}` in clusters.toml"), error.what, error.hint)
             })?;
         }
         self.clusters.get(name).ok_or_else(|| {
             let known: Vec<_> = self.clusters.keys().map(String::as_str).collect();
             let hint = if known.is_empty() {
-                "add it to the clusters file: see CLUSTERS FILE in `hatui man`".to_owned()
+                "add it to clusters.toml: see CLUSTERS.TOML in `hatui man`".to_owned()
             } else {
                 format!("choose one of: {}", known.join(", "))
             };

@@ -7,7 +7,7 @@ use crate::history::{History, Period};
 
 #[derive(Debug, Clone)]
 pub(crate) enum BackgroundJob {
-    /// Read each cluster of the clusters file.
+    /// Read each cluster of `clusters.toml`.
     ReadClusters,
     ReadHistory(Period),
     CancelHistory,

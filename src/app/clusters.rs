@@ -5,7 +5,7 @@ use super::{App, ClusterSummary, Key, Overlay};
 
 #[derive(Debug, Default)]
 pub(super) struct ClusterList {
-    /// The clusters of the clusters file.
+    /// The clusters of `clusters.toml`.
     names: Vec<String>,
     /// Those that were read, worst first.
     pub(super) read: Vec<ClusterSummary>,
@@ -44,7 +44,7 @@ impl App {
             return self.context.notify("the demo has one cluster");
         }
         let list = &mut self.clusters;
-        let Some(first) = list.names.first() else { return self.context.notify("the clusters file has no cluster") };
+        let Some(first) = list.names.first() else { return self.context.notify("clusters.toml has no cluster") };
         let own = list.names.iter().find(|name| self.context.title.as_deref() == Some(name.as_str()));
         list.selected = list.selected.take().or_else(|| Some(own.unwrap_or(first).clone()));
         list.read.clear();
@@ -86,7 +86,7 @@ impl App {
         } else if let Some(node) = standby {
             self.context.notify(format!("not switched: {node} is in standby for rolling maintenance (press R)"));
         } else if self.clusters.read.iter().any(|summary| summary.name == name && summary.at.is_none()) {
-            self.context.notify("not switched: correct this entry in the clusters file");
+            self.context.notify("not switched: correct this entry in clusters.toml");
         } else {
             self.clusters.next = Some(name);
             self.context.quit();

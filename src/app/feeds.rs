@@ -127,7 +127,7 @@ impl Feeds {
             let error = ConnectionError {
                 kind: ConnectionErrorKind::OtherCluster,
                 cause,
-                hint: Text::new("name the nodes of one cluster only, or define each cluster in the clusters file"),
+                hint: Text::new("name the nodes of one cluster only, or define each cluster in clusters.toml"),
             };
             context.cluster.clear_node(&key, Contact::Refused(error), context.now);
             self.decoders.retain(|(owner, _), _| *owner != key);

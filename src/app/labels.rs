@@ -236,7 +236,7 @@ pub(crate) fn node_connection(
 ) -> (Tone, String, Option<String>) {
     match connection {
         NodeConnection::NotMonitored => {
-            let fix = "add it with --node, or in the clusters file";
+            let fix = "add it with --node, or in clusters.toml";
             (Tone::Dim, "not monitored".to_owned(), Some(fix.to_owned()))
         }
         NodeConnection::ModelOnly => (Tone::Dim, "remote or guest node: status from the other nodes".to_owned(), None),

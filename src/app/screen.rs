@@ -254,7 +254,7 @@ pub enum Overlay {
     },
     /// The stage: the cluster as a picture.
     Stage,
-    /// All clusters of the clusters file.
+    /// All clusters of `clusters.toml`.
     Clusters {
         /// Rows scrolled.
         scroll: usize,

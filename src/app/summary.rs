@@ -9,7 +9,7 @@ use crate::wire::Stamp;
 /// A cluster at one moment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ClusterSummary {
-    /// Its name in the clusters file.
+    /// Its name in `clusters.toml`.
     pub(crate) name: String,
     pub(crate) verdict: Verdict,
     pub(crate) headline: Text,

@@ -9,7 +9,7 @@ use crate::error::UserError;
 use crate::runtime::select::{SelectedNode, requested_nodes, single_node};
 
 /// Connects once to each of `nodes`, by default to those that the monitor would connect to, and prints the results. Each gets
-/// the settings of its cluster in the clusters file.
+/// the settings of its cluster in `clusters.toml`.
 pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
     let (options, config, paths) = (&context.options, context.config()?, &context.paths);
     let selected = if nodes.is_empty() {

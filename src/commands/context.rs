@@ -1,4 +1,4 @@
-//! The context of a command: options, clusters file, environment, and the cluster they select.
+//! The context of a command: options, `clusters.toml`, environment, and the cluster they select.
 #![expect(clippy::disallowed_methods, reason = "the environment is read here, once")]
 
 use core::time::Duration;
@@ -107,7 +107,7 @@ impl Context {
         appearance_for(theme, self.options.ascii || config.ascii, &self.environment, utc_offset_s)
     }
 
-    /// The same context with a cluster of the clusters file.
+    /// The same context with a cluster of `clusters.toml`.
     pub(super) fn with_cluster(&self, cluster: &str) -> Self {
         let options = Options { cluster: Some(cluster.to_owned()), node: Vec::new(), ..self.options.clone() };
         Self { options, extras: self.extras.clone(), paths: self.paths.clone(), environment: self.environment.clone() }
@@ -127,7 +127,7 @@ impl Context {
         Argv::new("hatui").args(given.flatten()).args(sudo.then_some("--sudo"))
     }
 
-    /// The clusters file.
+    /// The content of `clusters.toml`.
     pub(super) fn config(&self) -> Result<Config, UserError> {
         read_config(self.options.config.as_deref(), &self.paths)
     }
@@ -159,7 +159,7 @@ impl Context {
         if let Some((name, cluster)) = entry {
             selected.app.ignore(ignore::patterns(&cluster.ignore).map_err(|error| {
                 UserError::config(
-                    format!("invalid `ignore` of the cluster `{name}` in the clusters file"),
+                    format!("invalid `ignore` of the cluster `{name}` in clusters.toml"),
                     error.what,
                     error.hint,
                 )
@@ -176,7 +176,7 @@ impl Context {
         }
     }
 
-    /// All clusters of the clusters file.
+    /// All clusters of `clusters.toml`.
     pub(super) fn fleet(&self, wait: Duration) -> Result<Fleet, UserError> {
         let (context, config) = (self.clone(), Arc::new(self.config()?));
         Ok(Fleet::new(config.clusters.keys().cloned().collect(), wait, move |name| {
@@ -233,7 +233,7 @@ impl Context {
     pub(super) async fn session(&self, args: &QueryArgs, changes: bool) -> Result<HeadlessSession, UserError> {
         let SelectedCluster { app, selection, clock, .. } = self.cluster_or_scenario(args.demo.as_deref()).await?;
         if changes && app.is_read_only() {
-            let hint = "remove --read-only, or `read-only` from the clusters file";
+            let hint = "remove --read-only, or `read-only` from clusters.toml";
             return Err(UserError::usage("actions are disabled: the cluster is read-only", hint));
         }
         // A command that changes nothing needs no journal.

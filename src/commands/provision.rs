@@ -56,7 +56,7 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
             let apply_options = ApplyOptions { disks, replace: replace.as_deref(), yes: *yes, skip_test: *skip_test };
             Box::pin(apply::apply(context, file, &apply_options)).await
         }
-        // Unlike `apply`, these two create no configuration: one that is named must exist, since it may protect the cluster.
+        // Unlike `apply`, these two create no `clusters.toml`: one that is named must exist, since it may protect the cluster.
         Some(Provision::Test { file, confirm, only, report, json }) => {
             context.config()?;
             let test_options = TestOptions { only, report: report.as_deref(), json: *json };

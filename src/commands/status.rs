@@ -36,15 +36,15 @@ pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<E
     Ok(ExitCode::from(code))
 }
 
-/// Prints a line for each cluster of the clusters file. The worst verdict determines the exit code.
+/// Prints a line for each cluster of `clusters.toml`. The worst verdict determines the exit code.
 pub(super) async fn all(context: &Context, args: &QueryArgs) -> Result<ExitCode, UserError> {
     let fleet = context.fleet(Duration::from_secs(args.wait))?;
     let total = fleet.names().len();
     if total == 0 {
         let path = context.options.config.as_ref().or(context.paths.clusters_file.as_ref());
         let file = path.map_or_else(|| "a file for --config".to_owned(), |path| path.display().to_string());
-        let fix = format!("add one to {file}: see CLUSTERS FILE in `hatui man`");
-        return Err(UserError::usage("the clusters file has no cluster", fix));
+        let fix = format!("add one to {file}: see CLUSTERS.TOML in `hatui man`");
+        return Err(UserError::usage("clusters.toml has no cluster", fix));
     }
     let mut progress = context.progress_lines();
     let mut summaries = Vec::new();

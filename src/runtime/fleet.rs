@@ -27,7 +27,7 @@ const FIRST_DATA: Duration = Duration::from_secs(2);
 
 type Opening = BoxFuture<'static, Result<HeadlessSession, UserError>>;
 
-/// The clusters of the clusters file.
+/// The clusters of `clusters.toml`.
 #[derive(Clone)]
 pub(crate) struct Fleet {
     names: Vec<String>,

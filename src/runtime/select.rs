@@ -21,7 +21,7 @@ pub use crate::compat::runtime_select::*;
 /// The selected nodes and their settings.
 #[derive(Debug)]
 pub struct Selection {
-    /// The name of the cluster in the clusters file.
+    /// The name of the cluster in `clusters.toml`.
     pub title: Option<String>,
     /// The nodes.
     pub nodes: Vec<MonitoredNode>,
@@ -40,7 +40,7 @@ pub struct HostPaths {
     pub home: Option<PathBuf>,
     /// `$XDG_RUNTIME_DIR`.
     pub xdg_runtime: Option<PathBuf>,
-    /// The default clusters file, which may not exist.
+    /// The default `clusters.toml`, which may not exist.
     pub clusters_file: Option<PathBuf>,
     /// The name of this host (`uname -n`).
     pub host: Option<String>,
@@ -64,7 +64,7 @@ impl ConnectionSettings {
         }
     }
 
-    /// Adds the settings of a cluster in the clusters file.
+    /// Adds the settings of a cluster in `clusters.toml`.
     pub(crate) fn add(&mut self, cluster: &ClusterConfig) {
         if self.ssh_config.is_none() {
             self.ssh_config.clone_from(&cluster.ssh_config);
@@ -122,7 +122,7 @@ pub(crate) async fn requested_nodes(
             (Err(_), several) => {
                 let names: Vec<_> = several.iter().map(|(name, _)| name.as_str()).collect();
                 return Err(UserError::usage(
-                    "no cluster selected: the clusters file has several",
+                    "no cluster selected: clusters.toml has several",
                     format!("choose one with --cluster: {}", names.join(", ")),
                 ));
             }
@@ -162,7 +162,7 @@ fn from_cluster(
     Ok(mark_local(configured_nodes(cluster)?, paths))
 }
 
-/// The nodes of a cluster in the clusters file, with its default user and port.
+/// The nodes of a cluster in `clusters.toml`, with its default user and port.
 fn configured_nodes(cluster: &ClusterConfig) -> Result<Vec<SelectedNode>, UserError> {
     let mut named = parse_all(&cluster.nodes)?;
     for node in &mut named {
@@ -172,7 +172,7 @@ fn configured_nodes(cluster: &ClusterConfig) -> Result<Vec<SelectedNode>, UserEr
 }
 
 /// One node with the settings that it gets when its cluster is opened: the cluster of `--cluster`, else the first in the
-/// clusters file that has this node. A user or port in `node` wins.
+/// `clusters.toml` that has this node. A user or port in `node` wins.
 pub(crate) fn single_node(
     node: &str,
     options: &Options,
@@ -231,7 +231,7 @@ pub(crate) fn prepare_ssh(
     let hint = "check the permissions of $XDG_RUNTIME_DIR and /tmp";
     if let Some(path) = config.filter(|path| !path.is_file()) {
         let message = format!("no such ssh configuration: {}", path.display());
-        return Err(UserError::usage(message, "check --ssh-config, or `ssh-config` in the clusters file"));
+        return Err(UserError::usage(message, "check --ssh-config, or `ssh-config` in clusters.toml"));
     }
     warn_of_overridden(options);
     let config = match config {
@@ -340,14 +340,14 @@ fn members(list: &str) -> Vec<String> {
         .collect()
 }
 
-/// Reads the clusters file. A missing file counts as empty, unless the user named it.
+/// Reads `clusters.toml`. A missing file counts as empty, unless the user named it.
 pub fn read_config(given: Option<&Path>, paths: &HostPaths) -> Result<Config, UserError> {
     let Some(path) = given.or(paths.clusters_file.as_deref()) else { return Ok(Config::default()) };
     match user_file::read_text(&expand_home(path, paths.home.as_deref())) {
         Ok(text) => Ok(Config::parse(&text, path)?.with_home(paths.home.as_deref())),
         Err(error) if given.is_none() && error.is_missing => Ok(Config::default()),
         Err(error) => {
-            Err(UserError::config(format!("cannot read the clusters file {}", path.display()), error.cause, error.fix))
+            Err(UserError::config(format!("cannot read {}", path.display()), error.cause, error.fix))
         }
     }
 }

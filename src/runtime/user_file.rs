@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::input;
 
-/// The largest cluster file or configuration, in bytes.
+/// The largest cluster file or `clusters.toml`, in bytes.
 const MAX_TEXT: u64 = 512 << 10;
 
 /// Why a file cannot be used.
@@ -35,7 +35,7 @@ pub(crate) fn read_bytes(path: &Path, limit: u64) -> Result<Vec<u8>, FileError> 
     Ok(bytes)
 }
 
-/// The text of a cluster file or of the configuration.
+/// The text of a cluster file or of `clusters.toml`.
 pub(crate) fn read_text(path: &Path) -> Result<String, FileError> {
     input::decode(&read_bytes(path, MAX_TEXT)?).map_err(|cause| FileError {
         cause,

@@ -33,7 +33,7 @@ const NO_CONNECT_TIMEOUT: Duration = Duration::from_mins(10);
 /// All options are known to ssh 7.4 (EL 7), because ssh exits on an unknown one. `IgnoreUnknown` would override that of the
 /// user. `RemoteCommand` is not needed: a master started with `-N` runs no command.
 ///
-/// `options`: from the clusters file. `user`: the user's configuration (`~/.ssh/config`, or another file), which `-F` would
+/// `options`: from `clusters.toml`. `user`: the user's configuration (`~/.ssh/config`, or another file), which `-F` would
 /// replace.
 pub fn ssh_config(user: Option<&Path>, options: &[(String, String)]) -> String {
     let mut text = String::new();

@@ -11,7 +11,7 @@ use std::sync::Arc;
 pub use argv::Argv;
 pub use stamp::{Stamp, civil};
 
-/// The address of a node: the host as given by the user, the clusters file or the cluster's node list.
+/// The address of a node: the host as given by the user, `clusters.toml` or the cluster's node list.
 ///
 /// Not the cluster's own name of the node, which `crm_node -n` prints and the model's `NodeName` holds.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -2,7 +2,7 @@
 
 use hatui_test_harness::terminal::Terminal;
 
-/// Runs a line of the shell. The clusters file of the user is not read.
+/// Runs a line of the shell. The user's `clusters.toml` is not read.
 fn shell(line: &str) -> Terminal {
     let line = line.replacen("hatui ", "\"$HATUI\" ", 1);
     let environment = [("HATUI", env!("CARGO_BIN_EXE_hatui")), ("XDG_CONFIG_HOME", "/nonexistent")];

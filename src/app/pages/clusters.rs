@@ -1,4 +1,4 @@
-//! All clusters of the clusters file, worst first.
+//! All clusters of `clusters.toml`, worst first.
 
 use super::list::{list_lines, pointer};
 use super::{Page, PageContext, Tone};

@@ -1,5 +1,5 @@
-//! The new cluster in the clusters file, so that `hatui --cluster NAME` monitors it.
-#![expect(clippy::disallowed_methods, reason = "this adds to the clusters file")]
+//! The new cluster in `clusters.toml`, so that `hatui --cluster NAME` monitors it.
+#![expect(clippy::disallowed_methods, reason = "this adds to clusters.toml")]
 
 use std::fmt::Write as _;
 use std::io::Write as _;
@@ -15,16 +15,16 @@ use crate::runtime::provision::{KnownHosts, proxy_command, shares_a_node};
 use crate::runtime::user_file;
 use crate::transport::private_file;
 
-/// Adds the cluster to the clusters file, or prints its lines if that is not possible, and prints how to monitor it.
+/// Adds the cluster to `clusters.toml`, or prints its lines if that is not possible, and prints how to monitor it.
 pub(super) fn add_and_print(context: &Context, provisioning: &ProvisionContext) -> Result<(), UserError> {
     if let Some(lines) = add(context, &provisioning.spec, &provisioning.folder) {
-        print(&format!("Add these lines to the clusters file:\n\n{lines}\n"))?;
+        print(&format!("Add these lines to clusters.toml:\n\n{lines}\n"))?;
     }
     print(&format!("Monitor it: hatui --cluster {}\n", provisioning.spec.name))?;
     Ok(())
 }
 
-/// Adds the cluster to the end of the clusters file. Returns its lines if that is not possible.
+/// Adds the cluster to the end of `clusters.toml`. Returns its lines if that is not possible.
 pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<String> {
     let lines = entry(spec, &known_hosts(folder, spec), proxy_command(spec, context.options.ssh_config.as_deref()));
     let Some(path) = context.options.config.as_deref().or(context.paths.clusters_file.as_deref()) else {
@@ -58,7 +58,7 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
     }
 }
 
-/// Removes the host keys of a destroyed cluster, and its lines in the clusters file unless the user edited them.
+/// Removes the host keys of a destroyed cluster, and its lines in `clusters.toml` unless the user edited them.
 pub(super) fn remove(context: &Context, ProvisionContext { spec, folder, .. }: &ProvisionContext) {
     let keys = known_hosts(folder, spec);
     let lines = entry(spec, &keys, proxy_command(spec, context.options.ssh_config.as_deref()));

@@ -56,7 +56,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     };
     if let Some(lines) = clusters::add(context, &spec, &folder) {
-        print(&format!("{} is ready. To monitor it, add these lines to the clusters file:\n\n{lines}\n", spec.name))?;
+        print(&format!("{} is ready. To monitor it, add these lines to clusters.toml:\n\n{lines}\n", spec.name))?;
         return Ok(ExitCode::SUCCESS);
     }
     Box::pin(run_monitor(&context.with_cluster(&spec.name))).await

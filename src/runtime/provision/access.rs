@@ -1,6 +1,6 @@
-//! How the machines of a cluster file are reached, and whether they may be changed: by the options and the configuration.
+//! How the machines of a cluster file are reached, and whether they may be changed: by the options and `clusters.toml`.
 //!
-//! A command asks for `Purpose::Read` or `Purpose::Change`. `--read-only` and a read-only entry of the configuration
+//! A command asks for `Purpose::Read` or `Purpose::Change`. `--read-only` and a read-only entry of `clusters.toml`
 //! refuse the second, and no step runs on connections that were opened for the first.
 
 use std::path::PathBuf;
@@ -44,7 +44,7 @@ impl Access {
         options: &Options,
         paths: &HostPaths,
     ) -> Result<Self, UserError> {
-        // `apply` creates a configuration that does not exist yet. The name may be a typing error, so the default one counts.
+        // `apply` creates a `clusters.toml` that does not exist yet. The name may be a typing error, so the default one counts.
         let named =
             options.config.as_deref().filter(|path| options.cluster.is_some() || path.try_exists().unwrap_or(true));
         let is_needed = purpose == Purpose::Change || options.cluster.is_some();
@@ -67,7 +67,7 @@ impl Access {
     }
 }
 
-/// Fails with `--read-only`, and if a read-only cluster of the configuration may be the one that is described.
+/// Fails with `--read-only`, and if a read-only cluster of `clusters.toml` may be the one that is described.
 pub(crate) fn refuse_read_only(options: &Options, described: Option<(&Spec, &Config)>) -> Result<(), UserError> {
     if options.read_only {
         return Err(UserError::usage("refused: this command changes a cluster", "remove --read-only"));
@@ -85,7 +85,7 @@ pub(crate) fn refuse_read_only(options: &Options, described: Option<(&Spec, &Con
         return Err(UserError::usage(what, format!("to change it, remove `read-only` under [cluster.{name}]")));
     }
     let cause = format!("{} has one of its nodes, by address or by name", spec.name);
-    let fix = "for another cluster, use other node names and addresses, or a configuration of its own with --config";
+    let fix = "for another cluster, use other node names and addresses, or a clusters.toml of its own with --config";
     Err(UserError { cause, ..UserError::usage(what, fix) })
 }
 
@@ -119,7 +119,7 @@ fn selected<'a>(spec: &Spec, options: &Options, config: &'a Config) -> Result<Op
     Err(UserError::usage(what, format!("name the cluster file of {name}")))
 }
 
-/// What a cluster of the configuration shares with a cluster file, from the weakest sign of one cluster to the strongest.
+/// What a cluster of `clusters.toml` shares with a cluster file, from the weakest sign of one cluster to the strongest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Overlap {
     Nothing,
@@ -153,7 +153,7 @@ fn overlap_of_node(listed: &NodeAddress, spec: &Spec) -> Overlap {
     spec.nodes.iter().chain(&spec.leaving).map(compare).max().unwrap_or(Overlap::Nothing)
 }
 
-/// Whether a cluster of the configuration may have one of these nodes: by address, ssh destination or name.
+/// Whether a cluster of `clusters.toml` may have one of these nodes: by address, ssh destination or name.
 pub(crate) fn shares_a_node(cluster: &ClusterConfig, spec: &Spec) -> bool {
     overlap(cluster, spec) != Overlap::Nothing
 }
