@@ -451,9 +451,10 @@ fn change_burst_causes_few_queries_and_last_state_is_sent() {
         });
         watcher.wait_for_beats(1);
         let queries = node.calls(STATUS) - before;
-        // Between two queries is a pause of eight times their CPU time, except for a credit of 1 s.
+        // Between two queries is a pause of eight times their CPU time, except for a credit of 1 s. There may be no query at
+        // all: on a slow node the watcher uses the daemon's documents, and the last of them can already have the last change.
         let took = usize::try_from(start.elapsed().as_millis()).unwrap();
-        assert!((1..=8 + took / 200).contains(&queries), "{queries} queries in {took} ms");
+        assert!(queries <= 8 + took / 200, "{queries} queries in {took} ms");
         let calls = std::fs::read_to_string(node.dir.join("calls")).unwrap();
         let mut at_once = 0;
         for line in calls.lines().filter(|line| line.ends_with(STATUS)) {
