@@ -34,6 +34,8 @@ impl<'a> StartingVolume<'a> {
             (CopyAge::Old, "it is marked as Outdated")
         } else if is_excluded {
             (CopyAge::Old, "DRBD's fence handler has excluded it")
+        } else if self.may_have_been_overtaken(copy) {
+            (CopyAge::PossiblyOld, "another copy is Inconsistent, and may have been in use since")
         } else if self.has_outdated_the_unseen() {
             (CopyAge::Current, "it has marked each other copy as Outdated")
         } else if self.was_ahead_at_stop(lineup, copy) {
@@ -63,12 +65,22 @@ impl<'a> StartingVolume<'a> {
         let Some(file) = self.file(node).filter(|_| !is_overridden) else { return false };
         let all = file.holders.len().max(self.holders().len());
         let complete = self.copies.values().filter(|copy| !copy.has_disk(&DiskState::Inconsistent)).count();
-        // An Outdated copy may have left the voters.
+        // Absent copies leave the voters if all of them count as Outdated. A fence handler marks a copy without its knowledge,
+        // but only while Pacemaker has quorum without that node.
         let sound = self.copies.values().filter(|copy| copy.is_sound()).count();
+        let is_majority = 2 * sound > lineup.size() && !lineup.cib().ignores_quorum;
+        let has_lasting_voter = if file.has_fencing() { is_majority } else { sound > 0 };
+        let voters = if has_lasting_voter { complete } else { 0 };
         // A diskless node keeps the quorum of copies that are one too few, whatever the minimum redundancy is.
         let tiebreaker = usize::from(!file.diskless.is_empty());
         let is_redundant = tiebreaker == 0 && all - complete < file.redundancy(1);
-        is_redundant || file.quorum(all).is_some_and(|needed| all - sound + tiebreaker < needed)
+        is_redundant || file.quorum(all).is_some_and(|needed| all - voters + tiebreaker < needed)
+    }
+
+    /// Whether a copy that is Inconsistent now may have outlived this one. It could then have resynced the absent copies, so that
+    /// what this copy has noted about them proves nothing.
+    fn may_have_been_overtaken(&self, copy: &StoredCopy) -> bool {
+        self.copies.iter().any(|(peer, other)| other.has_disk(&DiskState::Inconsistent) && !copy.has_outdated(peer))
     }
 
     fn has_outdated_the_unseen(&self) -> bool {

@@ -65,7 +65,8 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
         draft.guard_from(0, &Expect::Stack(StackState::Silent((*dead).clone())));
     }
     lineup.release_services(draft);
-    prospect.await_services(draft, &lineup, &volumes, &[]);
+    let condition = fences_by_itself(&lineup).then(|| "no dead node is powered on meanwhile".to_owned());
+    prospect.await_services(draft, &lineup, &volumes, condition.as_slice());
 
     draft.name = joined(&lineup.absent, " ");
     draft.danger = if unverified.is_empty() { Danger::Name } else { Danger::Statement };
@@ -89,7 +90,7 @@ pub(super) fn next_steps(situation: Situation<'_>) -> Vec<String> {
         // The DRBD feed can lag behind the status that has ended the plan.
         let node = replica.primaries().next().map_or("NODE", NodeName::as_str);
         steps.push(
-            format!("a returning copy of {name} is resynced from {node}; if both have changed, they stay apart until: drbd resolve {name} --keep {node}"));
+            format!("a returning copy of {name} is resynced from {node}; if both have changed, by default they stay apart until: drbd resolve {name} --keep {node}"));
     }
     steps
 }
@@ -193,10 +194,8 @@ fn without_old_copies<'a>(
     Ok(Some(prospect))
 }
 
-/// Returns the nodes for which only the operator can state that they are off.
-fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a NodeName> {
-    let situation = draft.situation;
-    let has_fencing = lineup.cib().fencing.is_enabled;
+/// Whether Pacemaker can get quorum, and reboot the dead nodes, before this plan has fenced them.
+fn fences_by_itself(lineup: &Lineup<'_>) -> bool {
     let may_act = match lineup.own_quorum() {
         OwnQuorum::Yes => true,
         // This plan starts the qdevice only after the fencing.
@@ -205,7 +204,14 @@ fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a
         }
         OwnQuorum::No => false,
     };
-    if has_fencing && lineup.outset == Outset::Cold && may_act {
+    lineup.cib().fencing.is_enabled && lineup.outset == Outset::Cold && may_act
+}
+
+/// Returns the nodes for which only the operator can state that they are off.
+fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a NodeName> {
+    let situation = draft.situation;
+    let has_fencing = lineup.cib().fencing.is_enabled;
+    if fences_by_itself(lineup) {
         let message = format!(
             "the cluster will fence {} as soon as Pacemaker runs, which can power a node on",
             list(&lineup.absent)
@@ -295,6 +301,13 @@ fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<
     if let Some(verdict) = volume.age(lineup) {
         volume.report_age(draft, &verdict);
     }
+    if let Some(discard) = volume.automatic_discard().filter(|_| may_be_old(volume, lineup)) {
+        draft.remark(
+            RemarkLevel::Warn,
+            format!("when {} returns, {}", list(&volume.unseen), discard.cause),
+            discard.fix,
+        );
+    }
     let forced = volume.keeper(&volume.running).filter(|keeper| volume.needs_force(keeper, &volume.running));
     // Where Pacemaker brings DRBD up by itself, a second `drbdadm` at the same time would fail.
     let is_started = lineup.own_quorum() == OwnQuorum::Yes && !lineup.cib().stop.stops_all;
@@ -322,7 +335,7 @@ fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<
             if is_started {
                 draft.wait_long_for(StackState::RunsOn(volume.managed.primitive.clone(), node.clone()));
             }
-            draft.run_on(node, format!("bring {name} up on {node}, as its file says"), adjust(name));
+            draft.run_on(node, format!("bring {name} up on {node} as its file says"), adjust(name));
         }
     }
     if is_held {

@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::lineup::{Lineup, Outset};
 use super::{
-    ConnectedMember, Expect, Hindrance, Members, PlanDraft, Situation, StackState, list, names, native, primaries,
+    ConnectedMember, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, list, names, native,
+    primaries,
 };
 use crate::action::intent::DrbdTask;
 use crate::model::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
@@ -15,6 +16,9 @@ use crate::model::{DiskState, DrbdName, DrbdRole, NodeName, ResourceId};
 use crate::wire::Argv;
 
 pub(super) type NodeSet<'a> = BTreeSet<&'a NodeName>;
+
+/// The end of each text that reports a split brain.
+pub(super) const SPLIT_BRAIN: &str = "(split brain)";
 
 const REPAIR: &str = "repair another node, or restore a backup";
 
@@ -189,12 +193,31 @@ impl<'a> StartingVolume<'a> {
             let is_in_conflict = !other.covers(own) && (!own.covers(other) || self.user == Some(other_node));
             is_in_conflict.then(|| {
                 format!(
-                    "{} has no newest copy: {} (split brain)",
+                    "{} has no newest copy: {} {SPLIT_BRAIN}",
                     self.name,
                     own.relation(other).explain(node, other_node)
                 )
             })
         })
+    }
+
+    /// Says that DRBD may end a split brain by itself when the copies meet; `None`: its options keep them apart.
+    pub(super) fn automatic_discard(&self) -> Option<Hindrance> {
+        let name = self.name;
+        let configured = self.hosts.values().filter_map(|member| member.view.drbd_policies.as_ref()?.value.get(name));
+        // A starting copy is Secondary, and `discard-zero-changes` gives up no data. `consensus` only follows the option before it.
+        let mut options = configured.flat_map(|policies| policies.after_split.iter().take(2).enumerate());
+        let option = options.find_map(|(primaries, policy)| {
+            let policy = policy.as_deref()?;
+            let is_harmless = ["disconnect", "discard-zero-changes", "consensus"].contains(&policy);
+            (!is_harmless).then(|| format!("after-sb-{primaries}pri {policy}"))
+        })?;
+        Some(Hindrance::new(
+            format!("DRBD can discard the changes of one copy of {name} as soon as the copies connect ({option})"),
+            format!(
+                "to keep both, first remove the options after-sb-* from all resource files, and adjust {name} where it is up"
+            ),
+        ))
     }
 
     /// Why no copy can be used, not even by force.
@@ -204,10 +227,22 @@ impl<'a> StartingVolume<'a> {
             return None;
         }
         if let Some(split) = self.split_brain() {
+            // `drbd resolve` needs all copies, and must know that no Pacemaker acts on a node that it does not see.
+            if !self.unseen.is_empty() || (!lineup.absent.is_empty() && !lineup.leader.member.runs_pacemaker()) {
+                let fix = format!(
+                    "choose a copy of {name}, and power off the nodes with the others; then: cluster survive NODE"
+                );
+                return Some(Hindrance::new(split, fix));
+            }
             let fix = format!(
                 "on each node: drbdadm adjust {name}; then: drbd resolve {name} --keep NODE; then: cluster start"
             );
-            return Some(Hindrance::new(split, fix));
+            return Some(match self.automatic_discard() {
+                Some(discard) => {
+                    Hindrance::new(format!("{split}; {}", discard.cause), format!("{}; then, {fix}", discard.fix))
+                }
+                None => Hindrance::new(split, fix),
+            });
         }
         let unread = lineup.nodes.iter().find_map(|(node, member)| Some((node, member.stored.unread(name)?)));
         let cause = match unread {
@@ -273,6 +308,9 @@ impl<'a> StartingVolume<'a> {
     /// Keeps each copy but the newest from being promoted. These steps come before any daemon starts.
     pub(super) fn protect_newest(&self, draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
         let name = self.name;
+        if let Some(discard) = self.automatic_discard().filter(|_| !self.parted.is_empty()) {
+            draft.remark(RemarkLevel::Raise, discard.cause, discard.fix);
+        }
         let older: Vec<_> =
             self.copies.iter().filter(|(node, _)| !self.newest.contains(node) && !self.parted.contains(node)).collect();
         if !self.newest.is_empty() && !older.is_empty() {

@@ -15,7 +15,7 @@ const QUORUM: Expect = Expect::Stack(StackState::Quorum);
 const ENOUGH_VOTES: Expect = Expect::Stack(StackState::EnoughVotes);
 
 impl Lineup<'_> {
-    fn size(&self) -> usize {
+    pub(super) fn size(&self) -> usize {
         self.nodes.len() + self.absent.len()
     }
 

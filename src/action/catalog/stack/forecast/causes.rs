@@ -1,8 +1,8 @@
 //! Why a service will not run after a start, with a fix that works while the cluster is down.
 
-use super::super::lineup::Lineup;
+use super::super::lineup::{Lineup, Outset};
 use super::super::volume::{Decision, StartingVolume};
-use super::super::{Hindrance, list, native};
+use super::super::{Hindrance, list, native, winner};
 use crate::model::stored::STOP_OPTION;
 use crate::model::{Item, NodeName, Text};
 use crate::wire::Argv;
@@ -10,7 +10,9 @@ use crate::wire::Argv;
 pub(super) fn of_service(service: &Item, lineup: &Lineup<'_>, volumes: &[StartingVolume<'_>]) -> Hindrance {
     let id = service.id();
     let mut needed = volumes.iter().filter(|volume| volume.carries(id));
-    let cause = of_cluster(lineup).or_else(|| needed.find_map(|volume| of_volume(volume, lineup)));
+    // Without a usable copy, no change of the configuration would help.
+    let lack = needed.clone().filter(|volume| volume.parted.is_empty()).find_map(|volume| volume.defect(lineup));
+    let cause = lack.or_else(|| of_cluster(lineup)).or_else(|| needed.find_map(|volume| of_volume(volume, lineup)));
     cause.or_else(|| of_configuration(service, lineup)).unwrap_or_else(|| {
         let cause = format!("a constraint, a failure or a stopped resource keeps it from {}", lineup.names());
         Hindrance::new(cause, with_pacemaker(lineup, &format!("hatui why {id}")))
@@ -46,7 +48,12 @@ fn with_pacemaker(lineup: &Lineup<'_>, fix: &str) -> String {
 fn edit(lineup: &Lineup<'_>, argv: Argv) -> String {
     // A Pacemaker that runs overwrites a change of its file.
     let when = if lineup.leader.member.runs_pacemaker() { "" } else { "before the start, " };
-    format!("{when}on {}: {}", lineup.leader.node, lineup.leader.member.on_cib(argv))
+    let fix = format!("{when}on {}: {}", lineup.leader.node, lineup.leader.member.on_cib(argv));
+    if lineup.outset == Outset::Active || lineup.absent.is_empty() {
+        return fix;
+    }
+    // Each edit raises the version, and the highest version wins when the nodes meet.
+    format!("with this edit, {}; {fix}", winner::lost_changes(&lineup.absent))
 }
 
 fn of_node(node: &NodeName, lineup: &Lineup<'_>) -> Option<Hindrance> {

@@ -1,0 +1,66 @@
+//! Copies whose data a start or a survival could lose.
+
+use hatui::action::{Outcome, RemarkLevel, Situation, parse, plan};
+use hatui::app::Stage;
+use hatui::model::{DrbdName, DrbdPolicies, Observation, Observed, Text};
+use hatui::wire::Argv;
+
+use super::outage::{assert_in_order, faults};
+use super::{complete, enter, pass, shown};
+use crate::support::key_session::{Session, stage};
+
+/// Whether the previewed command would warn of a discarded copy, with these values of `after-sb-0pri` and `after-sb-1pri`.
+fn warns_of_discard(session: &Session, command: &str, values: [&str; 2]) -> bool {
+    let now = session.app.now();
+    let after_split = [Some(Text::new(values[0])), Some(Text::new(values[1])), None];
+    let policies = [(DrbdName::new("store"), DrbdPolicies { after_split, ..DrbdPolicies::default() })];
+    let mut cluster = session.app.live().clone();
+    cluster.apply(&Observation {
+        node: session.demo.nodes().remove(0),
+        at: now,
+        seen: Observed::DrbdPolicies(policies.into()),
+    });
+    let situation = Situation { cluster: &cluster, now };
+    let remarks = plan(&parse(command, situation).unwrap(), situation)
+        .map_or_else(|refusal| refusal.reasons, |plan| plan.remarks);
+    remarks.iter().any(|remark| remark.level >= RemarkLevel::Raise && remark.words.contains("DRBD can discard"))
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_names_a_policy_that_discards_a_parted_copy() {
+    for (stop, start) in [("cluster stop ha-node-2", "cluster start ha-node-2"), ("cluster stop", "cluster start")] {
+        let mut session = Session::start("split-brain").await;
+        complete(&mut session, stop).await;
+        enter(&mut session, start).await;
+        assert!(warns_of_discard(&session, start, ["discard-zero-changes", "discard-secondary"]), "{start}");
+        assert!(warns_of_discard(&session, start, ["discard-least-changes", "consensus"]), "{start}");
+        assert!(!warns_of_discard(&session, start, ["discard-zero-changes", "consensus"]), "{start}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_of_a_node_ends_with_the_split_brain_that_stays() {
+    let mut session = Session::start("split-brain").await;
+    complete(&mut session, "cluster stop ha-node-2").await;
+    enter(&mut session, "cluster start ha-node-2").await;
+    session.run_until_verdict("the start").await;
+    let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { unreachable!() };
+    assert_eq!(verdict.outcome, Outcome::DoneWithWarnings, "{}", shown(&session.app));
+    assert_in_order(&verdict.notes[0], &["(split brain); fix: drbd resolve store --keep ha-node-1"]);
+}
+
+/// ha-node-2 dies after it has marked ha-node-3 as Outdated. Then ha-node-1 resyncs that copy, and the service writes to it.
+#[tokio::test(start_paused = true)]
+async fn mark_of_an_outdated_peer_is_no_proof_beside_an_inconsistent_copy() {
+    let mut session = Session::start("outage").await;
+    complete(&mut session, "resource move nfs ha-node-1").await;
+    complete(&mut session, "node standby ha-node-3").await;
+    session.demo.press('B').unwrap();
+    session.run_on_first_node(Argv::new("crm_attribute").args(["-N", "ha-node-3", "-n", "standby", "-D"]));
+    pass(&mut session, 60).await;
+    complete(&mut session, "resource move nfs ha-node-3").await;
+    session.run_on_first_node(Argv::new("drbdadm").args(["invalidate", "files"]));
+    pass(&mut session, 2).await;
+    faults(&mut session, "KCab").await;
+    assert_in_order(&enter(&mut session, "cluster survive ha-node-1").await, &["files on ha-node-2 is possibly old"]);
+}
