@@ -1,4 +1,4 @@
-//! The stop of all services and its end, for `cluster stop`, `cluster start` and provisioning.
+//! The stop of all services and of the daemons, and its end, for `cluster stop`, `cluster start` and provisioning.
 //!
 //! The mark is set first and removed last. So after an interruption at any step, `stop-all-resources` without the mark is the
 //! operator's own, and hatui leaves it alone.
@@ -61,4 +61,38 @@ pub(crate) fn releasing(marks: StopMarks) -> Vec<StopStep> {
         steps.extend([StopStep::ReleaseServices, StopStep::Unmark]);
     }
     steps
+}
+
+/// A daemon of the cluster stack.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Daemon {
+    Pacemaker,
+    Corosync,
+}
+
+impl Daemon {
+    /// Each stops on all nodes before the next one does, so that quorum lasts as long as any Pacemaker runs.
+    pub(crate) const STOP_ORDER: [Self; 2] = [Self::Pacemaker, Self::Corosync];
+
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Pacemaker => "Pacemaker",
+            Self::Corosync => "Corosync",
+        }
+    }
+
+    pub(crate) fn unit(self) -> &'static str {
+        match self {
+            Self::Pacemaker => "pacemaker",
+            Self::Corosync => "corosync",
+        }
+    }
+
+    pub(crate) fn start(self) -> Argv {
+        Argv::new("systemctl").args(["start", self.unit()])
+    }
+
+    pub(crate) fn stop(self) -> Argv {
+        Argv::new("systemctl").args(["stop", self.unit()])
+    }
 }

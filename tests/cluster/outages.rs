@@ -64,7 +64,7 @@ fn abandoned_survivor(site: &Site) {
     site.power_on(FIRST);
     let fencings = site.lab.fencings();
     site.insist("cluster start", &[FIRST]).refuses("the CIB of ha-node-1").says("cluster start ha-node-1");
-    site.insist("cluster start ha-node-1", &[FIRST]).exits_with(&[0, 1]).says("drbd resolve store --keep ha-node-2");
+    site.insist("cluster start ha-node-1", &[FIRST]).exits_with(&[1]).says("drbd resolve store --keep ha-node-2");
     site.lab.run(&["settle"]);
     assert_eq!(site.server(), Some(SECOND));
     site.shell(FIRST, "crm_resource -W -r newer; grep -q hatui-survived /var/lib/pacemaker/cib.set-aside/cib.xml");

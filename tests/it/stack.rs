@@ -1,6 +1,8 @@
 //! Stopping and starting the simulated cluster, and running it on a survivor.
 
+mod copies;
 mod outage;
+mod reports;
 
 use std::time::Duration;
 

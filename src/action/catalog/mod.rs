@@ -15,7 +15,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 pub(crate) use stack::open_question;
-pub(super) use stack::{closing_notes, shortfall};
+pub(super) use stack::{cancel_result, closing_notes, shortfalls};
 
 use super::basis::Basis;
 use super::change::{ConfigChange, PreviewStep};
@@ -27,7 +27,9 @@ use super::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo,
 use super::remark::{Refusal, Remark, RemarkLevel};
 use super::situation::{FoundResource, Situation};
 use super::whatif::Votes;
-use crate::model::{Dc, FactKey, Item as Resource, NodeName, NodeState, ReplicaSet, ResourceId, Score, Text};
+use crate::model::{
+    Dc, FactKey, Fix, Item as Resource, NodeName, NodeState, Remedy, ReplicaSet, ResourceId, Score, Text, fix,
+};
 use crate::wire::Argv;
 
 /// The timeout of a command that only changes the CIB.
@@ -134,16 +136,16 @@ impl<'a> PlanDraft<'a> {
         }
     }
 
-    fn remark(&mut self, level: RemarkLevel, message: impl Into<String>, fix: impl Into<String>) {
+    fn remark(&mut self, level: RemarkLevel, message: impl Into<String>, fix: impl Into<Fix>) {
         let mut remark = Remark::new(level, message);
-        let fix = fix.into();
+        let fix = self.situation.cluster.render(&fix.into());
         if !fix.is_empty() {
             remark = remark.help(fix);
         }
         self.remarks.push(remark);
     }
 
-    fn refuse(&mut self, message: impl Into<String>, fix: impl Into<String>) {
+    fn refuse(&mut self, message: impl Into<String>, fix: impl Into<Fix>) {
         self.remark(RemarkLevel::Refuse, message, fix);
     }
 
@@ -190,7 +192,7 @@ impl<'a> PlanDraft<'a> {
             Some(false) if ignored => self.remark(
                 RemarkLevel::Raise,
                 "no quorum (no-quorum-policy=ignore): the other partition may run the services too",
-                "check the per-node view (v) first",
+                fix!["first compare the nodes: ", Remedy::PerNodeView],
             ),
             Some(false) => self
                 .refuse("no quorum: the cluster starts and moves nothing", "bring more nodes online, or see `:quorum`"),
@@ -214,7 +216,11 @@ impl<'a> PlanDraft<'a> {
             self.remark(RemarkLevel::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), fix);
         }
         if situation.cluster.state().is_partitioned() {
-            self.remark(RemarkLevel::Warn, "the cluster is partitioned", "check the per-node view (v)");
+            self.remark(
+                RemarkLevel::Warn,
+                "the cluster is partitioned",
+                fix!["first compare the nodes: ", Remedy::PerNodeView],
+            );
         }
         if Votes::any_node_is_critical(situation) && situation.has_quorum() != Some(false) {
             self.warn("quorum lost if one more node fails");
@@ -295,7 +301,7 @@ impl<'a> PlanDraft<'a> {
                 let message = format!("no other node is up: {} cannot act on itself", super::intent::list(&excluded));
                 self.refuse(message, "start another node first");
             } else {
-                self.refuse(message, "connect one: `:watch NODE`, or see `:nodes`");
+                self.refuse(message, fix!["connect one: ", Remedy::Watch("NODE".into())]);
             }
         }
         self.remarks.sort_by_key(|remark| core::cmp::Reverse(remark.level));
@@ -342,7 +348,7 @@ fn node_obstacle(situation: Situation<'_>, node: &NodeName) -> Option<(String, S
         Some(NodeState::Standby) => ("in standby", format!("node online {node}")),
         Some(NodeState::StandbyOnFail) => (
             "in standby after a failure (on-fail=standby)",
-            format!("fix the cause, then press c, or: crm_resource --cleanup -N {node}"),
+            situation.cluster.render(&Fix::cleanup_node(node).after_repair()),
         ),
         Some(NodeState::OfflineStandby | NodeState::Offline | NodeState::OfflineMaintenance) => {
             ("offline", format!("start {node} first"))

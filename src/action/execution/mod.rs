@@ -8,7 +8,7 @@ mod verifier;
 
 use core::time::Duration;
 
-use super::catalog::{QUICK, closing_notes, shortfall};
+use super::catalog::{QUICK, closing_notes, shortfalls};
 use super::command::native;
 use super::headline::WorstFirst;
 use super::intent::{DrbdTask, Intent, list};
@@ -318,8 +318,8 @@ impl Execution {
     /// The notes on an action that has reached its required result.
     fn notes_of_success(&self, situation: Situation<'_>) -> Vec<Remark<NoteLevel>> {
         // Services that are down come before the other warnings.
-        let mut warnings: Vec<String> =
-            self.verifier.services.warning().or_else(|| shortfall(self.plan(), situation)).into_iter().collect();
+        let mut warnings = Vec::from_iter(self.verifier.services.warning());
+        warnings.extend(shortfalls(self.plan(), situation));
         warnings.extend(self.verifier.recovery_without_quorum(situation));
         warnings.extend(self.run.notes.iter().cloned());
         let mut information = closing_notes(self.plan(), situation);

@@ -1,6 +1,6 @@
 //! The progress of an execution, and the result of a cancel.
 
-use super::super::catalog::QUICK;
+use super::super::catalog::{QUICK, cancel_result};
 use super::{Execution, ExecutionStage, SETTLE_TIMEOUT, Situation};
 use crate::model::Resync;
 use crate::steps::{self, LOST};
@@ -34,7 +34,8 @@ impl Execution {
             ExecutionStage::Diagnosing { since, .. } => ("query the cause".to_owned(), *since, *since + QUICK, None),
             ExecutionStage::Ended(verdict) => (verdict.outcome.word().to_owned(), now, now, None),
         };
-        let cancel_leaves = cancel.filter(|_| !self.run.is_stopped());
+        let of_stack = cancel_result(&self.plan().intent).filter(|_| self.has_begun());
+        let cancel_leaves = cancel.filter(|_| !self.run.is_stopped()).map(|of_step| of_stack.unwrap_or(of_step));
         ExecutionProgress { step: self.step(), words: description, since, until, cancel_leaves }
     }
 

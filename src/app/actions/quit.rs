@@ -31,7 +31,7 @@ impl Actions {
             (QuitState::No, _) if self.is_running() => {
                 self.quit_state = QuitState::Asked;
                 context.screen.open(Overlay::Action { scroll: 0 });
-                context.notify("action still running: press again to cancel it, undo its changes and quit");
+                context.notify("action still running: press again to cancel it and quit");
             }
             (QuitState::Asked, _) if self.is_running() => self.cancel_and_quit(context),
             (QuitState::No, Some(node)) => {
@@ -93,6 +93,9 @@ impl App {
                 }
                 Stage::Running { execution, .. } if !execution.has_begun() => {
                     format!("{title}: cancelled; nothing was changed")
+                }
+                Stage::Running { execution, .. } if execution.plan().intent.is_of_stack() => {
+                    format!("{title}: cancelled, result unknown; nothing is undone: run it again to continue")
                 }
                 Stage::Running { .. } if self.actions.own_leftovers.is_empty() => {
                     format!("{title}: cancelled, result unknown; nothing left over")

@@ -4,7 +4,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use crate::action::{Intent, StackTask, open_question};
+use crate::action::{Intent, Refusal, StackTask, open_question};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, NodeJob, Stage};
@@ -51,9 +51,9 @@ impl StoredQuery {
     }
 
     /// One question at a time: the next one depends on the answer.
-    fn ask_scheduler(&mut self, task: &StackTask, context: &mut AppContext) {
+    fn ask_scheduler(&mut self, task: &StackTask, refusal: &Refusal, context: &mut AppContext) {
         if self.asking.is_empty()
-            && let Some(question) = open_question(task, context.situation())
+            && let Some(question) = open_question(task, refusal, context.situation())
             && let Some(key) = context.situation().key_of(&question.node)
         {
             self.asking
@@ -90,7 +90,8 @@ impl App {
     pub(in crate::app) fn poll_stored(&mut self) {
         let is_stopped = || self.context.cluster.connected().all(|(_, view)| view.runs_pacemaker() != Some(true));
         let has_dc = || self.context.cluster.state().status.as_ref().is_some_and(|status| status.dc.name().is_some());
-        let intent = match self.actions.current().map(|current| &current.stage) {
+        let stage = self.actions.current().map(|current| &current.stage);
+        let intent = match stage {
             Some(Stage::Refused { intent, .. }) => &**intent,
             Some(Stage::Ready { plan, .. }) => &plan.intent,
             Some(Stage::Running { execution, .. }) if execution.plan().intent.stops_cluster() && is_stopped() => {
@@ -106,8 +107,8 @@ impl App {
         };
         if let Intent::Stack(task) = intent {
             self.queries.stored.poll(task, &mut self.context);
-            if intent.starts_stack() && self.is_action_refused() {
-                self.queries.stored.ask_scheduler(task, &mut self.context);
+            if let Some(Stage::Refused { refusal, .. }) = stage {
+                self.queries.stored.ask_scheduler(task, refusal, &mut self.context);
             }
         }
     }

@@ -5,7 +5,7 @@
 
 use super::files::marker_path;
 use super::{Level, Planner, cib, corosync_conf, grow, module, resource_file, sbd, survival};
-use crate::action::full_stop::{self, StopStep};
+use crate::action::full_stop::{self, Daemon, StopStep};
 use crate::model::stored::StopMarks;
 use crate::provision::inventory::CorosyncConf;
 use crate::provision::{DrbdCopy, Input, Job, MachineId, Volume, os};
@@ -95,16 +95,12 @@ fn add_steps(planner: &mut Planner<'_>, steps: &[StopStep]) {
 
 /// Pacemaker does not start again if `stonith-watchdog-timeout` is shorter than the new timeout of the watchdog.
 fn raise_watchdog_timeout(planner: &mut Planner<'_>) {
-    const SET: &str = "cib-bootstrap-options";
-    const OPTION: &str = "stonith-watchdog-timeout";
+    let option = planner.cib().option_name("stonith-watchdog-timeout");
     let Some(sbd) = &planner.spec.sbd else { return };
-    let old = planner.cib().root().and_then(|cib| cib.option(OPTION)?.trim_end_matches('s').parse::<u32>().ok());
+    let old = planner.cib().root().and_then(|cib| cib.option(option)?.trim_end_matches('s').parse::<u32>().ok());
     if old.is_some_and(|old| (1..sbd.reset_wait()).contains(&old)) {
-        let pair = cib::pairs(SET, [(OPTION, format!("{}s", sbd.reset_wait()).as_str())]);
-        let xml = format!(
-            "<crm_config>\n<cluster_property_set id=\"{SET}\">\n{pair}</cluster_property_set>\n</crm_config>\n"
-        );
-        planner.step(planner.leader_place(), format!("raise {OPTION}"), cib::modify(xml), 1);
+        let xml = cib::options([(option, format!("{}s", sbd.reset_wait()).as_str())]).into_text();
+        planner.step(planner.leader_place(), format!("raise {option}"), cib::modify(xml), 1);
     }
 }
 
@@ -192,17 +188,13 @@ pub(super) fn stop(planner: &mut Planner<'_>) {
         stop_resources(planner);
         raise_watchdog_timeout(planner);
     }
-    // Without Corosync on one node, Pacemaker on the others could lose its quorum too early.
-    for (unit, name, seconds) in [("pacemaker", "Pacemaker", 5), ("corosync", "Corosync", 2)] {
+    for daemon in Daemon::STOP_ORDER {
+        let seconds = if daemon == Daemon::Pacemaker { 5 } else { 2 };
         planner.barrier();
         for index in spec.node_indexes() {
-            if planner.machines[index].unit(unit).active {
-                planner.step(
-                    MachineId::Node(index),
-                    format!("stop {name}"),
-                    Job::run("systemctl", &["stop", unit]),
-                    seconds,
-                );
+            if planner.machines[index].unit(daemon.unit()).active {
+                let job = Job::Run(daemon.stop(), Input::Empty);
+                planner.step(MachineId::Node(index), format!("stop {}", daemon.name()), job, seconds);
             }
         }
     }

@@ -11,7 +11,6 @@ use crate::action::situation::Situation;
 use crate::model::stored::StoredCib;
 use crate::model::survival::{SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, NodeName};
-use crate::wire::Argv;
 
 /// What the plan begins with.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -130,7 +129,7 @@ impl<'a> Lineup<'a> {
         for (node, member) in nodes.iter().filter(|(_, member)| member.runs(Daemon::Corosync) != Some(true)) {
             draft.switch(Daemon::Corosync, node, *member, true);
             if let Some(step) = draft.steps.last_mut().filter(|_| qdevice == QdeviceStart::Later) {
-                step.argv = Argv::new("systemctl").args(["start", "corosync"]);
+                step.argv = Daemon::Corosync.start();
             }
         }
         let membership = self.membership();

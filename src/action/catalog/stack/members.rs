@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::winner::{self, CibOwner};
-use super::{PlanDraft, Refusal, Situation, list};
+use super::{Daemon, PlanDraft, Refusal, Situation, list};
 use crate::model::stored::{StoredCib, StoredState};
 use crate::model::{DrbdName, DrbdResource, NodeName, View};
 use crate::wire::Argv;
@@ -20,12 +20,6 @@ pub(super) struct Members<'a> {
 pub(super) struct ConnectedMember<'a> {
     pub(super) view: &'a View,
     pub(super) stored: &'a StoredState,
-}
-
-#[derive(Clone, Copy)]
-pub(super) enum Daemon {
-    Pacemaker,
-    Corosync,
 }
 
 impl<'a> Members<'a> {

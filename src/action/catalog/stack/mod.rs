@@ -9,6 +9,7 @@
 
 mod age;
 mod drbd_quorum;
+mod ending;
 mod forecast;
 mod lineup;
 mod members;
@@ -22,16 +23,21 @@ mod volume;
 mod votes;
 mod winner;
 
-use members::{ConnectedMember, Daemon, Members};
+pub(in crate::action) use ending::{cancel_result, closing_notes, shortfalls};
+use members::{ConnectedMember, Members};
 
 use super::{ActionPlan, Expect, Intent, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo};
 use crate::action::command::native;
+use crate::action::full_stop::Daemon;
 use crate::action::intent::{StackTask, list};
 use crate::action::situation::Situation;
 use crate::action::stack_state::StackState;
 use crate::model::NodeName;
 use crate::model::stored::ForecastQuestion;
 use crate::model::units::joined;
+
+/// The start of the refusal of a plan that waits for the scheduler.
+const AWAITS_SCHEDULER: &str = "the scheduler on ";
 
 /// A result that may have to wait for an answer of the scheduler.
 type Answered<T> = Result<T, ForecastQuestion>;
@@ -58,7 +64,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, task: &StackTask) -> Result<ActionP
         _ => draft.intent.title(),
     };
     if let Err(question) = fill(&mut draft, &members, task) {
-        let message = format!("the scheduler on {} has not answered yet", question.node);
+        let message = format!("{AWAITS_SCHEDULER}{} has not answered yet", question.node);
         return Err(Refusal::because(title, message, "wait for it"));
     }
     match draft.finish(undo(task)) {
@@ -67,8 +73,11 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, task: &StackTask) -> Result<ActionP
     }
 }
 
-/// What the scheduler must answer before the task can be planned.
-pub(crate) fn open_question(task: &StackTask, situation: Situation<'_>) -> Option<ForecastQuestion> {
+/// What the scheduler must answer before a refused task can be planned. Any other refusal costs no second planning.
+pub(crate) fn open_question(task: &StackTask, refusal: &Refusal, situation: Situation<'_>) -> Option<ForecastQuestion> {
+    if !refusal.reasons.iter().any(|reason| reason.words.starts_with(AWAITS_SCHEDULER)) {
+        return None;
+    }
     let mut draft = PlanDraft::new(&Intent::Stack(task.clone()), situation);
     let members = Members::read(&draft).ok()?;
     fill(&mut draft, &members, task).err()
@@ -101,32 +110,4 @@ fn undo(task: &StackTask) -> Undo {
 /// Nodes in a sentence.
 fn names<'n>(nodes: impl IntoIterator<Item = &'n NodeName>) -> String {
     joined(nodes, ", ")
-}
-
-/// The services that are down after a start of the cluster. That is no plain success, even if the preview has said so.
-pub(in crate::action) fn shortfall(plan: &ActionPlan, situation: Situation<'_>) -> Option<String> {
-    let starts_cluster = match &plan.intent {
-        Intent::Stack(StackTask::Start(nodes)) => nodes.is_empty(),
-        other => matches!(other, Intent::Stack(StackTask::Survive(_))),
-    };
-    let is_wanted = starts_cluster && StackState::StopsAll(true).check(situation).is_err();
-    let down = situation.services_down().filter(|down| is_wanted && !down.is_empty())?;
-    Some(format!("still down: {}", list(&down)))
-}
-
-/// What the operator can do after a plan has succeeded.
-pub(in crate::action) fn closing_notes(plan: &ActionPlan, situation: Situation<'_>) -> Vec<String> {
-    let states =
-        || plan.expected.iter().filter_map(|expect| if let Expect::Stack(state) = expect { Some(state) } else { None });
-    match &plan.intent {
-        Intent::Stack(StackTask::StopAll | StackTask::Stop(_)) => {
-            let equal =
-                states().filter(|state| matches!(state, StackState::CopiesEqual(_))).map(StackState::description);
-            let stopped =
-                states().filter_map(|state| if let StackState::Corosync(node, _) = state { Some(node) } else { None });
-            equal.chain([format!("safe to power off: {}", list(&stopped.collect::<Vec<_>>()))]).collect()
-        }
-        Intent::Stack(StackTask::Survive(_)) => survive::next_steps(situation),
-        _ => Vec::new(),
-    }
 }

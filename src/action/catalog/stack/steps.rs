@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::super::{ActionStep, Guard, StepNode};
-use super::{ConnectedMember, Daemon, Expect, PlanDraft, RemarkLevel, StackState};
+use super::{ConnectedMember, Daemon, Expect, PlanDraft, RemarkLevel, StackState, cancel_result};
 use crate::action::full_stop::StopStep;
 use crate::action::stack_state::SERVICES_LIMIT;
 use crate::model::NodeName;
@@ -14,8 +14,6 @@ const UNIT_LIMIT: Duration = Duration::from_mins(21);
 
 /// The timeout of other commands, on a node that has just booted.
 const COMMAND_LIMIT: Duration = Duration::from_mins(3);
-
-const UNFINISHED: &str = "the cluster stays as it is: run the action again to continue";
 
 impl PlanDraft<'_> {
     pub(super) fn is_refused(&self) -> bool {
@@ -52,7 +50,7 @@ impl PlanDraft<'_> {
     /// Adds to what the last step waits for.
     pub(super) fn wait_for(&mut self, description: &str, states: impl IntoIterator<Item = Expect>) {
         let earlier = self.steps.last_mut().and_then(|step| step.wait.take()).into_iter().flat_map(|wait| wait.until);
-        self.wait(description, earlier.chain(states).collect(), UNFINISHED);
+        self.wait(description, earlier.chain(states).collect(), cancel_result(&self.intent).unwrap_or_default());
     }
 
     /// Lets some time pass after the last step, for something that no node reports.
@@ -73,15 +71,13 @@ impl PlanDraft<'_> {
     /// Starts or stops a daemon.
     pub(super) fn switch(&mut self, daemon: Daemon, node: &NodeName, member: ConnectedMember<'_>, on: bool) {
         let verb = if on { "start" } else { "stop" };
-        let (name, units, effect): (_, &[&str], _) = match daemon {
-            Daemon::Pacemaker => ("Pacemaker", &["pacemaker"], StackState::Pacemaker(node.clone(), on)),
-            Daemon::Corosync if member.stored.votes.qdevice.is_some() => {
-                ("Corosync", &["corosync", "corosync-qdevice"], StackState::Corosync(node.clone(), on))
-            }
-            Daemon::Corosync => ("Corosync", &["corosync"], StackState::Corosync(node.clone(), on)),
+        let has_qdevice = daemon == Daemon::Corosync && member.stored.votes.qdevice.is_some();
+        let argv = if on { daemon.start() } else { daemon.stop() }.args(has_qdevice.then_some("corosync-qdevice"));
+        let effect = match daemon {
+            Daemon::Pacemaker => StackState::Pacemaker(node.clone(), on),
+            Daemon::Corosync => StackState::Corosync(node.clone(), on),
         };
-        let (argv, effect) = (Argv::new("systemctl").arg(verb).args(units.iter().copied()), Expect::Stack(effect));
-        self.ensure(Some(node), format!("{verb} {name} on {node}"), argv, effect);
+        self.ensure(Some(node), format!("{verb} {} on {node}", daemon.name()), argv, Expect::Stack(effect));
     }
 
     /// Starts or stops a daemon, unless it is known to be in that state.

@@ -45,12 +45,16 @@ fn stop_everything(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
     if !members.running(Daemon::Pacemaker).is_empty() {
         stop_services(draft, members);
     }
-    for (node, member) in &nodes {
-        let first = draft.steps.len();
-        draft.switch_if_due(Daemon::Pacemaker, node, *member, false);
-        draft.guard_from(first, &Expect::Stack(StackState::NoPrimary((*node).clone())));
+    for daemon in Daemon::STOP_ORDER {
+        for (node, member) in &nodes {
+            let first = draft.steps.len();
+            draft.switch_if_due(daemon, node, *member, false);
+            if daemon == Daemon::Pacemaker {
+                draft.guard_from(first, &Expect::Stack(StackState::NoPrimary((*node).clone())));
+            }
+        }
     }
-    stop_corosync(draft, &nodes);
+    await_stop(draft, members.connected.keys().copied());
 }
 
 pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeName) {
@@ -83,8 +87,10 @@ pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeN
             draft.request = draft.preview_request();
         }
     }
-    draft.switch_if_due(Daemon::Pacemaker, node, member, false);
-    stop_corosync(draft, &[(node, member)]);
+    for daemon in Daemon::STOP_ORDER {
+        draft.switch_if_due(daemon, node, member, false);
+    }
+    await_stop(draft, [node]);
     if draft.steps.is_empty() && !draft.is_refused() {
         draft.refuse_needless(&format!("the cluster stack is stopped; safe to power off: {node}"));
     }
@@ -113,7 +119,7 @@ fn check_leftovers(draft: &mut PlanDraft<'_>, node: &NodeName, member: Connected
     let staying: Vec<_> = here.filter(|part| part.managed == Some(false)).map(|part| &part.id).collect();
     if !staying.is_empty() {
         let message = format!("would keep running on {node}: {}", list(&staying));
-        draft.refuse(message, "end the maintenance (m), manage them (t), or clean up a failed stop (c)");
+        draft.refuse(message, "end the maintenance, manage them, or clean up a failed stop");
     }
     for name in primaries::outside_pacemaker(draft.situation, node, member) {
         primaries::refuse(draft, name, node);
@@ -182,17 +188,12 @@ fn wait_for_equal_copies(draft: &mut PlanDraft<'_>, replica: &ReplicaSet) {
     draft.expected.push(Expect::Stack(StackState::CopiesEqual(name.clone())));
 }
 
-fn stop_corosync(draft: &mut PlanDraft<'_>, nodes: &[(&NodeName, ConnectedMember<'_>)]) {
-    for (node, member) in nodes {
-        draft.switch_if_due(Daemon::Corosync, node, *member, false);
-    }
-    let mut names: Vec<_> = nodes.iter().map(|(node, _)| (*node).clone()).collect();
-    names.sort();
-    for node in names {
+fn await_stop<'n>(draft: &mut PlanDraft<'_>, nodes: impl IntoIterator<Item = &'n NodeName>) {
+    for node in nodes {
         let states = [
             StackState::Pacemaker(node.clone(), false),
             StackState::Corosync(node.clone(), false),
-            StackState::NoPrimary(node),
+            StackState::NoPrimary(node.clone()),
         ];
         draft.expected.extend(states.map(Expect::Stack));
     }

@@ -1,0 +1,64 @@
+//! What the verdict says when a plan for the stack has ended, or was cancelled.
+
+use super::volume::SPLIT_BRAIN;
+use super::{ActionPlan, Expect, Intent, RemarkLevel, Situation, StackState, StackTask, joined, list, survive};
+
+/// What is still wrong after a start. That is no plain success, even if the preview has said so.
+pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>) -> Vec<String> {
+    if !plan.intent.starts_stack() {
+        return Vec::new();
+    }
+    let down = situation.services_down().filter(|down| !down.is_empty());
+    let mut shortfalls = Vec::from_iter(down.map(|down| format!("still down: {}", list(&down))));
+    // The plan has compared the disks. DRBD reports a split brain only when the copies meet, which can be after this verdict.
+    let dangers = plan.remarks.iter().filter(|remark| remark.level == RemarkLevel::Raise);
+    for split in dangers.filter(|remark| remark.words.ends_with(SPLIT_BRAIN)) {
+        let fix = split.helps.as_deref().unwrap_or_default().trim_start_matches("afterwards: ");
+        shortfalls.push(format!("{}; fix: {fix}", split.words));
+    }
+    shortfalls
+}
+
+/// The result of a cancel after the first step; `None`: the action is not for the stack. Only hatui stops: Pacemaker carries out
+/// what it has begun.
+pub(in crate::action) fn cancel_result(intent: &Intent) -> Option<String> {
+    let Intent::Stack(task) = intent else { return None };
+    let result = match task {
+        StackTask::StopAll => {
+            "services may stop and stay down, and it is not safe to power off; to continue: cluster stop; \
+                               to run them again: cluster start"
+                .to_owned()
+        }
+        StackTask::Stop(node) => format!(
+            "{node} still leaves the cluster, and is not safe to power off; to continue: cluster stop {node}; \
+             to bring it back: cluster start {node}"
+        ),
+        StackTask::Start(nodes) => {
+            format!(
+                "started daemons keep running, and may start services; to continue: cluster start {}",
+                joined(nodes, " ")
+            )
+        }
+        StackTask::Survive(node) => format!(
+            "what is forced stays forced, and services may start; keep the other nodes off; to continue: cluster survive {node}"
+        ),
+    };
+    Some(format!("nothing is undone: {}", result.trim_end()))
+}
+
+/// What the operator can do after a plan has succeeded.
+pub(in crate::action) fn closing_notes(plan: &ActionPlan, situation: Situation<'_>) -> Vec<String> {
+    let states =
+        || plan.expected.iter().filter_map(|expect| if let Expect::Stack(state) = expect { Some(state) } else { None });
+    match &plan.intent {
+        Intent::Stack(StackTask::StopAll | StackTask::Stop(_)) => {
+            let equal =
+                states().filter(|state| matches!(state, StackState::CopiesEqual(_))).map(StackState::description);
+            let stopped =
+                states().filter_map(|state| if let StackState::Corosync(node, _) = state { Some(node) } else { None });
+            equal.chain([format!("safe to power off: {}", list(&stopped.collect::<Vec<_>>()))]).collect()
+        }
+        Intent::Stack(StackTask::Survive(_)) => survive::next_steps(situation),
+        _ => Vec::new(),
+    }
+}
