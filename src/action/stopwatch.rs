@@ -214,6 +214,8 @@ pub struct Stopwatch {
     observed_at: Stamp,
     /// The last report from any node.
     reported: Stamp,
+    /// The last report with a live status.
+    confirmed: Stamp,
     /// A gap without reports: the last report before it, and the first after it. Kept until the next status.
     gap: Option<(Stamp, Stamp)>,
     running: Option<OutageTimeline>,
@@ -318,6 +320,7 @@ impl Stopwatch {
             return;
         }
         let Some(mut snapshot) = observe(situation) else { return };
+        self.confirmed = situation.cluster.source().and_then(View::last_update).unwrap_or(self.reported);
         if let Some(before) = &self.before {
             snapshot.drop_doubtful_promotions(before, situation);
         }
@@ -361,7 +364,7 @@ impl Stopwatch {
         }
     }
 
-    /// Notes a gap without reports from any node.
+    /// Notes a gap without a status from any node.
     fn note_gap(&mut self, situation: Situation<'_>) {
         let reports = situation.cluster.views().values().filter_map(View::last_update);
         let Some(report) = reports.max() else { return };
@@ -369,6 +372,11 @@ impl Stopwatch {
             self.gap = Some((self.reported, report));
         }
         self.reported = report.max(self.reported);
+        // Nodes that answer without Pacemaker, as after a power loss, do not end the gap.
+        let lacks_pacemaker = situation.cluster.connected().any(|(_, view)| view.no_status().is_some());
+        if self.before.is_some() && !situation.is_fresh() && lacks_pacemaker {
+            self.gap = Some((self.confirmed, report));
+        }
         // While the cluster collects its status again, there is none. The gap begins before the status that is held back, which
         // may be accepted in the end.
         let collected = situation.cluster.source().and_then(View::collected_since);

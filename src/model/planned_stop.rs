@@ -1,6 +1,7 @@
 //! Tells a cluster that `cluster stop` has stopped from one that has crashed.
 
-use super::{CibVersion, Cluster, ConnectionError, ConnectionErrorKind, Feed};
+use super::units::joined;
+use super::{CibVersion, Cluster, ConnectionError, ConnectionErrorKind, Feed, FixReader};
 use crate::wire::{NodeKey, Stamp};
 
 /// The last CIB of a node on which Pacemaker does not run.
@@ -17,8 +18,7 @@ pub(crate) struct LastCib {
 pub(crate) struct Audience {
     /// How far local time is ahead of UTC, in seconds.
     pub(crate) utc_offset_s: i32,
-    /// Whether the texts are on a screen whose keys can act on the cluster.
-    pub(crate) has_keys: bool,
+    pub(crate) reader: FixReader,
 }
 
 impl Audience {
@@ -44,7 +44,7 @@ impl Audience {
 pub(crate) struct PlannedStop {
     /// The node with the newest CIB.
     pub(crate) source: NodeKey,
-    /// `stopped by hatui at 15:59; O starts it`.
+    /// `stopped by hatui at 15:59; O starts it`, or what is missing for that.
     pub(crate) description: String,
 }
 
@@ -58,9 +58,19 @@ impl PlannedStop {
         }
         let last_cibs = answering.filter_map(|(key, view)| Some((key, view.last_cib?)));
         let (source, newest) = last_cibs.max_by_key(|(_, cib)| cib.version).filter(|(_, cib)| cib.has_stop_mark)?;
+        let members = cluster
+            .connected()
+            .filter(|(_, view)| view.is_fresh(Feed::Corosync, now) && view.runs_corosync() == Some(true));
+        let members = joined(members.map(|(node, _)| node), ", ");
+        if !members.is_empty() {
+            return Some(Self {
+                source: source.clone(),
+                description: format!("partly stopped: Corosync runs on {members}"),
+            });
+        }
         let moment = newest.written.and_then(|at| cluster.audience.moment(at, now));
         let moment = moment.map_or_else(String::new, |moment| format!(" {moment}"));
-        let start = if cluster.audience.has_keys { "O" } else { "`hatui run cluster start`" };
+        let start = if cluster.audience.reader == FixReader::Screen { "O" } else { "`hatui cluster start`" };
         Some(Self { source: source.clone(), description: format!("stopped by hatui{moment}; {start} starts it") })
     }
 }
