@@ -3,8 +3,9 @@
 use core::fmt;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::stored::{FORCED_MARK, HELD};
 use super::units::joined;
-use super::{CibVersion, DrbdName, NodeName};
+use super::{CibVersion, DrbdName, LeftoverKind, NodeName};
 use crate::wire::Stamp;
 
 /// The cluster option with the record.
@@ -77,6 +78,18 @@ impl Survival {
             }
         }
         survival
+    }
+
+    /// What release 0.2.0 has left, which wrote no record: a raised `admin_epoch`, and its rule in the constraint of DRBD's fence
+    /// handler. `allowed`: the nodes that the rule lets promote. An unknown `admin_epoch` counts as raised.
+    pub(crate) fn unrecorded(admin_epoch: Option<u64>, rule_id: &str, allowed: BTreeSet<NodeName>) -> Option<Self> {
+        let is_forced = LeftoverKind::of(rule_id) == Some(LeftoverKind::DrbdHandler) && rule_id.ends_with(FORCED_MARK);
+        let has_survivor = allowed.iter().any(|node| node.as_str() != HELD);
+        let at = match admin_epoch {
+            Some(admin_epoch) => Some(CibVersion { admin_epoch, epoch: 0, num_updates: 0 }.raised_at()?),
+            None => None,
+        };
+        (is_forced && has_survivor).then(|| Self { at, nodes: allowed, ..Self::default() })
     }
 
     /// Who and when: `ha-node-1 survived without ha-node-2 at 2026-12-27 03:00:00Z`.

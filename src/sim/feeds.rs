@@ -118,6 +118,11 @@ impl Watch {
         }
         if due(self.clock_at, 59_990) {
             self.clock_at = Some(world.now);
+            // The first ones are sent with `hello`.
+            let policies = answers::drbd_config::policies(world, node).into_bytes();
+            if self.sent.insert("policies", policies.clone()).is_some_and(|sent| sent != policies) {
+                text.extend(self.frame("policies", "rc=0", Some(&policies)));
+            }
             text.extend(self.frame("clock", &format!("s={}", world.now.secs()), None));
             let snapshots =
                 world.disks.iter().filter_map(|disk| Some(&disk.copies[disk.end(node)?].snapshots)).flatten();

@@ -9,7 +9,7 @@ use super::{MINUTES, complete, enter, pass, shown};
 use crate::support::key_session::{Session, stage};
 
 /// Presses keys of the demo's menu of faults, and waits until the nodes have booted.
-async fn faults(session: &mut Session, keys: &str) {
+pub(super) async fn faults(session: &mut Session, keys: &str) {
     for key in keys.chars() {
         session.demo.press(key).unwrap();
         pass(session, 1).await;
@@ -18,9 +18,15 @@ async fn faults(session: &mut Session, keys: &str) {
 }
 
 #[track_caller]
-fn assert_in_order(text: &str, parts: &[&str]) {
+pub(super) fn assert_in_order(text: &str, parts: &[&str]) {
     let flat = text.split_whitespace().collect::<Vec<_>>().join(" ");
     parts.iter().fold(flat.as_str(), |rest, part| rest.split_once(part).unwrap_or_else(|| panic!("{part}\n{text}")).1);
+}
+
+/// The lines that the manual shows for this command of the palette.
+fn example_of_the_manual(command: &str) -> Vec<&'static str> {
+    let rest = include_str!("../../../docs/outage.md").split_once(&format!("\n:{command}\n")).unwrap().1;
+    rest.lines().take_while(|line| *line != "```").map(str::trim).collect()
 }
 
 fn survived(session: &Session) -> Option<String> {
@@ -49,6 +55,7 @@ async fn two_survivors_take_the_current_volume_first_and_the_doubtful_one_on_req
         &["web will not run", "possibly old", "nfs will run on", "files on ha-node-2 is current"],
     );
     assert!(!preview.contains("--force") && !preview.contains("Lost:"), "{preview}");
+    assert_in_order(&preview, &example_of_the_manual(survive));
     session.run_until_verdict(survive).await;
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { unreachable!() };
     assert_eq!(verdict.outcome, Outcome::DoneWithWarnings, "{}", shown(&session.app));
@@ -82,6 +89,11 @@ async fn start_ends_what_a_lone_survivor_has_set() {
     let preview = enter(&mut session, "cluster start").await;
     assert_in_order(&preview, &["start pacemaker", "sed -i", "adjust files", "--delete", "hatui-survived -D"]);
     complete(&mut session, "cluster start").await;
+    // The watcher reports only with its next round that DRBD's quorum is on again.
+    for seconds in [1, 75] {
+        pass(&mut session, seconds).await;
+        assert!(session.app.live().findings().iter().all(|finding| finding.key.rule != "drbd-unfenced"), "{seconds}");
+    }
     assert_healthy(&mut session).await;
     assert!(enter(&mut session, "cluster start").await.contains("nothing to do"));
 }
@@ -110,7 +122,8 @@ async fn survivor_that_would_start_nothing_is_refused_with_a_fix_that_works() {
         faults(&mut session, "KBCa").await;
         let refusal = enter(&mut session, "cluster survive ha-node-1").await;
         assert_in_order(&refusal, &["refused", "web will not run", cause]);
-        let fix = refusal.split_once("on ha-node-1: env ").unwrap().1.lines().next().unwrap();
+        let Some(Stage::Refused { refusal, .. }) = stage(&session.app) else { unreachable!() };
+        let fix = refusal.reasons[0].helps.as_ref().unwrap().split_once("on ha-node-1: env ").unwrap().1.to_owned();
         session.run_on_first_node(Argv::new("env").args(fix.split(' ')));
         pass(&mut session, 2).await;
         complete(&mut session, "cluster survive ha-node-1").await;

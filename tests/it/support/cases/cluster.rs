@@ -248,6 +248,7 @@ impl NodeData {
     pub(crate) fn step(&mut self, step: &Step, base: Base, at: Stamp) -> Vec<Observation> {
         let before: Vec<Observed> = self.facts();
         observations::pacemaker(&mut self.status, step);
+        self.cib.admin_epoch = step.admin_epoch.unwrap_or(self.cib.admin_epoch);
         self.cib.num_updates = step.updates.unwrap_or(self.cib.num_updates);
         observations::corosync(self, step, &node_ids(base));
         for (option, value) in &step.options {

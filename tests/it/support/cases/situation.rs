@@ -94,6 +94,8 @@ pub(crate) struct Step {
     pub(crate) dc: Option<String>,
     /// Whether the DC reports quorum.
     pub(crate) with_quorum: Option<bool>,
+    /// `admin_epoch` of the CIB.
+    pub(crate) admin_epoch: Option<u64>,
     /// `num_updates` of the CIB.
     pub(crate) updates: Option<u64>,
     /// Whether the Pacemaker versions differ.
