@@ -90,6 +90,14 @@ pub struct ActionStep {
     pub releases: bool,
 }
 
+impl ActionStep {
+    /// The purpose with the node that runs the command, unless it names that node already.
+    pub(crate) fn description_on(&self, node: &NodeName) -> String {
+        let is_named = format!("{} ", self.words).contains(&format!(" on {node} "));
+        if is_named { self.words.clone() } else { format!("{}, on {node}", self.words) }
+    }
+}
+
 /// Where a step runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum StepNode {

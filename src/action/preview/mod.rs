@@ -8,6 +8,7 @@
 
 mod budget;
 mod copies;
+mod fence_action;
 mod interrupted;
 mod move_back;
 mod placement;
@@ -22,7 +23,7 @@ use super::plan::{ActionPlan, PreviewRequest};
 use super::remark::{Remark, RemarkLevel};
 use super::situation::Situation;
 use crate::model::{
-    Change, ChangeKind, CibVersion, NodeName, Placement, PreviewOutput, ResourceId, Role, SimulatedStatus,
+    Change, ChangeKind, CibVersion, Fix, NodeName, Placement, PreviewOutput, ResourceId, Role, SimulatedStatus,
     SimulatedStep, Simulation, Skeleton, Text, units,
 };
 
@@ -111,7 +112,7 @@ impl Preview {
         self.afterwards().map(SimulatedStatus::placements)
     }
 
-    /// The same, also if the scheduler printed only the changes; `None`: unknown.
+    /// The final placements of all resources, also if the scheduler printed only the changes; `None`: unknown.
     pub(super) fn final_placements(&self, situation: Situation<'_>) -> Option<Placement> {
         let is_final = self.cleared.as_ref().is_none_or(Simulation::is_noop) && self.then_unknown.is_none();
         let changes =
@@ -304,7 +305,7 @@ impl Preview {
         {
             let message =
                 format!("the cluster would not promote DRBD on {keep}: another constraint or score prevents it");
-            remarks.push(Remark::new(RemarkLevel::Refuse, message).help("see why (w)"));
+            remarks.push(Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan, situation)));
         }
         remarks
     }
@@ -323,7 +324,12 @@ fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
         };
     }
     Remark::new(RemarkLevel::Refuse, "the cluster would not move it: another constraint or score keeps it there")
-        .help("see why (w), or move the resource that it runs with")
+        .help(format!("move the resource that it runs with, or {}", why_fix(plan, situation)))
+}
+
+fn why_fix(plan: &ActionPlan, situation: Situation<'_>) -> String {
+    let resource = if let Intent::Move { resource, .. } = &plan.intent { resource.clone() } else { "RESOURCE".into() };
+    situation.cluster.render(&Fix::ask_why(&resource).without_keys())
 }
 
 /// The operations of a simulation in the order of the cluster: `stop web-ip on ha-node-1`. Monitors are left out.

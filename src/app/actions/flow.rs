@@ -68,7 +68,7 @@ impl Actions {
             (Some(None), Stage::Previewing { plan, .. }) => {
                 let preview = match plan.request {
                     PreviewRequest::DryRun(_) => dry_run(ended),
-                    _ => Preview::of(ended.preview_output()),
+                    _ => Preview::of(ended.preview_output()).with_fence_action(&plan.intent),
                 };
                 let stage = ready_stage((**plan).clone(), preview, context.situation());
                 self.set_stage(stage, context);
