@@ -342,6 +342,17 @@ fn provision_init_never_overwrites_and_plan_out_works_offline() {
 }
 
 #[test]
+fn plan_out_masks_a_plain_key_of_a_fence_device() {
+    let home = Home::new("provision-key");
+    let file = home.0.join("shop.toml");
+    let fencing = "[fencing]\nagent = 'fence_ipmilan'\nhexadecimal_kg = 'C0FFEE42'";
+    std::fs::write(&file, format!("{}\n{fencing}", hatui::provision::EXAMPLE)).unwrap();
+    let paths = hatui(&home, &format!("provision|plan|{}|--out|{}", file.display(), home.0.join("files").display()));
+    let files: String = paths.out.lines().map(|path| std::fs::read_to_string(path).unwrap()).collect();
+    assert!(files.contains(r#"name="hexadecimal_kg" value="****""#) && !files.contains("C0FFEE42"), "{}", paths.err);
+}
+
+#[test]
 fn plan_out_fails_for_unreadable_machines() {
     let home = Home::new("provision-away");
     let (file, folder) = (home.0.join("shop.toml"), home.0.join("files"));

@@ -12,6 +12,7 @@ use crate::cli::ClusterFile;
 use crate::error::UserError;
 use crate::provision::{
     Facts, Input, Job, MachineId, NewKeys, PlanState, Probe, Request, Spec, Step, expected_host, plan,
+    without_plain_secrets,
 };
 use crate::report::checks_text;
 use crate::runtime::provision::{Access, Purpose};
@@ -54,7 +55,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     for (path, text) in existing_files(&spec, &facts).chain(planned).collect::<BTreeMap<_, _>>() {
         let target = folder.join(path);
         let written = target.parent().map_or(Ok(()), std::fs::create_dir_all);
-        written.and_then(|()| std::fs::write(&target, text)).map_err(|error| {
+        written.and_then(|()| std::fs::write(&target, without_plain_secrets(text))).map_err(|error| {
             let what = format!("cannot write {}", target.display());
             UserError::outside(what, error.to_string(), "choose another directory with --out")
         })?;
