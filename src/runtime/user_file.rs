@@ -51,8 +51,12 @@ pub(crate) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
     if path.exists() {
         std::fs::copy(&path, &new)?;
     }
-    std::fs::write(&new, text)?;
-    std::fs::rename(&new, &path)
+    let mut file = std::fs::File::create(&new)?;
+    // Without the sync, the new name can reach the disk before the text, and a crash leaves an empty file.
+    file.write_all(text.as_bytes())
+        .and_then(|()| file.sync_all())
+        .and_then(|()| std::fs::rename(&new, &path))
+        .inspect_err(|_| drop(std::fs::remove_file(&new)))
 }
 
 /// Replaces a file that other users read at any moment. Others may write to its directory, so no link is followed.
