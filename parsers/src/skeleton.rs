@@ -14,7 +14,9 @@ use crate::ParseError;
 use crate::cib::{is_secret, without_excerpt};
 use crate::crm_mon::score;
 use crate::xml::{self, Element, Text};
-use duration::milliseconds;
+
+#[doc(hidden)]
+pub use duration::milliseconds;
 
 pub use crate::compat::skeleton::*;
 

@@ -3,7 +3,7 @@
 /// Parses a duration in any notation of Pacemaker, in ms: `60s`, `60` (seconds), `500ms`, `1min`, `1h`, `PT1M30S`.
 ///
 /// `None`: not a duration, or one that depends on the calendar (months, years).
-pub(super) fn milliseconds(text: &str) -> Option<u64> {
+pub fn milliseconds(text: &str) -> Option<u64> {
     let text = text.trim();
     if let Some(rest) = text.strip_prefix(['P', 'p']) {
         return iso(&rest.to_ascii_uppercase());
