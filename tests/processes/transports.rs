@@ -63,13 +63,7 @@ async fn check_contract(connection: &Connection) {
     // Both outputs are separate.
     let run = connection.run(&shell("echo out; echo err >&2"), Lane::Command, LIMIT).await;
     assert_eq!((run.stdout.as_slice(), run.stderr.as_slice()), (&b"out\n"[..], &b"err\n"[..]));
-    // The timeout is enforced. Over ssh, the channel is free again when the program has ended.
-    let start = Instant::now();
-    assert_eq!(
-        connection.run(&Argv::new("sleep").arg("2"), Lane::Command, Duration::from_millis(300)).await.exit,
-        Exit::TimedOut
-    );
-    assert!(start.elapsed() < Duration::from_secs(5));
+    check_timeout_does_not_wait_for_the_program(connection).await;
     // Input arrives, and closing it ends the program.
     let mut cat = connection.start(&Argv::new("cat"), Lane::Stream).await.unwrap();
     assert!(cat.write(b"one\n"));
@@ -92,6 +86,17 @@ async fn check_contract(connection: &Connection) {
         commands.push(connection.start(&Argv::new("cat"), Lane::Command).await.unwrap());
     }
     assert_eq!(connection.run(&Argv::new("true"), Lane::Check, LIMIT).await.exit, Exit::Code(0));
+}
+
+/// The program runs until the test removes a file, so only the timeout can end the call.
+async fn check_timeout_does_not_wait_for_the_program(connection: &Connection) {
+    let created = connection.run(&Argv::new("mktemp"), Lane::Command, LIMIT).await;
+    let file = std::str::from_utf8(&created.stdout).unwrap().trim();
+    let endless = shell(r#"while [ -e "$0" ]; do sleep 0.1; done"#).arg(file);
+    let run = timeout(LIMIT, connection.run(&endless, Lane::Command, Duration::from_millis(300))).await;
+    // Over ssh, the channel is free again only when the program has ended.
+    std::fs::remove_file(file).unwrap();
+    assert_eq!(run.map(|run| run.exit), Ok(Exit::TimedOut));
 }
 
 /// Cancelled programs keep their ssh channels until they end, and never use those of another kind.
