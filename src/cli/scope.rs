@@ -16,7 +16,7 @@ struct Scope {
 /// The options of the full screen.
 const SCREEN: &[&str] = &["theme", "no_mouse", "stage"];
 
-/// The same for the commands whose text has colours.
+/// The options of the full screen that have no effect on coloured text.
 const SCREEN_BUT_THEME: &[&str] = &["no_mouse", "stage"];
 
 /// The options of commands that connect to a cluster or draw a screen.
@@ -28,13 +28,13 @@ const SCOPES: &[Scope] = &[
     Scope { command: "status", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "check", unused: SCREEN, refused: &[] },
     Scope { command: "metrics", unused: SCREEN, refused: &[] },
-    Scope { command: "events", unused: SCREEN, refused: &[] },
+    Scope { command: "events", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "plan", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "run", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "what-if", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "why", unused: SCREEN_BUT_THEME, refused: &[] },
-    Scope { command: "logs", unused: SCREEN, refused: &[] },
-    Scope { command: "history", unused: SCREEN, refused: &[] },
+    Scope { command: "logs", unused: SCREEN_BUT_THEME, refused: &[] },
+    Scope { command: "history", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "provision", unused: &[], refused: &["node", "cluster"] },
     Scope { command: "provision init", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "provision adopt", unused: SCREEN, refused: &[] },

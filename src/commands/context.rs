@@ -107,7 +107,7 @@ impl Context {
         appearance_for(theme, self.options.ascii || config.ascii, &self.environment, utc_offset_s)
     }
 
-    /// The same context with a cluster of `clusters.toml`.
+    /// A copy of this context that selects a cluster of `clusters.toml`.
     pub(super) fn with_cluster(&self, cluster: &str) -> Self {
         let options = Options { cluster: Some(cluster.to_owned()), node: Vec::new(), ..self.options.clone() };
         Self { options, extras: self.extras.clone(), paths: self.paths.clone(), environment: self.environment.clone() }

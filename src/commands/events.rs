@@ -33,7 +33,11 @@ async fn print_log(
         let cluster = session.app.live();
         // The history comes with the first status and must be printed first.
         if next > 0 || cluster.state().status.is_some() {
-            let is_pipe_open = print(&report::events(&session.app, next, json, context.is_ascii()))?;
+            let is_pipe_open = print(&if json {
+                report::events(&session.app, next, true, false)
+            } else {
+                context.render(report::event_lines(&session.app, next))
+            })?;
             next = cluster.log().numbers().end;
             if !is_pipe_open {
                 break;

@@ -6,6 +6,7 @@ use std::process::ExitCode;
 
 use jiff::tz::TimeZone;
 
+use super::output::prose_width;
 use super::{Context, print};
 use crate::app::ReportFormat;
 use crate::cli::HistoryArgs;
@@ -28,7 +29,10 @@ pub(super) async fn history(context: &Context, args: &HistoryArgs) -> Result<Exi
         (_, true) => ReportFormat::Markdown,
         _ => ReportFormat::Text,
     };
-    print(&report::history::report(&history, &history.incidents, format, context.is_ascii()))?;
+    print(&match format {
+        ReportFormat::Text => context.render(report::history::lines(&history, &history.incidents, prose_width())),
+        _ => report::history::report(&history, &history.incidents, format, context.is_ascii()),
+    })?;
     Ok(ExitCode::SUCCESS)
 }
 

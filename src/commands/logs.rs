@@ -34,7 +34,11 @@ async fn print_logs(
     let is_waiting = |session: &HeadlessSession| session.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
     while is_waiting(session) && session.step().await == StepResult::Handled {}
     let Some(logs) = session.app.logs() else { return Ok(ExitCode::from(3)) };
-    print(&report::logs(&session.app, logs, json, context.is_ascii()))?;
+    print(&if json {
+        report::logs(&session.app, logs, true, false)
+    } else {
+        context.render(report::log_lines(&session.app, logs))
+    })?;
     for (node, why) in &logs.missing {
         let _ = writeln!(std::io::stderr(), "hatui: {node}: {why}");
     }

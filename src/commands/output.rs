@@ -16,8 +16,7 @@ impl Context {
     }
 
     pub(super) fn render_for(&self, stream: &impl IsTerminal, mut lines: Vec<Line>) -> String {
-        let theme = if stream.is_terminal() { self.text_theme() } else { None };
-        let Some(theme) = theme else { return report::plain(lines, self.is_ascii()) };
+        let Some(theme) = self.text_theme(stream) else { return report::plain(lines, self.is_ascii()) };
         if self.is_ascii() {
             for (_, piece) in lines.iter_mut().flat_map(|line| &mut line.0) {
                 *piece = piece.chars().map(to_ascii).collect();
@@ -26,9 +25,17 @@ impl Context {
         coloured_text(&lines, theme)
     }
 
-    /// The theme for text on a terminal; `None`: no escape sequence at all.
-    fn text_theme(&self) -> Option<Theme> {
-        if matches!(self.environment.term.as_str(), "" | "dumb") {
+    /// The text of the lines for standard output, with each character as it is: a plan shows the content of files.
+    pub(super) fn render_verbatim(&self, lines: &[Line]) -> String {
+        match self.text_theme(&stdout()) {
+            Some(theme) => coloured_text(lines, theme),
+            None => lines.iter().map(|line| line.text() + "\n").collect(),
+        }
+    }
+
+    /// The theme for text on this stream; `None`: no escape sequence at all.
+    fn text_theme(&self, stream: &impl IsTerminal) -> Option<Theme> {
+        if !stream.is_terminal() || matches!(self.environment.term.as_str(), "" | "dumb") {
             return None;
         }
         match self.options.theme.or_else(|| self.config().ok()?.theme).unwrap_or_default() {

@@ -27,7 +27,7 @@ use crate::cli::{ClusterFile, Provision, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{Erasure, Facts, Plan, PlanFn, Request, Spec, Task};
-use crate::report::{JsonError, overview_text, provision_error_json, provision_json, steps_text};
+use crate::report::{JsonError, overview_lines, provision_error_json, provision_json, step_lines};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};
 
@@ -84,17 +84,17 @@ async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDis
     print(&if json {
         provision_json(&provisioning.spec, &facts, &plan)
     } else {
-        plan_text(&provisioning.spec, &facts, &plan, context.extras.details)
+        plan_text(context, &provisioning.spec, &facts, &plan)
     })?;
     Ok(ExitCode::from(plan.exit_code()))
 }
 
-/// The first screen of a plan, and with `details` each step.
-fn plan_text(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> String {
-    let overview = overview_text(spec, facts, plan, plan.is_new);
-    match (plan.is_refused() || plan.steps.is_empty(), details) {
+/// The first screen of a plan, and with `--details` each step.
+fn plan_text(context: &Context, spec: &Spec, facts: &Facts, plan: &Plan) -> String {
+    let overview = context.render_verbatim(&overview_lines(spec, facts, plan, plan.is_new));
+    match (plan.is_refused() || plan.steps.is_empty(), context.extras.details) {
         (true, _) => overview,
-        (false, true) => overview + &steps_text(spec, facts, plan),
+        (false, true) => overview + &context.render_verbatim(&step_lines(spec, facts, plan, true)),
         (false, false) => overview + "\nEach step with its commands and files: add --details\n",
     }
 }

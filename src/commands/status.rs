@@ -3,8 +3,9 @@
 use core::time::Duration;
 use std::process::ExitCode;
 
+use super::output::terminal_width;
 use super::{Context, print};
-use crate::app::{CheckScope, ClusterSummary};
+use crate::app::{CheckScope, ClusterSummary, CommandLayout};
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::model::{Text, Verdict};
@@ -25,7 +26,8 @@ pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<E
     } else if line {
         report::line(app.situation(), title, &options)
     } else {
-        context.render(report::status_lines(cluster, title, app.now(), &options))
+        let options = TextOptions { width: terminal_width().unwrap_or(options.width), ..options };
+        context.render(report::status_lines(cluster, title, app.now(), &options, CommandLayout::Whole))
     };
     let code = report::exit_code(match cluster.verdict() {
         verdict if cluster.views().is_empty() => Verdict::Unknown.max(verdict),

@@ -171,7 +171,7 @@ const ACTION_WARNING: &str = "\
 # Members of the group haclient have more rights: they can run any program as root on every node.
 ";
 
-/// The same for a sudo without regular expressions, which gets only the actions without a name.
+/// The warning for a sudo without regular expressions, which gets only the actions without a name.
 const FIXED_ACTION_WARNING: &str = "\
 # WARNING: with the rules for actions this user can put the cluster into maintenance, where nothing is recovered, and end it.
 # The user can also clean up and refresh all resources, which can move them. No other command or option is allowed.

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
 use crate::action::whatif::{self, Outlook, Question};
-use crate::app::{App, CheckScope, QueryKind};
+use crate::app::{App, CheckScope, CommandLayout, QueryKind};
 use crate::cli::{QueryArgs, WhatIf};
 use crate::error::UserError;
 use crate::model::{NodeName, ResourceId};
@@ -44,7 +44,7 @@ async fn print_answers(
     let text = if args.json {
         report::what_if_json(&session.app, Ok(kind))
     } else {
-        context.render(report::what_if_lines(&session.app, kind, text_width()))
+        context.render(report::what_if_lines(&session.app, kind, text_width(), CommandLayout::Whole))
     };
     print(&text)?;
     Ok(ExitCode::from(outlook.exit_code()))

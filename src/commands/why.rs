@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::app::CheckScope;
+use crate::app::{CheckScope, CommandLayout};
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::model::ResourceId;
@@ -44,7 +44,7 @@ async fn print_explanation(
     let text = if args.json {
         report::why_json(&session.app, resource, None)
     } else {
-        context.render(report::why_lines(&session.app, prose_width()))
+        context.render(report::why_lines(&session.app, prose_width(), CommandLayout::Whole))
     };
     print(&text)?;
     let why = session.app.explanation().and_then(|explanation| explanation.why.as_ref());

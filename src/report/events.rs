@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::lines::plain;
 use crate::app::clock::{date, rfc3339, time, zone};
-use crate::app::{App, Line, PageContext, Tone, source_note};
+use crate::app::{App, Line, PageContext, Tone, labels, source_note};
 use crate::model::{LogEvent, Severity, Text};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -25,28 +25,45 @@ struct JsonEvent<'a> {
 
 /// The events from number `from` on, oldest first, one per line, as JSON or text.
 pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
-    let cluster = app.live();
-    let (log, offset) = (cluster.log(), app.utc_offset_s());
-    let context = PageContext { cluster, now: app.now(), utc_offset_s: offset, filter: "" };
-    let entry = |event: &LogEvent| {
-        let LogEvent { at, subject, words: description, severity, from_history, .. } = event;
-        if json {
-            let node = context.node_name(&event.source);
-            let entry = JsonEvent {
-                version: VERSION,
-                at: rfc3339(*at),
-                severity: *severity,
-                subject,
-                event: description,
-                node,
-                from_history: *from_history,
-            };
-            return serde_json::to_string(&entry).unwrap_or_default();
-        }
-        let when = format!("{} {} {}", date(*at, offset), time(*at, offset), zone(offset));
-        format!("{when}  {:8}  {subject} {description}{}", severity.word(), source_note(&context, event))
-    };
+    if !json {
+        return plain(event_lines(app, from), ascii);
+    }
+    let context = context(app);
+    plain(events_from(app, from).map(|event| Line::plain(json_line(&context, event))), false)
+}
+
+pub(crate) fn event_lines(app: &App, from: usize) -> Vec<Line> {
+    let context = context(app);
+    events_from(app, from).map(|event| text_line(&context, event)).collect()
+}
+
+fn context(app: &App) -> PageContext<'_> {
+    PageContext { cluster: app.live(), now: app.now(), utc_offset_s: app.utc_offset_s(), filter: "" }
+}
+
+fn events_from(app: &App, from: usize) -> impl Iterator<Item = &LogEvent> {
+    let log = app.live().log();
     let numbers = log.numbers();
-    let new = (from.max(numbers.start)..numbers.end).filter_map(|number| log.get(number));
-    plain(new.map(|event| Line::of(Tone::Plain, entry(event))), ascii && !json)
+    (from.max(numbers.start)..numbers.end).filter_map(move |number| log.get(number))
+}
+
+fn json_line(context: &PageContext<'_>, event: &LogEvent) -> String {
+    let entry = JsonEvent {
+        version: VERSION,
+        at: rfc3339(event.at),
+        severity: event.severity,
+        subject: &event.subject,
+        event: &event.words,
+        node: context.node_name(&event.source),
+        from_history: event.from_history,
+    };
+    serde_json::to_string(&entry).unwrap_or_default()
+}
+
+fn text_line(context: &PageContext<'_>, event: &LogEvent) -> Line {
+    let offset = context.utc_offset_s;
+    Line::of(Tone::Dim, format!("{} {} {}  ", date(event.at, offset), time(event.at, offset), zone(offset)))
+        .and(labels::severity_tone(event.severity), format!("{:8}", event.severity.word()))
+        .then(format!("  {} {}", event.subject, event.words))
+        .and(Tone::Dim, source_note(context, event))
 }

@@ -14,7 +14,7 @@ const WIDTH: usize = 100;
 /// The report about some or all incidents of a history.
 pub(crate) fn report(history: &History, incidents: &[Incident], format: ReportFormat, ascii: bool) -> String {
     match format {
-        ReportFormat::Text => plain(text(history, incidents), ascii),
+        ReportFormat::Text => plain(lines(history, incidents, WIDTH), ascii),
         ReportFormat::Markdown => plain(markdown(history, incidents).into_iter().map(Line::plain), ascii),
         ReportFormat::Json => format!("{:#}\n", json(history, incidents)),
     }
@@ -28,11 +28,13 @@ fn title(history: &History, incidents: &[Incident]) -> String {
     format!("{name}{simulated}: {part}{}, {}", count(history.incidents.len(), "incident"), history.period())
 }
 
-fn text(history: &History, incidents: &[Incident]) -> Vec<Line> {
-    let mut page = PageBuilder::new(WIDTH);
+pub(crate) fn lines(history: &History, incidents: &[Incident], width: usize) -> Vec<Line> {
+    let mut page = PageBuilder::new(width);
     page.put(Line::plain(title(history, incidents)));
-    for row in list_lines(incidents.iter().map(|incident| history_page::cells(history, incident)).collect(), WIDTH - 2)
-    {
+    for row in list_lines(
+        incidents.iter().map(|incident| history_page::cells(history, incident)).collect(),
+        width.saturating_sub(2),
+    ) {
         page.unwrapped(Line::plain("  ").joined(row));
     }
     history_page::gaps(history, &mut page);

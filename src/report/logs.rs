@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::lines::plain;
 use crate::app::clock::{date, rfc3339, time};
-use crate::app::{App, Line, Logs};
+use crate::app::{App, Line, Logs, Tone, labels};
 use crate::model::{LogLine, NodeName};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -12,20 +12,31 @@ const VERSION: u32 = 1;
 
 /// The lines, oldest first, as JSON (`docs/logs-json.md`) or text.
 pub fn logs(app: &App, logs: &Logs, json: bool, ascii: bool) -> String {
-    let offset = app.utc_offset_s();
-    let one_line = |(node, LogLine { at, program, level, text }): &(NodeName, LogLine)| {
-        if json {
-            return json!({
-                "hatui-logs": VERSION,
-                "at": rfc3339(*at),
-                "node": node,
-                "program": program,
-                "level": level,
-                "text": text,
-            })
-            .to_string();
-        }
-        format!("{} {} {node} {program}: {level}: {text}", date(*at, offset), time(*at, offset))
-    };
-    plain(logs.lines.iter().map(|line| Line::plain(one_line(line))), ascii && !json)
+    if json {
+        plain(logs.lines.iter().map(|(node, line)| Line::plain(json_line(node, line))), false)
+    } else {
+        plain(log_lines(app, logs), ascii)
+    }
+}
+
+pub(crate) fn log_lines(app: &App, logs: &Logs) -> Vec<Line> {
+    logs.lines.iter().map(|(node, line)| text_line(node, line, app.utc_offset_s())).collect()
+}
+
+fn json_line(node: &NodeName, line: &LogLine) -> String {
+    let entry = json!({
+        "hatui-logs": VERSION,
+        "at": rfc3339(line.at),
+        "node": node,
+        "program": line.program,
+        "level": line.level,
+        "text": line.text,
+    });
+    entry.to_string()
+}
+
+fn text_line(node: &NodeName, line: &LogLine, utc_offset_s: i32) -> Line {
+    Line::of(Tone::Dim, format!("{} {} ", date(line.at, utc_offset_s), time(line.at, utc_offset_s)))
+        .and(Tone::Accent, node.as_str())
+        .and(labels::log_tone(line.level), format!(" {}: {}: {}", line.program, line.level, line.text))
 }

@@ -27,6 +27,7 @@ mod why;
 
 pub(crate) use applying::progress_bar;
 pub use applying::{applied_text, progress_lines};
+pub(crate) use events::event_lines;
 pub use events::events;
 pub use exit::exit_code;
 pub use failover_test::{failover_test_json, failover_test_text, outages_text, passed_lines};
@@ -34,17 +35,18 @@ pub use json::{VERSION, json};
 pub use json_error::JsonError;
 pub use line::line;
 pub(crate) use lines::plain;
+pub(crate) use logs::log_lines;
 pub use logs::logs;
 pub(crate) use overview::overview_lines;
 #[doc(hidden)]
 pub use overview::overview_text;
 pub use plan::{plan_json, plan_text};
 pub(crate) use plan::{plan_lines, warning_lines};
+pub(crate) use provision::step_lines;
 pub use provision::{
     answer_lines, check_lines, checks_text, provision_error_json, provision_json, provision_lines, provision_summary,
     provision_text,
 };
-pub(crate) use provision::{step_lines, steps_text};
 pub(crate) use text::status_lines;
 pub use text::{TextOptions, text};
 pub(crate) use whatif::what_if_lines;

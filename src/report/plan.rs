@@ -144,7 +144,7 @@ fn command(plan: &ActionPlan, step: &ActionStep) -> Value {
     json!({ "words": step.words, "node": node, "argv": step.argv.as_slice() })
 }
 
-/// The current action as text of at most `width` columns. Commands are not wrapped.
+/// The current action as text of at most `width` columns. Commands and fixes are not wrapped.
 pub fn plan_text(app: &App, width: usize, ascii: bool) -> String {
     plain(plan_lines(app, width), ascii)
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{current, failover, lines};
 use crate::app::clock::{date, span, time, zone};
-use crate::app::{Branch, Line, PageBuilder, PageContext, Tone, labels, units};
+use crate::app::{Branch, CommandLayout, Line, PageBuilder, PageContext, Tone, labels, units};
 use crate::model::{
     Cluster, ClusterState, ConnectionState, Feed, Finding, Freshness, NodeName, ReplicaSet, ReplicaVolume, Resync,
     Severity, headline,
@@ -33,12 +33,18 @@ impl Default for TextOptions {
 
 /// The status of `cluster`, called `title`, at `now`.
 pub fn text(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOptions) -> String {
-    lines::plain(status_lines(cluster, title, now, options), options.ascii)
+    lines::plain(status_lines(cluster, title, now, options, CommandLayout::Folded), options.ascii)
 }
 
-pub(crate) fn status_lines(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOptions) -> Vec<Line> {
+pub(crate) fn status_lines(
+    cluster: &Cluster,
+    title: Option<&str>,
+    now: Stamp,
+    options: &TextOptions,
+    layout: CommandLayout,
+) -> Vec<Line> {
     let context = PageContext { cluster, now, utc_offset_s: options.utc_offset_s, filter: "" };
-    let mut page = PageBuilder::new(options.width.max(20));
+    let mut page = PageBuilder::with_layout(options.width.max(20), layout);
     head(&context, title, options, &mut page);
     findings(&context, &mut page);
     nodes(&context, &mut page);
@@ -160,7 +166,7 @@ fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
     };
     let mut rows = Vec::new();
     for item in &status.resources {
-        branch(Branch::Item(item), 0, &mut rows);
+        branch(context, Branch::Item(item), 0, &mut rows);
     }
     if rows.is_empty() {
         page.item(2, Line::plain("none"));
@@ -179,7 +185,7 @@ fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
     }
 }
 
-fn branch(branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>) {
+fn branch(context: &PageContext<'_>, branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>) {
     let id = format!("{}{}", "  ".repeat(depth), branch.id());
     if let Some(primitive) = branch.primitive() {
         let mut notes: Vec<String> = primitive.on.iter().map(ToString::to_string).collect();
@@ -187,14 +193,14 @@ fn branch(branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>)
         if let Some(target) = &primitive.target {
             notes.push(format!("target-role {target}"));
         }
-        let tone = if primitive.has_failed() { Tone::Bad } else { labels::role_tone(&primitive.role) };
+        let tone = if primitive.has_failed() { Tone::Bad } else { context.role(primitive).0 };
         rows.push(row(&[&id], tone, primitive.role.word(), &[&notes.join("  ")]));
     } else {
         let kind = if branch.kind() == "promotable" { "promotable clone" } else { branch.kind() };
         rows.push(row(&[&id], Tone::Dim, kind, &[""]));
     }
     for child in branch.children() {
-        self::branch(child, depth + 1, rows);
+        self::branch(context, child, depth + 1, rows);
     }
 }
 

@@ -12,7 +12,7 @@ use super::plan::changes_to_json;
 use crate::action::interrupted;
 use crate::action::whatif::{Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome};
 use crate::app::units::millis;
-use crate::app::{App, Line, Overlay, QueryKind, page};
+use crate::app::{App, CommandLayout, Line, Overlay, QueryKind, page_with_layout};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHAT_IF_VERSION: u32 = 1;
@@ -103,10 +103,10 @@ pub fn what_if_json(app: &App, kind: Result<QueryKind, JsonError<'_>>) -> String
 ///
 /// A few answers are printed in full, the worst first. Many are printed as a table, with the reasons of those that are not fine.
 pub fn what_if_text(app: &App, kind: QueryKind, width: usize, ascii: bool) -> String {
-    plain(what_if_lines(app, kind, width), ascii)
+    plain(what_if_lines(app, kind, width, CommandLayout::Folded), ascii)
 }
 
-pub(crate) fn what_if_lines(app: &App, kind: QueryKind, width: usize) -> Vec<Line> {
+pub(crate) fn what_if_lines(app: &App, kind: QueryKind, width: usize, layout: CommandLayout) -> Vec<Line> {
     let Some(query) = app.queries().of(kind) else { return Vec::new() };
     let rows = query.matrix.rows();
     let is_grid = kind == QueryKind::Matrix && rows.len() > FEW;
@@ -121,7 +121,7 @@ pub(crate) fn what_if_lines(app: &App, kind: QueryKind, width: usize) -> Vec<Lin
     let mut lines: Vec<Line> = Vec::new();
     for (index, overlay) in pages.iter().enumerate() {
         lines.extend((index > 0).then(Line::default));
-        lines.extend(page(app, overlay, width).into_iter().flat_map(|page| page.lines));
+        lines.extend(page_with_layout(app, overlay, width, layout).into_iter().flat_map(|page| page.lines));
     }
     let answers = rows.iter().filter_map(|row| row.answer.as_ref()).filter(|_| is_grid);
     for answer in answers.filter(|answer| answer.outlook > Outlook::Fine) {

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::JsonError;
 use super::lines::plain;
 use crate::action::why::{NodeAnswer, PlacementStatus, Reason};
-use crate::app::{App, Line, Overlay, page};
+use crate::app::{App, CommandLayout, Line, Overlay, page_with_layout};
 use crate::model::ResourceId;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -57,9 +57,12 @@ pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) 
 
 /// The explanation as text of at most `width` columns; empty if there is none.
 pub fn why_text(app: &App, width: usize, ascii: bool) -> String {
-    plain(why_lines(app, width), ascii)
+    plain(why_lines(app, width, CommandLayout::Folded), ascii)
 }
 
-pub(crate) fn why_lines(app: &App, width: usize) -> Vec<Line> {
-    app.explanation().and_then(|_| page(app, &Overlay::Why { scroll: 0 }, width)).unwrap_or_default().lines
+pub(crate) fn why_lines(app: &App, width: usize, layout: CommandLayout) -> Vec<Line> {
+    app.explanation()
+        .and_then(|_| page_with_layout(app, &Overlay::Why { scroll: 0 }, width, layout))
+        .unwrap_or_default()
+        .lines
 }

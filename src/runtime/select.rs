@@ -171,7 +171,7 @@ fn configured_nodes(cluster: &ClusterConfig) -> Result<Vec<SelectedNode>, UserEr
     Ok(named)
 }
 
-/// One node with the settings that it gets when its cluster is opened: the cluster of `--cluster`, else the first in the
+/// One node with the settings that it gets when its cluster is opened: the cluster of `--cluster`, else the first in
 /// `clusters.toml` that has this node. A user or port in `node` wins.
 pub(crate) fn single_node(
     node: &str,
@@ -346,9 +346,7 @@ pub fn read_config(given: Option<&Path>, paths: &HostPaths) -> Result<Config, Us
     match user_file::read_text(&expand_home(path, paths.home.as_deref())) {
         Ok(text) => Ok(Config::parse(&text, path)?.with_home(paths.home.as_deref())),
         Err(error) if given.is_none() && error.is_missing => Ok(Config::default()),
-        Err(error) => {
-            Err(UserError::config(format!("cannot read {}", path.display()), error.cause, error.fix))
-        }
+        Err(error) => Err(UserError::config(format!("cannot read {}", path.display()), error.cause, error.fix)),
     }
 }
 

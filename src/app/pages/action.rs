@@ -1,6 +1,6 @@
 //! The page of the current action: preview, confirmation, progress, verdict.
 
-use super::{Line, Page, PageBuilder, Tone, padded};
+use super::{CommandLayout, Line, Page, PageBuilder, Tone, padded};
 use crate::action::preview::{SummaryLevel, in_order, phrase};
 use crate::action::{
     self, ActionPlan, ActionVerdict, Danger, Execution, Intent, OutagePhase, OutageTimeline, Outcome, Preview,
@@ -9,7 +9,7 @@ use crate::action::{
 use crate::app::clock::{span, time};
 use crate::app::units::{format_seconds, percent};
 use crate::app::{App, CurrentAction, Stage};
-use crate::model::{Change, ChangeKind, FindingKey, NodeName, Simulation, Text};
+use crate::model::{Change, ChangeKind, FindingKey, NodeName, Problem, Simulation, Text};
 use crate::wire::{Argv, Stamp};
 
 /// Keys of the page, with their labels.
@@ -20,19 +20,10 @@ const COPY: ActionKeys = &[("Y", "copy")];
 /// The keys for a move that would be reversed after its temporary constraint is removed.
 const KEEP: ActionKeys = &[("Enter", "keep the constraint"), ("Y", "copy")];
 
-/// The layout of commands.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum CommandLayout {
-    /// Folded to the width of the page.
-    Folded,
-    /// Each on one line, for copying.
-    Whole,
-}
-
 /// The page of the current action.
 pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
     let Some(current) = app.actions().current() else { return Page::placeholder("action", "no action running", width) };
-    let mut page = PageBuilder::new(width);
+    let mut page = PageBuilder::with_layout(width, layout);
     let mut fixed = 0;
     let (title, keys): (String, ActionKeys) = match &current.stage {
         Stage::Refused { refusal, .. } if app.is_reading_for_action() => {
@@ -83,13 +74,14 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
 /// An ended action for a shell: the undo as arguments of `hatui`, and the verdict last. `None`: no action has ended.
 pub(crate) fn result_lines(app: &App, width: usize, hatui: &Argv) -> Option<Vec<Line>> {
     let Stage::Over { plan, verdict, course } = &app.actions().current()?.stage else { return None };
-    let mut page = PageBuilder::new(width);
+    let mut page = PageBuilder::with_layout(width, CommandLayout::Whole);
     // After a success nobody needs the commands again.
     if verdict.outcome != Outcome::Done {
         commands(&mut page, plan, None, CommandLayout::Whole);
     }
     let outage = outage_now(app, plan, course.as_ref());
-    if let Some(outage) = outage {
+    // A timeline of the command alone adds nothing to the verdict.
+    if let Some(outage) = outage.filter(|outage| outage.marks.len() > 1 || !outage.down.is_empty()) {
         timeline(&mut page, outage, app.now(), app.utc_offset_s());
     }
     let undo = undo_now(&plan.undo, app.situation());
@@ -98,6 +90,10 @@ pub(crate) fn result_lines(app: &App, width: usize, hatui: &Argv) -> Option<Vec<
     {
         page.heading("Undo:");
         page.unwrapped(Line::plain("  ").and(Tone::Key, hatui.clone().args(command.split(' ')).to_string()));
+    } else if let Undo::Words(advice) = &undo {
+        // The advice can contain a command.
+        page.heading("Undo:");
+        page.unwrapped(Line::plain(format!("  {advice}")));
     } else {
         put_undo(&mut page, &undo, false);
     }
@@ -361,13 +357,11 @@ pub(super) fn moves(page: &mut PageBuilder, nodes: &[(NodeName, Text, Option<Tex
 
 /// The preview of removing a left-over constraint, for its details page.
 pub(super) fn clear_preview(app: &App, key: &FindingKey, width: usize) -> Vec<Line> {
-    if key.rule != "left-over" {
-        return Vec::new();
-    }
+    let Some(id) = app.cluster().problem(key).and_then(Problem::left_over) else { return Vec::new() };
     let mut page = PageBuilder::new(width);
     // The builder drops an empty line at the top, so it is added below.
     page.put(Line::of(Tone::Title, "If removed now (u), the cluster would:"));
-    match app.clear_preview(&key.subject) {
+    match app.clear_preview(id) {
         None if app.is_read_only() => return Vec::new(),
         None => page.note("no preview yet"),
         Some(Ok(simulation)) => put_simulation(&mut page, simulation),
@@ -396,7 +390,7 @@ fn commands(page: &mut PageBuilder, plan: &ActionPlan, at: Option<usize>, layout
                 page.hanging(prompt, Line::of(Tone::Key, step.argv.to_string()));
             }
             CommandLayout::Whole => {
-                page.hanging(sign, Line::plain(format!("{}, on {host}:", step.words)));
+                page.hanging(sign, Line::plain(format!("{}:", step.description_on(host))));
                 page.unwrapped(Line::plain("    ").and(Tone::Key, step.argv.to_string()));
             }
         }

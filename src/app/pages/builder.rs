@@ -116,17 +116,32 @@ pub(crate) fn padded(content: &str, width: usize) -> String {
     text
 }
 
+/// The layout of commands, and of fixes, which contain commands.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CommandLayout {
+    /// Folded to the width of the page.
+    Folded,
+    /// Each on one line. A shell would run the first line of a folded command without the rest of its arguments.
+    Whole,
+}
+
 /// The builder for the lines of a page.
 #[derive(Debug)]
 pub(crate) struct PageBuilder {
     width: usize,
+    layout: CommandLayout,
     lines: Vec<Line>,
 }
 
 impl PageBuilder {
     /// An empty page of `width` columns, at least 1.
     pub(crate) fn new(width: usize) -> Self {
-        Self { width: width.max(1), lines: Vec::new() }
+        Self::with_layout(width, CommandLayout::Folded)
+    }
+
+    /// An empty page on which, with [`CommandLayout::Whole`], no line is wrapped after `fix:`.
+    pub(crate) fn with_layout(width: usize, layout: CommandLayout) -> Self {
+        Self { width: width.max(1), layout, lines: Vec::new() }
     }
 
     /// The width of the page, in columns.
@@ -178,7 +193,11 @@ impl PageBuilder {
         for (at, line) in lines.iter().enumerate() {
             let start = if at == 0 { "fix: " } else { "     " };
             let start = Line::plain(" ".repeat(indent)).and(Tone::Dim, start);
-            self.hanging(start, Line::of(Tone::Accent, line.as_str()));
+            let line = Line::of(Tone::Accent, line.as_str());
+            match self.layout {
+                CommandLayout::Folded => self.hanging(start, line),
+                CommandLayout::Whole => self.unwrapped(start.joined(line)),
+            }
         }
     }
 
@@ -260,6 +279,7 @@ impl PageBuilder {
         if used >= self.width {
             (line, used) = (Line::default(), 0);
         }
+        let mut limit = self.width;
         let mut bare = true;
         let mut spaced = false;
         for (tone, text) in body.clean().0 {
@@ -270,7 +290,7 @@ impl PageBuilder {
                 }
                 let mut gap = usize::from(spaced && !bare);
                 spaced = false;
-                if !bare && used + gap + columns(word) > self.width {
+                if !bare && used + gap + columns(word) > limit {
                     self.flush(&mut line, &mut used, hang);
                     gap = 0;
                 }
@@ -280,7 +300,7 @@ impl PageBuilder {
                 used += gap;
                 let mut rest = word;
                 while !rest.is_empty() {
-                    let (mut start, mut more) = split(rest, self.width - used);
+                    let (mut start, mut more) = split(rest, limit - used);
                     if start.is_empty() {
                         if used > hang {
                             self.flush(&mut line, &mut used, hang);
@@ -298,6 +318,9 @@ impl PageBuilder {
                     }
                 }
                 bare = false;
+                if word == "fix:" && self.layout == CommandLayout::Whole {
+                    limit = usize::MAX;
+                }
             }
         }
         self.lines.push(trimmed(line));
@@ -335,6 +358,14 @@ mod tests {
     #[test]
     fn text_wraps_with_an_indent() {
         assert_eq!(wrapped(12, "one two three four"), ["  one two", "    three", "    four"]);
+    }
+
+    #[test]
+    fn a_fix_at_the_end_of_a_text_stays_whole_for_a_shell() {
+        let mut page = PageBuilder::with_layout(12, CommandLayout::Whole);
+        page.put(Line::plain("web is still down; fix: hatui why web"));
+        let lines: Vec<String> = page.into_lines().iter().map(Line::text).collect();
+        assert_eq!(lines, ["web is still", "down; fix: hatui why web"]);
     }
 
     #[test]

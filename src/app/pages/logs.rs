@@ -3,7 +3,8 @@
 use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::App;
 use crate::app::clock::date;
-use crate::model::{LogLevel, NodeName};
+use crate::app::labels::log_tone;
+use crate::model::NodeName;
 
 /// The page of log lines.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
@@ -12,11 +13,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let today = date(app.now(), context.utc_offset_s);
     let mut shown = 0;
     for (node, line) in &logs.lines {
-        let tone = match line.level {
-            LogLevel::Info | LogLevel::Notice => Tone::Plain,
-            LogLevel::Warning => Tone::Warn,
-            LogLevel::Error | LogLevel::Critical => Tone::Bad,
-        };
+        let tone = log_tone(line.level);
         let level = if tone == Tone::Plain { String::new() } else { format!("{}: ", line.level) };
         let message = format!("{}: {level}{}", line.program, line.text);
         if !context.matches(&format!("{node} {message}")) {

@@ -16,7 +16,7 @@ use crate::provision::{
     Apply, ApplyOutcome, PlanState, Request, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage, Task,
     is_tested,
 };
-use crate::report::{applied_text, checks_text, overview_text};
+use crate::report::{applied_text, checks_text, overview_lines};
 use crate::runtime::provision::{Log, Purpose, run_steps};
 
 /// The option that can confirm a plan without a question.
@@ -125,7 +125,7 @@ async fn review_and_run(
     let mut orders = Vec::new();
     while session.stage() == SessionStage::Review {
         let plan = session.plan();
-        print(&overview_text(spec, session.facts(), plan, session.tests_failover()))?;
+        print(&context.render_verbatim(&overview_lines(spec, session.facts(), plan, session.tests_failover())))?;
         match plan.state() {
             PlanState::Done if plan.exit_code() == 0 => return Ok(ChangeOutcome::NothingToDo),
             PlanState::Due => orders = confirm(provisioning, session, option).await?,
