@@ -29,8 +29,8 @@ pub(super) async fn check(context: &Context, args: &CheckArgs) -> Result<ExitCod
         timeout,
     };
     let result = check::result(&session.app, &options);
-    let notes = check::without_separator(&ignore::mistyped_subjects(session.app.situation()));
-    let printed = print(&(result.text + &notes));
+    let printed = print(&result.text);
+    ignore::note_mistyped_subjects(session.app.situation());
     session.stop_quickly().await;
     printed.map(|_| ExitCode::from(exit_code(result.verdict)))
 }

@@ -1,6 +1,6 @@
 //! The findings that `--ignore` and the key `ignore` name.
 
-use std::fmt::Write as _;
+use std::io::{IsTerminal as _, Write as _, stderr};
 
 use crate::action::Situation;
 use crate::error::UserError;
@@ -24,17 +24,20 @@ fn explain(text: &str, error: PatternError) -> UserError {
     UserError::usage(format!("no such finding: {}", quoted(id)), fix)
 }
 
-/// A line for each subject that narrowly misses a current finding. It is no error, because the subject can exist at other times.
-pub(super) fn mistyped_subjects(situation: Situation<'_>) -> String {
-    let mut text = String::new();
+/// Names each subject that narrowly misses a current finding. It is no error, because the subject can exist at other times.
+pub(super) fn note_mistyped_subjects(situation: Situation<'_>) {
+    // A monitoring system would add the note to each alert, and cron would mail it.
+    if !stderr().is_terminal() {
+        return;
+    }
     for FindingPattern { rule, subject } in situation.cluster.unmatched_patterns() {
         let Some(subject) = subject.as_deref().filter(|subject| !situation.all_names().contains(subject)) else {
             continue;
         };
-        let of_rule = situation.cluster.counted_findings().filter(|finding| finding.key.rule == *rule);
-        if let Some(meant) = closest(subject, of_rule.map(|finding| finding.key.subject.as_str())) {
-            let _ = writeln!(text, "note: no finding {rule}:{subject} to ignore; did you mean {rule}:{meant}?");
+        let of_rule = situation.cluster.counted_problems().filter(|problem| problem.rule == *rule);
+        let subjects: Vec<_> = of_rule.map(|problem| problem.subject.to_string()).collect();
+        if let Some(meant) = closest(subject, subjects.iter().map(String::as_str)) {
+            let _ = writeln!(stderr(), "note: no finding {rule}:{subject} to ignore; did you mean {rule}:{meant}?");
         }
     }
-    text
 }

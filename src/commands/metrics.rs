@@ -1,7 +1,6 @@
 //! `hatui metrics`: the cluster for Prometheus, once or kept current in a file.
 
 use core::time::Duration;
-use std::io::Write as _;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -20,7 +19,7 @@ pub(super) async fn metrics(context: &Context, args: &MetricsArgs) -> Result<Exi
     let state = context.state(args.common.demo.is_some()).unwrap_or_default();
     let timeout = Duration::from_secs(args.common.timeout);
     let mut session = headless::read_within(timeout, context.monitoring(&args.common, state)).await?;
-    let _ = write!(std::io::stderr(), "{}", ignore::mistyped_subjects(session.app.situation()));
+    ignore::note_mistyped_subjects(session.app.situation());
     // The label must not depend on data of the nodes, which is missing when the alerts are needed.
     let given = session.app.given_title().map(ToString::to_string).or_else(|| first_host(context));
     let name = given.unwrap_or_else(|| "cluster".to_owned());

@@ -67,7 +67,7 @@ fn state(verdict: Verdict) -> &'static str {
 }
 
 /// In any line, `|` begins performance data.
-pub(crate) fn without_separator(text: &str) -> String {
+fn without_separator(text: &str) -> String {
     text.replace('|', "/")
 }
 

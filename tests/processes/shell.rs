@@ -89,6 +89,9 @@ fn text_has_colours_only_on_a_terminal_that_wants_them() {
         ("hatui --demo two-nodes plan resource move web", true),
         ("hatui --demo two-nodes what-if reboot", true),
         ("hatui --demo two-nodes why web --ascii", true),
+        ("hatui --demo two-nodes events", true),
+        ("hatui --demo last-night logs ha-node-1", true),
+        ("hatui --demo last-night history", true),
         ("NO_COLOR=1 hatui --demo two-nodes why web --theme light", true),
         ("NO_COLOR=1 hatui --demo two-nodes why web", false),
         ("TERM=dumb hatui --demo two-nodes why web", false),
@@ -102,4 +105,13 @@ fn text_has_colours_only_on_a_terminal_that_wants_them() {
         assert!(terminal.screen().contains("ha-node-1"), "{line}");
         assert_eq!(String::from_utf8_lossy(&terminal.bytes()).contains("\x1b[0m"), is_coloured, "{line}");
     }
+}
+
+#[test]
+fn mistyped_subject_of_ignore_gets_a_note_only_on_a_terminal() {
+    let check = "hatui check --demo split-brain --ignore drbd-split-brain:stroe";
+    let mut piped = shell(&format!("{check} 2>&1 | cat"));
+    assert_ends(&mut shell(check), 2, "did you mean drbd-split-brain:store?");
+    assert_ends(&mut piped, 0, "CRITICAL");
+    assert!(!piped.screen().contains("did you mean"));
 }
