@@ -232,6 +232,9 @@ pub struct ActionArgs {
     /// Only the promoted role, with `resource ban`.
     #[arg(long, alias = "master")]
     promoted: bool,
+    /// An option of pcs and crmsh. It has no effect: nothing overrides a refusal.
+    #[arg(long, hide = true)]
+    force: bool,
     /// Leave the node off, with `stonith fence`.
     #[arg(long)]
     off: bool,
@@ -247,6 +250,7 @@ impl ActionArgs {
         let flags = [
             ("--no-snapshot", self.no_snapshot),
             ("--promoted", self.promoted),
+            ("--force", self.force),
             ("--off", self.off),
             ("--all", self.all_nodes),
         ];

@@ -56,7 +56,9 @@ pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
 #[doc(hidden)]
 pub use syntax::{ActionUsage, to_command, usages};
 pub use syntax::{SyntaxError, completions, nearest, parse};
-pub(crate) use syntax::{begins_action, group_usage, names_action, refused_edit, usage_with};
+pub(crate) use syntax::{
+    action_names, asks_for_status, begins_action, group_usage, names_action, refused_edit, usage_with,
+};
 pub use verdict::{ActionVerdict, Outcome};
 pub use whatif::interrupted;
 

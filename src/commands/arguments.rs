@@ -1,18 +1,21 @@
 //! The command line as people type it from habit, translated to the one that clap knows.
 
 use std::ffi::OsString;
-use std::fmt::Write as _;
 
 use clap::CommandFactory as _;
-use clap::error::{ContextKind, ContextValue};
+use clap::error::{ContextKind, ContextValue, ErrorKind};
 
-use crate::action::{begins_action, usage_with, usages};
+use super::action_help;
+use crate::action::{action_names, begins_action, group_usage, nearest, usage_with};
 use crate::cli::{Cli, Extras, options_with_value};
+use crate::spelling::closest;
 
 /// The translated command line.
 pub(super) struct Arguments {
     /// The program and its arguments.
     words: Vec<OsString>,
+    /// Whether the command stands where `--demo` expects its scenario.
+    lacks_scenario: bool,
     /// Whether an action was typed without `run`.
     pub(super) is_run_implied: bool,
 }
@@ -22,9 +25,16 @@ impl Arguments {
         let command = first_operand(&words);
         let is_run_implied = command.as_ref().is_some_and(|command| begins_action(&command.word));
         let demo = words.iter().position(|word| word.to_string_lossy().split('=').next() == Some("--demo"));
+        let lacks_scenario = demo.is_some_and(|demo| {
+            command.as_ref().is_none_or(|command| demo < command.position) && takes_command_as_scenario(&words, demo)
+        });
         match (command, demo) {
             _ if is_run_implied => words.insert(1, "run".into()),
             (Some(command), _) if command.word == "version" => words.insert(1, "--version".into()),
+            (Some(command), _) if command.word == "help" && is_action_at(&words, command.position + 1) => {
+                words.truncate(command.position + 1);
+                words.push("run".into());
+            }
             // A command that has no such option then refuses it: it never runs on a real cluster instead.
             (Some(command), Some(demo)) if demo < command.position => {
                 let name = words.remove(command.position);
@@ -37,7 +47,7 @@ impl Arguments {
             }
             _ => {}
         }
-        Self { words, is_run_implied }
+        Self { words, lacks_scenario, is_run_implied }
     }
 
     pub(super) fn is_check(&self) -> bool {
@@ -45,14 +55,18 @@ impl Arguments {
     }
 
     pub(super) fn parse(&self) -> Result<(Cli, Extras), clap::Error> {
-        let root = Cli::command().mut_subcommands(with_action_list);
+        let mut root = action_help::with_actions_in_help(Cli::command()).mut_subcommands(with_bare_wait);
+        if self.lacks_scenario {
+            let message = "--demo needs a scenario, as in `--demo two-nodes`; `hatui demo --list` lists them";
+            return Err(root.error(ErrorKind::InvalidValue, message));
+        }
         Cli::parse_in_scope(root, &self.words).map_err(|error| self.with_action_tip(error))
     }
 
-    /// Gives the error for a verb without its group, such as `hatui move web`, a tip in place of similar subcommands.
+    /// Gives the error for a mistyped action, such as `hatui move web`, a tip in place of similar subcommands.
     fn with_action_tip(&self, mut error: clap::Error) -> clap::Error {
         if error.get(ContextKind::InvalidSubcommand).is_some()
-            && let Some(usage) = first_operand(&self.words).and_then(|command| usage_with(&command.word))
+            && let Some(usage) = self.similar_action()
         {
             let tip = format!("a similar action exists: hatui {usage}");
             error.remove(ContextKind::SuggestedSubcommand);
@@ -60,19 +74,42 @@ impl Arguments {
         }
         error
     }
+
+    /// The usage of the action that was probably meant; `None`: none is similar, or a subcommand is more so.
+    fn similar_action(&self) -> Option<String> {
+        let command = first_operand(&self.words)?;
+        if let Some(usage) = usage_with(&command.word) {
+            return Some(usage);
+        }
+        let root = Cli::command();
+        let mut known: Vec<&str> = action_names().filter_map(|name| name.split(' ').next()).collect();
+        known.extend(root.get_subcommands().map(clap::Command::get_name));
+        let first = closest(&command.word, known).filter(|word| begins_action(word))?;
+        let second = first_operand(self.words.get(command.position..)?).map(|verb| verb.word).unwrap_or_default();
+        nearest(&format!("{first} {second}")).or_else(|| group_usage(first))
+    }
 }
 
-/// Lists the actions in the help of the commands that take one.
-fn with_action_list(command: clap::Command) -> clap::Command {
-    if !matches!(command.get_name(), "plan" | "run") {
+fn is_action_at(words: &[OsString], position: usize) -> bool {
+    words.get(position).is_some_and(|word| begins_action(&word.to_string_lossy()))
+}
+
+/// Whether a command or an action follows `--demo` directly. `provision` is also the name of a scenario.
+fn takes_command_as_scenario(words: &[OsString], demo: usize) -> bool {
+    let Some([option, value, ..]) = words.get(demo..) else { return false };
+    let is_command = value != "provision" && Cli::command().find_subcommand(value).is_some();
+    option == "--demo" && (is_command || is_action_at(words, demo + 1))
+}
+
+/// Lets an action have `--wait` without a time, as in pcs. hatui always waits for the result.
+fn with_bare_wait(command: clap::Command) -> clap::Command {
+    if !action_help::takes_action(&command) {
         return command;
     }
-    let heading = command.get_styles().get_header();
-    let mut text = format!("{heading}Actions:{heading:#}\n");
-    for action in usages() {
-        let _ = writeln!(text, "  {:<38}  {}", action.usage, action.description);
-    }
-    command.after_help(text)
+    command.mut_arg("wait", |wait| {
+        let default = wait.get_default_values().to_vec();
+        wait.num_args(0..=1).default_missing_values(default)
+    })
 }
 
 /// An argument that is neither an option nor the value of one.

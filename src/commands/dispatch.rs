@@ -1,11 +1,14 @@
 //! The whole program: parses the command line, runs the command, and reports its error.
 
 use core::time::Duration;
+use std::ffi::OsString;
 use std::process::ExitCode;
 
 use clap::CommandFactory as _;
 use color_eyre::eyre::{Result, WrapErr as _};
+use tokio::runtime::Builder;
 
+use super::action_help::with_actions_as_subcommands;
 use super::arguments::Arguments;
 use super::context::is_stderr_coloured;
 use super::demo::run_demo;
@@ -23,9 +26,15 @@ use crate::runtime::{crash, log_file};
 /// Runs hatui with the command line of this process. It is public only for the binary.
 #[doc(hidden)]
 pub fn main() -> ExitCode {
+    main_with(std::env::args_os().collect(), Builder::new_multi_thread().worker_threads(2))
+}
+
+/// Runs hatui with this command line and this kind of runtime. The test of the manual gives one whose time is paused.
+#[doc(hidden)]
+pub fn main_with(arguments: Vec<OsString>, runtime: &mut Builder) -> ExitCode {
     crash::install(is_stderr_coloured());
-    let arguments = Arguments::new(std::env::args_os().collect());
-    match arguments.parse().map(|(cli, extras)| execute(&arguments, cli, extras)) {
+    let arguments = Arguments::new(arguments);
+    match arguments.parse().map(|(cli, extras)| execute(&arguments, cli, extras, runtime)) {
         Ok(Ok(code)) => code,
         Ok(Err(error)) if arguments.is_check() => check::report_error(&UserError::from_report(&error)),
         Ok(Err(error)) => ExitCode::from(crash::report_error(error)),
@@ -34,7 +43,12 @@ pub fn main() -> ExitCode {
     }
 }
 
-fn execute(arguments: &Arguments, Cli { options, command }: Cli, extras: Extras) -> Result<ExitCode> {
+fn execute(
+    arguments: &Arguments,
+    Cli { options, command }: Cli,
+    extras: Extras,
+    runtime: &mut Builder,
+) -> Result<ExitCode> {
     // `hatui resource` is a usage error, also where no cluster can be reached.
     if let Some(CliCommand::Run { action, .. }) = &command
         && arguments.is_run_implied
@@ -46,8 +60,7 @@ fn execute(arguments: &Arguments, Cli { options, command }: Cli, extras: Extras)
     }
     test_panic::at_start();
     let context = Context { extras, ..Context::new(options) };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
-    let runtime = runtime.wrap_err("cannot start the event loop")?;
+    let runtime = runtime.enable_all().build().wrap_err("cannot start the event loop")?;
     let outcome = runtime.block_on(dispatch(&context, command));
     // A blocked read of the terminal must not delay the exit.
     runtime.shutdown_timeout(Duration::from_millis(200));
@@ -81,7 +94,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Sudoers { user, .. }) => print_rules(&user, Allow::Watch, context.extras.dialect)?,
         Some(CliCommand::Completions { shell }) => {
             let mut text = Vec::new();
-            clap_complete::generate(shell, &mut Cli::command(), "hatui", &mut text);
+            clap_complete::generate(shell, &mut with_actions_as_subcommands(Cli::command()), "hatui", &mut text);
             print(&String::from_utf8_lossy(&text)).map(|_| ExitCode::SUCCESS)?
         }
         Some(CliCommand::Man) => man::show()?,

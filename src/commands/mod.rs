@@ -1,5 +1,6 @@
 //! The subcommands, one per file, and their shared functions.
 
+mod action_help;
 mod arguments;
 mod check;
 mod confirmation;
@@ -30,7 +31,7 @@ pub use connect::connect;
 pub use context::Context;
 pub use demo::{demo, scenarios};
 #[doc(hidden)]
-pub use dispatch::main;
+pub use dispatch::{main, main_with};
 pub use events::events;
 pub use logs::logs;
 pub use plan::{plan, run};

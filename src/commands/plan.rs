@@ -7,7 +7,9 @@ use super::confirmation::{confirmation_error, is_stated, wrong_name_error};
 use super::output::prose_width;
 use super::question::{Dialogue, Unconfirmed};
 use super::{Context, print, print_json_error, require_status};
-use crate::action::{ActionPlan, Intent, Outcome, Refusal, SyntaxError, group_usage, names_action, nearest, parse};
+use crate::action::{
+    ActionPlan, Intent, Outcome, Refusal, SyntaxError, asks_for_status, group_usage, names_action, nearest, parse,
+};
 use crate::app::{App, CheckScope, CopiesQuery, Event, Key, Stage, result_lines};
 use crate::cli::{ConfirmArgs, QueryArgs};
 use crate::error::UserError;
@@ -224,6 +226,10 @@ pub(super) fn require_action(action: &str) -> Result<(), UserError> {
 fn invalid_action_error(error: SyntaxError, command: &str, action: &str) -> UserError {
     if let (SyntaxError::NoAction, Some(refusal)) = (&error, crate::action::refused_edit(action)) {
         return UserError::usage(refusal, "run this command with pcs or crm on a node");
+    }
+    // The action that is closest to `cluster status` would be `cluster start`.
+    if asks_for_status(action) {
+        return UserError::usage(error.to_string(), "hatui status");
     }
     let (what, usage) = match error {
         SyntaxError::Wrong { what, usage } => (what, Some(usage)),

@@ -8,6 +8,15 @@ fn usual_spellings_are_understood() {
     assert_eq!(hatui(&home, "version").out, hatui(&home, "--version").out);
     for (call, code, text) in [
         ("plan -h", 0, "node standby NODE..."),
+        ("-h", 0, "hatui resource move web"),
+        ("help node", 0, "node standby NODE..."),
+        ("--demo two-nodes resorce move web", 64, "hatui resource move RESOURCE"),
+        ("nodes", 64, "hatui node standby|online"),
+        ("cluster status", 64, "fix:   hatui status"),
+        ("pcs status", 64, "fix:   hatui status"),
+        ("--demo resource move web", 64, "--demo needs a scenario"),
+        ("completions fish", 0, "unstandby"),
+        ("--demo two-nodes plan resource disable web --force --wait", 0, "Preview: stop web"),
         ("resource -h", 0, "resource move RESOURCE [NODE]"),
         ("--demo two-nodes plan resource ban store-clone ha-node-2 --promoted", 0, "ban store-clone (Promoted)"),
         ("--demo two-nodes events --wait 30s", 0, "web-app"),
@@ -28,6 +37,8 @@ fn mistyped_name_gets_a_suggestion() {
         ("resource move wbe", "web"),
         ("resource stop wbe", "web"),
         ("resource clear wbe", "web"),
+        ("resource clear web hanode-2", "ha-node-2"),
+        ("resource cleanup hanode-2", "ha-node-2"),
         ("node standby hanode-2", "ha-node-2"),
         ("drbd connect stroe", "store"),
         ("why WEB", "web"),
@@ -51,8 +62,7 @@ fn mistyped_node_of_drbd_gets_a_suggestion_in_the_refusal() {
 }
 
 #[test]
-fn mistyped_subject_of_ignore_gets_a_note_and_still_counts() {
-    let output = hatui(&Home::new("subject"), "check|--demo|split-brain|--ignore|drbd-split-brain:stroe");
-    assert_eq!(output.code, 2);
-    assert!(output.out.ends_with("did you mean drbd-split-brain:store?\n"), "{}", output.out);
+fn command_in_a_fix_is_not_wrapped() {
+    let output = hatui(&Home::new("whole-fix"), "status|--demo|split-brain");
+    assert!(output.out.contains("hatui plan drbd resolve store --keep NODE"), "{}", output.out);
 }

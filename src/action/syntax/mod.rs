@@ -122,9 +122,22 @@ pub fn nearest(command: &str) -> Option<String> {
     near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage).or_else(|| usage_with(typed.first()?))
 }
 
+/// Each spelling of each action, without its arguments.
+pub(crate) fn action_names() -> impl Iterator<Item = &'static str> {
+    VERBS.iter().map(|(name, ..)| *name)
+}
+
+/// Whether this is a command of pcs or crmsh that only shows the state, such as `cluster status`.
+pub(crate) fn asks_for_status(command: &str) -> bool {
+    matches!(
+        without_tool(command)[..],
+        ["status", ..] | ["cluster" | "drbd" | "node" | "resource" | "stonith", "status" | "show" | "list", ..]
+    )
+}
+
 /// Whether an action can begin with this word.
 pub(crate) fn begins_action(word: &str) -> bool {
-    matches!(word, "crm" | "pcs") || VERBS.iter().any(|(name, ..)| name.split(' ').next() == Some(word))
+    matches!(word, "crm" | "pcs") || action_names().any(|name| name.split(' ').next() == Some(word))
 }
 
 /// Whether the words name an action, whatever its arguments are.
@@ -204,13 +217,14 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
     let knows_roles =
         matches!(verb, Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Demote | Verb::Ban | Verb::ClearOf);
     let mut operands: Vec<&str> = Vec::new();
+    let has_only_options = rest.iter().all(|word| word.starts_with("--"));
     for word in rest {
         match *word {
             "--off" if *verb == Verb::Fence(None) => off = true,
             "--promoted" | "--master" if knows_roles => promoted = true,
             "--keep" if *verb == Verb::Resolve => {}
             "--no-snapshot" if *verb == Verb::Resolve => snapshot = false,
-            "--all" if matches!(verb, Verb::StopStack | Verb::StartStack) && rest.len() == 1 => {}
+            "--all" if matches!(verb, Verb::StopStack | Verb::StartStack) && has_only_options => {}
             "--force" | "--wait" | "force" => {}
             option if option.starts_with("--") => return Err(usage_error(format!("unknown option: {option}"))),
             "to" | "on" if matches!(verb, Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Drbd(_)) => {}
@@ -331,6 +345,9 @@ fn placement_intent(
             if ids.is_empty() && !situation.has_resource(&resource) {
                 return Err(situation.no_such_resource(&resource));
             }
+            if let Some(node) = node.as_ref().filter(|node| ids.is_empty() && situation.state(node).is_none()) {
+                return Err(situation.no_such_node(node));
+            }
             if ids.is_empty() {
                 return Err(format!("no left-over constraint of {resource}"));
             }
@@ -365,7 +382,9 @@ fn cleanup_target(resource: Option<ResourceId>, node: Option<NodeName>, situatio
         (Some(resource), Some(node)) => ActionTarget::ResourceOn(resource, node),
         (Some(resource), None) => {
             let node = NodeName::new(resource.as_str());
-            if situation.find(&resource).is_none() && situation.state(&node).is_some() {
+            // A mistyped node is passed on as typed, so that the refusal suggests the node.
+            let meant = crate::spelling::closest(&node, situation.all_names()).unwrap_or(node.as_str());
+            if situation.find(&resource).is_none() && situation.state(&NodeName::new(meant)).is_some() {
                 ActionTarget::Node(node)
             } else {
                 ActionTarget::Resource(resource)
