@@ -2,7 +2,9 @@
 
 mod links;
 mod manual;
+mod outputs;
 mod tables;
+mod tour;
 
 use std::path::Path;
 

@@ -1,84 +1,114 @@
-//! The examples of the manual: each is a valid command line, and those that the demo can run do so.
+//! The examples of the manual.
+//!
+//! A `console` block has one command, and what that prints on a terminal; `HATUI_BLESS=1` writes the output again. In an `sh`
+//! block, each call of hatui is a valid command line, and those that the demo can run do so.
 
-use std::path::Path;
-use std::process::{Command, Stdio};
+mod paused;
+mod transcript;
+
+use std::path::{Path, PathBuf};
 
 use clap::CommandFactory as _;
 use hatui::cli::Cli;
+use transcript::Transcript;
 
-/// The pages, each with the scenario of its examples.
-const PAGES: &[(&str, &str)] = &[
-    ("README.md", "two-nodes"),
-    ("docs/actions.md", "two-nodes"),
-    ("docs/connecting.md", "two-nodes"),
-    ("docs/demo.md", "two-nodes"),
-    ("docs/first-cluster.md", "two-nodes"),
-    ("docs/history.md", "last-night"),
-    ("docs/outage.md", "two-nodes"),
-    ("docs/json.md", "two-nodes"),
-    ("docs/logs.md", "two-nodes"),
-    ("docs/monitoring.md", "two-nodes"),
-    ("docs/split-brain.md", "split-brain"),
-    ("docs/what-if.md", "two-nodes"),
-];
+const FENCE: &str = "```";
 
 /// The commands that take `--demo`. No other one is run: it could connect to the hosts of its example.
 const SIMULATED: &[&str] =
     &["status", "check", "metrics", "events", "plan", "run", "what-if", "why", "logs", "history"];
 
-/// The words of a command line, without its comment. Text in double quotes is one word.
-fn words(line: &str) -> Vec<String> {
-    let parts = line.split(" #").next().unwrap().split('"').enumerate();
-    let words = parts.flat_map(|(at, part)| if at % 2 == 1 { vec![part] } else { part.split_whitespace().collect() });
-    words.map(str::to_owned).collect()
+/// The options that select a cluster. The demo cannot stand in for an example that has one.
+const SELECTING: &[&str] = &["--node", "-n", "-H", "--cluster", "-c", "--all", "--demo"];
+
+fn pages() -> Vec<PathBuf> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let files = root.join("docs").read_dir().unwrap().map(|entry| entry.unwrap().path());
+    files.filter(|path| path.extension().is_some_and(|end| end == "md")).chain([root.join("README.md")]).collect()
 }
 
-/// The calls of hatui in the shell blocks of a page.
-fn examples(page: &str) -> Vec<Vec<String>> {
-    let text = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).unwrap();
-    let lines = text.split("```").filter_map(|block| block.strip_prefix("sh\n")).flat_map(str::lines);
-    let found: Vec<_> = lines.filter(|line| line.starts_with("hatui ")).map(words).collect();
-    assert!(!found.is_empty(), "{page} has no example");
-    found
+/// The scenario for the `sh` blocks of a page.
+fn scenario(page: &Path) -> &'static str {
+    if page.ends_with("split-brain.md") { "split-brain" } else { "two-nodes" }
 }
 
-/// Runs an example on a scenario, unless it names its own.
-fn assert_runs(example: &[String], scenario: &str) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_hatui"));
-    command.arg(&example[1]);
-    if !example.iter().any(|word| word == "--demo") {
-        command.args(["--demo", scenario]);
-    }
+/// The arguments of a command line. Text in double quotes is one argument.
+fn arguments(line: &str) -> Vec<&str> {
+    let parts = line.split('"').enumerate();
+    parts.flat_map(|(at, part)| if at % 2 == 1 { vec![part] } else { part.split_whitespace().collect() }).collect()
+}
+
+/// The calls of hatui in the `sh` blocks of a page, without their comments.
+fn calls(page: &Path) -> Vec<String> {
+    let text = std::fs::read_to_string(page).unwrap();
+    let lines = text.split(FENCE).filter_map(|block| block.strip_prefix("sh\n")).flat_map(str::lines);
+    lines.filter(|line| line.starts_with("hatui ")).map(|line| line.split(" #").next().unwrap().to_owned()).collect()
+}
+
+fn can_run_on_demo(call: &str) -> bool {
+    let arguments = arguments(call);
+    arguments.get(1).is_some_and(|command| SIMULATED.contains(command))
+        && !arguments.iter().any(|argument| SELECTING.contains(argument))
+}
+
+fn assert_runs(call: &str, scenario: &str) {
     // With `--follow` it would not end.
-    command.args(example[2..].iter().filter(|word| *word != "--follow"));
-    command.env("XDG_CONFIG_HOME", "/nonexistent").env_remove("HATUI_CONFIG").stdin(Stdio::null());
-    let output = command.output().unwrap();
+    let mut terminal = paused::shell(&format!("{} --demo {scenario} </dev/null", call.replace("--follow", "")));
     // The exit code of what-if is its answer.
-    let worst = if example[1] == "what-if" { 2 } else { 0 };
-    let succeeded = output.status.code().is_some_and(|code| code <= worst);
-    assert!(succeeded && !output.stdout.is_empty(), "{example:?}: {output:?}");
+    let worst = if call.starts_with("hatui what-if") { 2 } else { 0 };
+    assert!(terminal.wait_for_exit(paused::TIMEOUT_S) <= worst, "{call}");
+    assert!(!terminal.screen().trim().is_empty(), "{call} prints nothing");
+}
+
+/// The text of a page, with the current output in each `console` block.
+fn with_current_outputs(text: &str) -> String {
+    let parts = text.split(FENCE).map(|part| Transcript::parse(part).map_or_else(|| part.to_owned(), |it| it.record()));
+    parts.collect::<Vec<_>>().join(FENCE)
 }
 
 #[test]
 fn every_example_is_a_valid_command_line() {
-    for (page, _) in PAGES {
-        for example in examples(page) {
-            let error = Cli::command().try_get_matches_from(&example).err().map(|error| error.to_string());
-            assert_eq!(error, None, "{page}: {example:?}");
+    let mut command = Cli::command();
+    for page in pages() {
+        for call in calls(&page) {
+            let error = command.try_get_matches_from_mut(arguments(&call)).err().map(|error| error.to_string());
+            assert_eq!(error, None, "{}: {call}", page.display());
         }
     }
 }
 
 #[test]
 fn examples_run_on_the_demo() {
-    // All at once: the actions mostly wait for the simulated cluster.
-    std::thread::scope(|scope| {
-        for &(page, scenario) in PAGES {
-            for example in examples(page) {
-                if example.get(1).is_some_and(|command| SIMULATED.contains(&command.as_str())) {
-                    scope.spawn(move || assert_runs(&example, scenario));
-                }
-            }
+    let mut count = 0;
+    for page in pages() {
+        for call in calls(&page).iter().filter(|call| can_run_on_demo(call)) {
+            assert_runs(call, scenario(&page));
+            count += 1;
         }
-    });
+    }
+    assert!(count > 0, "no example was found");
+}
+
+#[test]
+fn outputs_are_those_of_the_demo() {
+    paused::act_as_hatui_if_called();
+    let mut differences = Vec::new();
+    for page in pages() {
+        let text = std::fs::read_to_string(&page).unwrap();
+        let current = with_current_outputs(&text);
+        if current == text {
+            continue;
+        }
+        if std::env::var_os("HATUI_BLESS").is_some() {
+            std::fs::write(&page, current).unwrap();
+        } else {
+            let difference = similar::TextDiff::from_lines(&text, &current);
+            differences.push(difference.unified_diff().header(&page.to_string_lossy(), "the demo").to_string());
+        }
+    }
+    assert!(
+        differences.is_empty(),
+        "{}fix: HATUI_BLESS=1 cargo test --test processes examples::",
+        differences.concat()
+    );
 }

@@ -54,7 +54,7 @@ fn roff(text: &str) -> String {
     if text.starts_with(['.', '\'']) { format!("\\&{text}") } else { text }
 }
 
-const TAIL: &str = r#".SH CLUSTERS FILE
+const TAIL: &str = r#".SH CLUSTERS.TOML
 $XDG_CONFIG_HOME/hatui/clusters.toml, or the file given with \fB\-\-config\fR:
 .PP
 .nf
@@ -105,7 +105,7 @@ safe to reboot), 3 unknown or interrupted.
 .br
 An invalid cluster file: 64; in the wizard 78.
 .br
-All other commands: 64 usage error, 69 failure outside hatui, such as ssh, or an unexpected error, 78 invalid configuration, 101 a panic that ends hatui.
+All other commands: 64 usage error, 69 failure outside hatui, such as ssh, or an unexpected error, 78 invalid clusters.toml, 101 a panic that ends hatui.
 .SH REPORTING BUGS
 After a panic or an unexpected error, hatui restores the terminal and prints a report. Run the command again with RUST_BACKTRACE=1 and
 \fB\-\-log\fR FILE, and send the command, the report and that file.

@@ -8,7 +8,6 @@ use std::path::Path;
 use hatui::app::{COMMANDS, HelpGroup};
 use hatui::config::Config;
 use hatui::model::findings::rule_names;
-use hatui::sim::Scenario;
 use regex::Regex;
 
 use super::{files, read, root};
@@ -45,7 +44,7 @@ fn help_table(name: &str, head: &[&str]) -> String {
 }
 
 /// Compares the generated parts of a page, each given with its name.
-fn assert_generated(page: &str, parts: &[(&str, String)]) {
+pub(super) fn assert_generated(page: &str, parts: &[(&str, String)]) {
     let mut text = read(page);
     for (name, part) in parts {
         let mark = format!("<!-- generated: {name} -->\n");
@@ -147,11 +146,6 @@ fn examples_of_the_configuration_are_valid() {
     for [example] in groups::<1>(r"(?s)```toml\n(.*?)```", &read("docs/configuration.md")) {
         Config::parse(&example, Path::new("clusters.toml")).unwrap();
     }
-}
-
-#[test]
-fn every_scenario_has_a_row() {
-    assert_rows("docs/demo.md", Scenario::names().iter().copied().chain(["provision"]).map(str::to_owned));
 }
 
 #[test]

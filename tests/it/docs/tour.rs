@@ -1,0 +1,104 @@
+//! Plays the tables of `docs/tour.md` on the demo, in paused time.
+//!
+//! The first column of a row has the keys, each in backticks. All that the second column has in backticks must then appear on
+//! the screen.
+
+use std::time::Duration;
+
+use hatui::app::{App, CheckScope, ClusterKind, Effect, Event, Key};
+use hatui::runtime::state::StateDir;
+use hatui::runtime::{Clock, fault_offers};
+use hatui::sim::{Scenario, Sim};
+use hatui::transport::SimulatedCluster;
+use hatui::ui::{Appearance, Symbols, Theme};
+use hatui::wire::Stamp;
+
+use super::read;
+use super::tables::assert_generated;
+use crate::support::key_session::Session;
+use crate::support::paint::{painted, screen_text};
+
+const PAGE: &str = "docs/tour.md";
+
+/// The time that a reader needs for a screen. It is longer than the second in which a changed page refuses keys.
+const GLANCE: Duration = Duration::from_millis(1500);
+
+/// The longest time that one row may make the reader wait.
+const PATIENCE: Duration = Duration::from_secs(90);
+
+/// The monitor as `hatui demo` opens it, on a terminal of 80×24.
+struct Monitor(Session);
+
+impl Monitor {
+    async fn open() -> Self {
+        let scenario = Scenario::named("two-nodes").unwrap();
+        let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
+        let demo = SimulatedCluster::new(Sim::new(&scenario, 1, clock.now()), move || clock.now());
+        let kind = ClusterKind::Simulated("two-nodes".to_owned());
+        let app = App::new(kind, Some(scenario.cluster()), &demo.nodes(), clock.now());
+        let mut monitor = Self(Session::on(demo, clock, StateDir::nowhere()));
+        monitor.0.app = app.checking(CheckScope::Failover);
+        monitor.wait_for(&["HEALTHY"]).await;
+        monitor
+    }
+
+    fn screen(&mut self) -> String {
+        let appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
+        screen_text(&painted(&mut self.0.app, appearance, 80, 24))
+    }
+
+    fn press(&mut self, key: Key) {
+        for effect in self.0.app.update(Event::Key(key), self.0.clock.now()) {
+            match effect {
+                Effect::Inject(fault) => self.0.demo.press(fault).unwrap(),
+                effect => self.0.perform(effect),
+            }
+        }
+    }
+
+    async fn glance(&mut self) {
+        self.0.handle(Event::Faults(fault_offers(&self.0.demo.faults())));
+        let end = self.0.clock.now() + GLANCE;
+        self.0.until("the end of a glance", PATIENCE, |app| app.now() >= end).await;
+    }
+
+    async fn wait_for(&mut self, texts: &[&str]) {
+        let end = self.0.clock.now() + PATIENCE;
+        while !contains_all(&self.screen(), texts) {
+            assert!(self.0.clock.now() < end, "{PAGE} promises {texts:?}, but the screen is:\n{}", self.screen());
+            self.glance().await;
+        }
+        self.glance().await;
+    }
+}
+
+/// Whether the screen has these texts. The gap between two columns counts as one space.
+fn contains_all(screen: &str, texts: &[&str]) -> bool {
+    let screen = screen.split_whitespace().collect::<Vec<_>>().join(" ");
+    texts.iter().all(|text| screen.contains(text))
+}
+
+fn in_backticks(cell: &str) -> Vec<&str> {
+    cell.split('`').skip(1).step_by(2).collect()
+}
+
+/// The key of this name, or the keys that type this text.
+fn keys(name: &str) -> Vec<Key> {
+    let named = [Key::Enter, Key::Esc, Key::Tab, Key::Down].into_iter().find(|key| key.label() == name);
+    named.map_or_else(|| name.chars().map(Key::Char).collect(), |key| vec![key])
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_step_of_the_tour_shows_what_it_promises() {
+    let mut monitor = Monitor::open().await;
+    assert_generated(PAGE, &[("monitor", format!("```text\n$ hatui demo\n{}```\n", monitor.screen()))]);
+    for row in read(PAGE).lines().filter(|line| line.starts_with("| ") && line.contains('`')) {
+        assert!(!monitor.0.quit, "hatui has quit before: {row}");
+        let cells: Vec<_> = row.split('|').collect();
+        for key in in_backticks(cells[1]).into_iter().flat_map(keys) {
+            monitor.press(key);
+        }
+        monitor.wait_for(&in_backticks(cells[2])).await;
+    }
+    assert!(monitor.0.quit, "the tour does not end in the shell:\n{}", monitor.screen());
+}
