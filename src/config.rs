@@ -242,7 +242,7 @@ impl Config {
         Err(invalid(&[Mistake { message, span }]))
     }
 
-    /// The same with the home directory in place of `~` in its paths.
+    /// Replaces `~` in the paths with the home directory.
     pub(crate) fn with_home(mut self, home: Option<&Path>) -> Self {
         for path in self.clusters.values_mut().filter_map(|cluster| cluster.ssh_config.as_mut()) {
             *path = input::value::expand_home(path, home);

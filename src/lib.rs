@@ -17,9 +17,10 @@
 //! wire       node keys, commands, their output, timestamps
 //! format     the versions of stored formats, and deprecated JSON keys (private)
 //! spelling   suggestions for mistyped names (private)
+//! input      reads what people write: encodings, TOML, sizes, durations (private)
 //! model      the state of the cluster, and findings about it
 //! observe    output of the node-side watcher → observations
-//! steps      commands on nodes: run, undone, resumed
+//! steps      commands on nodes: run, retried, cancelled, undone
 //! action     changes to the cluster: plan, preview, execution, verdict
 //! provision  from the description of a cluster and the facts of its machines to steps
 //! sim        a simulated cluster that answers commands with tool output

@@ -34,7 +34,7 @@ pub enum Statement {
     KnowWhatThisDoes,
     /// The operator has checked that the node is powered off.
     SeenPoweredOff(NodeName),
-    /// The same, and the operator gives up the data that only this node has.
+    /// The operator has checked that the node is powered off, and gives up the data that only this node has.
     OffAndGivenUp(NodeName),
 }
 

@@ -179,7 +179,7 @@ impl App {
         true
     }
 
-    /// The same on a story.
+    /// Handles a key on the page of one incident; `false`: the key has no meaning there.
     pub(super) fn press_incident(&mut self, key: Key) -> bool {
         let Some((history, incident)) = self.past.selected() else { return false };
         match key {

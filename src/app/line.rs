@@ -41,7 +41,7 @@ impl LineEdit {
         self.cursor
     }
 
-    /// The same field with a `*` for each character.
+    /// A copy of this field with a `*` for each character.
     #[must_use]
     pub fn masked(&self) -> Self {
         Self { text: "*".repeat(self.text.chars().count()), ..*self }

@@ -139,7 +139,7 @@ impl View {
         }
     }
 
-    /// The same for Corosync.
+    /// Whether Corosync runs on this node; `None`: unknown.
     pub(crate) fn runs_corosync(&self) -> Option<bool> {
         if self.quorum.is_some() { Some(true) } else { self.is_not_running(Feed::Corosync).then_some(false) }
     }

@@ -100,7 +100,7 @@ attribute() { # LINE NAME
   value=${value//&lt;/<} value=${value//&gt;/>} value=${value//&apos;/\'} value=${value//&amp;/\&}
 }
 
-# Asks a device for the power of each other node that it names. Its parameters stay on this node, and out of `ps`.
+# Asks a device for the power of each other node that it names. Its parameters go to standard input, so `ps` does not show them.
 ask_device() {
   local entry node plug plugs
   # These cut a node off its disks or network, or wait for it: their status is not its power.

@@ -33,7 +33,7 @@ pub(super) fn set_aside_prefix(node: &str, volume: &str) -> String {
     format!("{node}-{volume}.replaced-")
 }
 
-/// The same for a disk that may have writes which no other one has. No release deletes it after the resync.
+/// The start of the name of a replaced disk that may have the only copy of some writes. No release deletes it after the resync.
 pub(super) fn kept_prefix(node: &str, volume: &str) -> String {
     format!("{node}-{volume}.kept.replaced-")
 }

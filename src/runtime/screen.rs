@@ -59,7 +59,7 @@ pub async fn run(session: Session) -> io::Result<()> {
     run_in(session, None).await.map(drop)
 }
 
-/// The same for one cluster of several. Returns the one that the user has switched to.
+/// Runs the session of one cluster of several. Returns the cluster that the user has switched to.
 pub(crate) async fn run_in(mut session: Session, fleet: Option<Fleet>) -> io::Result<Option<String>> {
     session.app.set_cluster_names(fleet.as_ref().map_or(&[], Fleet::names));
     let mut guard = TerminalGuard::take(session.mouse)?;

@@ -31,7 +31,7 @@ const PAUSE_FACTOR: u32 = 10;
 /// When a round is repeated without a change: rules can depend on the time, and devices on what they list.
 const REPEAT: Duration = Duration::from_mins(15);
 
-/// The same after a round that failed, or that found no device for a node.
+/// When a round is repeated if it failed, or found no device for a node.
 const RETRY: Duration = Duration::from_mins(1);
 
 /// The timeout of `stonith_admin --list`, which may log in to a device.
@@ -336,7 +336,7 @@ impl App {
         self.take_effects()
     }
 
-    /// The same for a session that has not begun.
+    /// Sets what a session that has not begun will check by itself.
     #[doc(hidden)]
     #[must_use]
     pub fn checking(mut self, scope: CheckScope) -> Self {

@@ -1,4 +1,5 @@
-//! Simulations that change nothing, run one at a time: what if, safe to reboot, why.
+//! Queries that change nothing. Simulations (what if, safe to reboot, why) run one at a time; reads such as logs and
+//! parameters run in parallel.
 
 mod copies;
 mod drbd;

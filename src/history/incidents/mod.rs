@@ -19,7 +19,7 @@ use crate::wire::Stamp;
 /// The longest pause between a cause and its next effect.
 const REACTION: Duration = Duration::from_secs(30);
 
-/// The same where timeouts run in between.
+/// The longest pause between a cause and its next effect, if a timeout runs in between.
 const SLOW_REACTION: Duration = Duration::from_mins(5);
 
 /// What happens within this time has one cause.

@@ -21,7 +21,7 @@ pub(crate) enum Task {
     /// Make the machines as the file says.
     #[default]
     Apply,
-    /// The same, with a new machine or disk for the dead node of this name.
+    /// Apply the file, with a new machine or disk for the dead node of this name.
     Replace(String),
     /// Find out whether the cluster is ready for a failover test.
     Test,
