@@ -1,6 +1,8 @@
 //! The public names of release 0.1.0 that have changed. Each public module re-exports its part of them.
 #![expect(missing_docs, reason = "each deprecation names the item that is documented")]
 
+mod draft;
+
 pub(crate) mod action {
     pub use crate::action::ActionPlan as Plan;
     pub use crate::action::ActionStep as Step;
@@ -126,6 +128,8 @@ pub(crate) mod observe {
 }
 
 pub(crate) mod provision {
+    pub use super::draft::Draft;
+    pub use super::draft::adopt;
     pub use crate::provision::ApplyOutcome as Outcome;
     pub use crate::provision::DrbdCopy as Replica;
     pub use crate::provision::ExpectedDisk as Blank;

@@ -106,6 +106,19 @@ pub(crate) fn plain(text: &str, more: &str) -> Read<String> {
     }
 }
 
+/// A URL for HTTP or HTTPS, without a final slash. A URL that names no scheme gets `http://`.
+pub(crate) fn http_url(text: &str) -> Read<String> {
+    if text.contains('@') {
+        return Err("a login would appear in the plan and in the list of processes: write a URL without one".to_owned());
+    }
+    let (scheme, rest) = text.split_once("://").unwrap_or(("http", text));
+    let scheme = scheme.to_ascii_lowercase();
+    if !matches!(scheme.as_str(), "http" | "https") || !rest.starts_with(|c: char| c.is_ascii_alphanumeric()) {
+        return Err("not a URL: write `http://HOST[:PORT][/PATH]`, or the same with `https`".to_owned());
+    }
+    Ok(format!("{scheme}://{}", plain(rest.trim_end_matches('/'), "-._/:~+%")?))
+}
+
 /// A text that begins with a letter, and has at most `longest` plain characters.
 fn word(text: &str, more: &str, longest: usize) -> Read<String> {
     let text = plain(text, more)?;

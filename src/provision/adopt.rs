@@ -2,11 +2,11 @@
 
 pub(super) mod describe;
 
-pub use describe::adopt;
-use hatui_parsers::cib::Entry;
+pub(crate) use describe::describe_cluster;
 
 use super::inventory::{COROSYNC_CONF, CorosyncConf};
 use super::{Facts, Probe};
+use crate::model::cib::CibElement;
 
 /// Why the machines that were read cannot be described as one cluster, and the fix.
 pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
@@ -47,10 +47,10 @@ pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
 }
 
 /// The resources and constraints, without temporary constraints.
-pub(super) fn configured<'c, 'a>(cib: &'c Entry<'a>) -> impl Iterator<Item = &'c Entry<'a>> {
-    let constraints = cib.all("constraints").into_iter().flat_map(|all| &all.children);
-    let is_permanent = |constraint: &&Entry<'_>| {
-        !["cli-", "hatui-", "drbd-fence-by-handler-"].iter().any(|start| constraint.get("id").starts_with(start))
+pub(super) fn configured(cib: CibElement<'_>) -> impl Iterator<Item = CibElement<'_>> {
+    let constraints = cib.all("constraints").into_iter().flat_map(CibElement::children);
+    let is_permanent = |constraint: &CibElement<'_>| {
+        !["cli-", "hatui-", "drbd-fence-by-handler-"].iter().any(|start| constraint.id().starts_with(start))
     };
     cib.all("primitive").into_iter().chain(constraints.filter(is_permanent))
 }

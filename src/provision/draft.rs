@@ -1,4 +1,4 @@
-//! The cluster file as the user writes it: text only, checked by [`super::Spec::of`].
+//! The cluster file as the user writes it: text only, checked by [`super::Spec::from_draft`].
 
 mod edit;
 mod fields;
@@ -52,6 +52,9 @@ pub struct Draft {
     /// The DRBD module; `None`: that of the kernel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub drbd: Option<DrbdDraft>,
+    /// Where the nodes get their packages; `None`: as their system is configured.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub packages: Option<PackagesDraft>,
     /// The other resources and constraints of an adopted cluster as text, by id. They are only compared.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub other: BTreeMap<String, String>,
@@ -84,6 +87,9 @@ impl Draft {
             parameters.retain(|name, value| {
                 value.starts_with("file:") || value.starts_with("env:") || !needs_reference(name)
             });
+        }
+        for url in draft.packages.iter_mut().flat_map(|packages| [&mut packages.mirror, &mut packages.proxy]) {
+            url.take_if(|url| url.contains('@'));
         }
         toml::to_string(&draft).unwrap_or_default()
     }
@@ -323,4 +329,14 @@ pub struct DrbdDraft {
     /// Whether a build may ask the server of LINBIT for a patch; default: no.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub patch_server: Option<bool>,
+}
+
+/// The mirror and the proxy of a site.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct PackagesDraft {
+    /// The URL of a mirror of Debian or Ubuntu: `http://mirror.example.org/ubuntu`.
+    pub mirror: Option<String>,
+    /// The URL of a proxy for HTTP and HTTPS: `http://proxy.example.org:3128`.
+    pub proxy: Option<String>,
 }

@@ -321,6 +321,13 @@ pub enum ModuleSource {
     Packages(Vec<String>),
 }
 
+/// The mirror and the proxy of a site, as URLs without a final slash.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(super) struct PackageAccess {
+    pub(super) mirror: Option<String>,
+    pub(super) proxy: Option<String>,
+}
+
 /// A fence agent.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Agent {

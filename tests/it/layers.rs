@@ -270,8 +270,8 @@ impl Module {
             });
             code = flat.into_owned();
         }
-        let words = code.split(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != ':');
-        words.filter(|word| word.contains("::")).map(|path| self.resolve(path)).collect()
+        let names = code.split(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != ':');
+        names.filter(|name| name.contains("::")).map(|path| self.resolve(path)).collect()
     }
 
     fn resolve(&self, path: &str) -> String {
@@ -287,7 +287,10 @@ impl Module {
     fn uses_of_compat(&self, reexports: &BTreeSet<String>) -> Vec<String> {
         let used = self.paths().into_iter().filter(|path| {
             let names: Vec<_> = path.split("::").collect();
-            names.contains(&"compat") || names.windows(2).any(|pair| reexports.contains(&pair.join("::")))
+            // The released function `adopt` has the name of a module.
+            let is_module = path.contains("provision::adopt::");
+            names.contains(&"compat")
+                || (!is_module && names.windows(2).any(|pair| reexports.contains(&pair.join("::"))))
         });
         used.map(|path| format!("{} uses {path}", self.path)).collect()
     }

@@ -6,7 +6,8 @@ use crate::error::{UserError, UserErrorKind};
 use crate::format::NewerFormat;
 use crate::input::value::expand_home;
 use crate::input::{self, Mistake, ReadError};
-use crate::provision::{Draft, Facts, Spec, SpecError, refused_values};
+use crate::provision::draft::Draft;
+use crate::provision::{Facts, Spec, SpecError, refused_values};
 use crate::runtime::user_file::{self, FileError};
 
 /// The text of a cluster file.
@@ -42,7 +43,7 @@ impl FileText {
     }
 
     pub(super) fn spec(&self, home: Option<&Path>) -> Result<Spec, UserError> {
-        Spec::of(&self.draft(home)?).map_err(|errors| self.invalid_values(&errors))
+        Spec::from_draft(&self.draft(home)?).map_err(|errors| self.invalid_values(&errors))
     }
 
     /// Fails for the values that only a cluster that exists may have, unless it does.

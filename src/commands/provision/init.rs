@@ -11,7 +11,7 @@ use crate::cli::{ClusterFile, UsedDisks};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{EXAMPLE, Probe, Spec, adopt, adoption_obstacle};
+use crate::provision::{EXAMPLE, Probe, Spec, adoption_obstacle, describe_cluster};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Connections, Endpoint};
 use crate::runtime::select::{prepare_ssh, requested_nodes};
@@ -62,12 +62,12 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
             return Err(UserError::unknown(format!("{name} cannot be read"), why, "solve this, and run it again"));
         }
     }
-    let mut draft = adopt(&facts);
+    let mut draft = describe_cluster(&facts);
     for (node, name) in draft.nodes.iter_mut().zip(names) {
         node.ssh = Some(name.clone()).filter(|name| *name != format!("root@{}", node.address));
     }
     let spec_error =
-        || Some((Spec::of(&draft).err()?.first()?.to_string(), "hatui status works without a file".to_owned()));
+        || Some((Spec::from_draft(&draft).err()?.first()?.to_string(), "hatui status works without a file".to_owned()));
     if let Some((what, fix)) = adoption_obstacle(&facts).or_else(spec_error) {
         let _ = writeln!(std::io::stderr(), "refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix));
         return Ok(ExitCode::from(2));

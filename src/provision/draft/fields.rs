@@ -93,6 +93,8 @@ const DRBD: Kind = Kind::table(&[
     Field::optional("patch-server", Kind::Switch),
 ]);
 
+const PACKAGES: Kind = Kind::table(&[Field::optional("mirror", Kind::Text), Field::optional("proxy", Kind::Text)]);
+
 pub(super) const FIELDS: &[Field] = &[
     Field::optional("name", Kind::Text),
     Field::optional("adopted", Kind::Switch),
@@ -106,6 +108,7 @@ pub(super) const FIELDS: &[Field] = &[
     Field::optional("fence", Kind::Tables(&FENCE)),
     Field::optional("sbd", SBD),
     Field::optional("drbd", DRBD),
+    Field::optional("packages", PACKAGES),
     Field::optional("other", PARAMETERS),
 ];
 

@@ -6,11 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use super::{
-    Corosync, Failover, Filesystem, Machines, Module, Net, Node, Origin, Sbd, Service, Spec, SpecError, Volume,
-    objection, options,
+    Corosync, Failover, Filesystem, Machines, Module, Net, Node, Origin, PackageAccess, Sbd, Service, Spec, SpecError,
+    Volume, objection, options,
 };
 use crate::input::{quoted, value};
-use crate::provision::{Draft, NodeDraft, ServiceDraft};
+use crate::provision::draft::Draft;
+use crate::provision::{NodeDraft, ServiceDraft};
 
 /// Collects the errors of a draft.
 #[derive(Default)]
@@ -141,11 +142,12 @@ fn is_system_path(path: &str) -> bool {
 impl Spec {
     /// Parses and checks the text of a cluster file.
     pub fn parse(text: &str) -> Result<Self, Vec<SpecError>> {
-        Self::of(&Draft::parse(text).map_err(|error| vec![error])?)
+        Self::from_draft(&Draft::parse(text).map_err(|error| vec![error])?)
     }
 
     /// Checks a draft, and reports everything that is wrong.
-    pub fn of(draft: &Draft) -> Result<Self, Vec<SpecError>> {
+    #[doc(hidden)]
+    pub fn from_draft(draft: &Draft) -> Result<Self, Vec<SpecError>> {
         Self::checked(draft).map_err(|mut errors| {
             for (index, node) in draft.nodes.iter().enumerate() {
                 let prefix = format!("node.{index}.");
@@ -192,6 +194,9 @@ impl Spec {
             checker.report("other", "only for an adopted cluster");
         }
         let failover = Failover::of(draft, checker);
+        origin.packages =
+            draft.packages.as_ref().map(|packages| PackageAccess::of(packages, checker)).unwrap_or_default();
+        origin.is_patch_server_decided = draft.drbd.as_ref().is_some_and(|drbd| drbd.patch_server.is_some());
         if !checker.errors.is_empty() {
             return Err(core::mem::take(&mut checker.errors));
         }

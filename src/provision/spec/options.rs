@@ -4,9 +4,10 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::check::{Checker, position_among, remaining_nodes};
-use super::{Agent, Corosync, Failover, Fence, Machines, Module, ModuleSource, Sbd, Secret, Value};
+use super::{Agent, Corosync, Failover, Fence, Machines, Module, ModuleSource, PackageAccess, Sbd, Secret, Value};
 use crate::input::{needs_reference, quoted, value};
-use crate::provision::{Draft, DrbdDraft, MachinesDraft, NodeDraft, SbdDraft};
+use crate::provision::draft::Draft;
+use crate::provision::{DrbdDraft, MachinesDraft, NodeDraft, PackagesDraft, SbdDraft};
 
 /// The parameters of fence agents that name a file with a key.
 const KEY_FILES: [&str; 2] = ["key_file", "identity_file"];
@@ -56,6 +57,18 @@ impl Failover {
             write_check: draft.write_check.unwrap_or(true),
             replicates_over_link: network == Some("link"),
             alert: draft.alert.and_then(|text| checker.read("failover.alert", &text, expected, value::plain_path)),
+        }
+    }
+}
+
+impl PackageAccess {
+    pub(super) fn of(draft: &PackagesDraft, checker: &mut Checker) -> Self {
+        Self {
+            mirror: draft
+                .mirror
+                .as_ref()
+                .and_then(|text| checker.read("packages.mirror", text, "a URL", value::http_url)),
+            proxy: draft.proxy.as_ref().and_then(|text| checker.read("packages.proxy", text, "a URL", value::http_url)),
         }
     }
 }

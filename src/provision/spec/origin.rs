@@ -2,7 +2,7 @@
 //!
 //! Node numbers, minors and ports are read from the machines, so that they survive any edit of the file.
 
-use super::{Objection, Spec};
+use super::{Objection, PackageAccess, Spec};
 use crate::provision::Facts;
 use crate::provision::inventory::Inventory;
 
@@ -11,6 +11,10 @@ use crate::provision::inventory::Inventory;
 pub struct Origin {
     /// The values that only a cluster that exists may have.
     pub(in crate::provision) objections: Vec<Objection>,
+    /// The table `[packages]`. It is kept here because [`Spec`] is released, and gains no field.
+    pub(in crate::provision) packages: PackageAccess,
+    /// Whether the file has `patch-server`, with either value.
+    pub(in crate::provision) is_patch_server_decided: bool,
     /// The volumes that a service names.
     pub(super) with_named_service: Vec<String>,
     /// The volume that got the service which names none.
