@@ -15,6 +15,11 @@ pub(crate) fn option_names(name: &str) -> impl Iterator<Item = &str> {
     renamed.map(|(_, new)| new).into_iter().chain([name])
 }
 
+/// The name under which the option with this old name takes effect: Pacemaker ignores the old name once the new one is set.
+pub(crate) fn option_name_in_force(name: &str, is_set: impl Fn(&str) -> bool) -> &str {
+    option_names(name).find(|name| is_set(name)).unwrap_or(name)
+}
+
 /// The value of the option with this old name.
 pub(super) fn option_in<'a>(options: &'a [ClusterOption], name: &str) -> Option<&'a Text> {
     option_names(name).find_map(|name| options.iter().find(|(own, _)| *own == name)).map(|(_, value)| value)
@@ -27,6 +32,11 @@ impl Cluster {
         let of_all = self.views().values().filter_map(|view| view.options.as_ref());
         let options = of_source.or_else(|| of_all.max_by_key(|options| options.since))?;
         option_in(&options.value, name)
+    }
+
+    /// The name that a command must use for the option with this old name.
+    pub(crate) fn option_name<'n>(&self, name: &'n str) -> &'n str {
+        option_name_in_force(name, |name| self.option(name).is_some())
     }
 
     /// Whether a lost node counts as reset by its watchdog after a time: diskless SBD.

@@ -11,8 +11,7 @@ use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo,
     Votes, warn_of_copies,
 };
-use crate::model::findings::START_MISSING;
-use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Freshness, NodeState};
+use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Fix, Freshness, NodeState, Remedy, fix};
 
 /// Fences a node.
 pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceAction) -> Result<ActionPlan, Refusal> {
@@ -37,9 +36,10 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
     }
     let options = situation.status().map(|status| &status.options);
     if options.and_then(|options| options.fencing_enabled) == Some(false) {
+        let option = situation.cluster.option_name("stonith-enabled");
         draft.refuse(
-            "fencing is disabled (stonith-enabled=false)",
-            "power the node off by hand, or test the fence devices and set stonith-enabled=true",
+            format!("fencing is disabled ({option}=false)"),
+            format!("power the node off by hand, or test the fence devices and set {option}=true"),
         );
     }
     check_devices(&mut draft, node);
@@ -64,7 +64,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
             draft.remark(
                 RemarkLevel::Raise,
                 "no quorum here: the other partition may run the services",
-                "check the per-node view (v) first",
+                fix!["first compare the nodes: ", Remedy::PerNodeView],
             );
         } else if Votes::loses_quorum_without(situation, node) && state.is_up() {
             draft.remark(RemarkLevel::Raise, "quorum lost without this node", "bring more nodes online first");
@@ -209,7 +209,10 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     if draft.situation.is_member(node) {
         draft.keys.push(FactKey::Members);
         match nodes_reporting_member(draft.situation, node) {
-            None => draft.refuse("Corosync membership unknown", "wait until a node reports it; see `:nodes`"),
+            None => draft.refuse(
+                "Corosync membership unknown",
+                fix!["wait until a node reports it; see ", Remedy::Pane("nodes")],
+            ),
             Some(reporters) if !reporters.is_empty() => draft.refuse(
                 format!("{node} is still in the Corosync membership of {}", super::super::intent::list(&reporters)),
                 format!("fence {node}, or power it off and wait until it has left"),
@@ -230,7 +233,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     );
     if draft.situation.has_quorum() == Some(false) {
         let message = "no quorum: the confirmation alone recovers no service";
-        draft.remark(RemarkLevel::Warn, message, START_MISSING);
+        draft.remark(RemarkLevel::Warn, message, Fix::start_missing_nodes());
     }
     warn_if_fencing_failed(&mut draft, node);
     for copies in whatif::data::reasons_without(draft.situation, core::slice::from_ref(node), Departure::Loss) {

@@ -1,42 +1,47 @@
 //! The configuration of Pacemaker, parsed.
 
-use hatui_parsers::cib::{Entry, configuration};
-use hatui_parsers::skeleton::parse_bool;
-
+use crate::model::cib::{CibDocument, CibElement, parse_bool};
+use crate::model::option_name_in_force;
 use crate::model::stored::StopMarks;
+use crate::observe::read_cib;
 use crate::observe::stored::stop_marks;
 
 /// The configuration of Pacemaker on a machine.
-pub(in crate::provision) enum Cib<'a> {
+pub(in crate::provision) enum Cib {
     /// Pacemaker never ran there.
     Missing,
     /// It cannot be parsed, with the reason.
     Unknown(String),
-    Parsed(Entry<'a>),
+    Parsed(CibDocument),
 }
 
-impl<'a> Cib<'a> {
-    pub(super) fn parse(text: Option<&'a str>) -> Self {
-        match text.map(|text| configuration(text.as_bytes())) {
+impl Cib {
+    pub(super) fn parse(text: Option<&str>) -> Self {
+        match text.map(|text| read_cib(text.as_bytes())) {
             None => Self::Missing,
-            Some(Ok(root)) => Self::Parsed(root),
+            Some(Ok(document)) => Self::Parsed(document),
             Some(Err(error)) => Self::Unknown(error.to_string()),
         }
     }
 
     /// The element `configuration`.
-    pub(in crate::provision) fn root(&self) -> Option<&Entry<'a>> {
-        if let Self::Parsed(root) = self { Some(root) } else { None }
+    pub(in crate::provision) fn root(&self) -> Option<CibElement<'_>> {
+        if let Self::Parsed(document) = self { Some(document.configuration()) } else { None }
     }
 
     /// The elements with this name.
-    pub(in crate::provision) fn all(&self, name: &str) -> Vec<&Entry<'a>> {
+    pub(in crate::provision) fn all(&self, name: &str) -> Vec<CibElement<'_>> {
         self.root().map(|root| root.all(name)).unwrap_or_default()
     }
 
     /// The element with this id.
-    pub(in crate::provision) fn find(&self, id: &str) -> Option<&Entry<'a>> {
+    pub(in crate::provision) fn find(&self, id: &str) -> Option<CibElement<'_>> {
         self.root()?.find(id)
+    }
+
+    /// The name that a command must use for the cluster option with this old name.
+    pub(in crate::provision) fn option_name<'n>(&self, name: &'n str) -> &'n str {
+        option_name_in_force(name, |name| self.root().is_some_and(|root| root.option(name).is_some()))
     }
 
     /// What it says about a stop of all services.
@@ -51,31 +56,30 @@ impl<'a> Cib<'a> {
 
     /// Whether it has other resources than fence devices, or may have some.
     pub(in crate::provision) fn has_services(&self) -> bool {
-        self.may_have(|primitive| primitive.get("class") != "stonith")
+        self.may_have(|primitive| !primitive.is_fence_device())
     }
 
     /// Whether Pacemaker manages the DRBD resource of a volume, or may do so.
     pub(in crate::provision) fn manages(&self, volume: &str) -> bool {
-        self.may_have(|primitive| primitive.value("drbd_resource") == Some(volume))
+        self.may_have(|primitive| primitive.parameter("drbd_resource") == Some(volume))
     }
 
-    fn may_have(&self, is_wanted: impl Fn(&Entry<'_>) -> bool) -> bool {
+    fn may_have(&self, is_wanted: impl Fn(CibElement<'_>) -> bool) -> bool {
         matches!(self, Self::Unknown(_)) || self.all("primitive").into_iter().any(is_wanted)
     }
 
     /// The resource that runs a systemd unit.
-    pub(in crate::provision) fn resource_of_unit(&self, unit: &str) -> Option<&Entry<'a>> {
+    pub(in crate::provision) fn resource_of_unit(&self, unit: &str) -> Option<CibElement<'_>> {
         let stem = |name: &'_ str| name.trim_end_matches(".service").to_owned();
-        let is_unit =
-            |primitive: &&Entry<'_>| primitive.get("class") != "ocf" && stem(primitive.get("type")) == stem(unit);
+        let is_unit = |primitive: &CibElement<'_>| primitive.class() != "ocf" && stem(primitive.agent()) == stem(unit);
         self.all("primitive").into_iter().find(is_unit)
     }
 
     /// The resource that has a service address.
-    pub(in crate::provision) fn resource_of_address(&self, address: core::net::IpAddr) -> Option<&Entry<'a>> {
-        let has_address = |primitive: &&Entry<'_>| {
-            primitive.get("type").starts_with("IPaddr")
-                && primitive.value("ip").and_then(|ip| ip.parse().ok()) == Some(address)
+    pub(in crate::provision) fn resource_of_address(&self, address: core::net::IpAddr) -> Option<CibElement<'_>> {
+        let has_address = |primitive: &CibElement<'_>| {
+            primitive.agent().starts_with("IPaddr")
+                && primitive.parameter("ip").and_then(|ip| ip.parse().ok()) == Some(address)
         };
         self.all("primitive").into_iter().find(has_address)
     }
@@ -91,10 +95,9 @@ impl<'a> Cib<'a> {
     /// Whether the constraint of DRBD's fence handler allows a volume on this node only, or may do so.
     pub(in crate::provision) fn pins(&self, volume: &str, node: &str) -> bool {
         let prefix = format!("drbd-fence-by-handler-{volume}-");
-        let names_node = |entry: &&Entry<'_>| entry.attributes.values().any(|value| value == node);
-        let is_pin = |constraint: &&Entry<'_>| {
-            constraint.get("id").starts_with(&prefix) && constraint.tree().iter().any(names_node)
-        };
+        let names_node = |entry: CibElement<'_>| entry.attributes().any(|(_, value)| value == node);
+        let is_pin =
+            |constraint: &CibElement<'_>| constraint.id().starts_with(&prefix) && constraint.tree().any(names_node);
         matches!(self, Self::Unknown(_)) || self.all("rsc_location").iter().any(is_pin)
     }
 }

@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 pub(super) use checks::check;
 
 use super::{Level, Planner, cib};
-use crate::model::FenceLevel;
+use crate::model::cib::{CibXml, SetKind};
+use crate::model::{FenceLevel, Version, option_names};
 use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Node, Sbd, Secret, Spec, Value};
 use crate::wire::Argv;
 
@@ -155,32 +156,32 @@ impl<'a> PlannedDevice<'a> {
     }
 
     /// Its resource in the CIB.
-    fn xml(&self, planner: &Planner<'_>, is_delayed: bool) -> String {
+    fn xml(&self, planner: &Planner<'_>, is_delayed: bool) -> CibXml {
         let Self { id, agent, target, .. } = self;
         let delay = format!("{RANDOM_DELAY}s");
         let own =
             [("pcmk_host_list", *target)].into_iter().chain(is_delayed.then_some(("pcmk_delay_max", delay.as_str())));
         let own = own.filter(|(name, _)| !self.parameters.contains_key(name));
         let parameters = self.parameters.iter().map(|(name, value)| (*name, value.as_str()));
-        let pairs = cib::pairs(&format!("{id}-instance_attributes"), parameters.chain(own));
-        let recovery = cib::failure_settings(planner, id, false);
-        let provides = cib::pairs(&format!("{id}-unfencing"), [("provides", "unfencing")]);
-        let meta = if self.is_fabric {
-            format!("<meta_attributes id=\"{id}-unfencing\">\n{provides}</meta_attributes>\n")
-        } else {
-            String::new()
-        };
-        format!(
-            r#"<primitive id="{id}" class="stonith" type="{agent}">
-<instance_attributes id="{id}-instance_attributes">
-{pairs}</instance_attributes>
-{meta}{recovery}<operations>
-<op id="{id}-start-0" name="start" interval="0" timeout="120s"/>
-<op id="{id}-monitor-120s" name="monitor" interval="120s" timeout="120s"/>
-</operations>
-</primitive>
-"#
-        )
+        let unfencing = CibXml::set(SetKind::Meta, &format!("{id}-unfencing"), [("provides", "unfencing")]);
+        let operations = [cib::operation(id, "start", "0", 120), cib::operation(id, "monitor", "120s", 120)];
+        CibXml::with_id("primitive", id)
+            .attribute("class", "stonith")
+            .attribute("type", agent)
+            .child(cib::parameters(id, parameters.chain(own)))
+            .children(self.is_fabric.then_some(unfencing))
+            .children(cib::failure_settings(planner, id, false))
+            .child(CibXml::new("operations").children(operations))
+    }
+}
+
+/// The name to write for the cluster option with this old name. From Pacemaker 3.0.2 on, `crm_verify` fails with an old name.
+fn option_name<'n>(planner: &Planner<'_>, name: &'n str) -> &'n str {
+    let versions = planner.machines.iter().filter_map(|machine| Version::parse(machine.packages.get("pacemaker")?));
+    match versions.min() {
+        Some(oldest) if oldest < Version(3, 0, 2) => name,
+        Some(_) if planner.adds_precautions() => option_names(name).next().unwrap_or(name),
+        _ => planner.cib().option_name(name),
     }
 }
 
@@ -194,46 +195,34 @@ fn configuration(planner: &Planner<'_>, devices: &[PlannedDevice<'_>]) -> String
     }
     let times: Vec<_> = times.into_iter().map(|(name, seconds)| (name, format!("{seconds}s"))).collect();
     let options = [("stonith-enabled", "true"), ("no-quorum-policy", "stop")].into_iter();
-    let options =
-        cib::pairs("cib-bootstrap-options", options.chain(times.iter().map(|(name, time)| (*name, time.as_str()))));
+    let options = options.chain(times.iter().map(|(name, time)| (*name, time.as_str())));
+    let options = cib::options(options.map(|(name, value)| (option_name(planner, name), value)));
     // Without a priority, no node is preferred in a fencing race.
-    let defaults = cib::pairs("rsc-options", [("priority", "1"), ("resource-stickiness", "100")]);
-    let (mut resources, mut constraints, mut levels) = (String::new(), String::new(), String::new());
+    let defaults = CibXml::set(SetKind::Meta, "rsc-options", [("priority", "1"), ("resource-stickiness", "100")]);
+    let mut resources = Vec::new();
+    let mut constraints = Vec::new();
+    let mut levels = Vec::new();
     for level in devices.chunk_by(|one, other| (one.target, one.level) == (other.target, other.level)) {
         for (position, device @ PlannedDevice { id, target, .. }) in level.iter().enumerate() {
-            resources += &device.xml(planner, spec.is_pair() && position == 0);
-            constraints.extend((!device.is_fabric).then(|| cib::ban(&format!("{id}-elsewhere"), id, target, "")));
+            resources.push(device.xml(planner, spec.is_pair() && position == 0));
+            constraints.extend((!device.is_fabric).then(|| cib::ban(&format!("{id}-elsewhere"), id, target)));
         }
         let PlannedDevice { target, level: index, .. } = level[0];
         let ids = level.iter().map(|device| device.id.as_str()).collect::<Vec<_>>().join(",");
-        levels += &level_xml(target, index, &ids);
+        levels.push(level_xml(target, index, &ids));
     }
     // With levels, Pacemaker waits for the watchdog only if one of them names it.
     for node in spec.nodes.iter().filter(|_| spec.sbd.as_ref().is_some_and(Sbd::is_diskless)) {
-        levels += &level_xml(&node.name, SBD_LEVEL, FenceLevel::WATCHDOG);
+        levels.push(level_xml(&node.name, SBD_LEVEL, FenceLevel::WATCHDOG));
     }
-    let topology = if devices.len() > spec.nodes.len() {
-        format!("<fencing-topology>\n{levels}</fencing-topology>\n")
-    } else {
-        String::new()
-    };
-    format!(
-        r#"<configuration>
-<crm_config>
-<cluster_property_set id="cib-bootstrap-options">
-{options}</cluster_property_set>
-</crm_config>
-<rsc_defaults>
-<meta_attributes id="rsc-options">
-{defaults}</meta_attributes>
-</rsc_defaults>
-<resources>
-{resources}</resources>
-<constraints>
-{constraints}</constraints>
-{topology}</configuration>
-"#
-    )
+    let topology = (devices.len() > spec.nodes.len()).then(|| CibXml::new("fencing-topology").children(levels));
+    let sections = [
+        options,
+        CibXml::new("rsc_defaults").child(defaults),
+        CibXml::new("resources").children(resources),
+        CibXml::new("constraints").children(constraints),
+    ];
+    cib::part(sections.into_iter().chain(topology))
 }
 
 /// The devices of all nodes; `None`: the address of a libvirt host is unknown.
@@ -248,9 +237,11 @@ pub(super) fn ids(planner: &Planner<'_>) -> Vec<String> {
     cib::ids(&configuration(planner, &all_devices(planner).unwrap_or_default()))
 }
 
-fn level_xml(target: &str, index: u8, ids: &str) -> String {
-    format!(r#"<fencing-level id="level-{index}-of-{target}" target="{target}" index="{index}" devices="{ids}"/>"#)
-        + "\n"
+fn level_xml(target: &str, index: u8, ids: &str) -> CibXml {
+    CibXml::with_id("fencing-level", &format!("level-{index}-of-{target}"))
+        .attribute("target", target)
+        .attribute("index", &index.to_string())
+        .attribute("devices", ids)
 }
 
 /// Gives the nodes what the devices need, and tests them before Pacemaker relies on them. Returns what must change in the CIB;
