@@ -49,7 +49,28 @@ system() {
   ! grep -qsm 1 '^model name.*QEMU TCG' /proc/cpuinfo || say emulated
   # Opening the device would start it.
   first /sys/class/watchdog/watchdog0/identity
-  [ ! -c /dev/watchdog ] || tell "$said" watchdog
+  [ ! -c /dev/watchdog ] || { tell "$said" watchdog; watchdog_driver "$said"; }
+}
+watchdog_driver() { # IDENTITY
+  local module
+  module=$(readlink /sys/class/watchdog/watchdog0/device/driver/module)
+  # These two have no device, and that of IPMI is not in the class of watchdogs.
+  [ "$1" != 'Software Watchdog' ] || module=softdog
+  [ -n "$1$module" ] || [ ! -d /sys/module/ipmi_watchdog ] || module=ipmi_watchdog
+  say watchdog-driver name="${module##*/}"
+}
+# The cards from which systemd-networkd removes foreign addresses when it starts, each with the file that configures it.
+networkd() {
+  local card key file
+  set +f
+  for card in /sys/class/net/*; do
+    first "$card/ifindex"
+    [ -f "/run/systemd/netif/links/$said" ] || continue
+    while IFS='=' read -r key file; do
+      [ "$key" != NETWORK_FILE ] || grep -qsE '^(KeepConfiguration|CriticalConnection)=' "$file" ||
+        say networkd device="${card##*/}" file="${file##*/}"
+    done <"/run/systemd/netif/links/$said"
+  done
 }
 # The programs, agents and kernel headers that a plan can need and that are missing. Their names are those of os/parts.rs.
 parts() {
@@ -487,7 +508,7 @@ for name in storage units packages files pacemaker corosync clock addresses modu
 for name in "${probed[@]}"; do begin probe "$name"; done
 for name in $agents; do begin agent "$name"; done
 # Also the program of a libvirt host (host.sh).
-! declare -F host >/dev/null || begin host
+if declare -F host >/dev/null; then begin host; else begin apt_sources; begin networkd; fi
 cat "${outputs[@]}"
 now
 say bye now="$now"

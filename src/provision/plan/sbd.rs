@@ -5,6 +5,7 @@ use crate::provision::{ExpectedDisk, Job, Machine, MachineId, Sbd, Spec};
 use crate::wire::Argv;
 
 const TIMEOUT: &str = "/etc/systemd/system/sbd.service.d/hatui.conf";
+const DRIVER: &str = "/etc/systemd/system/sbd.service.d/hatui-watchdog.conf";
 
 impl Sbd {
     /// After this time a node counts as reset, in seconds.
@@ -162,6 +163,7 @@ pub(super) fn enable(planner: &mut Planner<'_>) {
     let load = if sbd.softdog { "ExecStartPre=/sbin/modprobe softdog\n" } else { "" };
     let unit = format!("# Written by hatui.\n[Service]\nTimeoutStartSec={}\n{load}", start_delay(spec) + 90);
     for index in spec.node_indexes() {
+        load_driver_at_boot(planner, index, sbd);
         let path = planner.machines[index].sbd_config();
         // The last step shows that the others have run.
         if planner.ensure_file(index, TIMEOUT, &unit).is_some()
@@ -174,6 +176,16 @@ pub(super) fn enable(planner: &mut Planner<'_>) {
     }
 }
 
+/// Ubuntu blacklists all watchdog drivers, and `modules-load.d` obeys that. Without the driver, SBD and Corosync do not start.
+fn load_driver_at_boot(planner: &mut Planner<'_>, node_index: usize, sbd: &Sbd) {
+    let Some(driver) = &planner.machines[node_index].details.watchdog_driver else { return };
+    let is_loaded_anyway = sbd.softdog && driver == "softdog";
+    if planner.adds_precautions() && !is_loaded_anyway {
+        let text = format!("# Written by hatui.\n[Service]\nExecStartPre=-/sbin/modprobe {driver}\n");
+        planner.ensure_file(node_index, DRIVER, &text);
+    }
+}
+
 /// Disables an SBD that is not wanted any more, after Pacemaker has stopped relying on it.
 pub(super) fn retire(planner: &mut Planner<'_>) {
     let spec = planner.spec;
@@ -182,7 +194,7 @@ pub(super) fn retire(planner: &mut Planner<'_>) {
             let what = "SBD runs until Corosync stops: keep its disks attached until then";
             planner.check(Level::Warning, Some(&spec.nodes[index].name), what, "reboot one node at a time");
             planner.step(MachineId::Node(index), "disable SBD", Job::run("systemctl", &["disable", "sbd"]), 1);
-            planner.remove(index, &[planner.machines[index].sbd_config(), TIMEOUT]);
+            planner.remove(index, &[planner.machines[index].sbd_config(), DRIVER, TIMEOUT]);
         }
     }
 }

@@ -45,11 +45,11 @@ pub(super) fn seed(guest: &Guest<'_>, network: Net, new_keys: &NewKeys) -> Vec<u
     let metadata = json!({ "instance-id": format!("hatui-{}-{name}", spec.name), "local-hostname": name });
     let address = Net { address: node.address, prefix: network.prefix };
     let everywhere = if address.address.is_ipv4() { "0.0.0.0/0" } else { "::/0" };
+    // The card keeps its name: cloud-init cannot rename a card that the initrd has brought up, as that of Ubuntu 26.04 does.
     let network = json!({
         "version": 2,
         "ethernets": { "eth0": {
             "match": { "macaddress": domain::mac(spec, node) },
-            "set-name": "eth0",
             "dhcp4": false,
             "addresses": [address.to_string()],
             "routes": [{ "to": everywhere, "via": gateway }],
