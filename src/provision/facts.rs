@@ -10,11 +10,11 @@ use std::collections::BTreeMap;
 
 use sha2::{Digest as _, Sha256};
 
-use super::{Input, MachineId, Net, Secret};
+use super::{Input, MachineId, Net, Secret, Spec};
 
 pub(super) use details::{
-    ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, HostUser, Installer, LoginObstacle, PathContent,
-    ResourceFailures, Selinux,
+    AptSource, ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, HostUser, Installer, LoginObstacle, MirrorAnswer,
+    PathContent, ResourceFailures, Selinux,
 };
 pub use details::{HostDetails, MachineDetails};
 pub use read::{facts_argv, host_argv, read_host, read_machine};
@@ -47,6 +47,12 @@ impl Facts {
             MachineId::Node(index) => self.nodes.get(index)?.read(),
             MachineId::Leaving(_) | MachineId::Qnetd => self.others.get(&place)?.read(),
         }
+    }
+
+    /// Whether the processor of a node is emulated, or will be.
+    pub(super) fn is_emulated(&self, spec: &Spec, node_index: usize) -> bool {
+        self.machine(MachineId::Node(node_index)).is_some_and(|machine| machine.details.is_emulated)
+            || self.host(spec.nodes[node_index].host).is_some_and(|host| !host.kvm)
     }
 
     /// Adds the report of a machine that is not a libvirt host. Nodes are added in their order.

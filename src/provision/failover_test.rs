@@ -10,6 +10,7 @@
 //! The test follows `apply` only if that run made the machines and the file system (`Plan::is_new`): then nobody can be
 //! using the cluster.
 
+mod estimate;
 mod health;
 mod improvements;
 mod parts;
@@ -24,6 +25,7 @@ use crate::action::{Downtime, FenceAction, Intent, Situation, Stopwatch};
 use crate::model::NodeName;
 use crate::wire::Stamp;
 
+pub(crate) use estimate::failover_test_estimate;
 use improvements::improvements;
 use parts::TestCase;
 pub use parts::TestPart;
@@ -482,6 +484,11 @@ impl FailoverTest {
     /// The running test, since when hatui waits for a healthy cluster, and what is missing for that.
     pub fn progress(&self) -> (&str, Stamp, &str) {
         (self.current.as_ref().map_or("", |current| current.description.as_str()), self.since, &self.missing)
+    }
+
+    /// When the running test began; `None`: no test runs.
+    pub(crate) fn began(&self) -> Option<Stamp> {
+        self.current.as_ref().map(|current| current.began)
     }
 
     /// The passed tests, in order.

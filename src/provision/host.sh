@@ -5,7 +5,7 @@ pool=$7 network=$8 volumes=${9//,/ }
 host() {
   local line about= value state= cluster= key= version= id= address= disks= bridge= kvm=no connected= made= active= folder= name
   local questions snapshots= failed= error= uuids= listed=' ' answered=' ' used=() qemu=
-  local user groups
+  local user groups release=${HATUI_RELEASE-}
   user=$(id -un) groups=$(id -nG "$user")
   [[ " $groups " = *' libvirt '* ]] && value=yes || value=no
   [ "$UID" = 0 ] || tell "$HOME" user name="$user" libvirt=$value
@@ -107,6 +107,13 @@ host() {
     [[ " $volumes" = *' hatui_'* ]] && value= || value=${probed[0]-}
     source_file "${value:-$folder/${volumes##* }}" volume
   fi
+  # Once all machines have their system disks, they report their system and ask the mirror themselves.
+  for name in $names; do
+    [[ $answered != *" volume:$name.qcow2 "* || $answered = *" volume:$name-seed.iso "* ]] || continue
+    [[ " $volumes" != *' hatui_'* ]] || iso_release "${probed[0]}"
+    ask_mirror "$release" 8
+    break
+  done
   # The addresses of the bridge itself: an inactive network has none.
   [ -n "$bridge" ] || return
   ask ip -o addr show dev "$bridge"
@@ -196,6 +203,14 @@ installer() { # UID PATH
   say installer kind=$kind
   # That of Ubuntu is copied to the pool.
   [ $kind != debian ] || reachable "$1" "${2%/*}"
+}
+# Reports the label of an ISO, and sets `release` if the ISO names its release: Ubuntu-Server 24.10 "Oracular Oriole".
+iso_release() { # PATH
+  local form='(Ubuntu|Debian)[^"]* [0-9][^"]*"([A-Za-z]+)'
+  [ -f "$1" ] && [ -r "$1" ] || return
+  say iso label="$(timeout -k 1 $limit dd if="$1" bs=1 skip=32808 count=32 | tr -cd ' -~')"
+  said=$(timeout -k 1 $limit xorriso -no_rc -osirrox on -indev "stdio:$1" -concat append - /.disk/info </dev/null | head -c 200)
+  [[ ! $said =~ $form ]] || release=${BASH_REMATCH[1],,}/${BASH_REMATCH[2],,}
 }
 # Adds the disks of the machines of others to `used`.
 other_disks() {

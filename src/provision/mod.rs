@@ -6,36 +6,47 @@
 
 mod adopt;
 mod apply;
-mod draft;
+#[doc(hidden)]
+pub mod draft;
+mod drbd_ways;
 mod effect;
 mod erase;
 mod facts;
 mod failover_test;
 mod inventory;
 mod job;
+mod medium;
 mod os;
+mod plain_secrets;
 mod plan;
 mod pool;
 mod session;
 pub(crate) mod signature;
 mod spec;
+pub(crate) mod survey;
 
-pub use adopt::{adopt, adoption_obstacle};
+pub use adopt::adoption_obstacle;
+pub(crate) use adopt::describe_cluster;
 pub use apply::{Apply, ApplyOrder, ApplyOutcome, PlanFn, RunningStep};
+pub(crate) use draft::PackagesDraft;
 pub use draft::{
-    CorosyncDraft, Draft, DrbdDraft, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft,
+    CorosyncDraft, DrbdDraft, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft,
     ServiceDraft, VolumeDraft,
 };
+pub(crate) use drbd_ways::DrbdWay;
 pub(crate) use effect::StepEffect;
 pub use erase::Erasure;
 pub use facts::{
     Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, HostDetails, KeyPair, Machine, MachineDetails, NewKeys,
     Parameter, Probe, Unit, facts_argv, host_argv, read_host, read_machine,
 };
+pub(crate) use failover_test::failover_test_estimate;
 pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOrder, TestOutcome, TestPart, writer_argv};
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
+pub(crate) use medium::Medium;
+pub use medium::is_image;
 pub(crate) use os::install_hint;
-pub use os::is_image;
+pub(crate) use plain_secrets::without_plain_secrets;
 pub use plan::{
     Check, Level, Phase, Plan, PlanState, Section, Step, destroy, expected_host, host_key, is_new_machine, is_recorded,
     is_tested, plan, plan_erasing, record_failover_test, removal, replace,

@@ -1,4 +1,4 @@
-//! All that depends on the operating system: what is supported, its images, the names of its packages, and its package tools.
+//! All that depends on the operating system: what is supported, the names of its packages, and its package tools.
 
 mod parts;
 
@@ -43,33 +43,6 @@ pub(super) enum Need<'a> {
     /// What brings or builds a module, without the headers of the kernel.
     Module(&'a Module),
 }
-
-/// A cloud image.
-pub(super) struct Image {
-    /// A part of its file name.
-    marker: &'static str,
-    pub(super) os: Os,
-    /// Where it is published.
-    pub(super) folder: &'static str,
-}
-
-static IMAGES: [Image; 7] = [
-    Image { marker: "debian-12", os: Os::Debian(12), folder: "https://cloud.debian.org/images/cloud/bookworm/latest/" },
-    Image { marker: "debian-13", os: Os::Debian(13), folder: "https://cloud.debian.org/images/cloud/trixie/latest/" },
-    Image { marker: "jammy", os: Os::Ubuntu(22, 4), folder: "https://cloud-images.ubuntu.com/jammy/current/" },
-    Image { marker: "noble", os: Os::Ubuntu(24, 4), folder: "https://cloud-images.ubuntu.com/noble/current/" },
-    Image { marker: "resolute", os: Os::Ubuntu(26, 4), folder: "https://cloud-images.ubuntu.com/resolute/current/" },
-    Image {
-        marker: "AlmaLinux-9",
-        os: Os::Rebuild("almalinux", 9),
-        folder: "https://repo.almalinux.org/almalinux/9/cloud/x86_64/images/",
-    },
-    Image {
-        marker: "AlmaLinux-10",
-        os: Os::Rebuild("almalinux", 10),
-        folder: "https://repo.almalinux.org/almalinux/10/cloud/x86_64/images/",
-    },
-];
 
 /// The `ID`s of the rebuilds of Red Hat Enterprise Linux.
 const REBUILDS: [&str; 3] = ["almalinux", "rocky", "centos"];
@@ -124,30 +97,20 @@ impl RestartGuard {
     }
 }
 
-impl Image {
-    /// The known image with this file name.
-    pub(super) fn named(file: &str) -> Option<&'static Self> {
-        IMAGES.iter().find(|image| file.contains(image.marker))
-    }
-}
-
-/// Whether a volume of a libvirt pool is a supported cloud image, by its name.
-pub fn is_image(volume: &str) -> bool {
-    Image::named(volume).is_some()
-}
-
 impl Os {
-    /// The system that is assumed until it has been read.
-    pub(super) const USUAL: Self = Self::Debian(12);
-
     /// The fix for a system that is too old.
     pub(super) const SUPPORTED: &str = "install Debian 12, Ubuntu 22.04, Enterprise Linux 9, or a later release";
 
     /// The system of a machine; `None`: it is too old, and its `lsblk` cannot list what uses a disk.
     pub(super) fn of(machine: &Machine) -> Option<Self> {
-        let mut numbers = machine.version.split('.').map_while(|number| number.parse().ok());
-        let rebuild = REBUILDS.into_iter().find(|id| *id == machine.system);
-        match (machine.system.as_str(), numbers.next(), rebuild) {
+        Self::of_release(&machine.system, &machine.version)
+    }
+
+    /// The system with this `ID` and `VERSION_ID` in its os-release; `None`: it is too old.
+    pub(super) fn of_release(system: &str, version: &str) -> Option<Self> {
+        let mut numbers = version.split('.').map_while(|number| number.parse().ok());
+        let rebuild = REBUILDS.into_iter().find(|id| *id == system);
+        match (system, numbers.next(), rebuild) {
             ("debian", Some(release @ (12 | 13)), _) => Some(Self::Debian(release)),
             ("ubuntu", Some(year @ 22..), _) => Some(Self::Ubuntu(year, numbers.next().unwrap_or(4))),
             ("rhel", Some(release @ 9..), _) => Some(Self::RedHat(release)),
@@ -158,15 +121,27 @@ impl Os {
         }
     }
 
-    /// The `ID` and the `VERSION_ID` in the os-release of its cloud image.
-    pub(super) fn release(self) -> (&'static str, String) {
+    /// The line of kernels that it is released with; `None`: unknown.
+    pub(super) fn first_kernel(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Debian(12) => "6.1",
+            Self::Debian(13) => "6.12",
+            Self::Ubuntu(22, 4) => "5.15",
+            Self::Ubuntu(24, 4) => "6.8",
+            Self::Ubuntu(24, 10) => "6.11",
+            Self::Ubuntu(25, 4) => "6.14",
+            Self::Ubuntu(25, 10) => "6.17",
+            Self::Ubuntu(26, 4) => "7.0",
+            _ => return None,
+        })
+    }
+
+    /// The version of drbd-utils in its archive; `None`: unknown.
+    pub(super) fn drbd_tools(self) -> Option<&'static str> {
         match self {
-            Self::Debian(release) => ("debian", release.to_string()),
-            Self::Ubuntu(year, month) => ("ubuntu", format!("{year}.{month:02}")),
-            Self::RedHat(release) => ("rhel", release.to_string()),
-            Self::Rebuild(id, release) => (id, release.to_string()),
-            Self::Suse => ("sles", String::new()),
-            Self::Other => ("linux", String::new()),
+            Self::Ubuntu(22, 4) => Some("9.15.0"),
+            Self::Debian(_) | Self::Ubuntu(24 | 25, _) => Some("9.22.0"),
+            _ => None,
         }
     }
 
@@ -221,7 +196,7 @@ impl Os {
     }
 
     /// Whether its coccinelle can patch the source of DRBD.
-    pub(super) fn builds_from_git(self) -> bool {
+    pub(super) fn has_usable_coccinelle(self) -> bool {
         !matches!(self, Self::Ubuntu(..))
     }
 
@@ -250,7 +225,7 @@ impl Os {
             (Need::ToolOf(agent), _) if agent.name.contains("snmp") => vec!["snmp"],
             (Need::ToolOf(agent), _) if agent.name == "fence_scsi" => vec!["sg3-utils"],
             (Need::ToolOf(_), _) => Vec::new(),
-            (Need::Module(module), _) => module_packages(module),
+            (Need::Module(module), _) => module_packages(self, module),
         };
         names.into_iter().map(str::to_owned).collect()
     }
@@ -285,16 +260,30 @@ fn own_package(agent: &str) -> String {
     format!("fence-agents-{}", name.replace('_', "-"))
 }
 
-fn module_packages(module: &Module) -> Vec<&str> {
+/// The packages with which a build gets its patch for the kernel: from coccinelle, or from the server of LINBIT.
+pub(super) const PATCH_TOOLS: [&str; 3] = ["coccinelle", "python3", "curl"];
+
+fn module_packages(os: Os, module: &Module) -> Vec<&str> {
     let build = ["dkms", "gcc", LIBC, "make", "patch", "ca-certificates"];
-    match &module.source {
+    let mut names: Vec<&str> = match &module.source {
         ModuleSource::Packages(names) => {
             names.iter().map(String::as_str).chain(is_built(module).then_some(LIBC)).collect()
         }
-        // A tarball contains the patches that these make.
-        ModuleSource::Git(..) => [&build[..], &["git", "coccinelle", "python3"]].concat(),
+        ModuleSource::Git(..) => [&build[..], &["git"]].concat(),
         ModuleSource::Tarball(..) => [&build[..], &["curl"]].concat(),
+    };
+    if !matches!(module.source, ModuleSource::Packages(_)) {
+        // The build prefers any coccinelle to the server, so an unusable one is installed only as the last resort.
+        names.extend((os.has_usable_coccinelle() || !module.patch_server).then_some("coccinelle"));
+        names.push("python3");
     }
+    names.extend((module.patch_server && is_built(module) && !names.contains(&"curl")).then_some("curl"));
+    names
+}
+
+/// The packages that a module needs on any system.
+pub(super) fn possible_module_packages(module: &Module) -> Vec<String> {
+    Os::Other.packages(Need::Module(module))
 }
 
 /// Whether a module is compiled on the node.

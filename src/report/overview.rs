@@ -6,7 +6,9 @@ use super::provision::{check_lines, disk_text, headline, text};
 use crate::app::units::count;
 use crate::app::{Line, Tone};
 use crate::model::Text;
-use crate::provision::{Facts, Job, Level, Phase, Plan, Spec, Step, StepEffect, is_new_machine};
+use crate::provision::{
+    Facts, Job, Level, Medium, Phase, Plan, Spec, Step, StepEffect, failover_test_estimate, is_new_machine,
+};
 
 /// The width of the labels.
 const LABEL: usize = 13;
@@ -21,7 +23,7 @@ pub fn overview_text(spec: &Spec, facts: &Facts, plan: &Plan, tests_failover: bo
 
 /// The consequences of a plan, the worst first, and then its checks. `tests_failover`: whether the failover test follows.
 pub(crate) fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_failover: bool) -> Vec<Line> {
-    let mut lines = vec![headline(spec, plan)];
+    let mut lines = vec![headline(spec, plan, tests_failover.then(|| failover_test_estimate(spec, facts)))];
     let mut checks = plan.checks.clone();
     if !plan.is_refused() && !plan.steps.is_empty() {
         lines.push(Line::default());
@@ -91,7 +93,10 @@ fn made(spec: &Spec, facts: &Facts, plan: &Plan) -> Vec<String> {
     let mut items = Vec::new();
     let is_built = plan.steps.iter().any(|step| step.phase == Phase::Service);
     let new = spec.nodes.iter().filter(|node| is_built && is_new_machine(spec, facts, node));
-    items.extend(new.map(|node| format!("the machine {} at {}", node.name, node.address)));
+    let system = Medium::of(spec, facts).title().map(|title| format!(", with {title}")).unwrap_or_default();
+    items.extend(new.map(|node| format!("the machine {} at {}{system}", node.name, node.address)));
+    let module = spec.module.as_ref().filter(|_| plan.steps.iter().any(Step::builds_drbd));
+    items.extend(module.map(|module| format!("the module DRBD {}, built from source", module.version)));
     let new_volumes = spec.volumes.iter().filter(|volume| is_built && !facts.manages(&volume.name));
     for volume in new_volumes {
         let copies: Vec<_> = volume.nodes.iter().map(|index| spec.nodes[*index].name.as_str()).collect();

@@ -1,5 +1,7 @@
 //! The plan of `hatui provision`, as text and JSON (`docs/provision-json.md`).
 
+use core::time::Duration;
+
 use serde_json::{Value, json};
 use similar::TextDiff;
 
@@ -9,7 +11,7 @@ use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::provision::{
     Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Spec, Step, StepEffect,
-    Value as Parameter, install_hint, signature,
+    Value as Parameter, failover_test_estimate, install_hint, signature, without_plain_secrets,
 };
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -30,7 +32,7 @@ pub fn provision_summary(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
 
 /// The plan as lines. Without `details`, commands and files are left out, but not what is written to disks.
 pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
-    let mut lines = vec![headline(spec, plan)];
+    let mut lines = vec![headline(spec, plan, plan.is_new.then(|| failover_test_estimate(spec, facts)))];
     if !plan.checks.is_empty() {
         lines.push(Line::default());
     }
@@ -39,11 +41,6 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
         lines.extend(step_lines(spec, facts, plan, details));
     }
     lines
-}
-
-/// The steps with their commands and files.
-pub(crate) fn steps_text(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
-    text(&step_lines(spec, facts, plan, true))
 }
 
 /// The steps of each phase by machine.
@@ -74,8 +71,8 @@ pub(crate) fn step_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool)
     lines
 }
 
-/// The first line of a plan.
-pub(super) fn headline(spec: &Spec, plan: &Plan) -> Line {
+/// The first line of a plan. `test`: how long the failover test takes, if it follows.
+pub(super) fn headline(spec: &Spec, plan: &Plan, test: Option<Duration>) -> Line {
     let steps = count(plan.steps.len(), "step");
     let count_at = |level| plan.checks.iter().filter(|check| check.level == level).count();
     let mut headline = match plan.state() {
@@ -84,7 +81,10 @@ pub(super) fn headline(spec: &Spec, plan: &Plan) -> Line {
         PlanState::Done if spec.is_adopted => "as in its file".to_owned(),
         PlanState::Done => "nothing to do".to_owned(),
         PlanState::Drifted => format!("{} from its file", count(count_at(Level::Drift), "difference")),
-        PlanState::Due => format!("{steps}, about {}", format_seconds(plan.estimate().as_secs())),
+        PlanState::Due => {
+            let time = format_seconds((plan.estimate() + test.unwrap_or_default()).as_secs());
+            format!("{steps}, about {time}{}", if test.is_some() { " with the failover test" } else { "" })
+        }
     };
     if count_at(Level::Critical) > 0 {
         headline =
@@ -152,8 +152,14 @@ fn put(lines: &mut Vec<Line>, tone: Tone, text: &str) {
 /// The checks as lines, each with its fix.
 pub fn check_lines(checks: &[Check]) -> Vec<Line> {
     let mut lines = Vec::new();
-    for check in checks {
-        let node = check.node.as_ref().map_or_else(String::new, |node| format!("{node}: "));
+    for (index, check) in checks.iter().enumerate() {
+        if checks[..index].iter().any(|earlier| share_a_line(earlier, check)) {
+            continue;
+        }
+        let others = checks[index + 1..].iter().filter(|later| share_a_line(check, later));
+        let mut nodes: Vec<_> = [check].into_iter().chain(others).filter_map(|one| one.node.as_deref()).collect();
+        nodes.dedup();
+        let node = if nodes.is_empty() { String::new() } else { format!("{}: ", nodes.join(", ")) };
         let tone = match check.level {
             Level::Unread | Level::Refused | Level::Critical => Tone::Bad,
             Level::Warning | Level::Downtime | Level::Drift => Tone::Warn,
@@ -167,6 +173,13 @@ pub fn check_lines(checks: &[Check]) -> Vec<Line> {
         }
     }
     lines
+}
+
+/// Whether two warnings or notes differ only in their nodes.
+fn share_a_line(one: &Check, other: &Check) -> bool {
+    one.level >= Level::Warning
+        && one.node.is_some() == other.node.is_some()
+        && (one.level, &one.what, &one.fix) == (other.level, &other.what, &other.fix)
 }
 
 /// The description of a step without the name of its machine.
@@ -207,7 +220,7 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
         (Job::Write { path, .. }, Input::Text(new)) => {
             lines.extend(shortened(diff(old_text(facts, step.place, path), new).lines().map(str::to_owned)));
         }
-        (_, Input::Text(input)) => lines.extend(shortened(indented(input))),
+        (_, Input::Text(input)) => lines.extend(shortened(indented(&without_plain_secrets(input)))),
         (_, Input::Hidden(_) | Input::Secret(_)) => lines.push("(secret content)".to_owned()),
     }
     let mut lines: Vec<_> = lines.into_iter().map(|line| (Tone::Dim, line)).collect();
@@ -274,7 +287,7 @@ fn old_text<'a>(facts: &'a Facts, place: MachineId, path: &str) -> &'a str {
 }
 
 fn diff(old: &str, new: &str) -> String {
-    TextDiff::from_lines(old, new).unified_diff().context_radius(2).to_string()
+    without_plain_secrets(&TextDiff::from_lines(old, new).unified_diff().context_radius(2).to_string())
 }
 
 /// The checks as JSON.
@@ -307,6 +320,7 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
         "state": plan.state().word(),
         "lasts_ms": millis(plan.estimate()),
         "failover_test": plan.is_new && !plan.is_refused(),
+        "failover_test_ms": (plan.is_new && !plan.is_refused()).then(|| millis(failover_test_estimate(spec, facts))),
         "checks": checks_json(&plan.checks),
         "steps": plan.steps.iter().map(step).collect::<Value>(),
         "error": null,
@@ -322,6 +336,7 @@ pub fn provision_error_json(failed: JsonError<'_>) -> String {
         "state": "unknown",
         "lasts_ms": null,
         "failover_test": false,
+        "failover_test_ms": null,
         "checks": [],
         "steps": [],
         "error": failed,
@@ -330,9 +345,11 @@ pub fn provision_error_json(failed: JsonError<'_>) -> String {
 }
 
 fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {
-    let input = if let Input::Text(text) = step.job.input() { Some(text) } else { None };
+    let input = if let Input::Text(text) = step.job.input() { Some(text.as_str()) } else { None };
     match &step.job {
-        Job::Run(argv, _) => json!({ "kind": "run", "argv": argv.as_slice(), "input": input }),
+        Job::Run(argv, _) => {
+            json!({ "kind": "run", "argv": argv.as_slice(), "input": input.map(without_plain_secrets) })
+        }
         Job::Erase(disk, argv) => json!({
             "kind": "erase",
             "argv": argv.as_slice(),
@@ -348,7 +365,7 @@ fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {
             "kind": "write",
             "path": path,
             "mode": format!("{mode:04o}"),
-            "content": input,
+            "content": input.map(without_plain_secrets),
             "diff": input.map(|new| diff(old_text(facts, step.place, path), new)),
         }),
         Job::Remove(paths) => json!({ "kind": "remove", "paths": paths }),

@@ -11,6 +11,7 @@ mod failover_test;
 mod fencing;
 mod file;
 mod machines;
+mod plain_secrets;
 mod programs;
 mod replace;
 mod sandbox;
@@ -19,6 +20,7 @@ mod sites;
 mod storage;
 mod system;
 mod systems;
+mod tutorial;
 
 use crate::support::provision_fixtures;
 use crate::support::provision_fixtures::{blank, existing, facts, golden, libvirt_spec};

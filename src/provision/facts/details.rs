@@ -24,6 +24,35 @@ pub struct MachineDetails {
     pub(in crate::provision) selinux: Selinux,
     /// The rules of a running firewalld; `None`: not read.
     pub(in crate::provision) firewalld: Option<Zones>,
+    /// The entries in the source lists of the distribution, in their order.
+    pub(in crate::provision) apt_sources: Vec<AptSource>,
+    /// On a libvirt host, this is about the release on the medium. `None`: no mirror was asked.
+    pub(in crate::provision) mirror: Option<MirrorAnswer>,
+    /// By network card, the name of the file of systemd-networkd that configures it without `KeepConfiguration`.
+    pub(in crate::provision) networkd_files: BTreeMap<String, String>,
+    /// The kernel module of its watchdog; `None`: built in, or unknown.
+    pub(in crate::provision) watchdog_driver: Option<String>,
+}
+
+/// A place from which apt gets packages.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(in crate::provision) struct AptSource {
+    /// The path of the list that names it.
+    pub(in crate::provision) file: String,
+    /// Without a final slash.
+    pub(in crate::provision) url: String,
+}
+
+/// What a mirror answers when it is asked for a release.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(in crate::provision) enum MirrorAnswer {
+    Current,
+    /// Only Ubuntu's archive of old releases has it. `supported`: an LTS release that the mirror has, such as `26.04`.
+    Ended {
+        supported: Option<String>,
+    },
+    Missing,
+    Unreachable,
 }
 
 /// What `SELinux` does.
@@ -98,6 +127,8 @@ pub struct HostDetails {
     pub(in crate::provision) closed_folders: Vec<ClosedFolder>,
     /// What the installer of the cluster file is; `None`: not read.
     pub(in crate::provision) installer: Option<Installer>,
+    /// The label of that ISO: `Ubuntu-Server 24.10 amd64`.
+    pub(in crate::provision) iso_label: Option<String>,
 }
 
 /// A user of a libvirt host who is not root.

@@ -8,23 +8,28 @@ use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
 use super::firewalld::Zones;
 use super::{
-    Address, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DomainDetails, DrbdCopy, File, Host, HostUser,
-    Installer, LoginObstacle, Machine, Parameter, PathContent, ResourceFailures, Selinux, Unit,
+    Address, AptSource, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DomainDetails, DrbdCopy, File, Host,
+    HostUser, Installer, LoginObstacle, Machine, MirrorAnswer, Parameter, PathContent, ResourceFailures, Selinux, Unit,
 };
 use crate::format::{MACHINE_METADATA, NewerFormat};
+use crate::input::value;
 use crate::observe::node_program;
-use crate::provision::os::{Need, Os};
-use crate::provision::{Net, Spec, pool, signature};
+use crate::provision::{Medium, Net, Spec, os, pool, signature};
 use crate::wire::{Argv, Stamp};
 
 /// The program on a machine.
-const PROGRAM: &str =
-    concat!(include_str!("../common.sh"), include_str!("../os/debian.sh"), include_str!("../facts.sh"));
+const PROGRAM: &str = concat!(
+    include_str!("../common.sh"),
+    include_str!("../os/debian.sh"),
+    include_str!("../os/mirror.sh"),
+    include_str!("../facts.sh")
+);
 
 /// The program on a libvirt host.
 const HOST_PROGRAM: &str = concat!(
     include_str!("../common.sh"),
     include_str!("../os/debian.sh"),
+    include_str!("../os/mirror.sh"),
     include_str!("../host.sh"),
     include_str!("../facts.sh")
 );
@@ -36,7 +41,7 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
         let services = || spec.volumes.iter().map(|volume| &volume.service);
         let units = services().flat_map(|service| service.units.clone()).collect();
         let mut packages: Vec<_> = services().flat_map(|service| service.packages.clone()).collect();
-        packages.extend(spec.module.iter().flat_map(|module| Os::USUAL.packages(Need::Module(module))));
+        packages.extend(spec.module.iter().flat_map(os::possible_module_packages));
         let agents: BTreeSet<_> = spec.agents().map(|agent| agent.name.clone()).collect();
         [spec.names(), service_addresses(spec), units, packages, agents.into_iter().collect()]
     });
@@ -45,7 +50,7 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
     let program =
         node_program("hatui-facts", PROGRAM).arg(nonce).args(lists.unwrap_or_default().map(|list| list.join(",")));
     // Pool, network and volumes are for a libvirt host.
-    program.args([""; 3]).args(paths)
+    with_variables(program.args([""; 3]).args(paths), spec.map(mirror_variables).unwrap_or_default())
 }
 
 /// The command that prints the facts of a libvirt host, and what exists there for this cluster.
@@ -60,7 +65,25 @@ pub fn host_argv(nonce: &str, spec: &Spec) -> Argv {
     let place = spec.machines.as_ref().map(|machines| [machines.pool.clone(), machines.network.clone()]);
     let lists = [names.join(","), addresses.collect::<Vec<_>>().join(",")];
     let program = node_program("hatui-facts", HOST_PROGRAM).arg(nonce).args(lists).args([""; 3]);
-    program.args(place.unwrap_or_default()).arg(volumes.join(",")).args(paths)
+    let medium = spec.machines.as_ref().map(|machines| Medium::on_host(machines, None)).unwrap_or_default();
+    let mut variables = mirror_variables(spec);
+    variables.extend(medium.codename().map(|codename| format!("HATUI_RELEASE={}/{codename}", medium.system)));
+    with_variables(program.args(place.unwrap_or_default()).arg(volumes.join(",")).args(paths), variables)
+}
+
+/// The environment that `mirror.sh` reads.
+fn mirror_variables(spec: &Spec) -> Vec<String> {
+    let access = &spec.origin.packages;
+    let mirror = access.mirror.iter().map(|url| format!("HATUI_MIRROR={url}"));
+    let proxy = access.proxy.iter().map(|url| format!("HATUI_PROXY={url}"));
+    mirror.chain(proxy).chain((!spec.is_adopted).then(|| "HATUI_ASKS_MIRROR=yes".to_owned())).collect()
+}
+
+fn with_variables(program: Argv, variables: Vec<String>) -> Argv {
+    if variables.is_empty() {
+        return program;
+    }
+    Argv::new("env").args(variables).args(program.as_slice()).with_input(program.input())
 }
 
 fn service_addresses(spec: &Spec) -> Vec<String> {
@@ -134,6 +157,11 @@ fn text(frame: &Frame, key: &str) -> String {
     frame.text(key).unwrap_or_default().chars().filter(|c| !c.is_control()).collect()
 }
 
+/// A value that becomes part of a path or a command; `None`: it has other characters than letters, digits and `more`.
+fn plain(frame: &Frame, key: &str, more: &str) -> Option<String> {
+    value::plain(frame.text(key)?, more).ok().filter(|text| !text.is_empty() && !text.starts_with(['-', '.']))
+}
+
 fn flag(frame: &Frame, key: &str) -> bool {
     frame.text(key) == Some("yes")
 }
@@ -196,6 +224,7 @@ impl Host {
                 self.details.unreadable_source = (!flag(frame, "readable")).then(|| line(frame));
             }
             "closed" => self.details.closed_folders.push(ClosedFolder { path: line(frame), user: text(frame, "user") }),
+            "iso" => self.details.iso_label = Some(text(frame, "label")),
             "installer" => {
                 self.details.installer = Some(match text(frame, "kind").as_str() {
                     "debian" => Installer::Debian,
@@ -327,6 +356,22 @@ impl super::MachineDetails {
     fn add_frame(&mut self, frame: &Frame) {
         match frame.kind.as_str() {
             "emulated" => self.is_emulated = true,
+            "apt-source" => {
+                let source = plain(frame, "file", "/.").zip(plain(frame, "url", "-._/:~+%"));
+                self.apt_sources.extend(source.map(|(file, url)| AptSource { file, url }));
+            }
+            "mirror" => {
+                self.mirror = Some(match text(frame, "state").as_str() {
+                    "current" => MirrorAnswer::Current,
+                    "ended" => MirrorAnswer::Ended { supported: plain(frame, "supported", ".") },
+                    "missing" => MirrorAnswer::Missing,
+                    _ => MirrorAnswer::Unreachable,
+                });
+            }
+            "networkd" => {
+                self.networkd_files.extend(plain(frame, "file", "-._:@").map(|file| (text(frame, "device"), file)));
+            }
+            "watchdog-driver" => self.watchdog_driver = plain(frame, "name", "-_"),
             "missing" => drop(self.missing.insert(text(frame, "name"))),
             "selinux" => self.selinux = if flag(frame, "drbd") { Selinux::AllowsDrbd } else { Selinux::DeniesDrbd },
             "firewalld" => self.firewalld = payload(frame).map(|zones| Zones::parse(&text(frame, "default"), &zones)),

@@ -28,7 +28,7 @@ packages() {
 # while a step runs.
 policy=/usr/sbin/policy-rc.d
 install() { # PACKAGE...
-  local code
+  local code lost=''
   [ ! -e $policy ] || mv $policy $policy.before-hatui || return
   printf '#!/bin/sh\n# hatui installs packages.\nflock -n %s/lock true || exit 101\n' "$folder" >$policy &&
     chmod 755 $policy || return
@@ -39,13 +39,25 @@ install() { # PACKAGE...
   "$@" || {
     # An interrupted installation, or package lists that are missing or old. Another apt may read them at this moment.
     dpkg --force-confold --configure -a
-    until apt-get -q update || [ $SECONDS -gt 300 ]; do sleep 3; done
+    update_lists
     "$@"
   }
   code=$?
   [ $code = 0 ] || explain_old_kernel "$@"
+  [ $code = 0 ] || [ -z "$lost" ] || echo "$lost Correct that source, or set \`mirror\` under [packages]"
   restore
   return $code
+}
+# Sets `lost` if a mirror does not have the release. Waiting does not help then.
+update_lists() {
+  local output
+  until output=$(apt-get -q update 2>&1); do
+    printf '%s\n' "$output"
+    lost=$(grep -m 1 -oE 'The repository .* (does not have|no longer has) a Release file\.' <<<"$output")
+    [ -z "$lost" ] && [ $SECONDS -le 300 ] || return
+    sleep 3
+  done
+  [ -z "$output" ] || printf '%s\n' "$output"
 }
 # Mirrors drop the packages of old kernels.
 explain_old_kernel() { # WORD...

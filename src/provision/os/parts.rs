@@ -38,6 +38,9 @@ pub(in crate::provision) fn parts(need: Need<'_>) -> Vec<&str> {
         Need::ToolOf(agent) if agent.is_ipmi() => vec!["ipmitool"],
         Need::ToolOf(agent) if agent.name.contains("snmp") => vec!["snmpget"],
         Need::ToolOf(agent) if agent.name == "fence_scsi" => vec!["sg_persist"],
+        Need::Module(Module { source: ModuleSource::Git(..), patch_server: true, .. }) => {
+            [&build[..], &["git", "curl"]].concat()
+        }
         Need::Module(Module { source: ModuleSource::Git(..), .. }) => [&build[..], &["git", "spatch"]].concat(),
         Need::Module(Module { source: ModuleSource::Tarball(..), .. }) => [&build[..], &["curl", "tar"]].concat(),
         Need::ToolOf(_) | Need::Module(_) => Vec::new(),
@@ -55,7 +58,7 @@ impl Os {
         self.install_commands_with_drbd(parts, None)
     }
 
-    /// The same for a version of DRBD; `None`: the latest.
+    /// The commands that install these parts for a version of DRBD; `None`: the latest.
     pub(in crate::provision) fn install_commands_with_drbd(self, parts: &[&str], drbd: Option<&str>) -> String {
         let is_drbd_8 = drbd.is_some_and(|version| version.starts_with('8'));
         let found: Vec<_> = parts.iter().map(|part| self.package_of(part, is_drbd_8)).collect();

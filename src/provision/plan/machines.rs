@@ -30,10 +30,10 @@ pub(super) use set_aside::delete_set_aside;
 
 use super::{Planner, Section, identity};
 use crate::provision::facts::DomainDetails;
-use crate::provision::os::{Image, Os};
+use crate::provision::os::Os;
 use crate::provision::{
-    Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Net, Node, Spec, Unit, Volume,
-    pool,
+    Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Net, Node, Spec, Unit,
+    Volume, pool,
 };
 use crate::wire::Argv;
 
@@ -201,17 +201,19 @@ fn expected_disk(volume: &Volume, device: &str) -> Disk {
     Disk { path, link, serial, size, kind: "disk".to_owned(), ..Disk::default() }
 }
 
-/// What the machine of a node will report when hatui has just made it. What depends on the image is taken from its name.
-pub(super) fn expected(spec: &Spec, node_index: usize) -> Machine {
-    let Some(machines) = &spec.machines else { return Machine::default() };
+/// What the machine of a node will report when hatui has just made it. Its kernel is unknown.
+pub(super) fn expected(spec: &Spec, facts: &Facts, node_index: usize) -> Machine {
+    if spec.machines.is_none() {
+        return Machine::default();
+    }
     let node = &spec.nodes[node_index];
-    let os = Image::named(machines.installer.as_ref().unwrap_or(&machines.image)).map_or(Os::USUAL, |image| image.os);
+    let medium = Medium::of(spec, facts);
+    let os = medium.os().unwrap_or(Os::Other);
     let disks =
         spec.volumes_on(node_index).zip('b'..'z').map(|(volume, letter)| expected_disk(volume, &format!("vd{letter}")));
-    let (system, version) = os.release();
     Machine {
-        system: system.to_owned(),
-        version,
+        system: medium.system,
+        version: medium.version,
         name: node.name.clone(),
         // systemd takes it from the hypervisor.
         id: domain::uuid(spec, node).replace('-', ""),

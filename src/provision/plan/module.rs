@@ -1,21 +1,22 @@
 //! A DRBD module from source or from a vendor. It is complete when it is loaded, and the next boot will load it too.
 
+mod patch_server;
 mod versions;
 
 use std::collections::BTreeMap;
 
+pub(super) use patch_server::set_patch_server;
 pub(super) use versions::agent_refuses_new_modules;
 
-use super::{Level, Planner};
+use super::{Planner, Step};
 use crate::provision::{Input, Job, Machine, MachineId, Module, ModuleSource, Spec, os};
 use crate::wire::Argv;
 
 const PROGRAM: &str = "/etc/hatui/drbd-module";
 
-/// dkms reads this after the `dkms.conf` of any source of DRBD, also when a kernel is updated.
-const DKMS_OVERRIDE: &str = "/etc/dkms/drbd.conf";
-const NO_PATCH_SERVER: &str =
-    "# Written by hatui. The build of DRBD asks no server for a patch.\nMAKE[0]+=\" SPAAS=false\"\n";
+/// How long a build takes, in seconds. Its many small compilations are more than ten times as slow under emulation.
+const BUILD_SECONDS: u64 = 180;
+const EMULATED_BUILD_SECONDS: u64 = 2100;
 
 /// The packages that bring the module itself. [`load`] installs them: a node that boots before must still understand its metadata.
 pub(super) fn from_vendor(spec: &Spec) -> &[String] {
@@ -31,27 +32,29 @@ fn missing<'a>(spec: &'a Spec, machine: &Machine) -> Vec<&'a str> {
     from_vendor(spec).iter().filter(is_due).map(String::as_str).collect()
 }
 
-/// Keeps the build from sending the features of the kernel to a server and applying its answer, unless the file allows that.
-pub(super) fn set_patch_server(planner: &mut Planner<'_>, node_index: usize) {
-    let spec = planner.spec;
-    let Some(module) = spec.module.as_ref().filter(|module| os::is_built(module) && planner.upgrades()) else { return };
-    if module.patch_server {
-        planner.remove(node_index, &[DKMS_OVERRIDE]);
-    } else if planner.ensure_file(node_index, DKMS_OVERRIDE, NO_PATCH_SERVER).is_some() {
-        // A module that is there may have been built with that server.
-        let level = if needs_change(spec, &planner.machines[node_index]) { Level::Note } else { Level::Warning };
-        let what = "builds of DRBD ask no server: a kernel for which they have no patch gets no module";
-        let fix = "to allow spaas.drbd.io, under [drbd]: patch-server = true";
-        planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
-    }
-}
-
 /// The versions that the kernels of a machine would load.
 pub(super) fn kernels(machine: &Machine) -> BTreeMap<&str, &str> {
     let own = (machine.kernel.as_str(), machine.drbd.module.as_str());
     let others = machine.drbd.kernels.iter().map(|(kernel, version)| (kernel.as_str(), version.as_str()));
     // The kernel of a machine that does not exist yet is unknown.
     [own].into_iter().chain(others).filter(|(kernel, _)| !kernel.is_empty()).collect()
+}
+
+/// Stands for the kernel of a machine that is still to be made. Its steps are planned again after the first boot.
+const FUTURE_KERNEL: &str = "KERNEL";
+
+/// The kernels of a machine that would load another module, each with the version of that module.
+fn lacking<'m>(module: &Module, machine: &'m Machine) -> BTreeMap<&'m str, &'m str> {
+    let mut kernels = kernels(machine);
+    if kernels.is_empty() {
+        kernels.insert(FUTURE_KERNEL, &machine.drbd.module);
+    }
+    kernels.retain(|_, installed| !has_version(module, installed));
+    kernels
+}
+
+fn kernel_title(kernel: &str) -> String {
+    if kernel == FUTURE_KERNEL { "its kernel".to_owned() } else { format!("the kernel {kernel}") }
 }
 
 /// The packages with the headers that a module needs.
@@ -76,6 +79,13 @@ pub(super) fn command(planner: &mut Planner<'_>, node_index: usize, args: &[&str
     Argv::new("bash").arg(PROGRAM).args(args.iter().copied())
 }
 
+impl Step {
+    /// Whether it compiles the module.
+    pub(crate) fn builds_drbd(&self) -> bool {
+        matches!(&self.job, Job::Run(argv, _) if argv.arguments().iter().take(2).eq([PROGRAM, "build"]))
+    }
+}
+
 fn run(planner: &mut Planner<'_>, node_index: usize, description: String, arguments: &[&str], seconds: u64) {
     let argv = command(planner, node_index, arguments);
     planner.step(MachineId::Node(node_index), description, Job::Run(argv, Input::Empty), seconds);
@@ -88,10 +98,9 @@ pub(super) fn build(planner: &mut Planner<'_>) {
     let Some(module @ Module { version, source, .. }) = &spec.module else { return };
     for index in spec.node_indexes() {
         let machine = planner.machines[index].clone();
-        let lacking: Vec<_> =
-            kernels(&machine).into_iter().filter(|(_, installed)| !has_version(module, installed)).collect();
-        let Some((kernel, found)) = lacking.first() else { continue };
-        versions::check(planner, index, module, lacking.iter().map(|(kernel, _)| *kernel));
+        let lacking = lacking(module, &machine);
+        let Some((kernel, found)) = lacking.first_key_value() else { continue };
+        versions::check(planner, index, module, lacking.keys().copied());
         let (verb, from, pin) = match source {
             ModuleSource::Git(repository, tag) => ("git", repository, tag),
             ModuleSource::Tarball(file, sum) => ("tarball", file, sum),
@@ -121,22 +130,29 @@ pub(super) fn build(planner: &mut Planner<'_>) {
                 continue;
             }
         };
-        if verb == "git" && !planner.os(index).builds_from_git() {
-            let what = "the coccinelle of Ubuntu is known to fail with DRBD";
-            planner.check(Level::Warning, Some(&spec.nodes[index].name), what, "use a release: `tarball` under [drbd]");
-        }
-        run(planner, index, format!("fetch the source of DRBD {version}"), &[verb, version, from, pin], 20);
-        let seconds = planner.compute_time(index, 180);
-        for (kernel, _) in lacking {
-            run(
-                planner,
-                index,
-                format!("build DRBD {version} for the kernel {kernel}"),
-                &["build", version, kernel],
-                seconds,
-            );
+        patch_server::check(planner, index, module);
+        fetch(planner, index, version, &[verb, version, from, pin]);
+        let seconds = if planner.facts.is_emulated(spec, index) { EMULATED_BUILD_SECONDS } else { BUILD_SECONDS };
+        for kernel in lacking.into_keys() {
+            let description = format!("build DRBD {version} for {}", kernel_title(kernel));
+            run(planner, index, description, &["build", version, kernel], seconds);
         }
     }
+}
+
+/// Fetches the source, through the proxy of the site if there is one.
+fn fetch(planner: &mut Planner<'_>, node_index: usize, version: &str, arguments: &[&str]) {
+    let mut argv = command(planner, node_index, arguments);
+    if let Some(proxy) = &planner.spec.origin.packages.proxy {
+        argv = Argv::new("env").args(proxy_variables(proxy)).args(argv.as_slice());
+    }
+    let description = format!("fetch the source of DRBD {version}");
+    planner.step(MachineId::Node(node_index), description, Job::Run(argv, Input::Empty), 20);
+}
+
+/// The environment with which git and curl use a proxy.
+fn proxy_variables(proxy: &str) -> [String; 2] {
+    [format!("http_proxy={proxy}"), format!("https_proxy={proxy}")]
 }
 
 /// Installs the module, and loads it instead of another one.
@@ -151,16 +167,9 @@ pub(super) fn load(planner: &mut Planner<'_>) {
             planner.step(MachineId::Node(index), format!("install DRBD {version}"), Job::Install(missing), seconds);
         }
         let is_built = !matches!(source, ModuleSource::Packages(_));
-        for (kernel, _) in
-            kernels(&machine).into_iter().filter(|(_, installed)| is_built && !has_version(module, installed))
-        {
-            run(
-                planner,
-                index,
-                format!("install DRBD {version} for the kernel {kernel}"),
-                &["install", version, kernel],
-                10,
-            );
+        for kernel in lacking(module, &machine).into_keys().filter(|_| is_built) {
+            let description = format!("install DRBD {version} for {}", kernel_title(kernel));
+            run(planner, index, description, &["install", version, kernel], 10);
         }
         if !needs_change(spec, &machine) {
             continue;

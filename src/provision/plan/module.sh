@@ -35,6 +35,7 @@ fetch() { # git|tarball VERSION FROM TAG|SHA256
   for conf in misc/dkms.conf debian/drbd-dkms.dkms ''; do [ ! -e "$conf" ] || break; done
   [ -n "$conf" ] || die "$3 has no misc/dkms.conf: tarballs have it from DRBD 9.2.13 on"
   sed "s/#MODULE_VERSION#/$2/" "$conf" >../new/dkms.conf
+  # The folder .git stays behind: in a checkout, DRBD never asks its patch server.
   mv drbd ../new/src/
   echo "$*" >../new/.hatui
   [ ! -e "/var/lib/dkms/drbd/$2" ] || dkms remove "drbd/$2" --all
@@ -79,7 +80,17 @@ follow() { # PID LOG
 
 # Ends with the errors in the log of a build, the first one last: it is the cause of the others.
 explain() { # VERSION
-  local log=/var/lib/dkms/drbd/$1/build/make.log errors
+  local log=/var/lib/dkms/drbd/$1/build/make.log errors reason
+  # DRBD explains in plain sentences why it has no patch for the kernel. The errors of make that follow say nothing about it.
+  if reason=$(grep -a -m 1 -oE 'SPAAS is not reachable|spatch-as-a-service was disabled|=== pipestatus' "$log"); then
+    grep -aiE 'spatch|spaas|curl:|problem |error' "$log" | tail -n 12
+    case $reason in
+      SPAAS*) die "build failed: the patch server spaas.drbd.io is not reachable; fix: allow it, or set \`proxy\` under [packages]" ;;
+      ===*) die "build failed: spaas.drbd.io returned no patch for DRBD $1 on this kernel; fix: a later \`version\` under [drbd]" ;;
+    esac
+    reason=$(grep -a -m 1 -oE '(No local spatch|Local spatch|Problem )[^;]*' "$log") || true
+    die "build failed: no patch for this kernel: ${reason%.}; fix: under [drbd]: patch-server = true"
+  fi
   errors=$(grep -a -m 8 -iE '(error|fatal)[: ]|not found|no such file|no space' "$log" || tail -n 8 "$log") || true
   printf '%s\n' "$log:" "$errors"
   die "build failed: ${errors%%$'\n'*}"

@@ -48,7 +48,7 @@ impl<'a> Planner<'a> {
     }
 
     /// The configuration of Pacemaker, as it was read.
-    pub(super) fn cib(&self) -> &'a Cib<'a> {
+    pub(super) fn cib(&self) -> &'a Cib {
         self.inventory.cib()
     }
 
@@ -156,14 +156,17 @@ impl<'a> Planner<'a> {
 
     /// How long work for the processor of a node takes, if it takes `seconds` on real hardware.
     pub(super) fn compute_time(&self, node_index: usize, seconds: u64) -> u64 {
-        let host = self.facts.host(self.spec.nodes[node_index].host);
-        let is_emulated = self.machines[node_index].details.is_emulated || host.is_some_and(|host| !host.kvm);
-        if is_emulated { seconds * EMULATION_FACTOR } else { seconds }
+        if self.facts.is_emulated(self.spec, node_index) { seconds * EMULATION_FACTOR } else { seconds }
     }
 
     /// Whether the plan adds what release 0.1.0 did not configure. A failover test takes a cluster of that release as it is.
     pub(super) fn upgrades(&self) -> bool {
         self.request.task != Task::Test || identity::recorded_id(self).is_some()
+    }
+
+    /// Whether the plan adds precautions that release 0.2.0 did not take. A failover test does not wait for them.
+    pub(super) fn adds_precautions(&self) -> bool {
+        self.request.task != Task::Test
     }
 
     /// Lets a step start only after others.

@@ -22,8 +22,9 @@ impl Deref for Predicted {
 
 impl Predicted {
     pub(super) fn new(spec: &Spec, facts: &Facts) -> Self {
-        let machine =
-            |index| facts.machine(MachineId::Node(index)).cloned().unwrap_or_else(|| machines::expected(spec, index));
+        let machine = |index| {
+            facts.machine(MachineId::Node(index)).cloned().unwrap_or_else(|| machines::expected(spec, facts, index))
+        };
         Self { nodes: spec.node_indexes().map(machine).collect(), are_resources_stopped: false }
     }
 

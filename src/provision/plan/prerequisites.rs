@@ -6,23 +6,18 @@
 
 use core::net::IpAddr;
 
-use super::{Level, Planner, module, resource_file, system};
+use super::{Level, Planner, machines, module, resource_file, system};
 use crate::provision::facts::Selinux;
 use crate::provision::inventory::MachineInventory;
 use crate::provision::os::{self, MODULE, Os};
-use crate::provision::{Machine, ModuleSource};
+use crate::provision::{Machine, Medium, ModuleSource};
 
 /// The UDP port of the first link of Corosync. The second link has the next one.
 const COROSYNC_PORT: u32 = 5405;
 
 pub(super) fn check(planner: &mut Planner<'_>, node_index: usize) {
     let Some(machine) = planner.facts.nodes[node_index].read() else {
-        if planner.spec.machines.is_some() && !planner.os(node_index).installs() {
-            let what = "hatui installs no packages on this system: apply stops after the first boot";
-            let fix = "run the commands that it prints then, and apply again";
-            planner.check(Level::Warning, Some(&planner.spec.nodes[node_index].name), what, fix);
-        }
-        return;
+        return check_medium(planner, node_index);
     };
     if Os::of(machine).is_some_and(|os| !os.installs()) {
         check_parts(planner, node_index, machine);
@@ -33,6 +28,30 @@ pub(super) fn check(planner: &mut Planner<'_>, node_index: usize) {
     }
     check_selinux(planner, node_index, machine);
     check_firewall(planner, node_index, machine);
+}
+
+/// Reports what the system on the image or ISO means for a machine that has not booted yet.
+fn check_medium(planner: &mut Planner<'_>, node_index: usize) {
+    let spec = planner.spec;
+    let node = &spec.nodes[node_index];
+    let Some(wanted) = spec.machines.as_ref().filter(|_| machines::is_new_machine(spec, planner.facts, node)) else {
+        return;
+    };
+    let medium = Medium::of(spec, planner.facts);
+    match (medium.title(), medium.os()) {
+        (None, _) => {
+            let what = format!("system of {} unknown: its packages are planned after the first boot", wanted.medium());
+            let fix = "put system and release into the name of the file, as in ubuntu-24.04";
+            planner.check(Level::Warning, Some(&node.name), what, fix);
+        }
+        (Some(title), None) => planner.refuse(node_index, format!("{title} is not supported"), Os::SUPPORTED),
+        (Some(title), Some(os)) if !os.installs() => {
+            let what = format!("hatui installs no packages on {title}: apply stops after the first boot");
+            let fix = "run the commands that it prints then, and apply again";
+            planner.check(Level::Warning, Some(&node.name), what, fix);
+        }
+        _ => {}
+    }
 }
 
 /// Refuses a node without a program, an agent or the module.

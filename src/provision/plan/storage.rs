@@ -188,7 +188,8 @@ fn note_choices(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
         planner.check(Level::Note, None, what, fix);
     }
     if let Some(what) = untested_on_drbd9(volume, copies).filter(|_| uses_drbd9(planner, volume)) {
-        planner.check(Level::Note, None, format!("{name}: {what} is not tested on real DRBD 9"), "");
+        let fix = "test it before you rely on it: hatui provision test";
+        planner.check(Level::Note, None, format!("{name}: {what} is not tested on real DRBD 9"), fix);
     }
 }
 

@@ -3,10 +3,10 @@
 use core::fmt::Write as _;
 
 use super::disks::choose;
-use super::{Level, Planner, cluster, identity, module, service};
+use super::{Level, Planner, Section, cluster, identity, mirror, module, networkd, service};
 use crate::format::NODE_RECORD;
 use crate::provision::inventory::{NodeRecord, RECORD, RecordedDisk};
-use crate::provision::os::{KERNEL_MODULE, LIBC, Need, RESTART_GUARDS, RestartGuard};
+use crate::provision::os::{KERNEL_MODULE, LIBC, Need, PATCH_TOOLS, RESTART_GUARDS, RestartGuard};
 use crate::provision::{File, Filesystem, Job, Machine, MachineId, Spec};
 
 const HOSTS: &str = "/etc/hosts";
@@ -30,16 +30,19 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         {
             planner.machines.load_module(index, KERNEL_MODULE);
         }
+        planner.section(Section::Network, |planner| mirror::steps(planner, index, &missing));
         if !missing.is_empty() || (machine.packages_broken && machine.os().installs()) {
             let description =
                 if missing.is_empty() { "complete an interrupted installation" } else { "install packages" };
-            planner.step(MachineId::Node(index), description, Job::Install(missing), 90);
+            let seconds = planner.compute_time(index, 90);
+            planner.step(MachineId::Node(index), description, Job::Install(missing), seconds);
         }
         if is_drbd_new || machine.unit("drbd").enabled {
             disable_drbd_service(planner, index);
         }
         cluster::remove_default(planner, index);
         write_hosts(planner, index, &machine);
+        networkd::keep_service_addresses(planner, index);
         let units: Vec<_> = spec
             .volumes_on(index)
             .filter(|_| planner.upgrades())
@@ -105,6 +108,7 @@ fn packages(planner: &Planner<'_>, node_index: usize) -> Vec<String> {
     }
     packages.extend(spec.module.iter().flat_map(|wanted| module::headers(wanted, machine)));
     packages.retain(|name| name != LIBC || planner.upgrades());
+    packages.retain(|name| !PATCH_TOOLS.contains(&name.as_str()) || planner.adds_precautions());
     let mut unique = std::collections::BTreeSet::new();
     packages.retain(|name| unique.insert(name.clone()));
     packages

@@ -6,7 +6,7 @@ use super::{CommandOutput, SimulatedMachines, packages};
 pub(super) fn strip_wrappers(args: &[String]) -> &[String] {
     let is_wrapper = |word: &String| {
         let name = word.split_once('=').map_or("", |(name, _)| name);
-        let is_variable = !name.is_empty() && name.chars().all(|c| c.is_ascii_uppercase() || c == '_');
+        let is_variable = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphabetic() || c == '_');
         is_variable || ["env", "sudo", "-n"].contains(&word.as_str())
     };
     let start = args.iter().position(|word| !is_wrapper(word)).unwrap_or(args.len());
@@ -20,6 +20,9 @@ impl SimulatedMachines {
         let name = program.rsplit('/').next().unwrap_or_default();
         if packages::with_tool(name).is_some_and(|package| !self.machines[at].packages.contains(package)) {
             return CommandOutput::failed(127, format!("{name}: command not found\n"));
+        }
+        if let Some(listing) = super::survey::listing(name, args) {
+            return listing;
         }
         let has = |option: &str| args.contains(&option);
         match name {

@@ -22,7 +22,7 @@ fn report(frames: &[&str]) -> Vec<u8> {
 }
 
 /// Two machines with a system such as `ubuntu 24.04`, which also report these frames.
-fn nodes(spec: &Spec, system: &str, frames: &[&str], change: impl Fn(&mut Machine)) -> Facts {
+pub(super) fn nodes(spec: &Spec, system: &str, frames: &[&str], change: impl Fn(&mut Machine)) -> Facts {
     let read = read_machine(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
     let (id, version) = system.split_once(' ').unwrap();
     facts([0, 1].map(|at| {
@@ -34,13 +34,13 @@ fn nodes(spec: &Spec, system: &str, frames: &[&str], change: impl Fn(&mut Machin
 }
 
 /// The checks of a level that are not about the second node, with their fixes.
-fn checks(plan: &Plan, level: Level) -> String {
+pub(super) fn checks(plan: &Plan, level: Level) -> String {
     let wanted = plan.checks.iter().filter(|check| check.level == level && check.node.as_deref() != Some("ha-node-2"));
     wanted.fold(String::new(), |text, check| text + &check.what + "\n  fix: " + &check.fix + "\n")
 }
 
 /// The files that a plan writes, and the texts that it passes to commands.
-fn texts(plan: &Plan) -> String {
+pub(super) fn texts(plan: &Plan) -> String {
     plan.steps.iter().fold(String::new(), |mut all, step| {
         if let Input::Text(text) = step.job.input() {
             let _ = write!(all, "{}\n{text}", step.words);
@@ -49,7 +49,7 @@ fn texts(plan: &Plan) -> String {
     })
 }
 
-fn with_drbd(lines: &str) -> Spec {
+pub(super) fn with_drbd(lines: &str) -> Spec {
     Spec::parse(&format!("{EXISTING}[drbd]\n{lines}")).unwrap()
 }
 
@@ -147,7 +147,7 @@ fn monitor_that_writes_is_left_out_where_dd_would_fail_in_it() {
 
 #[test]
 fn versions_that_do_not_work_together_are_named() {
-    let source = format!("tarball = '/srv/drbd.tar.gz'\nsha256 = '{}'", "0".repeat(64));
+    let source = format!("tarball = '/srv/drbd.tar.gz'\nsha256 = '{}'\npatch-server = true", "0".repeat(64));
     let of = |version: &str, kernel: &str, tools: &str| {
         let spec = with_drbd(&format!("version = '{version}'\n{source}"));
         let frame = format!("package name=drbd-utils version={tools}");
@@ -171,7 +171,7 @@ fn build_asks_no_server_unless_the_file_allows_it() {
 }
 
 /// The plan for new machines on a host without apt, which also reports these frames.
-fn on_host(spec: &Spec, frames: &[&str]) -> Plan {
+pub(super) fn on_host(spec: &Spec, frames: &[&str]) -> Plan {
     let read = read_host(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
     let mut host = host();
     host.machine.is_root = !frames.iter().any(|frame| frame.starts_with("user "));
@@ -181,7 +181,7 @@ fn on_host(spec: &Spec, frames: &[&str]) -> Plan {
     plan(spec, &Facts { nodes: vec![Probe::Absent; 2], hosts: vec![Probe::Read(Box::new(host))], ..facts([]) })
 }
 
-fn with_installer(path: &str) -> Spec {
+pub(super) fn with_installer(path: &str) -> Spec {
     let file = include_str!("../../libvirt/cluster.toml");
     Spec::parse(&file.replace("image = \"debian-12-genericcloud-amd64.qcow2\"", &format!("installer = '{path}'")))
         .unwrap()

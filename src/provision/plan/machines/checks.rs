@@ -4,10 +4,9 @@ use core::net::IpAddr;
 
 use super::{Guest, first_new, host, installer, login, storage, unfinished};
 use crate::provision::facts::PathContent;
-use crate::provision::os::Image;
 use crate::provision::plan::{Level, Planner, Section};
 use crate::provision::spec::network_flaw;
-use crate::provision::{MachineId, Machines, Net, Probe, Spec, pool};
+use crate::provision::{MachineId, Machines, Medium, Net, Probe, Spec, pool};
 
 /// The fix if a libvirt host cannot be read.
 const LIBVIRT_FIX: &str =
@@ -95,7 +94,7 @@ fn check_host(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         Some(_) => {}
         None if machines.installer.is_some() => installer::check(planner, guest),
         None => {
-            let from = Image::named(image).map_or_else(String::new, |known| format!(" from {}{image}", known.folder));
+            let from = Medium::named(image).download_url(image).map_or_else(String::new, |url| format!(" from {url}"));
             let fix = format!("download it{from} into the folder of the pool, then run `virsh pool-refresh {pool}`");
             planner.check(Level::Refused, label, format!("image {image} is not in the libvirt pool {pool}"), fix);
         }

@@ -6,8 +6,9 @@ use serde_json::{Map, Value, json};
 
 use super::{Guest, Planner, checks, host, iso, layers, seed, unfinished, virsh};
 use crate::provision::facts::{Installer, PathContent};
-use crate::provision::plan::Level;
-use crate::provision::{Host, Input, Job, MachineId, Machines, Net};
+use crate::provision::plan::{Level, mirror};
+use crate::provision::spec::PackageAccess;
+use crate::provision::{Host, Input, Job, MachineId, Machines, Medium, Net};
 use crate::wire::Argv;
 
 const PATH: &str = "/etc/hatui/install-image";
@@ -50,11 +51,16 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
             &machines.network,
             kind,
         ]);
-        let (system, job) = if host.details.installer == Some(Installer::Ubuntu) {
-            ("Ubuntu", Job::Run(argv.arg("ubuntu"), autoinstall(address, gateway)))
-        } else {
-            ("Debian", Job::Run(argv, preseed(address, gateway)))
+        let access = PackageAccess {
+            mirror: mirror::replacement(guest.spec, &host.machine).map(str::to_owned),
+            proxy: guest.spec.origin.packages.proxy.clone(),
         };
+        let (system, job) = if host.details.installer == Some(Installer::Ubuntu) {
+            ("Ubuntu", Job::Run(argv.arg("ubuntu"), autoinstall(address, gateway, &access)))
+        } else {
+            ("Debian", Job::Run(argv, preseed(address, gateway, &access)))
+        };
+        let system = Medium::on_host(machines, Some(host)).title().unwrap_or_else(|| system.to_owned());
         planner.step(place, format!("install {system} with virt-install"), job, seconds);
     }
     if is_missing || host.machine.files.contains_key(&program) {
@@ -63,17 +69,23 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
 }
 
 /// The answers for the installer of Debian.
-fn preseed(Net { address, prefix }: Net, gateway: IpAddr) -> Input {
+fn preseed(Net { address, prefix }: Net, gateway: IpAddr, access: &PackageAccess) -> Input {
     let mask = Ipv4Addr::from_bits(!u32::MAX.checked_shr(u32::from(prefix)).unwrap_or(0));
+    let mirror = access.mirror.as_deref().and_then(|url| url.split_once("://"));
+    let (scheme, location) = mirror.unwrap_or(("http", "deb.debian.org/debian"));
+    let (server, folder) = location.split_once('/').unwrap_or((location, ""));
+    let proxy = access.proxy.as_deref().unwrap_or_default();
     Input::Text(format!(
         "d-i netcfg/get_ipaddress string {address}\nd-i netcfg/get_netmask string {mask}\n\
-         d-i netcfg/get_gateway string {gateway}\nd-i netcfg/get_nameservers string {gateway}\n{}",
+         d-i netcfg/get_gateway string {gateway}\nd-i netcfg/get_nameservers string {gateway}\n\
+         d-i mirror/protocol string {scheme}\nd-i mirror/{scheme}/hostname string {server}\n\
+         d-i mirror/{scheme}/directory string /{folder}\nd-i mirror/{scheme}/proxy string {proxy}\n{}",
         include_str!("preseed.cfg")
     ))
 }
 
 /// The answers for the installer of Ubuntu, on a disk for cloud-init.
-fn autoinstall(address: Net, gateway: IpAddr) -> Input {
+fn autoinstall(address: Net, gateway: IpAddr, access: &PackageAccess) -> Input {
     let mut answers: Map<String, Value> = serde_json::from_str(include_str!("autoinstall.json")).unwrap_or_default();
     let card = json!({
         "match": { "name": "e*" },
@@ -82,6 +94,14 @@ fn autoinstall(address: Net, gateway: IpAddr) -> Input {
         "nameservers": { "addresses": [gateway] },
     });
     answers.insert("network".to_owned(), json!({ "version": 2, "ethernets": { "card": card } }));
+    if let Some(mirror) = &access.mirror {
+        // Each installer reads `primary`; only later ones read `mirror-selection`. They do not test the mirror for
+        // security updates, and fail later if that one lacks the release.
+        let only = json!([{ "arches": ["default"], "uri": mirror }]);
+        let apt = json!({ "primary": only, "security": only, "geoip": false, "fallback": "offline-install" });
+        answers.insert("apt".to_owned(), apt);
+    }
+    answers.extend(access.proxy.iter().map(|proxy| ("proxy".to_owned(), json!(proxy))));
     let files = [
         ("META-DATA", b"instance-id: hatui-installer\n".to_vec()),
         ("USER-DATA", format!("#cloud-config\n{:#}\n", json!({ "autoinstall": answers })).into_bytes()),

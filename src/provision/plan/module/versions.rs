@@ -1,5 +1,6 @@
 //! The versions of module, kernel, tools and agent that do not work together.
 
+use super::FUTURE_KERNEL;
 use crate::model::Version;
 use crate::provision::plan::{Level, Planner};
 use crate::provision::{Machine, Module, ModuleSource};
@@ -38,7 +39,8 @@ pub(super) fn check<'k>(
     let Some(version @ Version(major, minor, _)) = Version::parse(wanted) else { return };
     let is_same_line = |release: &Version| (release.0, release.1) == (major, minor);
     let limit = NEWEST_KERNELS.iter().find(|(release, _)| is_same_line(release) && version <= *release);
-    for kernel in kernels {
+    let os = planner.os(node_index);
+    for kernel in kernels.filter_map(|kernel| if kernel == FUTURE_KERNEL { os.first_kernel() } else { Some(kernel) }) {
         let line = Version::parse(kernel).map(|Version(major, minor, _)| Version(major, minor, 0));
         if let Some((_, Version(major, minor, _))) = limit.filter(|(_, newest)| line > Some(*newest)) {
             let what =
@@ -51,9 +53,10 @@ pub(super) fn check<'k>(
         planner.check(Level::Warning, name, what, "under [drbd]: version 9.2.13 or later, or `git`");
     }
     let asks_for_tools = version >= Version(9, 2, 12) || (Version(9, 1, 23)..Version(9, 2, 0)).contains(&version);
-    let old = tools(&planner.machines[node_index]).filter(|tools| asks_for_tools && *tools < REQUIRED_TOOLS);
+    let tools = tools(&planner.machines[node_index]).or_else(|| Version::parse(os.drbd_tools()?));
+    let old = tools.filter(|tools| asks_for_tools && *tools < REQUIRED_TOOLS);
     if let Some(found @ Version(major, minor, _)) = old {
-        let what = format!("DRBD {wanted} asks for drbd-utils 9.28, but {major}.{minor} is installed");
+        let what = format!("DRBD {wanted} asks for drbd-utils 9.28, but the system has {major}.{minor}");
         if found < TRIED_TOOLS {
             planner.check(Level::Warning, name, what, "install drbd-utils from LINBIT, or upgrade the system");
         } else {
