@@ -7,6 +7,7 @@ mod module;
 mod site;
 mod systems;
 mod tutorial;
+mod wizard;
 
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
@@ -18,6 +19,8 @@ use hatui::provision::Draft;
 const CLUSTER: &str = include_str!("../libvirt/cluster.toml");
 const NODES: [(&str, &str); 3] =
     [("ha-node-1", "192.168.122.220"), ("ha-node-2", "192.168.122.222"), ("ha-node-3", "192.168.122.224")];
+/// For a shell on a node: the name of its first network card.
+const CARD: &str = "$(ip route show default | cut -d ' ' -f 5)";
 const KNOWN_HOSTS: &str = "/root/.local/state/hatui/provision/my_cluster.known_hosts";
 
 /// A libvirt host. A guard process stops it on drop, and also if this test is killed.
@@ -31,6 +34,13 @@ struct Host {
 
 fn host_script() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/libvirt/host")
+}
+
+/// The path of the stand-in for the ISO of a release of Ubuntu. It is built if it is not in the cache.
+fn ubuntu_iso(release: &str) -> String {
+    let made = Command::new(host_script().with_file_name("ubuntu-iso")).arg(release).output().unwrap();
+    assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
+    String::from_utf8_lossy(&made.stdout).trim().to_owned()
 }
 
 impl Host {
@@ -160,7 +170,7 @@ impl Host {
     fn add_address(&self, at: usize, address: &str) {
         let folder = "/etc/systemd/network/10-netplan-eth0.network.d";
         let file = format!("printf '[Network]\\nAddress={address}/24\\n' >{folder}/{address}.conf");
-        self.on(at, &format!("mkdir -p {folder} && {file} && sync && ip address replace {address}/24 dev eth0"));
+        self.on(at, &format!("mkdir -p {folder} && {file} && sync && ip address replace {address}/24 dev {CARD}"));
     }
 
     /// The node on which `store` is Primary.

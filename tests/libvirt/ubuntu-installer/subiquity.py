@@ -221,6 +221,15 @@ def configure(answers: Answers) -> None:
         append(TARGET / "etc/fstab", "/swap.img none swap sw 0 0")
 
 
+def configure_apt(apt: Answers) -> None:
+    """Writes the mirrors of the answers into the sources. Without any, the sources stay, also if their release has ended."""
+    sources = TARGET / "etc/apt/sources.list.d/ubuntu.sources"
+    for key, server in {"primary": "archive", "security": "security"}.items():
+        for mirror in apt.get(key, []):
+            if sources.exists() and {"default", "amd64"} & set(mirror["arches"]):
+                sources.write_text(sources.read_text().replace(f"http://{server}.ubuntu.com/ubuntu/", mirror["uri"]))
+
+
 def install_ssh(is_wanted: bool) -> None:
     """The system comes with sshd. Its package would make host keys."""
     if is_wanted:
@@ -250,6 +259,7 @@ def install(answers: Answers) -> None:
         extract(disk)
     with step("Install/install/postinstall/configure_cloud_init", "configuring cloud-init"):
         configure(answers)
+    configure_apt(answers.get("apt", {}))
     install_ssh(answers.get("ssh", {}).get("install-server", False))
     run_commands("Late", answers.get("late-commands", []))
     with step("Shutdown/copy_logs_to_target"):

@@ -20,7 +20,7 @@ fn cluster_of_the_release_is_upgraded_and_survives_mistakes() {
         ("a second network card", add_second_card),
         ("the first card loses its carrier", lose_first_card),
         ("the test of the links", |host| {
-            host.test_failover(&["test", "--only", "links", "--confirm", "my_cluster"], 2)
+            host.test_failover(&["test", "--only", "links", "--confirm", "my_cluster"], 2);
         }),
         ("a read-only file system", remount_read_only),
         ("destroy", destroy),
@@ -56,7 +56,9 @@ fn mounts(host: &Host) -> String {
 }
 
 fn build_with_the_release(host: &Host) {
-    let released = std::env::var("HATUI_RELEASED").expect("HATUI_RELEASED names the program of release 0.1.0");
+    let Ok(released) = std::env::var("HATUI_RELEASED") else {
+        panic!("HATUI_RELEASED must name the program of release 0.1.0")
+    };
     host.run(&[&released, "provision", "apply", "--yes", "--no-proof"]);
     host.on(host.primary(), "cd /srv/store && head -c 5M /dev/urandom >data && sha256sum data >sum && sync");
 }
@@ -140,7 +142,7 @@ fn add_second_card(host: &Host) {
 
 fn lose_first_card(host: &Host) {
     let (lost, other) = (host.primary(), 1 - host.primary());
-    let mac = host.on(lost, "cat /sys/class/net/eth0/address");
+    let mac = host.on(lost, &format!("cat /sys/class/net/{}/address", super::CARD));
     host.run(&["virsh", "domif-setlink", NODES[lost].0, mac.trim(), "down"]);
     wait_on(host, other, "ip address | grep -q 122.230/");
     host.run(&["ping", "-c", "1", "-w", "20", "192.168.122.230"]);

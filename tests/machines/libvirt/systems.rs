@@ -1,6 +1,6 @@
 //! Imitations of other systems: `tests/libvirt/README.md` says what they imitate.
 
-use super::{CLUSTER, Host, NODES, assert_passed, assert_success, host_script, member, parse_draft};
+use super::{CLUSTER, Host, NODES, assert_passed, assert_success, member, parse_draft, ubuntu_iso};
 
 /// Starts a host whose machines get this flavour of the image.
 fn up(flavour: &str, image: &str) -> Host {
@@ -97,9 +97,7 @@ fn ubuntu_is_installed_from_its_iso() {
 }
 
 fn with_iso(host: &Host, disk: &str) {
-    let made = std::process::Command::new(host_script().with_file_name("ubuntu-iso")).output().unwrap();
-    assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
-    let iso = String::from_utf8_lossy(&made.stdout).trim().to_owned();
+    let iso = ubuntu_iso("24.04");
     let file = format!("[machines]\nlibvirt = 'qemu:///system'\ninstaller = '{iso}'\ndisk = '{disk}'");
     host.edit(|draft| draft.machines = parse_draft(&file).machines);
 }

@@ -19,7 +19,7 @@ fn provisioning_covers_each_tutorial_step() {
         }),
         ("store.res", |host| run_on_both_nodes(host, "drbdadm dump store | grep resource-and-stonith")),
         ("create-md, up, primary --force", |host| {
-            run_on_both_nodes(host, "drbdadm dstate store | grep -x UpToDate/UpToDate")
+            run_on_both_nodes(host, "drbdadm dstate store | grep -x UpToDate/UpToDate");
         }),
         ("mkfs", |host| run_on_both_nodes(host, "wipefs /dev/disk/by-id/virtio-store | grep ext4")),
         ("mount", |host| drop(host.on(host.primary(), "findmnt --source /dev/drbd0 --mountpoint /srv/store"))),
@@ -72,7 +72,7 @@ fn install(host: &Host) {
 }
 
 fn identities(host: &Host) {
-    let files = "cat /etc/machine-id /etc/hostname /sys/class/net/eth0/address /etc/ssh/ssh_host_*.pub";
+    let files = "cat /etc/machine-id /etc/hostname /sys/class/net/e*/address /etc/ssh/ssh_host_*.pub";
     let [first, second] = [0, 1].map(|at| host.on(at, files));
     assert!(first.lines().count() >= 4 && first.lines().all(|line| !second.contains(line)), "{first}{second}");
 }
