@@ -19,7 +19,7 @@ use std::sync::Mutex;
 use hatui_test_harness::random_cib::Rng;
 
 use history::Command;
-use history::Happening::{self, Boot, Configure, Die, MountByHand, Recover, Run};
+use history::Occurrence::{self, Boot, Configure, Die, MountByHand, Recover, Run};
 use play::play;
 use shape::Shape;
 
@@ -103,7 +103,7 @@ impl Reached {
 struct Case {
     seed: u64,
     shape: Shape,
-    history: Vec<Happening>,
+    history: Vec<Occurrence>,
 }
 
 impl Case {
@@ -188,7 +188,7 @@ fn random_histories_keep_the_laws() {
     }
 }
 
-fn assert_lawful(shape: &Shape, history: &[Happening], due: Reached) {
+fn assert_lawful(shape: &Shape, history: &[Occurrence], due: Reached) {
     let site = play(shape, history, 1);
     assert!(site.breach.is_none() && site.reached.contains(&due), "{}\n{:?}", site.log.join("\n"), site.breach);
 }
@@ -208,7 +208,7 @@ fn start_does_not_fence_a_node_with_a_mount_by_hand() {
 
 #[test]
 fn survivor_in_standby_or_maintenance_is_promised_no_service() {
-    for obstacle in [Run(Command::Standby(1), None), Happening::Maintenance] {
+    for obstacle in [Run(Command::Standby(1), None), Occurrence::Maintenance] {
         let history = [obstacle, Die(vec![0, 1]), Boot(vec![1]), Run(Command::Survive, None), Recover];
         assert_lawful(&Shape::plain(2, &[0, 1]), &history, Reached::Survived);
     }
@@ -218,4 +218,12 @@ fn survivor_in_standby_or_maintenance_is_promised_no_service() {
 fn two_survivors_with_one_copy_recover() {
     let history = [Die(vec![0, 1, 2]), Boot(vec![1, 2]), Recover];
     assert_lawful(&Shape::plain(3, &[0, 1]), &history, Reached::SeveralSurvived);
+}
+
+#[test]
+fn copies_that_were_fenced_one_by_one_are_not_current_by_their_majority() {
+    let mut shape = Shape::plain(5, &[0, 1, 2]);
+    shape.volumes[0].protection = shape::Protection::QuorumAndFenceHandler;
+    let history = [Die(vec![1]), Die(vec![2]), Die(vec![0, 3, 4]), Boot(vec![1, 2]), Recover];
+    assert_lawful(&shape, &history, Reached::WritesGivenUp);
 }

@@ -160,14 +160,24 @@ impl Site {
         // After a forcing, or with a blank disk, neither DRBD's marks nor its quorum prove anything.
         let is_untouched = !self.reached.contains(&Reached::SurviveBegun) && !self.reached.contains(&Reached::Replaced);
         let outdated_by = &self.ledger.volumes[volume].outdated_by;
-        let has_majority = 2 * copies.iter().filter(|copy| copy.disk != "Inconsistent").count() > spec.nodes.len();
+        let complete = copies.iter().filter(|copy| copy.disk != "Inconsistent");
+        let has_majority = match spec.protection {
+            Protection::FenceHandler => false,
+            // A copy that the handler has fenced loses its vote, so Pacemaker's quorum decides.
+            Protection::QuorumAndFenceHandler => {
+                2 * complete.filter(|copy| copy.disk != "Outdated").count() > self.shape.nodes
+            }
+            Protection::QuorumAndRedundancy => 2 * complete.count() > spec.nodes.len(),
+        };
+        // An Inconsistent copy may have been in use since, and have resynced the absent ones.
+        let are_complete = copies.iter().all(|copy| copy.disk != "Inconsistent");
         if absent.is_empty() {
             Some("all its copies are present")
         } else if self.server(volume).is_some() {
             Some("it is in use")
-        } else if is_untouched && absent.iter().all(|node| outdated_by.get(node) == Some(&best.node)) {
+        } else if is_untouched && are_complete && absent.iter().all(|node| outdated_by.get(node) == Some(&best.node)) {
             Some("its last Primary saw all absent copies become Outdated")
-        } else if is_untouched && spec.protection != Protection::FenceHandler && has_majority {
+        } else if is_untouched && has_majority {
             Some("DRBD's quorum has put each write on a present copy")
         } else {
             None
@@ -215,6 +225,7 @@ impl Site {
             let place = forecast.strip_prefix("run on ")?;
             let (place, condition) = place.split_once(", if ").unwrap_or((place, ""));
             let is_unmet = (condition.contains("qdevice") && !self.is_qnetd_up)
+                || (condition.contains("powered on") && self.present() != nodes_in(command))
                 || (condition.contains("fenc") && !self.broken_devices.is_empty());
             return (!is_unmet).then(|| nodes_in(place));
         }

@@ -6,7 +6,7 @@ use super::shape::{Shape, some_nodes};
 
 /// An event that is impossible when its turn comes is skipped, so that any event can be left out of a history.
 #[derive(Debug, Clone)]
-pub(super) enum Happening {
+pub(super) enum Occurrence {
     /// A change of the configuration, on a node with quorum.
     Configure,
     /// A fencing can power these nodes on again.
@@ -62,7 +62,7 @@ pub(super) enum Cause {
 }
 
 /// One to three outages. Events that are drawn one by one would mostly hit a cluster that is down already.
-pub(super) fn random(rng: &mut Rng, shape: &Shape) -> Vec<Happening> {
+pub(super) fn random(rng: &mut Rng, shape: &Shape) -> Vec<Occurrence> {
     let mut history = Vec::new();
     let all: Vec<_> = (0..shape.nodes).collect();
     let mut returning = all.clone();
@@ -77,14 +77,14 @@ pub(super) fn random(rng: &mut Rng, shape: &Shape) -> Vec<Happening> {
             let others: Vec<_> = all.iter().copied().filter(|node| !returning.contains(node)).collect();
             let count = 1 + rng.below(shape.nodes);
             returning = if others.is_empty() || rng.once_in(2) { some_nodes(rng, shape.nodes, count) } else { others };
-            history.push(if rng.once_in(5) { Happening::PowerCut(all.clone()) } else { Happening::Die(all.clone()) });
-            history.push(Happening::Boot(returning.clone()));
+            history.push(if rng.once_in(5) { Occurrence::PowerCut(all.clone()) } else { Occurrence::Die(all.clone()) });
+            history.push(Occurrence::Boot(returning.clone()));
         }
         if shape.qdevice && rng.once_in(2) {
-            history.insert(history.len().saturating_sub(1), Happening::Qnetd { is_up: false });
+            history.insert(history.len().saturating_sub(1), Occurrence::Qnetd { is_up: false });
         }
         if rng.once_in(5) {
-            history.push(Happening::MountByHand { volume: rng.below(shape.volumes.len()) });
+            history.push(Occurrence::MountByHand { volume: rng.below(shape.volumes.len()) });
         }
         let command = [Command::Start, Command::StartPresent, Command::Survive, Command::Survive][rng.below(4)];
         let is_hasty = !rng.once_in(3);
@@ -92,36 +92,36 @@ pub(super) fn random(rng: &mut Rng, shape: &Shape) -> Vec<Happening> {
             history.push(run(rng, shape, command));
         }
         if !is_hasty || rng.once_in(2) {
-            history.push(Happening::Recover);
+            history.push(Occurrence::Recover);
         }
-        history.push(Happening::Configure);
+        history.push(Occurrence::Configure);
         if rng.once_in(4) {
-            history.push(Happening::Replace(rng.below(shape.nodes)));
+            history.push(Occurrence::Replace(rng.below(shape.nodes)));
         }
     }
     history
 }
 
-fn incident(rng: &mut Rng, shape: &Shape) -> Happening {
+fn incident(rng: &mut Rng, shape: &Shape) -> Occurrence {
     let node = rng.below(shape.nodes);
     match rng.below(13) {
-        0 => Happening::PowerCut(vec![node]),
-        1 | 2 => Happening::Die(vec![node]),
-        3 => Happening::DieWithFenceDevice(node),
-        4 => Happening::Boot(vec![node]),
-        5 => Happening::InterruptedBoot { node, seconds: 20 + rng.below(20) as u64, victim: rng.below(shape.nodes) },
-        6 => Happening::Qnetd { is_up: rng.once_in(2) },
-        7 => Happening::Maintenance,
-        8 => Happening::Unmount,
+        0 => Occurrence::PowerCut(vec![node]),
+        1 | 2 => Occurrence::Die(vec![node]),
+        3 => Occurrence::DieWithFenceDevice(node),
+        4 => Occurrence::Boot(vec![node]),
+        5 => Occurrence::InterruptedBoot { node, seconds: 20 + rng.below(20) as u64, victim: rng.below(shape.nodes) },
+        6 => Occurrence::Qnetd { is_up: rng.once_in(2) },
+        7 => Occurrence::Maintenance,
+        8 => Occurrence::Unmount,
         9 => run(rng, shape, Command::Standby(node)),
         10 => run(rng, shape, Command::StopNode(node)),
-        _ => Happening::Configure,
+        _ => Occurrence::Configure,
     }
 }
 
-fn run(rng: &mut Rng, shape: &Shape, command: Command) -> Happening {
+fn run(rng: &mut Rng, shape: &Shape, command: Command) -> Occurrence {
     let node = rng.below(shape.nodes);
     let cause = [Cause::HatuiKilled, Cause::HatuiKilled, Cause::PowerCut(node), Cause::Boot(node)][rng.below(4)];
     let interruption = Interruption { percent: rng.below(100), cause };
-    Happening::Run(command, rng.once_in(3).then_some(interruption))
+    Occurrence::Run(command, rng.once_in(3).then_some(interruption))
 }

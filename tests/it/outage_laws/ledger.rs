@@ -17,6 +17,11 @@ pub(super) struct Ledger {
     /// Whether hatui is the cause of what happens now: an action has begun, and no fault has followed.
     pub(super) is_acting: bool,
     forks: Vec<AnnouncedFork>,
+    /// The nodes that had quorum last.
+    last_active: Vec<usize>,
+    /// Whether a qdevice has given quorum to one half of the nodes after the other, at their boot. Each half then has a
+    /// configuration of its own, and hatui had no part in that.
+    has_parted_by_qdevice: bool,
 }
 
 #[derive(Default, Clone)]
@@ -49,7 +54,7 @@ impl Ledger {
 impl Site {
     /// Gives up what the remarks of a confirmed plan name, and no more.
     pub(super) fn accept(&mut self, remarks: &[Remark]) {
-        let mut losers = Vec::new();
+        self.accept_lost_changes(remarks.iter().map(|remark| remark.words.as_str()));
         for Remark { words, .. } in remarks {
             let subject = words.split(':').next().unwrap();
             if let [volume] = numbered(subject, "vol")[..] {
@@ -64,9 +69,6 @@ impl Site {
                     self.give_up_forced_writes(volume, &nodes_in(subject));
                 }
             }
-            if let Some((_, rest)) = words.split_once("changes of the configuration that only") {
-                losers.extend(nodes_in(rest.split("are lost").next().unwrap()));
-            }
             if words.contains("get quorum without") || words.contains("have quorum without") {
                 let warns_of_rollback = words.contains("roll back");
                 self.ledger.forks.push(AnnouncedFork {
@@ -76,6 +78,12 @@ impl Site {
                 });
             }
         }
+    }
+
+    /// Gives up the changes of the configuration that these texts call lost.
+    pub(super) fn accept_lost_changes<'a>(&mut self, texts: impl Iterator<Item = &'a str>) {
+        let named = texts.filter_map(|text| text.split_once("changes of the configuration that only"));
+        let losers: Vec<_> = named.flat_map(|(_, rest)| nodes_in(rest.split("are lost").next().unwrap())).collect();
         if !losers.is_empty() {
             self.keep_changes_of(&(0..self.shape.nodes).filter(|node| !losers.contains(node)).collect::<Vec<_>>());
         }
@@ -172,7 +180,7 @@ impl Site {
                 self.fail(Law::Writes, format!("acknowledged writes of vol{volume} are on no disk"));
             }
         }
-        if is_forked && !active.is_empty() {
+        if !active.is_empty() && (self.parts_by_qdevice(&active) || is_forked) {
             self.keep_changes_of(&active);
         }
         for node in &active {
@@ -182,6 +190,14 @@ impl Site {
         }
         if active == all {
             self.ledger.forks.clear();
+            self.ledger.has_parted_by_qdevice = false;
         }
+    }
+
+    fn parts_by_qdevice(&mut self, active: &[usize]) -> bool {
+        let before = std::mem::replace(&mut self.ledger.last_active, active.to_vec());
+        let is_other_half = 2 * before.len() == self.shape.nodes && !before.iter().any(|node| active.contains(node));
+        self.ledger.has_parted_by_qdevice |= self.shape.qdevice && is_other_half && !self.ledger.is_acting;
+        self.ledger.has_parted_by_qdevice && !self.ledger.is_acting
     }
 }

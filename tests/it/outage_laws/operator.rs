@@ -20,6 +20,7 @@ enum Fix {
     Unmount,
     Shell { node: usize, command: String },
     Attach { volume: usize },
+    PowerOffOthers { volume: usize },
     Hatui(String),
 }
 
@@ -77,8 +78,12 @@ impl Site {
             if by_hand.is_empty() {
                 action.confirm(self, None);
             } else {
+                self.accept_lost_changes(action.shown.remarks.iter().filter_map(|remark| remark.helps.as_deref()));
                 action.decline(self);
                 self.fix_by_hand(&by_hand);
+                if nodes_in(&command).iter().any(|node| self.absent().contains(node)) {
+                    START.clone_into(&mut command);
+                }
             }
             if changes_something {
                 tried.retain(|fix| !matches!(fix, Fix::Hatui(_)));
@@ -102,6 +107,9 @@ impl Site {
         let text = remark.helps.as_deref().unwrap_or_default();
         if text.contains("unmount") || text.contains("umount") {
             return vec![Fix::Unmount];
+        }
+        if text.contains("power off the nodes with the others") {
+            return vec![Fix::PowerOffOthers { volume: numbered(text, "vol")[0] }];
         }
         // These fixes are precautions, or for a failure that has not happened.
         if remark.level == RemarkLevel::Note || text.contains("To prevent") || text.contains("to avoid") {
@@ -140,10 +148,19 @@ impl Site {
                 Fix::Unmount => self.unmount(),
                 Fix::Shell { node, command } => command.split(" && ").for_each(|part| self.shell(*node, part)),
                 Fix::Attach { volume } => self.attach(*volume),
+                Fix::PowerOffOthers { volume } => self.power_off_others(*volume),
                 Fix::Hatui(_) => {}
             }
         }
         self.settle();
+    }
+
+    fn power_off_others(&mut self, volume: usize) {
+        let Some(best) = self.best_copy(volume) else { return };
+        for copy in self.present_copies(volume).into_iter().filter(|copy| copy.node != best.node) {
+            self.note(format!("  by hand: power off n{}", copy.node));
+            self.sim.kill_node(copy.node);
+        }
     }
 
     pub(super) fn attach(&mut self, volume: usize) {

@@ -6,62 +6,62 @@ use hatui::sim::{Fault, FaultTarget};
 
 use super::Reached;
 use super::action::Action;
-use super::history::{Command, Happening};
+use super::history::{Command, Occurrence};
 use super::shape::Shape;
 use super::site::Site;
 
 /// Plays a history up to the first broken law. In the end all machines are repaired, and the cluster must recover.
-pub(super) fn play(shape: &Shape, history: &[Happening], seed: u64) -> Site {
+pub(super) fn play(shape: &Shape, history: &[Occurrence], seed: u64) -> Site {
     let mut site = Site::new(shape, seed);
     site.settle();
     assert!(site.volumes().all(|volume| site.server(volume).is_some()), "{shape:?} does not begin healthy");
-    let repair = [Happening::Qnetd { is_up: true }, Happening::Boot((0..shape.nodes).collect()), Happening::Recover];
-    for happening in history.iter().chain(&repair) {
+    let repair = [Occurrence::Qnetd { is_up: true }, Occurrence::Boot((0..shape.nodes).collect()), Occurrence::Recover];
+    for occurrence in history.iter().chain(&repair) {
         if site.breach.is_none() {
-            site.note(format!("{happening:?}"));
-            site.undergo(happening);
+            site.note(format!("{occurrence:?}"));
+            site.undergo(occurrence);
         }
     }
     site
 }
 
 impl Site {
-    fn undergo(&mut self, happening: &Happening) {
-        match *happening {
-            Happening::Configure => self.configure(),
-            Happening::PowerCut(ref nodes) => nodes.iter().for_each(|node| self.sim.power_off(*node)),
-            Happening::Die(ref nodes) => nodes.iter().for_each(|node| self.sim.kill_node(*node)),
-            Happening::DieWithFenceDevice(node) => {
+    fn undergo(&mut self, occurrence: &Occurrence) {
+        match *occurrence {
+            Occurrence::Configure => self.configure(),
+            Occurrence::PowerCut(ref nodes) => nodes.iter().for_each(|node| self.sim.power_off(*node)),
+            Occurrence::Die(ref nodes) => nodes.iter().for_each(|node| self.sim.kill_node(*node)),
+            Occurrence::DieWithFenceDevice(node) => {
                 self.sim.kill_node(node);
                 if !self.shape.sbd {
                     self.sim.inject(&Fault { what: FaultTarget::Fencing(node), repairs: false });
                     self.broken_devices.insert(node);
                 }
             }
-            Happening::Boot(ref nodes) => nodes.iter().for_each(|node| self.boot(*node)),
-            Happening::InterruptedBoot { node, seconds, victim } => {
+            Occurrence::Boot(ref nodes) => nodes.iter().for_each(|node| self.boot(*node)),
+            Occurrence::InterruptedBoot { node, seconds, victim } => {
                 self.boot(node);
                 self.pass(Duration::from_secs(seconds));
                 self.sim.kill_node(victim);
             }
-            Happening::Replace(node) => self.replace(node),
-            Happening::Qnetd { is_up } => {
+            Occurrence::Replace(node) => self.replace(node),
+            Occurrence::Qnetd { is_up } => {
                 self.is_qnetd_up = is_up;
                 self.sim.set_qnetd(is_up);
             }
-            Happening::Maintenance => {
+            Occurrence::Maintenance => {
                 if let Some(node) = self.active().pop() {
                     self.shell(node, "crm_attribute -t crm_config -n maintenance-mode -v true");
                 }
             }
-            Happening::MountByHand { volume } => self.mount_by_hand(volume),
-            Happening::Unmount => self.unmount(),
-            Happening::Run(..) if self.present().is_empty() => return,
-            Happening::Run(command, interruption) => {
+            Occurrence::MountByHand { volume } => self.mount_by_hand(volume),
+            Occurrence::Unmount => self.unmount(),
+            Occurrence::Run(..) if self.present().is_empty() => return,
+            Occurrence::Run(command, interruption) => {
                 let text = self.text_of(command);
                 return Action::preview(self, &text).confirm(self, interruption);
             }
-            Happening::Recover => return self.recover(),
+            Occurrence::Recover => return self.recover(),
         }
         self.settle();
     }

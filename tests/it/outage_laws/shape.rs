@@ -178,9 +178,9 @@ impl Volume {
 }
 
 /// A set of the CIB, from `NAME=VALUE` words.
-fn pairs(kind: &str, id: &str, words: &str) -> String {
+fn pairs(kind: &str, id: &str, assignments: &str) -> String {
     let mut xml = format!("<{kind} id='{id}'>");
-    for (name, value) in words.split(' ').filter_map(|word| word.split_once('=')) {
+    for (name, value) in assignments.split(' ').filter_map(|word| word.split_once('=')) {
         let _ = write!(xml, "<nvpair id='{id}-{name}' name='{name}' value='{value}'/>");
     }
     format!("{xml}</{kind}>")

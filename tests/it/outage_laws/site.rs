@@ -91,8 +91,8 @@ impl Site {
     /// Runs a command without hatui.
     pub(super) fn shell(&mut self, node: usize, command: &str) {
         self.note(format!("  by hand on n{node}: {command}"));
-        let mut words = command.split(' ');
-        let argv = Argv::new(words.next().unwrap()).args(words);
+        let mut arguments = command.split(' ');
+        let argv = Argv::new(arguments.next().unwrap()).args(arguments);
         self.start(&NodeKey::new(&format!("n{node}")), &argv);
     }
 
@@ -135,7 +135,7 @@ impl Site {
                 (truth.runs_pacemaker, " pacemaker"),
                 (truth.has_quorum, " quorum"),
             ];
-            let _ = write!(line, " n{node}{}", words(&flags));
+            let _ = write!(line, " n{node}{}", set_flags(&flags));
             for volume in self.volumes() {
                 let Some(copy) = self.sim.copies(volume).into_iter().find(|copy| copy.node == node) else { continue };
                 let flags = [
@@ -146,7 +146,7 @@ impl Site {
                     (copy.is_mounted && !copy.may_write, " frozen"),
                     (!self.ledger.is_complete(volume, &copy), " behind"),
                 ];
-                let _ = write!(line, " [vol{volume} {}{}]", copy.disk, words(&flags));
+                let _ = write!(line, " [vol{volume} {}{}]", copy.disk, set_flags(&flags));
             }
             line.push(';');
         }
@@ -154,6 +154,6 @@ impl Site {
     }
 }
 
-fn words(flags: &[(bool, &str)]) -> String {
+fn set_flags(flags: &[(bool, &str)]) -> String {
     flags.iter().filter(|(is_so, _)| *is_so).map(|(_, word)| *word).collect()
 }
