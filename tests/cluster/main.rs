@@ -87,8 +87,11 @@ const ACTING: &[Scene] = &[
     ("read-only mode has no actions", AsBefore, program::read_only),
     ("exit codes, and plan changes nothing", AsBefore, program::exit_codes),
     ("adopt, and a drift", AsBefore, program::adopt),
-    ("actions of a haclient member and of a user with sudo", Changed, program::without_root),
 ];
+
+/// On a lab of its own, so that all labs end at about the same time.
+const ACTING_WITHOUT_ROOT: &[Scene] =
+    &[("actions of a haclient member and of a user with sudo", AsBefore, program::without_root)];
 
 /// Measurements for BENCHMARKS.md; run by hand on an idle machine.
 const MEASURING: &[Scene] =
@@ -106,6 +109,7 @@ fn main() -> ExitCode {
             .with_ignored_flag(true),
         on_labs("some_outages_end_well", outages::some_end_well),
         on_labs("all_outages_end_well", outages::all_end_well).with_ignored_flag(true),
+        test("users_act_on_a_real_cluster", ACTING_WITHOUT_ROOT, leftovers::assert_no_leftovers, leftovers::heal),
         on_labs("some_failovers_are_as_answered", failover::some_answers_come_true),
         on_labs("all_failovers_are_as_answered", failover::all_answers_come_true).with_ignored_flag(true),
         on_labs("ordinary_states_are_shown", ordinary_states::all_are_shown),
