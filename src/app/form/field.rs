@@ -1,0 +1,97 @@
+//! The description of a field, and of the values that it offers.
+
+/// How a field gets its value.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum FieldInput {
+    /// The value is typed. Its choices are suggestions.
+    #[default]
+    Text,
+    /// The value is typed, and shown as stars.
+    Masked,
+    /// One of a few short choices, which stand side by side.
+    Switch,
+    /// One of its choices, from a list that opens.
+    List,
+    /// One of its choices, from a list that is always open. Such a field is the only one of its form.
+    Menu,
+}
+
+/// What it means to pick a choice.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum ChoiceRisk {
+    #[default]
+    Harmless,
+    /// Data is lost. Such a choice is picked only in the open list, never by typing or in passing.
+    Destructive,
+    /// The choice cannot be picked. It is listed so that nobody searches for it, and its detail gives the reason.
+    Unavailable,
+}
+
+/// A value that a field offers.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct FieldChoice {
+    pub(crate) value: String,
+    pub(crate) label: String,
+    /// Facts beside the label, such as a size.
+    pub(crate) detail: String,
+    /// Replaces the explanation of the field while the cursor of a list is on this choice.
+    pub(crate) explanation: Option<&'static str>,
+    pub(crate) risk: ChoiceRisk,
+}
+
+impl FieldChoice {
+    /// A choice whose label is its value.
+    pub(crate) fn new(value: impl Into<String>, detail: impl Into<String>) -> Self {
+        let value = value.into();
+        Self { label: value.clone(), value, detail: detail.into(), ..Self::default() }
+    }
+}
+
+/// A field with its present value.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct FormField {
+    pub(crate) label: String,
+    pub(crate) value: String,
+    /// What is shown in place of an empty value.
+    pub(crate) placeholder: &'static str,
+    pub(crate) input: FieldInput,
+    pub(crate) choices: Vec<FieldChoice>,
+    pub(crate) explanation: String,
+    /// Why the value is invalid.
+    pub(crate) problem: Option<String>,
+}
+
+impl FormField {
+    pub(super) fn is_typed(&self) -> bool {
+        matches!(self.input, FieldInput::Text | FieldInput::Masked)
+    }
+
+    /// The index of the choice that has the present value.
+    pub(super) fn chosen(&self) -> Option<usize> {
+        self.choices.iter().position(|choice| choice.value == self.value)
+    }
+
+    fn harmless(&self) -> impl DoubleEndedIterator<Item = (usize, &FieldChoice)> {
+        self.choices.iter().enumerate().filter(|(_, choice)| choice.risk == ChoiceRisk::Harmless)
+    }
+
+    /// The harmless choice after the present one; after the last, the first.
+    pub(super) fn following(&self) -> Option<usize> {
+        let later = self.harmless().find(|(index, _)| Some(*index) > self.chosen());
+        later.or_else(|| self.harmless().next()).map(|(index, _)| index)
+    }
+
+    /// The harmless choice before the present one; before the first, the last.
+    pub(super) fn preceding(&self) -> Option<usize> {
+        let earlier = self.harmless().rfind(|(index, _)| Some(*index) < self.chosen());
+        earlier.or_else(|| self.harmless().next_back()).map(|(index, _)| index)
+    }
+
+    /// The first harmless choice whose label begins with a text in lower case, or else contains it.
+    pub(super) fn matching(&self, text: &str) -> Option<usize> {
+        self.harmless()
+            .find(|(_, choice)| choice.label.to_lowercase().starts_with(text))
+            .or_else(|| self.harmless().find(|(_, choice)| choice.label.to_lowercase().contains(text)))
+            .map(|(index, _)| index)
+    }
+}
