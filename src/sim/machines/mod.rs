@@ -17,6 +17,7 @@ mod replica;
 mod report;
 mod service;
 mod step;
+mod survey;
 mod survival;
 #[cfg(test)]
 mod tests;
