@@ -5,6 +5,7 @@
 //! It has no clock and no randomness of its own: the same scenario, seed and calls give the same bytes.
 
 mod answers;
+mod built;
 mod cib_files;
 mod config;
 mod data;
@@ -50,6 +51,7 @@ mod world;
 mod xml;
 
 #[doc(hidden)]
+pub(crate) use built::{BuiltCluster, BuiltNode};
 pub use data::{Acknowledged, CopyTruth};
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
 pub(crate) use outage_faults::OutageMenuEntry;

@@ -1,14 +1,21 @@
-//! The simulated machines of `hatui demo provision`, and their faults.
+//! The simulated machines of `hatui demo provision`, their faults, and the cluster that they become.
+
+use core::net::IpAddr;
 
 use crate::app::FaultOffer;
+use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{Node, Spec, Value};
 use crate::runtime::Clock;
 use crate::sim::machines::{HOST, InitialMachine, PriorCluster, SimulatedMachines, StepFault};
+use crate::sim::{BuiltCluster, BuiltNode, Scenario};
 use crate::transport::SharedMachines;
 
 /// The cloud image on the simulated libvirt host.
 const IMAGE: &str = "debian-12-genericcloud-amd64.qcow2";
+
+/// The size of the blank disk of an existing machine.
+const DISK_SIZE: u64 = 4 << 30;
 
 /// Machines as a description needs them: with these names and addresses, and blank disks.
 pub(super) struct Demo {
@@ -22,14 +29,13 @@ pub(super) struct Demo {
 
 impl Demo {
     pub(super) fn new(spec: &Spec, clock: Clock) -> Self {
-        let machines = if spec.machines.is_some() {
+        let machines = if let Some(wanted) = &spec.machines {
             let addresses = spec.nodes.iter().map(|node| (node.name.clone(), node.address)).collect();
-            SimulatedMachines::with_hosts(&[HOST], IMAGE, addresses, clock.now())
+            let mut machines = SimulatedMachines::with_hosts(&[HOST], IMAGE, addresses, clock.now());
+            machines.furnish_hosts(&wanted.network);
+            machines
         } else {
-            SimulatedMachines::new(
-                &spec.nodes.iter().map(|node| existing_machine(spec, node)).collect::<Vec<_>>(),
-                clock.now(),
-            )
+            existing_machines(spec, clock)
         };
         let nodes = [0, 1].map(|at| spec.nodes[at].name.clone());
         Self { machines: SharedMachines::new(machines, move || clock.now()), nodes, is_used: false, is_off: false }
@@ -69,6 +75,18 @@ impl Demo {
     }
 }
 
+/// Servers with a second network, and with old data on a second spare disk.
+fn existing_machines(spec: &Spec, clock: Clock) -> SimulatedMachines {
+    let servers: Vec<_> = spec.nodes.iter().map(|node| existing_machine(spec, node)).collect();
+    let mut machines = SimulatedMachines::new(&servers, clock.now());
+    for (node, number) in spec.nodes.iter().zip(11..=u8::MAX) {
+        machines.add_address(&node.name, IpAddr::from([198, 51, 100, number]));
+        machines.add_disk(&node.name, "archive", 4 * DISK_SIZE);
+        machines.add_signature(&node.name, "/dev/vdc", "xfs");
+    }
+    machines
+}
+
 /// An existing machine.
 fn existing_machine(spec: &Spec, node: &Node) -> InitialMachine {
     let bmc = if let Some(Value::Plain(address)) =
@@ -82,9 +100,37 @@ fn existing_machine(spec: &Spec, node: &Node) -> InitialMachine {
         name: node.name.clone(),
         address: node.address,
         bmc,
-        disk: 4 << 30,
+        disk: DISK_SIZE,
         signatures: Vec::new(),
         packages: Vec::new(),
         past: PriorCluster::None,
     }
+}
+
+/// The cluster that the wizard built.
+pub(crate) fn scenario_from_spec(spec: &Spec) -> Result<Scenario, UserError> {
+    built_cluster(spec).and_then(|cluster| cluster.scenario()).ok_or_else(|| {
+        UserError::outside("cannot simulate this cluster", "it has no volume or no node", "hatui demo two-nodes")
+    })
+}
+
+fn built_cluster(spec: &Spec) -> Option<BuiltCluster<'_>> {
+    let volume = spec.volumes.first()?;
+    let nodes = spec.nodes.iter().enumerate().map(|(index, node)| BuiltNode {
+        name: node.name.clone(),
+        addresses: [node.address].into_iter().chain(node.link).map(|address| address.to_string()).collect(),
+        has_copy: volume.nodes.contains(&index),
+    });
+    Some(BuiltCluster {
+        name: &spec.name,
+        nodes: nodes.collect(),
+        fence_agent: spec.fencing.as_ref().map_or("fence_virsh", |agent| &agent.name),
+        volume: &volume.name,
+        size: volume.size.unwrap_or(DISK_SIZE),
+        mount: &volume.mount,
+        filesystem: volume.filesystem.word(),
+        has_drbd_84: spec.module.as_ref().is_none_or(|module| module.version.starts_with("8.")),
+        address: volume.service.address.map(|net| net.address.to_string()),
+        units: &volume.service.units,
+    })
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::failover_test::{run_all, test_failover};
-use super::{Connections, Log, TestView};
+use super::{Connections, Log, TestView, scenario_from_spec};
 use crate::app::clock::rfc3339;
 use crate::app::{App, ClusterKind};
 use crate::error::UserError;
@@ -13,7 +13,7 @@ use crate::provision::{Facts, FailoverTest, Spec, TestPart, record_failover_test
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::state::StateDir;
-use crate::sim::{Scenario, Sim};
+use crate::sim::Sim;
 use crate::transport::SimulatedCluster;
 
 /// A failover test that is about to run.
@@ -73,12 +73,4 @@ impl TestRun {
         session.stop().await;
         Ok(EndedTest { test, state: String::new(), errors: Vec::new() })
     }
-}
-
-/// The cluster that the wizard built.
-pub(crate) fn scenario_from_spec(spec: &Spec) -> Result<Scenario, UserError> {
-    let nodes = [0, 1].map(|index| spec.nodes[index].name.as_str());
-    let address = spec.volumes[0].service.address.map(|net| net.address.to_string());
-    Scenario::two_nodes(&spec.name, nodes, address.as_deref(), &spec.volumes[0].mount)
-        .map_err(|error| UserError::outside("cannot simulate this cluster", error.to_string(), "hatui demo two-nodes"))
 }

@@ -1,0 +1,177 @@
+//! The scenario of a cluster that the wizard has built: its nodes and its service, and nothing else.
+
+use super::Scenario;
+use super::scenario::{FenceSpec, NodeSpec};
+use super::xml::Element;
+
+const FENCING_MS: u64 = 3200;
+
+/// The head start of the first node when two nodes fence each other.
+const FENCE_DELAY_MS: u64 = 2000;
+
+#[derive(Debug)]
+pub(crate) struct BuiltNode {
+    pub(crate) name: String,
+    /// One address for each link.
+    pub(crate) addresses: Vec<String>,
+    pub(crate) has_copy: bool,
+}
+
+/// A cluster with one volume.
+#[derive(Debug)]
+pub(crate) struct BuiltCluster<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) nodes: Vec<BuiltNode>,
+    pub(crate) fence_agent: &'a str,
+    pub(crate) volume: &'a str,
+    pub(crate) size: u64,
+    pub(crate) mount: &'a str,
+    pub(crate) filesystem: &'a str,
+    pub(crate) has_drbd_84: bool,
+    pub(crate) address: Option<String>,
+    pub(crate) units: &'a [String],
+}
+
+impl BuiltCluster<'_> {
+    /// The scenario. Its times are those of `two-nodes`.
+    pub(crate) fn scenario(&self) -> Option<Scenario> {
+        let mut scenario = Scenario::named("two-nodes")?;
+        scenario.two_node = self.nodes.len() == 2;
+        scenario.drbd_84 = self.has_drbd_84;
+        scenario.fails_with.clear();
+        scenario.node = self.nodes.iter().map(BuiltNode::spec).collect();
+        scenario.fence = self.nodes.iter().map(BuiltNode::fence_device).collect();
+        scenario.fence.first_mut()?.delay_ms = FENCE_DELAY_MS;
+        let drbd = scenario.drbd.first_mut()?;
+        self.volume.clone_into(&mut drbd.name);
+        "/dev/vdb".clone_into(&mut drbd.backing);
+        drbd.nodes = self.nodes.iter().filter(|node| node.has_copy).map(|node| node.name.clone()).collect();
+        drbd.size_kib = self.size / 1024;
+        drbd.activity_log_kib = drbd.activity_log_kib.min(drbd.size_kib);
+        let configuration = &mut scenario.configuration;
+        let options = &mut configuration.child_mut("crm_config").child_mut("cluster_property_set").children;
+        options.iter_mut().find(|pair| pair.get("name") == Some("cluster-name"))?.set("value", self.name);
+        configuration.child_mut("nodes").children = (self.nodes.iter().zip(1_u32..))
+            .map(|(node, id)| Element::new("node", &[("id", &id.to_string()), ("uname", &node.name)]))
+            .collect();
+        let devices = scenario.fence.iter().map(|device| self.fence_resource(device));
+        configuration.child_mut("resources").children = devices.chain([self.drbd_clone(), self.group()]).collect();
+        configuration.child_mut("constraints").children = self.constraints();
+        Some(scenario)
+    }
+
+    fn id(&self, part: &str) -> String {
+        format!("{}-{part}", self.volume)
+    }
+
+    fn fence_resource(&self, device: &FenceSpec) -> Element {
+        let delay = format!("{}s", device.delay_ms / 1000);
+        let parameters = [("pcmk_host_list", device.target.as_str()), ("pcmk_delay_base", &delay)];
+        primitive(&device.device, "stonith", self.fence_agent, &parameters)
+    }
+
+    fn drbd_clone(&self) -> Element {
+        let mut drbd = primitive(&self.id("drbd"), "ocf:linbit", "drbd", &[("drbd_resource", self.volume)]);
+        let operations = drbd.child_mut("operations");
+        operations.child_mut("op").set("role", "Unpromoted");
+        let mut promoted = monitor(&self.id("drbd"), "15s");
+        promoted.set("role", "Promoted");
+        operations.children.push(promoted);
+        let id = self.id("clone");
+        let meta = [("promotable", "true"), ("promoted-max", "1"), ("clone-max", "2"), ("notify", "true")];
+        Element::new("clone", &[("id", &id)]).with(attributes("meta_attributes", &id, &meta)).with(drbd)
+    }
+
+    fn group(&self) -> Element {
+        let mount = [("device", "/dev/drbd0"), ("directory", self.mount), ("fstype", self.filesystem)];
+        let mut group = Element::new("group", &[("id", &self.id("group"))]);
+        group.children.push(primitive(&self.id("fs"), "ocf:heartbeat", "Filesystem", &mount));
+        if let Some(address) = &self.address {
+            group.children.push(primitive(&self.id("ip"), "ocf:heartbeat", "IPaddr2", &[("ip", address)]));
+        }
+        for unit in self.units.iter().map(|unit| unit.trim_end_matches(".service")) {
+            group.children.push(primitive(&self.id(unit), "systemd", unit, &[]));
+        }
+        group
+    }
+
+    fn constraints(&self) -> Vec<Element> {
+        let group = &self.id("group");
+        let clone = &self.id("clone");
+        let mut constraints = Vec::new();
+        for node in &self.nodes {
+            constraints.push(node.ban(&node.fence_device().device));
+            if !node.has_copy {
+                constraints.extend([node.ban(clone), node.ban(group)]);
+            }
+        }
+        constraints.push(Element::new(
+            "rsc_colocation",
+            &[
+                ("id", &self.id("with-drbd")),
+                ("score", "INFINITY"),
+                ("rsc", group),
+                ("with-rsc", clone),
+                ("with-rsc-role", "Promoted"),
+            ],
+        ));
+        constraints.push(Element::new(
+            "rsc_order",
+            &[
+                ("id", &self.id("after-drbd")),
+                ("first", clone),
+                ("first-action", "promote"),
+                ("then", group),
+                ("then-action", "start"),
+            ],
+        ));
+        constraints
+    }
+}
+
+impl BuiltNode {
+    fn spec(&self) -> NodeSpec {
+        let replication = self.addresses.last().cloned().unwrap_or_default();
+        NodeSpec { name: self.name.clone(), addresses: self.addresses.clone(), replication }
+    }
+
+    fn fence_device(&self) -> FenceSpec {
+        FenceSpec {
+            device: format!("fence-{}", self.name),
+            target: self.name.clone(),
+            takes_ms: FENCING_MS,
+            delay_ms: 0,
+        }
+    }
+
+    fn ban(&self, resource: &str) -> Element {
+        let id = format!("{resource}-not-on-{}", self.name);
+        Element::new("rsc_location", &[("id", &id), ("rsc", resource), ("score", "-INFINITY"), ("node", &self.name)])
+    }
+}
+
+/// A monitored resource. `standard` is its class, with the provider if it has one: `ocf:heartbeat`.
+fn primitive(id: &str, standard: &str, agent: &str, parameters: &[(&str, &str)]) -> Element {
+    let mut resource = Element::new("primitive", &[("id", id)]);
+    for (key, value) in ["class", "provider"].into_iter().zip(standard.split(':')) {
+        resource.set(key, value);
+    }
+    resource.set("type", agent);
+    resource
+        .with(attributes("instance_attributes", id, parameters))
+        .with(Element::new("operations", &[]).with(monitor(id, "10s")))
+}
+
+fn monitor(resource: &str, interval: &str) -> Element {
+    Element::new(
+        "op",
+        &[("name", "monitor"), ("interval", interval), ("id", &format!("{resource}-monitor-{interval}"))],
+    )
+}
+
+fn attributes(kind: &str, owner: &str, pairs: &[(&str, &str)]) -> Element {
+    let id = format!("{owner}-{kind}");
+    pairs.iter().fold(Element::new(kind, &[("id", &id)]), |set, (name, value)| {
+        set.with(Element::new("nvpair", &[("id", &format!("{id}-{name}")), ("name", name), ("value", value)]))
+    })
+}
