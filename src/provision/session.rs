@@ -163,6 +163,16 @@ impl Session {
         self.advance(orders)
     }
 
+    /// Starts the failover test on the user's request; `None`: the run has not succeeded, or a test is running.
+    pub(crate) fn start_test(&mut self) -> Option<SessionOrder> {
+        if self.stage != SessionStage::Done || self.apply.outcome() != Some(&ApplyOutcome::Done) {
+            return None;
+        }
+        self.stage = SessionStage::Testing;
+        self.cancel = Cancel::No;
+        Some(SessionOrder::Test)
+    }
+
     fn take_answer(&mut self, answer: &str) -> SessionOrder {
         if !self.plan.steps.is_empty() && answer != self.confirmation() {
             return SessionOrder::AskAgain;

@@ -32,6 +32,8 @@ pub use appearance::{Environment, appearance_for};
 pub use clock::Clock;
 pub(crate) use home::home_dir;
 pub use node_pool::NodePool;
+#[doc(hidden)]
+pub use provision::{EffectRunner, WizardEnding};
 pub(crate) use screen::run_in;
 pub use screen::{Session, run};
 
@@ -56,7 +58,7 @@ pub fn fault_offers(offers: &[sim::FaultMenuEntry]) -> Vec<FaultOffer> {
 fn fault_menu(demo: &SimulatedCluster) -> Vec<FaultOffer> {
     let mut menu = fault_offers(&demo.faults());
     for entry in demo.outage_faults() {
-        menu.push(FaultOffer { key: entry.key, words: Text::new(&entry.words), repairs: entry.repairs() });
+        menu.push(FaultOffer { key: entry.key, words: Text::new(&entry.label), repairs: entry.repairs() });
     }
     menu
 }

@@ -1,93 +1,175 @@
-//! The fields of the pages: their place in the cluster file, their meaning, and what the machines offer for them.
+//! The questions: which page has which fields, what they mean, and when an answer is invalid.
 
-use std::collections::BTreeMap;
+use super::answers::{LOGIN, has_copy};
+use super::{Wizard, WizardPage};
+use crate::app::form::{ChoiceRisk, FieldInput, FormField};
+use crate::app::units::count;
+use crate::provision::SpecError;
+use crate::provision::draft::Draft;
 
-use super::{Discovery, WizardPage};
-use crate::app::units::size;
-use crate::provision::{
-    Disk, Draft, Erasure, FencingDraft, MachinesDraft, NodeDraft, Probe, ServiceDraft, SpecError, VolumeDraft,
-};
-
-/// The cloud image that is tested.
-const IMAGE: &str = "debian-12-genericcloud-amd64.qcow2";
-
-/// The parameters of fence devices that have a field of their own.
-const LOGIN: [&str; 2] = ["username", "password"];
-
-/// A field.
+/// A field. An index is that of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Field {
-    /// The addresses of machines that exist, or the libvirt connection for new ones.
-    Machines,
-    Image,
-    Links,
-    Cluster,
-    Addresses,
+    /// New machines, or servers that exist.
+    Kind,
+    /// The image or the ISO.
+    System,
+    NodeCount,
     Names,
+    Memory,
+    Host,
+    Pool,
+    /// The login of a server that exists.
+    Server(usize),
+    Network,
+    NodeAddress(usize),
+    Link(usize),
+    Cluster,
+    Mirror,
+    Proxy,
     Size,
     Mount,
     Filesystem,
-    /// The disk of the node with this index.
     Disk(usize),
-    Address,
+    Drbd,
+    DrbdVersion,
+    Repository,
+    PatchServer,
+    ServiceAddress,
     Units,
     Packages,
-    Devices,
+    Bmc(usize),
     Password,
     User,
     Agent,
     Options,
 }
 
-/// A value that can be chosen.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct FieldChoice {
-    pub(super) value: String,
-    pub(super) label: String,
-    /// The permission that it needs, if data is destroyed.
-    pub(super) erasure: Option<Erasure>,
-}
-
-impl WizardPage {
-    /// The fields. The first one is the question of the page; the others have a value, as far as possible.
-    pub(super) fn fields(self, draft: &Draft) -> &'static [Field] {
-        let creates_machines = draft.machines.is_some();
-        match self {
-            Self::Machines if creates_machines => &[Field::Machines, Field::Image],
-            Self::Machines => &[Field::Machines],
-            Self::Network if creates_machines => &[Field::Addresses, Field::Names, Field::Cluster],
-            Self::Network => &[Field::Links, Field::Cluster],
-            Self::Storage if creates_machines => &[Field::Size, Field::Mount, Field::Filesystem],
-            Self::Storage => &[Field::Mount, Field::Disk(0), Field::Disk(1), Field::Filesystem],
-            Self::Service => &[Field::Address, Field::Units, Field::Packages],
-            Self::Fencing if draft.fencing.is_some() => {
-                &[Field::Devices, Field::Password, Field::User, Field::Agent, Field::Options]
+impl Wizard {
+    /// The fields of the open page. Those without a default come first.
+    pub(super) fn fields(&self) -> Vec<Field> {
+        let creates_machines = self.draft.machines.is_some();
+        let nodes = 0..self.draft.nodes.len();
+        let site = [Field::Cluster, Field::Mirror, Field::Proxy];
+        match self.page {
+            WizardPage::Machines if self.asks_for_kind => vec![Field::Kind],
+            WizardPage::Machines if creates_machines => {
+                vec![Field::System, Field::NodeCount, Field::Names, Field::Memory, Field::Host, Field::Pool]
             }
-            Self::Fencing | Self::Review | Self::Run | Self::Proof => &[],
+            WizardPage::Machines => nodes.map(Field::Server).chain([Field::NodeCount]).collect(),
+            WizardPage::Network if creates_machines => {
+                [Field::Network].into_iter().chain(nodes.map(Field::NodeAddress)).chain(site).collect()
+            }
+            WizardPage::Network => nodes.map(Field::Link).chain(site).collect(),
+            WizardPage::Storage if creates_machines => [Field::Size].into_iter().chain(self.volume_fields()).collect(),
+            WizardPage::Storage => nodes
+                .filter(|index| has_copy(&self.draft, *index))
+                .map(Field::Disk)
+                .chain(self.volume_fields())
+                .collect(),
+            WizardPage::Service => vec![Field::ServiceAddress, Field::Units, Field::Packages],
+            WizardPage::Fencing => {
+                nodes.map(Field::Bmc).chain([Field::Password, Field::User, Field::Agent, Field::Options]).collect()
+            }
+            WizardPage::Review | WizardPage::Run | WizardPage::Proof => Vec::new(),
+        }
+    }
+
+    fn volume_fields(&self) -> Vec<Field> {
+        let mut fields = vec![Field::Mount, Field::Filesystem, Field::Drbd];
+        if let Some(drbd) = &self.draft.drbd {
+            // The checksum of a tarball belongs to one version.
+            fields.extend(drbd.tarball.is_none().then_some(Field::DrbdVersion));
+            fields.extend(drbd.git.is_some().then_some(Field::Repository));
+            fields.extend(self.drbd_consent().map(|_| Field::PatchServer));
+        }
+        fields
+    }
+
+    /// The fields of the open page, for its form.
+    pub(super) fn form_fields(&self) -> Vec<FormField> {
+        let errors = self.errors();
+        self.fields().into_iter().map(|field| self.form_field(field, &errors)).collect()
+    }
+
+    fn form_field(&self, field: Field, errors: &[SpecError]) -> FormField {
+        let choices = self.choices(field);
+        let value = match field {
+            Field::Drbd => self.drbd_title(),
+            Field::Disk(index) => {
+                self.disk(index).map_or_else(|| field.get(&self.draft), |disk| disk.lasting_name().to_owned())
+            }
+            _ => field.get(&self.draft),
+        };
+        let input = match field {
+            Field::Kind => FieldInput::Menu,
+            Field::NodeCount | Field::Filesystem | Field::PatchServer => FieldInput::Switch,
+            Field::Drbd | Field::Disk(_) if !choices.is_empty() => FieldInput::List,
+            Field::Password if !is_reference(&value) => FieldInput::Masked,
+            _ => FieldInput::Text,
+        };
+        let can_pick = input == FieldInput::List && choices.iter().any(|choice| choice.risk != ChoiceRisk::Unavailable);
+        let unpicked = (can_pick && value.is_empty()).then(|| "not chosen: Space opens the list".to_owned());
+        let consent = if field == Field::PatchServer { self.drbd_consent() } else { None };
+        FormField {
+            label: field.label(&self.draft),
+            value,
+            placeholder: field.placeholder(),
+            input,
+            choices,
+            explanation: consent.unwrap_or(field.explanation()).to_owned(),
+            problem: field.problem(&self.draft, errors).or(unpicked),
         }
     }
 }
 
+/// Whether a password is a reference, or the start of one. Any other text is not shown.
+fn is_reference(text: &str) -> bool {
+    ["file:", "env:"].iter().any(|start| text.starts_with(start) || start.starts_with(text))
+}
+
 impl Field {
-    /// Its name on the screen.
-    pub(super) fn label(self, draft: &Draft) -> String {
+    /// The index of its node, if each node has such a field.
+    pub(super) fn node(self) -> Option<usize> {
+        match self {
+            Self::Server(index)
+            | Self::NodeAddress(index)
+            | Self::Link(index)
+            | Self::Disk(index)
+            | Self::Bmc(index) => Some(index),
+            _ => None,
+        }
+    }
+
+    fn label(self, draft: &Draft) -> String {
+        let node = self.node().and_then(|index| draft.nodes.get(index)).map_or("", |node| node.name.as_str());
         let label = match self {
-            Self::Machines => "Machines",
-            Self::Image => "Image",
-            Self::Links => "Second link",
-            Self::Cluster => "Cluster name",
-            Self::Addresses => "Addresses",
-            Self::Devices => "BMC addresses",
+            Self::Kind => "Machines",
+            Self::System => "System",
+            Self::NodeCount => "Nodes",
             Self::Names => "Names",
+            Self::Memory => "Memory",
+            Self::Host => "Host",
+            Self::Pool => "Pool",
+            Self::Server(index) => return format!("Server {}", index + 1),
+            Self::Network => "Network",
+            Self::NodeAddress(_) => node,
+            Self::Link(_) => return format!("Link 1 of {node}"),
+            Self::Cluster => "Cluster name",
+            Self::Mirror => "Mirror",
+            Self::Proxy => "Proxy",
             Self::Size => "Size",
             Self::Mount => "Mount point",
             Self::Filesystem => "File system",
-            Self::Disk(index) => {
-                return format!("Disk {}", draft.nodes.get(index).map_or("", |node| node.name.as_str()));
-            }
-            Self::Address => "Address",
+            Self::Disk(_) => return format!("Disk of {node}"),
+            Self::Drbd => "DRBD",
+            Self::DrbdVersion => "Version",
+            Self::Repository => "Repository",
+            Self::PatchServer => "Patch server",
+            Self::ServiceAddress => "Address",
             Self::Units => "systemd units",
             Self::Packages => "Packages",
+            Self::Bmc(_) => return format!("BMC of {node}"),
             Self::Password => "Password",
             Self::User => "User",
             Self::Agent => "Agent",
@@ -96,331 +178,160 @@ impl Field {
         label.to_owned()
     }
 
-    /// Its explanation, in two sentences.
-    pub(super) fn explanation(self) -> &'static str {
+    fn placeholder(self) -> &'static str {
         match self {
-            Self::Machines => {
-                "For machines that exist: their two IP addresses, with Debian or Ubuntu and ssh as root. For new virtual \
-                 machines: qemu:///system on this host, or qemu+ssh://root@HOST/system."
+            Self::Server(_) => "IP address, or USER@ADDRESS",
+            Self::NodeAddress(_) | Self::Bmc(_) => "IP address",
+            Self::Password => "file:PATH or env:NAME",
+            Self::Mirror => "that of the distribution",
+            Self::Disk(_) => "not chosen",
+            _ => "none",
+        }
+    }
+
+    /// Its explanation, which fits into two lines of 76 columns.
+    fn explanation(self) -> &'static str {
+        match self {
+            // These are explained by their choices, and by the consent that they ask for.
+            Self::Kind | Self::PatchServer => "",
+            Self::System => {
+                "A cloud image is copied to each machine; an ISO is installed once, and then copied. Pick one, or \
+                 type its path on the host."
             }
-            Self::Image => {
-                "The cloud image of the new machines: a volume of the libvirt pool. Each machine gets a copy of it."
+            Self::NodeCount => {
+                "Two nodes have a copy of the data, and can run the service. A third node has no copy: its vote \
+                 decides when the network splits."
             }
-            Self::Links => {
-                "The addresses of both nodes in a second network, with a space between them. Corosync uses both networks, so \
+            Self::Names => {
+                "The host names of the new machines, with spaces between them. libvirt, Pacemaker and DRBD use the \
+                 same names."
+            }
+            Self::Memory => {
+                "The memory of each machine. 2 GiB are enough for the cluster; add what your service needs."
+            }
+            Self::Host => {
+                "Where libvirt runs: qemu:///system on this host, or qemu+ssh://root@HOST/system on another one."
+            }
+            Self::Pool => "The libvirt storage pool for the disks of the machines. It cannot be changed later.",
+            Self::Server(_) => {
+                "A server that accepts your ssh key, as root or as a user with sudo. Enter reads its name, system, \
+                 networks and disks."
+            }
+            Self::Network => "The libvirt network of the machines. They install their packages through it.",
+            Self::NodeAddress(_) => {
+                "The fixed address of this machine, for ssh, Corosync and DRBD. The list leaves out the addresses \
+                 that the host has seen in use."
+            }
+            Self::Link(_) => {
+                "The address of this node in a second network, if it has one. Corosync then uses both networks, so \
                  that one of them can fail."
             }
             Self::Cluster => {
-                "The name of the cluster, for Corosync and for `hatui --cluster NAME`. It cannot be changed while the cluster \
-                 runs."
+                "The name of the cluster, for Corosync and for `hatui --cluster NAME`. It cannot be changed while \
+                 the cluster runs."
             }
-            Self::Addresses => {
-                "The fixed addresses of the new machines in the libvirt network. ssh, Corosync and DRBD use them."
+            Self::Mirror => "The URL of your site's package mirror, such as http://mirror.example/ubuntu.",
+            Self::Proxy => {
+                "The HTTP proxy through which the nodes get their packages, such as http://proxy.example:3128."
             }
-            Self::Names => "The host names of the new machines. Pacemaker and DRBD use the same names.",
-            Self::Size => "The size of the replicated volume. Each node gets a disk of this size.",
+            Self::Size => {
+                "The size of the replicated volume. Each copy gets a disk of this size, which can grow later."
+            }
             Self::Mount => {
-                "The directory for the data of the service. The volume is mounted there on the node where the service runs."
+                "The directory for the data of the service. The volume is mounted there on the node where the \
+                 service runs."
             }
             Self::Filesystem => "The file system of the volume. ext4 can be made smaller later, XFS cannot.",
-            Self::Disk(_) => "The disk for the copy of this node. DRBD uses the whole disk, partition or LVM volume.",
-            Self::Address => {
-                "The address for the clients of the service, with its prefix length. It moves with the service."
+            Self::Disk(_) => {
+                "The disk, partition or LVM volume for the copy of this node. Data on it is erased only after you \
+                 have confirmed the plan."
+            }
+            Self::Drbd => {
+                "The kernel module that replicates the volume. The list has the ways to get it that work on this \
+                 system."
+            }
+            Self::DrbdVersion => {
+                "The release of DRBD that the nodes must load. From git, the tag drbd-VERSION is built."
+            }
+            Self::Repository => "The git repository of DRBD: a URL that the nodes can reach, or a path on the nodes.",
+            Self::ServiceAddress => {
+                "The address that clients connect to, with its prefix length. It moves with the service to the \
+                 node that takes over."
             }
             Self::Units => {
-                "The systemd units of the service, such as nginx.service. Pacemaker starts them in this order, where the \
-                 volume is mounted."
+                "The systemd units of the service, such as nginx.service. Pacemaker starts them in this order, where \
+                 the volume is mounted."
             }
-            Self::Packages => {
-                "The Debian packages of these units, such as nginx. They are installed on both nodes; new machines have no \
-                 others."
-            }
-            Self::Devices => {
-                "The addresses of the two fence devices, such as BMCs, in the order of the nodes. Each node turns \
-                 off the other one with its device."
+            Self::Packages => "The packages of these units, such as nginx. hatui installs them on the nodes.",
+            Self::Bmc(_) => {
+                "The address of the management board (IPMI, iLO, iDRAC) of this node. The cluster turns the node off \
+                 with it before another node takes over."
             }
             Self::Password => {
-                "Where the password of the fence devices is on this host: file:PATH or env:NAME. The cluster file contains no \
-                 password."
+                "Where the password of the fence devices is on this host: file:PATH or env:NAME. The cluster file \
+                 contains no password."
             }
             Self::User => "The user of the fence devices. It needs the permission to turn the machine off and on.",
             Self::Agent => {
-                "The fence agent: fence_ipmilan for IPMI, iLO and iDRAC. Its manual page describes its options."
+                "The fence agent. Pick one, or type the name of another; its manual page describes its options."
             }
             Self::Options => {
-                "More options of the fence agent, for both nodes. Options for one node are added in the cluster file."
+                "More options of the fence agent, as NAME=VALUE, for all nodes. Options for one node are added in \
+                 the cluster file."
             }
         }
     }
 
-    /// Whether an error with this key belongs to this field.
-    fn owns(self, key: &str, draft: &Draft) -> bool {
-        let of_node = |name: &str| ["node.0.", "node.1."].iter().any(|node| key.strip_prefix(node) == Some(name));
-        let option = || key.strip_prefix("fencing.");
+    /// Whether an error with this key of the cluster file belongs to this field.
+    fn owns(self, key: &str) -> bool {
+        let of_node = self.node().and_then(|index| key.strip_prefix(&format!("node.{index}.")));
         match self {
-            Self::Machines if draft.machines.is_some() => key == "machines.libvirt",
-            Self::Machines => ["address", "user", "name"].into_iter().any(of_node),
-            Self::Image => key == "machines.image",
-            Self::Links => of_node("link"),
+            Self::Kind | Self::NodeCount | Self::PatchServer => false,
+            Self::System => matches!(key, "machines.image" | "machines.installer"),
+            Self::Names => key.starts_with("node.") && key.split('.').nth(2) == Some("name"),
+            Self::Memory => key == "machines.memory",
+            Self::Host => key == "machines.libvirt",
+            Self::Pool => key == "machines.pool",
+            Self::Server(_) => matches!(of_node, Some("address" | "user" | "name")),
+            Self::Network => key == "machines.network",
+            Self::NodeAddress(_) => of_node == Some("address"),
+            Self::Link(_) => of_node == Some("link"),
             Self::Cluster => key == "name",
-            Self::Addresses => of_node("address"),
-            Self::Names => of_node("name"),
+            Self::Mirror => key == "packages.mirror",
+            Self::Proxy => key == "packages.proxy",
             Self::Size => key == "volume.0.size",
             Self::Mount => key == "volume.0.mount",
             Self::Filesystem => key == "volume.0.filesystem",
-            Self::Disk(index) => key == format!("node.{index}.disk"),
-            Self::Address => key == "service.0.address",
+            Self::Disk(_) => of_node == Some("disk"),
+            Self::Drbd => key == "drbd",
+            Self::DrbdVersion => key == "drbd.version",
+            Self::Repository => key == "drbd.git",
+            Self::ServiceAddress => key == "service.0.address",
             Self::Units => key == "service.0.units",
             Self::Packages => key == "service.0.packages",
-            Self::Devices => of_node("fence.ip"),
-            Self::Password => option() == Some("password"),
-            Self::User => option() == Some("username"),
-            Self::Agent => option() == Some("agent"),
-            Self::Options => option().is_some_and(|name| name != "agent" && !LOGIN.contains(&name)),
+            Self::Bmc(_) => of_node == Some("fence.ip"),
+            Self::Password => key == "fencing.password",
+            Self::User => key == "fencing.username",
+            Self::Agent => key == "fencing.agent",
+            Self::Options => key.strip_prefix("fencing.").is_some_and(|name| name != "agent" && !LOGIN.contains(&name)),
         }
     }
 
     /// Why the value of this field is invalid. `errors`: the errors of the draft.
-    pub(super) fn problem(self, draft: &Draft, errors: &[SpecError]) -> Option<String> {
-        let names = Self::Names.get(draft).replace(' ', " and ");
-        let devices = format!("the addresses of the BMCs of {names}, in this order");
-        let missing = match self {
-            Self::Machines if draft.machines.is_none() => {
-                Some("two IP addresses with a space between them, or qemu:///system")
-            }
-            Self::Addresses => Some("two IP addresses with a space between them"),
-            Self::Names => Some("two host names with a space between them"),
-            Self::Devices => Some(devices.as_str()),
-            _ => None,
-        };
+    fn problem(self, draft: &Draft, errors: &[SpecError]) -> Option<String> {
         let values = self.get(draft).split_whitespace().count();
-        match missing {
-            Some(what) if values < 2 => return Some(format!("missing: {what}")),
-            Some(what) if values > draft.nodes.len().max(2) => {
-                return Some(format!("{values} values, expected: {what}"));
+        let nodes = draft.nodes.len();
+        let problem = match self {
+            Self::Names if values != nodes => {
+                return Some(format!("{} for {nodes} nodes: the field Nodes sets their number", count(values, "name")));
             }
-            _ => {}
-        }
-        if self == Self::Password && self.get(draft).is_empty() && !Self::User.get(draft).is_empty() {
-            return Some("missing: file:PATH or env:NAME".to_owned());
-        }
-        errors.iter().find(|error| self.owns(&error.key, draft)).map(|error| error.why.clone())
-    }
-
-    /// Its value as text.
-    pub(super) fn get(self, draft: &Draft) -> String {
-        let volume = |value_of: fn(&VolumeDraft) -> Option<&String>| draft.volumes.first().and_then(value_of).cloned();
-        let option = |name: &str| draft.fencing.as_ref().and_then(|fencing| fencing.parameters.get(name)).cloned();
-        match self {
-            Self::Machines => match &draft.machines {
-                Some(machines) => machines.libvirt.clone(),
-                None => of_both_nodes(draft, |node| {
-                    node.user.as_ref().map_or_else(|| node.address.clone(), |user| format!("{user}@{}", node.address))
-                }),
-            },
-            Self::Image => draft.machines.as_ref().map(|machines| machines.image.clone()).unwrap_or_default(),
-            Self::Links => of_both_nodes(draft, |node| node.link.clone().unwrap_or_default()),
-            Self::Cluster => draft.name.clone(),
-            Self::Addresses => of_both_nodes(draft, |node| node.address.clone()),
-            Self::Names => of_both_nodes(draft, |node| node.name.clone()),
-            Self::Size => volume(|volume| volume.size.as_ref()).unwrap_or_default(),
-            Self::Mount => volume(|volume| Some(&volume.mount)).unwrap_or_default(),
-            Self::Filesystem => volume(|volume| volume.filesystem.as_ref()).unwrap_or_else(|| "ext4".to_owned()),
-            Self::Disk(index) => draft.nodes.get(index).and_then(|node| node.disk.clone()).unwrap_or_default(),
-            Self::Address => draft.services.first().and_then(|service| service.address.clone()).unwrap_or_default(),
-            Self::Units => draft.services.first().map(|service| service.units.join(" ")).unwrap_or_default(),
-            Self::Packages => draft.services.first().map(|service| service.packages.join(" ")).unwrap_or_default(),
-            Self::Devices => of_both_nodes(draft, |node| node.fence.get("ip").cloned().unwrap_or_default()),
-            Self::Password => option("password").unwrap_or_default(),
-            Self::User => option("username").unwrap_or_default(),
-            Self::Agent => draft.fencing.as_ref().map(|fencing| fencing.agent.clone()).unwrap_or_default(),
-            Self::Options => {
-                let all = draft.fencing.iter().flat_map(|fencing| &fencing.parameters);
-                let more = all.filter(|(name, _)| !LOGIN.contains(&name.as_str()));
-                more.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
-            }
-        }
-    }
-
-    /// Puts a text into the draft, valid or not.
-    pub(super) fn set(self, draft: &mut Draft, text: &str) {
-        let value = text.trim();
-        match self {
-            Self::Machines => set_machines(draft, value),
-            Self::Image => {
-                if let Some(machines) = &mut draft.machines {
-                    value.clone_into(&mut machines.image);
-                }
-            }
-            Self::Links => set_both(draft, value, |node, value| node.link = non_empty(value)),
-            Self::Cluster => value.clone_into(&mut draft.name),
-            Self::Addresses => set_both(draft, value, |node, value| value.clone_into(&mut node.address)),
-            Self::Names => set_both(draft, value, |node, value| value.clone_into(&mut node.name)),
-            Self::Devices => set_both(draft, value, |node, value| put(&mut node.fence, "ip", value)),
-            Self::Disk(index) => {
-                if let Some(node) = draft.nodes.get_mut(index) {
-                    node.disk = non_empty(value);
-                }
-            }
-            Self::Size | Self::Mount | Self::Filesystem => {
-                let Some(volume) = draft.volumes.first_mut() else { return };
-                match self {
-                    Self::Size => volume.size = non_empty(value),
-                    Self::Mount => value.clone_into(&mut volume.mount),
-                    _ => volume.filesystem = non_empty(value).filter(|name| name != "ext4"),
-                }
-            }
-            Self::Address | Self::Units | Self::Packages => {
-                let Some(service) = draft.services.first_mut() else { return };
-                let names = || value.split([' ', ',']).filter(|name| !name.is_empty()).map(str::to_owned).collect();
-                match self {
-                    Self::Address => service.address = non_empty(value),
-                    Self::Units => service.units = names(),
-                    _ => service.packages = names(),
-                }
-            }
-            Self::Password | Self::User | Self::Agent | Self::Options => {
-                let Some(FencingDraft { agent, parameters }) = &mut draft.fencing else { return };
-                match self {
-                    Self::Password => put(parameters, "password", value),
-                    Self::User => put(parameters, "username", value),
-                    Self::Agent => value.clone_into(agent),
-                    _ => {
-                        parameters.retain(|name, _| LOGIN.contains(&name.as_str()));
-                        let pairs = value.split_whitespace().map(|word| word.split_once('=').unwrap_or((word, "")));
-                        parameters.extend(pairs.map(|(name, value)| (name.to_owned(), value.to_owned())));
-                    }
-                }
-            }
-        }
-    }
-
-    /// The values to choose from; empty: the value is typed.
-    pub(super) fn choices(self, draft: &Draft, found: Option<&Discovery>) -> Vec<FieldChoice> {
-        let plain = |value: &str| FieldChoice { value: value.to_owned(), label: value.to_owned(), erasure: None };
-        match self {
-            Self::Filesystem => ["ext4", "xfs"].map(plain).into(),
-            Self::Image => {
-                let images = found.map_or(&[][..], |found| found.images.as_slice());
-                if images.contains(&self.get(draft)) {
-                    images.iter().map(|name| plain(name)).collect()
-                } else {
-                    Vec::new()
-                }
-            }
-            Self::Disk(index) => {
-                let machine = found.and_then(|found| found.facts.nodes.get(index)).and_then(Probe::read);
-                let disks = machine.map_or(&[][..], |machine| machine.disks.as_slice());
-                // What DRBD uses is shown, but not offered.
-                let is_usable = |disk: &&Disk| disk.used.is_empty() && !disk.signatures.iter().any(|one| one == "drbd");
-                let node = draft.nodes.get(index).map_or("", |node| node.name.as_str());
-                disks.iter().filter(is_usable).map(|disk| disk_choice(node, disk)).collect()
-            }
-            _ => Vec::new(),
-        }
-    }
-
-    /// The index of the chosen value. Without one, the only blank disk is used.
-    pub(super) fn chosen(self, draft: &Draft, choices: &[FieldChoice]) -> Option<usize> {
-        let value = self.get(draft);
-        let mut blank = choices.iter().enumerate().filter(|(_, choice)| choice.erasure.is_none());
-        match (value.is_empty(), blank.next(), blank.next()) {
-            (true, Some((only, _)), None) => Some(only),
-            _ => choices.iter().position(|choice| choice.value == value),
-        }
-    }
-}
-
-fn disk_choice(node: &str, disk: &Disk) -> FieldChoice {
-    let mut label = format!("{}  {}", disk.path, size(disk.size / 1024));
-    if !disk.serial.is_empty() {
-        label = format!("{label}  serial {}", disk.serial);
-    }
-    let erasure = (!disk.signatures.is_empty()).then(|| Erasure::of(node, disk));
-    if erasure.is_some() {
-        label = format!("{label}  ERASE {}", disk.signatures.join(", "));
-    }
-    FieldChoice { value: disk.lasting_name().to_owned(), label, erasure }
-}
-
-/// The values of both nodes, with a space between them.
-fn of_both_nodes(draft: &Draft, value_of: impl Fn(&NodeDraft) -> String) -> String {
-    let values: Vec<String> = draft.nodes.iter().take(2).map(value_of).filter(|value| !value.is_empty()).collect();
-    values.join(" ")
-}
-
-fn set_both(draft: &mut Draft, text: &str, set: impl Fn(&mut NodeDraft, &str)) {
-    let (first, second) = text.split_once([' ', ',']).unwrap_or((text, ""));
-    for (node, value) in draft.nodes.iter_mut().zip([first, second.trim_start_matches([' ', ','])]) {
-        set(node, value);
-    }
-}
-
-fn non_empty(value: &str) -> Option<String> {
-    (!value.is_empty()).then(|| value.to_owned())
-}
-
-fn put(parameters: &mut BTreeMap<String, String>, name: &str, value: &str) {
-    if value.is_empty() {
-        parameters.remove(name);
-    } else {
-        parameters.insert(name.to_owned(), value.to_owned());
-    }
-}
-
-/// Two addresses, each with a user if it is not root, or a libvirt connection.
-fn set_machines(draft: &mut Draft, text: &str) {
-    if text.contains("://") {
-        if draft.machines.is_none() {
-            (draft.nodes, draft.fencing) = (Vec::new(), None);
-        }
-        text.clone_into(&mut draft.machines.get_or_insert_default().libvirt);
-    } else {
-        if draft.machines.take().is_some() {
-            // On existing machines, the size of the disks counts.
-            draft.volumes.iter_mut().for_each(|volume| volume.size = None);
-        }
-        set_both(draft, text, |node, value| {
-            let (user, address) = value.split_once('@').unwrap_or(("", value));
-            (node.user, node.address) = (non_empty(user), address.to_owned());
-        });
-    }
-    complete(draft);
-}
-
-/// Fills in what has a default.
-pub(super) fn complete(draft: &mut Draft) {
-    let fill = |text: &mut String, value: &str| {
-        if text.is_empty() {
-            value.clone_into(text);
-        }
-    };
-    fill(&mut draft.name, "my_cluster");
-    let creates_machines = draft.machines.is_some();
-    draft.nodes.resize_with(draft.nodes.len().max(2), NodeDraft::default);
-    for (index, node) in draft.nodes.iter_mut().enumerate() {
-        fill(&mut node.name, &format!("ha-node-{}", index + 1));
-        if creates_machines {
-            fill(&mut node.address, &format!("192.168.122.{}", 220 + 2 * index));
-        }
-    }
-    if draft.volumes.is_empty() {
-        let (name, mount) = ("store".to_owned(), "/srv/store".to_owned());
-        draft.volumes.push(VolumeDraft { name, mount, ..VolumeDraft::default() });
-    }
-    if draft.services.is_empty() {
-        draft.services.push(ServiceDraft::default());
-    }
-    if let Some(MachinesDraft { image, .. }) = &mut draft.machines {
-        fill(image, IMAGE);
-        for volume in &mut draft.volumes {
-            volume.size.get_or_insert_with(|| "4 GiB".to_owned());
-        }
-    } else {
-        draft.fencing.get_or_insert_with(|| {
-            let parameters = [("lanplus", "1"), ("username", "admin")];
-            let parameters = parameters.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-            FencingDraft { agent: "fence_ipmilan".to_owned(), parameters }
-        });
+            Self::Server(_) if values > 1 && nodes == 2 => "one address only: for a third server, set Nodes to 3",
+            Self::Server(_) if values > 1 => "one address only: add further nodes to the cluster file later",
+            Self::Bmc(_) if values != 1 => "expected: one address",
+            Self::Password if values == 0 && !Self::User.get(draft).is_empty() => "missing: file:PATH or env:NAME",
+            Self::PatchServer if self.get(draft) != "yes" => "this build needs it: answer yes, or pick another DRBD",
+            _ => &errors.iter().find(|error| self.owns(&error.key))?.why,
+        };
+        Some(problem.to_owned())
     }
 }

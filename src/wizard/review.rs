@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{AfterRead, Discovery, TestProgress, Wizard, WizardEffect, WizardPage};
+use super::{AfterRead, Discovery, TestPageState, TestProgress, Wizard, WizardEffect, WizardPage};
 use crate::app::{Key, LineEdit};
 use crate::provision::{ApplyOutcome, Facts, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 use crate::steps::Cancel;
@@ -10,15 +10,13 @@ use crate::steps::Cancel;
 impl Wizard {
     /// Handles a key on the review page.
     pub(super) fn review_key(&mut self, key: Key) {
-        let last = self.last_scroll();
         let is_refused = self.session.as_ref().is_none_or(|session| session.plan().is_refused());
         match key {
             Key::Esc => self.go_back(),
-            Key::Tab => (self.details, self.scroll) = (!self.details, 0),
-            Key::Up => self.scroll = self.scroll.min(last).saturating_sub(1),
-            Key::Down => self.scroll = (self.scroll + 1).min(last),
-            Key::PageUp => self.scroll = self.scroll.min(last).saturating_sub(10),
-            Key::PageDown => self.scroll = (self.scroll + 10).min(last),
+            Key::Tab => {
+                self.details = !self.details;
+                self.scroll = 0;
+            }
             Key::Enter if self.requested.is_some() => {}
             Key::Enter if is_refused => self.request_facts(AfterRead::Stay),
             Key::Enter => self.update_session(SessionEvent::Typed(self.line.text().to_owned())),
@@ -35,7 +33,9 @@ impl Wizard {
         }
         self.line = LineEdit::default();
         self.session = self.spec().map(|spec| {
-            let (spec, planner, erase) = (Arc::new(spec), Arc::clone(&self.planner), self.erase.clone());
+            let spec = Arc::new(spec);
+            let planner = Arc::clone(&self.planner);
+            let erase = self.erase.clone();
             let planned_spec = Arc::clone(&spec);
             let planner = Arc::new(move |facts: &Facts| planner(&planned_spec, facts, &erase));
             Session::new(spec, planner, SessionGoal::ApplyAndTest, found.facts.clone())
@@ -50,15 +50,13 @@ impl Wizard {
             self.obey(order);
         }
         let Some(session) = self.session.as_ref().filter(|session| session.stage() != before) else { return };
+        self.scroll = 0;
         if before == SessionStage::Applying {
             // The notice was about the running steps.
             self.notice.clear();
         }
         match (session.stage(), session.apply().outcome()) {
-            (SessionStage::Testing, _) => self.page = WizardPage::Proof,
-            (SessionStage::Done, Some(ApplyOutcome::Done)) if before != SessionStage::Testing => {
-                let why = "The failover is not tested. The test powers nodes off; to run it: hatui provision test";
-                self.failover_test = TestProgress { lines: vec![why.to_owned()], is_over: true };
+            (SessionStage::Testing, _) | (SessionStage::Done, Some(ApplyOutcome::Done)) => {
                 self.page = WizardPage::Proof;
             }
             (SessionStage::Applying | SessionStage::Done, _) if before == SessionStage::Rechecking => {
@@ -68,7 +66,7 @@ impl Wizard {
         }
     }
 
-    fn obey(&mut self, order: SessionOrder) {
+    pub(super) fn obey(&mut self, order: SessionOrder) {
         let Some(session) = &self.session else { return };
         match order {
             SessionOrder::Recheck => self.request_facts(AfterRead::Stay),
@@ -81,7 +79,10 @@ impl Wizard {
                 self.output.track(&order, session.spec());
                 self.effects.push(WizardEffect::Run(order));
             }
-            SessionOrder::Test => self.effects.push(WizardEffect::Prove),
+            SessionOrder::Test => {
+                self.failover_test = TestProgress { state: TestPageState::Running, ..TestProgress::default() };
+                self.effects.push(WizardEffect::Prove);
+            }
             SessionOrder::AnnounceWait => {
                 "waiting for the running steps; Ctrl-C leaves now, and they run to their end"
                     .clone_into(&mut self.notice);

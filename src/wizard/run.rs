@@ -1,14 +1,13 @@
-//! The page of a run: its progress and its output.
+//! What the machines have printed and reported during a run.
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::app::{Line, PageBuilder, Tone};
+use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::observe::without_secrets;
-use crate::provision::{ApplyOrder, ApplyOutcome, Session, Spec};
-use crate::report::{applied_text, check_lines, progress_bar, progress_lines};
+use crate::provision::{ApplyOrder, Facts, Spec};
 use crate::steps::RunTag;
-use crate::wire::{Exit, Stamp};
+use crate::wire::Exit;
 
 /// The number of output lines that are kept.
 const MAX_LINES: usize = 100;
@@ -23,6 +22,7 @@ pub(super) struct RunOutput {
     running: BTreeMap<RunTag, (String, Vec<u8>)>,
     /// The last lines of output, and the results of steps.
     lines: VecDeque<Line>,
+    facts: Option<Facts>,
 }
 
 impl RunOutput {
@@ -40,7 +40,7 @@ impl RunOutput {
         while let Some(end) = partial.iter().position(|byte| matches!(byte, b'\n' | b'\r')) {
             let text = without_secrets(partial.drain(..=end).collect());
             let text = Text::from_bytes(text.trim_ascii());
-            let line = Line::of(Tone::Dim, format!("{machine}  {text}"));
+            let line = Line::of(Tone::Dim, format!("  {machine}: {text}"));
             if !text.is_empty() && !self.lines.iter().rev().take(2).any(|before| *before == line) {
                 self.lines.push_back(line);
             }
@@ -53,43 +53,24 @@ impl RunOutput {
     /// Adds the end of a step. `result`: its description.
     pub(super) fn end(&mut self, tag: RunTag, exit: &Exit, result: &str) {
         self.running.remove(&tag);
-        let tone = if exit.success() { Tone::Good } else { Tone::Warn };
-        self.lines.push_back(Line::of(tone, Text::new(result).to_string()));
+        let result = Text::new(result).to_string();
+        self.lines.push_back(if exit.success() {
+            Line::of(Tone::Good, "● ").and(Tone::Dim, result)
+        } else {
+            Line::of(Tone::Warn, format!("▲ {result}"))
+        });
     }
 
-    /// The progress of each machine, the result, and the latest output: at most `rows` lines.
-    pub(super) fn page(&self, session: &Session, now: Stamp, width: usize, rows: usize) -> Vec<Line> {
-        let apply = session.apply();
-        let mut lines: Vec<Line> =
-            progress_lines(session.spec(), apply, now, width).into_iter().map(Line::plain).collect();
-        let mut page = PageBuilder::new(width);
-        page.put(Line::default());
-        if let Some(bar) = progress_bar(apply, now) {
-            page.put(Line::of(Tone::Accent, bar));
-        }
-        if !apply.times(now).is_empty() {
-            page.put(Line::plain(applied_text(apply, now)));
-        }
-        let stopped = |message: &str| Line::of(Tone::Bad, message.to_owned());
-        match apply.outcome() {
-            None | Some(ApplyOutcome::Done) => {}
-            Some(ApplyOutcome::Refused(checks)) => {
-                page.put(stopped("stopped"));
-                for line in check_lines(checks) {
-                    page.put(line);
-                }
-            }
-            Some(ApplyOutcome::Failed(why)) => page.put(stopped(&format!("failed: {why}"))),
-            Some(ApplyOutcome::Unknown(why)) => page.put(stopped(&format!("stopped: {why}"))),
-            Some(ApplyOutcome::Cancelled) => page.put(Line::of(Tone::Warn, "cancelled")),
-        }
-        if apply.outcome().is_some_and(|outcome| *outcome != ApplyOutcome::Done) {
-            page.put(Line::plain("What is done stays. Enter shows what is left to do."));
-        }
-        page.put(Line::default());
-        lines.extend(page.into_lines());
-        let room = rows.saturating_sub(lines.len());
-        lines.extend(self.lines.iter().skip(self.lines.len().saturating_sub(room)).cloned());
-        lines
+    pub(super) fn latest(&self, rows: usize) -> impl Iterator<Item = Line> {
+        self.lines.iter().skip(self.lines.len().saturating_sub(rows)).cloned()
+    }
+
+    pub(super) fn remember(&mut self, facts: &Facts) {
+        self.facts = Some(facts.clone());
+    }
+
+    /// The latest reports; `None`: the machines were not read since the run began.
+    pub(super) fn facts(&self) -> Option<&Facts> {
+        self.facts.as_ref()
     }
 }

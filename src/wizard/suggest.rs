@@ -1,102 +1,124 @@
 //! Fills in the unanswered fields from the reports of the machines.
 
-use core::net::{IpAddr, Ipv4Addr};
+use core::net::IpAddr;
 
 use super::fields::Field;
-use super::{Discovery, Wizard, WizardPage};
-use crate::provision::{Draft, Host, Machine, Net, NodeDraft, Probe};
+use super::{Wizard, WizardPage};
+use crate::app::form::ChoiceRisk;
+use crate::provision::Medium;
 
 impl Wizard {
-    /// Fills in the draft from the report.
-    pub(super) fn fill(&mut self, found: &Discovery) {
-        let fields = [
-            (WizardPage::Machines, Field::Image),
-            (WizardPage::Network, Field::Addresses),
-            (WizardPage::Network, Field::Links),
-            (WizardPage::Service, Field::Address),
-        ];
-        let [image, addresses, links, service] = fields.map(|(page, field)| self.is_unanswered(page, field));
-        let draft = &mut self.draft;
-        let host = found.facts.host(0);
-        if let (Some(machines), [first, ..]) = (&mut draft.machines, found.images.as_slice())
-            && image
-            && !machines.image.contains('/')
-            && !found.images.contains(&machines.image)
+    /// Proposes values that fit the reports and the other answers.
+    pub(super) fn suggest(&mut self) {
+        let proposes_service = self.is_unanswered(WizardPage::Service, Field::ServiceAddress);
+        if proposes_service {
+            // The nodes get their addresses first.
+            Field::ServiceAddress.set(&mut self.draft, "");
+        }
+        if self.draft.machines.is_some() {
+            self.suggest_listed(WizardPage::Machines, Field::Pool);
+            self.suggest_listed(WizardPage::Network, Field::Network);
+            self.suggest_medium();
+            self.suggest_node_addresses();
+        } else {
+            self.take_server_names();
+            self.suggest_links();
+        }
+        if proposes_service && let Some(address) = self.free_addresses(Field::ServiceAddress).first() {
+            Field::ServiceAddress.set(&mut self.draft, address);
+        }
+    }
+
+    /// Whether a field of a page is unanswered, so that a proposal may replace its value.
+    fn is_unanswered(&self, page: WizardPage, field: Field) -> bool {
+        !self.answered.contains(&page) && !self.typed.contains(&field)
+    }
+
+    fn is_listed(&self, field: Field) -> bool {
+        let value = field.get(&self.draft);
+        self.choices(field).iter().any(|choice| choice.value == value)
+    }
+
+    /// Replaces a default that the host does not have.
+    fn suggest_listed(&mut self, page: WizardPage, field: Field) {
+        let is_default = field.get(&self.draft) == "default";
+        if is_default
+            && self.is_unanswered(page, field)
+            && !self.is_listed(field)
+            && let Some(first) = self.choices(field).iter().find(|choice| choice.risk == ChoiceRisk::Harmless)
         {
-            machines.image.clone_from(first);
+            field.set(&mut self.draft, &first.value);
         }
-        if let Some(host) = host.filter(|_| addresses) {
-            move_into(&host.network, &mut draft.nodes);
+    }
+
+    fn suggest_medium(&mut self) {
+        if self.is_listed(Field::System) {
+            return;
         }
-        let nodes = [0, 1].map(|index| found.facts.nodes.get(index).and_then(Probe::read));
-        if draft.machines.is_none() {
-            for (node, machine) in draft.nodes.iter_mut().zip(nodes) {
-                if let Some(machine) = machine.filter(|machine| !machine.name.is_empty()) {
-                    node.name.clone_from(&machine.name);
-                }
-            }
-            let is_open = links && draft.nodes.iter().all(|node| node.link.is_none());
-            if let ([Some(first), Some(second)], true) = (nodes, is_open)
-                && let Some(links) = second_network(draft, first, second)
+        let value = Field::System.get(&self.draft);
+        let media = &self.survey.media;
+        // After a change of the pool, the same image goes by its path instead of its name, or the reverse.
+        let same = media.iter().find(|medium| medium.name == value || medium.path == value);
+        let known = media.iter().find(|medium| Medium::named(&medium.name).title().is_some());
+        let is_open = self.is_unanswered(WizardPage::Machines, Field::System);
+        let proposal = same.filter(|_| is_open || self.typed.contains(&Field::Pool)).or(known.filter(|_| is_open));
+        if let Some(choice) = proposal.map(|medium| self.medium_choice(medium)) {
+            Field::System.set(&mut self.draft, &choice.value);
+        }
+    }
+
+    /// Moves new machines to free addresses of their network.
+    fn suggest_node_addresses(&mut self) {
+        for index in 0..self.draft.nodes.len() {
+            let field = Field::NodeAddress(index);
+            let host = self.found.as_ref().and_then(|found| found.facts.host(0));
+            // A machine from an earlier run uses its address itself.
+            let exists = host.is_some_and(|host| host.domains.contains_key(&self.draft.nodes[index].name));
+            let is_stranded = self.typed.contains(&Field::Network)
+                && !self.typed.contains(&field)
+                && self.network().zip(self.node_address(index)).is_some_and(|(network, own)| !network.contains(own));
+            // While one address is typed, the others stay.
+            let is_open = self.is_unanswered(WizardPage::Network, field) && !self.form.is_typing();
+            if !exists
+                && (is_open || is_stranded)
+                && let Some(address) = self.free_addresses(field).first()
             {
-                for (node, link) in draft.nodes.iter_mut().zip(links) {
-                    node.link = Some(link.to_string());
-                }
+                field.set(&mut self.draft, address);
             }
         }
-        if service
-            && let Some(address) = service_address(draft, host, nodes)
-            && let Some(service) = draft.services.first_mut()
-        {
-            service.address.get_or_insert_with(|| address.to_string());
+    }
+
+    fn take_server_names(&mut self) {
+        for index in 0..self.draft.nodes.len() {
+            if let Some(name) = self.machine(index).map(|machine| machine.name.clone()).filter(|name| !name.is_empty())
+            {
+                self.draft.nodes[index].name = name;
+            }
         }
     }
-}
 
-/// Gives new machines addresses in the libvirt network, unless they have some.
-fn move_into(networks: &[Net], nodes: &mut [NodeDraft]) {
-    let Some(network) = networks.iter().find(|network| network.address.is_ipv4()) else { return };
-    let is_inside =
-        |node: &NodeDraft| node.address.parse().is_ok_and(|own| networks.iter().any(|net| net.contains(own)));
-    if nodes.iter().all(is_inside) {
-        return;
+    fn suggest_links(&mut self) {
+        let is_open = (self.draft.nodes.iter().enumerate())
+            .all(|(index, node)| node.link.is_none() && self.is_unanswered(WizardPage::Network, Field::Link(index)));
+        if is_open && let Some(links) = self.second_network() {
+            for (node, link) in self.draft.nodes.iter_mut().zip(links) {
+                node.link = Some(link.to_string());
+            }
+        }
     }
-    let mut last = network.address;
-    for node in nodes {
-        let Some(next) = free_after(*network, last, &[]) else { return };
-        node.address = next.to_string();
-        last = next;
+
+    /// The addresses of all servers in a network that is not that of the first link.
+    fn second_network(&self) -> Option<Vec<IpAddr>> {
+        let first_link = self.node_address(0)?;
+        let mut others = self.machine(0)?.addresses.iter().map(|own| own.net).filter(|net| !net.contains(first_link));
+        others.find_map(|network| {
+            let mut links = Vec::new();
+            for index in 0..self.draft.nodes.len() {
+                let mut addresses = self.machine(index)?.addresses.iter().map(|own| own.net.address);
+                // Bridges for virtual machines and containers have the same address on each host.
+                links.push(addresses.find(|own| network.contains(*own) && !links.contains(own))?);
+            }
+            Some(links)
+        })
     }
-}
-
-/// The addresses of both machines in a network that is not that of the first link.
-fn second_network(draft: &Draft, first: &Machine, second: &Machine) -> Option<[IpAddr; 2]> {
-    let main: IpAddr = draft.nodes.first()?.address.parse().ok()?;
-    let mut others = first.addresses.iter().map(|own| own.net).filter(|net| !net.contains(main));
-    others.find_map(|own| {
-        let mut peers = second.addresses.iter().map(|peer| peer.net.address);
-        // Bridges for virtual machines and containers have the same address on each host.
-        let peer = peers.find(|peer| own.contains(*peer) && *peer != own.address)?;
-        Some([own.address, peer])
-    })
-}
-
-/// A free address for the service in the network of the nodes.
-fn service_address(draft: &Draft, host: Option<&Host>, nodes: [Option<&Machine>; 2]) -> Option<Net> {
-    let own: Vec<IpAddr> = draft.nodes.iter().filter_map(|node| node.address.parse().ok()).collect();
-    let of_machines = nodes.into_iter().flatten().flat_map(|machine| &machine.addresses).map(|address| address.net);
-    let mut networks = of_machines.chain(host.into_iter().flat_map(|host| host.network.iter().copied()));
-    let network = networks.find(|net| own.first().is_some_and(|own| net.contains(*own)))?;
-    let address = free_after(network, *own.iter().max()?, &own)?;
-    Some(Net { address, prefix: network.prefix })
-}
-
-/// The next address of a network that is neither in `used` nor its last one, which is for broadcasts. Only for IPv4.
-fn free_after(network: Net, address: IpAddr, used: &[IpAddr]) -> Option<IpAddr> {
-    let IpAddr::V4(address) = address else { return None };
-    let after = |steps: u32| IpAddr::from(Ipv4Addr::from_bits(address.to_bits().saturating_add(steps)));
-    let is_free = |steps: &u32| {
-        network.contains(after(*steps)) && network.contains(after(steps + 1)) && !used.contains(&after(*steps))
-    };
-    (1..=250).find(is_free).map(after)
 }

@@ -1,12 +1,16 @@
 //! The wizard of `hatui provision`: keys and reports of machines in, screens and effects out.
 
+mod demo;
+mod tutorial;
+
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::support::paint;
 use crate::support::provision_fixtures;
 use hatui::app::{FaultOffer, Key};
-use hatui::provision::{ApplyOrder, Draft, Facts, Probe, Spec, plan_erasing};
+use hatui::provision::draft::Draft;
+use hatui::provision::{ApplyOrder, Facts, Probe, Spec, plan_erasing};
 use hatui::ui::{Appearance, Symbols, Theme, draw_wizard};
 use hatui::wire::{Exit, Stamp};
 use hatui::wizard::{Discovery, Wizard, WizardEffect, WizardEvent, WizardPage};
@@ -37,8 +41,14 @@ impl Session {
         session
     }
 
-    /// A new cluster on machines that exist, or on new ones.
+    /// A new cluster on machines that exist, or on new ones, after the first question.
     fn new(libvirt: bool) -> Self {
+        let mut session = Self::opened(libvirt);
+        session.key(Key::Enter);
+        session
+    }
+
+    fn opened(libvirt: bool) -> Self {
         Self::with(Wizard::new(libvirt, Some("cluster.toml".to_owned()), Arc::new(plan_erasing)))
     }
 
@@ -88,19 +98,16 @@ impl Session {
 
     fn screen(&mut self, columns: u16, rows: u16) -> String {
         self.handle(WizardEvent::Resize { columns, rows });
-        let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
-        terminal.draw(|frame| draw_wizard(frame, &self.wizard, &APPEARANCE)).unwrap();
-        paint::screen_text(terminal.backend().buffer())
+        drawn(&self.wizard, columns, rows)
     }
 
     /// Whether the screen shows a text, in any number of lines.
     fn shows(&mut self, text: &str) -> bool {
-        let screen = self.screen(120, 30).replace('┃', " ");
-        screen.split_whitespace().collect::<Vec<_>>().join(" ").contains(text)
+        running_text(&self.screen(120, 35)).contains(text)
     }
 
     fn golden(&mut self, name: &str) {
-        for (columns, rows) in [(80, 24), (120, 30)] {
+        for (columns, rows) in [(80, 24), (120, 35)] {
             let screen = self.screen(columns, rows);
             insta::with_settings!({ snapshot_path => "../../snapshots/wizard", prepend_module_to_snapshot => false, omit_expression => true }, {
                 insta::assert_snapshot!(format!("{name}-{columns}x{rows}"), screen);
@@ -119,6 +126,17 @@ impl Session {
             exit = Exit::Code(0);
         }
     }
+}
+
+fn drawn(wizard: &Wizard, columns: u16, rows: u16) -> String {
+    let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
+    terminal.draw(|frame| draw_wizard(frame, wizard, &APPEARANCE)).unwrap();
+    paint::screen_text(terminal.backend().buffer())
+}
+
+/// A screen without its line breaks, its padding and the sides of its frames.
+fn running_text(screen: &str) -> String {
+    screen.replace(['│', '┃'], " ").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Blank machines that are as described, and a libvirt host for new ones.
@@ -145,12 +163,60 @@ fn with_data(facts: &mut Facts) {
 }
 
 #[test]
-fn at_most_six_questions_lead_to_the_plan() {
-    let session = Session::reviewed();
-    assert!(session.enters <= 6 && session.wizard.spec().is_some(), "{} questions", session.enters);
+fn defaults_need_five_keys_and_servers_only_what_cannot_be_read() {
     let mut session = Session::new(true);
     session.accept_all();
-    assert!(session.enters <= 6 && session.wizard.spec().is_some(), "{} questions", session.enters);
+    assert_eq!(session.enters, 5);
+    assert_eq!(Session::reviewed().enters, 7);
+}
+
+#[test]
+fn answers_return_with_their_kind_of_machines() {
+    let mut session = Session::opened(true);
+    session.golden("kind");
+    session.key(Key::Down);
+    session.key(Key::Enter);
+    session.text("admin@192.0.2.1 192.0.2.2");
+    let servers = session.wizard.spec().unwrap();
+    assert!(servers.machines.is_none() && servers.nodes[0].user == "admin");
+    session.key(Key::Esc);
+    session.text("n");
+    assert!(session.wizard.spec().unwrap().fences_by_host());
+    session.key(Key::Down);
+    assert_eq!(session.wizard.spec(), Some(servers));
+}
+
+#[test]
+fn each_field_is_explained_below_the_picture_at_80x24() {
+    for mut session in [Session::new(true), Session::reviewed()] {
+        session.accept_all();
+        while session.wizard.page() != WizardPage::Machines {
+            session.key(Key::Esc);
+            for _ in 0..6 {
+                let screen = session.screen(80, 24);
+                let rows: Vec<_> = screen.lines().collect();
+                assert!(rows[6].contains("link 0") && rows[19].contains("────"), "{screen}");
+                assert!(running_text(&rows[20..22].concat()).ends_with('.'), "{screen}");
+                session.key(Key::Tab);
+            }
+        }
+    }
+}
+
+#[test]
+fn host_is_read_again_for_a_proposed_image_but_not_while_it_is_typed() {
+    for is_typing in [false, true] {
+        let mut wizard = Session::opened(true).wizard;
+        let mut found = report(wizard.spec().unwrap(), |_| {});
+        found.images = vec!["noble-server-cloudimg-amd64.img".to_owned()];
+        wizard.update(WizardEvent::Key(Key::Enter), NOW);
+        if is_typing {
+            wizard.update(WizardEvent::Key(Key::Char('x')), NOW);
+        }
+        let effects = wizard.update(WizardEvent::Found(Box::new(found)), NOW);
+        assert_eq!(matches!(effects[..], [WizardEffect::Read { .. }]), !is_typing);
+        assert_eq!(wizard.spec().unwrap().machines.unwrap().image == "x", is_typing);
+    }
 }
 
 #[test]
@@ -164,8 +230,6 @@ fn pages_for_existing_machines_match_golden() {
     }
     session.text("10.0.0.11 10.0.0.12");
     session.key(Key::Enter);
-    session.key(Key::Char('?'));
-    session.golden("existing-fencing-explained");
     session.text("file:/root/ipmi");
     session.key(Key::Enter);
     session.golden("existing-review");
@@ -178,7 +242,7 @@ fn pages_for_existing_machines_match_golden() {
 fn pages_for_new_machines_match_golden() {
     let mut session = Session::new(true);
     session.golden("new-machines");
-    for name in ["network", "storage", "service", "fencing", "review"] {
+    for name in ["network", "storage", "service", "review"] {
         session.key(Key::Enter);
         session.golden(&format!("new-{name}"));
     }
@@ -192,7 +256,7 @@ fn invalid_value_shows_reason_and_blocks_next_page() {
     assert_eq!(session.wizard.page(), WizardPage::Machines);
     session.golden("wrong-address");
     session.key(Key::Ctrl('u'));
-    session.text("192.168.122.220 192.168.122.220");
+    session.text("192.168.122.220");
     assert!(session.shows("used twice in this file"));
     session.key(Key::Backspace);
     session.text("1");
@@ -244,7 +308,7 @@ fn mistakes_in_the_service_are_found_on_its_page() {
 fn typed_values_are_never_replaced() {
     let mut session = Session::new(true);
     session.key(Key::Enter);
-    session.key(Key::Ctrl('u'));
+    session.key(Key::Tab);
     session.text("10.9.9.1 10.9.9.2");
     session.key(Key::Enter);
     assert_eq!(session.wizard.page(), WizardPage::Network);
@@ -256,7 +320,7 @@ fn typed_values_are_never_replaced() {
     (0..3).for_each(|_| session.key(Key::Enter));
     assert!(session.wizard.spec().unwrap().volumes[0].service.address.is_some());
     session.key(Key::Ctrl('u'));
-    for key in [Key::Esc, Key::Enter, Key::Enter, Key::Esc, Key::Enter, Key::Enter] {
+    for key in [Key::Esc, Key::Enter, Key::Enter, Key::Esc, Key::Enter] {
         session.key(key);
         assert_eq!(session.wizard.spec().unwrap().volumes[0].service.address, None, "{}", session.wizard.page());
     }
@@ -271,13 +335,13 @@ fn saved_draft_resumes_on_same_page() {
         session.key(Key::Enter);
         let draft = Draft::parse(&session.file).unwrap();
         assert_eq!(draft.text(), session.file);
-        let later = Session::with(Wizard::resume(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
+        let later = Session::with(Wizard::from_draft(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
         assert_eq!((session.wizard.page(), later.wizard.page()), (page, page), "{}", session.file);
     }
     let session = Session::reviewed();
     let draft = Draft::parse(&session.file).unwrap();
-    assert_eq!(Spec::of(&draft).ok(), session.wizard.spec());
-    let later = Session::with(Wizard::resume(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
+    assert_eq!(Spec::from_draft(&draft).ok(), session.wizard.spec());
+    let later = Session::with(Wizard::from_draft(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
     assert_eq!(later.wizard.page(), WizardPage::Review);
 }
 
@@ -288,7 +352,7 @@ fn failed_check_is_shown_on_its_page() {
     session.text(ADDRESSES);
     (0..3).for_each(|_| session.key(Key::Enter));
     assert_eq!(session.wizard.page(), WizardPage::Storage);
-    session.golden("storage-refused");
+    session.golden("disk-not-chosen");
     session.change = |facts| facts.nodes[1] = Probe::Unread("timed out".to_owned());
     (0..2).for_each(|_| session.key(Key::Esc));
     session.key(Key::Backspace);
@@ -296,6 +360,7 @@ fn failed_check_is_shown_on_its_page() {
     session.key(Key::Enter);
     assert_eq!(session.wizard.page(), WizardPage::Machines);
     assert!(session.shows("cannot be read: timed out"));
+    session.golden("server-unreadable");
 }
 
 #[test]
@@ -305,8 +370,9 @@ fn a_disk_with_data_is_erased_only_after_the_name_was_typed() {
     session.text(ADDRESSES);
     (0..2).for_each(|_| session.key(Key::Enter));
     for _ in 0..2 {
-        session.key(Key::Tab);
-        session.key(Key::Char(' '));
+        for key in [Key::Char(' '), Key::Enter, Key::Tab] {
+            session.key(key);
+        }
     }
     assert!(session.shows("ERASE ext4"));
     (0..2).for_each(|_| session.key(Key::Enter));
@@ -378,13 +444,15 @@ fn a_password_is_neither_shown_nor_saved() {
     let mut session = Session::new(false);
     session.text(ADDRESSES);
     (0..4).for_each(|_| session.key(Key::Enter));
-    assert!(session.shows("the addresses of the BMCs of ha-node-1 and ha-node-2, in this order"));
+    assert!(session.shows("BMC of ha-node-1"));
     session.text("10.0.0.11 10.0.0.11");
+    session.key(Key::Enter);
     assert!(session.shows("two nodes have the same fence device"));
     session.key(Key::Backspace);
     session.text("2");
     session.key(Key::Enter);
     session.text("hunter2");
+    session.key(Key::Enter);
     assert!(session.shows("*******") && session.shows("a secret does not belong into this file"));
     assert!(!session.shows("hunter2"));
     session.key(Key::Enter);
@@ -408,9 +476,13 @@ fn foreign_file_is_overwritten_only_after_confirmation() {
 
 #[test]
 fn every_size_can_be_drawn() {
-    let mut session = Session::reviewed();
-    for (columns, rows) in [(1, 1), (20, 3), (60, 16), (80, 24), (250, 80)] {
-        session.screen(columns, rows);
+    let mut list = Session::new(true);
+    list.text(" ");
+    for mut session in [Session::opened(true), list, Session::reviewed()] {
+        for (columns, rows) in [(1, 1), (20, 3), (60, 16), (60, 40), (250, 80)] {
+            session.screen(columns, rows);
+            session.wizard.view();
+        }
     }
 }
 
@@ -436,16 +508,16 @@ fn typing_selects_a_choice_but_never_a_disk_with_data() {
     session.change = with_data;
     session.text(ADDRESSES);
     (0..2).for_each(|_| session.key(Key::Enter));
-    session.key(Key::Tab);
     session.text("/dev/vdb");
+    session.key(Key::Right);
     assert!(!session.shows("ERASE"));
-    (0..2).for_each(|_| session.key(Key::Tab));
+    (0..3).for_each(|_| session.key(Key::Tab));
     session.text("XFS");
-    assert!(session.shows("File system xfs"));
+    assert!(session.shows("● xfs"));
     session.text("ext4");
-    assert!(session.shows("File system ext4"));
+    assert!(session.shows("● ext4"));
     session.text("b");
-    assert!(session.shows("File system ext4") && session.shows("no such choice"));
+    assert!(session.shows("● ext4") && session.shows("no such choice"));
 }
 
 #[test]
@@ -456,5 +528,5 @@ fn pasted_lines_are_values_and_a_third_one_is_named() {
         session.key(Key::Ctrl('j'));
     }
     session.key(Key::Enter);
-    assert!(session.shows("3 values, expected: two IP addresses"));
+    assert!(session.shows("for a third server, set Nodes to 3"));
 }

@@ -174,8 +174,7 @@ fn a_wait_without_a_timeout_uses_the_setting() {
 #[test]
 fn the_wizard_needs_only_enter_on_simulated_machines() {
     let mut terminal = terminal::Terminal::start(&[env!("CARGO_BIN_EXE_hatui"), "demo", "provision"], 80, 24, &[]);
-    for page in ["become the nodes", "get fixed addresses", "keeps a copy", "runs on one node", "turned off by libvirt"]
-    {
+    for page in ["Where will", "Which machines?", "Which addresses?", "Where is the data?", "cluster serve?"] {
         terminal.wait_for(page, 20);
         assert!(terminal.screen().contains("DEMO"));
         terminal.keys("\r");
@@ -187,6 +186,8 @@ fn the_wizard_needs_only_enter_on_simulated_machines() {
     assert!(report.contains("(Primary): down ") && report.contains("no record lost"), "{report}");
     terminal.keys("\r");
     terminal.wait_for("HEALTHY", 20);
+    let monitor = terminal.screen();
+    assert!(monitor.contains("store-group") && !monitor.contains("web"), "{monitor}");
     terminal.keys("\x03");
     assert_eq!(terminal.wait_for_exit(10), 0);
 }

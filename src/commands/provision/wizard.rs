@@ -12,7 +12,7 @@ use super::super::{Context, print};
 use super::{FileText, clusters, provision_folder};
 use crate::error::{UserError, UserErrorKind};
 use crate::provision::{Erasure, Facts, Request, Spec, plan_erasing};
-use crate::runtime::provision::{EffectRunner, LocalHost, WizardFiles, refuse_read_only, run_wizard};
+use crate::runtime::provision::{EffectRunner, LocalHost, WizardEnding, WizardFiles, refuse_read_only, run_wizard};
 use crate::runtime::{Clock, user_file};
 use crate::wizard::{DEMO_SPEED, Wizard, WizardPlanFn};
 
@@ -47,9 +47,9 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         known_content: saved_text,
     };
     let appearance = context.appearance(&config, 0);
-    let is_monitor =
+    let ending =
         run_wizard(&mut wizard, EffectRunner::real(files, clock), appearance).await.wrap_err(TERMINAL_FAILED)?;
-    let Some(spec) = wizard.spec().filter(|_| is_monitor) else {
+    let Some(spec) = wizard.spec().filter(|_| ending == WizardEnding::Monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
         }
@@ -73,11 +73,15 @@ fn open(planner: WizardPlanFn, home: Option<&Path>) -> Result<(Wizard, Option<St
     };
     let file = FileText { path: FILE.into(), text, kind: UserErrorKind::Config };
     let draft = file.draft(home)?;
-    if draft.adopted || draft.nodes.len() > 2 || draft.volumes.len() > 1 {
-        let what = format!("the wizard cannot edit {FILE}: it builds two nodes with one volume");
-        return Err(UserError::usage(what, "edit the file, then run `hatui provision plan`"));
+    let removes_node = draft.nodes.iter().any(|node| node.remove);
+    if draft.adopted || removes_node || draft.nodes.len() > 3 || draft.volumes.len() > 1 {
+        let what = format!("the wizard cannot edit {FILE}: it builds two or three nodes with one volume");
+        return Err(UserError::usage(
+            what,
+            "edit the file, then run `hatui provision plan` and `hatui provision apply`",
+        ));
     }
-    Ok((Wizard::resume(draft, FILE.to_owned(), planner), Some(file.text)))
+    Ok((Wizard::from_draft(draft, FILE.to_owned(), planner), Some(file.text)))
 }
 
 /// Opens the wizard on simulated machines. Returns the cluster for the monitor; `None`: the user quit.
@@ -87,9 +91,8 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
     let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
     let mut wizard = Wizard::new(true, None, Arc::new(plan_erasing));
-    let is_monitor =
-        run_wizard(&mut wizard, EffectRunner::simulated(clock), appearance).await.wrap_err(TERMINAL_FAILED)?;
-    Ok(wizard.spec().filter(|_| is_monitor))
+    let ending = run_wizard(&mut wizard, EffectRunner::simulated(clock), appearance).await.wrap_err(TERMINAL_FAILED)?;
+    Ok(wizard.spec().filter(|_| ending == WizardEnding::Monitor))
 }
 
 fn require_terminal() -> Result<(), UserError> {

@@ -18,10 +18,10 @@ use crate::app::{App, ClusterKind};
 use crate::config::NodeAddress;
 use crate::error::UserError;
 use crate::model::{ConnectionError, ConnectionErrorKind, Text};
-use crate::observe::{FeedOptions, connection_error, tool_path};
+use crate::observe::{FeedOptions, connection_error};
 use crate::provision::{
-    Facts, Machine, MachineId, NewKeys, Probe, Spec, facts_argv, host_argv, host_key, is_image, is_new_machine,
-    read_host, read_machine,
+    Facts, Machine, MachineId, NewKeys, Probe, Spec, facts_argv, host_argv, host_key, is_new_machine, read_host,
+    read_machine,
 };
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
@@ -189,16 +189,6 @@ impl Connections {
     /// The description.
     pub(crate) fn spec(&self) -> Option<&Arc<Spec>> {
         self.spec.as_ref()
-    }
-
-    /// The cloud images in the libvirt pool.
-    pub(crate) async fn images(&self) -> Vec<String> {
-        let Some(machines) = self.spec.as_ref().and_then(|spec| spec.machines.as_ref()) else { return Vec::new() };
-        let argv = tool_path("virsh").args(["-c", "qemu:///system", "vol-list", "--pool", &machines.pool]);
-        let output = self.query(MachineId::Host(0), &argv, READ_TIMEOUT).await.unwrap_or_default();
-        let output = String::from_utf8_lossy(&output);
-        let names = output.lines().filter_map(|line| line.split_whitespace().next());
-        names.filter(|name| is_image(name)).map(|name| Text::new(name).to_string()).collect()
     }
 
     /// Starts to monitor the cluster, and waits for the first data.

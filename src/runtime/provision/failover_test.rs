@@ -82,6 +82,7 @@ pub(super) async fn test_failover(
             Some(order) => perform(order, connections, clock, events.clone()),
             None => {}
         }
+        view.show_cluster(failover_test, &session.app);
         if failover_test.outcome().is_none() {
             show(failover_test, &mut shown, clock.now(), log, view);
         }
@@ -103,7 +104,7 @@ fn show(
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
     let waited = format_seconds(now.since(since).as_secs());
     let waiting = (!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}"));
-    view.show(failover_test, test, waiting, test != last_test.as_str());
+    view.show(test, waiting, test != last_test.as_str());
     if let Some(log) = log.filter(|_| test != last_test || !missing.is_empty() && missing != last_missing) {
         log.write(&if test == last_test { format!("  waiting: {missing}") } else { test.to_owned() });
         missing.clone_into(last_missing);

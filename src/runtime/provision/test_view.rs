@@ -1,15 +1,14 @@
 //! Where a failover test shows its progress, and from where it is cancelled.
 
-use tokio::sync::mpsc::UnboundedSender;
 use tokio::sync::watch;
 
 use super::progress::ProgressLines;
-use crate::app::cut;
+use crate::app::{App, cut};
 use crate::model::Text;
 use crate::provision::FailoverTest;
-use crate::report::passed_lines;
 use crate::runtime::interrupts::Interrupt;
 use crate::steps::Cancel;
+use crate::wizard::TestFrame;
 
 const CANCELLED: &str = "interrupted: stopping after this test (interrupt again to leave now)";
 
@@ -17,7 +16,7 @@ pub(crate) enum TestView {
     /// Standard error, and signals.
     Terminal { lines: ProgressLines, cancel: Cancel },
     /// A page of the wizard, whose session takes keys and signals.
-    Page { lines: UnboundedSender<Vec<String>>, cancel: watch::Receiver<Cancel> },
+    Page { frame: watch::Sender<Option<TestFrame>>, cancel: watch::Receiver<Cancel> },
 }
 
 impl TestView {
@@ -36,21 +35,22 @@ impl TestView {
         }
     }
 
-    /// Shows the running test, and what it waits for. `is_new`: whether it has just begun.
-    pub(super) fn show(&mut self, failover_test: &FailoverTest, test: &str, waiting: Option<String>, is_new: bool) {
-        let cancelled = (self.cancel() != Cancel::No).then(|| CANCELLED.to_owned());
+    /// Shows the running test and what it waits for, on a terminal. `is_new`: whether it has just begun.
+    pub(super) fn show(&mut self, test: &str, waiting: Option<String>, is_new: bool) {
+        let Self::Terminal { lines, .. } = self else { return };
         let current = [test.to_owned()].into_iter().chain(waiting).map(|line| Text::new(&line).to_string());
-        match self {
-            // The report at the end has the passed tests.
-            Self::Terminal { lines, .. } => match lines.width() {
-                Some(width) => lines.refresh(&current.map(|line| cut(&line, width)).collect::<Vec<_>>()),
-                None if is_new => lines.print(&format!("{test} …")),
-                None => {}
-            },
-            Self::Page { lines, .. } => {
-                // The page is gone if the user left.
-                let _ = lines.send(passed_lines(failover_test).into_iter().chain(current).chain(cancelled).collect());
-            }
+        // The report at the end has the passed tests.
+        match lines.width() {
+            Some(width) => lines.refresh(&current.map(|line| cut(&line, width)).collect::<Vec<_>>()),
+            None if is_new => lines.print(&format!("{test} …")),
+            None => {}
+        }
+    }
+
+    /// Shows the test and its cluster in the wizard.
+    pub(super) fn show_cluster(&self, failover_test: &FailoverTest, monitor: &App) {
+        if let Self::Page { frame, .. } = self {
+            frame.send_replace(Some(TestFrame::of(failover_test, monitor)));
         }
     }
 }

@@ -1,35 +1,33 @@
-//! The event loop of the wizard: keys and reports of machines in, effects out, a new frame after each.
+//! Performs the effects of the wizard on real or simulated machines, and turns their reports into its events.
 
-use core::future::{pending, poll_fn};
+use core::future::pending;
 use core::pin::Pin;
 use core::time::Duration;
-use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crossterm::event::{Event as Raw, EventStream};
-use futures_util::Stream;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::sync::watch;
-use tokio::time::{MissedTickBehavior, interval};
+use tokio::time::{Interval, MissedTickBehavior, interval};
 
 use super::demo::Demo;
 use super::driver::{self, log_output, log_start, perform};
+use super::survey::survey;
 use super::{Access, Connections, Log, Purpose, TestRun, TestView};
-use crate::app::{FaultOffer, Key};
+use crate::app::FaultOffer;
 use crate::cli::Options;
 use crate::error::UserError;
-use crate::provision::{ApplyOrder, Draft, Spec, TestPart};
+use crate::provision::draft::Draft;
+use crate::provision::survey::Survey;
+use crate::provision::{ApplyOrder, Spec, TestPart};
 use crate::report::failover_test_text;
-use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::select::HostPaths;
 use crate::runtime::state::StateDir;
-use crate::runtime::terminal::TerminalGuard;
-use crate::runtime::{Clock, input, user_file};
+use crate::runtime::{Clock, user_file};
 use crate::steps::Cancel;
-use crate::ui::{Appearance, draw_wizard};
+use crate::transport::SharedMachines;
 use crate::wire::Exit;
-use crate::wizard::{Discovery, Wizard, WizardEffect, WizardEvent};
+use crate::wizard::{Discovery, TestFrame, Wizard, WizardEffect, WizardEvent};
 
 /// The time between two frames without an event.
 const TICK: Duration = Duration::from_millis(250);
@@ -64,6 +62,7 @@ enum Backend {
 /// An event that the event loop waits for.
 enum LoopEvent {
     Wizard(WizardEvent),
+    Surveyed(Box<Discovery>, Survey),
     Machines(driver::DriverEvent),
 }
 
@@ -73,8 +72,17 @@ impl From<driver::DriverEvent> for LoopEvent {
     }
 }
 
+/// How the user has left the wizard.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum WizardEnding {
+    Quit,
+    Monitor,
+}
+
 /// Performs the effects of the wizard.
-pub(crate) struct EffectRunner {
+#[doc(hidden)]
+pub struct EffectRunner {
     backend: Backend,
     clock: Clock,
     connections: Option<Arc<Connections>>,
@@ -82,6 +90,11 @@ pub(crate) struct EffectRunner {
     faults: Vec<FaultOffer>,
     events: UnboundedSender<LoopEvent>,
     receiver: UnboundedReceiver<LoopEvent>,
+    tick: Interval,
+    running_test: Option<RunningTest>,
+    /// The latest state of that test, until the wizard gets it.
+    test_frame: watch::Sender<Option<TestFrame>>,
+    test_cancel: watch::Sender<Cancel>,
 }
 
 impl EffectRunner {
@@ -91,13 +104,71 @@ impl EffectRunner {
     }
 
     /// A performer for simulated machines, which run by `clock`.
-    pub(crate) fn simulated(clock: Clock) -> Self {
+    pub fn simulated(clock: Clock) -> Self {
         Self::on(Backend::Simulated(None), clock)
     }
 
     fn on(backend: Backend, clock: Clock) -> Self {
         let (events, receiver) = unbounded_channel();
-        Self { backend, clock, connections: None, log: None, faults: Vec::new(), events, receiver }
+        let mut tick = interval(TICK);
+        tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
+        Self {
+            backend,
+            clock,
+            connections: None,
+            log: None,
+            faults: Vec::new(),
+            events,
+            receiver,
+            tick,
+            running_test: None,
+            test_frame: watch::Sender::new(None),
+            test_cancel: watch::Sender::new(Cancel::No),
+        }
+    }
+
+    /// Passes an event to the wizard, and then all reports that have arrived, so that they lead to one frame.
+    pub fn handle(&mut self, wizard: &mut Wizard, first: WizardEvent) -> Option<WizardEnding> {
+        if let Some(frame) = self.test_frame.send_replace(None) {
+            wizard.take_test_frame(frame);
+        }
+        let mut next = Some(first);
+        while let Some(event) = next {
+            for effect in wizard.update(event, self.clock.now()) {
+                if let Some(ending) = self.perform(effect, wizard) {
+                    return Some(ending);
+                }
+            }
+            next = self.receiver.try_recv().ok().map(|loop_event| self.event(loop_event, wizard));
+        }
+        self.test_cancel.send_replace(wizard.cancel());
+        None
+    }
+
+    /// Waits for a report or a tick, and meanwhile runs the failover test. No event is lost if the wait is given up.
+    pub async fn next_event(&mut self, wizard: &mut Wizard) -> WizardEvent {
+        tokio::select! {
+            biased;
+            report = report(&mut self.running_test) => {
+                self.running_test = None;
+                WizardEvent::Proof { lines: report.lines().map(str::to_owned).collect(), is_over: true }
+            }
+            Some(loop_event) = self.receiver.recv() => self.event(loop_event, wizard),
+            _ = self.tick.tick() => self.new_faults().unwrap_or(WizardEvent::Tick),
+        }
+    }
+
+    /// Lets a failover test end after its running part, so that it leaves a healthy cluster.
+    pub(super) async fn finish_test(&mut self) {
+        self.test_cancel.send_replace(Cancel::Waiting);
+        if let Some(test) = self.running_test.take() {
+            test.await;
+        }
+    }
+
+    /// The machines of the demo.
+    pub fn simulated_machines(&self) -> Option<&SharedMachines> {
+        if let Backend::Simulated(Some(demo)) = &self.backend { Some(&demo.machines) } else { None }
     }
 
     fn send(&self, event: WizardEvent) {
@@ -105,13 +176,13 @@ impl EffectRunner {
         let _ = self.events.send(LoopEvent::Wizard(event));
     }
 
-    fn perform(&mut self, effect: WizardEffect) {
+    fn perform(&mut self, effect: WizardEffect, wizard: &Wizard) -> Option<WizardEnding> {
         match effect {
             WizardEffect::Read { spec, is_final } => {
                 // No run is under way, and another hatui may begin one.
                 self.log = None;
                 match self.connections_for(&Arc::new(*spec), is_final) {
-                    Ok(connections) => self.read(connections),
+                    Ok(connections) => self.read(connections, wizard),
                     Err(error) => self.send(failed(&error)),
                 }
             }
@@ -128,9 +199,11 @@ impl EffectRunner {
                     demo.inject(key);
                 }
             }
-            // The event loop handles these effects.
-            WizardEffect::Prove | WizardEffect::Monitor | WizardEffect::Quit => {}
+            WizardEffect::Prove => self.running_test = self.test_failover(),
+            WizardEffect::Monitor => return Some(WizardEnding::Monitor),
+            WizardEffect::Quit => return Some(WizardEnding::Quit),
         }
+        None
     }
 
     /// The machines of a description, with the connections that exist already.
@@ -167,16 +240,20 @@ impl EffectRunner {
     }
 
     /// Reads the machines of a description in a task of its own.
-    fn read(&self, connections: Arc<Connections>) {
+    fn read(&self, connections: Arc<Connections>, wizard: &Wizard) {
         let events = self.events.clone();
+        let needs_survey = wizard.needs_survey();
         tokio::spawn(async move {
             let Some(spec) = connections.spec() else { return };
-            let (mut facts, images) = (connections.read().await, connections.images().await);
-            let event = match connections.add_new_keys(&mut facts).await {
-                Ok(()) => WizardEvent::Found(Box::new(Discovery { spec: Spec::clone(spec), facts, images })),
-                Err(error) => failed(&error),
-            };
-            let _ = events.send(LoopEvent::Wizard(event));
+            let mut facts = connections.read().await;
+            let survey = if needs_survey { survey(&connections, &facts).await } else { None };
+            let keys = connections.add_new_keys(&mut facts).await;
+            let found = Box::new(Discovery { spec: Spec::clone(spec), facts, images: Vec::new() });
+            let _ = events.send(match (keys, survey) {
+                (Err(error), _) => LoopEvent::Wizard(failed(&error)),
+                (Ok(()), Some(survey)) => LoopEvent::Surveyed(found, survey),
+                (Ok(()), None) => LoopEvent::Wizard(WizardEvent::Found(found)),
+            });
         });
     }
 
@@ -211,7 +288,8 @@ impl EffectRunner {
     }
 
     /// Starts the failover test of the cluster that was made.
-    fn test_failover(&mut self, view: TestView) -> Option<RunningTest> {
+    fn test_failover(&mut self) -> Option<RunningTest> {
+        let view = TestView::Page { frame: self.test_frame.clone(), cancel: self.test_cancel.subscribe() };
         // The test opens and locks the log itself.
         self.log = None;
         let (connections, clock) = (self.connections.clone()?, self.clock);
@@ -233,10 +311,14 @@ impl EffectRunner {
         }))
     }
 
-    /// The event for the wizard. The output of steps is logged.
-    fn event(&self, loop_event: LoopEvent) -> WizardEvent {
+    /// The event for the wizard. The output of steps is logged, and the wizard gets a survey directly.
+    fn event(&self, loop_event: LoopEvent, wizard: &mut Wizard) -> WizardEvent {
         match loop_event {
             LoopEvent::Wizard(event) => event,
+            LoopEvent::Surveyed(found, survey) => {
+                wizard.take_survey(&found.spec, survey);
+                WizardEvent::Found(found)
+            }
             LoopEvent::Machines(driver::DriverEvent::Read(facts)) => WizardEvent::Read(facts),
             LoopEvent::Machines(driver::DriverEvent::Output(tag, bytes)) => WizardEvent::Said(tag, bytes),
             LoopEvent::Machines(driver::DriverEvent::Ended { tag, description, took, exit, output }) => {
@@ -258,7 +340,7 @@ impl EffectRunner {
         Some(WizardEvent::Faults(faults))
     }
 
-    async fn close(self) {
+    pub(super) async fn close(self) {
         if let Some(connections) = self.connections {
             connections.close().await;
         }
@@ -290,191 +372,10 @@ fn save(files: &mut WizardFiles, text: String, overwrite: bool) -> Option<Wizard
     None
 }
 
-/// Runs the wizard until the user leaves it. Returns whether the monitor is next.
-pub(crate) async fn run(wizard: &mut Wizard, mut performer: EffectRunner, appearance: Appearance) -> io::Result<bool> {
-    let mut guard = TerminalGuard::take(false)?;
-    let outcome = event_loop(wizard, &mut performer, appearance, &mut guard).await;
-    drop(guard);
-    performer.close().await;
-    outcome
-}
-
-async fn event_loop(
-    wizard: &mut Wizard,
-    performer: &mut EffectRunner,
-    appearance: Appearance,
-    guard: &mut TerminalGuard,
-) -> io::Result<bool> {
-    let mut keys = EventStream::new();
-    let mut interrupts = Interrupts::listen()?;
-    let mut tick = interval(TICK);
-    tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-    let size = guard.terminal.size()?;
-    let mut event = Some(WizardEvent::Resize { columns: size.width, rows: size.height });
-    let (page, mut progress) = unbounded_channel();
-    let mut running_test: Option<RunningTest> = None;
-    let (cancel, _) = watch::channel(Cancel::No);
-    // Whether hatui has to end. A failover test leaves a healthy cluster first.
-    let mut must_quit = false;
-    while !must_quit || running_test.is_some() {
-        // All output that has arrived leads to one frame.
-        while let Some(now) = event.take() {
-            for effect in wizard.update(now, performer.clock.now()) {
-                match effect {
-                    WizardEffect::Quit => return Ok(false),
-                    WizardEffect::Monitor => return Ok(true),
-                    WizardEffect::Prove => {
-                        running_test =
-                            performer.test_failover(TestView::Page { lines: page.clone(), cancel: cancel.subscribe() });
-                    }
-                    effect => performer.perform(effect),
-                }
-            }
-            event = performer.receiver.try_recv().ok().map(|loop_event| performer.event(loop_event));
-        }
-        cancel.send_replace(if must_quit { Cancel::Waiting } else { wizard.cancel() });
-        if !must_quit {
-            must_quit = guard.terminal.draw(|frame| draw_wizard(frame, wizard, &appearance)).is_err();
-        }
-        event = tokio::select! {
-            biased;
-            interrupt = interrupts.next() => {
-                // Steps run to their end on their machines.
-                must_quit |= interrupt != Interrupt::Key;
-                (interrupt == Interrupt::Key).then_some(WizardEvent::Key(Key::Ctrl('c')))
-            }
-            raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !must_quit => match raw {
-                Some(Ok(Raw::Resize(columns, rows))) => Some(WizardEvent::Resize { columns, rows }),
-                Some(Ok(raw)) => input::key(&raw).map(WizardEvent::Key),
-                Some(Err(_)) | None => {
-                    must_quit = true;
-                    None
-                }
-            },
-            report = report(&mut running_test) => {
-                running_test = None;
-                Some(WizardEvent::Proof { lines: report.lines().map(str::to_owned).collect(), is_over: true })
-            }
-            lines = progress.recv() => lines.map(|lines| WizardEvent::Proof { lines, is_over: false }),
-            loop_event = performer.receiver.recv() => loop_event.map(|loop_event| performer.event(loop_event)),
-            _ = tick.tick() => Some(performer.new_faults().unwrap_or(WizardEvent::Tick)),
-        };
-    }
-    Ok(false)
-}
-
 /// Waits for the report of a failover test.
 async fn report(running_test: &mut Option<RunningTest>) -> String {
     match running_test {
         Some(running_test) => running_test.await,
         None => pending().await,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use tokio::time::sleep;
-
-    use super::*;
-    use crate::provision::plan_erasing;
-    use crate::wire::Stamp;
-    use crate::wizard::{DEMO_SPEED, WizardPage};
-
-    /// The demo without a terminal, in paused time.
-    struct DemoSession {
-        wizard: Wizard,
-        performer: EffectRunner,
-        is_monitor: bool,
-    }
-
-    impl DemoSession {
-        fn start() -> Self {
-            let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000)).faster(DEMO_SPEED);
-            let wizard = Wizard::new(true, None, Arc::new(plan_erasing));
-            let mut session = Self { wizard, performer: EffectRunner::simulated(clock), is_monitor: false };
-            session.handle(WizardEvent::Resize { columns: 120, rows: 60 });
-            session
-        }
-
-        fn handle(&mut self, event: WizardEvent) {
-            for effect in self.wizard.update(event, self.performer.clock.now()) {
-                self.is_monitor |= effect == WizardEffect::Monitor;
-                if effect == WizardEffect::Prove {
-                    self.performer.send(WizardEvent::Proof { lines: Vec::new(), is_over: true });
-                }
-                self.performer.perform(effect);
-            }
-        }
-
-        fn screen(&self) -> String {
-            self.wizard.view().lines.iter().map(|line| line.text() + "\n").collect()
-        }
-
-        /// Lets time pass until the wizard is as wanted.
-        async fn wait(&mut self, wanted: impl Fn(&Wizard, &str) -> bool) {
-            for _ in 0..20_000 {
-                if wanted(&self.wizard, &self.screen()) {
-                    return;
-                }
-                let loop_event = tokio::select! {
-                    biased;
-                    loop_event = self.performer.receiver.recv() => loop_event,
-                    () = sleep(TICK) => None,
-                };
-                let event = match loop_event {
-                    Some(loop_event) => self.performer.event(loop_event),
-                    None => self.performer.new_faults().unwrap_or(WizardEvent::Tick),
-                };
-                self.handle(event);
-            }
-            panic!("waited in vain on the page {}:\n{}", self.wizard.page(), self.screen());
-        }
-
-        /// Answers all questions with Enter, and starts the run.
-        async fn begin(&mut self) {
-            for page in
-                [WizardPage::Network, WizardPage::Storage, WizardPage::Service, WizardPage::Fencing, WizardPage::Review]
-            {
-                self.handle(WizardEvent::Key(Key::Enter));
-                self.wait(|wizard, _| wizard.page() == page).await;
-            }
-            self.wait(|_, screen| screen.contains("Type yes to start")).await;
-            for key in ['y', 'e', 's'].map(Key::Char).into_iter().chain([Key::Enter]) {
-                self.handle(WizardEvent::Key(key));
-            }
-            self.wait(|wizard, _| wizard.page() == WizardPage::Run).await;
-        }
-
-        /// Waits for the end of the run: the service runs, and nothing was lost.
-        async fn finish(mut self) {
-            self.wait(|wizard, screen| wizard.page() == WizardPage::Proof && screen.contains("Next is the monitor"))
-                .await;
-            let Backend::Simulated(Some(demo)) = &self.performer.backend else { panic!("no machines") };
-            demo.machines.at_now(|machines| {
-                assert!(machines.service().is_ok(), "{:?}", machines.service());
-                assert!(machines.violations().is_empty(), "{:?}", machines.violations());
-            });
-            self.handle(WizardEvent::Key(Key::Enter));
-            assert!(self.is_monitor);
-        }
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn demo_ends_with_running_service() {
-        let mut session = DemoSession::start();
-        session.begin().await;
-        session.finish().await;
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn demo_survives_power_cut_and_lost_connection() {
-        for fault in ['k', 'c'] {
-            let mut session = DemoSession::start();
-            session.begin().await;
-            session.wait(|_, screen| screen.contains("install packages")).await;
-            session.handle(WizardEvent::Key(Key::Char('!')));
-            session.handle(WizardEvent::Key(Key::Char(fault)));
-            session.finish().await;
-        }
     }
 }

@@ -1,0 +1,65 @@
+//! The event loop of the wizard on a terminal: keys, signals and reports in, a new frame after each.
+
+use std::io;
+
+use crossterm::event::{Event as Raw, EventStream};
+use futures_util::StreamExt as _;
+
+use super::{EffectRunner, WizardEnding};
+use crate::app::Key;
+use crate::runtime::input;
+use crate::runtime::interrupts::{Interrupt, Interrupts};
+use crate::runtime::terminal::TerminalGuard;
+use crate::ui::{Appearance, draw_wizard};
+use crate::wizard::{Wizard, WizardEvent};
+
+/// Runs the wizard until the user leaves it.
+pub(crate) async fn run_wizard(
+    wizard: &mut Wizard,
+    mut runner: EffectRunner,
+    appearance: Appearance,
+) -> io::Result<WizardEnding> {
+    let mut guard = TerminalGuard::take(false)?;
+    let ending = event_loop(wizard, &mut runner, appearance, &mut guard).await;
+    drop(guard);
+    runner.close().await;
+    ending
+}
+
+async fn event_loop(
+    wizard: &mut Wizard,
+    runner: &mut EffectRunner,
+    appearance: Appearance,
+    guard: &mut TerminalGuard,
+) -> io::Result<WizardEnding> {
+    let mut keys = EventStream::new();
+    let mut interrupts = Interrupts::listen()?;
+    let size = guard.terminal.size()?;
+    let mut event = WizardEvent::Resize { columns: size.width, rows: size.height };
+    loop {
+        if let Some(ending) = runner.handle(wizard, event) {
+            return Ok(ending);
+        }
+        if guard.terminal.draw(|frame| draw_wizard(frame, wizard, &appearance)).is_err() {
+            break;
+        }
+        event = tokio::select! {
+            biased;
+            interrupt = interrupts.next() => {
+                if interrupt != Interrupt::Key {
+                    break;
+                }
+                WizardEvent::Key(Key::Ctrl('c'))
+            }
+            raw = keys.next() => match raw {
+                Some(Ok(Raw::Resize(columns, rows))) => WizardEvent::Resize { columns, rows },
+                Some(Ok(raw)) => input::key(&raw).map_or(WizardEvent::Tick, WizardEvent::Key),
+                Some(Err(_)) | None => break,
+            },
+            event = runner.next_event(wizard) => event,
+        };
+    }
+    // hatui has to end. Steps run to their end on their machines, but a failover test needs this process.
+    runner.finish_test().await;
+    Ok(WizardEnding::Quit)
+}

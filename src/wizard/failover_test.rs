@@ -1,0 +1,126 @@
+//! The failover test in the wizard: its progress, and the keys that start and stop it.
+
+use super::picture::LiveCluster;
+use super::{Wizard, WizardEffect};
+use crate::app::{App, Key, Line, LineEdit, RecoveryState, Tone};
+use crate::provision::{FailoverTest, Session};
+use crate::report::passed_lines;
+use crate::steps::Cancel;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) enum TestPageState {
+    /// The test did not start by itself, because the cluster may be in use.
+    #[default]
+    Offered,
+    /// The user is asked for the name of the cluster.
+    Confirming,
+    Running,
+    Over,
+}
+
+/// The page of the failover test.
+#[derive(Debug, Default)]
+pub(super) struct TestProgress {
+    pub(super) state: TestPageState,
+    pub(super) report: Vec<String>,
+    pub(super) frame: Option<TestFrame>,
+}
+
+/// The downtime of the service in the running test.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct DowntimeCounter {
+    pub(crate) tone: Tone,
+    /// With its unit: `7.2 s`.
+    pub(crate) downtime: String,
+    pub(crate) caption: &'static str,
+}
+
+/// One moment of a failover test.
+#[derive(Debug, Clone)]
+pub(crate) struct TestFrame {
+    pub(super) cluster: LiveCluster,
+    pub(super) passed: Vec<String>,
+    /// The running test; empty: none.
+    pub(super) current: String,
+    /// What is missing for a healthy cluster.
+    pub(super) missing: String,
+    pub(super) counter: Option<DowntimeCounter>,
+    /// The phases of the recovery, each with its sign.
+    pub(super) phases: Vec<Line>,
+    pub(super) exit_code: u8,
+}
+
+impl TestFrame {
+    /// The test, and the cluster as the monitor of the test reports it.
+    pub(crate) fn of(test: &FailoverTest, app: &App) -> Self {
+        let (current, since, missing) = test.progress();
+        // Until the action of a test has ended, the last wait is that of the test before it.
+        let missing = if test.began() > Some(since) { "" } else { missing };
+        let recovery = app.recovery().filter(|recovery| test.began().is_some_and(|began| recovery.began >= began));
+        let counter = recovery.as_ref().and_then(|recovery| match recovery.state {
+            RecoveryState::Uninterrupted => None,
+            RecoveryState::Down(downtime) => {
+                Some(DowntimeCounter { tone: Tone::Bad, downtime: downtime.to_string(), caption: "service down" })
+            }
+            RecoveryState::Recovered(downtime) => Some(DowntimeCounter {
+                tone: Tone::Good,
+                downtime: downtime.to_string(),
+                caption: "service recovered in",
+            }),
+        });
+        let phases = recovery.iter().flat_map(|recovery| &recovery.phases).map(|phase| {
+            if phase.is_done {
+                Line::of(Tone::Good, "● ").then(phase.word)
+            } else {
+                Line::of(Tone::Dim, format!("○ {}", phase.word))
+            }
+        });
+        Self {
+            cluster: LiveCluster::of(app),
+            passed: passed_lines(test),
+            current: current.to_owned(),
+            missing: missing.to_owned(),
+            counter,
+            phases: phases.collect(),
+            exit_code: test.exit_code(),
+        }
+    }
+}
+
+impl Wizard {
+    pub(crate) fn take_test_frame(&mut self, frame: TestFrame) {
+        self.failover_test.frame = Some(frame);
+    }
+
+    /// Handles a key on the page of the failover test.
+    pub(super) fn test_key(&mut self, key: Key) {
+        match (self.failover_test.state, key) {
+            (TestPageState::Running, Key::Esc) if self.cancel() == Cancel::No => self.quit(),
+            (TestPageState::Running, _) => {}
+            (TestPageState::Confirming, Key::Enter) => self.confirm_test(),
+            (TestPageState::Confirming, Key::Esc) => {
+                let has_run = !self.failover_test.report.is_empty();
+                self.failover_test.state = if has_run { TestPageState::Over } else { TestPageState::Offered };
+            }
+            (TestPageState::Confirming, key) => {
+                self.line.press(key);
+            }
+            (_, Key::Char('t')) => {
+                self.line = LineEdit::default();
+                self.scroll = 0;
+                self.failover_test.state = TestPageState::Confirming;
+            }
+            (_, Key::Enter) => self.effects.push(WizardEffect::Monitor),
+            (_, Key::Char('q')) => self.effects.push(WizardEffect::Quit),
+            _ => {}
+        }
+    }
+
+    fn confirm_test(&mut self) {
+        if self.line.text().trim() != self.draft.name {
+            self.notice = format!("type {} to start", self.draft.name);
+        } else if let Some(order) = self.session.as_mut().and_then(Session::start_test) {
+            self.obey(order);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+//! `docs/first-cluster.md`: its keys are pressed in the demo, and its pictures are the screens. `HATUI_BLESS=1` writes them again.
+
+use std::path::{Path, PathBuf};
+
+use hatui::app::Key;
+use hatui::runtime::WizardEnding;
+use hatui::wizard::WizardPage;
+
+use super::demo::DemoSession;
+
+fn path() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/first-cluster.md")
+}
+
+/// Compares the screen with the picture of this name.
+fn assert_picture(name: &str, session: &DemoSession) {
+    let mut page = std::fs::read_to_string(path()).unwrap();
+    let marker = format!("<!-- wizard: {name} -->\n```text\n");
+    let start = page.find(&marker).unwrap() + marker.len();
+    let picture = start..start + page[start..].find("```").unwrap();
+    let screen = format!("{}\n", session.screen().trim_end());
+    if std::env::var_os("HATUI_BLESS").is_some() {
+        page.replace_range(picture, &screen);
+        return std::fs::write(path(), page).unwrap();
+    }
+    // The measured times depend on the order in which the watchers of the nodes report.
+    let is_same = if session.wizard.page() == WizardPage::Proof {
+        letters(&page[picture]) == letters(&screen)
+    } else {
+        page[picture] == screen
+    };
+    assert!(is_same, "the picture `{name}` is old: HATUI_BLESS=1 cargo test --test it wizard::tutorial\n{screen}");
+}
+
+fn letters(screen: &str) -> String {
+    screen.chars().filter(char::is_ascii_alphabetic).collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn keys_of_the_manual_lead_to_its_pictures() {
+    let mut session = DemoSession::start();
+    assert_picture("kind", &session);
+    session.go_to(WizardPage::Machines).await;
+    session.keys(" ubuntu");
+    assert_picture("system", &session);
+    session.keys("\n");
+    session.go_to(WizardPage::Network).await;
+    assert_picture("network", &session);
+    session.go_to(WizardPage::Storage).await;
+    session.keys("\t\t\t git\n\n");
+    session.assert_shows("▸ Patch server ○ no ○ yes");
+    session.keys("y");
+    assert_picture("storage", &session);
+    session.go_to(WizardPage::Service).await;
+    assert_picture("service", &session);
+    session.go_to(WizardPage::Review).await;
+    session.wait_for("Type yes to start").await;
+    assert_picture("review", &session);
+    session.keys("yes\n");
+    session.wait_for("build DRBD").await;
+    assert_picture("build", &session);
+    session.wait_for("Testing the failover").await;
+    session.assert_service_runs();
+    session.wait_for("(Primary)").await;
+    session.wait_for("is OFFLINE").await;
+    assert_picture("test", &session);
+    session.wait_for("The cluster is ready").await;
+    assert_picture("result", &session);
+    assert_eq!(session.key(Key::Enter), Some(WizardEnding::Monitor));
+}
