@@ -16,8 +16,9 @@ use super::replication_history::ReplicationHistory;
 use super::stored::{Forecasts, StoredReport};
 use super::traffic::Meters;
 use super::{
-    ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName,
-    Observation, Observed, PerNodeView, ReplicaSet, Reported, ResourceId, Text, Traffic, View, facts_of, per_node,
+    ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, FixReader, Freshness,
+    NodeName, Observation, Observed, PerNodeView, Problem, ReplicaSet, Reported, ResourceId, Rule, Text, Topic,
+    Traffic, View, facts_of, per_node,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -43,6 +44,8 @@ pub struct Cluster {
     meters: Meters,
     /// When the first Pacemaker status arrived.
     first_status: Option<Stamp>,
+    problems: Vec<Problem>,
+    /// The text of each problem, in the same order.
     findings: Vec<Finding>,
     unknown: Vec<(FindingKey, Text)>,
     /// The latest DC changes, oldest first.
@@ -98,7 +101,7 @@ impl Cluster {
         &self.readiness
     }
 
-    /// The same, to add results. The findings change with the next [`refresh`](Self::refresh).
+    /// The answers about the next failover, to add to. The findings change with the next [`refresh`](Self::refresh).
     pub(crate) fn readiness_mut(&mut self) -> &mut Readiness {
         &mut self.readiness
     }
@@ -116,6 +119,29 @@ impl Cluster {
     /// The findings, worst first; ignored ones last.
     pub fn findings(&self) -> &[Finding] {
         &self.findings
+    }
+
+    /// The findings with their types, in the same order.
+    pub(crate) fn problems(&self) -> &[Problem] {
+        &self.problems
+    }
+
+    pub(crate) fn counted_problems(&self) -> impl Iterator<Item = &Problem> {
+        self.problems.iter().filter(|problem| !problem.is_ignored)
+    }
+
+    /// The problem behind a finding that is shown.
+    pub(crate) fn problem(&self, key: &FindingKey) -> Option<&Problem> {
+        self.problems.get(self.findings.iter().position(|finding| finding.key == *key)?)
+    }
+
+    pub(crate) fn has_problem(&self, rule: Rule) -> bool {
+        self.problems.iter().any(|problem| problem.rule == rule)
+    }
+
+    pub(crate) fn findings_about(&self, is_wanted: impl Fn(&Topic) -> bool) -> Vec<&Finding> {
+        let wanted = self.problems.iter().zip(&self.findings).filter(|(problem, _)| is_wanted(&problem.subject));
+        wanted.map(|(_, finding)| finding).collect()
     }
 
     /// Leaves these findings out of the verdict.
@@ -152,9 +178,9 @@ impl Cluster {
 
     /// A DRBD resource whose copies are not all connected and UpToDate, unless the finding about that is ignored.
     pub(super) fn out_of_sync(&self) -> Option<&ReplicaSet> {
-        let of_drbd = || self.ignored_findings().filter(|finding| finding.key.rule.starts_with("drbd-"));
-        let is_accepted = |replica: &ReplicaSet| of_drbd().any(|finding| finding.key.is_about(replica));
-        self.state.replicas.iter().find(|replica| !replica.is_in_sync() && !is_accepted(replica))
+        let ignored = self.problems.iter().filter(|problem| problem.is_ignored && problem.rule != Rule::FailoverHangs);
+        let accepted: Vec<_> = ignored.filter_map(|problem| problem.subject.drbd()).collect();
+        self.state.replicas.iter().find(|replica| !replica.is_in_sync() && !accepted.contains(&&replica.name))
     }
 
     /// Whether a problem was found that is no finding yet, since it may pass, or the status is being collected.
@@ -189,8 +215,7 @@ impl Cluster {
         let is_absent = |view: &View| {
             matches!(view.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing))
         };
-        let has_finding =
-            self.findings().iter().any(|finding| matches!(finding.key.rule, "cluster-down" | "without-pacemaker"));
+        let has_finding = self.has_problem(Rule::ClusterDown) || self.has_problem(Rule::WithoutPacemaker);
         // It may run on a node that hatui does not see: a member of Corosync, or a peer of DRBD.
         let views = self.views().values().filter(|view| view.is_connected() && is_absent(view)).count();
         let members = self.state().quorum.iter().map(|quorum| quorum.members.len());
@@ -202,13 +227,14 @@ impl Cluster {
 
     /// Whether the cluster is split. While a membership changes, the cluster state also has several partitions for a moment.
     pub fn is_split(&self) -> bool {
-        self.findings.iter().any(|finding| finding.key.rule == "split-cluster")
+        self.has_problem(Rule::SplitCluster)
     }
 
     /// The verdict.
     pub fn verdict(&self) -> Verdict {
         let worst = self.counted_findings().map(|finding| finding.severity).max();
-        match Verdict::with_worst(&self.state, &self.findings, worst, self.out_of_sync()) {
+        let rules: Vec<_> = self.problems.iter().map(|problem| problem.rule).collect();
+        match Verdict::with_worst(&self.state, &rules, worst, self.out_of_sync()) {
             Verdict::Healthy if self.incomplete_data().is_some() => Verdict::Unknown,
             verdict => verdict,
         }
@@ -302,11 +328,23 @@ impl Cluster {
         self.log_changes(now);
         self.track_differences(now);
         let results = findings::run_rules(self, now);
-        let settled = findings::settle(results, &mut self.since, &self.findings, now);
-        let (ignored, counted): (Vec<_>, _) = settled.findings.into_iter().partition(|one| self.is_ignored(one));
-        let marked = |finding: Finding| Finding { words: Text::from(format!("ignored: {}", finding.words)), ..finding };
-        self.findings = counted.into_iter().chain(ignored.into_iter().map(marked)).collect();
+        let settled = findings::settle(results, &mut self.since, &self.problems, now);
+        self.problems = settled.findings;
+        for problem in &mut self.problems {
+            problem.is_ignored = self.ignored.iter().any(|pattern| pattern.matches(&problem.key()));
+        }
+        self.problems.sort_by_key(|problem| problem.is_ignored);
         self.unknown = settled.unknown;
+        self.render_findings();
+    }
+
+    pub(crate) fn set_reader(&mut self, reader: FixReader) {
+        self.audience.reader = reader;
+        self.render_findings();
+    }
+
+    fn render_findings(&mut self) {
+        self.findings = self.problems.iter().map(|problem| problem.render(self.audience.reader)).collect();
     }
 
     /// Converts a time by the clock of a node, in seconds since 1970, to hatui's clock.

@@ -1,6 +1,6 @@
 //! How fencing is configured: which devices can fence a node, in which order, and who wins a race.
 
-use super::{NodeName, ResourceId, Text};
+use super::{NodeName, ResourceId, Text, argv};
 
 /// Whether a number or a time in Pacemaker's configuration is not zero.
 pub fn is_nonzero(value: &str) -> bool {
@@ -108,7 +108,7 @@ impl FenceSetup {
     pub fn race_fix(&self, [one, other]: [&NodeName; 2]) -> Option<String> {
         let methods = self.fence_methods(one);
         let device = methods.first()?.1.first().filter(|_| self.race_guard([one, other]).is_none())?;
-        Some(format!("crm_resource -r {} -p pcmk_delay_max -v 15s", device.id))
+        Some(argv!["crm_resource", "-r", device.id, "-p", "pcmk_delay_max", "-v", "15s"].to_string())
     }
 
     /// Whether `user` is configured to fence `target` with devices.

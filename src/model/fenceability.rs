@@ -9,7 +9,10 @@ use std::collections::BTreeSet;
 
 use super::findings::ADD_FENCE_DEVICE;
 use super::readiness::{FencePair, Readiness};
-use super::{Cluster, FenceDevice, NodeKind, NodeName, PacemakerStatus, Primitive, ResourceId};
+use super::{
+    Cluster, FenceDevice, FenceSetup, Fix, NodeKind, NodeName, PacemakerStatus, Primitive, Remedy, ResourceId, argv,
+    fix,
+};
 
 /// Whether the other nodes can fence a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -90,25 +93,28 @@ impl FenceObstacle {
         }
     }
 
-    pub(crate) fn fix(&self, target: &NodeName) -> String {
-        let check = format!("check on another node: stonith_admin --list {target}");
+    pub(crate) fn fix(&self, target: &NodeName) -> Fix {
+        let check = fix!["; check on another node: ", argv!["stonith_admin", "--list", target]];
         match self {
-            Self::NoNode => "start another node".to_owned(),
-            Self::NoDevice => ADD_FENCE_DEVICE.to_owned(),
-            Self::NotListed(None) => format!("add {target} to pcmk_host_list or pcmk_host_map of its device; {check}"),
+            Self::NoNode => "start another node".into(),
+            Self::NoDevice => ADD_FENCE_DEVICE.into(),
+            Self::NotListed(None) => {
+                fix![format!("add {target} to pcmk_host_list or pcmk_host_map of its device"), check]
+            }
             Self::NotListed(Some(SimilarTarget { device, .. })) => {
-                format!("write {target} in pcmk_host_list or pcmk_host_map of {device}; {check}")
+                fix![format!("write {target} in pcmk_host_list or pcmk_host_map of {device}"), check]
             }
             Self::Disabled(device) => {
-                format!(":resource start {device}, or: crm_resource -r {device} --meta -d target-role")
+                let command = argv!["crm_resource", "-r", device, "--meta", "-d", "target-role"];
+                Fix::either(Remedy::Start(device.clone()), command).without_keys()
             }
-            Self::Banned(device) => format!("remove its constraint, shown by: crm_resource --constraints -r {device}"),
+            Self::Banned(device) => {
+                fix!["remove its constraint, shown by: ", argv!["crm_resource", "--constraints", "-r", device]]
+            }
             Self::Failed { device, .. } => {
-                format!(
-                    "repair it; check it again (B, then r); then :resource cleanup {device}, or: crm_resource --cleanup -r {device}"
-                )
+                fix!["repair it; check it again on the fencing board; then ", Fix::cleanup(device)].without_keys()
             }
-            Self::Level(_) => "correct the levels, shown by: cibadmin -Q -o fencing-topology".to_owned(),
+            Self::Level(_) => "correct the levels, shown by: cibadmin -Q -o fencing-topology".into(),
         }
     }
 }
@@ -257,28 +263,39 @@ impl<'a> FenceQuestion<'a> {
                 return FenceObstacle::Failed { device: (*device).clone(), user: (*user).clone() };
             }
         }
-        let is_tried = |device: &&FenceDevice| methods.iter().flatten().any(|id| **id == device.id);
-        for device in
-            self.configured_devices().filter(is_tried).filter(|device| device.lists(self.target) != Some(false))
-        {
+        self.readiness
+            .fence_setup()
+            .map_or(FenceObstacle::NotListed(None), |setup| setup.obstacle(self.target, &self.users))
+    }
+}
+
+impl FenceSetup {
+    /// What in the configuration keeps `users` from fencing a node, given that they cannot.
+    pub(super) fn obstacle(&self, target: &NodeName, users: &[&NodeName]) -> FenceObstacle {
+        let levels: Vec<_> = self.levels_of(target).collect();
+        let tried = self
+            .devices
+            .iter()
+            .filter(|device| levels.is_empty() || levels.iter().any(|level| level.devices.contains(&device.id)));
+        for device in tried.filter(|device| device.lists(target) != Some(false)) {
             if device.is_disabled {
                 return FenceObstacle::Disabled(device.id.clone());
             }
-            if !self.users.iter().any(|user| device.serves(user)) {
+            if !users.iter().any(|user| device.serves(user)) {
                 return FenceObstacle::Banned(device.id.clone());
             }
         }
-        let first_level = self.readiness.fence_setup().and_then(|setup| setup.levels_of(self.target).next());
-        first_level
-            .map_or_else(|| FenceObstacle::NotListed(self.similar_target()), |level| FenceObstacle::Level(level.index))
+        levels.first().map_or_else(
+            || FenceObstacle::NotListed(self.similar_target(target)),
+            |level| FenceObstacle::Level(level.index),
+        )
     }
 
-    fn similar_target(&self) -> Option<SimilarTarget> {
+    fn similar_target(&self, target: &NodeName) -> Option<SimilarTarget> {
         let host =
             |name: &NodeName| name.split('.').next().unwrap_or_default().to_ascii_lowercase().replace(['-', '_'], "");
-        self.configured_devices().find_map(|device| {
-            let name =
-                device.targets.iter().flatten().find(|name| *name != self.target && host(name) == host(self.target))?;
+        self.devices.iter().find_map(|device| {
+            let name = device.targets.iter().flatten().find(|name| *name != target && host(name) == host(target))?;
             Some(SimilarTarget { device: device.id.clone(), name: name.clone() })
         })
     }

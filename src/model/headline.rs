@@ -2,7 +2,8 @@
 
 use super::units::{count, list};
 use super::{
-    Cluster, Failovers, Feed, FenceStatus, Finding, Item, NodeName, Primitive, ResourceId, Severity, Text, Verdict,
+    Cluster, Failovers, Feed, FenceStatus, Item, NodeName, Primitive, Problem, ResourceId, Rule, Severity, Text,
+    Verdict,
 };
 use crate::wire::Stamp;
 
@@ -13,7 +14,7 @@ pub fn verdict_word(cluster: &Cluster) -> &'static str {
     let replicated = cluster.out_of_sync().is_none();
     if verdict == Verdict::Degraded
         && !actionable.is_empty()
-        && actionable.into_iter().all(is_missing_data)
+        && actionable.into_iter().all(|finding| finding.rule.is_missing_data())
         && replicated
     {
         return "PARTLY MONITORED";
@@ -21,16 +22,9 @@ pub fn verdict_word(cluster: &Cluster) -> &'static str {
     verdict.word()
 }
 
-/// Whether a finding is about data that hatui does not get, and not about the cluster.
-fn is_missing_data(finding: &Finding) -> bool {
-    let rules =
-        ["node-refused", "node-silent", "data-stale", "not-permitted", "tool-missing", "tool-failed", "unreadable"];
-    rules.contains(&finding.key.rule)
-}
-
 /// The findings that need an action, worst first.
-fn actionable_findings(cluster: &Cluster) -> Vec<&Finding> {
-    cluster.counted_findings().filter(|finding| finding.severity > Severity::Info).collect()
+fn actionable_findings(cluster: &Cluster) -> Vec<&Problem> {
+    cluster.counted_problems().filter(|finding| finding.severity > Severity::Info).collect()
 }
 
 /// The line beside the verdict at `now`. `(+2 more)`: there are two more warnings or critical findings.
@@ -54,33 +48,27 @@ pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
 fn summary(cluster: &Cluster, now: Stamp) -> Text {
     let actionable = actionable_findings(cluster);
     let [worst, others @ ..] = actionable.as_slice() else { return without_findings(cluster, now) };
-    let line = if is_lost(worst) { lost_line(cluster, &actionable, worst) } else { worst.words.to_string() };
+    let line = if worst.rule.is_node_lost() { lost_line(cluster, &actionable, worst) } else { worst.title.to_string() };
     Text::from(if others.is_empty() { line } else { format!("{line} (+{} more)", others.len()) })
-}
-
-fn is_lost(finding: &Finding) -> bool {
-    matches!(finding.key.rule, "node-unreachable" | "node-unclean")
 }
 
 /// One line for a lost node: its services, and the state of its fencing. Narrow screens cut the end, which the panes show too.
 /// Of several nodes, one with services is shown.
-fn lost_line(cluster: &Cluster, actionable: &[&Finding], worst: &Finding) -> String {
-    let has_services = |finding: &&&Finding| is_lost(finding) && !services_on(cluster, finding).is_empty();
+fn lost_line(cluster: &Cluster, actionable: &[&Problem], worst: &Problem) -> String {
+    let has_services = |finding: &&&Problem| finding.rule.is_node_lost() && !services_on(cluster, finding).is_empty();
     let lost = actionable.iter().find(has_services).copied().unwrap_or(worst);
-    let has_finding = |rule: &str| {
-        actionable.iter().any(|finding| finding.key.rule == rule && finding.key.subject == lost.key.subject)
-    };
+    let has_finding = |rule: Rule| actionable.iter().any(|finding| finding.is(rule, &lost.subject));
     let disabled = cluster.state().status.as_ref().and_then(|status| status.options.fencing_enabled) == Some(false);
     let fencing = if disabled {
         "fencing disabled"
-    } else if has_finding("fencing-pending") {
+    } else if has_finding(Rule::FencingPending) {
         "fencing pending"
-    } else if has_finding("fencing-failed") {
+    } else if has_finding(Rule::FencingFailed) {
         "fencing failed"
     } else {
         "must be fenced"
     };
-    let node = &lost.key.subject;
+    let node = &lost.subject;
     let state = if lost.severity == Severity::Critical {
         format!("{node} lost, {fencing}")
     } else {
@@ -93,9 +81,9 @@ fn lost_line(cluster: &Cluster, actionable: &[&Finding], worst: &Finding) -> Str
 }
 
 /// The services that ran on a lost node. DRBD disks are named only if nothing else ran there.
-fn services_on<'a>(cluster: &'a Cluster, lost: &Finding) -> Vec<&'a ResourceId> {
-    let node = NodeName::new(&lost.key.subject);
-    let services = cluster.state().status.iter().flat_map(|status| status.services_only_on(&node));
+fn services_on<'a>(cluster: &'a Cluster, lost: &Problem) -> Vec<&'a ResourceId> {
+    let Some(node) = lost.subject.node() else { return Vec::new() };
+    let services = cluster.state().status.iter().flat_map(|status| status.services_only_on(node));
     let (disks, others): (Vec<&Item>, Vec<&Item>) =
         services.partition(|item| item.primitives().any(Primitive::is_drbd));
     let named = if others.is_empty() { disks } else { others };
@@ -125,8 +113,8 @@ fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
         return Text::from(format!("DRBD {}: not all copies connected and UpToDate", replica.name));
     }
     let Some(status) = &cluster.state().status else {
-        let state = cluster.findings().iter().find(|finding| finding.key.rule == "without-pacemaker");
-        return state.map_or_else(|| Text::from("cluster status unknown"), |finding| finding.words.clone());
+        let state = cluster.problems().iter().find(|finding| finding.rule == Rule::WithoutPacemaker);
+        return state.map_or_else(|| Text::from("cluster status unknown"), |finding| finding.title.clone());
     };
     let running = status.primitives().filter(|primitive| !primitive.on.is_empty()).count();
     let (nodes, resources) = (count(status.members.len(), "node"), count(running, "resource"));

@@ -107,7 +107,7 @@ fn run_fix(lab: &Lab, case: &Case, fix: &str) {
     let lines = fix.lines().filter(|line| case.step.as_ref().is_none_or(|step| line.contains(step)));
     let mut count = 0;
     for line in lines {
-        if let Some((_, action)) = line.split_once("hatui run ").filter(|_| case.step.is_some()) {
+        if let Some((_, action)) = line.split_once("hatui cluster ").filter(|_| case.step.is_some()) {
             let (code, text) = lab.run_hatui(&[
                 "run",
                 "--yes",
@@ -115,7 +115,7 @@ fn run_fix(lab: &Lab, case: &Case, fix: &str) {
                 NODES[0],
                 "-n",
                 NODES[1],
-                &action.replace("NODE", NODES[1]),
+                &format!("cluster {}", action.replace("NODE", NODES[1])),
             ]);
             assert_eq!(code, 0, "{}: {text}", case.title());
             count += 1;

@@ -63,7 +63,7 @@ async fn healthy_cluster_shows_where_each_service_goes() {
     );
     for (columns, rows) in [(80, 24), (140, 40)] {
         let screen = screen(&mut session, columns, rows);
-        assert!(screen.contains("failover to ha-node-2") || screen.contains("→ ha-node-2"), "{screen}");
+        assert!(screen.contains("spare: ha-node-2"), "{screen}");
     }
 }
 
@@ -173,4 +173,16 @@ async fn command_in_a_fix_works_on_the_why_page() {
     session.press(&command.chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
     session.run_action("the end of the standby").await;
     wait(&mut session, "a failover", |app| answer(app)["answer"] == "yes").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_fix_is_a_command_in_text_and_a_key_on_the_screen() {
+    let mut session = Session::start("two-nodes").await;
+    run(&mut session, "crm_attribute", &["-N", "ha-node-2", "-n", "standby", "-v", "on"]);
+    wait(&mut session, "the standby", |app| has_finding(app, "node-standby")).await;
+    let in_text = &status(&session.app)["findings"][0]["help"];
+    assert_eq!(in_text, "`hatui node online ha-node-2`, or: crm_standby -N ha-node-2 -D");
+    session.press(&[Key::Char('6'), Key::Enter]);
+    let details = screen(&mut session, 120, 30);
+    assert!(details.contains("press s, or: crm_standby -N ha-node-2 -D"), "{details}");
 }

@@ -8,7 +8,7 @@ use crate::support::cases::play::{Order, play};
 use crate::support::cases::situation::{Base, Case};
 
 /// The cases, by file.
-fn cases() -> Vec<(&'static str, Case)> {
+pub(crate) fn cases() -> Vec<(&'static str, Case)> {
     crate::support::cases::FINDINGS.clone()
 }
 
@@ -35,6 +35,9 @@ fn every_case_has_exactly_its_findings() {
                 differ("fix", std::slice::from_ref(fix), &steps);
             }
         }
+        let steps = outcome.raw.iter().flat_map(|finding| &finding.help).map(ToString::to_string);
+        let with_keys: Vec<_> = steps.filter(|step| step.contains("press ") || step.starts_with(':')).collect();
+        differ("keys of the screen in a text", &[], &with_keys);
         if let Some(log) = &case.log {
             differ("log", log, &outcome.log);
         }

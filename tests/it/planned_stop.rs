@@ -52,7 +52,7 @@ async fn a_later_session_knows_the_stop_and_its_time_until_the_next_start() {
     let mut session = session.kill_and_restart(StateDir::nowhere());
     session.app = session.app.utc_offset(7200);
     pass(&mut session, 2).await;
-    assert_eq!(session.app.headline(), format!("stopped by hatui at {minute}; `hatui run cluster start` starts it"));
+    assert_eq!(session.app.headline(), format!("stopped by hatui at {minute}; `hatui cluster start` starts it"));
     assert_eq!(session.app.live().verdict(), Verdict::Critical);
 
     // ha-node-2 stays down with the mark in its older CIB.

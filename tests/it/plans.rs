@@ -256,12 +256,15 @@ fn split_brain_fix_leads_to_the_comparison() {
 }
 
 #[test]
-fn cleanup_fix_names_key_and_shell_command() {
+fn cleanup_fix_names_the_commands_of_hatui_and_pacemaker() {
     let world = World::named("plans: a resource failed at its threshold");
     let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");
     let refusal = plan(&intent, world.situation()).expect_err("a refusal");
     let fixes: Vec<&str> = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref()).collect();
-    assert!(fixes.contains(&"press c, or: crm_resource --cleanup -r web-ip -N ha-node-2"), "{fixes:?}");
+    assert!(
+        fixes.contains(&"`hatui resource cleanup web-ip ha-node-2`, or: crm_resource --cleanup -r web-ip -N ha-node-2"),
+        "{fixes:?}"
+    );
     // The key works on the page that names it.
     let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
     app.plan_action(&intent);

@@ -176,3 +176,60 @@ fn a_password_in_an_exit_reason_reaches_no_output() {
         assert!(command != "status" || out.contains("db://app:****@host"), "{out}");
     }
 }
+
+#[test]
+fn names_in_a_fix_are_quoted() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-quoted-name");
+    let standby = r#"uname="b"><instance_attributes id="set"><nvpair id="standby" name="standby" value="on"/></instance_attributes></node>"#;
+    let cib = cib(DB, [&history_of_db(&[("start", 0)]), ""]).replace(r#"uname="b"/>"#, standby);
+    for (name, quoted) in [("b; echo", "'b; echo'"), ("b'$x", r"'b'\''$x'")] {
+        let status = run_on(&home, &cib.replace(r#"uname="b""#, &format!(r#"uname="{name}""#)), "status").out;
+        assert!(status.contains(&format!("`hatui node online {quoted}`, or: crm_standby -N {quoted} -D")), "{status}");
+    }
+}
+
+fn target_role(id: &str, score: u32, role: &str) -> String {
+    format!(
+        r#"<meta_attributes id="{id}" score="{score}"><nvpair id="{id}-role" name="target-role" value="{role}"/></meta_attributes>"#
+    )
+}
+
+#[test]
+fn set_with_the_higher_score_enables_a_fence_device() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-scores");
+    for score in [1, 20] {
+        let sets = target_role("off", score, "Stopped") + &target_role("on", 10, "Started");
+        let device = format!(
+            r#"<primitive id="fence" class="stonith" type="fence_ipmilan">{sets}<instance_attributes id="set">
+<nvpair id="hosts" name="pcmk_host_list" value="a b"/></instance_attributes></primitive>"#
+        );
+        let cib = cib(&device, ["", ""]).replace(r#"value="false""#, r#"value="true""#);
+        let status = run_on(&home, &cib, "status").out;
+        assert_eq!(status.contains("cannot be fenced"), score == 20, "{status}");
+    }
+}
+
+#[test]
+fn fix_overrides_the_target_role_of_a_template() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-template");
+    let stopped = target_role("off", 0, "Stopped");
+    let resources = format!(
+        r#"<template id="base" class="ocf" provider="pacemaker" type="Dummy">{stopped}</template><primitive id="db" template="base"/>"#
+    );
+    let answer = run_on(&home, &cib(&resources, ["", ""]), "why|db").out;
+    let args = "-r db --meta -p target-role -v Started";
+    assert!(answer.contains(&format!("crm_resource {args}")), "{answer}");
+    let file = home.0.join("cib.xml");
+    std::process::Command::new("crm_resource").args(args.split(' ')).env("CIB_file", &file).output().unwrap();
+    let answer = run_on(&home, &std::fs::read_to_string(file).unwrap(), "why|db").out;
+    assert!(answer.contains("db") && !answer.contains("target-role"), "{answer}");
+}

@@ -2,7 +2,7 @@
 
 use super::super::command::native;
 use super::{ActionPlan, ConfigChange, Expect, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Text, Undo};
-use crate::model::{LeftoverKind, Location, ReplicaSet, Score};
+use crate::model::{LeftoverKind, Location, Remedy, ReplicaSet, Score, fix};
 
 /// Removes constraints.
 pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan, Refusal> {
@@ -26,13 +26,16 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
     let mut until = Vec::new();
     for id in ids {
         if !native::is_id(id) {
-            draft.refuse(format!("invalid constraint id: {id}"), "see `:findings` for left-over constraints");
+            draft.refuse(
+                format!("invalid constraint id: {id}"),
+                fix!["see ", Remedy::Pane("findings"), " for left-over constraints"],
+            );
             continue;
         }
         let Some(location) = locations.iter().find(|location| location.id == *id) else {
             let known = locations.iter().map(|location| location.id.as_str());
             let message = crate::spelling::no_such("location constraint", id, known);
-            draft.refuse(message, "see `:findings` for left-over constraints");
+            draft.refuse(message, fix!["see ", Remedy::Pane("findings"), " for left-over constraints"]);
             continue;
         };
         match location.left_by_move() {

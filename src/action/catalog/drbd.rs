@@ -8,7 +8,9 @@ use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
     StepNode, Undo, check_drbd_quorum,
 };
-use crate::model::{ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, ReplicaSet, ReplicaVolume, VolumeCopy};
+use crate::model::{
+    ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, Fix, Remedy, ReplicaSet, ReplicaVolume, Rule, VolumeCopy,
+};
 use crate::steps::NEWS;
 use crate::wire::Argv;
 
@@ -36,7 +38,7 @@ pub(super) fn require_connection(draft: &mut PlanDraft<'_>, node: &NodeName) {
             draft.situation.cluster.state().replicas.iter().flat_map(ReplicaSet::holders).map(NodeName::as_str),
         );
         let meant = crate::spelling::suggestion(node, known);
-        draft.refuse(format!("not connected to {node}: drbdadm must run there{meant}"), format!("`:watch {node}`"));
+        draft.refuse(format!("not connected to {node}: drbdadm must run there{meant}"), Remedy::Watch(node.clone()));
     }
 }
 
@@ -150,7 +152,7 @@ fn require_peer(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName
     if replica.connection(node) != Some(&ConnectionState::Connected) {
         let fix = replica
             .split()
-            .map_or_else(|| "connect it first".to_owned(), |connection| replica.split_brain_fix(connection));
+            .map_or_else(|| "connect it first".into(), |connection| replica.way_out_of_split_brain(connection));
         draft.refuse(format!("{} is not connected on {node}{why}", replica.name), fix);
     }
 }
@@ -176,7 +178,7 @@ fn connect(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
 /// Warns about a connect in a possible split brain: DRBD goes StandAlone again, or discards the data of a node.
 fn warn_of_split_brain(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) {
     let split = replica.split();
-    let fix = split.map_or_else(String::new, |connection| replica.split_brain_fix(connection));
+    let fix = split.map_or_else(Fix::default, |connection| replica.way_out_of_split_brain(connection));
     let unsure = replica.ends(node).filter(|end| end.tie.is_standalone() && replica.older_end(end.tie).is_none());
     let mut at_risk: Vec<&NodeName> = unsure.flat_map(|end| replica.may_discard(end.tie)).collect();
     at_risk.sort_unstable();
@@ -220,14 +222,14 @@ fn refuse_if_managed(draft: &mut PlanDraft<'_>, name: &DrbdName) {
     if let Some(manager) = draft.situation.manager_of(name) {
         draft.refuse(
             format!("Pacemaker manages DRBD here ({manager}), including the role of {name}"),
-            "move the promoted role instead (p)",
+            "move the promoted role instead: resource promote RESOURCE NODE",
         );
     }
 }
 
 fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     refuse_if_managed(draft, &replica.name);
-    if draft.situation.cluster.findings().iter().any(|finding| finding.key.rule == "cluster-down") {
+    if draft.situation.cluster.has_problem(Rule::ClusterDown) {
         let message = format!("Pacemaker is stopped, and may manage {}", replica.name);
         draft.remark(RemarkLevel::Raise, message, "make it Secondary again before the cluster starts");
     }
@@ -240,7 +242,7 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
             format!("drbd secondary {} {other}", replica.name),
         );
     }
-    draft.remarks.extend(super::super::preview::chosen_copy_remark(replica, node));
+    draft.remarks.extend(super::super::preview::chosen_copy_remark(draft.situation, replica, node));
     if replica.connection(node).is_some_and(|state| *state != ConnectionState::Connected) {
         draft.remark(
             RemarkLevel::Raise,

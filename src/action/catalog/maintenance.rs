@@ -5,7 +5,7 @@ use super::{
     ActionPlan, ConfigChange, Expect, FoundResource, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId,
     Undo, root_id,
 };
-use crate::model::{NodeState, Restriction};
+use crate::model::{Fix, NodeState, Restriction};
 
 /// Starts or ends maintenance.
 pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switch) -> Result<ActionPlan, Refusal> {
@@ -49,8 +49,11 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switc
                 draft.keys.extend(situation.keys(&[&root]));
                 let description =
                     if enable { format!("start maintenance of {root}") } else { format!("end maintenance of {root}") };
-                let value =
-                    if enable { Some("true") } else { situation.cluster.value_against(Restriction::Maintenance) };
+                let value = if enable {
+                    Some("true")
+                } else {
+                    situation.cluster.value_against(&root, Restriction::Maintenance)
+                };
                 let change = ConfigChange::meta(&root, "maintenance", value);
                 (Expect::ResourceMaintenance(root, enable), description, change)
             }
@@ -129,14 +132,11 @@ pub(super) fn manage(mut draft: PlanDraft<'_>, resource: &ResourceId, on: Switch
     }
     let failed = found.primitives().iter().any(|primitive| primitive.failed == Some(true));
     if enable && failed {
-        draft.remark(
-            RemarkLevel::Warn,
-            format!("{root} has failed: the cluster reacts at once"),
-            format!("press c, or: crm_resource --cleanup -r {root}"),
-        );
+        draft.remark(RemarkLevel::Warn, format!("{root} has failed: the cluster reacts at once"), Fix::cleanup(&root));
     }
     let description = format!("{} {root}", if enable { "manage" } else { "unmanage" });
-    let value = if enable { draft.situation.cluster.value_against(Restriction::Unmanaged) } else { Some("false") };
+    let value =
+        if enable { draft.situation.cluster.value_against(&root, Restriction::Unmanaged) } else { Some("false") };
     draft.change(description, ConfigChange::meta(&root, "is-managed", value), vec![expect.clone()]);
     draft.wait("until the status shows it", vec![expect.clone()], format!("{root} stays {state}"));
     draft.expected.push(expect);

@@ -46,7 +46,7 @@ const WAIT: Duration = Duration::from_mins(3);
 pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Refusal> {
     let title = intent.title();
     if situation.status().is_none() && drbd_node(intent, situation).is_none() && !intent.is_of_stack() {
-        let fix = "wait until a node reports, or see `:nodes`";
+        let fix = situation.cluster.render(&fix!["wait until a node reports, or see ", Remedy::Pane("nodes")]);
         return Err(Refusal::because(title, "cluster state unknown", fix));
     }
     let draft = PlanDraft::new(intent, situation);
@@ -174,7 +174,7 @@ impl<'a> PlanDraft<'a> {
             Refusal::because(
                 self.intent.title(),
                 self.situation.no_such_resource(id),
-                "see `:resources`, or run `hatui status`",
+                self.situation.cluster.render(&fix!["see ", Remedy::Pane("resources")]),
             )
         })
     }
@@ -194,8 +194,10 @@ impl<'a> PlanDraft<'a> {
                 "no quorum (no-quorum-policy=ignore): the other partition may run the services too",
                 fix!["first compare the nodes: ", Remedy::PerNodeView],
             ),
-            Some(false) => self
-                .refuse("no quorum: the cluster starts and moves nothing", "bring more nodes online, or see `:quorum`"),
+            Some(false) => self.refuse(
+                "no quorum: the cluster starts and moves nothing",
+                fix!["bring more nodes online, or see ", Remedy::Pane("quorum")],
+            ),
             None => self.warn("quorum unknown"),
         }
         self.require_dc();

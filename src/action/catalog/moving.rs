@@ -10,7 +10,7 @@ use super::{
     PreviewRequest, PreviewStep, Refusal, RemarkLevel, ResourceId, Text, Undo, check_drbd_quorum, could_run,
     existing_constraints, kind, node_obstacle, root_id, unmanaged_reason,
 };
-use crate::model::{Location, NodeState, Role};
+use crate::model::{Fix, Location, NodeState, Role};
 
 /// Moves a resource or group to `to`; of a promotable clone, the promoted role.
 pub(super) fn plan(
@@ -173,7 +173,7 @@ fn check_obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &No
         draft.refuse(format!("promotion of {root} is disabled (target-role)"), format!("resource promote {root}"));
     }
     if let Some(stuck) = parts.iter().find(|primitive| primitive.blocked == Some(true)) {
-        let fix = format!("fix the cause, then press c, or: crm_resource --cleanup -r {}", stuck.id);
+        let fix = Fix::cleanup(&stuck.id).after_repair();
         draft.refuse(format!("{} is blocked", stuck.id), fix);
     }
     for (id, promoted_only) in situation.bans(found, to) {
@@ -188,10 +188,7 @@ fn check_obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &No
         draft.refuse(format!("banned from {to} by constraint {id}"), fix);
     }
     if let Some((id, count)) = situation.exhausted_fail_count(found, to) {
-        draft.refuse(
-            format!("{id} failed too often on {to}: fail count {count}"),
-            format!("press c, or: crm_resource --cleanup -r {id} -N {to}"),
-        );
+        draft.refuse(format!("{id} failed too often on {to}: fail count {count}"), Fix::cleanup_on(id, to));
     }
     if parts.iter().any(|primitive| primitive.role.is_moving()) {
         draft.warn(format!("{root} is already in transition"));
@@ -232,7 +229,7 @@ fn check_copies(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeN
         checked.push(&primitive.id);
         match situation.replica_of(primitive) {
             Some(replica) => {
-                draft.remarks.extend(chosen_copy_remark(replica, to));
+                draft.remarks.extend(chosen_copy_remark(draft.situation, replica, to));
                 if !replica.volumes.iter().any(|volume| volume.copies.iter().any(|copy| copy.node == *to)) {
                     draft.refuse(format!("{to} has no copy of {}", replica.name), "choose a node that has one");
                 }

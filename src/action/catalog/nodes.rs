@@ -5,7 +5,7 @@ use super::{
     ActionPlan, ConfigChange, Expect, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Undo,
     warn_of_copies,
 };
-use crate::model::NodeState;
+use crate::model::{Fix, NodeState};
 
 /// Puts nodes in standby, or ends that.
 pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) -> Result<ActionPlan, Refusal> {
@@ -39,7 +39,7 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
             (true, true) => draft.refuse_needless(&format!("{node} is already in standby")),
             (false, _) if member.standby_on_fail == Some(true) => draft.refuse(
                 format!("{node} is in standby after a failure (on-fail=standby)"),
-                format!("fix the cause, then press c, or: crm_resource --cleanup -N {node}"),
+                Fix::cleanup_node(node).after_repair(),
             ),
             (false, false) => draft.refuse_needless(&format!("{node} is not in standby")),
             (true, false) if !state.is_up() => {
@@ -131,11 +131,7 @@ fn warn_of_staying_resources(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let cluster_maintenance = draft.situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
     if let Some(first) = blocked.first() {
         let message = format!("blocked, and would stay on {node}: {}", super::super::intent::list(&blocked));
-        draft.remark(
-            RemarkLevel::Warn,
-            message,
-            format!("fix the cause, then press c, or: crm_resource --cleanup -r {first}"),
-        );
+        draft.remark(RemarkLevel::Warn, message, Fix::cleanup(first).after_repair());
     }
     if let Some(first) = unmanaged.first()
         && !cluster_maintenance

@@ -18,7 +18,9 @@ use super::{
     PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, node_obstacle, root_id, unmanaged_reason,
 };
 use crate::model::generations::Relation;
-use crate::model::{DiskState, DrbdName, DrbdRole, FactKey, LeftoverKind, Location, Loss, ReplicaSet, proposal, units};
+use crate::model::{
+    DiskState, DrbdName, DrbdRole, FactKey, LeftoverKind, Location, Loss, Remedy, ReplicaSet, fix, proposal, units,
+};
 
 /// How long a report about the copies is valid.
 const REPORT_VALIDITY: Duration = Duration::from_mins(10);
@@ -125,7 +127,7 @@ fn node_to_discard<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep:
         draft.refuse(format!("no split brain: {name} is connecting"), "check the network between the nodes");
     } else {
         let node = if end.report.is_none() { keep } else { discard };
-        draft.refuse(format!("state of the connection unknown on {node}"), "see `:nodes`");
+        draft.refuse(format!("state of the connection unknown on {node}"), fix!["see ", Remedy::Pane("nodes")]);
     }
     None
 }
@@ -158,12 +160,18 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
     let (situation, name) = (draft.situation, &replica.name);
     for (node, peer) in [(keep, discard), (discard, keep)] {
         let Some(report) = situation.cluster.copy_report(node, name) else {
-            draft.refuse(format!("the copy on {node} has not been read yet"), "wait, or press d on the finding");
+            draft.refuse(
+                format!("the copy on {node} has not been read yet"),
+                fix!["wait, or read it again: ", Remedy::Resolve(name.clone())].without_keys(),
+            );
             continue;
         };
         if situation.now.since(report.at) >= REPORT_VALIDITY {
             let ago = units::format_seconds(situation.now.since(report.at).as_secs());
-            draft.refuse(format!("the copy on {node} was read {ago} ago"), "press d on the finding");
+            draft.refuse(
+                format!("the copy on {node} was read {ago} ago"),
+                fix!["read it again: ", Remedy::Resolve(name.clone())].without_keys(),
+            );
         }
         let changed = situation.cluster.changed_kib(replica, node, peer).map_or_else(
             || "unknown changes".to_owned(),

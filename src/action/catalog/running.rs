@@ -8,7 +8,7 @@ use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, PlanDraft, PreviewRequest, Refusal,
     RemarkLevel, ResourceId, Text, Undo, root_id, unmanaged_reason,
 };
-use crate::model::{Item as Resource, Restriction, Role};
+use crate::model::{Fix, Item as Resource, Restriction, Role};
 
 /// The resource that gets the target role: the whole group or clone, or a single member of a group.
 fn target(found: &FoundResource<'_>, resource: &ResourceId) -> ResourceId {
@@ -32,7 +32,7 @@ fn prepare(draft: &mut PlanDraft<'_>, resource: &ResourceId) -> Result<(Resource
         draft.refuse(message, fix);
     }
     if let Some(stuck) = found.parts().iter().find(|primitive| primitive.blocked == Some(true)) {
-        let fix = format!("fix the cause, then press c, or: crm_resource --cleanup -r {}", stuck.id);
+        let fix = Fix::cleanup(&stuck.id).after_repair();
         draft.refuse(format!("{} is blocked until a cleanup", stuck.id), fix);
     }
     let stopped = is_disabled(&found);
@@ -70,13 +70,13 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
         if runs {
             draft.refuse_needless(&format!("{id} already runs"));
         } else {
-            let fix = format!("find the cause: hatui why {id}");
+            let fix = Fix::ask_why(&id).without_keys();
             draft.refuse(format!("{id} is enabled, but does not run"), fix);
         }
     }
     let enabled = Expect::ToldToStop(id.clone(), false);
     let runs = Expect::Runs(id.clone());
-    let role = draft.situation.cluster.value_against(Restriction::Stopped);
+    let role = draft.situation.cluster.value_against(&id, Restriction::Stopped);
     draft.change(format!("start {id}"), ConfigChange::meta(&id, TARGET_ROLE, role), vec![enabled.clone()]);
     draft.wait(format!("until {id} runs"), vec![enabled, runs.clone()], format!("{id} stays enabled"));
     draft.expected.push(runs);
@@ -198,10 +198,7 @@ pub(super) fn restart(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result
     if stopped {
         draft.refuse(format!("{id} is disabled (target-role=Stopped)"), format!("resource start {id}"));
     } else if Expect::Stopped(id.clone()).holds(situation) == ExpectResult::Yes {
-        draft.refuse(
-            format!("{id} does not run"),
-            format!("check its failures, then press c, or: crm_resource --cleanup -r {id}"),
-        );
+        draft.refuse(format!("{id} does not run"), Fix::cleanup(&id).after_repair());
     }
     let is_stopped = Expect::Stopped(id.clone());
     let runs = Expect::Runs(id.clone());

@@ -7,7 +7,7 @@ use super::super::intent::list;
 use super::super::plan::ActionPlan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
-use crate::model::{NodeState, Primitive, ResourceId, Role};
+use crate::model::{Fix, NodeState, Primitive, Remedy, ResourceId, Role};
 
 /// The instances of each primitive that have not failed.
 type WorkingInstances<'a> = BTreeMap<&'a ResourceId, Vec<&'a Primitive>>;
@@ -81,7 +81,8 @@ impl PreviewedServices {
         let down = self.promised.iter().filter(|service| situation.is_fresh() && !service.runs(&instances, situation));
         let ids: Vec<&ResourceId> = down.map(|service| &service.id).collect();
         let first = ids.first()?;
-        Some(format!("down, against the preview: {}; fix: hatui why {first}", list(&ids)))
+        let fix = situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())).without_keys());
+        Some(format!("down, against the preview: {}; fix: {fix}", list(&ids)))
     }
 
     /// The warning about an announced stop. Pacemaker may show these services as running for a long time.

@@ -13,9 +13,8 @@ use super::super::situation::Situation;
 use super::super::stack_state::{SERVICES_LIMIT, StackState};
 use super::SETTLE_TIMEOUT;
 use super::services::PreviewedServices;
-use crate::model::findings::START_MISSING;
 use crate::model::{
-    ConnectionState, Failure, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text, units,
+    ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text, units,
 };
 use crate::steps::{NEWS, WaitState};
 use crate::wire::{NodeKey, Stamp};
@@ -276,7 +275,12 @@ impl Verifier {
     pub(super) fn recovery_without_quorum(&self, situation: Situation<'_>) -> Option<String> {
         let is_fencing = matches!(self.plan.intent, Intent::Fence(..)) && self.plan.intent.victim().is_some();
         let lacks_quorum = situation.has_quorum() == Some(false) && !situation.cluster.ignores_quorum();
-        (is_fencing && lacks_quorum).then(|| format!("no quorum: no service is recovered; fix: {START_MISSING}"))
+        (is_fencing && lacks_quorum).then(|| {
+            format!(
+                "no quorum: no service is recovered; fix: {}",
+                situation.cluster.render(&Fix::start_missing_nodes())
+            )
+        })
     }
 
     /// The target node, if the action has one.

@@ -97,7 +97,7 @@ pub(in crate::action) fn promotions<'a>(
             continue;
         };
         if let Some(replica) = situation.replica_of(primitive) {
-            remarks.extend(copy_remark(replica, node).map(|remark| (Some(replica.name.clone()), remark)));
+            remarks.extend(copy_remark(situation, replica, node).map(|remark| (Some(replica.name.clone()), remark)));
         } else if is_drbd(primitive) {
             let message = format!("{} would be promoted on {node}: its DRBD resource is unknown", change.resource);
             remarks.push((None, Remark::new(RemarkLevel::Warn, message)));
@@ -116,7 +116,7 @@ pub(in crate::action) fn copies_in_use(
         on.iter().any(|node| replica.is_primary(node)) && replica.copies_on(to).next().is_some()
     };
     let replicas = situation.cluster.state().replicas.iter().filter(used);
-    replicas.filter_map(|replica| copy_remark(replica, to)).collect()
+    replicas.filter_map(|replica| copy_remark(situation, replica, to)).collect()
 }
 
 /// The remark against a copy that is StandAlone while its peer is unknown: the peer may have newer data, but this copy may be
@@ -135,14 +135,18 @@ fn standalone_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
 }
 
 /// The remark on promoting the copy on a node that the operator chose.
-pub(in crate::action) fn chosen_copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
+pub(in crate::action) fn chosen_copy_remark(
+    situation: Situation<'_>,
+    replica: &ReplicaSet,
+    node: &NodeName,
+) -> Option<Remark> {
     let is_diskless = || replica.copies_on(node).any(|copy| copy.client);
     let message = || format!("{} on {node}: diskless, reads and writes go over the network", replica.name);
-    copy_remark(replica, node).or_else(|| is_diskless().then(|| Remark::new(RemarkLevel::Warn, message())))
+    copy_remark(situation, replica, node).or_else(|| is_diskless().then(|| Remark::new(RemarkLevel::Warn, message())))
 }
 
 /// The remark against promoting the copy on `node`; `None`: nothing is known against it.
-fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
+fn copy_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let name = &replica.name;
     let Some(doubt) = replica.promotion_risk(node) else { return standalone_remark(replica, node) };
     let (message, fix) = match doubt {
@@ -159,9 +163,10 @@ fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
             let word = disk.map_or("unknown", DiskState::word);
             (format!("{name} on {node}: disk {word}{progress}"), "wait until it is UpToDate".to_owned())
         }
-        PromotionRisk::Split(connection) => {
-            (format!("{name}: copies differ (split brain)"), replica.split_brain_fix(connection))
-        }
+        PromotionRisk::Split(connection) => (
+            format!("{name}: copies differ (split brain)"),
+            situation.cluster.render(&replica.way_out_of_split_brain(connection)),
+        ),
         PromotionRisk::Apart(used) => (
             format!("{name} on {node}: not connected to the copy in use on {used}, may be outdated"),
             format!("connect it and wait until it is UpToDate: drbd connect {name} {node}"),

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::super::intent::list;
 use super::super::situation::Situation;
 use super::{Answer, AnswerReason, Outlook, Question, takeover, votes};
-use crate::model::{LinkState, NodeName};
+use crate::model::{LinkState, NodeName, Remedy, fix};
 
 /// The answer for a link that is down between all nodes.
 pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
@@ -37,8 +37,10 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
     if !broken.is_empty() {
         for (a, b) in &broken {
             let message = format!("{a} and {b}: no link left");
-            reasons
-                .push(AnswerReason::new(Outlook::Degraded, message).help("repair another link first, see `:quorum`"));
+            reasons.push(
+                AnswerReason::new(Outlook::Degraded, message)
+                    .help(situation.cluster.render(&fix!["repair another link first, see ", Remedy::Pane("quorum")])),
+            );
         }
         let nodes: BTreeSet<&NodeName> = left.keys().flat_map(|(a, b)| [*a, *b]).collect();
         let joined: Vec<(&NodeName, &NodeName)> =

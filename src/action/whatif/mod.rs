@@ -139,9 +139,10 @@ pub(crate) fn takeovers(situation: Situation<'_>, node: &NodeName, previewed: &P
 pub(crate) fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<AnswerReason> {
     let question = Question::NodesDown(vec![node.clone()]);
     let mut reasons = reasons::without_scheduler(&question, &Votes::without(situation, question.lost()), situation);
-    let findings = situation.cluster.findings().iter().map(|finding| &finding.key);
-    let of_drbd = findings.filter(|key| key.rule.starts_with("drbd-") || key.rule == "failover-hangs");
-    reasons.extend(of_drbd.map(|key| AnswerReason::new(Outlook::Degraded, format!("{} {}", key.rule, key.subject))));
+    let of_drbd = situation.cluster.problems().iter().filter(|problem| problem.subject.drbd().is_some());
+    reasons.extend(
+        of_drbd.map(|problem| AnswerReason::new(Outlook::Degraded, format!("{} {}", problem.rule, problem.subject))),
+    );
     reasons
 }
 

@@ -7,7 +7,9 @@ use super::super::preview::phrase;
 use super::super::situation::Situation;
 use super::outcome::active;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
-use crate::model::{Change, Fenceability, Item, NodeName, Placement, Primitive, ResourceId, Simulation, Skeleton};
+use crate::model::{
+    Change, Fenceability, Fix, Item, NodeName, Placement, Primitive, Remedy, ResourceId, Simulation, Skeleton,
+};
 
 /// Reasons about fencing: which nodes would be fenced, and whether it works.
 pub(super) fn fencing(
@@ -99,7 +101,10 @@ pub(super) fn already_down(
     let already: Vec<_> = roots.zip(services).filter(is_down_now).map(|(_, service)| &service.id).collect();
     let first = already.first().filter(|_| matches!(question, Question::NodesDown(_)))?;
     let message = format!("down now, and afterwards too: {}", list(&already));
-    Some(AnswerReason::new(Outlook::Degraded, message).help(format!("hatui why {first}")))
+    Some(
+        AnswerReason::new(Outlook::Degraded, message)
+            .help(situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())).without_keys())),
+    )
 }
 
 /// The reason about fence devices that stay down.

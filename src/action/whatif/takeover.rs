@@ -14,8 +14,8 @@ use super::super::situation::Situation;
 use super::super::why::{Cause, Exclusions, Reason};
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
 use crate::model::{
-    Change, FailoverObstacle, FenceObstacle, Fenceability, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
-    ReplicaVolume, ResourceId, Takeover, Takeovers, Text,
+    Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
+    ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Text, Topic,
 };
 
 /// The loss of nodes, with its simulation.
@@ -41,7 +41,7 @@ pub(super) fn fence_obstacle(question: &Question, situation: Situation<'_>) -> O
     lost.iter().find_map(|node| match situation.cluster.fenceability(node, lost) {
         Fenceability::Impossible(why) if why != FenceObstacle::NoNode => {
             let description = format!("{node} cannot be fenced: {}", why.description(node));
-            Some(obstacle(ObstacleKind::Fencing, description, Some(why.fix(node))))
+            Some(obstacle(ObstacleKind::Fencing, description, Some(situation.cluster.render(&why.fix(node)))))
         }
         _ => None,
     })
@@ -163,10 +163,11 @@ impl Loss<'_> {
                 Some(fix),
             ));
         }
-        let mut findings = situation.cluster.findings().iter().filter(|_| is_hit);
-        let hangs = findings
-            .find(|finding| finding.key.rule == "failover-hangs" && finding.key.subject == replica.name.as_str())?;
-        Some(obstacle(ObstacleKind::Handler, hangs.words.clone(), hangs.help.first().map(Text::to_string)))
+        let subject = Topic::from(&replica.name);
+        let hangs =
+            situation.cluster.problems().iter().find(|problem| is_hit && problem.is(Rule::FailoverHangs, &subject))?;
+        let fix = hangs.steps.first().map(|step| situation.cluster.render(step));
+        Some(obstacle(ObstacleKind::Handler, hangs.title.clone(), fix))
     }
 
     /// Why the scheduler would leave a service down. If no node is excluded, it waits for the `known` obstacle.
@@ -202,13 +203,17 @@ impl Loss<'_> {
                     _ if is_node_state(&reason) => ObstacleKind::Nodes,
                     _ => ObstacleKind::Placement,
                 };
-                obstacle(kind, format!("{node}: {}", reason.description()), reason.fix_in_hatui(node))
+                obstacle(
+                    kind,
+                    format!("{node}: {}", reason.description()),
+                    reason.fix_in_hatui(node).map(|fix| self.situation.cluster.render(&fix)),
+                )
             }
             None => known.unwrap_or_else(|| {
                 obstacle(
                     ObstacleKind::Placement,
                     format!("{service} has no other node"),
-                    Some(format!("hatui why {service}")),
+                    Some(self.situation.cluster.render(&Fix::ask_why(service).without_keys())),
                 )
             }),
         })

@@ -1,7 +1,7 @@
 //! The target of an action key: the selection, the marked rows, or the subject of the page on top; never a hidden row.
 
 use crate::app::{App, Command, Overlay, QueryKind, ResourcePath, Subject};
-use crate::model::{Item, NodeName, ResourceId};
+use crate::model::{Item, ResourceId};
 
 impl App {
     /// The target of actions: the visible marked rows of the focused pane, else its selection; with a page on top, the subject
@@ -40,18 +40,13 @@ impl App {
         targets
     }
 
-    /// The node or resource that the subject of a finding begins with.
+    /// The node or resource that a finding is about.
     fn subject_of_finding(&self, subject: &Subject) -> Option<Subject> {
         let Subject::Finding(key) = subject else { return None };
-        let name = key.subject.split_whitespace().next()?;
-        // The rule decides: a Remote node has the name of its resource.
-        let is_of = |kinds: &[&str]| kinds.iter().any(|kind| key.rule.starts_with(kind));
-        if is_of(&["node-", "fencing-failed", "fencing-pending"]) {
-            self.cluster().state().node(&NodeName::new(name)).map(|row| Subject::Node(row.name.clone()))
-        } else if is_of(&["resource-", "fail-count", "fence-device-"]) {
-            self.resource_row(&ResourceId::new(name))
-        } else {
-            None
+        let problem = self.cluster().problem(key)?;
+        match problem.subject.node().filter(|_| problem.rule.is_node_state()) {
+            Some(node) => self.cluster().state().node(node).map(|row| Subject::Node(row.name.clone())),
+            None => self.resource_row(problem.subject.resource()?),
         }
     }
 

@@ -13,7 +13,10 @@ use core::time::Duration;
 use super::ClusterState;
 use super::replicas::{CopyPair, DrbdConnection, Equality, ReplicaSet, ReplicaVolume, Resync, VolumeCopy};
 use crate::model::units::{joined, list};
-use crate::model::{ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdRole, NodeName, PeerVolume, Replication};
+use crate::model::{
+    ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdRole, Fix, FixReader, NodeName, PeerVolume, Remedy,
+    Replication, argv, fix,
+};
 use crate::wire::Stamp;
 
 /// A connection, seen from one end.
@@ -330,7 +333,7 @@ impl ReplicaSet {
     pub fn connect_commands(&self, connection: &DrbdConnection) -> Vec<String> {
         let ends = [(&connection.a, &connection.a_report), (&connection.b, &connection.b_report)];
         let standalone = ends.into_iter().filter(|(_, report)| **report == Some(ConnectionState::StandAlone));
-        standalone.map(|(node, _)| format!("{node}# drbdadm connect {}", self.name)).collect()
+        standalone.map(|(node, _)| self.drbdadm_on(node, &["connect"])).collect()
     }
 
     /// The fix of a likely split brain, one step per line: connect again where that is safe, then discard the changes of
@@ -357,16 +360,23 @@ impl ReplicaSet {
 
     /// The way out of a split brain, in one line. It compares the copies, and takes a snapshot before it discards one.
     pub fn split_brain_fix(&self, connection: &DrbdConnection) -> String {
-        let (name, a, b) = (&self.name, &connection.a, &connection.b);
-        format!(
-            "compare the copies of {a} and {b}: press d on the finding, or: hatui plan drbd resolve {name} --keep NODE"
-        )
+        self.way_out_of_split_brain(connection).render(FixReader::Shell)
+    }
+
+    pub(crate) fn way_out_of_split_brain(&self, connection: &DrbdConnection) -> Fix {
+        let advice = format!("compare the copies of {} and {}: ", connection.a, connection.b);
+        fix![advice, Remedy::Resolve(self.name.clone())].without_keys()
+    }
+
+    /// A command for this resource on a node, which reads the same on the screen and in a shell.
+    fn drbdadm_on(&self, node: &NodeName, arguments: &[&str]) -> String {
+        let command = argv!["drbdadm"].args(arguments.iter().copied()).arg(self.name.as_str());
+        Fix::at_prompt(node, command).render(FixReader::Shell)
     }
 
     /// The commands that discard the changes of one node, in order, and what is lost. They keep the copy of the Primary, if
     /// there is only one.
     fn discard_commands(&self, connection: &DrbdConnection) -> (String, Vec<String>) {
-        let name = &self.name;
         let mut ends = [(&connection.a, &connection.a_report), (&connection.b, &connection.b_report)];
         if self.is_primary(&connection.b) && !self.is_primary(&connection.a) {
             ends.reverse();
@@ -382,12 +392,12 @@ impl ReplicaSet {
         let mut commands = Vec::new();
         // DRBD 8.4 refuses to disconnect what is StandAlone.
         if *other_state != Some(ConnectionState::StandAlone) {
-            commands.push(format!("{other}# drbdadm disconnect {name}"));
+            commands.push(self.drbdadm_on(other, &["disconnect"]));
         }
-        commands.push(format!("{other}# drbdadm secondary {name}"));
-        commands.push(format!("{other}# drbdadm connect --discard-my-data {name}"));
+        commands.push(self.drbdadm_on(other, &["secondary"]));
+        commands.push(self.drbdadm_on(other, &["connect", "--discard-my-data"]));
         if *kept_state == Some(ConnectionState::StandAlone) {
-            commands.push(format!("{kept}# drbdadm connect {name}"));
+            commands.push(self.drbdadm_on(kept, &["connect"]));
         }
         (format!("{policies}to keep the data of {kept}{swap} ({lost})"), commands)
     }

@@ -3,45 +3,64 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, list};
-use super::{Finding, RuleResult, Severity, critical, raise, raise_after, unknown, warning};
-use crate::model::{Dc, LeftoverKind, Location, NodeName, ReplicaSet, ResourceId, Score, Text};
+use super::{RuleOutcome, Severity, critical, raise, raise_after, unknown, warning};
+use crate::model::{
+    Dc, Fix, LeftoverKind, Location, NodeName, Problem, Remedy, ReplicaSet, ResourceId, Rule, Score, Text, Topic, argv,
+    fix,
+};
 use crate::wire::{NodeKey, Stamp};
 
 /// Cluster options that stop resources or put them at risk.
-pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(options) = context.status_options() else { return Vec::new() };
     let mut results = Vec::new();
     if options.maintenance_mode == Some(true) {
-        let title = "maintenance mode on: resources are not monitored or recovered";
-        let finding = warning("maintenance-mode", "cluster", title).help("crm_attribute -n maintenance-mode -v false");
-        results.push(raise(context.with_status_evidence(finding, "maintenance-mode=true")));
+        results.push(raise(context.with_status_evidence(maintenance_mode(), "maintenance-mode=true")));
     }
     if options.stop_all_resources == Some(true) {
         let (title, fix) = match context.cluster.option(crate::model::stored::STOP_MARK) {
-            Some(_) => ("services stopped by `cluster stop`", "press O, or: hatui run cluster start"),
-            None => {
-                ("stop-all-resources=true: the cluster stops all resources", "crm_attribute -n stop-all-resources -D")
+            Some(_) if context.primitives().any(|part| !part.on.is_empty() && !part.is_fence_device()) => {
+                ("`cluster stop` is stopping the services", Fix::from(Remedy::StartCluster))
             }
+            Some(_) => ("services stopped by `cluster stop`", Fix::from(Remedy::StartCluster)),
+            None => (
+                "stop-all-resources=true: the cluster stops all resources",
+                Fix::from("crm_attribute -n stop-all-resources -D"),
+            ),
         };
-        let finding = critical("stop-all-resources", "cluster", title).help(fix);
+        let finding = critical(Rule::StopAllResources, Topic::Cluster, title).help(fix);
         results.push(raise(context.with_status_evidence(finding, "stop-all-resources=true")));
     }
     match options.no_quorum_policy.as_deref() {
         Some("ignore") => {
-            let title = "no-quorum-policy=ignore: a cluster split runs resources twice";
-            let finding = warning("quorum-ignored", "cluster", title)
-                .meaning("Both sides of a split run all resources; with DRBD this causes a split brain")
-                .help("with two nodes set two_node: 1 in corosync.conf; then: crm_attribute -n no-quorum-policy -D");
-            results.push(raise(context.with_status_evidence(finding, "no-quorum-policy=ignore")));
+            results.push(raise(context.with_status_evidence(quorum_ignored(), "no-quorum-policy=ignore")));
         }
-        None => results.push(unknown("quorum-ignored", "cluster", "no-quorum-policy missing in the cluster status")),
+        None => {
+            results.push(unknown(
+                Rule::QuorumIgnored,
+                Topic::Cluster,
+                "no-quorum-policy missing in the cluster status",
+            ));
+        }
         Some(_) => {}
     }
     results
 }
 
+pub(super) fn maintenance_mode() -> Problem {
+    let title = "maintenance mode on: resources are not monitored or recovered";
+    warning(Rule::MaintenanceMode, Topic::Cluster, title).help(Fix::end_cluster_maintenance())
+}
+
+pub(super) fn quorum_ignored() -> Problem {
+    let title = "no-quorum-policy=ignore: a cluster split runs resources twice";
+    warning(Rule::QuorumIgnored, Topic::Cluster, title)
+        .meaning("Both sides of a split run all resources; with DRBD this causes a split brain")
+        .help("with two nodes set two_node: 1 in corosync.conf; then: crm_attribute -n no-quorum-policy -D")
+}
+
 /// Constraints that a move, a ban or a DRBD handler left over.
-pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     if let Some((key, stamped)) = context.configured(|view| view.locations.as_ref()) {
         return stamped
             .value
@@ -61,24 +80,39 @@ pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleResult> {
         role: ban.promoted_only.then(|| Text::new("Promoted")),
         ends: None,
     });
-    let mut results: Vec<RuleResult> =
+    let mut results: Vec<RuleOutcome> =
         locations.filter_map(|location| left_over_finding(context, &location, key, at)).collect();
-    results.push(unknown("left-over", "cluster", "constraints unknown, except bans"));
+    results.push(unknown(Rule::LeftOver, Topic::Cluster, "constraints unknown, except bans"));
     results
 }
 
-fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<RuleResult> {
+fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<RuleOutcome> {
     let kind = location.left_by_move()?;
     // The finding `survived` has the fix that undoes all in the right order.
     let is_of_survival = kind == LeftoverKind::DrbdHandler && super::survival::survival(context).is_some();
     if is_of_survival || location.is_under_way(context.now) {
         return None;
     }
+    let score = location.score.map_or_else(|| "by rule".to_owned(), |score| score.to_string());
+    // The creation time of a constraint by hatui follows from its expiry.
+    let since = location.lease_began().map_or(context.now, |began| began.min(context.now));
+    let is_obsolete =
+        if kind == LeftoverKind::DrbdHandler { drbd_in_sync(context) } else { location.is_over(context.now) };
+    let finding = left_over_constraint(location, kind, is_obsolete).since(since).evidence(
+        key,
+        at,
+        format!("rsc_location {}, score {score}", location.id),
+    );
+    Some(raise_after(finding, if kind == LeftoverKind::DrbdHandler { 5 } else { 0 }))
+}
+
+/// `is_obsolete`: a temporary constraint has expired, or the copies for which DRBD's handler has set one are in sync.
+pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_obsolete: bool) -> Problem {
     let id = &location.id;
     let resource = location.resource.as_ref().map_or("resource", ResourceId::as_str);
     let node = location.node.as_ref().map_or_else(|| "some nodes".to_owned(), ToString::to_string);
     let role = location.role.as_ref().map_or_else(String::new, |role| format!(" ({role})"));
-    let expires = if location.is_over(context.now) { "expired" } else { "expires" };
+    let expires = if is_obsolete { "expired" } else { "expires" };
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!("; {expires} {ends}"));
     let pinned = format!("{resource}{role} pinned to {node} by constraint {id}");
     let (severity, title, meaning) = match kind {
@@ -90,7 +124,7 @@ fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeK
         LeftoverKind::Prefer => {
             (Severity::Info, pinned, "Left over from a move: the resource returns there whenever possible")
         }
-        LeftoverKind::Lease if location.is_over(context.now) => (
+        LeftoverKind::Lease if is_obsolete => (
             Severity::Info,
             format!("{resource}{role}: expired constraint {id} left over"),
             "Left over from an interrupted move by hatui: it has no effect any more",
@@ -101,7 +135,7 @@ fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeK
         LeftoverKind::Lease => {
             (Severity::Info, pinned, "Kept on purpose by a move by hatui: the resource returns there whenever possible")
         }
-        LeftoverKind::DrbdHandler if drbd_in_sync(context) => (
+        LeftoverKind::DrbdHandler if is_obsolete => (
             Severity::Warning,
             format!("{resource}: DRBD fence constraint left over, all copies UpToDate"),
             "Set by DRBD's fence-peer handler while a copy was old; its unfence handler did not remove it",
@@ -113,23 +147,15 @@ fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeK
         ),
     };
     let of_handler = kind == LeftoverKind::DrbdHandler;
-    // `crm_resource --clear` would also remove constraints that others set on the resource.
-    let remove = format!("cibadmin --delete --xpath \"//rsc_location[@id='{id}']\"");
-    let (name, help) = if of_handler && severity == Severity::Info {
-        ("handler-constraint", "wait for the end of the resync".to_owned())
+    let remove = Fix::deletion("rsc_location", id);
+    let (rule, help) = if of_handler && severity == Severity::Info {
+        (Rule::HandlerConstraint, "wait for the end of the resync".into())
     } else if of_handler {
-        ("left-over", format!("if drbdadm status shows UpToDate on all nodes: {remove}"))
+        (Rule::LeftOver, fix!["if drbdadm status shows UpToDate on all nodes: ", remove])
     } else {
-        ("left-over", format!("press u in hatui, or: {remove}"))
+        (Rule::LeftOver, Fix::either(Remedy::RemoveConstraint(id.clone()), remove))
     };
-    let score = location.score.map_or_else(|| "by rule".to_owned(), |score| score.to_string());
-    // The creation time of a constraint by hatui follows from its expiry.
-    let since = location.lease_began().map_or(context.now, |began| began.min(context.now));
-    let finding = Finding::new(name, id, severity, title).since(since).meaning(format!("{meaning}{ends}")).help(help);
-    Some(raise_after(
-        finding.evidence(key, at, format!("rsc_location {id}, score {score}")),
-        if of_handler { 5 } else { 0 },
-    ))
+    Problem::new(rule, Topic::Constraint(id.clone()), severity, title).meaning(format!("{meaning}{ends}")).help(help)
 }
 
 /// Whether every known DRBD copy is connected and UpToDate.
@@ -138,7 +164,7 @@ fn drbd_in_sync(context: &RuleContext<'_>) -> bool {
 }
 
 /// Resources that wait for a node that was shut down.
-pub(super) fn shutdown_lock(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn shutdown_lock(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut locked_by_node: BTreeMap<&NodeName, BTreeSet<&ResourceId>> = BTreeMap::new();
     for primitive in context.primitives() {
         if let Some(node) = &primitive.locked_to {
@@ -148,18 +174,18 @@ pub(super) fn shutdown_lock(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let results = locked_by_node.into_iter().map(|(node, locked)| {
         let locked: Vec<&ResourceId> = locked.into_iter().collect();
         let title = format!("{} stopped until {node} is back (shutdown-lock)", list(&locked));
-        let release = locked.iter().map(|id| format!("crm_resource --refresh -r {id} --node {node}"));
-        let release = release.collect::<Vec<_>>().join("; ");
-        let finding = critical("shutdown-lock", node, title)
+        let releases = locked.iter().map(|id| fix![argv!["crm_resource", "--refresh", "-r", id, "--node", node]]);
+        let release = releases.reduce(|all, next| fix![all, "; ", next]).unwrap_or_default();
+        let finding = critical(Rule::ShutdownLock, node, title)
             .meaning("The node was shut down cleanly: the cluster keeps its resources for it")
-            .help(format!("start {node}, or start them elsewhere: {release}"));
+            .help(fix![format!("start {node}, or start them elsewhere: "), release]);
         raise(context.with_status_evidence(finding, format!("locked_to {node}")))
     });
     results.collect()
 }
 
 /// Pacemaker and Corosync report different quorum states.
-pub(super) fn quorum_disputed(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn quorum_disputed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some((key, view)) = context.source().filter(|_| context.status_is_fresh()) else { return Vec::new() };
     let Some(Dc::Node { name: dc, with_quorum: Some(by_pacemaker) }) = context.status().map(|status| &status.dc) else {
         return Vec::new();
@@ -170,7 +196,7 @@ pub(super) fn quorum_disputed(context: &RuleContext<'_>) -> Vec<RuleResult> {
     }
     let quorum_label = |quorate: bool| if quorate { "quorum" } else { "no quorum" };
     let title = format!("Corosync reports {}, Pacemaker {}", quorum_label(by_corosync), quorum_label(*by_pacemaker));
-    let finding = warning("quorum-disputed", "cluster", title)
+    let finding = warning(Rule::QuorumDisputed, Topic::Cluster, title)
         .evidence(
             key,
             context.now,

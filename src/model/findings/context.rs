@@ -1,10 +1,9 @@
 //! The data that the rules check, and the queries that several rules share.
 
-use super::Finding;
 use crate::model::options::option_in;
 use crate::model::{
     Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Freshness, LinkState, Member, NodeConnection, NodeKind,
-    NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, Text, View,
+    NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, Problem, Text, Topic, View,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -55,10 +54,10 @@ impl<'a> RuleContext<'a> {
 
     /// The seconds that a finding must last: `seconds`, but 0 if it was there at the first status, which may be the only
     /// one.
-    pub(super) fn delay(&self, finding: &Finding, seconds: u64) -> u64 {
+    pub(super) fn delay(&self, finding: &Problem, seconds: u64) -> u64 {
         let first = self.cluster.first_status() == Some(self.now);
         // The findings of the previous refresh.
-        let shown = self.cluster.findings().iter().any(|known| known.key == finding.key);
+        let shown = self.cluster.problems().iter().any(|known| known.is(finding.rule, &finding.subject));
         if first || shown { 0 } else { seconds }
     }
 
@@ -199,9 +198,9 @@ impl<'a> RuleContext<'a> {
     pub(super) fn with_evidence<'n>(
         &self,
         feed: Feed,
-        mut finding: Finding,
+        mut finding: Problem,
         reports: impl IntoIterator<Item = (&'n NodeName, String)>,
-    ) -> Finding {
+    ) -> Problem {
         for (name, text) in reports {
             let Some((key, view)) = self.fresh(feed).find(|(_, view)| view.name() == Some(name)) else { continue };
             let since = match feed {
@@ -215,11 +214,12 @@ impl<'a> RuleContext<'a> {
     }
 
     /// Adds a fact from the Pacemaker status, with its subject: the source reports it about others too.
-    pub(super) fn with_status_evidence(&self, finding: Finding, text: impl AsRef<str>) -> Finding {
+    pub(super) fn with_status_evidence(&self, finding: Problem, text: impl AsRef<str>) -> Problem {
         let Some((key, view)) = self.source() else { return finding };
         let at = view.pacemaker.as_ref().map_or(self.now, |stamped| stamped.since);
-        let (subject, text) = (finding.key.subject.clone(), text.as_ref());
-        if subject == "cluster" || text.contains(subject.as_str()) {
+        let subject = finding.subject.to_string();
+        let text = text.as_ref();
+        if finding.subject == Topic::Cluster || text.contains(subject.as_str()) {
             finding.evidence(key, at, text)
         } else {
             finding.evidence(key, at, format!("{subject} {text}"))

@@ -4,28 +4,32 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::context::{RuleContext, list, percent, size, span};
-use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, warning};
+use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
-    ConnectionState, CopyPair, DiskState, Feed, NodeName, PeerVolume, ReplicaSet, ReplicaVolume, Replication, Resync,
-    Text, VerifyResult, VolumeCopy,
+    ConnectionState, CopyPair, DiskState, Feed, Fix, NodeName, PeerVolume, Problem, ReplicaSet, ReplicaVolume,
+    Replication, Resync, Rule, Text, Topic, VerifyResult, VolumeCopy, argv, fix,
 };
 
 /// How long the result of a verify without differences is shown.
 const VERIFY_RESULT_SHOWN: Duration = Duration::from_hours(12);
 
-fn subject(replica: &ReplicaSet, volume: &ReplicaVolume) -> String {
-    if replica.volumes.len() > 1 { format!("{}/{}", replica.name, volume.number) } else { replica.name.to_string() }
+fn subject(replica: &ReplicaSet, volume: &ReplicaVolume) -> Topic {
+    let volume = (replica.volumes.len() > 1).then_some(volume.number);
+    Topic::Drbd { name: replica.name.clone(), volume, node: None }
 }
 
 /// A new resource without an initial sync: DRBD cannot decide which copy to keep.
-fn never_synced(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> RuleResult {
+fn never_synced(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> RuleOutcome {
     let (id, name) = (subject(replica, volume), &replica.name);
     let title = format!("DRBD {id}: no initial sync yet, all copies Inconsistent");
-    let finding = critical("drbd-never-synced", &id, title)
+    let finding = critical(Rule::DrbdNeverSynced, &id, title)
         .meaning("No copy can be used yet. The initial sync overwrites the copies on the other nodes")
-        .help(format!(
-            "only on the node whose data you keep: drbdadm primary --force {name}; drbdadm secondary {name}"
-        ));
+        .help(fix![
+            "only on the node whose data you keep: ",
+            argv!["drbdadm", "primary", "--force", name],
+            "; ",
+            argv!["drbdadm", "secondary", name]
+        ]);
     raise(context.with_evidence(Feed::Drbd, finding, disk_evidence(volume)))
 }
 
@@ -36,7 +40,7 @@ fn disk_evidence(volume: &ReplicaVolume) -> impl Iterator<Item = (&NodeName, Str
 }
 
 /// Copies that are not UpToDate, or whose state is unknown.
-pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Vec<RuleResult> {
+pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Vec<RuleOutcome> {
     let (id, name) = (subject(replica, volume), &replica.name);
     if volume.is_new() {
         return vec![never_synced(context, replica, volume)];
@@ -68,24 +72,30 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         covered += 1;
         let (rule, severity, what, help) = match disk {
             DiskState::Diskless | DiskState::Failed => {
-                let help = format!("repair the disk, then on {node}: drbdadm attach {name}");
-                ("drbd-diskless", severity_on(node), ": disk lost or detached", help)
+                let help = fix![format!("repair the disk, then on {node}: "), argv!["drbdadm", "attach", name]];
+                (Rule::DrbdDiskless, severity_on(node), ": disk lost or detached", help)
             }
             DiskState::Inconsistent => {
-                let help = format!("on {node}: drbdadm disconnect {name}; drbdadm connect {name}");
-                ("drbd-inconsistent", severity_on(node), ", no resync running", help)
+                let help = fix![
+                    format!("on {node}: "),
+                    argv!["drbdadm", "disconnect", name],
+                    "; ",
+                    argv!["drbdadm", "connect", name]
+                ];
+                (Rule::DrbdInconsistent, severity_on(node), ", no resync running", help)
             }
             DiskState::Outdated => {
-                let help = format!("reconnect the nodes: the resync starts by itself; state: drbdadm status {name}");
-                ("drbd-outdated", Severity::Warning, "", help)
+                let help =
+                    fix!["reconnect the nodes: the resync starts by itself; state: ", argv!["drbdadm", "status", name]];
+                (Rule::DrbdOutdated, Severity::Warning, "", help)
             }
             _ => {
-                let help = format!("reconnect the nodes; state: drbdadm status {name}");
-                ("drbd-not-up-to-date", Severity::Warning, ", not UpToDate", help)
+                let help = fix!["reconnect the nodes; state: ", argv!["drbdadm", "status", name]];
+                (Rule::DrbdNotUpToDate, Severity::Warning, ", not UpToDate", help)
             }
         };
         let title = format!("DRBD {id}: copy on {node} {}{what}", disk.word());
-        let finding = Finding::new(rule, &format!("{id} {node}"), severity, title).help(help);
+        let finding = Problem::new(rule, id.on(node), severity, title).help(help);
         let source = copy.self_reported.then(|| (node, format!("disk: {}", disk.word())));
         // These states are normal for some seconds.
         let transient = matches!(
@@ -97,19 +107,20 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
     let unknown_list = list(&unknown_nodes);
     if good == 0 && wanted > 0 {
         let title = format!("DRBD {id}: no UpToDate copy known (0 of {wanted})");
-        let help = format!("first start the node with the newest data; then on each node: drbdadm status {name}");
-        let finding = critical("drbd-no-good-copy", &id, title).meaning("No copy is safe to use").help(help);
+        let help =
+            fix!["first start the node with the newest data; then on each node: ", argv!["drbdadm", "status", name]];
+        let finding = critical(Rule::DrbdNoGoodCopy, &id, title).meaning("No copy is safe to use").help(help);
         results.push(raise(finding));
     } else if good + covered < wanted {
         let down = unknown_nodes.iter().all(|node| is_down(context, replica, node));
         let cause = if down { "DRBD down on" } else { "no data from" };
         let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {cause} {unknown_list}");
         let help = match (down, context.manages_drbd()) {
-            (false, _) => format!("start {unknown_list}, or restore the connection"),
-            (true, false) => format!("on {unknown_list}: drbdadm up {name}"),
-            (true, true) => format!("let Pacemaker start it on {unknown_list}; what prevents it: crm_mon -1rfL"),
+            (false, _) => format!("start {unknown_list}, or restore the connection").into(),
+            (true, false) => fix![format!("on {unknown_list}: "), argv!["drbdadm", "up", name]],
+            (true, true) => format!("let Pacemaker start it on {unknown_list}; what prevents it: crm_mon -1rfL").into(),
         };
-        let finding = warning("drbd-copies-missing", &id, title)
+        let finding = warning(Rule::DrbdCopiesMissing, &id, title)
             .meaning("Redundancy reduced: the next failure can stop the service and lose data")
             .help(help);
         results.push(raise_after(context.with_evidence(Feed::Drbd, finding, disk_evidence(volume)), 1));
@@ -131,31 +142,32 @@ pub(super) fn resync(
     replica: &ReplicaSet,
     volume: &ReplicaVolume,
     resync: &Resync,
-) -> RuleResult {
+) -> RuleOutcome {
     let id = subject(replica, volume);
-    let key = if volume.syncs.len() > 1 { format!("{id} {}", resync.target) } else { id.clone() };
+    let key = if volume.syncs.len() > 1 { id.on(&resync.target) } else { id.clone() };
     let done = resync.done.map_or_else(String::new, |done| format!(" {}", percent(done)));
     let at = if done.is_empty() { String::new() } else { format!(" at{done}") };
     let node = &resync.target;
     if resync.stalled(context.now).is_some() {
         let what = if resync.verify { "verify".to_owned() } else { format!("resync to {node}") };
         let (why, help) = stall_cause(context, replica, volume, resync);
-        let finding = warning("drbd-resync-stalled", &key, format!("DRBD {id}: {what} stalled{at}: {why}")).help(help);
+        let finding =
+            warning(Rule::DrbdResyncStalled, &key, format!("DRBD {id}: {what} stalled{at}: {why}")).help(help);
         return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
     }
     if resync.verify {
-        let finding = info("drbd-verify", &key, format!("DRBD {id}: online verify{at}"));
+        let finding = info(Rule::DrbdVerify, &key, format!("DRBD {id}: online verify{at}"));
         return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
     }
     if resync.is_paused() {
         let pause_reasons: Vec<&str> = resync.held_back.iter().map(Text::as_str).collect();
         let title = format!("DRBD {id}: resync to {node} {}{at}", resync.pause());
         let on = if resync.paused_on.is_empty() { resync.source.to_string() } else { list(&resync.paused_on) };
-        let finding = warning("drbd-resync-paused", &key, title)
+        let finding = warning(Rule::DrbdResyncPaused, &key, title)
             .meaning(format!("The copy on {node} cannot be used alone until the resync ends"))
             .help(match pause_reasons.first() {
-                Some(&"dependency") => "wait: another resync runs first (resync-after)".to_owned(),
-                _ => format!("on {on}: drbdadm resume-sync {}", replica.name),
+                Some(&"dependency") => "wait: another resync runs first (resync-after)".into(),
+                _ => fix![format!("on {on}: "), argv!["drbdadm", "resume-sync", replica.name]],
             });
         return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
     }
@@ -168,7 +180,7 @@ pub(super) fn resync(
     // The time left comes first, so that it is visible in the header of a narrow screen.
     let to = if volume.syncs.len() > 1 { format!(" to {node}") } else { String::new() };
     let title = format!("DRBD {id}: resync{to}{done}{left}, {good} of {wanted} copies UpToDate");
-    let finding = warning("drbd-resync", &key, title)
+    let finding = warning(Rule::DrbdResync, &key, title)
         .meaning(format!("The copy on {node} cannot be used alone until the resync ends"));
     raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)))
 }
@@ -189,22 +201,24 @@ fn stall_cause(
     replica: &ReplicaSet,
     volume: &ReplicaVolume,
     resync: &Resync,
-) -> (String, String) {
+) -> (String, Fix) {
     let name = &replica.name;
     let ends = [&resync.source, &resync.target];
-    let reconnect = format!("on {}: drbdadm disconnect {name}; drbdadm connect {name}", resync.target);
+    let target = &resync.target;
+    let reconnect =
+        fix![format!("on {target}: "), argv!["drbdadm", "disconnect", name], "; ", argv!["drbdadm", "connect", name]];
     if let Some(node) = ends.into_iter().find(|node| replica.suspended.contains_key(*node)) {
-        return (format!("I/O suspended on {node}"), format!("on {node}: drbdadm status {name}"));
+        return (format!("I/O suspended on {node}"), fix![format!("on {node}: "), argv!["drbdadm", "status", name]]);
     }
     let silent =
         |node: &NodeName| context.state.node(node).is_some_and(|row| row.key.is_some() && !row.sight.is_fresh());
     if let Some(node) = ends.into_iter().find(|node| silent(node)) {
-        return (format!("no data from {node}"), format!("restore the connection to {node}, or fence it"));
+        return (format!("no data from {node}"), format!("restore the connection to {node}, or fence it").into());
     }
     let is_disconnected =
         |node: &NodeName| replica.ends(node).any(|end| ends.contains(&end.peer) && is_lost(end.report));
     if ends.into_iter().any(is_disconnected) {
-        return ("connection lost".to_owned(), "check the network between the nodes".to_owned());
+        return ("connection lost".to_owned(), "check the network between the nodes".into());
     }
     if !resync.state.is_moving() {
         return ("exchange of bitmaps hangs".to_owned(), reconnect);
@@ -216,8 +230,8 @@ fn stall_cause(
     let unresponsive: Vec<&NodeName> = waits.map(|(_, peer, _)| peer).collect();
     match unresponsive[..] {
         [] => ("no progress for 10 s".to_owned(), reconnect),
-        [peer] => (format!("{peer} does not answer"), format!("check the disk of {peer}; then {reconnect}")),
-        _ => ("no answers on either end".to_owned(), "check the network between the nodes".to_owned()),
+        [peer] => (format!("{peer} does not answer"), fix![format!("check the disk of {peer}; then "), reconnect]),
+        _ => ("no answers on either end".to_owned(), "check the network between the nodes".into()),
     }
 }
 
@@ -227,8 +241,10 @@ fn is_lost(report: Option<&ConnectionState>) -> bool {
 }
 
 /// The result of the last verify: differences between UpToDate copies. They can also have another cause.
-pub(super) fn verified(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Option<RuleResult> {
-    let (id, name, number) = (format!("{}/{}", replica.name, volume.number), &replica.name, volume.number);
+pub(super) fn verified(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Option<RuleOutcome> {
+    let name = &replica.name;
+    let number = volume.number;
+    let id = Topic::Drbd { name: name.clone(), volume: Some(number), node: None };
     let is_good = |node: &NodeName| volume.copy(node).is_some_and(VolumeCopy::is_good);
     let established = |report: &PeerVolume| report.replication == Some(Replication::Established);
     let good = volume.pairs.iter().filter(|pair| is_good(&pair.a) && is_good(&pair.b));
@@ -246,7 +262,7 @@ pub(super) fn verified(context: &RuleContext<'_>, replica: &ReplicaSet, volume: 
         let evidence = differing.iter().map(|(node, peer, report)| {
             (*node, format!("out-of-sync with {peer}: {}", size(report.out_of_sync_kib.unwrap_or_default())))
         });
-        let finding = warning("drbd-differs", &id, title)
+        let finding = warning(Rule::DrbdDiffers, &id, title)
             .meaning(format!(
                 "{found}. After a failover the service may read other data. DRBD does not resync it by itself"
             ))
@@ -259,7 +275,7 @@ pub(super) fn verified(context: &RuleContext<'_>, replica: &ReplicaSet, volume: 
         Some(_) => return None,
         None => format!("DRBD {name}: verify did not reach the end (volume {number})"),
     };
-    Some(raise(info("drbd-verified", &id, title).help(format!("next verify: drbdadm verify {name}"))))
+    Some(raise(info(Rule::DrbdVerified, &id, title).help(fix!["next verify: ", argv!["drbdadm", "verify", name]])))
 }
 
 /// The commands that resync differences between UpToDate copies, for each two nodes that differ. They keep the copy of the
@@ -269,15 +285,20 @@ fn resync_commands<'a>(
     replica: &ReplicaSet,
     number: u32,
     differing: impl Iterator<Item = [&'a NodeName; 2]>,
-) -> Vec<String> {
+) -> Vec<Fix> {
     let name = &replica.name;
     let resources = context.fresh(Feed::Drbd).filter_map(|(_, view)| view.drbd.as_ref()?.value.resources.get(name));
     // DRBD 8.4 reports no names of peers.
     if resources.flat_map(|resource| resource.peers.values()).any(|peer| peer.name.is_none()) {
-        return vec![format!("on the Secondary: drbdadm disconnect {name}; drbdadm connect {name}")];
+        return vec![fix![
+            "on the Secondary: ",
+            argv!["drbdadm", "disconnect", name],
+            "; ",
+            argv!["drbdadm", "connect", name]
+        ]];
     }
     // If nothing was written in between, DRBD 9 clears the marks when it reconnects, and resyncs nothing.
-    let mut steps = vec!["do not reconnect: that can clear the marks without a resync. Instead:".to_owned()];
+    let mut steps = vec!["do not reconnect: that can clear the marks without a resync. Instead:".into()];
     // Each end can report the differences.
     let source_first = |[a, b]: [&'a NodeName; 2]| match (replica.is_primary(a), replica.is_primary(b)) {
         (true, false) => [a, b],
@@ -288,8 +309,11 @@ fn resync_commands<'a>(
         let view = context.cluster.views().values().find(|view| view.name() == Some(peer));
         let host =
             view.and_then(|view| view.identity.as_ref()).map_or(peer.as_str(), |identity| identity.host.as_str());
-        steps.push(format!("{node}# drbdadm invalidate-remote --reset-bitmap=no {name}:{host}/{number}"));
+        steps.push(Fix::at_prompt(
+            node,
+            argv!["drbdadm", "invalidate-remote", "--reset-bitmap=no", format!("{name}:{host}/{number}")],
+        ));
     }
-    steps.push("before DRBD 9.0.29: without --reset-bitmap=no, which resyncs the whole volume".to_owned());
+    steps.push("before DRBD 9.0.29: without --reset-bitmap=no, which resyncs the whole volume".into());
     steps
 }

@@ -1,8 +1,11 @@
 //! DRBD under Pacemaker: mistakes that show only at the next failover.
 
 use super::context::RuleContext;
-use super::{RuleResult, critical, raise, unknown, warning};
-use crate::model::{DrbdPolicies, Feed, Item, NodeName, Primitive, ReplicaSet, Text, Version};
+use super::{RuleOutcome, critical, raise, raise_after, unknown, warning};
+use crate::model::{
+    DrbdName, DrbdPolicies, Feed, Fix, Item, NodeName, NodeState, Primitive, Problem, ReplicaSet, Role, Rule, Text,
+    Topic, Version, argv, fix,
+};
 
 /// The first version of Pacemaker that writes node states into the CIB as timestamps.
 const TIMESTAMPS: Version = Version(2, 1, 7);
@@ -16,7 +19,7 @@ fn is_older(reported: Option<&Text>, limit: Version) -> Option<bool> {
 }
 
 /// Whether a fence-peer handler waits in vain with these versions of Pacemaker and drbd-utils; `None`: unknown.
-pub(crate) fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Option<&Text>) -> Option<bool> {
+pub(super) fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Option<&Text>) -> Option<bool> {
     // A custom handler or a timeout avoids the problem.
     if !handler.starts_with("/usr/lib/drbd/crm-fence-peer") || handler.contains("--timeout") {
         return Some(false);
@@ -29,7 +32,7 @@ pub(crate) fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Opti
 }
 
 /// DRBD fencing, where Pacemaker manages DRBD and fences nodes.
-pub(super) fn drbd_fencing(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn drbd_fencing(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let fences = context.status_options().is_some_and(|options| options.fencing_enabled == Some(true));
     if !fences || !context.manages_drbd() {
         return Vec::new();
@@ -38,7 +41,7 @@ pub(super) fn drbd_fencing(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// DRBD resources that are used by hand, beside a Pacemaker that has no storage.
-pub(super) fn drbd_outside_pacemaker(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn drbd_outside_pacemaker(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     // DRBD 9 promotes a copy by itself when one of these opens it.
     const OPENING_AGENTS: [&str; 4] = [":Filesystem", ":VirtualDomain", ":LVM-activate", ":iSCSILogicalUnit"];
     let may_use_drbd =
@@ -50,22 +53,61 @@ pub(super) fn drbd_outside_pacemaker(context: &RuleContext<'_>) -> Vec<RuleResul
     }
     let results = context.state.replicas.iter().filter_map(|replica| {
         let (name, node) = (&replica.name, replica.primaries().next()?);
-        let finding = warning(
-            "drbd-unmanaged",
-            name,
-            format!("no failover for DRBD {name}: Primary on {node}, outside Pacemaker"),
-        )
-        .meaning("If this node is lost, Pacemaker neither promotes nor mounts the other copy")
-        .help(format!("unmount its file system; then on {node}: drbdadm secondary {name}"))
-        .help(format!("then add a promotable clone of ocf:linbit:drbd with drbd_resource={name}"))
-        .help("and a Filesystem resource, colocated with the Promoted role and ordered after the promotion");
+        let finding = outside_pacemaker(name, Some(node));
         Some(raise(context.with_evidence(Feed::Drbd, finding, [(node, "role:Primary".to_owned())])))
     });
     results.collect()
 }
 
-fn check_resource(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResult> {
-    let unknown = |missing| Some(unknown("failover-hangs", &replica.name, missing));
+pub(super) fn outside_pacemaker(name: &DrbdName, primary: Option<&NodeName>) -> Problem {
+    let role = primary.map_or_else(String::new, |node| format!("Primary on {node}, "));
+    let then = if primary.is_some() { "then " } else { "" };
+    warning(Rule::DrbdUnmanaged, name, format!("no failover for DRBD {name}: {role}outside Pacemaker"))
+        .meaning("If this node is lost, Pacemaker neither promotes nor mounts the other copy")
+        .steps(primary.map(|node| demotion(name, node)))
+        .help(format!("{then}add a promotable clone of ocf:linbit:drbd with drbd_resource={name}"))
+        .help("and a Filesystem resource, colocated with the Promoted role and ordered after the promotion")
+}
+
+fn demotion(name: &DrbdName, node: &NodeName) -> Fix {
+    fix![format!("unmount its file system; then on {node}: "), argv!["drbdadm", "secondary", name]]
+}
+
+/// DRBD resources of Pacemaker that are Primary on a node where it has not promoted them.
+pub(super) fn promoted_by_hand(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let mut results = Vec::new();
+    // Several Primaries have a finding of their own.
+    for replica in context.state.replicas.iter().filter(|replica| replica.primaries().count() == 1) {
+        let name = &replica.name;
+        let Some(node) = replica.primaries().find(|node| is_unpromoted(context, name, node)) else { continue };
+        let title = format!("DRBD {name}: Primary on {node}, but not promoted by Pacemaker");
+        let finding = warning(Rule::DrbdNotPromoted, Topic::from(name).on(node), title)
+            .meaning("Pacemaker cannot promote another copy. If its stop fails on a mounted device, it fences the node")
+            .help(demotion(name, node));
+        // During a promotion, DRBD can report the new role before Pacemaker does.
+        results.push(raise_after(context.with_evidence(Feed::Drbd, finding, [(node, "role:Primary".to_owned())]), 5));
+    }
+    results
+}
+
+/// Whether Pacemaker decides the role of a DRBD resource, and is at rest with it unpromoted or stopped on this node.
+fn is_unpromoted(context: &RuleContext<'_>, name: &DrbdName, node: &NodeName) -> bool {
+    let clones = context.status().into_iter().flat_map(|status| &status.resources).filter(|item| item.is_promotable());
+    let mut instances = clones
+        .flat_map(Item::primitives)
+        .filter(|part| part.is_drbd() && context.cluster.is_agent_of(&part.id, name))
+        .peekable();
+    context.status_is_fresh()
+        && matches!(context.node_state(node), NodeState::Online | NodeState::Standby)
+        && instances.peek().is_some()
+        && instances.all(|part| {
+            let is_at_rest = part.pending.is_none() && part.failed != Some(true) && part.managed != Some(false);
+            is_at_rest && (part.role == Role::Unpromoted || !part.on.contains(node))
+        })
+}
+
+fn check_resource(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutcome> {
+    let unknown = |missing| Some(unknown(Rule::FailoverHangs, &replica.name, missing));
     if replica.policies.is_empty() {
         return unknown("DRBD configuration unknown");
     }
@@ -73,14 +115,23 @@ fn check_resource(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Rul
     for (node, policies) in &replica.policies {
         let Some(handler) = fence_handler(policies) else {
             // DRBD quorum replaces DRBD fencing.
-            if policies.quorum.as_ref().is_some_and(|quorum| *quorum != "off") {
+            if policies.quorum.as_ref().is_some_and(|quorum| {
+                *quorum != "off" || super::survival::explains_quorum_off(context, &replica.name, node)
+            }) {
                 continue;
             }
             return Some(unfenced_finding(context, replica, node, policies));
         };
         match handler_hangs(handler, pacemaker, context.version(node, "drbd-utils")) {
             Some(false) => {}
-            Some(true) => return Some(hang_finding(context, replica, node, handler)),
+            Some(true) => {
+                let evidence = [(node, format!("fence-peer: {handler}"))];
+                return Some(raise(context.with_evidence(
+                    Feed::Drbd,
+                    hanging_handler(&replica.name, handler),
+                    evidence,
+                )));
+            }
             None => return unknown("versions of Pacemaker and drbd-utils unknown"),
         }
     }
@@ -88,15 +139,14 @@ fn check_resource(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Rul
 }
 
 /// The handler that DRBD calls when the peer is lost; `None`: it calls none.
-fn fence_handler(policies: &DrbdPolicies) -> Option<&str> {
+pub(super) fn fence_handler(policies: &DrbdPolicies) -> Option<&str> {
     policies.fencing.as_ref().filter(|fencing| **fencing != "dont-care")?;
     policies.fence_peer.as_deref()
 }
 
-fn hang_finding(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) -> RuleResult {
-    let name = &replica.name;
+pub(super) fn hanging_handler(name: &DrbdName, handler: &str) -> Problem {
     let title = format!("DRBD {name}: next failover will hang: drbd-utils too old for this Pacemaker");
-    let finding = critical("failover-hangs", name, title)
+    critical(Rule::FailoverHangs, name, title)
         .meaning(
             "The fence-peer handler of drbd-utils before 9.28 cannot read the node states of Pacemaker 2.1.7 and \
              later. It never sees that the lost node was fenced: the promotion times out, and the service stays down \
@@ -105,8 +155,7 @@ fn hang_finding(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName
         .help(format!(
             "install drbd-utils 9.28 or later on all nodes; until then, in the resource file on all nodes: \
              fence-peer \"{handler} --timeout N\"; (N: duration of a fencing in seconds, plus 10)"
-        ));
-    raise(context.with_evidence(Feed::Drbd, finding, [(node, format!("fence-peer: {handler}"))]))
+        ))
 }
 
 fn unfenced_finding(
@@ -114,16 +163,55 @@ fn unfenced_finding(
     replica: &ReplicaSet,
     node: &NodeName,
     policies: &DrbdPolicies,
-) -> RuleResult {
-    let name = &replica.name;
-    let title = format!("DRBD {name}: fencing not configured: a failover can lose the last writes");
-    let finding = warning("drbd-unfenced", name, title)
-        .meaning("After a lost connection the older copy can be promoted, since DRBD does not mark it as Outdated")
-        .help(format!(
-            "in the resource file on all nodes: fencing resource-and-stonith, and the handlers crm-fence-peer and \
-             crm-unfence-peer of drbd-utils; then on all nodes: drbdadm adjust {name}"
-        ));
+) -> RuleOutcome {
+    let finding = without_drbd_fencing(&replica.name, context.version(node, "drbd").map(Text::as_str));
     let fencing = policies.fencing.as_deref().unwrap_or("dont-care");
     let handler = policies.fence_peer.as_deref().unwrap_or("none");
     raise(context.with_evidence(Feed::Drbd, finding, [(node, format!("fencing: {fencing}, fence-peer: {handler}"))]))
+}
+
+/// `module`: the version of DRBD, which decides the lines to add.
+pub(super) fn without_drbd_fencing(name: &DrbdName, module: Option<&str>) -> Problem {
+    let lines = match module.map(FenceHandlers::of_module) {
+        Some(handlers) => format!("{} {{ fencing resource-and-stonith; }} {}", handlers.section, handlers.lines()),
+        None => "fencing resource-and-stonith, and the handlers crm-fence-peer and crm-unfence-peer of drbd-utils"
+            .to_owned(),
+    };
+    warning(
+        Rule::DrbdUnfenced,
+        name,
+        format!("DRBD {name}: fencing not configured: a failover can lose the last writes"),
+    )
+    .meaning("After a lost connection the older copy can be promoted, since DRBD does not mark it as Outdated")
+    .help(edit_resource_file(name, &lines))
+}
+
+pub(super) fn edit_resource_file(name: &DrbdName, lines: &str) -> Fix {
+    fix![format!("in the resource file on all nodes: {lines}; then on all nodes: "), argv!["drbdadm", "adjust", name]]
+}
+
+/// How one major version of DRBD is configured to fence through Pacemaker.
+pub(super) struct FenceHandlers {
+    /// The section of the option `fencing`.
+    section: &'static str,
+    unfence: &'static str,
+    /// The end of the names of both scripts.
+    pub(super) suffix: &'static str,
+}
+
+impl FenceHandlers {
+    pub(super) fn of_module(version: &str) -> Self {
+        if version.starts_with('9') {
+            Self { section: "net", unfence: "unfence-peer", suffix: ".9.sh" }
+        } else {
+            Self { section: "disk", unfence: "after-resync-target", suffix: ".sh" }
+        }
+    }
+
+    pub(super) fn lines(&self) -> String {
+        let Self { unfence, suffix, .. } = self;
+        format!(
+            "handlers {{ fence-peer \"/usr/lib/drbd/crm-fence-peer{suffix}\"; {unfence} \"/usr/lib/drbd/crm-unfence-peer{suffix}\"; }}"
+        )
+    }
 }

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list, span};
-use super::{Finding, RuleResult, critical, info, raise, raise_after, warning};
+use super::{RuleOutcome, critical, info, raise, raise_after, warning};
 use crate::model::stored::STOP_MARK;
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, OUTPUT_CUT,
-    PERMIT, View,
+    PERMIT, Problem, Remedy, Rule, Topic, View, argv, fix,
 };
 use crate::wire::NodeKey;
 
@@ -15,7 +15,7 @@ use crate::wire::NodeKey;
 const FIRST_DATA_GRACE_S: u64 = 10;
 
 /// No node sends a current Pacemaker status.
-pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     if context.cluster.views().is_empty() || context.status_is_fresh() {
         return Vec::new();
     }
@@ -40,14 +40,14 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleResult> {
         } else {
             "restore the connection to one node; its own finding shows how"
         };
-        let finding = critical("blind", "cluster", title).help(help);
+        let finding = critical(Rule::Blind, Topic::Cluster, title).help(help);
         let known = !reasons.is_empty() && reasons.len() == context.cluster.views().len();
         return vec![if known { raise(finding) } else { raise_after(finding, FIRST_DATA_GRACE_S) }];
     };
     let last_update = view.updated.get(&Feed::Pacemaker).copied();
     let age = last_update.map_or_else(String::new, |at| format!("{} ", span(context.now.since(at).as_secs())));
     let title = format!("cluster status {age}old: no Pacemaker data from any node");
-    let finding = critical("blind", "cluster", title)
+    let finding = critical(Rule::Blind, Topic::Cluster, title)
         .since(last_update.unwrap_or(context.now))
         .meaning("Everything shown may have changed since then")
         .help("on a node: crm_mon -1");
@@ -55,20 +55,21 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// hatui has stopped the cluster. That changes the text, but not the rule and the verdict: no service runs.
-fn planned_stop(context: &RuleContext<'_>) -> Option<RuleResult> {
+fn planned_stop(context: &RuleContext<'_>) -> Option<RuleOutcome> {
     let stop = context.cluster.planned_stop()?;
     let finding = if cluster_down(context).is_some() {
-        critical("cluster-down", "cluster", &stop.description)
+        critical(Rule::ClusterDown, Topic::Cluster, &stop.description)
             .meaning("The services stay down until then, also after a reboot")
     } else {
-        critical("blind", "cluster", &stop.description).meaning("The state of the nodes without data is unknown")
+        critical(Rule::Blind, Topic::Cluster, &stop.description)
+            .meaning("The state of the nodes without data is unknown")
     };
     let finding = finding.evidence(&stop.source, context.now, format!("{STOP_MARK}=true"));
-    Some(raise(finding.help("press O, or: hatui run cluster start")))
+    Some(raise(finding.help(Remedy::StartCluster)))
 }
 
 /// The cluster is down: Pacemaker is stopped on every monitored node, or starting on one and without a DC.
-fn cluster_down(context: &RuleContext<'_>) -> Option<RuleResult> {
+fn cluster_down(context: &RuleContext<'_>) -> Option<RuleOutcome> {
     if context.status_is_fresh() {
         return None;
     }
@@ -82,14 +83,14 @@ fn cluster_down(context: &RuleContext<'_>) -> Option<RuleResult> {
         down_nodes.extend(error.filter(|error| down(error.kind)).map(|error| (key, pacemaker.since, error)));
     }
     let since = down_nodes.iter().map(|(_, since, _)| *since).max()?;
-    let new = |title: &str| critical("cluster-down", "cluster", title).since(since);
+    let new = |title: &str| critical(Rule::ClusterDown, Topic::Cluster, title).since(since);
     let mut finding = if down_nodes.iter().any(|(.., error)| error.kind == ConnectionErrorKind::Starting) {
         new("Pacemaker starting: no DC elected yet")
             .meaning("A starting node waits up to 20 s for a DC (dc-deadtime), then the nodes elect one")
             .help("wait 30 s; then on each node: journalctl -u pacemaker")
     } else if down_nodes.len() == watched {
         new("cluster down: Pacemaker not running on any node")
-            .help("press O, or: hatui run cluster start")
+            .help(Remedy::StartCluster)
             .help("on each node: systemctl start corosync pacemaker")
     } else {
         return None;
@@ -101,7 +102,7 @@ fn cluster_down(context: &RuleContext<'_>) -> Option<RuleResult> {
 }
 
 /// No node that answers has Pacemaker: Corosync alone, as under Proxmox VE, or DRBD alone.
-fn without_pacemaker(context: &RuleContext<'_>) -> Option<RuleResult> {
+fn without_pacemaker(context: &RuleContext<'_>) -> Option<RuleOutcome> {
     let views = || context.fresh(Feed::Pacemaker).map(|(_, view)| view);
     // Debian has the tools in another package than the daemons.
     let lacks_it = |view: &View| {
@@ -120,15 +121,17 @@ fn without_pacemaker(context: &RuleContext<'_>) -> Option<RuleResult> {
     let votes = context.state.quorum.as_ref().and_then(|quorum| quorum.total_votes.zip(quorum.expected_votes));
     let finding = match votes.filter(|(total, expected)| total < expected) {
         Some((total, expected)) => warning(
-            "without-pacemaker",
-            "cluster",
+            Rule::WithoutPacemaker,
+            Topic::Cluster,
             format!("{running} without Pacemaker: only {total} of {expected} votes"),
         )
         .help("reconnect the missing nodes, or on each of them: systemctl start corosync"),
-        None => info("without-pacemaker", "cluster", format!("{running} without Pacemaker: services not monitored")),
+        None => {
+            info(Rule::WithoutPacemaker, Topic::Cluster, format!("{running} without Pacemaker: services not monitored"))
+        }
     };
     let finding = finding.meaning("hatui shows services and their failover only under Pacemaker");
-    let with_evidence = |finding: Finding, (key, _)| finding.evidence(key, context.now, "Pacemaker not installed");
+    let with_evidence = |finding: Problem, (key, _)| finding.evidence(key, context.now, "Pacemaker not installed");
     Some(raise(context.fresh(Feed::Pacemaker).fold(finding, with_evidence)))
 }
 
@@ -144,26 +147,35 @@ fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Optio
 }
 
 /// Nodes and feeds without current data.
-pub(super) fn missing_data(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn missing_data(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     // One finding if no node sends data.
     let all_silent = context.cluster.views().values().all(|view| view.freshness(context.now) > Freshness::Late);
     let no_data_at_all = all_silent && context.state.source.is_some();
     context.cluster.views().iter().filter_map(|(key, view)| node_finding(context, key, view, no_data_at_all)).collect()
 }
 
-fn node_finding(context: &RuleContext<'_>, key: &NodeKey, view: &View, no_data_at_all: bool) -> Option<RuleResult> {
+fn node_finding(context: &RuleContext<'_>, key: &NodeKey, view: &View, no_data_at_all: bool) -> Option<RuleOutcome> {
     let name = context.name_of(key);
     match &view.contact.value {
         Contact::NotMonitored => return None,
         Contact::Refused(failure) if failure.kind == ConnectionErrorKind::OtherCluster => {
             let title = format!("{name} belongs to another cluster: not monitored");
-            let finding = warning("other-cluster", name, title).evidence(key, view.contact.since, &*failure.cause);
+            let finding = warning(Rule::OtherCluster, Topic::of_node(name), title).evidence(
+                key,
+                view.contact.since,
+                &*failure.cause,
+            );
             return Some(raise(finding.help("start hatui with the nodes of one cluster only")));
         }
         Contact::Refused(failure) => {
             let title = format!("no connection to {name}: {}", failure.kind.word());
-            let finding = warning("node-refused", name, title).meaning(format!("Last error: {}", failure.cause));
-            let help = if failure.hint.is_empty() { format!("hatui connect {key}") } else { failure.hint.to_string() };
+            let finding = warning(Rule::NodeRefused, Topic::of_node(name), title)
+                .meaning(format!("Last error: {}", failure.cause));
+            let help = if failure.hint.is_empty() {
+                fix![argv!["hatui", "connect", key]]
+            } else {
+                failure.hint.as_str().into()
+            };
             return Some(raise(finding.help(help)));
         }
         Contact::Lost { .. } | Contact::Connecting | Contact::Connected => {}
@@ -188,27 +200,28 @@ fn node_finding(context: &RuleContext<'_>, key: &NodeKey, view: &View, no_data_a
                 }
                 _ => (String::new(), String::new()),
             };
-            let finding = warning("node-silent", name, format!("no data from {name}{why}{reported}"))
-                .meaning(format!("hatui cannot check its links and DRBD copies{error}"))
-                .help(format!("hatui reconnects by itself; test: ssh {key} true"));
+            let finding =
+                warning(Rule::NodeSilent, Topic::of_node(name), format!("no data from {name}{why}{reported}"))
+                    .meaning(format!("hatui cannot check its links and DRBD copies{error}"))
+                    .help(fix!["hatui reconnects by itself; test: ", argv!["ssh", key, "true"]]);
             Some(raise(finding.since(last_update)))
         }
         Freshness::Never => {
-            let ssh = format!("ssh {key} true");
+            let ssh = fix![argv!["ssh", key, "true"]];
             let (title, help, after) = match &view.contact.value {
                 Contact::Lost { trouble: failure, .. } => {
                     let title = format!("no connection to {name}: {}{reported}", failure.kind.word());
-                    (title, if failure.hint.is_empty() { ssh } else { failure.hint.to_string() }, 0)
+                    (title, if failure.hint.is_empty() { ssh } else { failure.hint.as_str().into() }, 0)
                 }
                 _ => (format!("no data from {name} yet{reported}"), ssh, FIRST_DATA_GRACE_S),
             };
-            Some(raise_after(warning("node-silent", name, title).help(help), after))
+            Some(raise_after(warning(Rule::NodeSilent, Topic::of_node(name), title).help(help), after))
         }
     }
 }
 
 /// Feeds without data on a node that sends other data: one finding for each node.
-fn stale_feeds(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<RuleResult> {
+fn stale_feeds(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<RuleOutcome> {
     // If no node sends a status, that is one finding, unless the watcher of this node ended with a reason.
     let covered = |feed: Feed| {
         feed == Feed::Pacemaker
@@ -226,14 +239,15 @@ fn stale_feeds(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<
         None if view.updated.contains_key(&first) => (String::new(), 0),
         None => (String::new(), FIRST_DATA_GRACE_S),
     };
-    let finding = warning("data-stale", name, format!("{name}: no data from {}{why}", list(&feed_names)));
+    let finding =
+        warning(Rule::DataStale, Topic::of_node(name), format!("{name}: no data from {}{why}", list(&feed_names)));
     let finding = match view.updated.get(&first) {
         Some(last_update) => finding.since(*last_update),
         None => finding,
     };
     let finding = finding
         .meaning("Its last data is old and counts as unknown")
-        .help("hatui retries by itself; press y for the output of the tools");
+        .help(fix!["hatui retries by itself; for the output of the tools: ", Remedy::RawOutput]);
     Some(raise_after(finding, seconds))
 }
 
@@ -241,7 +255,7 @@ fn stale_feeds(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<
 type FeedFailure<'a> = (Feed, &'a str, &'a ConnectionError);
 
 /// Failing tools: one finding for each node and kind of error.
-pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     if cluster_down(context).is_some() {
         return results;
@@ -278,7 +292,7 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleResult> {
     results
 }
 
-fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure<'_>]) -> Option<RuleResult> {
+fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure<'_>]) -> Option<RuleOutcome> {
     let ConnectionError { kind, hint, .. } = failing.first()?.2;
     let name = context.name_of(key);
     let names: Vec<&str> = failing.iter().map(|(_, tool, _)| *tool).collect();
@@ -287,10 +301,10 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
     let others = failing.iter().any(|(feed, ..)| *feed != Feed::Pacemaker);
     let (rule, title, help) = match *kind {
         ConnectionErrorKind::Denied => {
-            ("not-permitted", format!("{name}: no permission to run {tools}"), PERMIT.to_owned())
+            (Rule::NotPermitted, format!("{name}: no permission to run {tools}"), PERMIT.to_owned())
         }
         ConnectionErrorKind::Missing => {
-            ("tool-missing", format!("{name}: {tools} not installed"), format!("install it on {name}"))
+            (Rule::ToolMissing, format!("{name}: {tools} not installed"), format!("install it on {name}"))
         }
         // Corosync without Pacemaker has a finding of its own.
         ConnectionErrorKind::NotRunning
@@ -305,12 +319,12 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
                 _ => "service not running",
             };
             let help = format!("on {name}: systemctl status corosync pacemaker");
-            ("service-down", format!("{name}: {what} ({tools})"), help)
+            (Rule::ServiceDown, format!("{name}: {what} ({tools})"), help)
         }
-        other => ("tool-failed", format!("{name}: {tools} {}{}", other.word(), cut_note(failing)), String::new()),
+        other => (Rule::ToolFailed, format!("{name}: {tools} {}{}", other.word(), cut_note(failing)), String::new()),
     };
     let help = if hint.is_empty() || *kind == ConnectionErrorKind::Denied { help } else { hint.to_string() };
-    let mut finding = warning(rule, name, title);
+    let mut finding = warning(rule, Topic::of_node(name), title);
     if !help.is_empty() {
         finding = finding.help(help);
     }
@@ -334,17 +348,17 @@ fn cut_note(failing: &[FeedFailure<'_>]) -> String {
 }
 
 /// Output that cannot be read: its facts are unknown.
-pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     for (key, view) in context.cluster.views() {
         for (feed, stamped) in &view.unreadable {
             let name = context.name_of(key);
             let title = format!("{name}: unreadable {feed} output: {}", stamped.value);
             results.push(raise(
-                warning("unreadable", &format!("{name} {feed}"), title)
+                warning(Rule::Unreadable, Topic::Watcher { node: name.into(), feed: *feed }, title)
                     .since(stamped.since)
                     .evidence(key, stamped.since, &*stamped.value)
-                    .help("press y for the output; report it with the version of the tool"),
+                    .help(fix!["report it with the version of the tool; for the output: ", Remedy::RawOutput]),
             ));
         }
     }
@@ -352,15 +366,15 @@ pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// Cluster nodes without a connection, and connections without a cluster node name.
-pub(super) fn unknown_nodes(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn unknown_nodes(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     for row in context.state.nodes.iter().filter(|row| row.sight == NodeConnection::NotMonitored) {
         let remote =
             row.member.as_ref().is_some_and(|member| matches!(member.kind, NodeKind::Remote | NodeKind::Guest(_)));
         if !remote {
             let title = format!("{} not monitored: state known from other nodes only", row.name);
-            let help = format!(":watch {0}, or start hatui with --node {0} too", row.name);
-            results.push(raise(info("not-monitored", &row.name, title).help(help)));
+            let help = Remedy::Watch(row.name.clone());
+            results.push(raise(info(Rule::NotMonitored, &row.name, title).help(help)));
         }
     }
     for (key, view) in context.cluster.views() {
@@ -369,8 +383,10 @@ pub(super) fn unknown_nodes(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let stopped = view.pacemaker.as_ref().is_some_and(|stamped| stamped.value.is_err());
         if is_reporting && view.name().is_none() && !stopped {
             let title = format!("{key}: cluster node name unknown, shown as a separate node");
-            results
-                .push(raise_after(warning("nameless", key.as_str(), title).help(format!("ssh {key} crm_node -n")), 5));
+            results.push(raise_after(
+                warning(Rule::Nameless, Topic::of_node(key.as_str()), title).help(argv!["ssh", key, "crm_node", "-n"]),
+                5,
+            ));
         }
     }
     results

@@ -1,17 +1,20 @@
 //! Fencing: configuration, devices and history.
 
 use super::context::{RuleContext, in_maintenance};
-use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, unknown, warning};
-use crate::model::{FenceStatus, Member, NodeName, PacemakerStatus, Primitive, Role, Score, is_nonzero};
+use super::{RuleOutcome, Severity, critical, info, raise, raise_after, unknown, warning};
+use crate::model::{
+    FenceStatus, Fix, Member, NodeName, PacemakerStatus, Primitive, Problem, Remedy, Role, Rule, Score, Topic, argv,
+    fix, is_nonzero,
+};
 
 pub(crate) const ADD_FENCE_DEVICE: &str =
     "configure a fence device for each node; check: stonith_admin --list-registered";
 
 /// Whether the cluster fences at all.
-pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(options) = context.status_options() else { return Vec::new() };
     let Some(enabled) = options.fencing_enabled else {
-        return vec![unknown("fencing-disabled", "cluster", "stonith-enabled missing in the cluster status")];
+        return vec![unknown(Rule::FencingDisabled, Topic::Cluster, "stonith-enabled missing in the cluster status")];
     };
     let nodes = context.full_members().count();
     // A single node has no other node that could run its resources too.
@@ -19,46 +22,63 @@ pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if !is_unfenced && !context.cluster.lacks_fence_device() {
         return Vec::new();
     }
-    let (title, meaning, help, evidence) = if enabled {
-        (
-            "no fence device: no resource starts or recovers",
-            "With fencing enabled, Pacemaker starts nothing until a fence device is configured",
-            ADD_FENCE_DEVICE,
-            "no stonith resource",
-        )
+    let option = context.cluster.option_name("stonith-enabled");
+    let unfenced = UnfencedCluster { nodes, has_drbd: context.has_drbd() };
+    vec![raise(if enabled {
+        context.with_status_evidence(unfenced.without_device(), "no stonith resource")
     } else {
-        let title = match nodes {
-            2 if context.has_drbd() => "fencing disabled: a cluster split can cause a DRBD split brain",
+        context.with_status_evidence(
+            unfenced.disabled_by(option, context.fence_devices().len()),
+            format!("{option}=false"),
+        )
+    })]
+}
+
+/// A cluster that fences no node.
+pub(super) struct UnfencedCluster {
+    pub(super) nodes: usize,
+    pub(super) has_drbd: bool,
+}
+
+impl UnfencedCluster {
+    pub(super) fn without_device(&self) -> Problem {
+        self.problem(Rule::NoFenceDevice, "no fence device: no resource starts or recovers")
+            .meaning("With fencing enabled, Pacemaker starts nothing until a fence device is configured")
+            .help(ADD_FENCE_DEVICE)
+    }
+
+    pub(super) fn disabled_by(&self, option: &str, devices: usize) -> Problem {
+        let title = match self.nodes {
+            2 if self.has_drbd => "fencing disabled: a cluster split can cause a DRBD split brain",
             _ => "fencing disabled: resources of a lost node can run twice",
         };
-        (
-            title,
-            "Only fencing ensures that the resources of a lost node have stopped",
-            "configure a fence device for each node, then: crm_attribute -n stonith-enabled -v true",
-            "stonith-enabled=false",
-        )
-    };
-    let (rule, severity) = match nodes {
-        2 if context.has_drbd() => ("two-without-fencing", Severity::Critical),
-        2 => ("two-without-fencing", Severity::Warning),
-        _ if enabled => ("no-fence-device", Severity::Warning),
-        _ => ("fencing-disabled", Severity::Warning),
-    };
-    let finding = Finding::new(rule, "cluster", severity, title).meaning(meaning).help(help);
-    vec![raise(context.with_status_evidence(finding, evidence))]
+        let first = if devices == 0 { "configure a fence device for each node, then: " } else { "" };
+        self.problem(Rule::FencingDisabled, title)
+            .meaning("Only fencing ensures that the resources of a lost node have stopped")
+            .help(fix![first, argv!["crm_attribute", "-n", option, "-v", "true"]])
+    }
+
+    /// Two nodes have a rule of their own, because both keep the quorum in a split.
+    fn problem(&self, rule: Rule, title: &str) -> Problem {
+        match self.nodes {
+            2 if self.has_drbd => critical(Rule::TwoWithoutFencing, Topic::Cluster, title),
+            2 => warning(Rule::TwoWithoutFencing, Topic::Cluster, title),
+            _ => warning(rule, Topic::Cluster, title),
+        }
+    }
 }
 
 /// Watchdog fencing without a watchdog.
-pub(super) fn watchdog(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn watchdog(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some((key, _)) = context.options() else { return Vec::new() };
     let Some(timeout) = context.option("stonith-watchdog-timeout").filter(|value| is_nonzero(value)) else {
         return Vec::new();
     };
     match context.option("have-watchdog").map(crate::model::Text::as_str) {
         Some("true") => Vec::new(),
-        None => vec![unknown("no-watchdog", "cluster", "have-watchdog missing in the CIB")],
+        None => vec![unknown(Rule::NoWatchdog, Topic::Cluster, "have-watchdog missing in the CIB")],
         Some(_) => vec![raise(
-            warning("no-watchdog", "cluster", "watchdog fencing configured, but no watchdog active")
+            warning(Rule::NoWatchdog, Topic::Cluster, "watchdog fencing configured, but no watchdog active")
                 .evidence(key, context.now, format!("stonith-watchdog-timeout={timeout}, have-watchdog=false"))
                 .meaning("The cluster treats a lost node as fenced although the node does not reset itself")
                 .help("on each node: systemctl status sbd; ls -l /dev/watchdog"),
@@ -67,7 +87,7 @@ pub(super) fn watchdog(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// Fence devices that failed, are stopped or unmanaged.
-pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     // Disabled fencing, stop-all-resources and lost quorum have findings of their own.
     let Some(options) = context.status_options() else { return Vec::new() };
     let quiet = options.fencing_enabled == Some(false) || options.stop_all_resources == Some(true);
@@ -82,25 +102,24 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let failure = context.failures().iter().find(|failure| failure.resource == device.id);
         let (finding, evidence) = if has_failed || (failure.is_some() && stopped) {
             let what = failure.map_or_else(String::new, |failure| format!(": {}", failure.summary()));
-            let finding = warning("fence-device-failed", id, format!("fence device {id} failed{what}"))
+            let finding = warning(Rule::FenceDeviceFailed, id, format!("fence device {id} failed{what}"))
                 .meaning("Fencing with this device may fail")
-                .help(format!("repair the cause, then press c, or: crm_resource --cleanup -r {id}"));
+                .help(Fix::cleanup(id).after_repair());
             (finding, if has_failed { format!("{} failed", device.role) } else { device.role.to_string() })
         } else if let Some(failure) = failure {
             let what = failure.task.as_deref().unwrap_or("operation");
             let title = format!("fence device {id} runs again after a failure ({what} on {})", failure.node);
-            let finding =
-                warning("fence-device-failed", id, title).help(format!("press c, or: crm_resource --cleanup -r {id}"));
+            let finding = warning(Rule::FenceDeviceFailed, id, title).help(Fix::cleanup(id));
             (finding, "failure not cleaned up".to_owned())
         } else if stopped && device.target == Some(Role::Stopped) {
             let title = format!("fence device {id} disabled (target-role=Stopped)");
-            let finding = warning("fence-device-stopped", id, title)
+            let finding = warning(Rule::FenceDeviceStopped, id, title)
                 .meaning("A disabled device is never used for fencing")
-                .help(format!("crm_resource -r {id} --meta -d target-role"));
+                .help(argv!["crm_resource", "-r", id, "--meta", "-d", "target-role"]);
             (finding, "Stopped, target-role Stopped".to_owned())
         } else if stopped {
             let title = format!("fence device {id} stopped: not monitored");
-            let finding = warning("fence-device-stopped", id, title).help(super::resources::why_fix(id));
+            let finding = warning(Rule::FenceDeviceStopped, id, title).help(Fix::ask_why(id));
             let delay = context.delay(&finding, 5);
             if !waits_for_node(context, device) {
                 results.push(raise_after(context.with_status_evidence(finding, "Stopped"), delay));
@@ -111,8 +130,8 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleResult> {
             && !in_maintenance(context, &device.on)
         {
             let title = format!("fence device {id} unmanaged: not restarted after a failure");
-            let help = format!("crm_resource -r {id} --meta -d is-managed");
-            (warning("fence-device-unwatched", id, title).help(help), "unmanaged".to_owned())
+            let help = fix![argv!["crm_resource", "-r", id, "--meta", "-d", "is-managed"]];
+            (warning(Rule::FenceDeviceUnwatched, id, title).help(help), "unmanaged".to_owned())
         } else {
             continue;
         };
@@ -134,21 +153,22 @@ fn waits_for_node(context: &RuleContext<'_>, device: &Primitive) -> bool {
 }
 
 /// The fix if the cluster cannot fence a node, one step per line.
-pub(crate) fn manual_fencing_steps(node: &NodeName) -> [String; 3] {
+pub(crate) fn manual_fencing_steps(node: &NodeName) -> [Fix; 3] {
     [
-        format!("if fencing fails, find the cause: stonith_admin --history {node} --verbose"),
-        format!("then retry: press F, or: stonith_admin --reboot {node}"),
-        format!(
-            "only if {node} is powered off, else data can be corrupted: press F, or: stonith_admin --confirm {node}"
-        ),
+        fix!["if fencing fails, find the cause: ", argv!["stonith_admin", "--history", node, "--verbose"]],
+        fix!["then retry: ", Fix::either(Remedy::Fence(node.clone()), argv!["stonith_admin", "--reboot", node])],
+        fix![
+            format!("only if {node} is powered off, else data can be corrupted: "),
+            Fix::either(Remedy::ConfirmOff(node.clone()), argv!["stonith_admin", "--confirm", node])
+        ],
     ]
 }
 
 /// Pending and failed fencing, by node.
-pub(super) fn history(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn history(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(status) = context.status() else { return Vec::new() };
     let Some(events) = &status.fencing else {
-        return vec![unknown("fencing-failed", "cluster", "fence history missing in the cluster status")];
+        return vec![unknown(Rule::FencingFailed, Topic::Cluster, "fence history missing in the cluster status")];
     };
     let mut targets: Vec<&NodeName> = events.iter().map(|event| &event.target).collect();
     targets.sort_unstable();
@@ -156,7 +176,7 @@ pub(super) fn history(context: &RuleContext<'_>) -> Vec<RuleResult> {
     targets.into_iter().filter_map(|target| target_finding(context, status, target)).collect()
 }
 
-fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<RuleResult> {
+fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<RuleOutcome> {
     let failed = status.failed_fencing(target);
     let mut events = status.fencing.iter().flatten();
     if let Some(event) = events.find(|event| event.target == *target && event.status == FenceStatus::Pending) {
@@ -166,21 +186,35 @@ fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &
             (None, None) => (Severity::Warning, ")".to_owned()),
         };
         let title = format!("fencing of {target} pending ({}{details}", event.action);
-        let finding = Finding::new("fencing-pending", target, severity, title)
+        let finding = Problem::new(Rule::FencingPending, target, severity, title)
             .meaning("Resources of the node recover only after it")
-            .help(format!("wait; progress: stonith_admin --history {target} --verbose"));
+            .help(fix!["wait; progress: ", argv!["stonith_admin", "--history", target, "--verbose"]]);
         return Some(raise(context.with_status_evidence(finding, format!("{} pending", event.action))));
     }
     let failed = failed?;
     let why = failed.reason.as_ref().map_or_else(String::new, |why| format!(": {why}"));
     let finding = if context.node_state(target).is_up() {
-        info("fencing-failed", target, format!("earlier fencing of {target} failed{why}; node is back"))
-            .help(format!("stonith_admin --cleanup --history {target}"))
+        failed_earlier(target, &why)
     } else {
-        critical("fencing-failed", target, format!("fencing of {target} failed ({}){why}", failed.action))
-            .meaning("Resources of the node recover only after fencing")
-            .steps(manual_fencing_steps(target))
+        failed_now(target, &format!(" ({}){why}", failed.action))
     };
     let by = failed.delegate.as_ref().map_or_else(String::new, |by| format!(" by {by}"));
     Some(raise(context.with_status_evidence(finding, format!("{} failed{by}", failed.action))))
+}
+
+/// A fencing has failed, and its node is back.
+pub(super) fn failed_earlier(target: &NodeName, details: &str) -> Problem {
+    info(Rule::FencingFailed, target, format!("earlier fencing of {target} failed{details}; node is back")).help(argv![
+        "stonith_admin",
+        "--cleanup",
+        "--history",
+        target
+    ])
+}
+
+/// A fencing has failed, and its node is still missing.
+pub(super) fn failed_now(target: &NodeName, details: &str) -> Problem {
+    critical(Rule::FencingFailed, target, format!("fencing of {target} failed{details}"))
+        .meaning("Resources of the node recover only after fencing")
+        .steps(manual_fencing_steps(target))
 }

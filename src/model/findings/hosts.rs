@@ -1,8 +1,8 @@
 //! Hosts: clocks that differ, `drbd.service` enabled beside Pacemaker, a next kernel without DRBD, and snapshots that are kept.
 
 use super::context::{RuleContext, span};
-use super::{Finding, RuleResult, info, raise, unknown, warning};
-use crate::model::{DrbdMode, Feed, KernelMismatch};
+use super::{RuleOutcome, info, raise, unknown, warning};
+use crate::model::{DrbdMode, Feed, Fix, KernelMismatch, Problem, Rule, Topic, argv, fix};
 use crate::wire::NodeKey;
 
 /// How far the clocks of nodes may differ, in milliseconds: less can be the delay of the connection.
@@ -18,7 +18,7 @@ fn ahead_of(ms: i64, reference: &str) -> String {
 }
 
 /// Clocks that differ between the nodes, or between the nodes and this machine.
-pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut offsets: Vec<(i64, &NodeKey)> =
         context.fresh(Feed::Corosync).filter_map(|(key, view)| Some((view.clock_ahead_ms?, key))).collect();
     offsets.sort_by_key(|(ahead, _)| *ahead);
@@ -27,10 +27,13 @@ pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<RuleResult> {
         (offsets.first(), offsets.iter().find(|(ahead, _)| Some(*ahead) == fastest))
     else {
         let missing = "no current time from any node";
-        return vec![unknown("clocks-apart", "cluster", missing), unknown("own-clock", "hatui", missing)];
+        return vec![
+            unknown(Rule::ClocksApart, Topic::Cluster, missing),
+            unknown(Rule::OwnClock, Topic::Hatui, missing),
+        ];
     };
     let mut found = Vec::new();
-    let with_evidence = |mut finding: Finding| {
+    let with_evidence = |mut finding: Problem| {
         for (ahead, key) in &offsets {
             finding = finding.evidence(key, context.now, format!("clock {}", ahead_of(*ahead, "this machine")));
         }
@@ -39,19 +42,19 @@ pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if fastest - slowest > MAX_NODE_SKEW_MS {
         let title =
             format!("clocks differ: {} {}", context.name_of(fast), ahead_of(fastest - slowest, context.name_of(slow)));
-        let finding = warning("clocks-apart", "cluster", title)
+        let finding = warning(Rule::ClocksApart, Topic::Cluster, title)
             .meaning("The logs of the nodes cannot be compared, and constraints expire at different times")
             .help("use one time source for all nodes; on each node: chronyc tracking, or timedatectl");
         found.push(raise(with_evidence(finding)));
     } else if offsets.len() < 2 && context.cluster.views().len() > 1 {
-        found.push(unknown("clocks-apart", "cluster", "current time from one node only"));
+        found.push(unknown(Rule::ClocksApart, Topic::Cluster, "current time from one node only"));
     }
     // If all nodes differ from this machine in the same direction, its own clock is wrong.
     let local_skew =
         if slowest > MAX_LOCAL_SKEW_MS { Some(-slowest) } else { (fastest < -MAX_LOCAL_SKEW_MS).then_some(-fastest) };
     if let Some(local_skew) = local_skew {
         let title = format!("clock of this machine {}", ahead_of(local_skew, "the nodes"));
-        let finding = info("own-clock", "hatui", title)
+        let finding = info(Rule::OwnClock, Topic::Hatui, title)
             .meaning("hatui shows times by this clock, but temporary constraints expire by the clocks of the nodes")
             .help("on this machine: timedatectl set-ntp true");
         found.push(raise(with_evidence(finding)));
@@ -60,7 +63,7 @@ pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// `drbd.service` enabled where Pacemaker manages DRBD.
-pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     if !context.manages_drbd() {
         return Vec::new();
     }
@@ -68,37 +71,33 @@ pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let results = context.fresh(Feed::Corosync).filter_map(|(key, view)| {
         let name = context.name_of(key);
         let Some(word) = view.drbd_service.as_ref().map(|stamped| &stamped.value) else {
-            return uses_drbd(view.drbd_mode).then(|| unknown("drbd-service", name, "state of drbd.service unknown"));
+            return uses_drbd(view.drbd_mode)
+                .then(|| unknown(Rule::DrbdService, Topic::of_node(name), "state of drbd.service unknown"));
         };
         if !word.starts_with("enabled") {
             return None;
         }
-        let title = format!("drbd.service enabled on {name}, but Pacemaker manages DRBD");
-        let finding = warning("drbd-service", name, title)
-            .meaning("systemd starts DRBD at boot and stops it at shutdown, without Pacemaker")
-            .help(format!("on {name}: systemctl disable drbd.service"))
-            .evidence(key, context.now, format!("systemctl is-enabled drbd.service: {word}"));
+        let finding =
+            drbd_service_enabled(name).evidence(key, context.now, format!("systemctl is-enabled drbd.service: {word}"));
         Some(raise(finding))
     });
     results.collect()
 }
 
+pub(super) fn drbd_service_enabled(name: &str) -> Problem {
+    let title = format!("drbd.service enabled on {name}, but Pacemaker manages DRBD");
+    warning(Rule::DrbdService, Topic::of_node(name), title)
+        .meaning("systemd starts DRBD at boot and stops it at shutdown, without Pacemaker")
+        .help(format!("on {name}: systemctl disable drbd.service"))
+}
+
 /// A kernel for the next boot without the DRBD that is loaded.
-pub(super) fn next_kernel(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn next_kernel(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let results = context.fresh(Feed::Corosync).filter_map(|(key, view)| {
         let (name, report) = (context.name_of(key), view.kernel_mismatch.as_ref()?);
         let mismatch @ KernelMismatch { kernel, loaded, module } = report.value.as_ref()?;
-        let (has, meaning) = module.as_ref().map_or_else(
-            || ("no DRBD module".to_owned(), "After a reboot or fencing, the node returns without DRBD"),
-            |version| {
-                let meaning = "After a reboot or fencing, the node loads that version: its resources may not start";
-                (format!("DRBD {version}, not {loaded}"), meaning)
-            },
-        );
         let version = module.as_deref().unwrap_or("not found");
-        let finding = warning("drbd-next-kernel", name, format!("{name}: newest kernel {kernel} has {has}"))
-            .meaning(meaning)
-            .help(format!("on {name}{}", module_fix(mismatch)))
+        let finding = kernel_mismatch(name, mismatch)
             .evidence(key, report.since, format!("/proc/drbd: version {loaded}"))
             .evidence(key, report.since, format!("modinfo -k {kernel} -F version drbd: {version}"));
         Some(raise(finding))
@@ -106,28 +105,45 @@ pub(super) fn next_kernel(context: &RuleContext<'_>) -> Vec<RuleResult> {
     results.collect()
 }
 
+pub(super) fn kernel_mismatch(name: &str, mismatch: &KernelMismatch) -> Problem {
+    let KernelMismatch { kernel, loaded, module } = mismatch;
+    let (has, meaning) = module.as_ref().map_or_else(
+        || ("no DRBD module".to_owned(), "After a reboot or fencing, the node returns without DRBD"),
+        |version| {
+            let meaning = "After a reboot or fencing, the node loads that version: its resources may not start";
+            (format!("DRBD {version}, not {loaded}"), meaning)
+        },
+    );
+    warning(Rule::DrbdNextKernel, Topic::of_node(name), format!("{name}: newest kernel {kernel} has {has}"))
+        .meaning(meaning)
+        .help(fix![format!("on {name}"), module_fix(mismatch)])
+}
+
 /// The fix for a mismatch, after the name of the node. Kernels come with DRBD 8.4, except those of RHEL; DRBD 9 is added.
-fn module_fix(KernelMismatch { kernel, loaded, module }: &KernelMismatch) -> String {
-    let dkms = format!("dkms autoinstall -k {kernel}");
+fn module_fix(KernelMismatch { kernel, loaded, module }: &KernelMismatch) -> Fix {
+    let dkms = fix![argv!["dkms", "autoinstall", "-k", kernel]];
     match (loaded.starts_with("8."), module) {
-        (true, Some(_)) => ": complete the upgrade of DRBD, or remove the package of the new module".to_owned(),
-        _ if kernel.contains(".el") => format!(", with ELRepo: dnf upgrade 'kmod-drbd*'; with dkms: {dkms}"),
-        (true, None) => format!(", with Ubuntu before 25.10: apt-get install linux-modules-extra-{kernel}"),
-        (false, _) => format!(": install the headers of that kernel, then: {dkms}"),
+        (true, Some(_)) => ": complete the upgrade of DRBD, or remove the package of the new module".into(),
+        _ if kernel.contains(".el") => fix![", with ELRepo: dnf upgrade 'kmod-drbd*'; with dkms: ", dkms],
+        (true, None) => {
+            fix![", with Ubuntu before 25.10: ", argv!["apt-get", "install", format!("linux-modules-extra-{kernel}")]]
+        }
+        (false, _) => fix![": install the headers of that kernel, then: ", dkms],
     }
 }
 
 /// The snapshots that the end of a split brain has left.
-pub(super) fn snapshots(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn snapshots(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     for (key, view) in context.fresh(Feed::Corosync) {
         let (name, Some(report)) = (context.name_of(key), &view.snapshots) else { continue };
         for volume in &report.value {
             let title = format!("{name}: snapshot {volume} left from a split brain");
-            let finding = info("snapshot-kept", &format!("{volume} on {name}"), title)
-                .meaning("It keeps the discarded copy. It slows down writes to DRBD, and is lost when it is full")
-                .help(format!("when its data is no longer needed, on {name}: lvremove {volume}"))
-                .evidence(key, report.since, format!("/dev/{volume}"));
+            let finding =
+                info(Rule::SnapshotKept, Topic::Snapshot { volume: volume.clone(), node: name.into() }, title)
+                    .meaning("It keeps the discarded copy. It slows down writes to DRBD, and is lost when it is full")
+                    .help(fix![format!("when its data is no longer needed, on {name}: "), argv!["lvremove", volume]])
+                    .evidence(key, report.since, format!("/dev/{volume}"));
             results.push(raise(finding));
         }
     }

@@ -1,15 +1,15 @@
 //! Findings that the operator accepts. They stay visible and still guard actions, but do not count for the verdict.
 
-use super::{FindingKey, rule_names};
+use super::{FindingKey, Rule, rules};
 use crate::model::Text;
 
 /// Without these, a cluster of which nothing is known would look healthy.
-const ESSENTIAL: [&str; 2] = ["blind", "cluster-down"];
+const ESSENTIAL: [Rule; 2] = [Rule::Blind, Rule::ClusterDown];
 
 /// The findings of one rule, or the one about one subject: `node-standby`, `node-standby:ha-node-3`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct FindingPattern {
-    pub(crate) rule: &'static str,
+    pub(crate) rule: Rule,
     pub(crate) subject: Option<Text>,
 }
 
@@ -23,7 +23,7 @@ pub(crate) enum PatternError {
 impl FindingPattern {
     pub(crate) fn parse(text: &str) -> Result<Self, PatternError> {
         let (name, subject) = text.split_once(':').map_or((text, None), |(name, subject)| (name, Some(subject)));
-        let rule = rule_names().find(|rule| rule.eq_ignore_ascii_case(name.trim())).ok_or(PatternError::NoSuchRule)?;
+        let rule = rules::named(name.trim()).ok_or(PatternError::NoSuchRule)?;
         if ESSENTIAL.contains(&rule) {
             return Err(PatternError::Essential);
         }
@@ -31,6 +31,6 @@ impl FindingPattern {
     }
 
     pub(in crate::model) fn matches(&self, key: &FindingKey) -> bool {
-        self.rule == key.rule && self.subject.as_ref().is_none_or(|subject| *subject == key.subject)
+        self.rule.id() == key.rule && self.subject.as_ref().is_none_or(|subject| *subject == key.subject)
     }
 }

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, count, list};
-use super::{Finding, RuleResult, critical, raise, raise_after, unknown, warning};
-use crate::model::{Feed, LinkRow, LinkState, NodeConnection, NodeName, Text, View};
+use super::{RuleOutcome, critical, raise, raise_after, unknown, warning};
+use crate::model::{Feed, LinkRow, LinkState, NodeConnection, NodeName, Problem, Rule, Text, Topic, View};
 use crate::wire::NodeKey;
 
 /// The links between nodes that are up and in one partition: lost nodes and splits have findings of their own.
@@ -37,9 +37,9 @@ fn both_report(context: &RuleContext<'_>, row: &LinkRow) -> bool {
 /// Adds the state that each end of the links reports.
 fn with_link_evidence<'r>(
     context: &RuleContext<'_>,
-    finding: Finding,
+    finding: Problem,
     rows: impl IntoIterator<Item = &'r LinkRow>,
-) -> Finding {
+) -> Problem {
     let ends = |row: &'r LinkRow| {
         let ends = [(&row.a, &row.b, &row.a_report), (&row.b, &row.a, &row.b_report)];
         ends.into_iter().filter_map(move |(from, to, report)| {
@@ -50,7 +50,7 @@ fn with_link_evidence<'r>(
 }
 
 /// Links that are down, one finding for each link number; and pairs of nodes without any link.
-pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut pairs: BTreeMap<(&NodeName, &NodeName), Vec<&LinkRow>> = BTreeMap::new();
     for row in links_in_partition(context) {
         pairs.entry((&row.a, &row.b)).or_default().push(row);
@@ -61,7 +61,7 @@ pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleResult> {
         if rows.iter().all(|row| is_down(row) && both_report(context, row)) {
             let what = if rows.len() == 1 { "link down" } else { "all links down" };
             let title = format!("{a} and {b}: {what}, cluster about to split");
-            let finding = critical("links-down", &format!("{a} {b}"), title)
+            let finding = critical(Rule::LinksDown, Topic::AllLinksBetween([a.clone(), b.clone()]), title)
                 .help("check cables, switch and firewall between them; state: corosync-cfgtool -s");
             results.push(raise(with_link_evidence(context, finding, rows)));
             continue;
@@ -79,7 +79,7 @@ pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleResult> {
             (rows, None) => format!("between {} of nodes", count(rows.len(), "pair")),
         };
         let title = format!("link {number} down {what}: redundancy reduced");
-        let finding = warning("link-down", &format!("link {number}"), title)
+        let finding = warning(Rule::LinkDown, Topic::Link(number), title)
             .meaning("The cluster uses its other links; the next link failure can split it")
             .help("check cables, switch and addresses of this network; state: corosync-cfgtool -s");
         results.push(raise(with_link_evidence(context, finding, rows)));
@@ -96,12 +96,12 @@ pub(super) fn loopback_address(view: &View) -> Option<&Text> {
 }
 
 /// Links on a loopback address. Debian and Ubuntu give the host name such an address in `/etc/hosts`.
-pub(super) fn on_loopback(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn on_loopback(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let results = context.fresh(Feed::Corosync).filter_map(|(key, view)| {
         let (name, address) = (context.name_of(key), loopback_address(view)?);
         let finding = critical(
-            "link-on-loopback",
-            name,
+            Rule::LinkOnLoopback,
+            Topic::of_node(name),
             format!("{name}: Corosync bound to {address}, unreachable for other nodes"),
         )
         .meaning("The name of the node in corosync.conf resolves to a loopback address")
@@ -114,7 +114,7 @@ pub(super) fn on_loopback(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// Faulty links of Corosync 2, which reports no state per peer.
-fn faulty(context: &RuleContext<'_>) -> Vec<RuleResult> {
+fn faulty(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut by_number: BTreeMap<u32, Vec<(&NodeKey, &LinkState)>> = BTreeMap::new();
     for (key, view) in context.fresh(Feed::Corosync) {
         for link in view.links.iter().flat_map(|stamped| &stamped.value) {
@@ -126,8 +126,8 @@ fn faulty(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let results = by_number.into_iter().map(|(number, reports)| {
         let nodes: Vec<&str> = reports.iter().map(|(key, _)| context.name_of(key)).collect();
         let title = format!("link {number} FAULTY on {}: redundancy reduced", list(&nodes));
-        let finding = warning("link-down", &format!("link {number}"), title)
-            .help("repair the network, then: corosync-cfgtool -r");
+        let finding =
+            warning(Rule::LinkDown, Topic::Link(number), title).help("repair the network, then: corosync-cfgtool -r");
         raise(reports.into_iter().fold(finding, |finding, (key, state)| {
             finding.evidence(key, context.now, format!("link {number}: {}", state.word()))
         }))
@@ -136,12 +136,12 @@ fn faulty(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// Links whose ends report different states for longer than an update takes.
-pub(super) fn disputed(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn disputed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let results = links_in_partition(context).filter(|row| row.disputed()).map(|row| {
         let word = |report: &Option<LinkState>| report.as_ref().map_or("unknown", LinkState::word).to_owned();
         let (number, a, b) = (row.number, &row.a, &row.b);
         let title = format!("link {number}: {} on {a}, {} on {b}", word(&row.a_report), word(&row.b_report));
-        let finding = warning("link-disputed", &format!("link {number} {a} {b}"), title)
+        let finding = warning(Rule::LinkDisputed, Topic::LinkBetween { number, ends: [a.clone(), b.clone()] }, title)
             .meaning(
                 "Packets pass in one direction only: the cluster can lose a node although one end shows the link as up",
             )
@@ -156,7 +156,7 @@ pub(super) fn disputed(context: &RuleContext<'_>) -> Vec<RuleResult> {
 const SLOW_DIVISOR: u64 = 4;
 
 /// Links with a latency near the token timeout.
-pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let measured: Vec<(&LinkRow, u64)> = links_in_partition(context)
         .filter_map(|row| Some((row, u64::from(row.latency.as_ref()?.average_us?))))
         .collect();
@@ -165,13 +165,13 @@ pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleResult> {
     }
     let token_us = context.fresh(Feed::Corosync).filter_map(|(_, view)| Some(view.token.as_ref()?.value)).min();
     let Some(token_us) = token_us.and_then(|token| u64::try_from(token.as_micros()).ok()) else {
-        return vec![unknown("link-slow", "cluster", "token timeout unknown")];
+        return vec![unknown(Rule::LinkSlow, Topic::Cluster, "token timeout unknown")];
     };
     let slow = measured.into_iter().filter(|(_, average)| average.saturating_mul(SLOW_DIVISOR) >= token_us);
     let results = slow.map(|(row, average)| {
         let (latency_ms, token, number, a, b) = (average / 1000, token_us / 1000, row.number, &row.a, &row.b);
         let title = format!("link {number} {a} to {b} slow: {latency_ms} ms, token timeout {token} ms");
-        let finding = warning("link-slow", &format!("link {number} {a} {b}"), title)
+        let finding = warning(Rule::LinkSlow, Topic::LinkBetween { number, ends: [a.clone(), b.clone()] }, title)
             .meaning("Corosync soon marks such a link as down, and then the node as lost")
             .help("reduce the load of network and hosts, or set a longer token in corosync.conf");
         raise(finding)

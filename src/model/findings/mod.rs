@@ -1,18 +1,19 @@
 //! The findings: problems of the cluster, each with its evidence and a fix.
 //!
-//! A rule has three results: found, not found, or unknown ([`RuleResult::Unknown`]). Unknown never counts as healthy.
+//! A rule has three results: found, not found, or unknown. Unknown never counts as healthy.
 
+use core::cmp::Reverse;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::state_macros::states;
 use super::{ClusterState, ReplicaSet, Text};
-use crate::wire::{NodeKey, Stamp};
+use crate::wire::Stamp;
 
 mod config;
 mod context;
 mod copies;
-pub(crate) mod failover;
+mod failover;
 mod feeds;
 mod fencing;
 mod hosts;
@@ -20,22 +21,29 @@ mod ignored;
 mod links;
 mod nodes;
 mod operations;
+mod problem;
+mod published;
 mod quorum;
 mod readiness;
 mod replication;
 mod resources;
+mod rule;
 mod rules;
+pub(crate) mod setup;
 mod survival;
+mod topic;
 
-use context::RuleContext;
 pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
 pub(crate) use ignored::{FindingPattern, PatternError};
 pub(crate) use nodes::SHOW_HEALTH;
-pub(crate) use quorum::START_MISSING;
+pub(crate) use problem::Problem;
+pub use published::{Evidence, Finding, FindingKey, RuleResult};
+pub(crate) use rule::Rule;
 pub use rules::names as rule_names;
+pub(crate) use topic::Topic;
 
 pub use crate::compat::model_findings::*;
-pub(super) use rules::{rank, run_rules};
+pub(super) use rules::run_rules;
 
 states! {
     /// The severity of a finding or event.
@@ -49,144 +57,45 @@ states! {
     }
 }
 
-/// The identity of a finding over time.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct FindingKey {
-    /// The name of the rule: words joined by `-` (`no-quorum`).
-    pub rule: &'static str,
-    /// The node, resource or link; `cluster` for the whole cluster.
-    pub subject: Text,
-}
-
-impl FindingKey {
-    /// Whether its subject is this DRBD resource, or a volume of it: `store/1`.
-    pub(crate) fn is_about(&self, replica: &ReplicaSet) -> bool {
-        self.subject.split(' ').any(|word| word.split('/').next() == Some(replica.name.as_str()))
-    }
-}
-
-/// A problem of the cluster, or information about it.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Finding {
-    /// The rule and its subject.
-    pub key: FindingKey,
-    /// The severity.
-    pub severity: Severity,
-    /// The title: state and cause in one line, without a full stop.
-    pub words: Text,
-    /// The consequence, unless the title contains it.
-    pub meaning: Option<Text>,
-    /// The facts it is based on, with their sources.
-    pub evidence: Vec<Evidence>,
-    /// Since when, by hatui's clock.
-    pub since: Stamp,
-    /// The fix: commands that work as written, or steps, one per line; empty: none. A command without a node runs on any
-    /// node of the cluster, `ha-node-1# command` on this one.
-    pub help: Vec<Text>,
-}
-
-/// A fact that a finding is based on.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Evidence {
-    /// The source: the node that reports it.
-    pub node: NodeKey,
-    /// Since when it reports it, by hatui's clock.
-    pub at: Stamp,
-    /// The fact, in the words of the tool.
-    pub words: Text,
-}
-
 /// The result of a rule for one subject.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum RuleResult {
+pub(super) enum RuleOutcome {
     /// Found. Shown once it has lasted this long: many states are normal for a moment.
-    Found(Finding, Duration),
+    Found(Box<Problem>, Duration),
     /// Not enough data: which data is missing.
     Unknown(FindingKey, Text),
 }
 
-impl Finding {
-    /// A finding without evidence and fix, which begins when it is first found.
-    pub fn new(rule: &'static str, subject: &str, severity: Severity, title: impl AsRef<str>) -> Self {
-        Self {
-            key: FindingKey { rule, subject: Text::new(subject) },
-            severity,
-            words: Text::new(title.as_ref()),
-            meaning: None,
-            evidence: Vec::new(),
-            since: Stamp::from_micros(u64::MAX),
-            help: Vec::new(),
-        }
-    }
-
-    /// Sets the moment at which it began, where that is known.
-    #[must_use]
-    pub fn since(self, since: Stamp) -> Self {
-        Self { since, ..self }
-    }
-
-    /// Adds a fact that a node has reported since `at`.
-    #[must_use]
-    pub fn evidence(mut self, node: &NodeKey, at: Stamp, text: impl AsRef<str>) -> Self {
-        self.evidence.push(Evidence { node: node.clone(), at, words: Text::new(text.as_ref()) });
-        self
-    }
-
-    /// Sets the consequence.
-    #[must_use]
-    pub fn meaning(mut self, text: impl AsRef<str>) -> Self {
-        self.meaning = Some(Text::new(text.as_ref()));
-        self
-    }
-
-    /// Adds a line to the fix.
-    #[must_use]
-    pub fn help(mut self, line: impl AsRef<str>) -> Self {
-        self.help.push(Text::new(line.as_ref()));
-        self
-    }
-
-    /// Adds several lines to the fix.
-    #[must_use]
-    pub fn steps(self, steps: impl IntoIterator<Item = String>) -> Self {
-        steps.into_iter().fold(self, Self::help)
-    }
-}
-
 // One constructor for each severity.
-fn critical(rule: &'static str, subject: &str, title: impl AsRef<str>) -> Finding {
-    Finding::new(rule, subject, Severity::Critical, title)
+fn critical(rule: Rule, subject: impl Into<Topic>, title: impl AsRef<str>) -> Problem {
+    Problem::new(rule, subject, Severity::Critical, title)
 }
-fn warning(rule: &'static str, subject: &str, title: impl AsRef<str>) -> Finding {
-    Finding::new(rule, subject, Severity::Warning, title)
+fn warning(rule: Rule, subject: impl Into<Topic>, title: impl AsRef<str>) -> Problem {
+    Problem::new(rule, subject, Severity::Warning, title)
 }
-fn info(rule: &'static str, subject: &str, title: impl AsRef<str>) -> Finding {
-    Finding::new(rule, subject, Severity::Info, title)
+fn info(rule: Rule, subject: impl Into<Topic>, title: impl AsRef<str>) -> Problem {
+    Problem::new(rule, subject, Severity::Info, title)
 }
 
 /// Found, and shown at once.
-fn raise(finding: Finding) -> RuleResult {
+fn raise(finding: Problem) -> RuleOutcome {
     raise_after(finding, 0)
 }
 
 /// Found, and shown once it has lasted for some seconds.
-fn raise_after(finding: Finding, seconds: u64) -> RuleResult {
-    RuleResult::Found(finding, Duration::from_secs(seconds))
+fn raise_after(finding: Problem, seconds: u64) -> RuleOutcome {
+    RuleOutcome::Found(Box::new(finding), Duration::from_secs(seconds))
 }
 
 /// Not enough data: which data is missing.
-fn unknown(rule: &'static str, subject: &str, missing: &str) -> RuleResult {
-    RuleResult::Unknown(FindingKey { rule, subject: Text::new(subject) }, Text::new(missing))
+fn unknown(rule: Rule, subject: impl Into<Topic>, missing: &str) -> RuleOutcome {
+    RuleOutcome::Unknown(FindingKey::of(rule, &subject.into()), Text::new(missing))
 }
-
-/// A rule. A subject without a result has no problem.
-pub(super) type Rule = fn(&RuleContext<'_>) -> Vec<RuleResult>;
 
 /// The results of all rules at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct RuleResults {
     /// The findings, worst first, causes before their consequences.
-    pub(super) findings: Vec<Finding>,
+    pub(super) findings: Vec<Problem>,
     /// The findings that could not be checked, with the missing data.
     pub(super) unknown: Vec<(FindingKey, Text)>,
 }
@@ -196,36 +105,37 @@ pub(super) struct RuleResults {
 /// `since` keeps the first moment of each finding, also of those not shown yet. Evidence that is also in `old`, the
 /// findings of the previous refresh, keeps its age.
 pub(super) fn settle(
-    results: Vec<RuleResult>,
+    results: Vec<RuleOutcome>,
     since: &mut BTreeMap<FindingKey, Stamp>,
-    old: &[Finding],
+    old: &[Problem],
     now: Stamp,
 ) -> RuleResults {
-    let mut found: BTreeMap<FindingKey, (Finding, Duration)> = BTreeMap::new();
+    let mut found: BTreeMap<FindingKey, (Problem, Duration)> = BTreeMap::new();
     let mut unknown = Vec::new();
     for result in results {
         let (finding, after) = match result {
-            RuleResult::Found(finding, after) => (finding, after),
-            RuleResult::Unknown(key, missing) => {
+            RuleOutcome::Found(finding, after) => (*finding, after),
+            RuleOutcome::Unknown(key, missing) => {
                 unknown.push((key, missing));
                 continue;
             }
         };
-        let worse = found.get(&finding.key).is_none_or(|(known, _)| known.severity < finding.severity);
+        let key = finding.key();
+        let worse = found.get(&key).is_none_or(|(known, _)| known.severity < finding.severity);
         if worse {
-            found.insert(finding.key.clone(), (finding, after));
+            found.insert(key, (finding, after));
         }
     }
     since.retain(|key, _| found.contains_key(key));
     let mut findings = Vec::new();
     for (key, (mut finding, after)) in found {
         let began = since.get(&key).copied().unwrap_or(now).min(finding.since);
-        since.insert(key.clone(), began);
+        since.insert(key, began);
         if now.since(began) < after {
             continue;
         }
         finding.since = began;
-        let before = old.iter().find(|known| known.key == key);
+        let before = old.iter().find(|known| known.is(finding.rule, &finding.subject));
         for evidence in &mut finding.evidence {
             let known = before.and_then(|known| {
                 known.evidence.iter().find(|earlier| earlier.node == evidence.node && earlier.words == evidence.words)
@@ -234,7 +144,8 @@ pub(super) fn settle(
         }
         findings.push(finding);
     }
-    findings.sort_by(|a, b| (b.severity, rank(a.key.rule), &a.key).cmp(&(a.severity, rank(b.key.rule), &b.key)));
+    // The sort is stable, so the subjects of a rule stay in the order of their keys.
+    findings.sort_by_key(|finding| (Reverse(finding.severity), finding.rule));
     RuleResults { findings, unknown }
 }
 
@@ -266,21 +177,22 @@ impl Verdict {
     /// The verdict for a cluster state with these findings.
     pub fn of(state: &ClusterState, findings: &[Finding]) -> Self {
         let worst = findings.iter().map(|finding| finding.severity).max();
-        Self::with_worst(state, findings, worst, state.replicas.iter().find(|replica| !replica.is_in_sync()))
+        let rules: Vec<_> = findings.iter().filter_map(|finding| rules::named(finding.key.rule)).collect();
+        Self::with_worst(state, &rules, worst, state.replicas.iter().find(|replica| !replica.is_in_sync()))
     }
 
-    /// The same, if only this severity and this DRBD resource count.
+    /// The verdict for a cluster state, if only this severity and this DRBD resource count.
     pub(super) fn with_worst(
         state: &ClusterState,
-        findings: &[Finding],
+        rules: &[Rule],
         worst: Option<Severity>,
         out_of_sync: Option<&ReplicaSet>,
     ) -> Self {
         let fresh = state.has_fresh_status();
-        if findings.iter().any(|finding| finding.key.rule == "cluster-down") {
+        if rules.contains(&Rule::ClusterDown) {
             return Self::Critical;
         }
-        if !fresh && !findings.iter().any(|finding| finding.key.rule == "without-pacemaker") {
+        if !fresh && !rules.contains(&Rule::WithoutPacemaker) {
             return Self::Unknown;
         }
         match worst {

@@ -4,11 +4,10 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list};
 use super::fencing::manual_fencing_steps;
-use super::resources::why_fix;
-use super::{Finding, RuleResult, critical, info, raise, raise_after, unknown, warning};
+use super::{RuleOutcome, critical, info, raise, raise_after, unknown, warning};
 use crate::model::{
-    ConnectionErrorKind, Feed, FenceStatus, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName,
-    NodeState, ResourceId, Role,
+    ConnectionErrorKind, Feed, FenceStatus, Fix, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName,
+    NodeState, Problem, ResourceId, Role, Rule, Topic, argv, fix,
 };
 use crate::wire::NodeKey;
 
@@ -17,11 +16,11 @@ pub(crate) const SHOW_HEALTH: &str =
     "repair the cause, shown by: cibadmin -Q --xpath \"//nvpair[starts-with(@name,'#health')]\"";
 
 /// Nodes that are not online, or that run no resources.
-pub(super) fn states(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn states(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     context.members().iter().filter_map(|member| state(context, member)).collect()
 }
 
-fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
+fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
     let name = &member.name;
     if context.is_unreachable(name) {
         return Some(unreachable(context, name));
@@ -31,7 +30,7 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
     let finding = match member.state() {
         NodeState::Online => return None,
         NodeState::Unknown => {
-            return Some(unknown("node-offline", name, "node state missing in the cluster status"));
+            return Some(unknown(Rule::NodeOffline, name, "node state missing in the cluster status"));
         }
         NodeState::UncleanOnline | NodeState::UncleanPending | NodeState::UncleanOffline => unclean(context, member),
         NodeState::Offline | NodeState::OfflineStandby | NodeState::OfflineMaintenance => {
@@ -46,37 +45,42 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
             };
             let kind = if member.kind == NodeKind::Remote { "remote node " } else { "" };
             match stack_state(context, name) {
-                Some((state, help)) => warning("node-offline", name, format!("{name} up, {state}"))
+                Some((state, help)) => warning(Rule::NodeOffline, name, format!("{name} up, {state}"))
                     .meaning(format!("{word}: {cause}. It runs resources only after it has joined the cluster"))
                     .help(help),
-                None => warning("node-offline", name, format!("{kind}{name} {word}: {cause}"))
+                None => warning(Rule::NodeOffline, name, format!("{kind}{name} {word}: {cause}"))
                     .help(how_to_start(context, member)),
             }
         }
         NodeState::Pending if runs_corosync_only(context, member) => return None,
         NodeState::Pending => {
             delay = 5;
-            warning("node-pending", name, format!("{name} pending: has not joined the cluster yet"))
+            warning(Rule::NodePending, name, format!("{name} pending: has not joined the cluster yet"))
                 .help(format!("on {name}: journalctl -u pacemaker"))
         }
         NodeState::StandbyOnFail => {
-            warning("node-standby-on-fail", name, format!("{name} in standby (on-fail): an operation failed there"))
+            warning(Rule::NodeStandbyOnFail, name, format!("{name} in standby (on-fail): an operation failed there"))
                 .meaning("The node runs no resources until the failure is cleaned up")
-                .help(format!("repair the cause, then press c, or: crm_resource --cleanup -N {name}"))
+                .help(Fix::cleanup_node(name).after_repair())
         }
-        NodeState::Standby => warning("node-standby", name, format!("{name} in standby: runs no resources"))
-            .help(format!("press s, or: crm_standby -N {name} -D")),
-        NodeState::Maintenance => {
-            warning("node-maintenance", name, format!("{name} in maintenance: resources unmanaged, not monitored"))
-                .help(format!("press m, or: crm_attribute -N {name} -n maintenance -D"))
-        }
+        NodeState::Standby => in_standby(name),
+        NodeState::Maintenance => in_maintenance(name),
     };
     let delay = context.delay(&finding, delay);
     Some(raise_after(context.with_status_evidence(finding, word), delay))
 }
 
+pub(super) fn in_standby(name: &NodeName) -> Problem {
+    warning(Rule::NodeStandby, name, format!("{name} in standby: runs no resources")).help(Fix::end_standby(name))
+}
+
+pub(super) fn in_maintenance(name: &NodeName) -> Problem {
+    warning(Rule::NodeMaintenance, name, format!("{name} in maintenance: resources unmanaged, not monitored"))
+        .help(Fix::end_node_maintenance(name))
+}
+
 /// The fix for an offline node.
-fn how_to_start(context: &RuleContext<'_>, member: &Member) -> String {
+fn how_to_start(context: &RuleContext<'_>, member: &Member) -> Fix {
     let name = &member.name;
     match &member.kind {
         NodeKind::Remote
@@ -84,18 +88,18 @@ fn how_to_start(context: &RuleContext<'_>, member: &Member) -> String {
                 .primitives()
                 .any(|part| part.id.as_str() == name.as_str() && part.target == Some(Role::Stopped)) =>
         {
-            why_fix(name)
+            Fix::ask_why(&ResourceId::new(name)).without_keys()
         }
-        NodeKind::Remote => format!("once it is up, on {name}: systemctl start pacemaker_remote"),
-        NodeKind::Guest(resource) => why_fix(resource),
+        NodeKind::Remote => format!("once it is up, on {name}: systemctl start pacemaker_remote").into(),
+        NodeKind::Guest(resource) => Fix::ask_why(resource).without_keys(),
         // Its state is unknown: it may be up with a stopped cluster stack.
         NodeKind::Member | NodeKind::Other(_)
             if context.state.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored) =>
         {
-            format!("once it is up: {}", start_fix(name, "corosync pacemaker"))
+            fix!["once it is up: ", Fix::start_node(name, "corosync pacemaker")]
         }
         NodeKind::Member | NodeKind::Other(_) => {
-            "it joins again by itself after its boot; if it stays off, power it on".to_owned()
+            "it joins again by itself after its boot; if it stays off, power it on".into()
         }
     }
 }
@@ -104,7 +108,7 @@ fn fencing_is_enabled(context: &RuleContext<'_>) -> bool {
     context.status_options().and_then(|options| options.fencing_enabled) != Some(false)
 }
 
-fn unclean(context: &RuleContext<'_>, member: &Member) -> Finding {
+fn unclean(context: &RuleContext<'_>, member: &Member) -> Problem {
     let name = &member.name;
     let word = member.state().word();
     let fencing = fencing_is_enabled(context);
@@ -119,7 +123,7 @@ fn unclean(context: &RuleContext<'_>, member: &Member) -> Finding {
     // The cluster has lost the node, but hatui still receives its data.
     let is_reporting = context.cluster.is_split() && context.state.node(name).is_some_and(|row| row.sight.is_fresh());
     let up = if is_reporting { ". The node is up: hatui receives its data" } else { "" };
-    let finding = |title: String| critical("node-unclean", name, title);
+    let finding = |title: String| critical(Rule::NodeUnclean, name, title);
     let ignored = context.status_options().is_some_and(|options| options.no_quorum_policy.as_deref() == Some("ignore"));
     // Without quorum the cluster does not fence such a node. It may be on a side with quorum: fencing it by hand would then
     // stop the services.
@@ -135,19 +139,19 @@ fn unclean(context: &RuleContext<'_>, member: &Member) -> Finding {
         finding(format!("{name} {word}: fencing disabled{waiting}"))
             .meaning(format!("State unknown: {names} may run there and on another node at the same time{up}"))
             .help(format!("power {name} off: if it still runs, the next command can corrupt data"))
-            .help(format!("stonith_admin --confirm {name}"))
+            .help(argv!["stonith_admin", "--confirm", name])
     }
 }
 
 /// A node that is down or cut off, before the cluster status shows it.
-fn unreachable(context: &RuleContext<'_>, name: &NodeName) -> RuleResult {
+fn unreachable(context: &RuleContext<'_>, name: &NodeName) -> RuleOutcome {
     let row = context.state.node(name);
     let last = row.and_then(|row| context.cluster.views().get(row.key.as_ref()?)?.last_update());
     // In the first seconds, its next data may only be late.
     let finding = if row.is_some_and(|row| matches!(row.sight, NodeConnection::Connected(Freshness::Live, _))) {
-        warning("node-unreachable", name, format!("{name} not answering: all links down"))
+        warning(Rule::NodeUnreachable, name, format!("{name} not answering: all links down"))
     } else {
-        critical("node-unreachable", name, format!("{name} unreachable: no data, all links down"))
+        critical(Rule::NodeUnreachable, name, format!("{name} unreachable: no data, all links down"))
     };
     let finding = finding
         .since(last.unwrap_or(context.now))
@@ -188,27 +192,24 @@ fn fenced(context: &RuleContext<'_>, name: &NodeName) -> Option<String> {
 }
 
 /// The state of the cluster stack on a node that is up but offline in the cluster, and the fix.
-fn stack_state(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static str, String)> {
+fn stack_state(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static str, Fix)> {
     let key = context.state.node(name)?.key.as_ref()?;
     let (_, view) = context.fresh(Feed::Pacemaker).find(|(known, _)| *known == key)?;
     if let Some(address) = super::links::loopback_address(view) {
-        return Some(("not a member", format!("on {name}: bind Corosync to another address than {address}")));
+        return Some(("not a member", format!("on {name}: bind Corosync to another address than {address}").into()));
     }
     match view.no_status()? {
         ConnectionErrorKind::Starting => {
-            Some(("Pacemaker starting", format!("wait; log on {name}: journalctl -u pacemaker")))
+            Some(("Pacemaker starting", format!("wait; log on {name}: journalctl -u pacemaker").into()))
         }
         ConnectionErrorKind::NotRunning if view.quorum.is_some() => {
-            Some(("Pacemaker not running", start_fix(name, "pacemaker")))
+            Some(("Pacemaker not running", Fix::start_node(name, "pacemaker")))
         }
-        ConnectionErrorKind::NotRunning => Some(("cluster stack not running", start_fix(name, "corosync pacemaker"))),
+        ConnectionErrorKind::NotRunning => {
+            Some(("cluster stack not running", Fix::start_node(name, "corosync pacemaker")))
+        }
         _ => None,
     }
-}
-
-/// hatui's command comes first, because it refuses a node whose CIB would replace that of the running cluster.
-fn start_fix(node: &str, units: &str) -> String {
-    format!("`hatui run cluster start`; or unchecked, on {node}: systemctl start {units}")
 }
 
 /// Whether a node runs Corosync without Pacemaker.
@@ -224,13 +225,13 @@ fn runs_corosync_only(context: &RuleContext<'_>, member: &Member) -> bool {
 }
 
 /// Nodes that have a vote but cannot run resources.
-pub(super) fn corosync_only(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn corosync_only(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let is_present = |member: &&Member| member.online != Some(false) && !member.state().is_unclean();
     let voting = context.members().iter().filter(is_present).filter(|member| runs_corosync_only(context, member));
     let results = voting.map(|member| {
         let name = &member.name;
         let title = format!("{name} runs Corosync without Pacemaker: has a vote, runs no resources");
-        let finding = warning("no-pacemaker", name, title).help(start_fix(name, "pacemaker"));
+        let finding = warning(Rule::NoPacemaker, name, title).help(Fix::start_node(name, "pacemaker"));
         let delay = context.delay(&finding, 3);
         let set = member.feature_set.as_ref().map_or_else(String::new, |set| format!(", feature set {set}"));
         raise_after(context.with_status_evidence(finding, format!("{}{set}", member.state().word())), delay)
@@ -239,15 +240,15 @@ pub(super) fn corosync_only(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// Nodes with yellow or red health.
-pub(super) fn health(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn health(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let results = context.members().iter().filter_map(|member| {
         let name = &member.name;
         let (finding, evidence) = match member.health? {
             Health::Green => return None,
-            Health::Yellow => (info("node-health", name, format!("{name}: node health yellow")), "health=yellow"),
+            Health::Yellow => (info(Rule::NodeHealth, name, format!("{name}: node health yellow")), "health=yellow"),
             Health::Red => {
                 let title = format!("{name}: node health red, resources may move away");
-                (warning("node-health", name, title), "health=red")
+                (warning(Rule::NodeHealth, name, title), "health=red")
             }
         };
         Some(raise(context.with_status_evidence(finding.help(SHOW_HEALTH), evidence)))
@@ -256,21 +257,26 @@ pub(super) fn health(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// Nodes that are shutting down.
-pub(super) fn shutdown(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn shutdown(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let leaving = |member: &&Member| member.shutdown == Some(true) && member.online == Some(true);
     let results = context.members().iter().filter(leaving).map(|member| {
-        let finding = info("node-shutdown", &member.name, format!("{} shutting down", member.name));
+        let finding = info(Rule::NodeShutdown, &member.name, format!("{} shutting down", member.name));
         raise(context.with_status_evidence(finding, "shutdown=true"))
     });
     results.collect()
 }
 
 /// Components with different versions on the nodes.
-pub(super) fn versions(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn versions(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     const FINISH: &str = "finish the upgrade on all nodes";
     let mut results = Vec::new();
     if context.status().and_then(|status| status.mixed_version) == Some(true) {
-        let finding = warning("versions-mixed", "pacemaker", "Pacemaker versions differ between nodes").help(FINISH);
+        let finding = warning(
+            Rule::VersionsMixed,
+            Topic::Component("pacemaker".into()),
+            "Pacemaker versions differ between nodes",
+        )
+        .help(FINISH);
         results.push(raise(context.with_status_evidence(finding, "mixed_version=true")));
     }
     let mut by_component: BTreeMap<&str, Vec<(&NodeKey, &str)>> = BTreeMap::new();
@@ -292,7 +298,7 @@ pub(super) fn versions(context: &RuleContext<'_>) -> Vec<RuleResult> {
             continue;
         }
         let title = format!("{component} versions differ: {}", list(&examples));
-        let finding = warning("versions-mixed", component, title).help(FINISH);
+        let finding = warning(Rule::VersionsMixed, Topic::Component(component.into()), title).help(FINISH);
         let finding = reports.into_iter().fold(finding, |finding, (key, version)| {
             finding.evidence(key, context.now, format!("{component} {version}"))
         });

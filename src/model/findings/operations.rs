@@ -2,11 +2,11 @@
 
 use super::context::{RuleContext, on};
 use super::resources::instances;
-use super::{Finding, RuleResult, Severity, raise, raise_after, warning};
-use crate::model::{Count, Primitive};
+use super::{RuleOutcome, Severity, raise, raise_after, warning};
+use crate::model::{Count, Fix, Primitive, Problem, Rule, Topic, argv, fix};
 
 /// Fail counts that reach the migration threshold, are one below it, or were not cleaned up.
-pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(status) = context.status() else { return Vec::new() };
     let mut results = Vec::new();
     for entry in status.fail_counts.iter().filter(|entry| entry.count > Count::Of(0)) {
@@ -16,7 +16,7 @@ pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let threshold = entry.threshold.filter(|threshold| *threshold > Count::Of(0));
         // A reached threshold is a separate rule: its finding begins with the last failure, not with the first.
         let is_reached = threshold.is_some_and(|threshold| entry.count >= threshold);
-        let rule = if is_reached { "fail-count-reached" } else { "fail-count" };
+        let rule = if is_reached { Rule::FailCountReached } else { Rule::FailCount };
         let (severity, title) = match (entry.count, threshold) {
             (count, Some(threshold)) if is_reached => {
                 (Severity::Warning, format!("{id} cannot run on {node}: fail count {count}, threshold {threshold}"))
@@ -31,8 +31,7 @@ pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleResult> {
             _ => continue,
         };
         let threshold = entry.threshold.map_or_else(|| "unknown".to_owned(), |threshold| threshold.to_string());
-        let finding = Finding::new(rule, &format!("{id} on {node}"), severity, title)
-            .help(format!("press c, or: crm_resource --cleanup -r {id} -N {node}"));
+        let finding = Problem::new(rule, Topic::from(id).on(node), severity, title).help(Fix::cleanup_on(id, node));
         let evidence = format!("fail-count {}, migration-threshold {threshold}", entry.count);
         results.push(raise(context.with_status_evidence(finding, evidence)));
     }
@@ -43,7 +42,7 @@ pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleResult> {
 const SLOW_S: u64 = 60;
 
 /// Operations that take too long.
-pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     for (id, instances) in instances(context) {
         let is_in_progress = |instance: &&&Primitive| {
@@ -53,10 +52,10 @@ pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let Some(instance) = instances.iter().find(is_in_progress) else { continue };
         let operation = instance.pending.as_ref().map_or_else(|| instance.role.to_string(), ToString::to_string);
         let title = format!("{id} {operation}{} for more than {SLOW_S} s", on(&instance.on));
-        let finding = warning("operation-slow", id, title).help(format!(
-            "crm_resource --list-all-operations -r {id}; log{}: journalctl -u pacemaker",
-            on(&instance.on)
-        ));
+        let finding = warning(Rule::OperationSlow, id, title).help(fix![
+            argv!["crm_resource", "--list-all-operations", "-r", id],
+            format!("; log{}: journalctl -u pacemaker", on(&instance.on))
+        ]);
         results.push(raise_after(context.with_status_evidence(finding, operation), SLOW_S));
     }
     results

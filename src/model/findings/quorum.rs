@@ -7,14 +7,16 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::context::{RuleContext, count, list};
-use super::{RuleResult, critical, raise, raise_after, warning};
-use crate::model::{Dc, Feed, Freshness, NodeName, Partition, QuorumStatus, RingId, Stamped};
+use super::{RuleOutcome, critical, raise, raise_after, warning};
+use crate::model::{
+    Dc, Feed, Fix, Freshness, NodeName, Partition, Problem, QuorumStatus, Remedy, RingId, Rule, Stamped, Topic, fix,
+};
 use crate::wire::NodeKey;
 
-pub(crate) const START_MISSING: &str = "reconnect the missing nodes, or `hatui run cluster start`; or unchecked, on each: systemctl start corosync pacemaker";
+const SET_TWO_NODE: &str = "set two_node: 1 in corosync.conf on both nodes, then: corosync-cfgtool -R";
 
 /// A cluster split: nodes in different memberships.
-pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let rings: Vec<&Partition> = context.state.partitions.iter().filter(|partition| partition.ring.is_some()).collect();
     if rings.len() < 2 {
         return Vec::new();
@@ -39,11 +41,17 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleResult> {
     } else {
         "repair the network between the sides, shown by: corosync-cfgtool -s"
     };
-    let mut finding = critical("split-cluster", "cluster", title)
+    let mut finding = critical(Rule::SplitCluster, Topic::Cluster, title)
         .since(reports.iter().map(|(_, stamped)| stamped.since).max().unwrap_or(context.now))
         .meaning(meaning)
         .help(repair)
-        .help("if fencing fails: power off the nodes of one side, then confirm that (F)");
+        .help(
+            fix![
+                "if fencing fails: power off the nodes of one side, then confirm that: ",
+                Remedy::ConfirmOff("NODE".into())
+            ]
+            .without_keys(),
+        );
     for (key, stamped) in reports {
         let ring = stamped.value.ring.as_ref().map_or("unknown", RingId::as_str);
         let names: Vec<&str> = stamped.value.members.iter().map(|voter| voter.name.as_str()).collect();
@@ -78,7 +86,7 @@ fn describe_partition(context: &RuleContext<'_>, partition: &Partition) -> Strin
 }
 
 /// Nodes of one membership that report different facts for longer than an update takes.
-pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     if context.state.is_partitioned() {
         return Vec::new();
     }
@@ -88,10 +96,10 @@ pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<RuleResult> {
         1 => String::new(),
         all => format!(" and {} more", all - 1),
     };
-    let mut finding = warning("views-differ", "cluster", format!("nodes disagree on {first}{more}"))
+    let mut finding = warning(Rule::ViewsDiffer, Topic::Cluster, format!("nodes disagree on {first}{more}"))
         .since(since)
         .meaning("The nodes are in one membership, but at least one of them reports an old state")
-        .help("press v in hatui for the per-node view");
+        .help(fix!["compare the nodes: ", Remedy::PerNodeView]);
     let per_node = context.cluster.per_node(context.now);
     if let Some(row) = per_node.rows.iter().find(|row| row.key == *first) {
         for ((node, _), cell) in per_node.nodes.iter().zip(&row.cells) {
@@ -104,7 +112,7 @@ pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// A cluster without quorum.
-pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     // If only one side of a split has quorum, the finding of the split contains it.
     let quorate_side = context.state.partitions.iter().any(|partition| partition.quorate == Some(true));
     if (context.state.is_partitioned() && quorate_side) || context.has_quorum() != Some(false) {
@@ -123,7 +131,8 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
         Some((key, stamped))
     });
     let Some((key, stamped)) = report else {
-        let finding = critical("no-quorum", "cluster", format!("no quorum: {effect}")).help(START_MISSING);
+        let finding =
+            critical(Rule::NoQuorum, Topic::Cluster, format!("no quorum: {effect}")).help(Fix::start_missing_nodes());
         return vec![raise(context.with_status_evidence(finding, "DC with_quorum=false"))];
     };
     let quorum = &stamped.value;
@@ -132,12 +141,12 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let present = quorum.total_votes.unwrap_or_default();
         let expected = quorum.expected_votes.map_or_else(String::new, |votes| format!(" of {votes}"));
         let title = format!("no quorum until all nodes have joined (wait_for_all): {present}{expected} votes");
-        let finding = critical("waits-for-all", "cluster", title)
+        let finding = critical(Rule::WaitsForAll, Topic::Cluster, title)
             .since(stamped.since)
             .evidence(key, stamped.since, "Quorate: No, Flags: WaitForAll")
             .meaning("After a full stop the cluster starts no resources until every node has joined once")
-            .help("start the missing nodes: press O, or: hatui run cluster start")
-            .help("only if they are dead: press O, or: hatui run cluster survive NODE");
+            .help(fix!["start the missing nodes: ", Remedy::StartCluster])
+            .help(fix!["only if they are dead: ", Remedy::Survive]);
         return vec![raise(finding)];
     }
     let votes = match (quorum.total_votes, quorum.quorum) {
@@ -146,15 +155,15 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
     };
     let blocked = if quorum.blocked { "Quorate: No, activity blocked" } else { "Quorate: No" };
     vec![raise(
-        critical("no-quorum", "cluster", format!("no quorum{votes}: {effect}"))
+        critical(Rule::NoQuorum, Topic::Cluster, format!("no quorum{votes}: {effect}"))
             .since(stamped.since)
             .evidence(key, stamped.since, blocked)
-            .help(START_MISSING),
+            .help(Fix::start_missing_nodes()),
     )]
 }
 
 /// Quorum that the loss of one more node ends.
-pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some((key, stamped)) = context.fresh(Feed::Corosync).find_map(|(key, view)| {
         let shown = context.state.partitions.first().is_none_or(|partition| partition.sources.contains(key));
         Some((key, view.quorum.as_ref().filter(|_| shown)?))
@@ -179,27 +188,33 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let which = if fatal.len() < quorum.members.len() { fatal.join(" or ") } else { any.to_owned() };
     let title = format!("quorum at risk: lost if {which} fails ({votes}, {needed} needed)");
     let help = if missing {
-        START_MISSING
+        Fix::start_missing_nodes()
     } else if expected == 2 {
-        "set two_node: 1 in corosync.conf on both nodes, then: corosync-cfgtool -R"
+        SET_TWO_NODE.into()
     } else {
-        "add a node or a quorum device, or give all nodes the same votes"
+        "add a node or a quorum device, or give all nodes the same votes".into()
     };
     vec![raise(
-        warning("quorum-fragile", "cluster", title)
+        warning(Rule::QuorumFragile, Topic::Cluster, title)
             .since(stamped.since)
             .evidence(key, stamped.since, format!("Total votes: {total}, Quorum: {needed}"))
             .help(help),
     )]
 }
 
+/// The fragile quorum of two nodes, as their corosync.conf shows it.
+pub(super) fn without_two_node() -> Problem {
+    let title = "two nodes without two_node: when one fails, the other loses quorum and stops everything";
+    warning(Rule::QuorumFragile, Topic::Cluster, title).help(SET_TWO_NODE)
+}
+
 /// A cluster without a DC.
-pub(super) fn no_dc(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn no_dc(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(status) = context.status().filter(|_| context.status_is_fresh()) else { return Vec::new() };
     if status.dc != Dc::None {
         return Vec::new();
     }
-    let finding = warning("no-dc", "cluster", "no DC: no resource starts, moves or recovers")
+    let finding = warning(Rule::NoDc, Topic::Cluster, "no DC: no resource starts, moves or recovers")
         .meaning("An election normally takes 1 to 2 s")
         .help("on each node: journalctl -u pacemaker");
     vec![raise_after(context.with_status_evidence(finding, "current_dc present=false"), 5)]
@@ -210,14 +225,14 @@ const DC_SPAN: Duration = Duration::from_mins(10);
 const DC_CHANGE_LIMIT: usize = 3;
 
 /// A DC that changes too often.
-pub(super) fn dc_flapping(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn dc_flapping(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let recent: Vec<_> = context.cluster.dc_changes().filter(|(at, _)| context.now.since(*at) <= DC_SPAN).collect();
     let Some((first, _)) = recent.first().filter(|_| recent.len() >= DC_CHANGE_LIMIT) else { return Vec::new() };
     let mut names: Vec<&str> = recent.iter().map(|(_, name)| name.as_str()).collect();
     names.sort_unstable();
     names.dedup();
     let title = format!("DC changed {} in 10 min: {}", count(recent.len(), "time"), list(&names));
-    let finding = warning("dc-restless", "cluster", title)
+    let finding = warning(Rule::DcRestless, Topic::Cluster, title)
         .since(*first)
         .meaning("Usual causes are an overloaded node and packet loss")
         .help("check load and link latency; on these nodes: journalctl -u corosync -u pacemaker");

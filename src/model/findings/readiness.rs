@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list};
-use super::{RuleResult, Severity, raise, unknown, warning};
-use crate::model::{FailoverObstacle, NodeKind, NodeName, ObstacleKind, ResourceId};
+use super::{RuleOutcome, Severity, raise, unknown, warning};
+use crate::model::{
+    FailoverObstacle, FenceObstacle, NodeKind, NodeName, ObstacleKind, Problem, Remedy, ResourceId, Rule, Topic, fix,
+};
 
 /// Nodes that run, and that no other node could fence.
-pub(super) fn unfenceable(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn unfenceable(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     // A guest node is recovered by its own resource.
     let machines = context.members().iter().filter(|member| !matches!(member.kind, NodeKind::Guest(_)));
@@ -15,16 +17,19 @@ pub(super) fn unfenceable(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let Some(obstacle) = context.cluster.fenceability(node, &[]).device_obstacle() else { continue };
         let has_services = context.status().is_some_and(|status| !status.services_only_on(node).is_empty());
         let state = if has_services { format!("no failover from {node}") } else { format!("{node} cannot be fenced") };
-        let finding = warning("unfenceable", node, format!("{state}: {}", obstacle.description(node)))
-            .meaning("If this node is lost, the cluster waits for its fencing, and its resources stay down")
-            .help(obstacle.fix(node));
-        results.push(raise(finding));
+        results.push(raise(cannot_be_fenced(node, &state, &obstacle)));
     }
     results
 }
 
+pub(super) fn cannot_be_fenced(node: &NodeName, state: &str, obstacle: &FenceObstacle) -> Problem {
+    warning(Rule::Unfenceable, node, format!("{state}: {}", obstacle.description(node)))
+        .meaning("If this node is lost, the cluster waits for its fencing, and its resources stay down")
+        .help(obstacle.fix(node))
+}
+
 /// Services that would stay down after the loss of a node: one finding for each node.
-pub(super) fn no_failover(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn no_failover(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let failovers = &context.cluster.readiness().failovers;
     let mut blocked: BTreeMap<&NodeName, Vec<(&ResourceId, &FailoverObstacle)>> = BTreeMap::new();
     for (node, service, takeover) in failovers.answers() {
@@ -33,27 +38,26 @@ pub(super) fn no_failover(context: &RuleContext<'_>) -> Vec<RuleResult> {
         }
     }
     let mut results: Vec<_> = blocked.iter().filter_map(|(node, services)| node_finding(node, services)).collect();
-    results.extend(failovers.missing().map(|why| unknown("no-failover", "cluster", why)));
+    results.extend(failovers.missing().map(|why| unknown(Rule::NoFailover, Topic::Cluster, why)));
     results
 }
 
 /// Whether the cause is reported already, by the findings of the previous refresh. An ignored one reports nothing.
 fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bool {
-    let rules: &[&str] = match obstacle.kind {
-        ObstacleKind::Fencing => &["unfenceable", "no-fence-device", "two-without-fencing"],
-        ObstacleKind::Quorum => &["quorum-fragile", "no-quorum"],
-        ObstacleKind::Handler => &["failover-hangs"],
-        ObstacleKind::Copies => &["drbd-"],
-        ObstacleKind::Nodes => {
-            &["node-offline", "node-standby", "node-maintenance", "node-pending", "node-shutdown", "no-pacemaker"]
+    let mut problems = context.cluster.counted_problems().filter(|problem| problem.severity > Severity::Info);
+    problems.any(|problem| match obstacle.kind {
+        ObstacleKind::Fencing => {
+            matches!(problem.rule, Rule::Unfenceable | Rule::NoFenceDevice | Rule::TwoWithoutFencing)
         }
-        ObstacleKind::Placement => &[],
-    };
-    let mut findings = context.cluster.counted_findings().filter(|finding| finding.severity > Severity::Info);
-    findings.any(|finding| rules.iter().any(|rule| finding.key.rule.starts_with(rule)))
+        ObstacleKind::Quorum => matches!(problem.rule, Rule::QuorumFragile | Rule::NoQuorum),
+        ObstacleKind::Handler => problem.rule == Rule::FailoverHangs,
+        ObstacleKind::Copies => problem.subject.drbd().is_some(),
+        ObstacleKind::Nodes => problem.rule.is_node_unavailable(),
+        ObstacleKind::Placement => false,
+    })
 }
 
-fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -> Option<RuleResult> {
+fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -> Option<RuleOutcome> {
     let services: Vec<_> = blocked.iter().map(|(service, _)| *service).collect();
     let mut obstacles: Vec<&FailoverObstacle> = Vec::new();
     for (_, obstacle) in blocked {
@@ -66,9 +70,9 @@ fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -
     let others: Vec<_> = others.iter().map(|obstacle| obstacle.description.as_str()).collect();
     let more = if others.is_empty() { String::new() } else { format!(". Further causes: {}", list(&others)) };
     let fixes = obstacles.iter().filter_map(|obstacle| obstacle.fix.as_ref()).take(3).map(ToString::to_string);
-    let finding = warning("no-failover", node, title)
+    let finding = warning(Rule::NoFailover, node, title)
         .meaning(format!("The loss of {node} is not recovered{more}"))
         .steps(fixes)
-        .help(format!("all causes: press W, or: hatui what-if node-down {node}"));
+        .help(fix!["all causes: ", Remedy::WhatIfLost(node.clone())]);
     Some(raise(finding))
 }

@@ -1,11 +1,14 @@
 //! DRBD connections, roles and quorum. Split brain is inferred: DRBD reports it only once, while it happens.
 
 use super::context::{RuleContext, count, list};
-use super::{Finding, RuleResult, Severity, copies, critical, raise, raise_after, warning};
-use crate::model::{ConnectionState, DrbdConnection, DrbdRole, Feed, NodeName, ReplicaSet, Text};
+use super::{RuleOutcome, Severity, copies, critical, raise, raise_after, warning};
+use crate::model::{
+    ConnectionState, DrbdConnection, DrbdRole, Feed, NodeName, Problem, Remedy, ReplicaSet, Rule, Text, Topic, argv,
+    fix,
+};
 
 /// All findings about DRBD.
-pub(super) fn replication(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn replication(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     for replica in &context.state.replicas {
         results.extend(replica.ties.iter().filter_map(|connection| lost_connection(context, replica, connection)));
@@ -42,10 +45,17 @@ fn undetected_note(context: &RuleContext<'_>) -> &'static str {
 }
 
 /// A lost DRBD connection.
-fn lost_connection(context: &RuleContext<'_>, replica: &ReplicaSet, connection: &DrbdConnection) -> Option<RuleResult> {
+fn lost_connection(
+    context: &RuleContext<'_>,
+    replica: &ReplicaSet,
+    connection: &DrbdConnection,
+) -> Option<RuleOutcome> {
     let name = &replica.name;
-    let subject =
-        if replica.ties.len() > 1 { format!("{name} {}-{}", connection.a, connection.b) } else { name.to_string() };
+    let subject = if replica.ties.len() > 1 {
+        Topic::DrbdConnection { name: name.clone(), ends: [connection.a.clone(), connection.b.clone()] }
+    } else {
+        Topic::from(name)
+    };
     let state = connection.state()?;
     if *state == ConnectionState::Connected {
         return None;
@@ -76,15 +86,13 @@ fn lost_connection(context: &RuleContext<'_>, replica: &ReplicaSet, connection: 
             };
             let caveat =
                 if connection.split_reported { "" } else { ". A disconnect by hand looks the same as a split brain" };
-            let finding = critical("drbd-split-brain", &subject, title)
+            let finding = critical(Rule::DrbdSplitBrain, &subject, title)
                 .meaning(format!(
                     "Do not fail over the service now: the other copy misses the latest writes{caveat}{}. Before the \
                      changes of a node are discarded, stop its services",
                     undetected_note(context)
                 ))
-                .help(format!(
-                    "compare the copies and see the way out: press d, or: hatui plan drbd resolve {name} --keep NODE"
-                ))
+                .help(fix!["compare the copies and see the way out: ", Remedy::Resolve(name.clone())])
                 .steps(replica.split_brain_steps(connection));
             let roles = replica.roles.iter().map(|(node, role)| (node, format!("role: {}", role.word())));
             return Some(to_result(context.with_evidence(Feed::Drbd, finding, roles)));
@@ -93,7 +101,7 @@ fn lost_connection(context: &RuleContext<'_>, replica: &ReplicaSet, connection: 
         let why =
             replica.older_end(connection).map_or_else(String::new, |(node, disk)| format!(", {node} {}", disk.word()));
         let finding =
-            critical("drbd-standalone", &subject, format!("DRBD {name}: not replicated: {who} StandAlone{why}"))
+            critical(Rule::DrbdStandalone, &subject, format!("DRBD {name}: not replicated: {who} StandAlone{why}"))
                 .meaning(format!("A StandAlone end does not reconnect by itself{}", undetected_note(context)))
                 .steps(replica.connect_commands(connection))
                 .help("cause: journalctl -k | grep drbd");
@@ -104,7 +112,7 @@ fn lost_connection(context: &RuleContext<'_>, replica: &ReplicaSet, connection: 
         return None;
     }
     let finding =
-        warning("drbd-disconnected", &subject, format!("DRBD {name}: {pair} not connected ({})", state.word()))
+        warning(Rule::DrbdDisconnected, &subject, format!("DRBD {name}: {pair} not connected ({})", state.word()))
             .meaning("Writes reach one copy only. DRBD reconnects by itself when the network is back")
             .help("check the network, the firewall and the DRBD port between the nodes");
     Some(raise_after(context.with_evidence(Feed::Drbd, finding, connection_evidence(connection)), 2))
@@ -125,7 +133,7 @@ fn standalone_end(connection: &DrbdConnection) -> &NodeName {
 }
 
 /// Primary on more than one node.
-fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResult> {
+fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutcome> {
     let primary: Vec<&NodeName> = replica.primaries().collect();
     if primary.len() < 2 {
         return None;
@@ -138,8 +146,8 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResu
         (Severity::Warning, "needs a cluster file system")
     };
     let title = format!("DRBD {name}: Primary on {}, {what}", list(&primary));
-    let finding = Finding::new("drbd-two-primaries", name, severity, title)
-        .help(format!("on the node that should not use it: unmount it, then: drbdadm secondary {name}"));
+    let finding = Problem::new(Rule::DrbdTwoPrimaries, name, severity, title)
+        .help(fix!["on the node that should not use it: unmount it, then: ", argv!["drbdadm", "secondary", name]]);
     Some(raise(context.with_evidence(
         Feed::Drbd,
         finding,
@@ -148,26 +156,26 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResu
 }
 
 /// Suspended I/O.
-fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResult> {
+fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutcome> {
     let (first, why) = replica.suspended.iter().next()?;
     let name = &replica.name;
     let nodes: Vec<&str> = replica.suspended.keys().map(NodeName::as_str).collect();
     let why: Vec<&str> = why.iter().map(Text::as_str).collect();
     let title = format!("DRBD {name}: I/O suspended on {} ({})", list(&nodes), why.join(", "));
     let help = match why.first() {
-        Some(&"user") => format!("on {first}: drbdadm resume-io {name}"),
-        Some(&"fencing") => "wait for the fencing of the peer; I/O resumes after it".to_owned(),
-        Some(&"quorum") => "start the missing peers; I/O resumes with quorum".to_owned(),
-        _ => format!("on {first}: drbdadm status {name}; cause: journalctl -k | grep drbd"),
+        Some(&"user") => fix![format!("on {first}: "), argv!["drbdadm", "resume-io", name]],
+        Some(&"fencing") => "wait for the fencing of the peer; I/O resumes after it".into(),
+        Some(&"quorum") => "start the missing peers; I/O resumes with quorum".into(),
+        _ => fix![format!("on {first}: "), argv!["drbdadm", "status", name], "; cause: journalctl -k | grep drbd"],
     };
-    let finding = critical("drbd-suspended", name, title)
+    let finding = critical(Rule::DrbdSuspended, name, title)
         .meaning("Processes that use the device hang until I/O resumes")
         .help(help);
     Some(raise(context.with_evidence(Feed::Drbd, finding, [(first, format!("suspended: {}", why.join(",")))])))
 }
 
 /// DRBD quorum: each node reports it for itself only.
-fn drbd_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
+fn drbd_quorum(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     for (_, view) in context.fresh(Feed::Drbd) {
         let (Some(me), Some(drbd)) = (view.name(), &view.drbd) else { continue };
@@ -179,8 +187,8 @@ fn drbd_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
                 let severity = if primary { Severity::Critical } else { Severity::Warning };
                 let what = if primary { "I/O fails or hangs" } else { "cannot be promoted" };
                 let title = format!("DRBD {name}: no quorum on {me}: {what}");
-                let finding = Finding::new("drbd-no-quorum", &format!("{name} {me}"), severity, title)
-                    .help(format!("start the missing peers; state: drbdadm status {name}"));
+                let finding = Problem::new(Rule::DrbdNoQuorum, Topic::from(name).on(me), severity, title)
+                    .help(fix!["start the missing peers; state: ", argv!["drbdadm", "status", name]]);
                 let evidence = [(me, format!("quorum: no ({})", count(lost, "volume")))];
                 results.push(raise(context.with_evidence(Feed::Drbd, finding, evidence)));
             }

@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, count, in_maintenance, list, on};
 use super::fencing::ADD_FENCE_DEVICE;
-use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, warning};
+use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
-    Bundle, CloneSet, Failure, Item, NodeName, NodeState, Primitive, ResourceId, Restriction, RestrictionOrigin, Role,
+    Bundle, CloneSet, Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, Restriction,
+    RestrictionOrigin, Role, Rule, Topic, argv, fix,
 };
 
 /// All instances of each resource, without fence devices.
@@ -41,7 +42,7 @@ fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
 }
 
 /// Failed and blocked resources.
-pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let failures = context.failures();
     let mut results = Vec::new();
     let instances = instances(context);
@@ -52,8 +53,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
     for failure in failures.iter().filter(|failure| !listed(failure)) {
         let id = &failure.resource;
         let title = format!("{id} failed on {} ({})", failure.node, failure.description());
-        let finding =
-            warning("resource-failed", id, title).help(format!("press c, or: crm_resource --cleanup -r {id}"));
+        let finding = warning(Rule::ResourceFailed, id, title).help(Fix::cleanup(id));
         results.push(raise(context.with_status_evidence(finding, "failure not cleaned up")));
     }
     for (id, instances) in instances {
@@ -72,28 +72,28 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
             let on = if what.is_empty() { on(&blocked.on) } else { what };
             let meaning =
                 "A stop failed and the node was not fenced: the cluster leaves the resource alone until a cleanup";
-            (critical("resource-blocked", id, format!("{id} blocked{on}")).meaning(meaning), "blocked")
+            (critical(Rule::ResourceBlocked, id, format!("{id} blocked{on}")).meaning(meaning), "blocked")
         } else if failed && ignored {
-            (info("resource-failed", id, format!("{id} failed{what}, failure ignored")), "failure ignored")
+            (info(Rule::ResourceFailed, id, format!("{id} failed{what}, failure ignored")), "failure ignored")
         } else if failed {
             let elsewhere = instances.iter().any(|instance| !is_set(instance.failed) && instance.role != Role::Stopped);
             let severity = if elsewhere { Severity::Warning } else { Severity::Critical };
-            (Finding::new("resource-failed", id, severity, format!("{id} FAILED{what}")), "failed")
+            (Problem::new(Rule::ResourceFailed, id, severity, format!("{id} FAILED{what}")), "failed")
         } else if own_failures.is_empty() {
             continue;
         } else if nodes.is_empty()
             && running.iter().flat_map(|instance| &instance.on).any(|node| context.node_state(node).is_unclean())
         {
             let title = format!("{id} on a lost node; failed earlier{what}");
-            (warning("resource-failed", id, title), "failure not cleaned up")
+            (warning(Rule::ResourceFailed, id, title), "failure not cleaned up")
         } else if nodes.is_empty() {
             let title = format!("{id} down: failed{what}");
-            (critical("resource-failed", id, title), "failure not cleaned up")
+            (critical(Rule::ResourceFailed, id, title), "failure not cleaned up")
         } else {
             let title = format!("{id} runs on {}, failed{what}", list(&nodes));
-            (warning("resource-failed", id, title), "failure not cleaned up")
+            (warning(Rule::ResourceFailed, id, title), "failure not cleaned up")
         };
-        let help = format!("repair the cause, then press c, or: crm_resource --cleanup -r {id}");
+        let help = Fix::cleanup(id).after_repair();
         let mut finding = context.with_status_evidence(finding.help(help), evidence);
         for failure in own_failures {
             finding = context.with_status_evidence(finding, format!("{} on {}", failure.description(), failure.node));
@@ -116,30 +116,30 @@ fn down_delay(context: &RuleContext<'_>) -> u64 {
 }
 
 /// Resources that should run but are stopped.
-pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(options) = context.status_options() else { return Vec::new() };
     // The findings about these causes are enough.
     if options.stop_all_resources == Some(true) || context.has_quorum() == Some(false) {
         return Vec::new();
     }
     let items = context.status().into_iter().flat_map(|status| &status.resources);
-    let stopped: Vec<RuleResult> = items.filter_map(|item| item_stopped(context, item)).collect();
+    let stopped: Vec<RuleOutcome> = items.filter_map(|item| item_stopped(context, item)).collect();
     // One finding if no node can run resources.
     let nowhere = !context.state.nodes.iter().any(|row| matches!(row.state, NodeState::Online | NodeState::Unknown));
     if nowhere && stopped.len() > 1 {
         let title = format!("no node can run resources: {} stopped", count(stopped.len(), "service"));
         let standby = context.state.nodes.iter().find(|row| row.state == NodeState::Standby);
         let help = standby.map_or_else(
-            || "start a node, or end its standby or maintenance".to_owned(),
-            |row| format!("crm_standby -N {} -D", row.name),
+            || "start a node, or end its standby or maintenance".into(),
+            |row| Fix::end_standby(&row.name).without_keys(),
         );
-        let finding = critical("resource-stopped", "cluster", title).help(help);
+        let finding = critical(Rule::ResourceStopped, Topic::Cluster, title).help(help);
         return vec![raise_after(context.with_status_evidence(finding, "no node online"), down_delay(context))];
     }
     stopped
 }
 
-fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleResult> {
+fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleOutcome> {
     let finding = match item {
         Item::Primitive(primitive) if primitive.is_fence_device() => return None,
         Item::Primitive(primitive) => (should_run(primitive) && is_down(context, primitive))
@@ -160,7 +160,7 @@ fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleResult> {
 }
 
 /// The status does not say whether a bundle is promotable, but only then do its instances have these roles.
-fn bundle_unpromoted(context: &RuleContext<'_>, bundle: &Item) -> Option<Finding> {
+fn bundle_unpromoted(context: &RuleContext<'_>, bundle: &Item) -> Option<Problem> {
     let instance =
         bundle.primitives().find(|part| matches!(part.role, Role::Unpromoted | Role::Promoting | Role::Demoting))?;
     let is_promoted = bundle.primitives().any(|part| part.role == Role::Promoted);
@@ -168,7 +168,7 @@ fn bundle_unpromoted(context: &RuleContext<'_>, bundle: &Item) -> Option<Finding
         return None;
     }
     let id = bundle.id();
-    let finding = critical("resource-stopped", id, format!("{id}: no instance promoted")).help(why_fix(id));
+    let finding = critical(Rule::ResourceStopped, id, format!("{id}: no instance promoted")).help(Fix::ask_why(id));
     Some(context.with_status_evidence(finding, "0 promoted"))
 }
 
@@ -181,7 +181,7 @@ fn is_kept_unpromoted(item: &Item) -> bool {
     }
 }
 
-fn replicas_stopped(context: &RuleContext<'_>, bundle: &Bundle) -> Option<Finding> {
+fn replicas_stopped(context: &RuleContext<'_>, bundle: &Bundle) -> Option<Problem> {
     let stopped: Vec<_> = bundle
         .replicas
         .iter()
@@ -190,16 +190,12 @@ fn replicas_stopped(context: &RuleContext<'_>, bundle: &Bundle) -> Option<Findin
     let first = stopped.first()?.members.iter().find(|member| is_down(context, member))?;
     let title = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
     let severity = if stopped.len() == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
-    let finding = Finding::new("resource-stopped", &bundle.id, severity, title).help(why_fix(&first.id));
+    let finding = Problem::new(Rule::ResourceStopped, &bundle.id, severity, title).help(Fix::ask_why(&first.id));
     Some(context.with_status_evidence(finding, "Stopped"))
 }
 
-pub(super) fn why_fix(id: &str) -> String {
-    format!("find the cause: hatui why {id}")
-}
-
 /// A service that is down, with the state of its first stopped resource.
-fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Primitive) -> Finding {
+fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Primitive) -> Problem {
     let id = &primitive.id;
     let part = if service == id { String::new() } else { format!("{id} ") };
     let starting = primitive.role == Role::Starting || primitive.pending.as_deref() == Some("Starting");
@@ -210,14 +206,14 @@ fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Pri
     };
     if context.cluster.lacks_fence_device() && !starting {
         let finding =
-            critical("resource-down", service, format!("{service} DOWN: nothing starts without a fence device"));
+            critical(Rule::ResourceDown, service, format!("{service} DOWN: nothing starts without a fence device"));
         return context.with_status_evidence(finding.help(ADD_FENCE_DEVICE), state);
     }
     let title = match waits_for(context, service, id).filter(|_| !starting) {
         Some(first) => format!("{service} DOWN: waits for {first}"),
         None => format!("{service} DOWN: {part}{state}"),
     };
-    let finding = critical("resource-down", service, title).help(why_fix(id));
+    let finding = critical(Rule::ResourceDown, service, title).help(Fix::ask_why(id));
     context.with_status_evidence(finding, state)
 }
 
@@ -255,7 +251,7 @@ fn is_down(context: &RuleContext<'_>, primitive: &Primitive) -> bool {
     !has_started(primitive) && primitive.locked_to.is_none() && !has_failure(context, primitive)
 }
 
-fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleResult> {
+fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleOutcome> {
     if is_set(clone.disabled) || clone.target == Some(Role::Stopped) {
         return None;
     }
@@ -285,7 +281,7 @@ fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleResu
     } else {
         return None;
     };
-    let finding = Finding::new("resource-stopped", id, severity, title).help(why_fix(id));
+    let finding = Problem::new(Rule::ResourceStopped, id, severity, title).help(Fix::ask_why(id));
     let delay = if severity == Severity::Critical { down_delay(context) } else { context.delay(&finding, 3) };
     Some(raise_after(
         context.with_status_evidence(finding, format!("{running} of {all} running, {promoted} promoted")),
@@ -294,7 +290,7 @@ fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleResu
 }
 
 /// Disabled resources.
-pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let stopped = |part: &Primitive| part.target == Some(Role::Stopped);
     let items = context.status().into_iter().flat_map(|status| &status.resources);
     let disabled_items = items.filter(|item| match item {
@@ -312,7 +308,7 @@ pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleResult> {
         } else {
             (Restriction::Stopped, "disabled", Role::Stopped)
         };
-        let finding = info("resource-disabled", id, format!("{id} {state} (target-role={role})"));
+        let finding = info(Rule::ResourceDisabled, id, format!("{id} {state} (target-role={role})"));
         raise(context.with_status_evidence(
             finding.steps(context.cluster.lifting(item, restriction)),
             format!("target-role {role}"),
@@ -322,13 +318,13 @@ pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleResult> {
 }
 
 /// Resources that are orphaned, unmanaged, or active on several nodes.
-pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     // Until an UNCLEAN node is fenced, a device can be shown there and on another node.
     for device in context.fence_devices().into_iter().filter(|device| device.on.len() > 1 && !context.any_unclean()) {
         let (id, on) = (&device.id, &device.on);
         let title = format!("fence device {id} active on {} nodes: {}", on.len(), list(on));
-        let finding = warning("resource-twice", id, title).help(format!("crm_resource --refresh -r {id}"));
+        let finding = warning(Rule::ResourceTwice, id, title).help(argv!["crm_resource", "--refresh", "-r", id]);
         results.push(raise(context.with_status_evidence(finding, format!("active on {} nodes", on.len()))));
     }
     let all_unmanaged = context.status_options().and_then(|options| options.maintenance_mode) == Some(true);
@@ -336,8 +332,10 @@ pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let nodes = active_nodes(context, &instances);
         if instances.iter().any(|instance| is_set(instance.orphaned)) {
             let title = format!("{id} orphaned{}: no longer configured", on(&nodes));
-            let finding = warning("resource-orphaned", id, title)
-                .help(format!("stop it by hand{}, then: crm_resource --refresh -r {id}", on(&nodes)));
+            let finding = warning(Rule::ResourceOrphaned, id, title).help(fix![
+                format!("stop it by hand{}, then: ", on(&nodes)),
+                argv!["crm_resource", "--refresh", "-r", id]
+            ]);
             results.push(raise(context.with_status_evidence(finding, "orphaned")));
         }
         let unmanaged = instances.iter().any(|instance| {
@@ -354,7 +352,7 @@ pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleResult> {
     results
 }
 
-fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Finding {
+fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Problem {
     let kinds = [Restriction::Maintenance, Restriction::Unmanaged];
     let configured = kinds.into_iter().find_map(|kind| Some((kind, context.cluster.meta()?.origin(id, kind)?)));
     // Before 2.1.6 the status does not contain the maintenance of resources.
@@ -369,8 +367,8 @@ fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&P
     | RestrictionOrigin::OverDefault(owner)) = &origin;
     let state = if restriction == Restriction::Maintenance { "in maintenance" } else { "unmanaged" };
     let title = format!("{owner} {state}: the cluster does not start, stop or recover it");
-    let other = (!is_certain).then(|| format!("if it stays unmanaged: {}", Restriction::Maintenance.fix(&origin)));
-    let finding = warning("resource-unmanaged", owner, title).help(restriction.fix(&origin)).steps(other);
+    let other = (!is_certain).then(|| fix!["if it stays unmanaged: ", Restriction::Maintenance.fix(&origin)]);
+    let finding = warning(Rule::ResourceUnmanaged, owner, title).help(restriction.fix(&origin)).steps(other);
     context.with_status_evidence(finding, state)
 }
 
@@ -383,15 +381,15 @@ fn unmanaged_group<'a>(context: &RuleContext<'a>, id: &ResourceId) -> Option<&'a
 }
 
 /// A resource that is active on several nodes, but must run once.
-fn active_twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<RuleResult> {
+fn active_twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<RuleOutcome> {
     let (id, on) = (&instance.id, context.state.active_twice(instance));
     let [keep, others @ ..] = on.as_slice() else { return None };
     let risk = if instance.agent.ends_with(":Filesystem") { ", data corruption possible" } else { "" };
     let title = format!("{id} active on {} nodes: {}{risk}", on.len(), list(&on));
-    let finding = critical("resource-twice", id, title)
+    let finding = critical(Rule::ResourceTwice, id, title)
         .meaning("A resource that must run only once can destroy data when it runs twice")
         .help(format!("to keep it on {keep} (or swap the nodes):"))
-        .steps(others.iter().map(|node| format!("{node}# crm_resource --force-stop -r {id}")))
-        .help(format!("then: crm_resource --refresh -r {id}"));
+        .steps(others.iter().map(|node| Fix::at_prompt(node, argv!["crm_resource", "--force-stop", "-r", id])))
+        .help(fix!["then: ", argv!["crm_resource", "--refresh", "-r", id]]);
     Some(raise(context.with_status_evidence(finding, format!("active on {} nodes", on.len()))))
 }

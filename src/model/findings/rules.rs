@@ -1,11 +1,11 @@
-//! The table of rules: causes before consequences, as findings of one severity are shown.
+//! The table of rules that the monitor checks.
 
 use super::context::RuleContext;
 use super::{
-    Rule, RuleResult, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, readiness,
-    replication, resources, survival, unknown,
+    RuleOutcome, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, readiness, replication,
+    resources, survival, unknown,
 };
-use crate::model::{Cluster, DrbdMode, Feed};
+use crate::model::{Cluster, DrbdMode, Feed, Rule, Topic};
 use crate::wire::Stamp;
 
 /// The data that a rule needs: whether it is current, and what is missing otherwise. Without it the rule can only
@@ -32,115 +32,123 @@ fn has_fresh_status(context: &RuleContext<'_>) -> bool {
     context.status_is_fresh()
 }
 
-/// The rules: the names of their findings, the data they need, and the check.
-const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
-    (&["cluster-down", "without-pacemaker", "blind"], NOTHING, feeds::no_status),
-    (&["link-on-loopback"], LINKS, links::on_loopback),
-    (&["split-cluster"], QUORUM, quorum::partitioned),
-    (&["waits-for-all", "no-quorum"], QUORUM, quorum::no_quorum),
-    (&["survived"], STATUS, survival::survived),
-    (&["drbd-split-brain", "drbd-standalone", "drbd-two-primaries"], DRBD, replication::replication),
+/// A check. A subject without a result has no problem.
+type RuleCheck = fn(&RuleContext<'_>) -> Vec<RuleOutcome>;
+
+/// The rules: the kinds of their findings, the data they need, and the check.
+const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
+    (&[Rule::ClusterDown, Rule::WithoutPacemaker, Rule::Blind], NOTHING, feeds::no_status),
+    (&[Rule::LinkOnLoopback], LINKS, links::on_loopback),
+    (&[Rule::SplitCluster], QUORUM, quorum::partitioned),
+    (&[Rule::WaitsForAll, Rule::NoQuorum], QUORUM, quorum::no_quorum),
+    (&[Rule::Survived], STATUS, survival::survived),
+    (&[Rule::DrbdSplitBrain, Rule::DrbdStandalone, Rule::DrbdTwoPrimaries], DRBD, replication::replication),
     (
         &[
-            "node-unreachable",
-            "node-unclean",
-            "node-offline",
-            "node-pending",
-            "node-standby-on-fail",
-            "node-standby",
-            "node-maintenance",
+            Rule::NodeUnreachable,
+            Rule::NodeUnclean,
+            Rule::NodeOffline,
+            Rule::NodePending,
+            Rule::NodeStandbyOnFail,
+            Rule::NodeStandby,
+            Rule::NodeMaintenance,
         ],
         STATUS,
         nodes::states,
     ),
-    (&["fencing-failed", "fencing-pending"], STATUS, fencing::history),
-    (&["two-without-fencing", "fencing-disabled", "no-fence-device"], STATUS, fencing::available),
-    (&["unfenceable"], STATUS, readiness::unfenceable),
-    (&["failover-hangs", "drbd-unfenced"], STATUS, failover::drbd_fencing),
-    (&["drbd-unmanaged"], STATUS, failover::drbd_outside_pacemaker),
-    (&["stop-all-resources", "maintenance-mode", "quorum-ignored"], STATUS, config::modes),
-    (&["no-dc"], STATUS, quorum::no_dc),
-    (&["resource-blocked", "resource-failed"], STATUS, resources::failed),
-    (&["resource-down", "resource-stopped"], STATUS, resources::stopped),
-    (&["resource-twice", "resource-orphaned", "resource-unmanaged"], STATUS, resources::anomalies),
+    (&[Rule::FencingFailed, Rule::FencingPending], STATUS, fencing::history),
+    (&[Rule::TwoWithoutFencing, Rule::FencingDisabled, Rule::NoFenceDevice], STATUS, fencing::available),
+    (&[Rule::Unfenceable], STATUS, readiness::unfenceable),
+    (&[Rule::FailoverHangs, Rule::DrbdUnfenced], STATUS, failover::drbd_fencing),
+    (&[Rule::DrbdUnmanaged], STATUS, failover::drbd_outside_pacemaker),
+    (&[Rule::DrbdNotPromoted], STATUS, failover::promoted_by_hand),
+    (&[Rule::StopAllResources, Rule::MaintenanceMode, Rule::QuorumIgnored], STATUS, config::modes),
+    (&[Rule::NoDc], STATUS, quorum::no_dc),
+    (&[Rule::ResourceBlocked, Rule::ResourceFailed], STATUS, resources::failed),
+    (&[Rule::ResourceDown, Rule::ResourceStopped], STATUS, resources::stopped),
+    (&[Rule::ResourceTwice, Rule::ResourceOrphaned, Rule::ResourceUnmanaged], STATUS, resources::anomalies),
     (
         &[
-            "drbd-suspended",
-            "drbd-never-synced",
-            "drbd-no-good-copy",
-            "drbd-diskless",
-            "drbd-inconsistent",
-            "drbd-no-quorum",
-            "drbd-resync-stalled",
-            "drbd-resync-paused",
-            "drbd-resync",
-            "drbd-disconnected",
-            "drbd-outdated",
-            "drbd-not-up-to-date",
-            "drbd-copies-missing",
-            "drbd-differs",
-            "drbd-verify",
-            "drbd-verified",
+            Rule::DrbdSuspended,
+            Rule::DrbdNeverSynced,
+            Rule::DrbdNoGoodCopy,
+            Rule::DrbdDiskless,
+            Rule::DrbdInconsistent,
+            Rule::DrbdNoQuorum,
+            Rule::DrbdResyncStalled,
+            Rule::DrbdResyncPaused,
+            Rule::DrbdResync,
+            Rule::DrbdDisconnected,
+            Rule::DrbdOutdated,
+            Rule::DrbdNotUpToDate,
+            Rule::DrbdCopiesMissing,
+            Rule::DrbdDiffers,
+            Rule::DrbdVerify,
+            Rule::DrbdVerified,
         ],
         DRBD,
         // Checked together with the connections above.
         |_| Vec::new(),
     ),
-    (&["links-down", "link-down"], LINKS, links::down),
-    (&["link-disputed"], LINKS, links::disputed),
-    (&["link-slow"], LINKS, links::slow),
-    (&["quorum-fragile"], QUORUM, quorum::fragile),
-    (&["quorum-disputed"], QUORUM, config::quorum_disputed),
-    (&["fence-device-failed", "fence-device-stopped", "fence-device-unwatched"], STATUS, fencing::devices),
-    (&["no-watchdog"], OPTIONS, fencing::watchdog),
-    (&["no-pacemaker"], STATUS, nodes::corosync_only),
-    (&["fail-count-reached", "fail-count"], STATUS, operations::fail_counts),
-    (&["operation-slow"], STATUS, operations::slow),
-    (&["shutdown-lock"], STATUS, config::shutdown_lock),
-    (&["left-over", "handler-constraint"], STATUS, config::left_over),
-    (&["node-health"], STATUS, nodes::health),
-    (&["node-shutdown"], STATUS, nodes::shutdown),
-    (&["no-failover"], STATUS, readiness::no_failover),
-    (&["dc-restless"], STATUS, quorum::dc_flapping),
-    (&["versions-mixed"], STATUS, nodes::versions),
-    (&["drbd-service"], STATUS, hosts::drbd_service),
-    (&["drbd-next-kernel"], DRBD, hosts::next_kernel),
-    (&["snapshot-kept"], DRBD, hosts::snapshots),
-    (&["clocks-apart", "own-clock"], NOTHING, hosts::clocks),
-    (&["views-differ"], NOTHING, quorum::views_differ),
-    (&["other-cluster", "node-refused", "node-silent", "data-stale"], NOTHING, feeds::missing_data),
-    (&["not-permitted", "tool-missing", "service-down", "tool-failed"], NOTHING, feeds::tools),
-    (&["unreadable"], NOTHING, feeds::unreadable),
-    (&["nameless", "not-monitored"], NOTHING, feeds::unknown_nodes),
-    (&["resource-disabled"], STATUS, resources::disabled),
+    (&[Rule::LinksDown, Rule::LinkDown], LINKS, links::down),
+    (&[Rule::LinkDisputed], LINKS, links::disputed),
+    (&[Rule::LinkSlow], LINKS, links::slow),
+    (&[Rule::QuorumFragile], QUORUM, quorum::fragile),
+    (&[Rule::QuorumDisputed], QUORUM, config::quorum_disputed),
+    (&[Rule::FenceDeviceFailed, Rule::FenceDeviceStopped, Rule::FenceDeviceUnwatched], STATUS, fencing::devices),
+    (&[Rule::NoWatchdog], OPTIONS, fencing::watchdog),
+    (&[Rule::NoPacemaker], STATUS, nodes::corosync_only),
+    (&[Rule::FailCountReached, Rule::FailCount], STATUS, operations::fail_counts),
+    (&[Rule::OperationSlow], STATUS, operations::slow),
+    (&[Rule::ShutdownLock], STATUS, config::shutdown_lock),
+    (&[Rule::LeftOver, Rule::HandlerConstraint], STATUS, config::left_over),
+    (&[Rule::NodeHealth], STATUS, nodes::health),
+    (&[Rule::NodeShutdown], STATUS, nodes::shutdown),
+    (&[Rule::NoFailover], STATUS, readiness::no_failover),
+    (&[Rule::DcRestless], STATUS, quorum::dc_flapping),
+    (&[Rule::VersionsMixed], STATUS, nodes::versions),
+    (&[Rule::DrbdService], STATUS, hosts::drbd_service),
+    (&[Rule::DrbdNextKernel], DRBD, hosts::next_kernel),
+    (&[Rule::SnapshotKept], DRBD, hosts::snapshots),
+    (&[Rule::ClocksApart, Rule::OwnClock], NOTHING, hosts::clocks),
+    (&[Rule::ViewsDiffer], NOTHING, quorum::views_differ),
+    (&[Rule::OtherCluster, Rule::NodeRefused, Rule::NodeSilent, Rule::DataStale], NOTHING, feeds::missing_data),
+    (&[Rule::NotPermitted, Rule::ToolMissing, Rule::ServiceDown, Rule::ToolFailed], NOTHING, feeds::tools),
+    (&[Rule::Unreadable], NOTHING, feeds::unreadable),
+    (&[Rule::Nameless, Rule::NotMonitored], NOTHING, feeds::unknown_nodes),
+    (&[Rule::ResourceDisabled], STATUS, resources::disabled),
 ];
 
 /// The names of all possible findings, causes first.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    RULES.iter().flat_map(|(names, ..)| names.iter().copied())
+    monitored().map(Rule::id)
 }
 
-/// The place of a rule among findings of the same severity.
-pub(in crate::model) fn rank(rule: &str) -> usize {
-    names().position(|name| name == rule).unwrap_or(usize::MAX)
+fn monitored() -> impl Iterator<Item = Rule> {
+    RULES.iter().flat_map(|(rules, ..)| rules.iter().copied())
+}
+
+/// The rule with an id that comes from outside.
+pub(super) fn named(id: &str) -> Option<Rule> {
+    monitored().find(|rule| rule.id().eq_ignore_ascii_case(id))
 }
 
 /// Runs all rules.
-pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleResult> {
+pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutcome> {
     let context = RuleContext { cluster, state: cluster.state(), now };
     let mut results = Vec::new();
-    for (names, (is_met, missing), rule) in RULES {
+    for (rules, (is_met, missing), check) in RULES {
         if !is_met(&context) {
-            results.extend(names.iter().map(|name| unknown(name, "cluster", missing)));
+            results.extend(rules.iter().map(|rule| unknown(*rule, Topic::Cluster, missing)));
         }
-        results.extend(rule(&context));
+        results.extend(check(&context));
     }
     if cluster.is_recorded() {
         // hatui watches no node there, and nothing passes by waiting.
         results.retain_mut(|result| {
-            let RuleResult::Found(finding, wait) = result else { return true };
+            let RuleOutcome::Found(finding, wait) = result else { return true };
             *wait = core::time::Duration::ZERO;
-            !matches!(finding.key.rule, "not-monitored" | "data-stale" | "own-clock")
+            !matches!(finding.rule, Rule::NotMonitored | Rule::DataStale | Rule::OwnClock)
         });
     }
     results

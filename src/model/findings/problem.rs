@@ -1,0 +1,89 @@
+//! A finding as the checks create it and as all logic reads it. [`Finding`] is its text for one reader.
+
+use super::{Evidence, Finding, FindingKey, Rule, Severity, Topic};
+use crate::model::{Fix, FixReader, Text};
+use crate::wire::{NodeKey, Stamp};
+
+/// A problem of the cluster, or information about it. Its rule and its subject identify it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Problem {
+    pub(crate) rule: Rule,
+    pub(crate) subject: Topic,
+    pub(crate) severity: Severity,
+    /// State and cause in one line, without a full stop.
+    pub(crate) title: Text,
+    /// The consequence, unless the title contains it.
+    meaning: Option<Text>,
+    pub(super) evidence: Vec<Evidence>,
+    pub(super) since: Stamp,
+    pub(crate) steps: Vec<Fix>,
+    /// Whether the operator accepts it, so that it does not count for the verdict.
+    pub(crate) is_ignored: bool,
+}
+
+impl Problem {
+    /// A problem without evidence and fix, which begins when it is first found.
+    pub(super) fn new(rule: Rule, subject: impl Into<Topic>, severity: Severity, title: impl AsRef<str>) -> Self {
+        Self {
+            rule,
+            subject: subject.into(),
+            severity,
+            title: Text::new(title.as_ref()),
+            meaning: None,
+            evidence: Vec::new(),
+            since: Stamp::from_micros(u64::MAX),
+            steps: Vec::new(),
+            is_ignored: false,
+        }
+    }
+
+    /// Sets the moment at which it began, where that is known.
+    pub(super) fn since(self, since: Stamp) -> Self {
+        Self { since, ..self }
+    }
+
+    /// Adds a fact that a node has reported since `at`.
+    pub(super) fn evidence(mut self, node: &NodeKey, at: Stamp, text: impl AsRef<str>) -> Self {
+        self.evidence.push(Evidence { node: node.clone(), at, words: Text::new(text.as_ref()) });
+        self
+    }
+
+    pub(super) fn meaning(self, text: impl AsRef<str>) -> Self {
+        Self { meaning: Some(Text::new(text.as_ref())), ..self }
+    }
+
+    /// Adds a step to the fix.
+    pub(super) fn help(mut self, step: impl Into<Fix>) -> Self {
+        self.steps.push(step.into());
+        self
+    }
+
+    pub(super) fn steps(self, steps: impl IntoIterator<Item: Into<Fix>>) -> Self {
+        steps.into_iter().fold(self, Self::help)
+    }
+
+    pub(crate) fn is(&self, rule: Rule, subject: &Topic) -> bool {
+        self.rule == rule && self.subject == *subject
+    }
+
+    /// The constraint, if the problem is that it was left over.
+    pub(crate) fn left_over(&self) -> Option<&Text> {
+        self.subject.constraint().filter(|_| self.rule == Rule::LeftOver)
+    }
+
+    pub(crate) fn key(&self) -> FindingKey {
+        FindingKey::of(self.rule, &self.subject)
+    }
+
+    pub(in crate::model) fn render(&self, reader: FixReader) -> Finding {
+        Finding {
+            key: self.key(),
+            severity: self.severity,
+            words: if self.is_ignored { Text::from(format!("ignored: {}", self.title)) } else { self.title.clone() },
+            meaning: self.meaning.clone(),
+            evidence: self.evidence.clone(),
+            since: self.since,
+            help: self.steps.iter().map(|step| Text::from(step.render(reader))).collect(),
+        }
+    }
+}

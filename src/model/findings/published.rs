@@ -1,0 +1,110 @@
+//! Findings as text: for the screen, the reports and users of the library.
+
+use core::time::Duration;
+
+use super::{Rule, Severity, Topic};
+use crate::model::Text;
+use crate::wire::{NodeKey, Stamp};
+
+/// The identity of a finding over time.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct FindingKey {
+    /// The name of the rule: words joined by `-` (`no-quorum`).
+    pub rule: &'static str,
+    /// The node, resource or link; `cluster` for the whole cluster.
+    pub subject: Text,
+}
+
+impl FindingKey {
+    pub(super) fn of(rule: Rule, subject: &Topic) -> Self {
+        Self { rule: rule.id(), subject: Text::from(subject.to_string()) }
+    }
+}
+
+/// A problem of the cluster, or information about it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Finding {
+    /// The rule and its subject.
+    pub key: FindingKey,
+    /// The severity.
+    pub severity: Severity,
+    /// The title: state and cause in one line, without a full stop.
+    pub words: Text,
+    /// The consequence, unless the title contains it.
+    pub meaning: Option<Text>,
+    /// The facts it is based on, with their sources.
+    pub evidence: Vec<Evidence>,
+    /// Since when, by hatui's clock.
+    pub since: Stamp,
+    /// The fix: commands that work as written, or steps, one per line; empty: none. A command without a node runs on any
+    /// node of the cluster, `ha-node-1# command` on this one.
+    pub help: Vec<Text>,
+}
+
+/// A fact that a finding is based on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Evidence {
+    /// The source: the node that reports it.
+    pub node: NodeKey,
+    /// Since when it reports it, by hatui's clock.
+    pub at: Stamp,
+    /// The fact, in the words of the tool.
+    pub words: Text,
+}
+
+/// The result of a rule for one subject.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RuleResult {
+    /// Found. Shown once it has lasted this long: many states are normal for a moment.
+    Found(Finding, Duration),
+    /// Not enough data: which data is missing.
+    Unknown(FindingKey, Text),
+}
+
+impl Finding {
+    /// A finding without evidence and fix, which begins when it is first found.
+    pub fn new(rule: &'static str, subject: &str, severity: Severity, title: impl AsRef<str>) -> Self {
+        Self {
+            key: FindingKey { rule, subject: Text::new(subject) },
+            severity,
+            words: Text::new(title.as_ref()),
+            meaning: None,
+            evidence: Vec::new(),
+            since: Stamp::from_micros(u64::MAX),
+            help: Vec::new(),
+        }
+    }
+
+    /// Sets the moment at which it began, where that is known.
+    #[must_use]
+    pub fn since(self, since: Stamp) -> Self {
+        Self { since, ..self }
+    }
+
+    /// Adds a fact that a node has reported since `at`.
+    #[must_use]
+    pub fn evidence(mut self, node: &NodeKey, at: Stamp, text: impl AsRef<str>) -> Self {
+        self.evidence.push(Evidence { node: node.clone(), at, words: Text::new(text.as_ref()) });
+        self
+    }
+
+    /// Sets the consequence.
+    #[must_use]
+    pub fn meaning(mut self, text: impl AsRef<str>) -> Self {
+        self.meaning = Some(Text::new(text.as_ref()));
+        self
+    }
+
+    /// Adds a line to the fix.
+    #[must_use]
+    pub fn help(mut self, line: impl AsRef<str>) -> Self {
+        self.help.push(Text::new(line.as_ref()));
+        self
+    }
+
+    /// Adds several lines to the fix.
+    #[must_use]
+    pub fn steps(self, steps: impl IntoIterator<Item = String>) -> Self {
+        steps.into_iter().fold(self, Self::help)
+    }
+}

@@ -1,0 +1,198 @@
+//! The kinds of findings, with their ids.
+
+use core::fmt;
+
+macro_rules! rules {
+    ($($variant:ident = $id:literal,)+) => {
+        /// A kind of finding. Causes come before their consequences, as findings of one severity are shown.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+        pub(crate) enum Rule {
+            $($variant,)+
+        }
+
+        impl Rule {
+            /// The id, which stays the same in later releases.
+            pub(crate) fn id(self) -> &'static str {
+                match self {
+                    $(Self::$variant => $id,)+
+                }
+            }
+        }
+    };
+}
+
+rules! {
+    ClusterDown = "cluster-down",
+    WithoutPacemaker = "without-pacemaker",
+    Blind = "blind",
+    LinkOnLoopback = "link-on-loopback",
+    SplitCluster = "split-cluster",
+    WaitsForAll = "waits-for-all",
+    NoQuorum = "no-quorum",
+    Survived = "survived",
+    DrbdSplitBrain = "drbd-split-brain",
+    DrbdStandalone = "drbd-standalone",
+    DrbdTwoPrimaries = "drbd-two-primaries",
+    NodeUnreachable = "node-unreachable",
+    NodeUnclean = "node-unclean",
+    NodeOffline = "node-offline",
+    NodePending = "node-pending",
+    NodeStandbyOnFail = "node-standby-on-fail",
+    NodeStandby = "node-standby",
+    NodeMaintenance = "node-maintenance",
+    FencingFailed = "fencing-failed",
+    FencingPending = "fencing-pending",
+    TwoWithoutFencing = "two-without-fencing",
+    FencingDisabled = "fencing-disabled",
+    NoFenceDevice = "no-fence-device",
+    Unfenceable = "unfenceable",
+    FailoverHangs = "failover-hangs",
+    DrbdUnfenced = "drbd-unfenced",
+    DrbdUnmanaged = "drbd-unmanaged",
+    DrbdNotPromoted = "drbd-not-promoted",
+    StopAllResources = "stop-all-resources",
+    MaintenanceMode = "maintenance-mode",
+    QuorumIgnored = "quorum-ignored",
+    NoDc = "no-dc",
+    ResourceBlocked = "resource-blocked",
+    ResourceFailed = "resource-failed",
+    ResourceDown = "resource-down",
+    ResourceStopped = "resource-stopped",
+    ResourceTwice = "resource-twice",
+    ResourceOrphaned = "resource-orphaned",
+    ResourceUnmanaged = "resource-unmanaged",
+    DrbdSuspended = "drbd-suspended",
+    DrbdNeverSynced = "drbd-never-synced",
+    DrbdNoGoodCopy = "drbd-no-good-copy",
+    DrbdDiskless = "drbd-diskless",
+    DrbdInconsistent = "drbd-inconsistent",
+    DrbdNoQuorum = "drbd-no-quorum",
+    DrbdResyncStalled = "drbd-resync-stalled",
+    DrbdResyncPaused = "drbd-resync-paused",
+    DrbdResync = "drbd-resync",
+    DrbdDisconnected = "drbd-disconnected",
+    DrbdOutdated = "drbd-outdated",
+    DrbdNotUpToDate = "drbd-not-up-to-date",
+    DrbdCopiesMissing = "drbd-copies-missing",
+    DrbdDiffers = "drbd-differs",
+    DrbdVerify = "drbd-verify",
+    DrbdVerified = "drbd-verified",
+    LinksDown = "links-down",
+    LinkDown = "link-down",
+    LinkDisputed = "link-disputed",
+    LinkSlow = "link-slow",
+    QuorumFragile = "quorum-fragile",
+    QuorumDisputed = "quorum-disputed",
+    FenceDeviceFailed = "fence-device-failed",
+    FenceDeviceStopped = "fence-device-stopped",
+    FenceDeviceUnwatched = "fence-device-unwatched",
+    NoWatchdog = "no-watchdog",
+    NoPacemaker = "no-pacemaker",
+    FailCountReached = "fail-count-reached",
+    FailCount = "fail-count",
+    OperationSlow = "operation-slow",
+    ShutdownLock = "shutdown-lock",
+    LeftOver = "left-over",
+    HandlerConstraint = "handler-constraint",
+    NodeHealth = "node-health",
+    NodeShutdown = "node-shutdown",
+    NoFailover = "no-failover",
+    DcRestless = "dc-restless",
+    VersionsMixed = "versions-mixed",
+    DrbdService = "drbd-service",
+    DrbdNextKernel = "drbd-next-kernel",
+    SnapshotKept = "snapshot-kept",
+    ClocksApart = "clocks-apart",
+    OwnClock = "own-clock",
+    ViewsDiffer = "views-differ",
+    OtherCluster = "other-cluster",
+    NodeRefused = "node-refused",
+    NodeSilent = "node-silent",
+    DataStale = "data-stale",
+    NotPermitted = "not-permitted",
+    ToolMissing = "tool-missing",
+    ServiceDown = "service-down",
+    ToolFailed = "tool-failed",
+    Unreadable = "unreadable",
+    Nameless = "nameless",
+    NotMonitored = "not-monitored",
+    ResourceDisabled = "resource-disabled",
+    // The monitor does not check these: see `setup`.
+    SbdStopped = "sbd-stopped",
+    FenceLevelBroken = "fence-level-broken",
+    FenceAddressShared = "fence-address-shared",
+    FenceCutsDisksOnly = "fence-cuts-disks-only",
+    FenceAgentMissing = "fence-agent-missing",
+    FenceRace = "fence-race",
+    WatchdogTwoVotes = "watchdog-two-votes",
+    QdeviceNoVote = "qdevice-no-vote",
+    NodeStray = "node-stray",
+    CorosyncConfDiffers = "corosync-conf-differs",
+    UnitEnabled = "unit-enabled",
+    UnitMissing = "unit-missing",
+    PacemakerNotAtBoot = "pacemaker-not-at-boot",
+    DrbdFileMissing = "drbd-file-missing",
+    DrbdFileDiffers = "drbd-file-differs",
+    DrbdQuorumOfTwo = "drbd-quorum-of-two",
+    DrbdWrongHandler = "drbd-wrong-handler",
+    DrbdNoUnfence = "drbd-no-unfence",
+    DrbdAsynchronous = "drbd-asynchronous",
+    DrbdDiscards = "drbd-discards",
+    DrbdNotReady = "drbd-not-ready",
+    DrbdDiskName = "drbd-disk-name",
+    MountInFstab = "mount-in-fstab",
+    CopyBanned = "copy-banned",
+    NoColocation = "no-colocation",
+    NoOrder = "no-order",
+    ConstraintOptional = "constraint-optional",
+}
+
+impl Rule {
+    /// Whether it is about data that hatui does not get, and not about the cluster.
+    pub(crate) fn is_missing_data(self) -> bool {
+        matches!(
+            self,
+            Self::NodeRefused
+                | Self::NodeSilent
+                | Self::DataStale
+                | Self::NotPermitted
+                | Self::ToolMissing
+                | Self::ToolFailed
+                | Self::Unreadable
+        )
+    }
+
+    /// Whether its node runs no resources, although it is not lost.
+    pub(crate) fn is_node_unavailable(self) -> bool {
+        matches!(
+            self,
+            Self::NodeOffline
+                | Self::NodeStandby
+                | Self::NodeStandbyOnFail
+                | Self::NodeMaintenance
+                | Self::NodePending
+                | Self::NodeShutdown
+                | Self::NoPacemaker
+        )
+    }
+
+    pub(crate) fn is_node_lost(self) -> bool {
+        matches!(self, Self::NodeUnreachable | Self::NodeUnclean)
+    }
+
+    /// Whether it is about the state of its node, which standby, maintenance or fencing would change.
+    pub(crate) fn is_node_state(self) -> bool {
+        self.is_node_unavailable()
+            || self.is_node_lost()
+            || matches!(
+                self,
+                Self::NodeHealth | Self::NodeRefused | Self::NodeSilent | Self::FencingFailed | Self::FencingPending
+            )
+    }
+}
+
+impl fmt::Display for Rule {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(self.id())
+    }
+}

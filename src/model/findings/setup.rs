@@ -1,0 +1,113 @@
+//! Checks of how a cluster is set up: what will break its next failover.
+//!
+//! They read the files, units and packages of the nodes, which provisioning collects. Where the monitor can see the same
+//! fault, both create the problem with the same function, so that it has one id, one severity and one fix.
+
+mod fencing;
+mod manual;
+mod nodes;
+mod placement;
+mod volumes;
+
+use super::{Problem, Rule, Severity, config, critical, quorum, warning};
+use crate::model::{FenceSetup, Fix, NodeName, Remedy, ResourceId, Topic, argv, fix};
+
+pub(crate) use manual::ManualChange;
+pub(crate) use nodes::{BootState, NodeFault, NodeSetup};
+pub(crate) use placement::{MountConstraint, MountSetup, VolumePlacement};
+pub(crate) use volumes::{CopyReadiness, CopySetup, VolumeFile, VolumeSetup};
+
+/// The facts that the checks read.
+pub(crate) struct ClusterSetup<'a> {
+    pub(crate) fencing: &'a FenceSetup,
+    /// The name under which `stonith-enabled` is in force.
+    pub(crate) fencing_option: &'a str,
+    /// The name under which `stonith-watchdog-timeout` is in force.
+    pub(crate) watchdog_option: &'a str,
+    pub(crate) ignores_quorum: bool,
+    pub(crate) voting: Voting,
+    pub(crate) nodes: Vec<NodeSetup>,
+    pub(crate) volumes: Vec<VolumeSetup>,
+}
+
+/// How corosync.conf decides about the quorum.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Voting {
+    Majority,
+    TwoNode,
+    Qdevice,
+}
+
+impl ClusterSetup<'_> {
+    /// The problems: first those that lose data, then those that keep a service down.
+    pub(crate) fn problems(&self) -> Vec<Problem> {
+        let mut problems = fencing::check(self);
+        problems.extend(self.volumes.iter().flat_map(volumes::check));
+        problems.extend(self.ignores_quorum.then(config::quorum_ignored));
+        problems.extend(self.two_votes());
+        problems.extend(self.nodes.iter().flat_map(nodes::check));
+        problems
+    }
+
+    /// Whether a problem that has not stopped a service yet will do so, or will lose data, when a node fails.
+    pub(crate) fn is_latent_failure(&self, problem: &Problem) -> bool {
+        match problem.rule {
+            _ if problem.severity == Severity::Critical => false,
+            // With two votes, that option does what `two_node` does.
+            Rule::QuorumIgnored => self.pair().is_none(),
+            rule => matches!(
+                rule,
+                Rule::TwoWithoutFencing
+                    | Rule::FencingDisabled
+                    | Rule::NoFenceDevice
+                    | Rule::Unfenceable
+                    | Rule::DrbdUnfenced
+                    | Rule::QuorumFragile
+                    | Rule::NodeOffline
+                    | Rule::LeftOver
+                    | Rule::HandlerConstraint
+            ),
+        }
+    }
+
+    /// The nodes of a cluster that has only two votes.
+    fn pair(&self) -> Option<[&NodeName; 2]> {
+        let [one, other] = self.nodes.as_slice() else { return None };
+        (self.voting != Voting::Qdevice).then_some([&one.name, &other.name])
+    }
+
+    fn two_votes(&self) -> Vec<Problem> {
+        let Some(pair) = self.pair() else { return Vec::new() };
+        let mut problems = Vec::new();
+        if self.voting == Voting::Majority && !self.ignores_quorum {
+            problems.push(quorum::without_two_node());
+        } else if let Some(fix) = self.fencing.race_fix(pair).filter(|_| self.fencing.is_enabled) {
+            let title = "no fencing delay: after a lost link, both nodes can fence each other";
+            problems.push(warning(Rule::FenceRace, Topic::Cluster, title).help(fix));
+        }
+        if self.fencing.has_watchdog {
+            let title = "diskless SBD with two votes: a node that is cut off keeps its quorum, but counts as reset";
+            let delete = argv!["crm_attribute", "-n", self.watchdog_option, "-D"];
+            let fix = fix!["add a qdevice; or add fence devices, then: ", delete];
+            problems.push(critical(Rule::WatchdogTwoVotes, Topic::Cluster, title).help(fix));
+        }
+        problems
+    }
+}
+
+/// A resource whose start has failed everywhere. Pacemaker is idle then, as after a successful start.
+pub(crate) fn failed_start(id: &ResourceId) -> Problem {
+    critical(Rule::ResourceFailed, id, format!("{id} Stopped: its start failed")).help(fix![
+        "see ",
+        Remedy::Logs(id.clone()),
+        "; ",
+        Fix::cleanup(id).after_repair()
+    ])
+}
+
+/// A node that was removed from Corosync only.
+pub(crate) fn stray_node(node: &NodeName) -> Problem {
+    let title = "in Pacemaker, but not in corosync.conf: after a cluster restart, all resources wait for its fencing";
+    let remove = argv!["crm_node", "--force", "--remove", node];
+    critical(Rule::NodeStray, node, title).help(fix![remove, "; repeat it while crm_node --list shows the node"])
+}

@@ -1,0 +1,43 @@
+//! Settings with which an operator holds the cluster back.
+
+use super::super::{config, info, nodes, warning};
+use crate::model::{LeftoverKind, Location, NodeName, Problem, Restriction, RestrictionOrigin, Rule};
+
+/// A setting that no cluster file contains.
+pub(crate) enum ManualChange {
+    MaintenanceMode,
+    Standby(NodeName),
+    NodeMaintenance(NodeName),
+    Restriction { origin: RestrictionOrigin, restriction: Restriction },
+    Constraint { location: Location, kind: LeftoverKind },
+}
+
+impl ManualChange {
+    pub(crate) fn problem(&self) -> Problem {
+        match self {
+            Self::MaintenanceMode => config::maintenance_mode(),
+            Self::Standby(node) => nodes::in_standby(node),
+            Self::NodeMaintenance(node) => nodes::in_maintenance(node),
+            Self::Constraint { location, kind } => config::left_over_constraint(location, *kind, false),
+            Self::Restriction { origin, restriction } => {
+                let (RestrictionOrigin::Resource(resource)
+                | RestrictionOrigin::Defaults(resource)
+                | RestrictionOrigin::OverDefault(resource)) = origin;
+                let value = match restriction {
+                    Restriction::Stopped => "Stopped",
+                    Restriction::Unpromoted => "Unpromoted",
+                    Restriction::Unmanaged => "false",
+                    Restriction::Maintenance => "true",
+                };
+                let title = format!("{resource} has {}={value}", restriction.attribute());
+                let problem = match restriction {
+                    Restriction::Stopped | Restriction::Unpromoted => info(Rule::ResourceDisabled, resource, title),
+                    Restriction::Unmanaged | Restriction::Maintenance => {
+                        warning(Rule::ResourceUnmanaged, resource, title)
+                    }
+                };
+                problem.help(restriction.fix(origin))
+            }
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! Whether a file system follows the promoted DRBD copy, and may run on each node that has a copy.
+
+use super::super::config::left_over_constraint;
+use super::{CopyReadiness, CopySetup, critical};
+use crate::model::{Fix, LeftoverKind, Location, Problem, ResourceId, Rule, Score, Text, Topic, argv};
+use crate::wire::Argv;
+
+/// The constraints of the clone that manages a DRBD resource.
+pub(crate) struct VolumePlacement {
+    pub(crate) clone: ResourceId,
+    /// Those of the clone, and of the service that mounts it.
+    pub(crate) locations: Vec<Location>,
+    pub(crate) mount: Option<MountSetup>,
+}
+
+/// The service that mounts a DRBD resource, and its constraints with the clone.
+pub(crate) struct MountSetup {
+    pub(crate) service: ResourceId,
+    pub(crate) colocations: Vec<MountConstraint>,
+    pub(crate) orders: Vec<MountConstraint>,
+}
+
+pub(crate) struct MountConstraint {
+    pub(crate) id: Text,
+    /// Whether it refers to the promotion, and not only to the start of the clone.
+    pub(crate) follows_promotion: bool,
+    pub(crate) is_optional: bool,
+    pub(crate) has_score: bool,
+}
+
+pub(super) fn check(placement: &VolumePlacement, copies: &[CopySetup]) -> Vec<Problem> {
+    let mut problems: Vec<_> = placement.locations.iter().filter_map(|location| ban(location, copies)).collect();
+    let Some(MountSetup { service, colocations, orders }) = &placement.mount else { return problems };
+    let clone = &placement.clone;
+    if !colocations.iter().any(|colocation| colocation.follows_promotion) {
+        let xml = format!(
+            r#"<rsc_colocation id="{service}-with-{clone}" rsc="{service}" with-rsc="{clone}" with-rsc-role="Promoted" score="INFINITY"/>"#
+        );
+        let title = format!("{service} can start where {clone} is not promoted: no colocation");
+        problems.push(critical(Rule::NoColocation, service, title).help(creation(&xml)));
+    }
+    if !orders.iter().any(|order| order.follows_promotion) {
+        let xml = format!(
+            r#"<rsc_order id="{service}-after-{clone}" first="{clone}" first-action="promote" then="{service}" then-action="start"/>"#
+        );
+        let title = format!("{service} can start before {clone} is promoted: no order");
+        problems.push(critical(Rule::NoOrder, service, title).help(creation(&xml)));
+    }
+    for (element, all) in [("rsc_colocation", colocations), ("rsc_order", orders)] {
+        let Some(first) = all.first().filter(|_| all.iter().all(|constraint| constraint.is_optional)) else { continue };
+        let id = &first.id;
+        // The schema allows only one of `kind` and `score` in an order.
+        let mandatory = if first.has_score { r#"score="INFINITY""# } else { r#"kind="Mandatory""# };
+        let fix = argv!["cibadmin", "--modify", "--xml-text", format!(r#"<{element} id="{id}" {mandatory}/>"#)];
+        let title = format!("{id} is not mandatory: {service} can start without {clone}");
+        problems.push(critical(Rule::ConstraintOptional, Topic::Constraint(id.clone()), title).help(fix));
+    }
+    problems
+}
+
+fn creation(xml: &str) -> Argv {
+    argv!["cibadmin", "--create", "-o", "constraints", "--xml-text", xml]
+}
+
+/// The problem with a constraint that keeps a copy from taking over.
+fn ban(location: &Location, copies: &[CopySetup]) -> Option<Problem> {
+    let mut with_disk = copies.iter().filter(|copy| copy.disk.is_some());
+    let left_by = location.left_by_move();
+    if left_by == Some(LeftoverKind::DrbdHandler) {
+        let is_in_sync = with_disk.all(|copy| copy.readiness == CopyReadiness::Current);
+        return Some(left_over_constraint(location, LeftoverKind::DrbdHandler, is_in_sync));
+    }
+    let node = location.node.as_ref()?;
+    if location.score != Some(Score::MinusInfinity) || !with_disk.any(|copy| copy.node == *node) {
+        return None;
+    }
+    if let Some(kind) = left_by {
+        return Some(left_over_constraint(location, kind, false));
+    }
+    let resource = location.resource.as_ref()?;
+    let title = format!("{resource} cannot fail over to this node: banned by {}", location.id);
+    Some(
+        critical(Rule::CopyBanned, Topic::from(resource).on(node), title)
+            .help(Fix::deletion("rsc_location", &location.id)),
+    )
+}

@@ -1,0 +1,152 @@
+//! What DRBD does when a node is lost, and whether each copy can take over.
+
+use super::super::failover::{
+    FenceHandlers, edit_resource_file, fence_handler, handler_hangs, hanging_handler, outside_pacemaker,
+    without_drbd_fencing,
+};
+use super::{VolumePlacement, critical, placement, warning};
+use crate::model::{DrbdName, DrbdPolicies, NodeName, Problem, Rule, Text, Topic, argv, fix};
+
+/// A DRBD resource.
+pub(crate) enum VolumeSetup {
+    Managed {
+        file: Box<VolumeFile>,
+        copies: Vec<CopySetup>,
+        placement: VolumePlacement,
+    },
+    /// Pacemaker manages it, but its file was not found.
+    WithoutFile(DrbdName),
+    OutsidePacemaker(DrbdName),
+}
+
+/// A resource file, with the versions on the node that has it.
+pub(crate) struct VolumeFile {
+    pub(crate) name: DrbdName,
+    pub(crate) source: NodeName,
+    pub(crate) hosts: usize,
+    pub(crate) policies: DrbdPolicies,
+    pub(crate) has_unfence_handler: bool,
+    pub(crate) protocol: Option<Text>,
+    pub(crate) module_version: Text,
+    pub(crate) utils_version: Option<Text>,
+    pub(crate) pacemaker_version: Option<Text>,
+}
+
+/// A DRBD resource on one node.
+pub(crate) struct CopySetup {
+    pub(crate) node: NodeName,
+    pub(crate) has_same_file: bool,
+    /// `None`: the node is a client without a disk.
+    pub(crate) disk: Option<Text>,
+    /// A name of the disk that stays the same at a reboot, if the file has one that may not.
+    pub(crate) stable_name: Option<Text>,
+    pub(crate) readiness: CopyReadiness,
+    /// The mount point, if /etc/fstab mounts it at boot.
+    pub(crate) mounted_at_boot: Option<Text>,
+}
+
+/// Whether a copy has the newest data; otherwise its state as DRBD prints it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum CopyReadiness {
+    Current,
+    Unknown,
+    MaybeOld(Text),
+    Unusable(Text),
+}
+
+pub(super) fn check(volume: &VolumeSetup) -> Vec<Problem> {
+    match volume {
+        VolumeSetup::OutsidePacemaker(name) => vec![outside_pacemaker(name, None)],
+        VolumeSetup::WithoutFile(name) => {
+            let title = format!("{name} is not checked: no readable file in /etc/drbd.d has it");
+            vec![warning(Rule::DrbdFileMissing, name, title).help(argv!["drbdadm", "dump", name])]
+        }
+        VolumeSetup::Managed { file, copies, placement } => {
+            let mut problems = policies(file);
+            problems.extend(handlers(file));
+            problems.extend(copies.iter().flat_map(|copy| of_copy(file, copy)));
+            problems.extend(placement::check(placement, copies));
+            problems
+        }
+    }
+}
+
+fn has_quorum(file: &VolumeFile) -> bool {
+    file.policies.quorum.as_deref().is_some_and(|quorum| !matches!(quorum, "off" | "1"))
+}
+
+fn policies(file: &VolumeFile) -> Vec<Problem> {
+    let name = &file.name;
+    let mut problems = Vec::new();
+    if has_quorum(file) && file.hosts < 3 {
+        let title = format!("DRBD {name}: quorum with two nodes: a Secondary that is left alone cannot be promoted");
+        problems.push(critical(Rule::DrbdQuorumOfTwo, name, title).help(edit_resource_file(name, "quorum off")));
+    }
+    if let Some(protocol) = file.protocol.as_ref().filter(|protocol| !protocol.eq_ignore_ascii_case("c")) {
+        let title = format!("DRBD {name}: protocol {protocol}: a failover can lose the last writes");
+        problems.push(warning(Rule::DrbdAsynchronous, name, title).help(edit_resource_file(name, "protocol C")));
+    }
+    for (primaries, policy) in file.policies.after_split.iter().enumerate() {
+        let policy = policy.as_deref().unwrap_or("disconnect");
+        if !matches!(policy, "disconnect" | "discard-zero-changes" | "consensus") {
+            let title = format!("DRBD {name}: after-sb-{primaries}pri {policy} discards data after a split brain");
+            let fix = edit_resource_file(name, &format!("after-sb-{primaries}pri disconnect"));
+            problems.push(warning(Rule::DrbdDiscards, name, title).help(fix));
+        }
+    }
+    problems
+}
+
+fn handlers(file: &VolumeFile) -> Option<Problem> {
+    let name = &file.name;
+    let module = file.module_version.as_str();
+    let Some(handler) = fence_handler(&file.policies) else {
+        return (!has_quorum(file) || file.hosts < 3).then(|| without_drbd_fencing(name, Some(module)));
+    };
+    let expected = FenceHandlers::of_module(module);
+    let fix = edit_resource_file(name, &expected.lines());
+    if handler.contains("crm-fence-peer") && !handler.contains(&format!("peer{}", expected.suffix)) {
+        let title = format!("DRBD {name}: its fence-peer handler is not for DRBD {module}");
+        return Some(critical(Rule::DrbdWrongHandler, name, title).help(fix));
+    }
+    if handler_hangs(handler, file.pacemaker_version.as_ref(), file.utils_version.as_ref()) == Some(true) {
+        return Some(hanging_handler(name, handler));
+    }
+    let title = format!("DRBD {name}: no handler removes the fence constraint: the second failover fails");
+    (!file.has_unfence_handler).then(|| critical(Rule::DrbdNoUnfence, name, title).help(fix))
+}
+
+fn of_copy(file: &VolumeFile, copy: &CopySetup) -> Vec<Problem> {
+    let name = &file.name;
+    let subject = Topic::from(name).on(&copy.node);
+    let mut problems = Vec::new();
+    if !copy.has_same_file {
+        let title = format!("the configuration of {name} differs from that on {}", file.source);
+        problems.push(
+            warning(Rule::DrbdFileDiffers, &subject, title).help(fix!["compare: ", argv!["drbdadm", "dump", name]]),
+        );
+    }
+    // The report of one node does not show the cause, which the monitor finds by comparing all of them.
+    let not_ready = match &copy.readiness {
+        CopyReadiness::Current | CopyReadiness::Unknown => None,
+        CopyReadiness::MaybeOld(state) => {
+            Some(warning(Rule::DrbdNotReady, &subject, format!("DRBD {name} is {state}: this copy may be old")))
+        }
+        CopyReadiness::Unusable(state) => {
+            Some(critical(Rule::DrbdNotReady, &subject, format!("DRBD {name} is {state}: this copy cannot take over")))
+        }
+    };
+    problems.extend(not_ready.map(|problem| problem.help("hatui status")));
+    if let Some(disk) = &copy.disk
+        && let Some(stable) = &copy.stable_name
+    {
+        let title = format!("DRBD {name} is on {disk}, a name that can change at a reboot");
+        problems
+            .push(warning(Rule::DrbdDiskName, &subject, title).help(format!("in its resource file: disk {stable};")));
+    }
+    if let Some(folder) = &copy.mounted_at_boot {
+        let title = format!("{folder} is in /etc/fstab: the next boot tries to mount it");
+        problems.push(warning(Rule::MountInFstab, &subject, title).help("remove the line from /etc/fstab"));
+    }
+    problems
+}

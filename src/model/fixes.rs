@@ -1,0 +1,193 @@
+//! What to do about a problem: advice, commands of the cluster's tools, and hatui's own commands.
+//!
+//! A fix becomes text only when its reader is known. A command that contains a name is a list of arguments until then,
+//! so that no name from a node can add a second command to what the operator pastes.
+
+mod common;
+mod remedy;
+
+use core::fmt::Display;
+
+use super::{Cluster, NodeName};
+use crate::wire::Argv;
+
+pub(crate) use remedy::Remedy;
+
+/// Joins advice, commands and other fixes to one line: `fix!["repair the disk, then: ", argv!["drbdadm", "attach", name]]`.
+macro_rules! fix {
+    ($($part:expr),+ $(,)?) => { $crate::model::Fix::default()$(.and($part))+ };
+}
+
+/// A command. Each value is one argument, whatever it contains.
+macro_rules! argv {
+    ($program:expr $(, $argument:expr)* $(,)?) => { $crate::model::fixes::command($program, &[$(&$argument),*]) };
+}
+
+pub(crate) use {argv, fix};
+
+pub(crate) fn command(program: &str, arguments: &[&dyn Display]) -> Argv {
+    Argv::new(program).args(arguments.iter().map(ToString::to_string))
+}
+
+/// Where a fix is read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum FixReader {
+    /// In the text or JSON of a command.
+    #[default]
+    Shell,
+    Screen,
+    /// On a screen whose keys show pages, but cannot change the cluster.
+    ReadOnlyScreen,
+}
+
+/// One step towards the end of a problem, printed as one line.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct Fix {
+    parts: Vec<FixPart>,
+    /// Whether it is shown where a key would act on something else.
+    avoids_keys: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum FixPart {
+    Advice(String),
+    Command(Argv),
+    CommandOn {
+        node: NodeName,
+        command: Argv,
+    },
+    Own(Remedy),
+    /// Two ways to do the same.
+    Either {
+        own: Remedy,
+        command: Argv,
+    },
+}
+
+impl Fix {
+    fn of(part: FixPart) -> Self {
+        Self { parts: vec![part], avoids_keys: false }
+    }
+
+    /// A command behind the prompt of its node: `ha-node-1# drbdadm connect store`.
+    pub(crate) fn at_prompt(node: &NodeName, command: Argv) -> Self {
+        Self::of(FixPart::CommandOn { node: node.clone(), command })
+    }
+
+    /// hatui's own way, and the command of the cluster's tools that does the same.
+    pub(crate) fn either(own: Remedy, command: Argv) -> Self {
+        Self::of(FixPart::Either { own, command })
+    }
+
+    pub(crate) fn and(mut self, next: impl Into<Self>) -> Self {
+        let next = next.into();
+        self.parts.extend(next.parts);
+        self.avoids_keys |= next.avoids_keys;
+        self
+    }
+
+    /// Names commands of the palette instead of keys that act on the selection.
+    pub(crate) fn without_keys(self) -> Self {
+        Self { avoids_keys: true, ..self }
+    }
+
+    /// Leaves out hatui's own way wherever the cluster's tools have one.
+    pub(crate) fn with_tools_only(mut self) -> Self {
+        for part in &mut self.parts {
+            if let FixPart::Either { command, .. } = part {
+                *part = FixPart::Command(command.clone());
+            }
+        }
+        self
+    }
+
+    pub(crate) fn render(&self, reader: FixReader) -> String {
+        let mut line = String::new();
+        for (index, part) in self.parts.iter().enumerate() {
+            let text = match part {
+                FixPart::Advice(advice) => advice.clone(),
+                FixPart::Command(command) => shell_line(command),
+                FixPart::CommandOn { node, command } => format!("{}# {}", quoted(node), shell_line(command)),
+                FixPart::Own(own) => match self.on_screen(own, reader) {
+                    Some(text) => text,
+                    // At the end of the line, a command needs no marks around it.
+                    None if index + 1 == self.parts.len() => own.in_shell(""),
+                    None => own.in_shell("`"),
+                },
+                FixPart::Either { own, command } => match self.on_screen(own, reader) {
+                    Some(text) => format!("{text}, or: {}", shell_line(command)),
+                    None if own.is_subcommand() => format!("{}, or: {}", own.in_shell("`"), shell_line(command)),
+                    None => shell_line(command),
+                },
+            };
+            // `then: :why web` would be hard to read.
+            if text.starts_with(':') && line.ends_with(": ") {
+                line.push_str("type ");
+            }
+            line.push_str(&text);
+        }
+        line
+    }
+
+    /// The key or the command of the palette; `None`: this reader has neither.
+    fn on_screen(&self, own: &Remedy, reader: FixReader) -> Option<String> {
+        if reader == FixReader::Shell || (reader == FixReader::ReadOnlyScreen && own.changes_cluster()) {
+            return None;
+        }
+        match own.key() {
+            Some(key) if !self.avoids_keys => Some(format!("press {key}")),
+            _ => own.in_palette(),
+        }
+    }
+}
+
+/// A command as it is typed into a shell.
+pub(crate) fn shell_line(command: &Argv) -> String {
+    command.as_slice().iter().map(|argument| quoted(argument)).collect::<Vec<_>>().join(" ")
+}
+
+/// Single quotes within an argument are easier to read between double quotes, which are safe if a shell expands nothing there.
+fn quoted(argument: &str) -> String {
+    if argument.contains('\'') && !argument.contains(['"', '$', '`', '\\', '!']) {
+        format!("\"{argument}\"")
+    } else {
+        Argv::new(argument).to_string()
+    }
+}
+
+impl Cluster {
+    /// A fix as text for the reader of this session.
+    pub(crate) fn render(&self, fix: &Fix) -> String {
+        fix.render(self.audience.reader)
+    }
+}
+
+impl From<String> for Fix {
+    fn from(advice: String) -> Self {
+        Self::of(FixPart::Advice(advice))
+    }
+}
+
+impl From<&str> for Fix {
+    fn from(advice: &str) -> Self {
+        advice.to_owned().into()
+    }
+}
+
+impl From<&String> for Fix {
+    fn from(advice: &String) -> Self {
+        advice.clone().into()
+    }
+}
+
+impl From<Argv> for Fix {
+    fn from(command: Argv) -> Self {
+        Self::of(FixPart::Command(command))
+    }
+}
+
+impl From<Remedy> for Fix {
+    fn from(own: Remedy) -> Self {
+        Self::of(FixPart::Own(own))
+    }
+}

@@ -1,0 +1,61 @@
+//! The fixes that findings, `why`, previews and the plan of an adopted cluster share.
+
+use super::{Fix, Remedy, argv, fix};
+use crate::model::{NodeName, ResourceId};
+use crate::wire::Argv;
+
+impl Fix {
+    pub(crate) fn cleanup(resource: &ResourceId) -> Self {
+        Self::either(Remedy::Cleanup(resource.clone()), cleanup_command().args(["-r", resource.as_str()]))
+    }
+
+    pub(crate) fn cleanup_on(resource: &ResourceId, node: &NodeName) -> Self {
+        let own = Remedy::CleanupOn { resource: resource.clone(), node: node.clone() };
+        Self::either(own, cleanup_command().args(["-r", resource.as_str(), "-N", node.as_str()]))
+    }
+
+    pub(crate) fn cleanup_node(node: &NodeName) -> Self {
+        Self::either(Remedy::CleanupNode, cleanup_command().args(["-N", node.as_str()]))
+    }
+
+    pub(crate) fn after_repair(self) -> Self {
+        fix!["repair the cause, then: ", self]
+    }
+
+    pub(crate) fn end_standby(node: &NodeName) -> Self {
+        Self::either(Remedy::Online(node.clone()), argv!["crm_standby", "-N", node, "-D"])
+    }
+
+    pub(crate) fn end_node_maintenance(node: &NodeName) -> Self {
+        let command = argv!["crm_attribute", "-N", node, "-n", "maintenance", "-D"];
+        Self::either(Remedy::EndNodeMaintenance(node.clone()), command)
+    }
+
+    pub(crate) fn end_cluster_maintenance() -> Self {
+        let command = argv!["crm_attribute", "-n", "maintenance-mode", "-v", "false"];
+        Self::either(Remedy::EndClusterMaintenance, command).without_keys()
+    }
+
+    pub(crate) fn ask_why(resource: &ResourceId) -> Self {
+        fix!["find the cause: ", Remedy::Why(resource.clone())]
+    }
+
+    /// hatui's command comes first, because it refuses a node whose CIB would replace that of the running cluster.
+    pub(crate) fn start_node(node: &NodeName, units: &str) -> Self {
+        fix![Remedy::StartCluster, format!("; or unchecked, on {node}: systemctl start {units}")]
+    }
+
+    pub(crate) fn start_missing_nodes() -> Self {
+        let unchecked = "; or unchecked, on each: systemctl start corosync pacemaker";
+        fix!["reconnect the missing nodes, or ", Remedy::StartCluster, unchecked]
+    }
+
+    /// The command that deletes one element. `crm_resource --clear` would also remove constraints that others have set.
+    pub(crate) fn deletion(element: &str, id: &str) -> Argv {
+        argv!["cibadmin", "--delete", "--xpath", format!("//{element}[@id='{id}']")]
+    }
+}
+
+fn cleanup_command() -> Argv {
+    argv!["crm_resource", "--cleanup"]
+}

@@ -1,0 +1,124 @@
+//! hatui's own ways to end or examine a problem, each as a key, in the palette and in a shell.
+
+use super::{argv, shell_line};
+use crate::model::{DrbdName, NodeName, ResourceId, Text};
+use crate::wire::Argv;
+
+/// An action or a page of hatui that a fix names.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Remedy {
+    Cleanup(ResourceId),
+    CleanupOn {
+        resource: ResourceId,
+        node: NodeName,
+    },
+    /// The cleanup of all resources on the selected node. It has only a key.
+    CleanupNode,
+    Start(ResourceId),
+    Manage(ResourceId),
+    EndResourceMaintenance(ResourceId),
+    Clear(ResourceId),
+    RemoveConstraint(Text),
+    Online(NodeName),
+    EndNodeMaintenance(NodeName),
+    EndClusterMaintenance,
+    Fence(NodeName),
+    ConfirmOff(NodeName),
+    StartCluster,
+    Survive,
+    Resolve(DrbdName),
+    Why(ResourceId),
+    Logs(ResourceId),
+    WhatIfLost(NodeName),
+    Watch(NodeName),
+    PerNodeView,
+    RawOutput,
+    /// A pane of the screen, by its name in the palette.
+    Pane(&'static str),
+}
+
+impl Remedy {
+    /// The key that offers it while its subject is selected.
+    pub(super) fn key(&self) -> Option<char> {
+        Some(match self {
+            Self::Cleanup(_) | Self::CleanupOn { .. } | Self::CleanupNode => 'c',
+            Self::Start(_) | Self::Manage(_) => 't',
+            Self::EndResourceMaintenance(_) | Self::EndNodeMaintenance(_) | Self::EndClusterMaintenance => 'm',
+            Self::Clear(_) | Self::RemoveConstraint(_) => 'u',
+            Self::Online(_) => 's',
+            Self::Fence(_) | Self::ConfirmOff(_) => 'F',
+            Self::StartCluster | Self::Survive => 'O',
+            Self::Resolve(_) => 'd',
+            Self::Why(_) => 'w',
+            Self::Logs(_) => 'L',
+            Self::WhatIfLost(_) => 'W',
+            Self::PerNodeView => 'v',
+            Self::RawOutput => 'y',
+            Self::Watch(_) | Self::Pane(_) => return None,
+        })
+    }
+
+    fn command(&self) -> Argv {
+        match self {
+            Self::Cleanup(resource) => argv!["resource", "cleanup", resource],
+            Self::CleanupOn { resource, node } => argv!["resource", "cleanup", resource, node],
+            Self::CleanupNode => argv!["cleanup"],
+            Self::Start(resource) => argv!["resource", "start", resource],
+            Self::Manage(resource) => argv!["resource", "manage", resource],
+            Self::EndResourceMaintenance(resource) => argv!["resource", "maintenance", resource, "off"],
+            Self::Clear(resource) => argv!["resource", "clear", resource],
+            Self::RemoveConstraint(id) => argv!["constraint", "remove", id],
+            Self::Online(node) => argv!["node", "online", node],
+            Self::EndNodeMaintenance(node) => argv!["node", "ready", node],
+            Self::EndClusterMaintenance => argv!["cluster", "maintenance", "off"],
+            Self::Fence(node) => argv!["node", "fence", node],
+            Self::ConfirmOff(node) => argv!["stonith", "confirm", node],
+            Self::StartCluster => argv!["cluster", "start"],
+            Self::Survive => argv!["cluster", "survive", "NODE"],
+            Self::Resolve(name) => argv!["drbd", "resolve", name, "--keep", "NODE"],
+            Self::Why(resource) => argv!["why", resource],
+            Self::Logs(resource) => argv!["logs", resource],
+            Self::WhatIfLost(node) => argv!["what-if", "node-down", node],
+            Self::Watch(node) => argv!["watch", node],
+            Self::PerNodeView => argv!["per-node"],
+            Self::RawOutput => argv!["raw"],
+            Self::Pane(name) => argv![name],
+        }
+    }
+
+    pub(super) fn changes_cluster(&self) -> bool {
+        !matches!(
+            self,
+            Self::Pane(_)
+                | Self::Why(_)
+                | Self::Logs(_)
+                | Self::WhatIfLost(_)
+                | Self::Watch(_)
+                | Self::PerNodeView
+                | Self::RawOutput
+        )
+    }
+
+    pub(super) fn is_subcommand(&self) -> bool {
+        !matches!(self, Self::CleanupNode | Self::Watch(_) | Self::PerNodeView | Self::RawOutput)
+    }
+
+    /// The command of the palette, if there is one that names its subject.
+    pub(super) fn in_palette(&self) -> Option<String> {
+        let exists = !matches!(self, Self::CleanupNode | Self::WhatIfLost(_));
+        exists.then(|| format!(":{}", shell_line(&self.command())))
+    }
+
+    /// What to do in a shell. A command stands between two `marks`.
+    pub(super) fn in_shell(&self, marks: &str) -> String {
+        let command = shell_line(&self.command());
+        match self {
+            Self::Watch(node) => format!("add {}", shell_line(&argv!["--node", node])),
+            Self::Pane(_) => format!("{marks}hatui status{marks}"),
+            // The plan compares the copies, and discards nothing.
+            Self::Resolve(_) => format!("{marks}hatui plan {command}{marks}"),
+            _ if self.is_subcommand() => format!("{marks}hatui {command}{marks}"),
+            _ => format!("`:{command}` in the monitor"),
+        }
+    }
+}
