@@ -3,6 +3,8 @@
 use hatui::provision::{Facts, File, Level, Machine, PlanState, Probe, Spec, Unit, adopt, destroy, plan};
 
 use super::storage::set_copy;
+use crate::findings::cases;
+use crate::support::cases::play::{Order, play};
 use crate::support::provision_fixtures::{blank, existing, facts, golden};
 
 const COROSYNC: &str = "totem {
@@ -194,11 +196,48 @@ fn failover_risks_and_drift_are_reported_without_steps() {
     });
     let texts = mistakes.chain(faults).map(|(name, facts)| {
         let mut plan = plan(&adopted(), &facts);
-        plan.checks.retain(|check| check.level != Level::Note);
+        plan.checks.retain(|check| check.level != Level::Note || !check.fix.is_empty());
         assert!(plan.steps.is_empty() && !plan.checks.is_empty(), "{name}");
         format!("# {name}\n{}", hatui::report::provision_text(&adopted(), &facts, &plan).replace("\n\n", "\n"))
     });
     golden("adopted-mistakes", texts.collect::<Vec<_>>().join("\n"));
+}
+
+#[test]
+fn plan_and_monitor_agree_on_id_severity_and_fix() {
+    let cases = cases();
+    for (rule, old, new) in [
+        ("quorum-ignored", r#""stonith-enabled" value="true""#, r#""no-quorum-policy" value="ignore""#),
+        ("quorum-fragile", "two_node: 1", ""),
+        ("two-without-fencing", r#"enabled" value="true""#, r#"enabled" value="false""#),
+        ("maintenance-mode", "stonith-enabled", "maintenance-mode"),
+        ("node-standby", r#"value="off""#, r#"value="on""#),
+        ("failover-hangs", "2.1.5-1", "3.0.0-2"),
+    ] {
+        let plan = plan(&adopted(), &running(old, new));
+        let check = plan.checks.iter().find(|check| check.what.ends_with(&format!("[{rule}]"))).expect(rule);
+        let with_rule = cases.iter().filter(|(_, case)| case.findings.iter().any(|line| line.contains(rule)));
+        let monitored = with_rule.flat_map(|(_, case)| play(case, Order::Named).raw);
+        let same_rule: Vec<_> = monitored.filter(|finding| finding.key.rule == rule).collect();
+        // The cases of the monitor have the handlers of DRBD 9.
+        let agrees = same_rule.iter().any(|finding| {
+            format!("{:?}", finding.severity) == format!("{:?}", check.level)
+                && finding.help.join("; ").replace(".9.sh", ".sh") == check.fix
+        });
+        assert!(agrees, "{check:?}\n{same_rule:?}");
+    }
+}
+
+#[test]
+fn a_warning_that_breaks_the_next_failover_keeps_the_exit_code() {
+    let plan = plan(&adopted(), &running("two_node: 1", ""));
+    assert!(plan.exit_code() == 1 && plan.checks[0].what.ends_with("because of: quorum-fragile"), "{plan:?}");
+}
+
+#[test]
+fn a_fix_names_the_option_that_is_in_force() {
+    let plan = plan(&adopted(), &running(r#""stonith-enabled" value="true""#, r#""fencing-enabled" value="false""#));
+    assert_eq!(plan.checks[0].fix, "crm_attribute -n fencing-enabled -v true");
 }
 
 #[test]

@@ -120,8 +120,8 @@ fn adopt(host: &Host) {
     assert_eq!(code, 1, "{text}");
     eprintln!("{text}");
     let critical: Vec<_> = text.lines().filter(|line| line.starts_with("critical: ")).collect();
-    let expected = ["no DRBD fencing", "no order", "without two_node"];
-    assert!(critical.len() == 3 && critical.iter().zip(expected).all(|(line, part)| line.contains(part)));
+    let expected = ["no order", "because of: drbd-unfenced, quorum-fragile"];
+    assert!(critical.len() == 2 && critical.iter().zip(expected).all(|(line, part)| line.contains(part)));
     let fix =
         text.lines().find_map(|line| line.strip_prefix("  fix: ").filter(|fix| fix.contains("rsc_order"))).unwrap();
     host.on(0, &format!("{fix} && crm_resource -r store-ip -p ip -v 192.168.122.240 && crm_resource -r store-ip --meta -p target-role -v Stopped"));
