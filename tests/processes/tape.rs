@@ -186,8 +186,9 @@ fn the_wizard_needs_only_enter_on_simulated_machines() {
     assert!(report.contains("(Primary): down ") && report.contains("no record lost"), "{report}");
     terminal.keys("\r");
     terminal.wait_for("HEALTHY", 20);
+    terminal.wait_for("store-ip", 20);
     let monitor = terminal.screen();
-    assert!(monitor.contains("store-group") && !monitor.contains("web"), "{monitor}");
+    assert!(!monitor.contains("web"), "{monitor}");
     terminal.keys("\x03");
     assert_eq!(terminal.wait_for_exit(10), 0);
 }
