@@ -149,7 +149,7 @@ impl App {
 
     /// Handles an action key: opens the preview of the only possible action, or a menu.
     fn start_action(&mut self, command: Command) {
-        if self.live().state().status.is_none() {
+        if self.live().state().status.is_none() && self.offers(command).is_empty() {
             return self.context.notify("no cluster status yet");
         }
         let is_on_stage = self.context.screen.overlays.last() == Some(&Overlay::Stage);

@@ -3,7 +3,6 @@
 use super::filter_text::search_text;
 use super::subject::{self, Branch, Pane, ResourcePath, Row, Subject};
 use super::{App, Command, Overlay};
-use crate::model::{DrbdConnection, DrbdName, NodeName, Severity};
 
 /// The rows that page up and page down move by.
 const PAGE: usize = 10;
@@ -71,43 +70,6 @@ impl App {
         let rows = self.rows(screen.focus);
         let at = self.selected_row(screen.focus, &rows)?;
         rows.into_iter().nth(at).map(|row| row.subject)
-    }
-
-    /// The commands that the footer does not show for the current target; their keys still work.
-    pub fn not_advertised(&self) -> Vec<Command> {
-        let targets = self.targets_of(Command::Fence);
-        let state = self.cluster().state();
-        let critical = |name: &NodeName| {
-            let mut findings =
-                self.cluster().findings().iter().filter(|candidate| candidate.severity == Severity::Critical);
-            findings.any(|finding| finding.key.subject == name.as_str())
-        };
-        let is_disconnected = |name: &DrbdName| {
-            let mut replicas = state.replicas.iter().filter(|replica| replica.name == *name);
-            replicas.any(|replica| replica.ties.iter().any(DrbdConnection::is_standalone))
-        };
-        // An UNCLEAN node is fenced first, an offline one started, and a StandAlone connection repaired.
-        let is_unsafe = |subject: &Subject| match subject {
-            Subject::Node(name) => state.node(name).is_some_and(|row| row.state.is_gone()),
-            Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
-                is_disconnected(name)
-            }
-            _ => false,
-        };
-        // In a split brain the service must not move before the copies are compared.
-        let is_split = state.replicas.iter().any(|replica| replica.split().is_some());
-        let mut hidden =
-            if is_split { vec![Command::Failover, Command::Promote, Command::Standby] } else { vec![Command::Compare] };
-        if !targets.iter().any(|subject| matches!(subject, Subject::Node(name) if critical(name))) {
-            hidden.push(Command::Fence);
-        }
-        if targets.iter().any(is_unsafe) {
-            hidden.extend([Command::Failover, Command::Promote]);
-        }
-        if !matches!(targets.first(), Some(Subject::Resource(_))) {
-            hidden.push(Command::Why);
-        }
-        hidden
     }
 
     pub(super) fn focus_next(&mut self, step: isize) {

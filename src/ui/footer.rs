@@ -10,25 +10,29 @@ use super::scene::Scene;
 use super::symbols;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, fit, put, put_line, width};
-use crate::app::{COMMANDS, Command, CommandEntry, HelpGroup, Line, Overlay, Pane, StatusLine, Tone, clock, units};
+use crate::app::{Command, FooterKey, Line, Overlay, Pane, StatusLine, Tone, clock, first_fitting, units};
 
 /// The largest width of the target's name.
 const MAX_TARGET_WIDTH: usize = 24;
 
+/// The columns between two keys.
+const GAP: u16 = 2;
+
+/// Below this width, the key of the palette makes room for the keys of the selection.
+const MIN_WIDTH_WITH_PALETTE: u16 = 100;
+
 /// A key of the footer, with its place.
 struct KeyHint {
-    key: String,
-    label: String,
     command: Command,
-    x: u16,
-    width: u16,
+    line: Line,
+    area: Rect,
 }
 
 /// Draws the lines at the bottom that no overlay uses.
 pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     if let Some(area) = regions.strip.filter(|_| !overlays::hides_overview(scene)) {
         for (pane, place) in strip_areas(regions, scene) {
-            put_line(buffer, place.intersection(area), &strip_line(pane, scene), scene);
+            put_line(buffer, place.intersection(area), &strip_line(pane, place.width, scene), scene);
         }
     }
     if let Some(area) = regions.status.filter(|_| !overlays::hides_overview(scene)) {
@@ -45,10 +49,8 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     if !scene.app.screen().overlays.is_empty() {
         return;
     }
-    for hint in key_hints(regions.footer.width, scene) {
-        let place = Rect { x: hint.x, width: hint.width, ..regions.footer };
-        let line = Line::of(Tone::Key, hint.key).and(Tone::Plain, format!(" {}", hint.label));
-        put_line(buffer, place, &line, scene);
+    for hint in key_hints(regions.footer, scene) {
+        put_line(buffer, hint.area, &hint.line, scene);
     }
 }
 
@@ -58,78 +60,41 @@ pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> 
     if !regions.footer.contains(at) || !screen.overlays.is_empty() || screen.notice.is_some() {
         return None;
     }
-    let hints = key_hints(regions.footer.width, scene);
-    hints.into_iter().find(|hint| (hint.x..hint.x + hint.width).contains(&at.x)).map(|hint| hint.command)
+    key_hints(regions.footer, scene).into_iter().find(|hint| hint.area.contains(at)).map(|hint| hint.command)
 }
 
-/// The priority of a key; smaller is shown first.
-fn rank(entry: &CommandEntry, is_demo: bool) -> usize {
-    match (entry.group, entry.command) {
-        (HelpGroup::Program, _) | (_, Command::Earlier | Command::Later) => 0,
-        (_, Command::Stage) if is_demo => 1,
-        (_, Command::Open | Command::Compare) => 1,
-        (HelpGroup::Act, _) => 2,
-        (_, Command::Stage | Command::Filter | Command::Zoom) => 3,
-        _ => 4,
-    }
+fn key_line(key: FooterKey) -> Line {
+    let name = key.command.entry().and_then(|entry| entry.keys.first()).map(|key| key.label());
+    Line::of(Tone::Key, name.unwrap_or_default()).then(format!(" {}", key.label))
 }
 
-/// Whether the entry is an action on the selected or marked rows.
-fn has_target(entry: &CommandEntry) -> bool {
-    entry.group == HelpGroup::Act && entry.command != Command::Unmove
-}
-
-/// The keys that fit; those of the program itself are always shown. The target is named once.
-fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<KeyHint> {
-    let demo = scene.app.is_simulated();
-    let is_available = |entry: &CommandEntry| entry.group != HelpGroup::Act || scene.app.is_offered(entry.command);
-    let hidden = scene.app.not_advertised();
-    let fits = |entry: &CommandEntry| !hidden.contains(&entry.command) && scene.app.has_command(entry.command);
-    // The failover of a node is a standby: all its resources move away.
-    let on_nodes = scene.app.screen().focus == Pane::Nodes;
-    let ends_standby = scene.app.ends_standby();
-    let caption = |entry: &CommandEntry| match entry.command {
-        Command::Failover if on_nodes => "move all away",
-        Command::Standby if ends_standby => "online",
-        Command::Quit if scene.app.is_nested() => "back",
-        _ => entry.footer,
-    };
-    let shown = |entry: &&CommandEntry| !entry.footer.is_empty() && fits(entry) && is_available(entry);
-    let entries: Vec<&CommandEntry> = COMMANDS.iter().filter(shown).collect();
-    let label = |entry: &CommandEntry| entry.keys.first().map(|key| key.label()).unwrap_or_default();
-    let wide = |entry: &CommandEntry| width(&label(entry)) + 1 + width(caption(entry));
-    let gap = 2;
-    let target = scene.app.target().filter(|_| entries.iter().any(|entry| has_target(entry)));
-    let target = target.map_or_else(String::new, |name| format!(" {}", fit(&name, MAX_TARGET_WIDTH)));
-    let mut free = (usize::from(columns) + gap).saturating_sub(1 + width(&target));
-    let mut order = entries.clone();
-    order.sort_by_key(|entry| rank(entry, demo));
-    let mut kept: Vec<Command> = Vec::new();
-    for entry in order {
-        if entry.group == HelpGroup::Program || wide(entry) + gap <= free {
-            free = free.saturating_sub(wide(entry) + gap);
-            kept.push(entry.command);
-        }
-    }
-    let kept: Vec<&CommandEntry> = entries.into_iter().filter(|entry| kept.contains(&entry.command)).collect();
-    // The target is preferably named at the key that does most harm on the wrong node.
-    let first = |command: Command| kept.iter().find(|entry| entry.command == command);
-    let named = first(Command::Fence).or_else(|| first(Command::Standby));
-    let named = named.or_else(|| kept.iter().find(|entry| has_target(entry))).map(|entry| entry.command);
-    let mut x = 1;
+/// The keys of the program at the right, and as many others as fit at the left. The first action names its target.
+fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
     let mut hints = Vec::new();
-    for entry in kept {
-        let doc = if named == Some(entry.command) {
-            format!("{}{target}", caption(entry))
-        } else {
-            caption(entry).to_owned()
-        };
-        let key = label(entry);
-        let Ok(wide) = u16::try_from(width(&key) + 1 + width(&doc)) else { continue };
-        if x + wide <= columns {
-            hints.push(KeyHint { key, label: doc, command: entry.command, x, width: wide });
-            x += wide + 2;
+    let mut free = Rect { x: row.x + 1, width: row.width.saturating_sub(2), ..row };
+    let program_keys = scene.app.program_keys().into_iter().rev();
+    for key in program_keys.filter(|key| key.command != Command::Palette || row.width >= MIN_WIDTH_WITH_PALETTE) {
+        let line = key_line(key);
+        let area = after(free, free.width.saturating_sub(columns(&line)));
+        free.width = free.width.saturating_sub(area.width + GAP);
+        hints.push(KeyHint { command: key.command, line, area });
+    }
+    let mut target = scene.app.target();
+    for key in scene.app.footer_keys() {
+        let mut line = key_line(key);
+        if columns(&line) > free.width {
+            break;
         }
+        if let Some(name) = target.take_if(|_| key.has_target) {
+            let room = usize::from(free.width).saturating_sub(line.columns() + 1).min(MAX_TARGET_WIDTH);
+            let short = scene.shortener().with_short_names(&name);
+            if let Some(name) = first_fitting([name, short], room) {
+                line = line.then(format!(" {name}"));
+            }
+        }
+        let area = Rect { width: columns(&line), ..free };
+        free = after(free, area.width + GAP);
+        hints.push(KeyHint { command: key.command, line, area });
     }
     hints
 }
@@ -140,9 +105,14 @@ pub(super) fn strip_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Op
     strip_areas(regions, scene).into_iter().find(|(_, place)| place.contains(at)).map(|(pane, _)| pane)
 }
 
-fn strip_line(pane: Pane, scene: &Scene<'_>) -> Line {
-    let (tone, text) = summary::summarize(pane, scene);
-    Line::of(Tone::Key, format!("{} ", pane.number())).and(Tone::Title, format!("{} ", pane.title())).and(tone, text)
+fn strip_line(pane: Pane, room: u16, scene: &Scene<'_>) -> Line {
+    let title = Line::of(Tone::Key, format!("{} ", pane.number())).and(Tone::Title, pane.title());
+    let room = usize::from(room).saturating_sub(title.columns() + 1);
+    let (tone, text) = summary::summarize(pane, room, scene);
+    match first_fitting([text], room) {
+        Some(text) => title.then(" ").and(tone, text),
+        None => title,
+    }
 }
 
 /// The places of the hidden panes in the strip.
@@ -152,7 +122,7 @@ fn strip_areas(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
     let end = area.x + area.width;
     let mut areas = Vec::new();
     for (index, pane) in regions.hidden.iter().enumerate() {
-        let wanted = strip_line(*pane, scene).columns();
+        let wanted = strip_line(*pane, u16::MAX, scene).columns();
         // The following panes need room for their key and title.
         let later: usize = regions.hidden.iter().skip(index + 1).map(|pane| width(pane.title()) + 5).sum();
         let room = usize::from(end.saturating_sub(x)).saturating_sub(later);
@@ -164,7 +134,7 @@ fn strip_areas(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
 }
 
 /// The status line of an action whose page is closed.
-fn action_line(status: &StatusLine, scene: &Scene<'_>) -> Line {
+fn action_line(status: &StatusLine, room: u16, scene: &Scene<'_>) -> Line {
     let sign = match status.tone {
         Tone::Good => symbols::GOOD,
         Tone::Warn => symbols::WARN,
@@ -173,9 +143,11 @@ fn action_line(status: &StatusLine, scene: &Scene<'_>) -> Line {
     let span = status.since.map_or_else(String::new, |since| {
         format!(", {}", units::format_seconds(scene.app.now().since(since).as_secs()))
     });
-    Line::of(status.tone, format!(" {sign} {}: ", status.title))
-        .and(Tone::Plain, format!("{}{span}", status.words))
-        .and(Tone::Dim, "  (press a)")
+    let title = scene.shortener().fit(&status.title, usize::from(room / 2));
+    let start = Line::of(status.tone, format!(" {sign} {title}: "));
+    let end = Line::plain(span).and(Tone::Dim, "  (press a)");
+    let room = usize::from(room).saturating_sub(start.columns() + end.columns());
+    start.then(scene.shortener().fit(&status.words, room)).joined(end)
 }
 
 /// Draws the pause, the action whose page is closed, and the filter.
@@ -190,7 +162,7 @@ pub(super) fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         rest = put(buffer, rest, &text, scene.part(ScreenPart::Paused));
     }
     if let Some(status) = scene.app.action_status() {
-        let line = action_line(&status, scene);
+        let line = action_line(&status, rest.width, scene);
         put_line(buffer, rest, &line, scene);
         rest = after(rest, columns(&line).saturating_add(2).min(rest.width));
     }

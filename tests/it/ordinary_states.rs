@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::support::world::World;
+use hatui::app::{App, ClusterKind, Event, Key, Overlay};
 use hatui::model::{
     Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Observation, Observed, Text, Verdict, headline,
 };
@@ -57,6 +58,16 @@ fn headline_names_what_runs_without_pacemaker() {
         assert_eq!((cluster.verdict(), rules(&cluster)), (Verdict::Healthy, vec!["without-pacemaker"]));
         assert_eq!(headline(&cluster, now).as_str(), format!("{running} without Pacemaker: services not monitored"));
     }
+}
+
+#[test]
+fn drbd_without_pacemaker_has_its_menu() {
+    let (cluster, now) = pair(without_status(ConnectionErrorKind::Missing, false));
+    let mut app = App::new(ClusterKind::Real, None, &[], now).with_cluster(cluster);
+    for key in ['3', 'd'] {
+        app.update(Event::Key(Key::Char(key)), now);
+    }
+    assert!(matches!(app.screen().overlays.last(), Some(Overlay::Choose { .. })), "{:?}", app.screen().notice);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::action::{ActionTarget, DrbdTask, Expect, ExpectResult, FenceAction, Intent, Situation, Switch};
-use crate::app::{App, Command, Pane, Subject};
+use crate::app::{App, Command, Subject};
 use crate::model::{
     DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, Primitive,
     ReplicaVolume, ResourceId, Role,
@@ -83,19 +83,6 @@ impl App {
         }
     }
 
-    /// Whether a key has actions for the current target: only then the footer shows it.
-    pub fn is_offered(&self, command: Command) -> bool {
-        // Maintenance of the cluster is possible from every pane; the footer shows the key for nodes and resources only.
-        let elsewhere =
-            command == Command::Maintenance && !matches!(self.screen().focus, Pane::Nodes | Pane::Resources);
-        !elsewhere && !self.offers(command).is_empty()
-    }
-
-    /// Whether the key for standby would only end one.
-    pub(crate) fn ends_standby(&self) -> bool {
-        matches!(self.offers(Command::Standby).as_slice(), [Offer { intent: Intent::Standby(_, Switch::Off), .. }])
-    }
-
     /// The resource to move for a subject; for DRBD the clone that manages it.
     fn root_of(&self, subject: &Subject) -> Option<&Item> {
         match subject {
@@ -151,7 +138,12 @@ impl App {
             offer(fence(FenceAction::Off), format!("power off {node}"), "fence: stays off"),
             offer(fence(FenceAction::On), format!("power on {node}"), ""),
         ];
-        if self.cluster().state().node(node).is_some_and(|row| row.state == NodeState::UncleanOffline) {
+        let state = self.cluster().state().node(node).map_or(NodeState::Unknown, |row| row.state);
+        // The footer of a node that is off offers to power it on, so Enter must select that.
+        if state.is_gone() && !state.is_unclean() {
+            offers.rotate_right(1);
+        }
+        if state == NodeState::UncleanOffline {
             let doc = "only if you have checked that it is off";
             offers.push(titled(fence(FenceAction::Confirm), doc));
         }
@@ -257,9 +249,8 @@ impl App {
         let Some(locations) = self.live().source().and_then(|view| view.locations.as_ref()) else { return Vec::new() };
         let resources: Vec<&ResourceId> =
             targets.iter().filter_map(|subject| self.resource_of(subject)).map(|(root, _)| root.id()).collect();
-        // Only findings of these rules name a constraint.
         let named = targets.iter().filter_map(|subject| match subject {
-            Subject::Finding(key) if ["left-over", "handler-constraint"].contains(&key.rule) => Some(&key.subject),
+            Subject::Finding(key) => self.cluster().problem(key)?.subject.constraint(),
             _ => None,
         });
         let named: Vec<_> = named.collect();

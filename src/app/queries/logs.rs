@@ -182,7 +182,7 @@ impl App {
         self.queries.query_logs(of, &mut self.context);
     }
 
-    fn logs_about(&self, subject: &Subject) -> Option<LogSubject> {
+    pub(in crate::app) fn logs_about(&self, subject: &Subject) -> Option<LogSubject> {
         match subject {
             // A resource may have the same name.
             Subject::Node(name) => Some(LogSubject { name: Text::new(name), names: BTreeSet::new() }),
@@ -190,7 +190,14 @@ impl App {
             Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
                 self.logs_of(name)
             }
-            Subject::Finding(key) => self.logs_of(&key.subject),
+            Subject::Finding(key) => {
+                let topic = &self.cluster().problem(key)?.subject;
+                match (topic.resource(), topic.drbd()) {
+                    (Some(resource), _) => self.logs_of(resource),
+                    (None, Some(name)) => self.logs_of(name),
+                    (None, None) => self.logs_about(&Subject::Node(topic.host()?.clone())),
+                }
+            }
             Subject::Happening(at) => self.logs_of(&self.cluster().log().get(*at)?.subject),
             Subject::Quorum | Subject::Partition(_) | Subject::Link(..) => None,
         }

@@ -1,0 +1,203 @@
+//! What an operator is likely to want: first what ends an unusual state, then daily work, then other views.
+
+use super::FooterKey;
+use crate::action::{ActionTarget, FenceAction, Intent, Switch};
+use crate::app::{App, Command, Pane, ResourcePath, Subject};
+use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, Role, Takeover};
+
+const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "failover", |_| true);
+const PROMOTE: FooterKey = FooterKey::action(Command::Promote, "promote", |_| true);
+const PROMOTE_HERE: FooterKey = FooterKey { has_target: false, ..PROMOTE };
+const UNMOVE: FooterKey = FooterKey { has_target: false, ..FooterKey::action(Command::Unmove, "unmove", |_| true) };
+const DRBD: FooterKey = FooterKey::action(Command::Drbd, "drbd", |_| true);
+const CLEANUP: FooterKey = FooterKey::action(Command::Cleanup, "cleanup", |it| matches!(it, Intent::Cleanup(_)));
+const FENCE: FooterKey =
+    FooterKey::action(Command::Fence, "fence", |it| !matches!(it, Intent::Fence(_, FenceAction::On)));
+const POWER_ON: FooterKey =
+    FooterKey::action(Command::Fence, "power on", |it| matches!(it, Intent::Fence(_, FenceAction::On)));
+const STANDBY: FooterKey =
+    FooterKey::action(Command::Standby, "standby", |it| matches!(it, Intent::Standby(_, Switch::On)));
+const ONLINE: FooterKey =
+    FooterKey::action(Command::Standby, "online", |it| matches!(it, Intent::Standby(_, Switch::Off)));
+const START: FooterKey = FooterKey::action(Command::StartStop, "start", |it| matches!(it, Intent::Start(_)));
+const STOP: FooterKey = FooterKey::action(Command::StartStop, "stop", |it| matches!(it, Intent::Stop(_)));
+const MANAGE: FooterKey =
+    FooterKey::action(Command::StartStop, "manage", |it| matches!(it, Intent::Manage(_, Switch::On)));
+const MAINTENANCE: FooterKey =
+    FooterKey::action(Command::Maintenance, "maintenance", |it| switches_maintenance_of_rows(it, Switch::On));
+const END_MAINTENANCE: FooterKey =
+    FooterKey::action(Command::Maintenance, "end maintenance", |it| switches_maintenance_of_rows(it, Switch::Off));
+const END_MAINTENANCE_MODE: FooterKey = FooterKey {
+    has_target: false,
+    ..FooterKey::action(Command::Maintenance, "end maintenance mode", |it| {
+        *it == Intent::Maintenance(vec![ActionTarget::Cluster], Switch::Off)
+    })
+};
+/// A start is planned from the disks of the nodes, which are read only after the choice.
+const START_STACK: FooterKey = FooterKey::page(Command::Stack, "start");
+
+/// The views that do not depend on the selection.
+const VIEWS: [Command; 8] = [
+    Command::Stage,
+    Command::Filter,
+    Command::Zoom,
+    Command::PerNode,
+    Command::Events,
+    Command::Raw,
+    Command::CommandLog,
+    Command::Pause,
+];
+
+fn switches_maintenance_of_rows(intent: &Intent, wanted: Switch) -> bool {
+    matches!(intent, Intent::Maintenance(_, switch) if *switch == wanted) && !intent.is_about_the_whole_cluster()
+}
+
+/// The keys for a row.
+#[derive(Default)]
+struct RowKeys {
+    /// They stand before the key for the details.
+    likely: Vec<FooterKey>,
+    others: Vec<FooterKey>,
+}
+
+impl RowKeys {
+    fn likely(keys: &[FooterKey]) -> Self {
+        Self { likely: keys.to_vec(), others: Vec::new() }
+    }
+
+    fn others(self, keys: &[FooterKey]) -> Self {
+        Self { others: keys.to_vec(), ..self }
+    }
+}
+
+impl App {
+    /// The keys that suit the state, in order. A command can occur several times.
+    pub(super) fn footer_candidates(&self) -> Vec<FooterKey> {
+        let mut keys = self.cluster_keys();
+        // With this command, a finding stands for its node or resource.
+        if let Some(subject) = self.targets_of(Command::Why).first() {
+            let row = self.row_keys(subject);
+            let is_finding = self.screen().focus == Pane::Findings;
+            keys.extend(is_finding.then(|| FooterKey::of(Command::Open)));
+            keys.extend(row.likely);
+            keys.push(FooterKey::of(Command::Open));
+            keys.extend(self.is_simulated().then(|| FooterKey::of(Command::Stage)));
+            keys.extend(row.others.into_iter().filter(|_| !is_finding));
+            keys.push(FooterKey::of(Command::Logs));
+        }
+        keys.extend(VIEWS.map(FooterKey::of));
+        // In a split brain the service must not move before the copies are compared.
+        if self.has_split_brain() {
+            keys.retain(|key| ![FAILOVER.label, PROMOTE.label, STANDBY.label].contains(&key.label));
+        }
+        keys
+    }
+
+    /// The keys that the state of the session or of the whole cluster calls for.
+    fn cluster_keys(&self) -> Vec<FooterKey> {
+        let cluster = self.cluster();
+        let mut keys = [Command::Earlier, Command::Later].map(FooterKey::of).to_vec();
+        keys.extend(self.paused_since().map(|_| FooterKey::page(Command::Pause, "resume")));
+        keys.extend(self.actions.is_running().then_some(FooterKey::page(Command::Action, "show action")));
+        keys.extend(self.has_split_brain().then(|| FooterKey::of(Command::Compare)));
+        let is_down = cluster.connected().next().is_some()
+            && cluster.connected().all(|(_, view)| view.runs_pacemaker() == Some(false))
+            && !cluster.is_without_pacemaker();
+        keys.extend(is_down.then_some(START_STACK));
+        let maintenance_mode = cluster.state().status.as_ref().and_then(|status| status.options.maintenance_mode);
+        keys.extend((maintenance_mode == Some(true)).then_some(END_MAINTENANCE_MODE));
+        keys
+    }
+
+    fn row_keys(&self, subject: &Subject) -> RowKeys {
+        if let Some(replica) = self.replica_of(subject) {
+            return if replica.split().is_some() {
+                RowKeys::default()
+            } else if replica.ties.iter().any(DrbdConnection::is_standalone) {
+                RowKeys::likely(&[DRBD, FooterKey::of(Command::Compare)])
+            } else {
+                RowKeys::likely(&[DRBD]).others(&[PROMOTE])
+            };
+        }
+        match subject {
+            Subject::Node(name) => self.node_keys(name),
+            Subject::Resource(path) => self.resource_keys(path).unwrap_or_default(),
+            Subject::Finding(key) if self.cluster().problem(key).and_then(Problem::left_over).is_some() => {
+                RowKeys::likely(&[UNMOVE])
+            }
+            Subject::Quorum | Subject::Partition(_) | Subject::Link(..) => {
+                RowKeys::default().others(&[FooterKey::of(Command::PerNode)])
+            }
+            Subject::Happening(_) => RowKeys::default()
+                .others(&[FooterKey::of(Command::Events), FooterKey::page(Command::History, "history")]),
+            _ => RowKeys::default(),
+        }
+    }
+
+    fn node_keys(&self, name: &NodeName) -> RowKeys {
+        let cluster = self.cluster();
+        let Some(row) = cluster.state().node(name) else { return RowKeys::default() };
+        let is_stopped = cluster.connected().any(|(node, view)| node == name && view.runs_pacemaker() == Some(false));
+        let reboots = FooterKey::page(Command::Reboots, "reboot check");
+        match row.state {
+            _ if self.is_lost(name) => RowKeys::likely(&[FENCE]).others(&[FooterKey::of(Command::PerNode)]),
+            _ if is_stopped && !cluster.is_without_pacemaker() => RowKeys::likely(&[START_STACK]),
+            state if state.is_gone() && !row.sight.is_fresh() => RowKeys::likely(&[POWER_ON]),
+            _ if !cluster.state().has_fresh_status() => RowKeys::default(),
+            NodeState::Online => RowKeys::likely(&[STANDBY]).others(&[MAINTENANCE, reboots, PROMOTE_HERE]),
+            NodeState::Standby => RowKeys::likely(&[ONLINE]).others(&[reboots]),
+            NodeState::StandbyOnFail => RowKeys::likely(&[CLEANUP]),
+            NodeState::Maintenance => RowKeys::likely(&[END_MAINTENANCE]),
+            _ => RowKeys::default(),
+        }
+    }
+
+    fn resource_keys(&self, path: &ResourcePath) -> Option<RowKeys> {
+        let status = self.cluster().state().status.as_deref()?;
+        let (place, branch) = path.find(&status.resources)?;
+        let root = status.resources.get(*place.first()?)?;
+        let parts = branch.primitives();
+        let why = FooterKey::of(Command::Why);
+        let mut keys = if parts.iter().any(|part| part.has_failed()) {
+            RowKeys::likely(&[CLEANUP, why, FooterKey::of(Command::Logs)])
+        } else if parts.iter().any(|part| part.managed == Some(false)) {
+            let is_maintained = parts.iter().any(|part| part.maintenance == Some(true));
+            RowKeys::likely(&[if is_maintained { END_MAINTENANCE } else { MANAGE }, why])
+        } else if parts.iter().all(|part| part.target == Some(Role::Stopped)) {
+            RowKeys::likely(&[START, why])
+        } else if !self.is_serving(root, &parts) {
+            RowKeys::likely(&[why, UNMOVE])
+        } else {
+            RowKeys {
+                likely: self.move_key(root).into_iter().chain([why]).collect(),
+                others: vec![UNMOVE, STOP, MAINTENANCE],
+            }
+        };
+        let counted = status.fail_counts.iter().map(|count| &count.resource);
+        let mut failed = status.failures.iter().map(|failure| &failure.resource).chain(counted);
+        if failed.any(|id| parts.iter().any(|part| part.id == *id)) {
+            keys.likely.insert(0, CLEANUP);
+        }
+        Some(keys)
+    }
+
+    /// A group needs all its members. A clone serves with any instance.
+    fn is_serving(&self, root: &Item, parts: &[&Primitive]) -> bool {
+        let running = parts.iter().filter(|part| part.on.iter().any(|node| self.is_online(node))).count();
+        if matches!(root, Item::Group(_)) { running == parts.len() } else { running > 0 }
+    }
+
+    fn move_key(&self, root: &Item) -> Option<FooterKey> {
+        let is_confined = matches!(self.cluster().readiness().failovers.of_service(root), Some(Takeover::Confined));
+        let is_movable = !is_confined && !root.primitives().all(Primitive::is_fence_device);
+        is_movable.then_some(if root.is_promotable() { PROMOTE } else { FAILOVER })
+    }
+
+    pub(super) fn is_online(&self, node: &NodeName) -> bool {
+        self.cluster().state().node(node).is_some_and(|row| row.state == NodeState::Online)
+    }
+
+    fn has_split_brain(&self) -> bool {
+        self.cluster().state().replicas.iter().any(|replica| replica.split().is_some())
+    }
+}

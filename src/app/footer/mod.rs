@@ -1,0 +1,91 @@
+//! The keys that the footer offers for the selection, the likeliest first. All other keys work too.
+//!
+//! The state of the selection gives the candidates, and the planner removes those that it refuses. That happens only while the
+//! footer is drawn, and only until it is full.
+
+mod candidates;
+
+use super::{App, COMMANDS, Command, HelpGroup};
+use crate::action::{Intent, plan};
+
+/// The number of actions of one key that are planned. A node can have hundreds of clones to promote.
+const MAX_PLANS: usize = 4;
+
+/// A key with its purpose in the present state.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct FooterKey {
+    pub(crate) command: Command,
+    pub(crate) label: &'static str,
+    /// Whether the name of the selection can follow the label.
+    pub(crate) has_target: bool,
+    /// Selects the actions that the label stands for; `None`: the key opens a page or a menu that is never refused.
+    actions: Option<fn(&Intent) -> bool>,
+}
+
+impl FooterKey {
+    const fn action(command: Command, label: &'static str, actions: fn(&Intent) -> bool) -> Self {
+        Self { command, label, has_target: true, actions: Some(actions) }
+    }
+
+    const fn page(command: Command, label: &'static str) -> Self {
+        Self { command, label, has_target: false, actions: None }
+    }
+
+    /// A key with its label from the table of commands.
+    fn of(command: Command) -> Self {
+        Self::page(command, command.entry().map_or("", |entry| entry.footer))
+    }
+}
+
+impl App {
+    /// The keys that work now, the likeliest first.
+    pub(crate) fn footer_keys(&self) -> impl Iterator<Item = FooterKey> {
+        let mut offered = Vec::new();
+        self.footer_candidates().into_iter().filter(move |key| {
+            let is_offered = !offered.contains(&key.command) && self.is_possible(*key);
+            offered.extend(is_offered.then_some(key.command));
+            is_offered
+        })
+    }
+
+    /// The keys of hatui itself, which end each footer.
+    pub(crate) fn program_keys(&self) -> Vec<FooterKey> {
+        let quit = if self.is_nested() { FooterKey::page(Command::Quit, "back") } else { FooterKey::of(Command::Quit) };
+        let others = [Command::Faults, Command::Palette, Command::Help].into_iter();
+        others.filter(|command| self.has_command(*command)).map(FooterKey::of).chain([quit]).collect()
+    }
+
+    /// Whether a key has an action for the current target that is not refused: only then the footer shows it.
+    pub fn is_offered(&self, command: Command) -> bool {
+        self.is_possible(FooterKey::action(command, "", |_| true))
+    }
+
+    /// The commands that the footer does not show for the current target; their keys still work.
+    pub fn not_advertised(&self) -> Vec<Command> {
+        let shown: Vec<Command> = self.footer_keys().chain(self.program_keys()).map(|key| key.command).collect();
+        let labelled = COMMANDS.iter().filter(|entry| !entry.footer.is_empty()).map(|entry| entry.command);
+        labelled.filter(|command| !shown.contains(command)).collect()
+    }
+
+    fn is_possible(&self, key: FooterKey) -> bool {
+        let is_action = key.command.entry().is_some_and(|entry| entry.group == HelpGroup::Act);
+        let is_busy = self.paused_since().is_some() || self.actions.is_running();
+        match key.command {
+            command if !self.has_command(command) => false,
+            Command::Action => self.actions.current().is_some(),
+            Command::Raw => !self.feeds.raw.is_empty(),
+            Command::Logs => self.targets().first().is_some_and(|subject| self.logs_about(subject).is_some()),
+            _ if is_action && (is_busy || self.is_read_only()) => false,
+            command => key.actions.is_none_or(|is_meant| self.can_plan(command, is_meant)),
+        }
+    }
+
+    fn can_plan(&self, command: Command, is_meant: fn(&Intent) -> bool) -> bool {
+        let situation = self.situation();
+        let mut intents: Vec<Intent> = self.offers(command).into_iter().map(|offer| offer.intent).collect();
+        intents.retain(is_meant);
+        // Moves to nodes that are away must not use up the plans.
+        intents.sort_by_key(|intent| matches!(intent, Intent::Move { to, .. } if !self.is_online(to)));
+        intents.iter().take(MAX_PLANS).any(|intent| plan(intent, situation).is_ok_and(|plan| !plan.refused()))
+    }
+}

@@ -1,0 +1,88 @@
+//! The footer offers what can be done to the selection now, the likeliest first.
+
+use hatui::action::plan;
+use hatui::app::{App, Command, Key, Overlay, Pane, Stage};
+use proptest::prelude::*;
+use proptest::sample::Index;
+
+use super::DARK;
+use crate::support::paint::{painted, row};
+use crate::support::scenes::{demo, press, scene};
+use crate::support::situations::all;
+
+fn after_keys(mut app: App, keys: &str) -> App {
+    press(&mut app, &keys.chars().map(Key::Char).collect::<Vec<_>>());
+    app
+}
+
+/// The keys in the footer, each with its label.
+fn footer(app: &mut App, columns: u16) -> Vec<String> {
+    let text = row(&painted(app, DARK, columns, 16), 15);
+    text.split("  ").map(str::trim).filter(|hint| !hint.is_empty()).map(str::to_owned).collect()
+}
+
+/// Presses the key of a hint; returns why that leads nowhere.
+fn refusal(mut app: App, hint: &str) -> Option<String> {
+    let key = if hint.starts_with("Enter ") { Key::Enter } else { Key::Char(hint.chars().next().unwrap()) };
+    press(&mut app, &[key]);
+    if let Some(Stage::Refused { refusal, .. }) = app.actions().current().map(|current| &current.stage) {
+        return Some(format!("{refusal:?}"));
+    }
+    // The plan of a start waits for what the nodes have on their disks.
+    if let Some(Overlay::Choose { offers, .. }) = app.screen().overlays.last()
+        && Command::of_key(key) != Some(Command::Stack)
+        && offers.iter().all(|offer| plan(&offer.intent, app.situation()).is_err())
+    {
+        return Some("each entry of the menu is refused".to_owned());
+    }
+    app.screen().notice.clone()
+}
+
+#[test]
+fn no_offered_key_is_refused() {
+    let situations = all();
+    let keys = "([1-6]|1|2)j{0,7}( j?){0,2}(P|||||)";
+    let config = ProptestConfig { cases: 150, failure_persistence: None, ..ProptestConfig::default() };
+    proptest!(config, |(at in any::<Index>(), keys in keys, is_read_only in prop::bool::weighted(0.1))| {
+        let situation = at.get(&situations);
+        let mut app = after_keys(situation.app().read_only(is_read_only), &keys);
+        for hint in footer(&mut app, 160) {
+            let same = after_keys(situation.app().read_only(is_read_only), &keys);
+            prop_assert_eq!(refusal(same, &hint), None, "{}: {}", situation.name, hint);
+        }
+    });
+}
+
+#[test]
+fn the_likeliest_key_comes_first_at_each_width() {
+    for (situation, pane, name, first) in [
+        ("two nodes with DRBD 9, healthy", Pane::Nodes, "ha-node-1", "s standby ha-node-1"),
+        ("two nodes with DRBD 9, healthy", Pane::Resources, "web", "f failover web"),
+        ("standby, and standby after", Pane::Nodes, "ha-node-3", "s online ha-node-3"),
+        ("a node in maintenance", Pane::Nodes, "ha-node-1", "m end maintenance ha-node-1"),
+        ("a lost node is UNCLEAN", Pane::Nodes, "ha-node-1", "F fence ha-node-1"),
+        ("a stopped group", Pane::Resources, "web", "w why"),
+        ("a disabled group", Pane::Resources, "web", "t start web"),
+        ("a resource that was recovered", Pane::Resources, "web", "c cleanup web"),
+        ("Pacemaker is all green while both ends", Pane::Resources, "web", "D compare copies"),
+    ] {
+        let mut app = after_keys(demo(situation), &pane.number().to_string());
+        for _ in app.rows(pane) {
+            if app.target().as_deref() != Some(name) {
+                press(&mut app, &[Key::Down]);
+            }
+        }
+        for columns in [60, 80, 120] {
+            let hints = footer(&mut app, columns);
+            assert_eq!([&hints[0], hints.last().unwrap()], [first, "q quit"], "{situation}");
+        }
+    }
+}
+
+#[test]
+fn nothing_moves_to_or_from_what_is_off() {
+    for (situation, keys) in [("a node that left cleanly", "jj"), ("a stopped group", "2")] {
+        let hints = footer(&mut after_keys(scene(situation), keys), 200);
+        assert!(!hints.iter().any(|hint| hint.starts_with(['s', 'f', 'p'])), "{hints:?}");
+    }
+}
