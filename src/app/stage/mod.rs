@@ -8,7 +8,7 @@ mod recovery;
 pub(crate) use recovery::{Recovery, RecoveryState};
 
 use super::{App, Command, Key, Overlay, ResourcePath, Subject, navigate};
-use crate::model::{Item, NodeName, Primitive, ResourceId, Role, Takeover};
+use crate::model::{Item, NodeName, Primitive, ResourceId, Role, Rule, Takeover};
 
 /// A service on one node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -120,9 +120,9 @@ impl App {
 
     /// Whether a node is lost, also before the cluster status shows it.
     pub(crate) fn is_lost(&self, node: &NodeName) -> bool {
-        let mut findings = self.cluster().findings().iter();
+        let mut findings = self.cluster().problems().iter();
         self.cluster().state().node(node).is_some_and(|row| row.state.is_unclean())
-            || findings.any(|finding| finding.key.rule == "node-unreachable" && finding.key.subject == node.as_str())
+            || findings.any(|finding| finding.is(Rule::NodeUnreachable, &node.into()))
     }
 
     /// The services on a node, then those that would fail over to it.

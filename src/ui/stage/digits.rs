@@ -15,9 +15,8 @@ fn glyph(character: char) -> [&'static str; HEIGHT] {
         '7' => ["###", "  #", "  #", "  #", "  #"],
         '8' => ["###", "# #", "###", "# #", "###"],
         '9' => ["###", "# #", "###", "  #", "###"],
-        '.' => [" ", " ", " ", " ", "#"],
-        // The dash of a range.
-        _ => ["  ", "  ", "##", "  ", "  "],
+        // The decimal point.
+        _ => [" ", " ", " ", " ", "#"],
     }
 }
 
@@ -36,8 +35,8 @@ mod tests {
 
     #[test]
     fn each_character_has_its_own_glyph_with_rows_of_one_width() {
-        let all: std::collections::BTreeSet<_> = "0123456789.–".chars().map(glyph).collect();
-        assert_eq!(all.len(), 12);
+        let all: std::collections::BTreeSet<_> = "0123456789.".chars().map(glyph).collect();
+        assert_eq!(all.len(), 11);
         assert!(all.iter().all(|rows| rows.iter().all(|row| row.len() == rows[0].len())));
         assert_eq!(rows("1.7", "x", 2)[4], "xxxxxx  xx      xx");
     }

@@ -12,9 +12,12 @@ mod outage;
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Constraint, Flex, Layout, Margin, Rect};
 
+pub(super) use outage::{COUNTER_HEIGHT, draw_counter};
+
 use super::footer;
 use super::overlays::KeyLabels;
 use super::scene::Scene;
+use super::theme::Theme;
 use super::widgets::line::{columns, put_line};
 use crate::app::{Command, Line};
 use crate::model::NodeRow;
@@ -30,7 +33,7 @@ const BOX_HEIGHT_WITHOUT_SERVICES: u16 = 3;
 const MIN_BOX_HEIGHT: u16 = BOX_HEIGHT_WITHOUT_SERVICES + 2;
 /// Up to this number, services get their rows before DRBD copies get boxes.
 const WANTED_SERVICES: u16 = 6;
-const MAX_BOX_HEIGHT: u16 = 12;
+const USUAL_BOX_HEIGHT: u16 = 12;
 
 /// The columns of a node; everything of this node is drawn in them.
 #[derive(Debug, Clone, Copy)]
@@ -79,10 +82,13 @@ impl Heights {
     /// Boxes for copies are given up first, then the large counter.
     fn fitting(room: u16, is_one_row: bool, scene: &Scene<'_>) -> Self {
         let links = links::height(scene);
+        // Each service gets a bar and an empty row, if there is room.
+        let for_bars = BOX_HEIGHT_WITHOUT_SERVICES + 2 * at_most(scene.app.services().count(), WANTED_SERVICES) + 1;
+        let max_box_height = for_bars.max(USUAL_BOX_HEIGHT);
         let with = |copies_are_boxes: bool, outage: u16| {
             let copies = copies::height(copies_are_boxes, scene);
             let rest = room.saturating_sub(links + copies + outage);
-            let nodes = if is_one_row { rest.min(MAX_BOX_HEIGHT) } else { rest };
+            let nodes = if is_one_row { rest.min(max_box_height) } else { rest };
             Self { nodes, links, copies, outage, copies_are_boxes }
         };
         // After a failover, one node can have all services.
@@ -115,13 +121,13 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
     copies::draw(buffer, for_copies, if heights.copies_are_boxes { &row } else { &[] }, scene);
     outage::draw(buffer, for_outage, scene);
     footer::draw_status(buffer, status, scene);
-    scene.app.stage_keys(!scene.app.offers(Command::Failover).is_empty())
+    scene.app.stage_keys(scene.app.is_offered(Command::Failover))
 }
 
 /// Writes a line into the middle of the first row of `area`.
-fn put_centred(buffer: &mut Buffer, area: Rect, line: &Line, scene: &Scene<'_>) {
+pub(super) fn put_centred(buffer: &mut Buffer, area: Rect, line: &Line, theme: impl Into<Theme>) {
     let indent = area.width.saturating_sub(columns(line)) / 2;
-    put_line(buffer, Rect { x: area.x + indent, width: area.width - indent, ..area }, line, scene);
+    put_line(buffer, Rect { x: area.x + indent, width: area.width - indent, ..area }, line, theme);
 }
 
 /// Writes lines below each other, each in the middle of its row.

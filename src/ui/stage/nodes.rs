@@ -5,13 +5,13 @@ use ratatui::layout::{Margin, Rect};
 use ratatui::style::Modifier;
 
 use super::{boxes_per_row, lanes, put_centred};
-use crate::app::{Line, PlacedService, Presence, Tone};
+use crate::app::{Line, PlacedService, Presence, Tone, first_fitting};
 use crate::model::NodeRow;
 use crate::ui::panes::node_label;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::frame::frame;
-use crate::ui::widgets::line::{fit, width};
+use crate::ui::widgets::line::{put, width};
 
 /// The frame, the state and one service.
 const TILE_HEIGHT: u16 = 4;
@@ -45,46 +45,65 @@ fn state(node: &NodeRow, room: usize, scene: &Scene<'_>) -> (Tone, String) {
     (tone, format!("{sign} {word}"))
 }
 
+/// Each service has the same rows on all nodes, so that a failover moves it sideways.
 fn draw_services(buffer: &mut Buffer, area: Rect, services: &[PlacedService<'_>], scene: &Scene<'_>) {
-    // The same bars on all nodes, and during the whole failover.
+    let area = area.inner(Margin::new(if area.width >= 20 { 2 } else { 0 }, 0));
     let all = u16::try_from(scene.app.services().count()).unwrap_or(u16::MAX);
-    let thickness = if all.saturating_mul(THICK_BAR) <= area.height { THICK_BAR } else { 1 };
-    let spacing = u16::from(all.saturating_mul(thickness + 1) <= area.height);
-    let used = all.saturating_mul(thickness + spacing).saturating_sub(spacing);
-    let top = area.y + area.height.saturating_sub(used) / 2;
-    let places = usize::from((area.bottom() - top + spacing) / (thickness + spacing));
-    let margin = Margin::new(if area.width >= 20 { 2 } else { 0 }, 0);
-    for (at, y) in (top..area.bottom()).step_by(usize::from(thickness + spacing)).enumerate() {
-        let place = Rect { y, height: thickness, ..area }.inner(margin).intersection(area);
-        match services.get(at..).unwrap_or_default() {
-            [] => return,
-            rest @ [_, _, ..] if at + 1 == places => {
-                let present = rest.iter().filter(|service| service.presence != Presence::Next).count();
-                let more = if at == 0 { format!("{present} services") } else { format!("+{present} more") };
-                let line = if present == 0 { Line::default() } else { Line::of(Tone::Plain, more) };
-                return put_centred(buffer, place, &line, scene);
-            }
-            [service, ..] => draw_bar(buffer, place, *service, scene),
+    if all > area.height {
+        return draw_list(buffer, area, services, scene);
+    }
+    // Bars without an empty row between them would merge, so the services are then lines of text.
+    let thickness = [THICK_BAR, 1].into_iter().find(|rows| all.saturating_mul(rows + 1) <= area.height + 1);
+    let step = thickness.map_or(1, |rows| rows + 1);
+    let top = area.y + (area.height + 1).saturating_sub(all * step) / 2;
+    for (item, y) in scene.app.services().zip((top..area.bottom()).step_by(usize::from(step))) {
+        let Some(service) = services.iter().find(|service| service.id == item.id()) else { continue };
+        let place = Rect { y, height: thickness.unwrap_or(1), ..area }.intersection(area);
+        let label = ServiceLabel::of(*service, place.width);
+        if thickness.is_none() {
+            put(buffer, place, &label.text, scene.tone(label.tone));
+            continue;
+        }
+        let middle = Rect { y: place.y + place.height / 2, height: place.height.min(1), ..place };
+        put_centred(buffer, middle, &Line::of(label.tone, label.text), scene);
+        if service.presence != Presence::Next {
+            buffer.set_style(place, scene.tone(label.tone).add_modifier(Modifier::REVERSED | Modifier::BOLD));
         }
     }
 }
 
-fn draw_bar(buffer: &mut Buffer, area: Rect, service: PlacedService<'_>, scene: &Scene<'_>) {
-    let (tone, sign, note) = match service.presence {
-        Presence::Running => (Tone::Good, symbols::GOOD, String::new()),
-        Presence::Starting => (Tone::Warn, symbols::MOVING, " starting".to_owned()),
-        Presence::Stopping => (Tone::Warn, symbols::MOVING, " stopping".to_owned()),
-        Presence::Partly { running, members } => (Tone::Warn, symbols::WARN, format!(" {running} of {members}")),
-        Presence::Failed => (Tone::Bad, symbols::BAD, " FAILED".to_owned()),
-        Presence::Unknown => (Tone::Bad, symbols::UNKNOWN, " unknown".to_owned()),
-        Presence::Next => (Tone::Dim, symbols::INACTIVE, " can fail over here".to_owned()),
-    };
-    let (short, room) = (format!("{sign} {}", service.id), usize::from(area.width));
-    let text = if width(&short) + width(&note) <= room { short + &note } else { fit(&short, room).into_owned() };
-    let middle = Rect { y: area.y + area.height / 2, height: area.height.min(1), ..area };
-    put_centred(buffer, middle, &Line::of(tone, text), scene);
-    if service.presence != Presence::Next {
-        buffer.set_style(area, scene.tone(tone).add_modifier(Modifier::REVERSED | Modifier::BOLD));
+/// Lists the services of this node. The last row counts those that have no room.
+fn draw_list(buffer: &mut Buffer, area: Rect, services: &[PlacedService<'_>], scene: &Scene<'_>) {
+    let present = services.iter().filter(|service| service.presence != Presence::Next).count();
+    for (at, (row, service)) in area.rows().zip(services).enumerate() {
+        if row.bottom() == area.bottom() && present > at + 1 {
+            let more = if at == 0 { format!("{present} services") } else { format!("+{} more", present - at) };
+            put(buffer, row, &more, scene.tone(Tone::Plain));
+        } else {
+            let label = ServiceLabel::of(*service, row.width);
+            put(buffer, row, &label.text, scene.tone(label.tone));
+        }
+    }
+}
+
+struct ServiceLabel {
+    tone: Tone,
+    text: String,
+}
+
+impl ServiceLabel {
+    fn of(service: PlacedService<'_>, room: u16) -> Self {
+        let (tone, sign, note) = match service.presence {
+            Presence::Running => (Tone::Good, symbols::GOOD, String::new()),
+            Presence::Starting => (Tone::Warn, symbols::MOVING, " starting".to_owned()),
+            Presence::Stopping => (Tone::Warn, symbols::MOVING, " stopping".to_owned()),
+            Presence::Partly { running, members } => (Tone::Warn, symbols::WARN, format!(" {running} of {members}")),
+            Presence::Failed => (Tone::Bad, symbols::BAD, " FAILED".to_owned()),
+            Presence::Unknown => (Tone::Bad, symbols::UNKNOWN, " unknown".to_owned()),
+            Presence::Next => (Tone::Dim, symbols::INACTIVE, " (spare)".to_owned()),
+        };
+        let name = format!("{sign} {}", service.id);
+        Self { tone, text: first_fitting([format!("{name}{note}")], usize::from(room)).unwrap_or(name) }
     }
 }
 

@@ -4,16 +4,19 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::{digits, put_centred, put_centred_lines};
-use crate::app::{Line, Recovery, RecoveryState, Tone, units};
+use crate::app::{Line, Recovery, RecoveryState, Tone, first_fitting, units};
 use crate::model::{Item, Takeover};
 use crate::ui::scene::Scene;
 use crate::ui::symbols::{self, Symbols};
-use crate::ui::widgets::line::{put, put_lines, width};
+use crate::ui::theme::Theme;
+use crate::ui::widgets::line::{after, columns, put, put_lines, width};
 
 /// An empty row, the counter, an empty row, the phases.
 pub(super) const LARGE: u16 = 8;
 /// The result, and the phases.
 pub(super) const SMALL: u16 = 2;
+
+pub(in crate::ui) const COUNTER_HEIGHT: u16 = digits::HEIGHT as u16;
 
 /// The columns for the text beside the counter, if the screen has them.
 const TEXT_WIDTH: usize = 28;
@@ -24,16 +27,14 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let margin = u16::from(is_large);
     let main = Rect { y: area.y + margin, height: area.height.saturating_sub(2 * margin + 1), ..area };
     let Some(recovery) = scene.app.recovery() else {
-        let lines: Vec<Line> = scene.app.services().filter_map(|service| outlook(service, scene)).collect();
-        return put_centred_lines(
-            buffer,
-            Rect { y: main.y + margin, height: area.height - 2 * margin, ..area },
-            &lines,
-            scene,
-        );
+        let lines: Vec<Line> = scene.app.services().filter_map(|service| outlook(service, area.width, scene)).collect();
+        let indent = area.width.saturating_sub(lines.iter().map(columns).max().unwrap_or(0)) / 2;
+        let block = Rect { y: main.y + margin, height: area.height - 2 * margin, ..area };
+        return put_lines(buffer, after(block, indent), &lines, scene);
     };
     let cause = Line::of(Tone::Plain, format!("{} at {}", recovery.title, scene.event_time(recovery.began)));
-    let services = units::list(&recovery.services);
+    let services = first_fitting([units::list(&recovery.services)], usize::from(area.width / 4))
+        .unwrap_or_else(|| units::count(recovery.services.len(), "service"));
     let (tone, result, downtime) = match recovery.state {
         RecoveryState::Uninterrupted => (Tone::Good, "no service interrupted".to_owned(), None),
         RecoveryState::Down(downtime) => (Tone::Bad, format!("{services} down {downtime}"), Some(downtime)),
@@ -43,18 +44,29 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     };
     let text = [Line::of(tone, result), Line::default(), cause];
     match downtime.filter(|_| is_large) {
-        Some(downtime) => draw_counter(buffer, main, (tone, &downtime.to_string()), &text, scene),
+        Some(downtime) => draw_counter(buffer, main, (tone, &downtime.to_string()), &text, scene.into(), scene.symbols),
         None => put_centred_lines(buffer, main, &text, scene),
     }
     put_centred(buffer, area.rows().next_back().unwrap_or_default(), &phases(&recovery), scene);
 }
 
 /// Draws a downtime such as `7.2 s` in large digits, with text beside it.
-fn draw_counter(buffer: &mut Buffer, area: Rect, (tone, downtime): (Tone, &str), text: &[Line], scene: &Scene<'_>) {
+pub(in crate::ui) fn draw_counter(
+    buffer: &mut Buffer,
+    area: Rect,
+    (tone, downtime): (Tone, &str),
+    text: &[Line],
+    theme: Theme,
+    signs: Symbols,
+) {
     let (number, unit) = downtime.split_once(' ').unwrap_or((downtime, ""));
-    let ink = if scene.symbols == Symbols::Ascii { symbols::FULL } else { symbols::BLOCK };
+    // In large digits, a range would read as a score. The text beside them has both ends.
+    let upper_end = number.split_once('–').map(|(_, most)| most);
+    let qualifier = if upper_end.is_some() { "up to " } else { "" };
+    let number = upper_end.unwrap_or(number);
+    let ink = if signs == Symbols::Ascii { symbols::FULL } else { symbols::BLOCK };
     let room = usize::from(area.width);
-    let width_of = |rows: &[String]| rows.first().map_or(0, |row| width(row));
+    let width_of = |rows: &[String]| rows.first().map_or(0, |row| width(qualifier) + width(row));
     let wide = digits::rows(number, ink, 2);
     let rows = if width_of(&wide) + GAP + TEXT_WIDTH <= room { wide } else { digits::rows(number, ink, 1) };
     let text_width = text.iter().map(Line::columns).max().unwrap_or(0).max(TEXT_WIDTH);
@@ -64,11 +76,12 @@ fn draw_counter(buffer: &mut Buffer, area: Rect, (tone, downtime): (Tone, &str),
         Rect { x: area.x + columns, width: area.width - columns, ..area }
     };
     for (at, (place, row)) in from(indent).rows().zip(&rows).enumerate() {
-        let unit = if at + 1 == digits::HEIGHT { unit } else { "" };
-        put(buffer, place, &format!("{row} {unit}"), scene.tone(tone));
+        let is_baseline = at + 1 == digits::HEIGHT;
+        let text = if is_baseline { format!("{qualifier}{row} {unit}") } else { " ".repeat(width(qualifier)) + row };
+        put(buffer, place, &text, theme.tone(tone));
     }
     let beside = from(indent + width_of(&rows) + GAP);
-    put_lines(buffer, Rect { y: beside.y + 1, height: beside.height.saturating_sub(2), ..beside }, text, scene);
+    put_lines(buffer, Rect { y: beside.y + 1, height: beside.height.saturating_sub(2), ..beside }, text, theme);
 }
 
 fn phases(recovery: &Recovery<'_>) -> Line {
@@ -84,7 +97,7 @@ fn phases(recovery: &Recovery<'_>) -> Line {
 }
 
 /// What the loss of its node would do to a service; `None`: it runs on several nodes.
-fn outlook(service: &Item, scene: &Scene<'_>) -> Option<Line> {
+fn outlook(service: &Item, room: u16, scene: &Scene<'_>) -> Option<Line> {
     let id = service.id();
     if service.primitives().all(|part| part.on.is_empty()) {
         return Some(Line::of(Tone::Warn, format!("{id} is stopped")));
@@ -95,7 +108,8 @@ fn outlook(service: &Item, scene: &Scene<'_>) -> Option<Line> {
         Some(Takeover::On(nodes)) => start.and(Tone::Good, format!("{id} recovers on {}", units::joined(nodes, ", "))),
         Some(Takeover::Confined) => start.and(Tone::Plain, format!("{id} stays down, as configured")),
         Some(Takeover::Impossible(obstacle)) => {
-            start.and(Tone::Bad, format!("{id} stays down: {}", obstacle.description))
+            let room = usize::from(room).saturating_sub(start.columns());
+            start.and(Tone::Bad, scene.shortener().fit(&format!("{id} stays down: {}", obstacle.description), room))
         }
         Some(Takeover::NotChecked(_)) | None => Line::of(Tone::Dim, format!("{id}: failover not checked")),
     })
