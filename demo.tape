@@ -114,15 +114,15 @@ Sleep 1s
 Hide
 Type "hatui demo provision"
 Enter
-Wait+Screen /▸ machines/
+Wait+Screen /Where will the cluster run/
 Enter
-Wait+Screen /▸ network/
+Wait+Screen /Which machines/
 Enter
-Wait+Screen /▸ storage/
+Wait+Screen /▸ Network/
 Enter
-Wait+Screen /▸ service/
+Wait+Screen /▸ Storage/
 Enter
-Wait+Screen /▸ fencing/
+Wait+Screen /▸ Service/
 Enter
 Wait+Screen /Type yes to start/
 Type "yes"

@@ -6,8 +6,8 @@ use super::clock::{span, time};
 use super::pages::Tone;
 use crate::model::units::format_seconds;
 use crate::model::{
-    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, NodeConnection, NodeName,
-    NodeState, ReplicaSet, Replication, Role, Score, Severity, Verdict, View, VolumeCopy,
+    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, LogLevel, NodeConnection,
+    NodeName, NodeState, ReplicaSet, Replication, Role, Score, Severity, Verdict, View, VolumeCopy,
 };
 use crate::wire::Stamp;
 
@@ -44,6 +44,15 @@ pub(crate) fn severity_tone(severity: Severity) -> Tone {
         Severity::Info => Tone::Plain,
         Severity::Warning => Tone::Warn,
         Severity::Critical => Tone::Bad,
+    }
+}
+
+/// The tone of a log line.
+pub(crate) fn log_tone(level: LogLevel) -> Tone {
+    match level {
+        LogLevel::Info | LogLevel::Notice => Tone::Plain,
+        LogLevel::Warning => Tone::Warn,
+        LogLevel::Error | LogLevel::Critical => Tone::Bad,
     }
 }
 
@@ -220,12 +229,14 @@ fn age(freshness: Freshness, last_update: Stamp, now: Stamp) -> String {
     if freshness > Freshness::Late { format!("no data for {span}") } else { format!("last update {span} ago") }
 }
 
-/// The age of the data of one feed of a node.
+/// The age of the data of one feed of a node, unless it is live.
 pub(crate) fn feed_age(view: &View, feed: Feed, now: Stamp) -> (Tone, String) {
     let fresh = view.feed_freshness(feed, now);
-    let age_text =
-        view.updated.get(&feed).map_or_else(|| "no data yet".to_owned(), |last_update| age(fresh, *last_update, now));
-    (freshness_tone(fresh), age_text)
+    match view.updated.get(&feed) {
+        Some(_) if fresh == Freshness::Live => (Tone::Dim, "live".to_owned()),
+        Some(last_update) => (freshness_tone(fresh), age(fresh, *last_update, now)),
+        None => (freshness_tone(fresh), "no data yet".to_owned()),
+    }
 }
 
 /// The connection to a node in one line, and a fix if there is a problem.

@@ -13,6 +13,8 @@ mod context;
 mod event;
 mod feeds;
 mod filter_text;
+mod footer;
+pub(crate) mod form;
 mod history;
 mod keys;
 pub(crate) mod labels;
@@ -25,6 +27,7 @@ mod queries;
 mod rolling;
 mod runs;
 mod screen;
+mod shorten;
 mod stage;
 mod subject;
 mod summary;
@@ -33,23 +36,27 @@ pub use actions::{Actions, Audit, CurrentAction, DurationRecord, Offer, Stage, S
 pub(crate) use background::{BackgroundJob, BackgroundResult};
 pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Key, Mouse, NodeJob};
+pub(crate) use footer::FooterKey;
 pub(crate) use history::{HistoryState, ReportFormat};
 pub use line::LineEdit;
 pub(crate) use pages::history as history_page;
+pub(crate) use pages::{
+    CommandLayout, PageBuilder, PageContext, cut, list_lines, padded, page_with_layout, result_lines, source_note,
+};
 pub use pages::{Line, Page, Tone, action_to_copy, page};
-pub(crate) use pages::{PageBuilder, PageContext, cut, list_lines, padded, result_lines, source_note};
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
 #[doc(hidden)]
 pub use queries::CheckScope;
 pub use queries::{CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
 pub use screen::{KeyTarget, MIN_SIZE, Overlay, Screen};
+pub(crate) use shorten::{Shortener, first_fitting};
 pub(crate) use stage::{PlacedService, Presence, Recovery, RecoveryState};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
 pub(crate) use summary::{ClusterFigures, ClusterSummary, final_headline, is_unreachable};
 
 use crate::model::findings::FindingPattern;
 pub use crate::model::units;
-use crate::model::{Cluster, Feed, Observed, Text};
+use crate::model::{Cluster, Feed, FixReader, Observed, Text};
 use crate::observe::RawOutput;
 use crate::wire::{NodeKey, RunId, Stamp};
 use context::AppContext;
@@ -259,7 +266,11 @@ impl App {
             Event::Resize { columns, rows } => {
                 context.screen.size = (columns, rows);
                 context.screen.is_drawn = true;
-                context.cluster.audience.has_keys = !context.read_only;
+                context.cluster.set_reader(if context.read_only {
+                    FixReader::ReadOnlyScreen
+                } else {
+                    FixReader::Screen
+                });
             }
             Event::Tick => feeds.tick(context),
             Event::Contact(node, contact) => feeds.observe(node, Observed::Contact(contact), context),

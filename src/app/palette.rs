@@ -79,11 +79,11 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
         let Some((kind, name)) = name_of(&row.subject) else { continue };
         // The instances of a clone have one name: only the first is listed.
         if shown.insert(name.to_owned()) {
-            offers.push(offer(format!("show {name}"), &format!("show details of {kind} {name}")));
+            offers.push(offer(format!("show {name}"), &format!("show details of this {kind}")));
             if kind == "resource" {
-                questions.push(offer(format!("why {name}"), &format!("show why {name} runs where it does")));
+                questions.push(offer(format!("why {name}"), "show why it runs where it does"));
             }
-            questions.push(offer(format!("logs {name}"), &format!("show the last log lines about {kind} {name}")));
+            questions.push(offer(format!("logs {name}"), "show its last log lines"));
         }
     }
     offers.extend(questions);

@@ -8,7 +8,7 @@ use super::symbols;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, fit, put, put_line, width};
 use crate::app::{Branch, ClusterKind, Line, RecoveryState, Tone, clock, labels};
-use crate::model::{Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Severity, verdict_word};
+use crate::model::{Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Rule, Severity, verdict_word};
 
 /// The widest name of a DRBD resource.
 const MAX_NAME_WIDTH: usize = 20;
@@ -55,24 +55,31 @@ pub(super) fn name<'a>(scene: &Scene<'a>) -> &'a str {
 fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let short = area.width < 100;
     // On a narrow screen, the time of the pause replaces the clock.
-    let clock = match scene.app.paused_since() {
+    let mut clock = match scene.app.paused_since() {
         _ if scene.cluster.is_recorded() => String::new(),
         Some(_) if short => String::new(),
         _ => format!(" {} ", clock::time(scene.app.now(), scene.utc_offset_s)),
     };
     let banners = banners(scene, short);
-    let right: usize = width(&clock) + banners.iter().map(|(_, text)| width(text) + 1).sum::<usize>();
-    let right = u16::try_from(right).unwrap_or(area.width).min(area.width);
-    let left = Rect { width: area.width - right, ..area };
     let (tone, sign, word, text) = if let Some(text) = scene.app.planned_downtime() {
         (Tone::Warn, symbols::WARN, "PLANNED", text)
     } else {
         let (tone, sign) = symbols::verdict(scene.cluster.verdict());
         (tone, sign, verdict_word(scene.cluster), scene.app.headline())
     };
-    let name = fit(name(scene), usize::from(left.width) / 3);
-    let line = Line::of(Tone::Title, format!(" {name}  ")).and(tone, format!("{sign} {word}  ")).and(Tone::Plain, text);
-    put_line(buffer, left, &line, scene);
+    let banners_width: usize = banners.iter().map(|(_, text)| width(text) + 1).sum();
+    let room = usize::from(area.width).saturating_sub(banners_width);
+    let name = fit(name(scene), room.saturating_sub(width(&clock)) / 3);
+    let start = Line::of(Tone::Title, format!(" {name}  ")).and(tone, format!("{sign} {word}  "));
+    let room = room.saturating_sub(start.columns() + 1);
+    // A problem matters more than the time of day.
+    if short && tone != Tone::Good && width(&text) + width(&clock) > room {
+        clock.clear();
+    }
+    let headline = scene.shortener().fit(&text, room.saturating_sub(width(&clock)));
+    let right = u16::try_from(banners_width + width(&clock)).unwrap_or(area.width).min(area.width);
+    let left = Rect { width: area.width - right, ..area };
+    put_line(buffer, left, &start.then(headline), scene);
     let mut rest = Rect { x: left.x + left.width, width: right, ..area };
     for (part, text) in banners {
         rest = after(put(buffer, rest, &text, scene.part(part)), 1);
@@ -190,9 +197,9 @@ fn fencing(scene: &Scene<'_>) -> Line {
     if let Some(event) = pending {
         return line.and(Tone::Bad, format!("{} pending", event.target));
     }
-    let mut findings = scene.cluster.findings().iter().filter(|finding| finding.severity == Severity::Critical);
-    if let Some(failed) = findings.find(|finding| finding.key.rule == "fencing-failed") {
-        return line.and(Tone::Bad, format!("FAILED: {}", failed.key.subject));
+    let mut findings = scene.cluster.problems().iter().filter(|finding| finding.severity == Severity::Critical);
+    if let Some(failed) = findings.find(|finding| finding.rule == Rule::FencingFailed) {
+        return line.and(Tone::Bad, format!("FAILED: {}", failed.subject));
     }
     let mut devices: Vec<&Primitive> = status.resources.iter().flat_map(|it| Branch::Item(it).primitives()).collect();
     devices.retain(|primitive| primitive.is_fence_device());

@@ -3,7 +3,7 @@
 use super::theme::{ScreenPart, Theme};
 use super::{Appearance, Symbols, symbols};
 use crate::app::clock::moment;
-use crate::app::{App, Tone, units};
+use crate::app::{App, Shortener, Tone, units};
 use crate::model::{Cluster, ClusterState, Feed, Freshness, NodeConnection, NodeName, NodeRow, NodeState};
 use crate::wire::Stamp;
 use ratatui::style::Style;
@@ -40,6 +40,10 @@ impl<'a> Scene<'a> {
             symbols: appearance.symbols,
             utc_offset_s: appearance.clock,
         }
+    }
+
+    pub(super) fn shortener(&self) -> Shortener<'a> {
+        Shortener::of(self.cluster)
     }
 
     pub(super) fn tone(&self, tone: Tone) -> Style {

@@ -1,6 +1,8 @@
 //! Golden screens of situations, and rules for all screens.
 
+mod footer;
 mod goldens;
+mod legibility;
 
 use std::sync::Arc;
 

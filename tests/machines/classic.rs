@@ -67,7 +67,7 @@ pub(super) fn findings_lead_to_a_sound_cluster(lab: &Lab) {
     follow(&terminal, "fencing not configured", || {
         on_each_node(lab, "cp /root/store.res /etc/drbd.d; drbdadm adjust store");
     });
-    terminal.wait("a failover", PATIENCE, |screen| screen.contains("HEALTHY") && screen.contains("failover to"));
+    terminal.wait("a failover", PATIENCE, |screen| screen.contains("HEALTHY") && screen.contains("spare: "));
 
     let lost = active_node(lab);
     let other = super::other_node(lab, lost);

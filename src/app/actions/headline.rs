@@ -2,10 +2,10 @@
 
 use super::Stage;
 use crate::app::App;
-use crate::model::{Item, Severity, headline};
+use crate::model::{Item, Rule, Severity, headline};
 
 /// The findings about services that do not run.
-const DOWN_RULES: [&str; 2] = ["resource-down", "resource-stopped"];
+const DOWN_RULES: [Rule; 2] = [Rule::ResourceDown, Rule::ResourceStopped];
 
 /// The states at which the headline can get a time.
 const DOWN_STATES: [&str; 3] = ["DOWN", "down", "unknown"];
@@ -43,14 +43,14 @@ impl App {
         let down = outage.down.iter().filter(|(_, service_outage)| service_outage.back.is_none());
         let (id, downtime) =
             down.map(|(id, service_outage)| (id, service_outage.span(now))).max_by_key(|(_, down)| down.most())?;
-        let mut findings = cluster.findings().iter().filter(|finding| finding.severity == Severity::Critical);
+        let mut findings = cluster.problems().iter().filter(|finding| finding.severity == Severity::Critical);
         let interrupts = |item: &Item| {
             let mut changes = preview.changes().iter().filter(|change| change.kind.interrupts());
             changes.any(|change| item.primitives().any(|part| part.id == change.resource))
         };
         let services = self.situation().services_down()?;
         let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
-        let planned = findings.all(|finding| DOWN_RULES.contains(&finding.key.rule))
+        let planned = findings.all(|finding| DOWN_RULES.contains(&finding.rule))
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
         (planned && self.context.paused.is_none()).then(|| format!("{id} down {downtime}: {}", execution.plan().title))
     }

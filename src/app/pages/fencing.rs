@@ -5,7 +5,7 @@ use crate::app::App;
 use crate::app::clock::moment;
 use crate::app::queries::fencing::CheckFailure;
 use crate::model::units::list;
-use crate::model::{FenceDevice, FenceSetup, FenceStatus, Fenceability, NodeName, PacemakerStatus};
+use crate::model::{FenceDevice, FenceSetup, FenceStatus, Fenceability, NodeName, PacemakerStatus, argv, fix};
 use crate::wire::Stamp;
 
 /// The page of the fencing board.
@@ -98,7 +98,7 @@ impl<'a> FencingBoard<'a> {
         self.page.field("fenceable by", line);
         if let Fenceability::Impossible(obstacle) = fenceability {
             self.page.field("cause", Line::plain(obstacle.description(target)));
-            self.page.fix(4, &[obstacle.fix(target).into()]);
+            self.page.fix(4, &[self.context.cluster.render(&obstacle.fix(target)).into()]);
         }
     }
 
@@ -148,7 +148,8 @@ impl<'a> FencingBoard<'a> {
         self.page.field("last success", line);
         if let Some(failed) = self.status.failed_fencing(target) {
             self.page.field("last attempt", Line::of(Tone::Bad, failed.description().as_str()));
-            self.page.fix(4, &[format!("find the cause: stonith_admin --history {target} --verbose").into()]);
+            let fix = fix!["find the cause: ", argv!["stonith_admin", "--history", target, "--verbose"]];
+            self.page.fix(4, &[self.context.cluster.render(&fix).into()]);
         }
     }
 

@@ -1,5 +1,7 @@
 //! The help: the keys of the current page, all keys from the table of commands, signs and terms.
 
+use std::collections::BTreeSet;
+
 use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::app::{App, COMMANDS, Command, CommandEntry, HelpGroup, Key, Overlay, Pane, Subject};
 
@@ -11,7 +13,7 @@ const KEYS_WIDTH: usize = 12;
 
 /// The signs, with their meaning.
 const SIGNS: &[(&str, Tone, &str)] = &[
-    ("●", Tone::Good, "OK; before a time: live data"),
+    ("●", Tone::Good, "OK; live data"),
     ("▲", Tone::Warn, "warning"),
     ("✗", Tone::Bad, "critical: service down, or data at risk"),
     ("·", Tone::Plain, "information"),
@@ -24,7 +26,7 @@ const SIGNS: &[(&str, Tone, &str)] = &[
     ("⇔", Tone::Plain, "Corosync link or DRBD connection"),
     ("⇒", Tone::Accent, "resync, from source to target"),
     ("▓ ░", Tone::Plain, "progress of a resync"),
-    ("…", Tone::Plain, "cut off; details show the full text"),
+    ("…", Tone::Plain, "shortened; details show the full text"),
     ("▁▃█", Tone::Plain, "latency of a link, newest at the right"),
 ];
 
@@ -48,7 +50,9 @@ const MOUSE: &[(&str, &str)] = &[
 /// Terms that hatui uses everywhere.
 const TERMS: &[(&str, &str)] = &[
     ("source", "the node that reported the data; v compares all nodes"),
+    ("live", "the data from a node is less than 3 s old"),
     ("last update", "age of the data from a node: late after 3 s, old after 6 s"),
+    ("spare", "the node where a service recovers if its own node is lost"),
     ("since", "start of a state, by the clock of this machine"),
     ("unknown", "not reported by any node; never means no"),
 ];
@@ -92,8 +96,12 @@ struct HelpSection {
 /// The help page.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
+    let mut found = BTreeSet::new();
     for mut section in sections(app, width) {
-        section.rows.retain(|row| row.matches(context));
+        // A search lists each row once, and the name of a section finds all its rows.
+        if !context.filter.is_empty() && !section.heading.eq_ignore_ascii_case(context.filter) {
+            section.rows.retain(|row| row.matches(context) && found.insert(row.doc));
+        }
         if section.rows.is_empty() {
             continue;
         }
@@ -144,7 +152,7 @@ fn current_keys(app: &App, width: usize) -> HelpSection {
     let screen = app.screen();
     let below = screen.overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. })).last();
     let Some(overlay) = below else {
-        let common = [Command::Open, Command::Filter, Command::Zoom, Command::NextPane];
+        let common = [Command::Open, Command::Filter, Command::Zoom, Command::NextPane, Command::Palette];
         let rows = command_rows(app, &[commands_of(screen.focus), &common].concat());
         return HelpSection { heading: format!("This pane: {}", screen.focus.title()), rows, has_short_rows: true };
     };
@@ -152,7 +160,7 @@ fn current_keys(app: &App, width: usize) -> HelpSection {
         let rows = rows_of(Tone::Key, &app.stage_keys(!app.is_read_only()));
         return HelpSection { heading: "This page: stage".to_owned(), rows, has_short_rows: true };
     }
-    let page = super::filtered_page(app, overlay, width, "").unwrap_or_default();
+    let page = super::filtered_page(app, overlay, width, "", super::CommandLayout::Folded).unwrap_or_default();
     let mut commands = match overlay {
         Overlay::Details { subject: Subject::Node(_), .. } => commands_of(Pane::Nodes),
         Overlay::Details { subject: Subject::Resource(_), .. } | Overlay::Why { .. } => commands_of(Pane::Resources),

@@ -1,23 +1,17 @@
 //! What if nodes are lost or resources fail: the matrix, one case in detail, and which nodes are safe to reboot.
 
+mod grid;
+
 use std::collections::BTreeSet;
 
 use super::action::moves;
-use super::builder::{columns, cut_middle};
-use super::per_node::{common_prefix, fit_widths};
-use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::action::whatif::{Answer, AnswerReason, MatrixRow, Outlook, Question, ResourceOutcome};
+use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone};
+use crate::action::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome};
 use crate::action::{Downtime, interrupted};
 use crate::app::clock::span;
 use crate::app::units::count;
-use crate::app::{App, Query, QueryKind, units};
-use crate::model::{NodeName, ResourceId};
-
-/// The width of the result: a sign and the longest word.
-const VERDICT_WIDTH: usize = 11;
-
-/// The smallest width of a service column.
-const MIN_COLUMN_WIDTH: usize = 4;
+use crate::app::{App, Query, QueryKind, Shortener, units};
+use crate::model::NodeName;
 
 /// The tone and the sign of an outlook.
 fn sign(outlook: Outlook) -> (Tone, &'static str) {
@@ -26,15 +20,6 @@ fn sign(outlook: Outlook) -> (Tone, &'static str) {
         Outlook::Degraded => (Tone::Warn, "▲"),
         Outlook::Unknown => (Tone::Dim, "?"),
         Outlook::Down => (Tone::Bad, "✗"),
-    }
-}
-
-/// The result of a case in one word.
-fn verdict(answer: &Answer) -> &'static str {
-    match answer.outlook {
-        Outlook::Fine => "recovers",
-        Outlook::Down if answer.quorum == Some(false) => "no quorum",
-        outlook => outlook.word(),
     }
 }
 
@@ -52,8 +37,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, chosen: usize, width: u
         page.put(Line::of(Tone::Dim, "no cluster status yet"));
         return Page { title, lines: page.into_lines(), fixed: 0, keys: &[] };
     }
-    let names: Vec<&str> = context.cluster.state().nodes.iter().map(|row| row.name.as_str()).collect();
-    let grid = Grid::fitting(rows, &names, width);
+    let grid = grid::Grid::fitting(rows, Shortener::of(context.cluster), width);
     page.verbatim(grid.head());
     let head = page.into_lines();
     let fixed = head.len();
@@ -124,143 +108,13 @@ fn state(app: &App, context: &PageContext<'_>, query: &Query, page: &mut PageBui
     }
 }
 
-/// The width to which the name of a service is cut if the table does not fit.
-const CUT_HEADING_WIDTH: usize = 14;
-
-/// The widths of the columns, and how names are shortened.
-struct Grid<'a> {
-    prefix: &'a str,
-    title: usize,
-    services: Vec<(ResourceId, usize)>,
-}
-
-impl<'a> Grid<'a> {
-    fn fitting(rows: &[MatrixRow], names: &[&'a str], width: usize) -> Self {
-        let mut services: Vec<ResourceId> = Vec::new();
-        for answer in rows.iter().filter_map(|row| row.answer.as_ref()) {
-            let ids = answer.services.iter().filter(|service| !service.fence_device).map(|service| &service.id);
-            services.extend(ids.filter(|id| !services.contains(id)).cloned().collect::<Vec<_>>());
-        }
-        let widest =
-            |prefix: &str| rows.iter().map(|row| columns(&short_title(&row.question, prefix))).max().unwrap_or(0);
-        let natural = |prefix: &str, heading: usize| -> Vec<usize> {
-            let column = |id: &ResourceId| {
-                let answers = rows.iter().filter_map(|row| row.answer.as_ref());
-                let cells = answers.map(|answer| columns(&cell(answer, id, prefix).1));
-                cells.chain([columns(id.as_str()).min(heading)]).max().unwrap_or(MIN_COLUMN_WIDTH).max(MIN_COLUMN_WIDTH)
-            };
-            services.iter().map(column).collect()
-        };
-        let room = |title: usize| width.saturating_sub(2 + title + 2 + VERDICT_WIDTH);
-        for (prefix, heading) in [("", usize::MAX), ("", CUT_HEADING_WIDTH), (common_prefix(names), CUT_HEADING_WIDTH)]
-        {
-            let (title, widths) = (widest(prefix), natural(prefix, heading));
-            if widths.iter().sum::<usize>() + widths.len() <= room(title) {
-                return Self { prefix, title, services: services.into_iter().zip(widths).collect() };
-            }
-        }
-        let prefix = common_prefix(names);
-        let title = widest(prefix).min(width / 3);
-        // Columns can be cut, but node names must stay distinct.
-        let cells = |id: &ResourceId| {
-            let answers = rows.iter().filter_map(|row| row.answer.as_ref());
-            answers
-                .map(|answer| columns(&cell(answer, id, prefix).1))
-                .max()
-                .unwrap_or(MIN_COLUMN_WIDTH)
-                .clamp(MIN_COLUMN_WIDTH, CUT_HEADING_WIDTH)
-        };
-        let min_widths: Vec<usize> = services.iter().map(cells).collect();
-        if min_widths.iter().sum::<usize>() + min_widths.len() <= room(title) {
-            let mut widths = fit_widths(natural(prefix, CUT_HEADING_WIDTH), room(title));
-            if widths.iter().zip(&min_widths).any(|(width, min_widths)| width < min_widths)
-                || widths.iter().sum::<usize>() + widths.len() > room(title)
-            {
-                widths = min_widths;
-            }
-            return Self { prefix, title, services: services.into_iter().zip(widths).collect() };
-        }
-        Self { prefix, title, services: Vec::new() }
-    }
-
-    fn head(&self) -> Line {
-        let line = Line::plain("  ").and(Tone::Title, padded("what if", self.title)).then("  ");
-        let mut line = line.and(Tone::Title, padded("", VERDICT_WIDTH));
-        if self.services.is_empty() {
-            return line.and(Tone::Title, " result");
-        }
-        for (id, width) in &self.services {
-            line = line.then(" ").and(Tone::Title, padded(&cut_middle(id.as_str(), *width), *width));
-        }
-        line
-    }
-
-    fn line(&self, row: &MatrixRow, chosen: bool, running: bool) -> Line {
-        let cursor = if chosen { "▸ " } else { "  " };
-        let tone = if chosen { Tone::Title } else { Tone::Plain };
-        let title = padded(&cut_middle(&short_title(&row.question, self.prefix), self.title), self.title);
-        let line = Line::of(Tone::Accent, cursor).and(tone, title).then("  ");
-        let Some(answer) = &row.answer else {
-            let text = if running { "running …" } else { "" };
-            return line.and(Tone::Accent, text);
-        };
-        let (tone, sign) = sign(answer.outlook);
-        let mut line = line.and(tone, padded(&format!("{sign} {}", verdict(answer)), VERDICT_WIDTH));
-        if self.services.is_empty() {
-            return line.then(" ").and(Tone::Plain, shortened(&answer.summary(), self.prefix));
-        }
-        for (id, width) in &self.services {
-            let (tone, text) = cell(answer, id, self.prefix);
-            line = line.then(" ").and(tone, padded(&cut_middle(&text, *width), *width));
-        }
-        line
-    }
-}
-
-fn shortened(text: &str, prefix: &str) -> String {
-    if prefix.is_empty() { text.to_owned() } else { text.replace(prefix, "…") }
-}
-
-fn short_title(question: &Question, prefix: &str) -> String {
-    let short = |node: &NodeName| shortened(node.as_str(), prefix);
-    match question {
-        Question::NodesDown(nodes) => format!("{} lost", units::joined(nodes.iter().map(short), " + ")),
-        Question::LinkDown(number) => format!("link {number} down"),
-        Question::ResourceFails(id, node) => format!("{id} fails on {}", short(node)),
-        Question::Reboot(node) => format!("{} rebooted", short(node)),
-    }
-}
-
-fn joined(nodes: &BTreeSet<NodeName>, prefix: &str) -> String {
-    units::joined(nodes.iter().map(|node| shortened(node.as_str(), prefix)), "+")
-}
-
-/// The result for a service: the nodes where it recovers or is promoted, the remaining instances, `down`, or `·` if unchanged.
-fn cell(answer: &Answer, id: &ResourceId, prefix: &str) -> (Tone, String) {
-    let outcome = answer.services.iter().find(|service| service.id == *id).map(|service| &service.fate);
-    match outcome {
-        Some(ResourceOutcome::Unchanged) => (Tone::Dim, "·".to_owned()),
-        Some(ResourceOutcome::Recovered(nodes)) => (Tone::Accent, format!("recovers on {}", joined(nodes, prefix))),
-        Some(ResourceOutcome::Promoted(nodes)) => (Tone::Accent, format!("promoted on {}", joined(nodes, prefix))),
-        Some(ResourceOutcome::Fewer(nodes, before)) => (Tone::Dim, format!("{} of {before} running", nodes.len())),
-        // The cluster would not detect the failure, and change nothing.
-        Some(ResourceOutcome::Down)
-            if matches!(answer.question, Question::ResourceFails(..)) && answer.changes.is_empty() =>
-        {
-            (Tone::Bad, "no monitor".to_owned())
-        }
-        Some(ResourceOutcome::Down) => (Tone::Bad, "down".to_owned()),
-        Some(ResourceOutcome::Unknown) | None => (Tone::Dim, "?".to_owned()),
-    }
-}
-
 /// One case of the matrix in detail.
-pub(super) fn answer(app: &App, row: usize, width: usize) -> Page {
+pub(super) fn answer(app: &App, row: usize, width: usize, layout: CommandLayout) -> Page {
     let row = app.queries().of(QueryKind::Matrix).and_then(|query| query.matrix.rows().get(row));
     let Some(row) = row else { return Page::placeholder("what if", "this case no longer exists", width) };
     let title = format!("what if {}", row.question.title());
     let Some(answer) = &row.answer else { return Page::placeholder(&title, "no result yet", width) };
-    let mut page = PageBuilder::new(width);
+    let mut page = PageBuilder::with_layout(width, layout);
     put_answer(answer, &mut page);
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }
@@ -326,12 +180,12 @@ pub(super) fn reboot_verdict(app: &App, answer: &Answer) -> String {
 }
 
 /// Which nodes are safe to reboot, and why.
-pub(super) fn reboots(app: &App, context: &PageContext<'_>, width: usize) -> Page {
+pub(super) fn reboots(app: &App, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
     let title = "safe to reboot?";
     let Some(query) = app.queries().of(QueryKind::Reboots) else {
         return Page::placeholder(title, "no simulation yet", width);
     };
-    let mut page = PageBuilder::new(width);
+    let mut page = PageBuilder::with_layout(width, layout);
     state(app, context, query, &mut page);
     for row in query.matrix.rows() {
         let Question::Reboot(node) = &row.question else { continue };

@@ -28,7 +28,7 @@ mod times;
 mod why;
 
 pub(crate) use action::result_lines;
-pub(crate) use builder::{PageBuilder, cut, padded};
+pub(crate) use builder::{CommandLayout, PageBuilder, cut, padded};
 pub(crate) use events::source_note;
 pub(crate) use list::list_lines;
 
@@ -173,10 +173,15 @@ impl<'a> PageContext<'a> {
 
 /// The page of an overlay, in lines of at most `width` columns; `None`: it is a menu, an input line or the stage.
 pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
-    filtered_page(app, overlay, width, &app.screen().page_filter)
+    page_with_layout(app, overlay, width, CommandLayout::Folded)
 }
 
-fn filtered_page(app: &App, overlay: &Overlay, width: usize, filter: &str) -> Option<Page> {
+/// The page of an overlay. The layout counts for the pages that a subcommand prints.
+pub(crate) fn page_with_layout(app: &App, overlay: &Overlay, width: usize, layout: CommandLayout) -> Option<Page> {
+    filtered_page(app, overlay, width, &app.screen().page_filter, layout)
+}
+
+fn filtered_page(app: &App, overlay: &Overlay, width: usize, filter: &str, layout: CommandLayout) -> Option<Page> {
     let context = PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter };
     match overlay {
         Overlay::Help { .. } => Some(help::page(app, &context, width)),
@@ -192,13 +197,13 @@ fn filtered_page(app: &App, overlay: &Overlay, width: usize, filter: &str) -> Op
         Overlay::PerNode { only_different, .. } => Some(per_node::page(&context, *only_different, width)),
         Overlay::CommandLog { .. } => Some(commands::page(app, &context, width)),
         Overlay::Events { .. } => Some(events::page(&context, width)),
-        Overlay::Action { .. } => Some(action::page(app, width, action::CommandLayout::Folded)),
+        Overlay::Action { .. } => Some(action::page(app, width, layout)),
         Overlay::Times { .. } => Some(times::page(app, &context, width)),
         Overlay::Matrix { chosen, .. } => Some(matrix::page(app, &context, *chosen, width)),
-        Overlay::Answer { row, .. } => Some(matrix::answer(app, *row, width)),
-        Overlay::Reboots { .. } => Some(matrix::reboots(app, &context, width)),
+        Overlay::Answer { row, .. } => Some(matrix::answer(app, *row, width, layout)),
+        Overlay::Reboots { .. } => Some(matrix::reboots(app, &context, width, layout)),
         Overlay::Fencing { .. } => Some(fencing::page(app, &context, width)),
-        Overlay::Why { .. } => Some(why::page(app, &context, width)),
+        Overlay::Why { .. } => Some(why::page(app, &context, width, layout)),
         Overlay::Logs { .. } => Some(logs::page(app, &context, width)),
         Overlay::Copies { name, keep, .. } => Some(copies::page(app, &context, name, keep.as_ref(), width)),
         Overlay::History { .. } => Some(history::list_page(app, width)),
@@ -216,7 +221,7 @@ fn filtered_page(app: &App, overlay: &Overlay, width: usize, filter: &str) -> Op
 
 /// The page of the action for copying: lines of at most `width` columns, but each command on one line.
 pub fn action_to_copy(app: &App, width: usize) -> Page {
-    action::page(app, width, action::CommandLayout::Whole)
+    action::page(app, width, CommandLayout::Whole)
 }
 
 impl App {

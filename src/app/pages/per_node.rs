@@ -2,8 +2,9 @@
 
 use core::cmp::Reverse;
 
-use super::builder::{columns, cut, cut_front, cut_middle};
+use super::builder::{columns, cut_front, cut_middle};
 use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
+use crate::app::Shortener;
 use crate::app::clock::span;
 use crate::app::units::{count, joined, list};
 use crate::model::{Fact, FactKey, Freshness, PerNodeView, View};
@@ -69,7 +70,7 @@ pub(super) fn page(context: &PageContext<'_>, only_different: bool, width: usize
         let fits =
             |(cell, width): (&Option<Fact>, &usize)| cell.as_ref().is_none_or(|it| columns(&short(it, "")) <= *width);
         let prefix = if row.cells.iter().zip(&widths).all(fits) { "" } else { prefix };
-        let alike = row.differs && cut_alike(&row.cells, &widths);
+        let alike = row.differs && cut_alike(&row.cells, &widths, prefix);
         for ((cell, (_, fresh)), width) in row.cells.iter().zip(&per_node.nodes).zip(&widths) {
             let (cell_tone, text) = match cell {
                 None => (Tone::Dim, "-".to_owned()),
@@ -77,7 +78,7 @@ pub(super) fn page(context: &PageContext<'_>, only_different: bool, width: usize
                 Some(fact) if fact.is_unknown() => (Tone::Dim, short(fact, prefix)),
                 Some(fact) => (tone, short(fact, prefix)),
             };
-            let text = if alike { cut_front(&text, *width) } else { text };
+            let text = if alike { cut_front(&text, *width) } else { Shortener::default().fit(&text, *width) };
             line = line.then(" ").and(cell_tone, padded(&text, *width));
         }
         page.verbatim(line);
@@ -134,7 +135,7 @@ fn short(fact: &Fact, prefix: &str) -> String {
 }
 
 /// The common start of several names; empty if it is too short, or a whole name.
-pub(super) fn common_prefix<'a>(names: &[&'a str]) -> &'a str {
+fn common_prefix<'a>(names: &[&'a str]) -> &'a str {
     let Some((first, rest)) = names.split_first() else { return "" };
     let shared = |name: &&str| first.bytes().zip(name.bytes()).take_while(|(a, b)| a == b).count();
     let length = rest.iter().map(shared).min().unwrap_or(0);
@@ -144,10 +145,13 @@ pub(super) fn common_prefix<'a>(names: &[&'a str]) -> &'a str {
 }
 
 /// Whether different values would look the same after cutting.
-fn cut_alike(cells: &[Option<Fact>], widths: &[usize]) -> bool {
+fn cut_alike(cells: &[Option<Fact>], widths: &[usize], prefix: &str) -> bool {
     let narrowest = widths.iter().copied().min().unwrap_or(0);
-    let values: Vec<(String, String)> =
-        cells.iter().flatten().map(|fact| (fact.to_string(), cut(&fact.to_string(), narrowest))).collect();
+    let values: Vec<(String, String)> = cells
+        .iter()
+        .flatten()
+        .map(|fact| (fact.to_string(), Shortener::default().fit(&short(fact, prefix), narrowest)))
+        .collect();
     values.iter().enumerate().any(|(at, (value, shown))| {
         values.iter().skip(at + 1).any(|(other, other_shown)| value != other && shown == other_shown)
     })
@@ -159,7 +163,7 @@ fn difference_count(number: usize) -> String {
 }
 
 /// Column widths: the widest columns shrink until all fit.
-pub(super) fn fit_widths(mut widths: Vec<usize>, room: usize) -> Vec<usize> {
+fn fit_widths(mut widths: Vec<usize>, room: usize) -> Vec<usize> {
     // One space before each column.
     let room = room.saturating_sub(widths.len());
     while widths.iter().sum::<usize>() > room {

@@ -1,21 +1,22 @@
 //! The why page: why a resource runs where it does, and not on the other nodes.
 
-use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
+use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::action::why::{Cause, NodeAnswer, PlacementStatus, Reason, WhyAnswer};
 use crate::app::clock::span;
 use crate::app::{App, labels};
+use crate::model::Cluster;
 use crate::model::findings::manual_fencing_steps;
 
 /// The why page.
-pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
+pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
     let Some(explanation) = app.explanation() else { return Page::placeholder("why", "no resource selected", width) };
-    let mut page = PageBuilder::new(width);
+    let mut page = PageBuilder::with_layout(width, layout);
     if let Some(node) = explanation.node.as_ref().filter(|_| !app.live().is_recorded()) {
         let state = if explanation.is_over() { "" } else { "; refreshing" };
         page.put(Line::of(Tone::Dim, format!("source: {node}, at {}{state}", context.time(explanation.since))));
     }
     match &explanation.why {
-        Some(why) => answer(why, &mut page),
+        Some(why) => answer(context.cluster, why, &mut page),
         None if explanation.is_over() => {
             page.put(Line::of(Tone::Warn, format!("no such resource: {}", explanation.resource)));
         }
@@ -31,10 +32,10 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
 }
 
-fn answer(why: &WhyAnswer, page: &mut PageBuilder) {
+fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
     if let Some(node) = &why.fencing {
         page.put(Line::of(Tone::Bad, format!("waits for fencing of {node}")));
-        for step in manual_fencing_steps(node) {
+        for step in manual_fencing_steps(node).map(|step| cluster.render(&step)) {
             page.item(2, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, step));
         }
     }
@@ -51,13 +52,13 @@ fn answer(why: &WhyAnswer, page: &mut PageBuilder) {
         let start = Line::of(Tone::Accent, padded(place.node.as_str(), widest + 2));
         page.hanging(start, Line::of(tone, text).and(Tone::Dim, score));
         for reason in &place.reasons {
-            put_reason(reason, place, page);
+            put_reason(cluster, reason, place, page);
         }
         if !place.unpromoted.is_empty() {
             page.item(2, Line::of(Tone::Warn, "not promoted:"));
         }
         for reason in &place.unpromoted {
-            put_reason(reason, place, page);
+            put_reason(cluster, reason, place, page);
         }
     }
 }
@@ -82,7 +83,7 @@ fn standing(place: &NodeAnswer, why: &WhyAnswer) -> (Tone, String) {
 }
 
 /// A reason, its constraint, and its fix.
-fn put_reason(reason: &Reason, place: &NodeAnswer, page: &mut PageBuilder) {
+fn put_reason(cluster: &Cluster, reason: &Reason, place: &NodeAnswer, page: &mut PageBuilder) {
     page.item(2, Line::plain(reason.description()));
     if let Some(constraint) = reason.constraint() {
         let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", labels::left_over(left)));
@@ -92,7 +93,7 @@ fn put_reason(reason: &Reason, place: &NodeAnswer, page: &mut PageBuilder) {
     // The other resource is no problem if the node can take over, or if there is an earlier reason.
     let is_harmless = matches!(reason.cause, Cause::With { .. })
         && (matches!(place.standing, PlacementStatus::Follows(_)) || place.reasons.first() != Some(reason));
-    if let Some(fix) = reason.fix_in_hatui(&place.node).filter(|_| !is_harmless) {
+    if let Some(fix) = reason.fix_in_hatui(&place.node).filter(|_| !is_harmless).map(|fix| cluster.render(&fix)) {
         page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
     }
 }

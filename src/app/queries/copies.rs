@@ -227,9 +227,7 @@ impl App {
             Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
                 name.as_str()
             }
-            Subject::Finding(key) if key.rule.starts_with("drbd-") => {
-                key.subject.split([' ', '/']).next().unwrap_or_default()
-            }
+            Subject::Finding(key) => self.cluster().problem(key)?.subject.drbd()?.as_str(),
             _ => return None,
         };
         self.cluster().state().replicas.iter().find(|replica| replica.name.as_str() == name)

@@ -6,7 +6,7 @@ use crate::action::{Intent, Preview, PreviewRequest, plan};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, Overlay, Subject};
-use crate::model::{CibVersion, Simulation, Text};
+use crate::model::{CibVersion, Problem, Simulation, Text};
 use crate::wire::RunId;
 
 /// The preview for one constraint.
@@ -33,13 +33,13 @@ impl Queries {
         let Some(Overlay::Details { subject: Subject::Finding(key), .. }) = context.screen.overlays.last() else {
             return;
         };
-        let removal = self.clear_preview.as_ref().filter(|removal| removal.id == key.subject);
+        let Some(id) = context.cluster.problem(key).and_then(Problem::left_over).cloned() else { return };
+        let removal = self.clear_preview.as_ref().filter(|removal| removal.id == id);
         let outdated = removal.is_some_and(|removal| context.is_reconfigured(removal.revision));
         let running = removal.is_some_and(|removal| removal.outcome.is_none());
-        if key.rule != "left-over" || context.read_only || running || !(opened || outdated) {
+        if context.read_only || running || !(opened || outdated) {
             return;
         }
-        let id = key.subject.clone();
         let Ok(plan) = plan(&Intent::Clear(vec![id.clone()]), context.situation()) else { return };
         let PreviewRequest::Copy(items) = plan.request else { return };
         let run = context.run_preview(plan.asked.0, items.iter().flat_map(PreviewStep::args).collect());

@@ -61,13 +61,24 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
         };
     }
     if let Some(keys) = keys.filter(|_| scene.app.screen().notice.is_none()) {
-        let mut line = Line::of(Tone::Plain, " ");
-        for (key, word) in keys {
-            line = line.and(Tone::Key, key).and(Tone::Plain, format!(" {word}  "));
-        }
-        put_line(buffer, regions.footer, &line, scene);
+        put_line(buffer, regions.footer, &fitting_keys(keys, usize::from(regions.footer.width)), scene);
     }
     cursor
+}
+
+/// The keys that all pages have make room first, then the last keys of this page. The way back always stays.
+fn fitting_keys(mut keys: KeyLabels, room: usize) -> Line {
+    loop {
+        let mut line = Line::default();
+        for (at, (key, label)) in keys.iter().enumerate() {
+            line = line.space(if at == 0 { 1 } else { 2 }).and(Tone::Key, *key).then(format!(" {label}"));
+        }
+        let common = keys.iter().position(|(_, label)| ["scroll", "copy"].contains(label));
+        match common.or(keys.len().checked_sub(2)) {
+            Some(at) if line.columns() > room => keys.remove(at),
+            _ => return line,
+        };
+    }
 }
 
 /// The place of an overlay. The header stays visible: it shows DEMO, PAUSED and READ-ONLY.

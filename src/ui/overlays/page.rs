@@ -20,12 +20,13 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, overlay: &Overlay, scene: &S
     let scrolled = overlay.clone().scroll_mut().map_or(0, |scroll| *scroll);
     let from = scrolled.min(rest.len().saturating_sub(room));
     let to = (from + room).min(rest.len());
-    let title = Line::of(Tone::Key, format!(" {} ", page.title));
     let place = if rest.len() > room {
         Line::of(Tone::Dim, format!(" lines {}-{} of {} ", from + 1, to, rest.len()))
     } else {
         Line::default()
     };
+    let title = scene.shortener().fit(&page.title, usize::from(inside.width).saturating_sub(place.columns() + 1));
+    let title = Line::of(Tone::Key, format!(" {title} "));
     boxes::draw(buffer, area, (&title, &place), scene);
     put_lines(buffer, inside, head.iter().chain(rest.iter().take(to).skip(from)), scene);
     let scrolls = (rest.len() > room).then_some(("Up Down", "scroll"));

@@ -32,7 +32,11 @@ pub(super) fn lines(key: &FindingKey, room: usize, max_lines: usize, scene: &Sce
     let text_tone = if finding.severity == Severity::Info { Tone::Plain } else { tone };
     let age = scene.now.since(finding.since).as_secs();
     let since = if scene.cluster.is_recorded() { String::new() } else { units::format_seconds(age) };
-    let text = wrap(&finding.words, text_width(room), max_lines.max(1));
+    let mut text = wrap(&finding.words, text_width(room), usize::MAX);
+    if text.len() > max_lines {
+        let rest = text.split_off(max_lines.saturating_sub(1)).join(" ");
+        text.push(scene.shortener().fit(&rest, text_width(room)));
+    }
     text.iter()
         .enumerate()
         .map(|(at, text)| {

@@ -141,7 +141,7 @@ impl Columns {
             }
             (Self::Replication(columns), subject) => replication::lines(subject, columns, room, scene),
             (Self::Quorum, subject) => quorum::lines(subject, room, scene),
-            (Self::Events(columns), Subject::Happening(at)) => vec![events::line(*at, columns, scene)],
+            (Self::Events(columns), Subject::Happening(at)) => vec![events::line(*at, columns, room, scene)],
             (Self::Findings, Subject::Finding(key)) => findings::lines(key, room, max_lines, scene),
             _ => Vec::new(),
         }

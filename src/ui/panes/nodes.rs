@@ -13,8 +13,8 @@ pub(super) struct NodeColumns {
     state: usize,
     gap: usize,
     running: bool,
-    /// How much the connection text is shortened: 0: in full; 1: of live data only the age; 2: also no time of the next retry.
-    brief: u8,
+    /// Whether a lost connection has room for the time of the next retry.
+    shows_retry: bool,
 }
 
 impl NodeColumns {
@@ -24,20 +24,19 @@ impl NodeColumns {
         let states: Vec<String> = rows.iter().map(|row| state(row, scene).1).collect();
         let state = widest(states.iter().map(String::as_str), room / 2);
         let connection_width =
-            |brief| rows.iter().map(|row| width(&connection(row, brief, scene).1)).max().unwrap_or(0);
-        let fits = |gap: usize, running: bool, brief: u8| {
+            |shows_retry| rows.iter().map(|row| width(&connection(row, shows_retry, scene).1)).max().unwrap_or(0);
+        let fits = |gap: usize, running: bool, shows_retry: bool| {
             let running = if running { 7 + gap } else { 0 };
-            2 + name + gap + state + gap + 2 + running + gap + connection_width(brief) <= room
+            2 + name + gap + state + gap + 2 + running + gap + connection_width(shows_retry) <= room
         };
         let has_counts = rows.iter().any(|row| row.running.is_some());
-        let all =
-            [(2, true, 0), (2, true, 1), (1, true, 1), (2, false, 0), (2, false, 1), (1, false, 1), (1, false, 2)];
-        let (gap, running, brief) = all
+        let all = [(2, true, true), (1, true, true), (2, false, true), (1, false, true)];
+        let (gap, running, shows_retry) = all
             .into_iter()
             .filter(|(_, running, _)| has_counts || !running)
-            .find(|(gap, running, brief)| fits(*gap, *running, *brief))
-            .unwrap_or((1, false, 2));
-        Self { name, state, gap, running, brief }
+            .find(|(gap, running, shows_retry)| fits(*gap, *running, *shows_retry))
+            .unwrap_or((1, false, false));
+        Self { name, state, gap, running, shows_retry }
     }
 }
 
@@ -58,7 +57,7 @@ pub(super) fn line(name: &NodeName, columns: &NodeColumns, scene: &Scene<'_>) ->
     } else {
         cells
     };
-    let (tone, connection_text) = connection(row, columns.brief, scene);
+    let (tone, connection_text) = connection(row, columns.shows_retry, scene);
     cells.space(columns.gap).and(tone, connection_text)
 }
 
@@ -97,8 +96,8 @@ fn running(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String) {
     }
 }
 
-/// The connection of hatui to the node; `brief`: see [`NodeColumns`].
-fn connection(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
+/// The connection of hatui to the node. The age of live data is left out, so that an age draws the eye.
+fn connection(row: &NodeRow, shows_retry: bool, scene: &Scene<'_>) -> (Tone, String) {
     match &row.sight {
         NodeConnection::Connected(..) if scene.cluster.is_recorded() => {
             (Tone::Dim, scene.app.recorded_file().unwrap_or_default())
@@ -118,7 +117,7 @@ fn connection(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
         NodeConnection::Lost { trouble: error, retry_at, .. } => {
             let left = retry_at.since(scene.now).as_secs();
             let word = error.kind.word();
-            if brief > 1 {
+            if !shows_retry {
                 return (Tone::Bad, format!("{} {word}", symbols::SILENT));
             }
             let retry = if left == 0 { "retrying".to_owned() } else { format!("retry in {left} s") };
@@ -127,10 +126,9 @@ fn connection(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
         NodeConnection::Connected(freshness, last_update) => {
             let span = scene.age(*last_update);
             match freshness {
-                Freshness::Live => silent_feed(row, scene).unwrap_or_else(|| {
-                    let what = if brief > 0 { "" } else { "last update " };
-                    (Tone::Good, format!("{} {what}{span} ago", symbols::LIVE))
-                }),
+                Freshness::Live => {
+                    silent_feed(row, scene).unwrap_or_else(|| (Tone::Dim, format!("{} live", symbols::LIVE)))
+                }
                 Freshness::Late => (Tone::Warn, format!("{} last update {span} ago", symbols::LATE)),
                 Freshness::Silent | Freshness::Never => (Tone::Bad, format!("{} no data for {span}", symbols::SILENT)),
             }

@@ -102,10 +102,10 @@ fn link(row: &LinkRow, room: usize, scene: &Scene<'_>) -> Line {
         let describe = |name: &NodeName, state: Option<&LinkState>| {
             format!("{name}: {}", state.map_or("unknown", LinkState::word))
         };
-        return line.and(
-            Tone::Differs,
-            format!("{}, {}", describe(&row.a, row.a_report.as_ref()), describe(&row.b, row.b_report.as_ref())),
-        );
+        let reports =
+            format!("{}, {}", describe(&row.a, row.a_report.as_ref()), describe(&row.b, row.b_report.as_ref()));
+        let reports = scene.shortener().fit(&reports, room.saturating_sub(line.columns()));
+        return line.and(Tone::Differs, reports);
     }
     let state = row.state().map_or("unknown", LinkState::word);
     // The latency from before a disconnect is not shown.
@@ -117,7 +117,7 @@ fn link(row: &LinkRow, room: usize, scene: &Scene<'_>) -> Line {
     let fixed = 2 + 8 + 2 + state_room + if latency.is_empty() { 0 } else { 1 + 9 + 1 };
     let ends_room = width(&ends).min(room.saturating_sub(fixed).max(12));
     let chart = room.saturating_sub(fixed + ends_room).min(CHART_WIDTH);
-    line.cell(ends_room, Tone::Plain, &ends)
+    line.cell(ends_room, Tone::Plain, &scene.shortener().fit(&ends, ends_room))
         .space(2)
         .cell(state_room, tone, state)
         .space(1)

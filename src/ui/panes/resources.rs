@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::widest;
 use crate::app::units::{count, joined};
-use crate::app::{Branch, Line, ResourcePath, Row, Subject, Tone};
+use crate::app::{Branch, Line, ResourcePath, Row, Subject, Tone, first_fitting};
 use crate::model::{Item, NodeName, NodeState, Primitive, Role, Takeover};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -54,14 +54,16 @@ pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, ro
     };
     let (tone, notes) = match takeover {
         Some(Takeover::On(nodes)) => {
-            (Tone::Dim, ["failover to ", "→ "].map(|start| start.to_owned() + &joined(nodes, " ")).into())
+            let note = format!("spare: {}", joined(nodes, " "));
+            let short = scene.shortener().with_short_names(&note);
+            (Tone::Dim, vec![note, short])
         }
         Some(Takeover::Impossible(_)) => (Tone::Warn, vec!["no failover".to_owned()]),
         Some(Takeover::Confined) => (Tone::Dim, vec!["only this node".to_owned()]),
         Some(Takeover::NotChecked(_)) | None => (Tone::Dim, Vec::new()),
     };
     let gap = if cells.text().ends_with("  ") { 0 } else { 2 };
-    match notes.into_iter().find(|note| cells.columns() + gap + width(note) <= room) {
+    match first_fitting(notes, room.saturating_sub(cells.columns() + gap)) {
         Some(note) => cells.space(gap).and(tone, note),
         None => cells,
     }

@@ -1,13 +1,13 @@
 //! The summary of a hidden pane.
 
 use super::empty;
-use crate::app::{Pane, Tone};
+use crate::app::{Pane, Tone, first_fitting};
 use crate::model::{DrbdMode, Feed, LinkState, ReplicaVolume};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 
-/// The summary of a pane, with its tone.
-pub(in crate::ui) fn summarize(pane: Pane, scene: &Scene<'_>) -> (Tone, String) {
+/// The summary of a pane, with its tone. An event is shortened to `room` columns.
+pub(in crate::ui) fn summarize(pane: Pane, room: usize, scene: &Scene<'_>) -> (Tone, String) {
     match pane {
         Pane::Nodes => {
             let nodes = &scene.state.nodes;
@@ -66,7 +66,10 @@ pub(in crate::ui) fn summarize(pane: Pane, scene: &Scene<'_>) -> (Tone, String) 
             Some(event) => {
                 let at = scene.event_time(event.at);
                 let tone = symbols::severity(event.severity).0;
-                (tone, format!("{at} {} {}", event.subject, event.words))
+                let text = format!("{} {}", event.subject, event.words);
+                let short = scene.shortener().with_short_names(&text);
+                let whole = first_fitting([format!("{at} {text}"), format!("{at} {short}"), short], room);
+                (tone, whole.unwrap_or_else(|| format!("last at {at}")))
             }
         },
     }

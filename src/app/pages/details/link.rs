@@ -1,6 +1,6 @@
 //! Details of a link between two nodes: the state reported by each, addresses, latency.
 
-use super::{Line, PageBuilder, PageContext, Tone, findings_about, mentions};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about};
 use crate::app::labels::{self, or_unknown};
 use crate::app::units::{count, latency};
 use crate::model::{LinkState, NodeId, NodeName, ReachableLink, View};
@@ -25,7 +25,7 @@ pub(super) fn write(context: &PageContext<'_>, number: u32, a: &NodeName, b: &No
         let line = Line::of(Tone::Accent, node.to_string()).then(": ").and(tone, word);
         page.item(2, line.and(Tone::Dim, format!(", {address}")));
     }
-    findings_about(context, |subject| is_about(subject, number, a, b), page);
+    findings_about(context, |subject| subject.includes_link(number, [a, b]), page);
     let up = row.state() == Some(&LinkState::Connected);
     page.heading(if up { "Latency:" } else { "Latency while connected:" });
     for (local, peer) in [(a, b), (b, a)] {
@@ -33,13 +33,6 @@ pub(super) fn write(context: &PageContext<'_>, number: u32, a: &NodeName, b: &No
     }
     put_latency_range(&row.trail, page);
     put_paths(context, number, a, b, page);
-}
-
-/// Whether a finding's subject is this link, or all links between these nodes.
-fn is_about(subject: &str, number: u32, a: &NodeName, b: &NodeName) -> bool {
-    let ends = mentions(subject, a.as_str()) && mentions(subject, b.as_str());
-    let this = format!("link {number}");
-    subject == this || (ends && (!subject.starts_with("link ") || subject.starts_with(&format!("{this} "))))
 }
 
 /// The data of node `local`, and the Corosync ID of node `peer`.

@@ -3,7 +3,7 @@
 use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::labels::severity_tone;
 use crate::app::{Subject, labels};
-use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Parameters, Text};
+use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Parameters, Text, Topic};
 
 mod finding;
 mod link;
@@ -79,7 +79,6 @@ fn reported_by_nodes(context: &PageContext<'_>, keys: &[FactKey], page: &mut Pag
                 Some(fact) if row.differs => (Tone::Differs, fact.to_string()),
                 Some(fact) => (Tone::Plain, fact.to_string()),
             };
-            let age_tone = if age_tone == Tone::Good { Tone::Dim } else { age_tone };
             lines.push(vec![
                 (Tone::Accent, format!("{} reports:", context.node_name(key))),
                 (tone, text),
@@ -90,15 +89,9 @@ fn reported_by_nodes(context: &PageContext<'_>, keys: &[FactKey], page: &mut Pag
     }
 }
 
-/// Whether the subject of a finding contains a name.
-fn mentions(subject: &str, name: &str) -> bool {
-    subject == name || subject.split(' ').any(|word| word == name)
-}
-
 /// The findings on a subject, if any.
-fn findings_about(context: &PageContext<'_>, about: impl Fn(&str) -> bool, page: &mut PageBuilder) {
-    let findings: Vec<_> =
-        context.cluster.findings().iter().filter(|finding| about(finding.key.subject.as_str())).collect();
+fn findings_about(context: &PageContext<'_>, about: impl Fn(&Topic) -> bool, page: &mut PageBuilder) {
+    let findings = context.cluster.findings_about(about);
     if findings.is_empty() {
         return;
     }

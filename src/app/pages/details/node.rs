@@ -1,12 +1,12 @@
 //! Details of a node: state, connection, resources, fencing, links, DRBD, attributes.
 
-use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, mentions, reported_by_nodes};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reported_by_nodes};
 use crate::app::clock::span;
 use crate::app::labels::{self, or_unknown, yes_no};
 use crate::app::units;
 use crate::model::{
-    DiskState, DrbdMode, DrbdRole, FactKey, Feed, FenceEvent, FenceStatus, Freshness, LinkState, NodeKind, NodeName,
-    NodeRow, NodeState, PacemakerStatus, ResourceId, View,
+    DiskState, DrbdMode, DrbdRole, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Health, LinkState,
+    NodeConnection, NodeKind, NodeName, NodeRow, NodeState, PacemakerStatus, ResourceId, View,
 };
 
 /// Writes the details of a node.
@@ -18,7 +18,7 @@ pub(super) fn write(context: &PageContext<'_>, name: &NodeName, page: &mut PageB
     };
     let view = row.key.as_ref().and_then(|key| context.cluster.views().get(key));
     state(context, row, page);
-    findings_about(context, |subject| mentions(subject, name.as_str()), page);
+    findings_about(context, |subject| subject.involves(name), page);
     reported_by_nodes(context, &[FactKey::Node(name.clone()), FactKey::Fencing(name.clone())], page);
     identity(row, view, page);
     if let Some(view) = view {
@@ -57,12 +57,14 @@ fn state(context: &PageContext<'_>, row: &NodeRow, page: &mut PageBuilder) {
             (member.shutdown, true, "shutting down"),
         ];
         flags(set, page);
-        if let Some(health) = member.health {
+        // Pacemaker reports green also for a dead node, and for one without health attributes.
+        if let Some(health) = member.health.filter(|health| *health != Health::Green && row.state.is_up()) {
             page.item(2, Line::plain(format!("node health {}", format!("{health:?}").to_lowercase())));
         }
     }
     let (tone, text, fix) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
-    page.field("connection", Line::of(tone, text));
+    let is_live = matches!(row.sight, NodeConnection::Connected(Freshness::Live, _));
+    page.field("connection", if is_live { Line::plain("live") } else { Line::of(tone, text) });
     if let Some(fix) = fix {
         page.field("fix", Line::of(Tone::Accent, fix));
     }
@@ -102,7 +104,7 @@ fn feeds(context: &PageContext<'_>, view: &View, page: &mut PageBuilder) {
     let rows = Feed::ALL.map(|feed| {
         let (tone, age) = labels::feed_age(view, feed, context.now);
         let mode = match view.drbd_mode.filter(|_| feed == Feed::Drbd) {
-            Some(DrbdMode::Events) => ", live events",
+            Some(DrbdMode::Events) => ", by events",
             Some(DrbdMode::Polled) => ", polled: this DRBD version has no live events",
             Some(DrbdMode::Absent) => ", no DRBD",
             None => "",

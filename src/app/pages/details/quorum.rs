@@ -3,7 +3,7 @@
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, reported_by_nodes};
 use crate::app::labels::{self, or_unknown, yes_no};
 use crate::app::units::{count, joined};
-use crate::model::{FactKey, Partition, QuorumStatus};
+use crate::model::{FactKey, Partition, QuorumStatus, Topic};
 
 /// Writes the page of the votes.
 pub(super) fn write(context: &PageContext<'_>, page: &mut PageBuilder) {
@@ -40,7 +40,7 @@ pub(super) fn partition(context: &PageContext<'_>, at: usize, page: &mut PageBui
 }
 
 fn findings(context: &PageContext<'_>, page: &mut PageBuilder) {
-    findings_about(context, |subject| matches!(subject, "cluster" | "quorum" | "partition"), page);
+    findings_about(context, |subject| *subject == Topic::Cluster, page);
 }
 
 fn votes(quorum: &QuorumStatus, old: bool, page: &mut PageBuilder) {

@@ -32,8 +32,9 @@ pub(super) fn write(
         return;
     };
     focus(context, replica, part, page);
-    let about = |finding: &&Finding| finding.key.is_about(replica);
-    let findings: Vec<&Finding> = context.cluster.findings().iter().filter(about).collect();
+    let findings = context.cluster.findings_about(|subject| {
+        subject.drbd() == Some(name) || subject.resource().is_some_and(|id| context.cluster.is_agent_of(id, name))
+    });
     for finding in &findings {
         page.item(0, finding_line(context, finding));
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, mentions, reported_by_nodes};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reported_by_nodes};
 use crate::app::labels::{self, yes_no};
 use crate::app::units::joined;
 use crate::app::{Branch, ResourcePath};
@@ -36,7 +36,7 @@ pub(super) fn write(
     }
     members(context, branch, &primitives, page);
     parameters(&ids, all_parameters, page);
-    findings_about(context, |subject| ids.iter().any(|id| mentions(subject, id.as_str())), page);
+    findings_about(context, |subject| ids.iter().any(|id| context.cluster.concerns(subject, id)), page);
     failures("Failures:", status, |id, node| ids.contains(id).then(|| format!("{id} on {node}")), page);
     constraints(context, status, &ids.iter().copied().chain(parents).collect(), page);
     let keys: Vec<FactKey> = ids.iter().map(|id| FactKey::Resource((*id).clone())).collect();

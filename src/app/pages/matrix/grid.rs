@@ -1,0 +1,189 @@
+//! The table of the matrix: a column for each service, or else a summary of each case.
+
+use super::sign;
+use crate::action::whatif::{Answer, MatrixRow, Outlook, Question, ResourceOutcome};
+use crate::app::pages::builder::{columns, cut_middle};
+use crate::app::units::{count, joined};
+use crate::app::{Line, Shortener, Tone, first_fitting, padded};
+use crate::model::ResourceId;
+
+/// The width of the result: a sign and the longest word.
+const VERDICT_WIDTH: usize = 11;
+
+/// The smallest width of a service column.
+const MIN_COLUMN_WIDTH: usize = 4;
+
+/// The width to which the name of a service is cut if the table does not fit.
+const CUT_HEADING_WIDTH: usize = 14;
+
+/// The forms of the table, the widest first. Each also has the savings of those before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum GridForm {
+    Full,
+    CutHeadings,
+    BriefCells,
+    ShortNames,
+    Summaries,
+}
+
+struct ServiceColumn<'a> {
+    id: &'a ResourceId,
+    width: usize,
+}
+
+/// The form of the table, and the widths of its columns.
+pub(super) struct Grid<'a> {
+    form: GridForm,
+    shortener: Shortener<'a>,
+    width: usize,
+    title_width: usize,
+    services: Vec<ServiceColumn<'a>>,
+}
+
+impl<'a> Grid<'a> {
+    pub(super) fn fitting(rows: &'a [MatrixRow], shortener: Shortener<'a>, width: usize) -> Self {
+        [GridForm::Full, GridForm::CutHeadings, GridForm::BriefCells, GridForm::ShortNames]
+            .into_iter()
+            .map(|form| Self::new(form, rows, shortener, width))
+            .find(Self::fits)
+            .unwrap_or_else(|| Self::new(GridForm::Summaries, rows, shortener, width))
+    }
+
+    fn new(form: GridForm, rows: &'a [MatrixRow], shortener: Shortener<'a>, width: usize) -> Self {
+        let shortener = if form >= GridForm::ShortNames { shortener } else { Shortener::default() };
+        let mut grid = Self { form, shortener, width, title_width: 0, services: Vec::new() };
+        grid.title_width = rows.iter().map(|row| columns(&grid.title(&row.question))).max().unwrap_or(0);
+        if form == GridForm::Summaries {
+            grid.title_width = grid.title_width.min(width / 2);
+            return grid;
+        }
+        let answers = rows.iter().filter_map(|row| row.answer.as_ref());
+        let max_heading = if form == GridForm::Full { usize::MAX } else { CUT_HEADING_WIDTH };
+        for service in answers.clone().flat_map(|answer| &answer.services).filter(|service| !service.fence_device) {
+            if !grid.fits() {
+                break;
+            }
+            let id = &service.id;
+            if grid.services.iter().all(|column| column.id != id) {
+                let cells = answers.clone().map(|answer| grid.cell(answer, id).columns());
+                let width = cells.fold(columns(id.as_str()).clamp(MIN_COLUMN_WIDTH, max_heading), usize::max);
+                grid.services.push(ServiceColumn { id, width });
+            }
+        }
+        grid
+    }
+
+    fn fits(&self) -> bool {
+        let services: usize = self.services.iter().map(|column| 1 + column.width).sum();
+        2 + self.title_width + 2 + VERDICT_WIDTH + services <= self.width
+    }
+
+    pub(super) fn head(&self) -> Line {
+        let line = Line::plain("  ").and(Tone::Title, padded("what if", self.title_width)).then("  ");
+        let mut line = line.and(Tone::Title, padded("", VERDICT_WIDTH));
+        if self.services.is_empty() {
+            return line.and(Tone::Title, " result");
+        }
+        for column in &self.services {
+            line = line.then(" ").and(Tone::Title, padded(&cut_middle(column.id.as_str(), column.width), column.width));
+        }
+        line
+    }
+
+    pub(super) fn line(&self, row: &MatrixRow, chosen: bool, running: bool) -> Line {
+        let cursor = if chosen { "▸ " } else { "  " };
+        let tone = if chosen { Tone::Title } else { Tone::Plain };
+        let title = padded(&cut_middle(&self.title(&row.question), self.title_width), self.title_width);
+        let line = Line::of(Tone::Accent, cursor).and(tone, title).then("  ");
+        let Some(answer) = &row.answer else {
+            return line.and(Tone::Accent, if running { "running …" } else { "" });
+        };
+        let (tone, sign) = sign(answer.outlook);
+        let mut line = line.and(tone, padded(&format!("{sign} {}", verdict(answer)), VERDICT_WIDTH));
+        if self.services.is_empty() {
+            let summary = self.summary(answer, self.width.saturating_sub(line.columns() + 1));
+            return line.then(" ").then(summary);
+        }
+        for column in &self.services {
+            let cell = self.cell(answer, column.id);
+            let gap = " ".repeat(column.width.saturating_sub(cell.columns()));
+            line = line.then(" ").joined(cell).then(gap);
+        }
+        line
+    }
+
+    fn title(&self, question: &Question) -> String {
+        self.shortener.with_short_names(&match question {
+            Question::NodesDown(nodes) => format!("{} lost", joined(nodes, " + ")),
+            Question::LinkDown(number) => format!("link {number} down"),
+            Question::ResourceFails(id, node) => format!("{id} fails on {node}"),
+            Question::Reboot(node) => format!("{node} rebooted"),
+        })
+    }
+
+    /// The result for a service: the nodes where it recovers or is promoted, the remaining instances, `down`, or `·` if unchanged.
+    fn cell(&self, answer: &Answer, id: &ResourceId) -> Line {
+        let is_brief = self.form >= GridForm::BriefCells;
+        match answer.services.iter().find(|service| service.id == *id).map(|service| &service.fate) {
+            Some(ResourceOutcome::Unchanged) => Line::of(Tone::Dim, "·"),
+            Some(ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes)) if is_brief => {
+                Line::of(Tone::Accent, format!("on {}", self.shortener.with_short_names(&joined(nodes, "+"))))
+            }
+            Some(ResourceOutcome::Recovered(nodes)) => {
+                Line::of(Tone::Accent, format!("recovers on {}", joined(nodes, "+")))
+            }
+            Some(ResourceOutcome::Promoted(nodes)) => {
+                Line::of(Tone::Accent, format!("promoted on {}", joined(nodes, "+")))
+            }
+            Some(ResourceOutcome::Fewer(nodes, before)) => {
+                Line::of(Tone::Dim, format!("{} of {before} {}", nodes.len(), if is_brief { "run" } else { "running" }))
+            }
+            // The cluster would not detect the failure, and change nothing.
+            Some(ResourceOutcome::Down)
+                if matches!(answer.question, Question::ResourceFails(..)) && answer.changes.is_empty() =>
+            {
+                Line::of(Tone::Bad, "no monitor")
+            }
+            Some(ResourceOutcome::Down) => Line::of(Tone::Bad, "down"),
+            Some(ResourceOutcome::Unknown) | None => Line::of(Tone::Dim, "?"),
+        }
+    }
+
+    /// The services that stay down, or else those that recover; their number if the names do not fit. Fence devices are left out.
+    fn summary(&self, answer: &Answer, room: usize) -> String {
+        let mut down = Vec::new();
+        let mut recovered = Vec::new();
+        for service in answer.services.iter().filter(|service| !service.fence_device) {
+            match &service.fate {
+                ResourceOutcome::Down => down.push(&service.id),
+                ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes) => {
+                    recovered.push(format!(
+                        "{} on {}",
+                        service.id,
+                        self.shortener.with_short_names(&joined(nodes, "+"))
+                    ));
+                }
+                _ => {}
+            }
+        }
+        if !down.is_empty() {
+            let named = first_fitting([format!("down: {}", joined(&down, ", "))], room);
+            return named.unwrap_or_else(|| format!("{} down", count(down.len(), "service")));
+        }
+        match recovered.first() {
+            _ if answer.outlook != Outlook::Fine => self.shortener.fit(answer.headline(), room),
+            None => "no service moves".to_owned(),
+            Some(first) => first_fitting([recovered.join(", "), format!("{first} (+{})", recovered.len() - 1)], room)
+                .unwrap_or_else(|| count(recovered.len(), "service")),
+        }
+    }
+}
+
+/// The result of a case in one word.
+fn verdict(answer: &Answer) -> &'static str {
+    match answer.outlook {
+        Outlook::Fine => "recovers",
+        Outlook::Down if answer.quorum == Some(false) => "no quorum",
+        outlook => outlook.word(),
+    }
+}

@@ -1,0 +1,167 @@
+//! Shorter forms of a text that does not fit.
+//!
+//! Texts begin with the state, and go on with its cause and details. So a text first loses what carries no meaning, then the
+//! part that all node names share, and then whole clauses from its end. `…` shows that a clause is missing.
+
+use std::collections::BTreeSet;
+
+use unicode_width::UnicodeWidthStr;
+
+use super::cut;
+use crate::model::{Cluster, NodeRow};
+
+/// Phrases with a shorter form of the same meaning.
+const ABBREVIATIONS: [(&str, &str); 3] =
+    [(" more)", ")"), ("UNCLEAN (offline)", "UNCLEAN"), (" copies UpToDate", " UpToDate")];
+
+const CLAUSE_SEPARATORS: [&str; 5] = ["; ", ", ", ": ", " (", " | "];
+
+/// A clause that begins like this changes the meaning of the one before it, so they stay together.
+const QUALIFIERS: [&str; 5] = [", or ", ", but ", ", not ", ", do not ", " (no "];
+
+/// The start of a warning, which is the last clause to go.
+const PROHIBITION: &str = "do not ";
+
+/// The first of these forms that fits into `room` columns.
+pub(crate) fn first_fitting<T: AsRef<str>>(forms: impl IntoIterator<Item = T>, room: usize) -> Option<T> {
+    forms.into_iter().find(|form| form.as_ref().width() <= room)
+}
+
+/// Shortens the texts about one cluster. The default leaves all names as they are.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Shortener<'a> {
+    nodes: &'a [NodeRow],
+}
+
+impl<'a> Shortener<'a> {
+    pub(crate) fn of(cluster: &'a Cluster) -> Self {
+        Self { nodes: &cluster.state().nodes }
+    }
+
+    /// The longest form of `text` that fits into `room` columns.
+    pub(crate) fn fit(self, text: &str, room: usize) -> String {
+        if text.width() <= room {
+            return text.to_owned();
+        }
+        let abbreviated = abbreviated(text);
+        let renamed = self.with_short_names(&abbreviated);
+        first_fitting([abbreviated, renamed.clone()], room)
+            .or_else(|| first_fitting(fewer_clauses(&renamed), room))
+            .unwrap_or_else(|| whole_words(&renamed, room))
+    }
+
+    /// The text with `node-1` for `ha-node-1.example.org`. A resource such as `fence-ha-node-1` keeps its name.
+    pub(crate) fn with_short_names(self, text: &str) -> String {
+        let names: Vec<&str> = self.nodes.iter().map(|row| row.name.as_str()).collect();
+        let short = short_names(&names);
+        let mut renamed = String::new();
+        for piece in text.split_inclusive(ends_name) {
+            let name = piece.trim_end_matches(ends_name);
+            match names.iter().zip(&short).find(|(long, _)| **long == name) {
+                Some((long, short)) => renamed.push_str(&piece.replacen(long, short, 1)),
+                None => renamed.push_str(piece),
+            }
+        }
+        renamed
+    }
+}
+
+fn ends_name(c: char) -> bool {
+    !c.is_alphanumeric() && !"-_.".contains(c)
+}
+
+fn abbreviated(text: &str) -> String {
+    // In `DRBD store: …`, the name of the volume is enough.
+    let named =
+        text.strip_prefix("DRBD ").filter(|rest| rest.split(' ').next().is_some_and(|name| name.ends_with(':')));
+    ABBREVIATIONS.iter().fold(named.unwrap_or(text).to_owned(), |text, (long, short)| text.replace(long, short))
+}
+
+/// The names without their domain and without the first parts that all have, as long as they stay distinct and readable.
+fn short_names<'n>(names: &[&'n str]) -> Vec<&'n str> {
+    let hosts: Vec<&str> = names.iter().filter_map(|name| name.split('.').next()).collect();
+    let mut short = if are_usable(&hosts) { hosts } else { names.to_vec() };
+    while let Some(shorter) = without_first_part(&short).filter(|shorter| are_usable(shorter)) {
+        short = shorter;
+    }
+    short
+}
+
+fn without_first_part<'n>(names: &[&'n str]) -> Option<Vec<&'n str>> {
+    let part = names.first()?.split_inclusive('-').next()?;
+    names.iter().map(|name| name.strip_prefix(part)).collect()
+}
+
+fn are_usable(names: &[&str]) -> bool {
+    names.iter().all(|name| name.len() > 1 && name.starts_with(char::is_alphabetic))
+        && names.iter().collect::<BTreeSet<_>>().len() == names.len()
+}
+
+/// The forms of a text that lack whole clauses, the longest first.
+fn fewer_clauses(text: &str) -> Vec<String> {
+    let splits = text.char_indices().rev().filter_map(|(at, _)| text.split_at_checked(at));
+    let mut forms: Vec<String> =
+        splits.filter(|(kept, rest)| can_end_between(kept, rest)).map(|(kept, _)| format!("{kept} …")).collect();
+    if text.contains(PROHIBITION) {
+        forms.retain(|form| form.contains(PROHIBITION));
+        let mut rest = forms.last().map_or(text, |form| form.trim_end_matches(" …")).to_owned();
+        while let Some((_, later)) = rest.split_once([':', ',']).filter(|(_, later)| later.contains(PROHIBITION)) {
+            rest = later.trim_start().to_owned();
+            forms.push(rest.clone());
+        }
+    }
+    forms
+}
+
+fn can_end_between(kept: &str, rest: &str) -> bool {
+    CLAUSE_SEPARATORS.iter().any(|separator| rest.starts_with(separator))
+        && !QUALIFIERS.iter().any(|qualifier| rest.starts_with(qualifier))
+        && kept.matches('(').count() == kept.matches(')').count()
+        // A subject such as `store` or `link 0` states nothing.
+        && kept.split(' ').filter(|word| word.contains(char::is_alphabetic)).count() > 1
+}
+
+/// The last resort. Half a word or half a number could be read as another one.
+fn whole_words(text: &str, room: usize) -> String {
+    let starts = text.rmatch_indices(' ').filter_map(|(at, _)| text.get(..at));
+    let forms = starts.map(|start| format!("{} …", start.trim_end_matches([',', ';', ' '])));
+    first_fitting(forms, room).unwrap_or_else(|| cut(text, room))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SPLIT_BRAIN: &str = "DRBD store: split brain likely, do not fail over; both ends StandAlone (+2 more)";
+
+    #[test]
+    fn a_warning_is_the_last_clause_to_go() {
+        for room in 0..90 {
+            let short = Shortener::default().fit(SPLIT_BRAIN, room);
+            assert!(short.width() <= room, "{short}");
+            assert_eq!(short.contains("do not fail over"), room >= 16, "{short}");
+            assert!(room < 36 || short.contains("split brain likely"), "{short}");
+        }
+    }
+
+    #[test]
+    fn only_whole_clauses_go() {
+        for (text, room, short) in [
+            ("n2 StandAlone: split brain, or disconnected by hand", 40, "n2 StandAlone …"),
+            ("fencing pending (reboot, requested by n2)", 30, "fencing pending …"),
+            ("link 0: disconnected on n1, connected on n3", 22, "link 0: disconnected …"),
+            ("DRBD down on n2: module missing", 20, "DRBD down on n2 …"),
+        ] {
+            assert_eq!(Shortener::default().fit(text, room), short);
+        }
+    }
+
+    #[test]
+    fn short_names_stay_distinct_and_readable() {
+        assert_eq!(short_names(&["ha-node-1", "ha-node-2"]), ["node-1", "node-2"]);
+        assert_eq!(short_names(&["prod-db1.example.org", "prod-db2.example.org"]), ["db1", "db2"]);
+        for names in [["db.north", "db.south"], ["10.0.0.1", "11.0.0.1"], ["node-a", "node-b"], ["alpha", "alphabet"]] {
+            assert_eq!(short_names(&names), names);
+        }
+    }
+}
