@@ -3,7 +3,7 @@
 use super::FooterKey;
 use crate::action::{ActionTarget, FenceAction, Intent, Switch};
 use crate::app::{App, Command, Pane, ResourcePath, Subject};
-use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, Role, Takeover};
+use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, Role, Rule, Takeover};
 
 const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "failover", |_| true);
 const PROMOTE: FooterKey = FooterKey::action(Command::Promote, "promote", |_| true);
@@ -100,10 +100,7 @@ impl App {
         keys.extend(self.paused_since().map(|_| FooterKey::page(Command::Pause, "resume")));
         keys.extend(self.actions.is_running().then_some(FooterKey::page(Command::Action, "show action")));
         keys.extend(self.has_split_brain().then(|| FooterKey::of(Command::Compare)));
-        let is_down = cluster.connected().next().is_some()
-            && cluster.connected().all(|(_, view)| view.runs_pacemaker() == Some(false))
-            && !cluster.is_without_pacemaker();
-        keys.extend(is_down.then_some(START_STACK));
+        keys.extend(cluster.has_problem(Rule::ClusterDown).then_some(START_STACK));
         let maintenance_mode = cluster.state().status.as_ref().and_then(|status| status.options.maintenance_mode);
         keys.extend((maintenance_mode == Some(true)).then_some(END_MAINTENANCE_MODE));
         keys
@@ -141,7 +138,7 @@ impl App {
         let reboots = FooterKey::page(Command::Reboots, "reboot check");
         match row.state {
             _ if self.is_lost(name) => RowKeys::likely(&[FENCE]).others(&[FooterKey::of(Command::PerNode)]),
-            _ if is_stopped && !cluster.is_without_pacemaker() => RowKeys::likely(&[START_STACK]),
+            _ if is_stopped && !cluster.has_problem(Rule::WithoutPacemaker) => RowKeys::likely(&[START_STACK]),
             state if state.is_gone() && !row.sight.is_fresh() => RowKeys::likely(&[POWER_ON]),
             _ if !cluster.state().has_fresh_status() => RowKeys::default(),
             NodeState::Online => RowKeys::likely(&[STANDBY]).others(&[MAINTENANCE, reboots, PROMOTE_HERE]),

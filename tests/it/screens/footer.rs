@@ -61,6 +61,7 @@ fn the_likeliest_key_comes_first_at_each_width() {
         ("standby, and standby after", Pane::Nodes, "ha-node-3", "s online ha-node-3"),
         ("a node in maintenance", Pane::Nodes, "ha-node-1", "m end maintenance ha-node-1"),
         ("a lost node is UNCLEAN", Pane::Nodes, "ha-node-1", "F fence ha-node-1"),
+        ("Pacemaker stopped on all nodes", Pane::Nodes, "ha-node-1", "O start"),
         ("a stopped group", Pane::Resources, "web", "w why"),
         ("a disabled group", Pane::Resources, "web", "t start web"),
         ("a resource that was recovered", Pane::Resources, "web", "c cleanup web"),
