@@ -152,7 +152,8 @@ impl Wizard {
             (WizardPage::Fencing, draft.fencing.is_some()),
         ];
         let answered = answered.into_iter().filter(|(_, is_answered)| *is_answered).map(|(page, _)| page).collect();
-        let mut wizard = Self::with(draft, answered, Some(file), planner);
+        let saved = Some(draft.text());
+        let mut wizard = Self { saved, ..Self::with(draft, answered, Some(file), planner) };
         let open = wizard.pages().find(|page| !wizard.answered.contains(page));
         wizard.open(open.unwrap_or(WizardPage::Review));
         if wizard.page != WizardPage::Machines {
@@ -318,7 +319,19 @@ impl Wizard {
 
     /// Saves the answers so far. The parts of later pages are missing in the file, so that the next session continues here.
     fn save(&mut self, overwrite: bool) {
+        // A refused answer on another page must not replace a line that works.
+        if self.spec().is_none() {
+            return;
+        }
         let (Some(saved), Some(_)) = (&mut self.saved, &self.file) else { return };
+        // With the other kind of machines, the questions begin again, and the file would lose its later answers.
+        let loses_answers = Draft::parse(saved).is_ok_and(|old| {
+            old.machines.is_some() != self.draft.machines.is_some() && !(old.name.is_empty() && old.volumes.is_empty())
+        });
+        if loses_answers && !overwrite {
+            self.dialog = Some(Dialog::Overwrite);
+            return;
+        }
         let mut draft = self.draft.clone();
         let is_unanswered = |page| !self.answered.contains(&page);
         if is_unanswered(WizardPage::Network) {

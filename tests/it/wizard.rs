@@ -530,3 +530,30 @@ fn pasted_lines_are_values_and_a_third_one_is_named() {
     session.key(Key::Enter);
     assert!(session.shows("for a third server, set Nodes to 3"));
 }
+
+#[test]
+fn other_kind_of_machines_replaces_a_file_only_after_confirmation() {
+    let draft = Draft::parse(&Session::reviewed().file).unwrap();
+    let mut session = Session::with(Wizard::from_draft(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
+    (0..6).for_each(|_| session.key(Key::Esc));
+    session.key(Key::Up);
+    (0..2).for_each(|_| session.key(Key::Enter));
+    assert!(session.shows("Overwrite it?") && session.file.is_empty(), "{}", session.screen(80, 24));
+    session.key(Key::Char('y'));
+    assert!(session.file.contains("[machines]"));
+}
+
+#[test]
+fn refused_answer_is_not_saved_from_another_page() {
+    let mut session = Session::reviewed();
+    let before = session.file.clone();
+    session.key(Key::Esc);
+    (0..2).for_each(|_| session.key(Key::Tab));
+    session.key(Key::Ctrl('u'));
+    session.text("hunter2");
+    session.key(Key::Enter);
+    assert!(session.shows("a secret does not belong into this file"), "{}", session.screen(80, 24));
+    session.key(Key::Esc);
+    session.key(Key::Enter);
+    assert_eq!(session.file, before);
+}

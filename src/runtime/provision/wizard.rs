@@ -13,14 +13,14 @@ use tokio::time::{Interval, MissedTickBehavior, interval};
 use super::demo::Demo;
 use super::driver::{self, log_output, log_start, perform};
 use super::survey::survey;
-use super::{Access, Connections, Log, Purpose, TestRun, TestView};
+use super::{Access, Connections, LocalHost, Log, Purpose, TestRun, TestView};
 use crate::app::FaultOffer;
 use crate::cli::Options;
 use crate::error::UserError;
 use crate::provision::draft::Draft;
 use crate::provision::survey::Survey;
-use crate::provision::{ApplyOrder, Spec, TestPart};
-use crate::report::failover_test_text;
+use crate::provision::{ApplyOrder, PlanState, Request, Spec, Task, TestPart};
+use crate::report::{failover_test_text, overview_text};
 use crate::runtime::select::HostPaths;
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, user_file};
@@ -295,13 +295,26 @@ impl EffectRunner {
         let (connections, clock) = (self.connections.clone()?, self.clock);
         let spec = Arc::clone(connections.spec()?);
         let real = match &self.backend {
-            Backend::Real(files) => Some((files.folder.clone(), files.state.clone())),
+            Backend::Real(files) => {
+                Some((files.folder.clone(), files.state.clone(), LocalHost::read(files.paths.host.clone())))
+            }
             Backend::Simulated(_) => None,
         };
         Some(Box::pin(async move {
-            let run = TestRun { spec: Arc::clone(&spec), facts: connections.read().await, clock, view };
+            let mut run = TestRun { spec: Arc::clone(&spec), facts: connections.read().await, clock, view };
             let ended = match real {
-                Some((folder, state)) => Box::pin(run.on_machines(&connections, &TestPart::ALL, &folder, state)).await,
+                Some((folder, state, local_host)) => {
+                    if let Err(error) = connections.add_new_keys(&mut run.facts).await {
+                        return error.to_string();
+                    }
+                    // Some states refuse only a test, so the plan of the review does not show them.
+                    let plan = local_host.plan(&Request { task: Task::Test, ..Request::default() }, &spec, &run.facts);
+                    if plan.state() != PlanState::Done {
+                        let overview = overview_text(&spec, &run.facts, &plan, false);
+                        return format!("not started: `hatui provision plan` must find nothing to do\n\n{overview}");
+                    }
+                    Box::pin(run.on_machines(&connections, &TestPart::ALL, &folder, state)).await
+                }
                 None => Box::pin(run.simulated()).await,
             };
             match ended {
