@@ -7,7 +7,10 @@ apt_sources() {
   for file in /etc/apt/sources.list.d/{ubuntu,debian}.sources /etc/apt/sources.list; do
     [ -r "$file" ] || continue
     while read -r url; do
-      first=${first:-$url}
+      # sources.list can begin with the source of a vendor.
+      if [[ $file = *.sources || ${url%/} =~ /(ubuntu|ubuntu-ports|debian|debian\.list)$ || ${url%/} = "${HATUI_MIRROR-}" ]]; then
+        first=${first:-$url}
+      fi
       # A login is a secret.
       [[ $url = *@* ]] || say apt-source file="$file" url="${url%/}"
     done < <(grep -E '^\s*(deb|URIs:)' "$file" | grep -oE '(https?|mirror\+file)://\S+')

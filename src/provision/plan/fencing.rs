@@ -177,10 +177,17 @@ impl<'a> PlannedDevice<'a> {
 
 /// The name to write for the cluster option with this old name. From Pacemaker 3.0.2 on, `crm_verify` fails with an old name.
 fn option_name<'n>(planner: &Planner<'_>, name: &'n str) -> &'n str {
-    let versions = planner.machines.iter().filter_map(|machine| Version::parse(machine.packages.get("pacemaker")?));
-    match versions.min() {
+    let versions: Vec<_> =
+        planner.machines.iter().map(|machine| Version::parse(machine.packages.get("pacemaker")?)).collect();
+    // After an upgrade of the package, daemons that know only the old names may still run.
+    let has_old_names = planner
+        .cib()
+        .root()
+        .is_some_and(|root| root.option(name).is_some() || root.option("stonith-enabled").is_some());
+    let may_use_new_name = !has_old_names && versions.iter().all(Option::is_some) && planner.adds_precautions();
+    match versions.into_iter().flatten().min() {
         Some(oldest) if oldest < Version(3, 0, 2) => name,
-        Some(_) if planner.adds_precautions() => option_names(name).next().unwrap_or(name),
+        Some(_) if may_use_new_name => option_names(name).next().unwrap_or(name),
         _ => planner.cib().option_name(name),
     }
 }

@@ -24,7 +24,9 @@ pub(super) fn steps(planner: &mut Planner<'_>, node_index: usize, due: &[String]
     let access = &spec.origin.packages;
     let name = Some(spec.nodes[node_index].name.as_str());
     let machine = planner.facts.nodes[node_index].read();
-    if access.mirror.is_some() && machine.is_some_and(|machine| machine.details.apt_sources.is_empty()) {
+    if let (Some(mirror), Some(machine)) = (&access.mirror, machine)
+        && !machine.details.apt_sources.iter().any(|source| source.url == *mirror || may_be_distribution(source))
+    {
         let what = "`mirror` is not used: no source of Debian or Ubuntu found in /etc/apt";
         planner.check(Level::Warning, name, what, "configure the mirror on the node");
     }
@@ -88,18 +90,26 @@ fn check_answer(planner: &mut Planner<'_>, node_index: usize, due: &[String]) {
     }
 }
 
-/// By file, the URLs that a mirror replaces: those of the distribution, or else the first one. Others belong to vendors.
+/// By file, the URLs that a mirror replaces: those of the distribution, or else the first one that may be its mirror.
 fn outdated<'a>(sources: &'a [AptSource], mirror: &str) -> BTreeMap<&'a str, BTreeSet<&'a str>> {
     // Debian's security updates are an archive of their own, which a mirror need not have.
     let main = sources.iter().filter(|source| !source.url.contains("debian-security"));
     let has_official = main.clone().any(|source| source.url == mirror || is_official(&source.url));
-    let first = main.clone().next().filter(|_| !has_official).map(|source| &source.url);
+    let first =
+        main.clone().find(|source| may_be_distribution(source)).filter(|_| !has_official).map(|source| &source.url);
     let mut outdated: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
     for source in main.filter(|source| source.url != mirror && (is_official(&source.url) || Some(&source.url) == first))
     {
         outdated.entry(source.file.as_str()).or_default().insert(source.url.as_str());
     }
     outdated
+}
+
+/// `sources.list` can also have the sources of vendors, in any order.
+fn may_be_distribution(source: &AptSource) -> bool {
+    is_official(&source.url)
+        || ["/ubuntu.sources", "/debian.sources"].iter().any(|name| source.file.ends_with(name))
+        || ["/ubuntu", "/debian"].iter().any(|ending| source.url.ends_with(ending))
 }
 
 fn is_official(url: &str) -> bool {
@@ -119,5 +129,7 @@ fn rewrite(file: &str, urls: &BTreeSet<&str>, mirror: &str) -> Job {
     // Of the characters that these URLs may have, only two are special to sed.
     let patterns: Vec<_> = urls.iter().map(|url| url.replace('.', "[.]").replace('+', "[+]")).collect();
     let script = format!(r"s#({})/?(\s|$)#{mirror}\2#g", patterns.join("|"));
-    Job::Run(Argv::new("sed").args(["-E", "-i.orig", &script, file]), Input::Empty)
+    // Only the first copy is the original.
+    let edit = r#"[ -e "$2.orig" ] || cp -p "$2" "$2.orig" && sed -E -i "$1" "$2""#;
+    Job::Run(Argv::new("sh").args(["-c", edit, "sh", &script, file]), Input::Empty)
 }

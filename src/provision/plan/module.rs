@@ -53,6 +53,11 @@ fn lacking<'m>(module: &Module, machine: &'m Machine) -> BTreeMap<&'m str, &'m s
     kernels
 }
 
+/// Whether each kernel of a machine has the module, so that nothing is built.
+pub(super) fn is_installed(module: &Module, machine: &Machine) -> bool {
+    lacking(module, machine).is_empty()
+}
+
 fn kernel_title(kernel: &str) -> String {
     if kernel == FUTURE_KERNEL { "its kernel".to_owned() } else { format!("the kernel {kernel}") }
 }

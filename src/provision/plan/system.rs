@@ -101,8 +101,12 @@ pub(super) fn needs_drbd(spec: &Spec, node_index: usize) -> bool {
 /// The packages of a node.
 fn packages(planner: &Planner<'_>, node_index: usize) -> Vec<String> {
     let (spec, machine) = (planner.spec, &planner.machines[node_index]);
-    let needs = needs(planner, node_index).into_iter();
-    let mut packages: Vec<_> = needs.flat_map(|need| machine.os().packages(need)).collect();
+    let mut packages = Vec::new();
+    for need in needs(planner, node_index) {
+        let is_built = matches!(need, Need::Module(wanted) if module::is_installed(wanted, machine));
+        let names = machine.os().packages(need).into_iter();
+        packages.extend(names.filter(|name| !(is_built && PATCH_TOOLS.contains(&name.as_str()))));
+    }
     if spec.module.is_none() && needs_drbd(spec, node_index) && planner.upgrades() {
         packages.extend(machine.os().extra_modules(machine));
     }

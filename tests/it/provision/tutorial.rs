@@ -156,6 +156,26 @@ fn sources_of_a_node_move_to_the_archive_and_then_to_the_mirror_of_the_site() {
         assert_eq!(sandbox.shell("cat /etc/apt/sources.list.d/*.sources /etc/apt/sources.list"), expected);
     }
     assert_eq!(sandbox.shell("cat /run/proxy"), "http://proxy.example.org:3128\n");
+    assert!(sandbox.shell("cat /etc/apt/sources.list.d/ubuntu.sources.orig").contains("de.archive"));
+}
+
+#[test]
+fn source_of_a_vendor_is_not_replaced_by_the_mirror() {
+    let spec = Spec::parse(&format!("{EXISTING}{SITE}")).unwrap();
+    for (folder, is_replaced) in [("tools", false), ("debian", true)] {
+        let frame = format!("apt-source file=/etc/apt/sources.list url=http://apt.example.org/{folder}");
+        let plan = plan(&spec, &nodes(&spec, "debian 12", &[&frame], |_| {}));
+        assert_eq!(plan.steps.iter().any(|step| step.words.contains("sources.list")), is_replaced);
+        assert_eq!(checks_text(&plan.checks).contains("`mirror` is not used"), !is_replaced);
+    }
+}
+
+#[test]
+fn installed_module_needs_no_tool_for_a_patch() {
+    let spec = with_drbd("version = '9.3.3'\ngit = '/srv/drbd'");
+    let plan = plan(&spec, &nodes(&spec, "debian 12", &[], |machine| machine.drbd.module = "9.3.3".into()));
+    let Job::Install(names) = job(&plan, "install packages") else { panic!("{plan:?}") };
+    assert!(!names.iter().any(|name| name == "coccinelle"), "{names:?}");
 }
 
 #[test]
