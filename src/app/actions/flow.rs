@@ -206,7 +206,7 @@ impl Actions {
                     *refusal = fresh;
                     return;
                 }
-                if intent.is_of_stack() {
+                if intent.is_of_stack() || matches!(**intent, Intent::Resolve { .. }) {
                     let intent = (**intent).clone();
                     self.replan(&intent, Some(Text::new("")), LineEdit::default(), context);
                     // This is its first preview: it has only waited for the nodes.
