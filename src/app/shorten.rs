@@ -22,6 +22,9 @@ const QUALIFIERS: [&str; 5] = [", or ", ", but ", ", not ", ", do not ", " (no "
 /// The start of a warning, which is the last clause to go.
 const PROHIBITION: &str = "do not ";
 
+/// The end of a headline that limits its verdict, and therefore stays.
+const UNCHECKED: &str = "failover not checked";
+
 /// The first of these forms that fits into `room` columns.
 pub(crate) fn first_fitting<T: AsRef<str>>(forms: impl IntoIterator<Item = T>, room: usize) -> Option<T> {
     forms.into_iter().find(|form| form.as_ref().width() <= room)
@@ -99,6 +102,10 @@ fn are_usable(names: &[&str]) -> bool {
 
 /// The forms of a text that lack whole clauses, the longest first.
 fn fewer_clauses(text: &str) -> Vec<String> {
+    if let Some(state) = text.strip_suffix(UNCHECKED).and_then(|state| state.strip_suffix("; ")) {
+        let forms = fewer_clauses(state).into_iter().map(|form| format!("{form} {UNCHECKED}"));
+        return forms.chain([UNCHECKED.to_owned()]).collect();
+    }
     let splits = text.char_indices().rev().filter_map(|(at, _)| text.split_at_checked(at));
     let mut forms: Vec<String> =
         splits.filter(|(kept, rest)| can_end_between(kept, rest)).map(|(kept, _)| format!("{kept} …")).collect();
@@ -150,6 +157,7 @@ mod tests {
             ("n2 StandAlone: split brain, or disconnected by hand", 40, "n2 StandAlone …"),
             ("fencing pending (reboot, requested by n2)", 30, "fencing pending …"),
             ("link 0: disconnected on n1, connected on n3", 22, "link 0: disconnected …"),
+            ("2 nodes online, 7 resources running; failover not checked", 40, "2 nodes online … failover not checked"),
             ("DRBD down on n2: module missing", 20, "DRBD down on n2 …"),
         ] {
             assert_eq!(Shortener::default().fit(text, room), short);
