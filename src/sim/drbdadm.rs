@@ -3,12 +3,13 @@
 use super::answers::ToolOutput;
 use super::drbd_quorum::QuorumOptions;
 use super::drbd_roles::{DrbdError, Promotion};
-use super::replication::{SimConnectionState, SimResync};
+use super::replication::{SimConnectionState, SimCopy, SimResync};
 use super::status::Ix;
 use super::world::{SimEvent, World};
 
 /// The commands that change something.
-const VERBS: [&str; 14] = [
+const VERBS: [&str; 15] = [
+    "create-md",
     "connect",
     "disconnect",
     "primary",
@@ -51,6 +52,8 @@ impl World {
                 let why = "0: Failure: (124) Device is attached to a disk (use detach first)\n";
                 return Some(ToolOutput::error(why, 10, 30));
             }
+            "create-md" if is_up => return Some(ToolOutput::error("Device '0' is configured!\n", 20, 30)),
+            "create-md" => self.disks[index].copies[end] = SimCopy::blank(node, self.disks[index].copies.len()),
             "up" | "adjust" => self.adjust(index, end),
             "down" => result = self.take_down(index, end),
             "outdate" => result = self.outdate(index, end),

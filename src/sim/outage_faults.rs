@@ -21,7 +21,7 @@ enum OutageFault {
 #[derive(Debug, Clone)]
 pub(crate) struct OutageMenuEntry {
     pub(crate) key: char,
-    pub(crate) words: String,
+    pub(crate) label: String,
     fault: OutageFault,
 }
 
@@ -40,19 +40,19 @@ impl Sim {
             return menu;
         }
         if world.machines.iter().any(|machine| machine.powered) {
-            let words = "cut the power of all nodes".to_owned();
-            menu.push(OutageMenuEntry { key: 'K', words, fault: OutageFault::PowerCut });
+            let label = "cut the power of all nodes".to_owned();
+            menu.push(OutageMenuEntry { key: 'K', label, fault: OutageFault::PowerCut });
         }
         for (node, key) in (0..world.machines.len()).zip('a'..='e') {
             let name = world.name(node);
             let is_dead = world.dead.contains(&node);
             if !is_dead {
-                let words = format!("break {name}: it stays off");
-                menu.push(OutageMenuEntry { key: key.to_ascii_uppercase(), words, fault: OutageFault::Death(node) });
+                let label = format!("break {name}: it stays off");
+                menu.push(OutageMenuEntry { key: key.to_ascii_uppercase(), label, fault: OutageFault::Death(node) });
             }
             if !world.machines[node].powered {
-                let words = if is_dead { format!("repair and power on {name}") } else { format!("power on {name}") };
-                menu.push(OutageMenuEntry { key, words, fault: OutageFault::PowerOn(node) });
+                let label = if is_dead { format!("repair and power on {name}") } else { format!("power on {name}") };
+                menu.push(OutageMenuEntry { key, label, fault: OutageFault::PowerOn(node) });
             }
         }
         menu.extend(world.mount_entry());
@@ -90,13 +90,13 @@ impl World {
         let disk = self.disks.get(VOLUME)?;
         let volume = &disk.spec.name;
         if let Some(copy) = disk.copies.iter().find(|copy| copy.is_mounted_by_hand) {
-            let words = format!("unmount {volume} on {}", self.name(copy.node));
-            return Some(OutageMenuEntry { key: 'u', words, fault: OutageFault::Unmount(copy.node) });
+            let label = format!("unmount {volume} on {}", self.name(copy.node));
+            return Some(OutageMenuEntry { key: 'u', label, fault: OutageFault::Unmount(copy.node) });
         }
         let is_possible =
             disk.copies.iter().all(|copy| !copy.primary && self.accessible_end(VOLUME, copy.node).is_some());
         let node = disk.copies.first().filter(|_| is_possible)?.node;
-        let words = format!("mount {volume} by hand on {}", self.name(node));
-        Some(OutageMenuEntry { key: 'm', words, fault: OutageFault::Mount(node) })
+        let label = format!("mount {volume} by hand on {}", self.name(node));
+        Some(OutageMenuEntry { key: 'm', label, fault: OutageFault::Mount(node) })
     }
 }

@@ -103,7 +103,7 @@ fn node_to_discard<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep:
             let fix = format!(
                 "keep one of them: drbd resolve {name} --keep NODE; or, to lose their changes, on {}: \
                  drbdadm disconnect {name}:{keep} && drbdadm connect --discard-my-data {name}:{keep}; \
-                 then on each node: drbdadm adjust {name}",
+                 after the resync, on each node: drbdadm adjust {name}",
                 list(several)
             );
             draft.refuse(message, fix);
@@ -127,7 +127,13 @@ fn node_to_discard<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep:
         draft.refuse(format!("no split brain: {name} is connecting"), "check the network between the nodes");
     } else {
         let node = if end.report.is_none() { keep } else { discard };
-        draft.refuse(format!("state of the connection unknown on {node}"), fix!["see ", Remedy::Pane("nodes")]);
+        let mut reports =
+            draft.situation.cluster.connected().filter(|(own, _)| *own == node).flat_map(|(_, view)| &view.drbd);
+        if reports.any(|report| !report.value.resources.contains_key(name)) {
+            draft.refuse(format!("{name} is down on {node}"), format!("on {node}: drbdadm up {name}"));
+        } else {
+            draft.refuse(format!("state of the connection unknown on {node}"), fix!["see ", Remedy::Pane("nodes")]);
+        }
     }
     None
 }
@@ -193,7 +199,10 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
         ),
         (Loss::Unrelated, _) => draft.refuse(
             "the copies never had the same data: DRBD refuses to connect them",
-            format!("on {discard}: drbdadm down {name}; drbdadm create-md {name}; drbdadm up {name}"),
+            format!(
+                "to lose its data, on {discard}: drbdadm down {name} && drbdadm create-md {name} && drbdadm up {name}; \
+                 then on each node: drbdadm adjust {name}"
+            ),
         ),
         (_, Some(better)) => {
             let fix = format!("keep the other copy: drbd resolve {name} --keep {}", better.keep);

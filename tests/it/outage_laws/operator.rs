@@ -13,7 +13,7 @@ use super::{Law, Reached};
 const START: &str = "cluster start";
 
 /// The most commands that a recovery may take.
-const MOST_COMMANDS: usize = 14;
+const MOST_COMMANDS: usize = 20;
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Fix {
@@ -69,7 +69,8 @@ impl Site {
             let action = Action::preview(self, &command);
             let fixes: Vec<_> = action.shown.remarks.iter().flat_map(|remark| self.fixes(remark)).collect();
             // The same command can be due again as a part of another fix.
-            if fixes.iter().any(|fix| matches!(fix, Fix::Shell { .. }) && !tried.contains(fix)) {
+            let is_down = action.shown.remarks.iter().any(|remark| remark.words.contains(" is down on "));
+            if is_down || fixes.iter().any(|fix| matches!(fix, Fix::Shell { .. }) && !tried.contains(fix)) {
                 tried.retain(|fix| !matches!(fix, Fix::Attach { .. }));
             }
             let by_hand: Vec<_> =

@@ -38,7 +38,7 @@ impl<'a> StartingVolume<'a> {
             (CopyAge::PossiblyOld, "another copy is Inconsistent, and may have been in use since")
         } else if self.has_outdated_the_unseen() {
             (CopyAge::Current, "it has marked each other copy as Outdated")
-        } else if self.was_ahead_at_stop(lineup, copy) {
+        } else if self.was_ahead_at_stop(lineup, node, copy) {
             (CopyAge::Current, "it was in use without the other copies until `cluster stop`")
         } else {
             (CopyAge::PossiblyOld, doubt(lineup, copy))
@@ -89,9 +89,12 @@ impl<'a> StartingVolume<'a> {
     }
 
     /// Whether hatui has stopped the cluster with this copy ahead, and the other nodes cannot have started without it.
-    fn was_ahead_at_stop(&self, lineup: &Lineup<'_>, copy: &StoredCopy) -> bool {
+    fn was_ahead_at_stop(&self, lineup: &Lineup<'_>, node: &NodeName, copy: &StoredCopy) -> bool {
         let is_ahead = self.unseen.iter().all(|peer| copy.has_written_without(peer));
-        is_ahead && was_stopped(lineup, copy) && lineup.quorum_of(lineup.absent.len()) == OwnQuorum::No
+        // The mark in the CIB of another node proves nothing about a node that had left before the stop.
+        let own_cib = lineup.nodes.get(node).and_then(|member| member.stored.cib.as_ref());
+        let took_part = own_cib.is_some_and(|cib| cib.stop.is_marked);
+        is_ahead && took_part && was_stopped(lineup, copy) && lineup.quorum_of(lineup.absent.len()) == OwnQuorum::No
     }
 
     /// Says what is known about the copy, and what can be lost.

@@ -82,6 +82,7 @@ fn end_on_volume(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &Starti
         && volume.decision == Decision::Leave
         && synced.iter().any(|node| !volume.managed.allows(node));
     if missing.is_empty() || widens {
+        reconnect(draft, volume, &synced);
         lineup.wait_for(draft, in_sync.clone());
     }
     let first = draft.steps.len();
@@ -111,4 +112,15 @@ fn end_on_volume(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &Starti
         format!("{stays} until the copy on {} is UpToDate", names(missing)),
         "when DRBD runs there: cluster start",
     ))
+}
+
+/// After a split brain of several copies, some connections stay StandAlone, and the resync would be awaited in vain.
+fn reconnect(draft: &mut PlanDraft<'_>, volume: &StartingVolume<'_>, nodes: &[&NodeName]) {
+    let name = volume.name;
+    let Some(replica) = draft.situation.replica(name) else { return };
+    for node in nodes.iter().filter(|node| volume.hosts.get(**node).is_some_and(|member| member.drbd(name).is_some())) {
+        if replica.ends(node).any(|end| end.tie.is_standalone() && nodes.contains(&end.peer)) {
+            draft.run_on(node, format!("connect {name} on {node} again"), adjust(name));
+        }
+    }
 }

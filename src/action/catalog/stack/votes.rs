@@ -50,8 +50,9 @@ pub(super) fn check_added_votes(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) 
 
 /// Lets the qdevice count again. Before the other nodes have joined, that would cost the survivors their quorum.
 pub(super) fn restore_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    // The record can be in a CIB that this plan sets aside.
+    let has_survived = lineup.nodes.values().flat_map(|member| &member.stored.cib).any(|cib| cib.survival.is_some());
     // A `cluster survive` that was interrupted before its record has left Corosync running without the qdevice.
-    let has_survived = lineup.cib().survival.is_some();
     let is_due = has_survived || (lineup.outset == Outset::Cold && !draft.steps.is_empty());
     if !is_due || lineup.quorum_of(lineup.nodes.len()) != OwnQuorum::Yes {
         return;
