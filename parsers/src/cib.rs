@@ -2,18 +2,24 @@
 //!
 //! Parsed are the header, the cluster options, the permanent node attributes and the constraints; [`parameters()`] parses
 //! those of resources. The result contains no value whose name looks like a secret, and errors contain no excerpt.
+//!
+//! These functions return values as they are written: they apply neither the scores of sets nor `id-ref`.
 
 mod constraints;
 mod elements;
 mod parameters;
+#[doc(hidden)]
+mod parts;
 mod properties;
 
 use crate::ParseError;
 use crate::xml::{self, Element, Fault};
 
 pub use constraints::{Colocation, Constraints, Location, Order, TicketConstraint};
-pub use elements::{Entry, configuration, whole_cib};
+pub use elements::{Entry, configuration};
 pub use parameters::{Parameters, parameters};
+#[doc(hidden)]
+pub use parts::{Extent, Part, PartAttribute, PartContent, parts};
 pub use properties::{NodeEntry, Property, SECRET_WORDS, Value, is_secret};
 
 /// A CIB, or a section of it.

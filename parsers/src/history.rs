@@ -3,7 +3,7 @@
 mod input;
 mod message;
 
-pub use input::{Input, NodeState, Operation, Service, ServiceKind, Setting, input};
+pub use input::{Input, NodeState, Operation, TransientAttribute, input};
 pub use message::{MESSAGE_PATTERN, Message, message};
 
 use crate::ParseError;

@@ -105,6 +105,14 @@ fn fault(text: &str, error: &Error) -> Fault {
 #[derive(Clone, Copy)]
 pub(crate) struct Element<'d, 'a>(Node<'d, 'a>);
 
+/// What an element can contain.
+pub(crate) enum Content<'d, 'a> {
+    Element(Element<'d, 'a>),
+    Comment(&'d str),
+    /// Without the white space around it.
+    Text(&'d str),
+}
+
 impl<'d, 'a> Element<'d, 'a> {
     pub(crate) fn name(self) -> &'a str {
         self.0.tag_name().name()
@@ -113,6 +121,19 @@ impl<'d, 'a> Element<'d, 'a> {
     /// Its child elements.
     pub(crate) fn children(self) -> impl Iterator<Item = Self> {
         self.0.children().filter(Node::is_element).map(Element)
+    }
+
+    /// Its child elements, comments and texts, without the indentation between them.
+    pub(crate) fn contents(self) -> impl Iterator<Item = Content<'d, 'a>> {
+        self.0.children().filter_map(|node| {
+            if node.is_element() {
+                Some(Content::Element(Element(node)))
+            } else if node.is_comment() {
+                node.text().map(Content::Comment)
+            } else {
+                node.text().map(str::trim_ascii).filter(|text| !text.is_empty()).map(Content::Text)
+            }
+        })
     }
 
     /// Its child elements with this name.

@@ -2,32 +2,113 @@
 
 use std::collections::BTreeMap;
 
-use hatui_parsers::history::Setting;
+use hatui_parsers::history::TransientAttribute;
 
+use crate::model::LeftoverKind;
+use crate::model::cib::{CibChange, CibElement, changes};
 use crate::model::stored::STOP_MARK;
-use crate::model::{LEASE_PREFIX, LeftoverKind};
 use crate::observe::quotes_secret;
 
 /// The most differences that a sentence names.
 const MOST_DIFFERENCES: usize = 5;
 
-/// The value of each setting; `None`: it is a secret.
-pub(super) type SettingValues = BTreeMap<String, Option<String>>;
+/// Pairs and elements by their names in a sentence: `ip of web-ip`, `rsc_location cli-prefer-web`.
+pub(super) type SettingValues = BTreeMap<String, SettingValue>;
 
-pub(super) fn values<'a>(settings: impl Iterator<Item = &'a Setting>) -> SettingValues {
-    settings.map(|setting| (setting.name.clone(), setting.value.clone())).collect()
+pub(super) struct SettingValue {
+    /// The value of a pair, or the attributes of an element; `None`: it is a secret.
+    text: Option<String>,
+    purpose: SettingPurpose,
+}
+
+enum SettingPurpose {
+    Ordinary,
+    ClusterStop,
+    /// The constraint of a move, with what it asks for.
+    Move(String),
+    /// An element within the constraint of a move by hatui.
+    PartOfMove,
+}
+
+pub(super) fn values<'a>(attributes: impl Iterator<Item = &'a TransientAttribute>) -> SettingValues {
+    let values = attributes.map(|attribute| {
+        (attribute.name.clone(), SettingValue { text: attribute.value.clone(), purpose: SettingPurpose::Ordinary })
+    });
+    values.collect()
+}
+
+/// `None`: nothing differs but secrets, or the places of elements.
+pub(super) fn configuration_changes(old: CibElement<'_>, new: CibElement<'_>) -> Option<String> {
+    let mut before = SettingValues::new();
+    let mut after = SettingValues::new();
+    for change in changes(old, new) {
+        match change {
+            CibChange::Added(element) => after.extend(element.tree().filter_map(described)),
+            CibChange::Removed(element) => before.extend(element.tree().filter_map(described)),
+            CibChange::Modified { old, new } => {
+                before.extend(described(old));
+                after.extend(described(new));
+            }
+            CibChange::Moved(_) => {}
+        }
+    }
+    differences(&before, &after)
+}
+
+/// `None`: it only holds other elements.
+fn described(element: CibElement<'_>) -> Option<(String, SettingValue)> {
+    let text = element.attribute("value").map(str::to_owned);
+    if element.name() == "nvpair" {
+        let name = element.attribute("name")?;
+        let purpose = if name == STOP_MARK { SettingPurpose::ClusterStop } else { SettingPurpose::Ordinary };
+        return Some((format!("{name} of {}", owner(element)?), SettingValue { text, purpose }));
+    }
+    let name = format!("{} {}", element.name(), label(element)?);
+    let attributes = element.attributes().filter(|(name, _)| *name != "id");
+    let attributes: Vec<_> = attributes.map(|(name, value)| format!("{name}={value}")).collect();
+    let text = if element.name() == "recipient" { text } else { Some(attributes.join(" ")) };
+    Some((name, SettingValue { text, purpose: purpose(element) }))
+}
+
+/// What an operator calls an element. Sets have no such name.
+fn label(element: CibElement<'_>) -> Option<&str> {
+    let kind = element.name();
+    let is_set = kind.ends_with("_attributes") || matches!(kind, "cluster_property_set" | "utilization");
+    element.attribute("uname").or(element.attribute("id")).filter(|_| !is_set)
+}
+
+/// The name of the nearest element around this one that has one, or else of its section.
+fn owner(element: CibElement<'_>) -> Option<&str> {
+    let outer = element.parent()?;
+    if outer.name() == "configuration" { Some(element.name()) } else { label(outer).or_else(|| owner(outer)) }
+}
+
+fn purpose(element: CibElement<'_>) -> SettingPurpose {
+    match (element.name(), LeftoverKind::of(element.id())) {
+        ("rsc_location", Some(LeftoverKind::Lease | LeftoverKind::Prefer)) => {
+            requested_move(element).map_or(SettingPurpose::Ordinary, SettingPurpose::Move)
+        }
+        ("rule" | "expression" | "date_expression", Some(LeftoverKind::Lease)) => SettingPurpose::PartOfMove,
+        _ => SettingPurpose::Ordinary,
+    }
+}
+
+/// What the constraint of a move asks for: that of hatui, or of `crm_resource`, which pcs and crmsh call.
+fn requested_move(constraint: CibElement<'_>) -> Option<String> {
+    let id = constraint.id();
+    let node = constraint.attribute("node").or_else(|| constraint.find(&format!("{id}-node"))?.attribute("value"))?;
+    Some(format!("move of {} to {node} (constraint {id})", constraint.attribute("rsc")?))
 }
 
 /// `None`: nothing differs.
 pub(super) fn differences(old: &SettingValues, new: &SettingValues) -> Option<String> {
     let set = new.iter().filter_map(|(name, value)| match old.get(name) {
-        None => addition(name, shown(value.as_deref()), new),
-        Some(before) if before == value => None,
-        Some(before) => {
-            Some(format!("changed {name} from {} to {}", shown(before.as_deref()), shown(value.as_deref())))
-        }
+        None => addition(name, value),
+        Some(before) if before.text == value.text => None,
+        Some(before) => Some(format!("changed {name} from {} to {}", shown(before), shown(value))),
     });
-    let removed = old.keys().filter(|name| !new.contains_key(*name)).filter_map(|name| removal(name));
+    let removed =
+        old.iter().filter(|(name, _)| !new.contains_key(*name)).filter_map(|(name, value)| removal(name, value));
     let mut all: Vec<_> = set.chain(removed).collect();
     if all.len() > MOST_DIFFERENCES {
         let more = all.split_off(MOST_DIFFERENCES - 1).len();
@@ -36,45 +117,28 @@ pub(super) fn differences(old: &SettingValues, new: &SettingValues) -> Option<St
     (!all.is_empty()).then(|| all.join("; "))
 }
 
-fn addition(name: &str, value: &str, settings: &SettingValues) -> Option<String> {
-    if is_part_of_move(name) {
-        return None;
+fn addition(name: &str, value: &SettingValue) -> Option<String> {
+    Some(match (&value.purpose, shown(value)) {
+        (SettingPurpose::PartOfMove, _) => return None,
+        (SettingPurpose::Move(request), _) => request.clone(),
+        (SettingPurpose::ClusterStop, _) => "`cluster stop`".to_owned(),
+        (SettingPurpose::Ordinary, "") => format!("added {name}"),
+        (SettingPurpose::Ordinary, text) if text.contains('=') => format!("added {name} ({text})"),
+        (SettingPurpose::Ordinary, text) => format!("set {name} to {text}"),
+    })
+}
+
+fn removal(name: &str, value: &SettingValue) -> Option<String> {
+    match value.purpose {
+        SettingPurpose::PartOfMove => None,
+        SettingPurpose::ClusterStop => Some("end of `cluster stop`".to_owned()),
+        SettingPurpose::Ordinary | SettingPurpose::Move(_) => Some(format!("removed {name}")),
     }
-    Some(requested_move(name, settings).unwrap_or_else(|| match value {
-        _ if name.starts_with(STOP_MARK) => "`cluster stop`".to_owned(),
-        "" => format!("added {name}"),
-        _ if value.contains('=') => format!("added {name} ({value})"),
-        _ => format!("set {name} to {value}"),
-    }))
-}
-
-fn removal(name: &str) -> Option<String> {
-    if name.starts_with(STOP_MARK) {
-        return Some("end of `cluster stop`".to_owned());
-    }
-    (!is_part_of_move(name)).then(|| format!("removed {name}"))
-}
-
-/// Whether it is an element within the constraint of a move by hatui.
-fn is_part_of_move(name: &str) -> bool {
-    matches!(name.split_once(' '), Some(("rule" | "expression" | "date_expression", id)) if id.starts_with(LEASE_PREFIX))
-}
-
-/// What the constraint of a move asks for: that of hatui, or of `crm_resource`, which pcs and crmsh call.
-fn requested_move(name: &str, settings: &SettingValues) -> Option<String> {
-    let id = name
-        .strip_prefix("rsc_location ")
-        .filter(|id| matches!(LeftoverKind::of(id), Some(LeftoverKind::Lease | LeftoverKind::Prefer)))?;
-    let attribute = |element: &str, key: &str| {
-        settings.get(element)?.as_deref()?.split(' ').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
-    };
-    let node = attribute(name, "node").or_else(|| attribute(&format!("expression {id}-node"), "value"))?;
-    Some(format!("move of {} to {node} (constraint {id})", attribute(name, "rsc")?))
 }
 
 /// A URL or the options of a program can contain a password.
-fn shown(value: Option<&str>) -> &str {
-    value.filter(|value| !quotes_secret(value) && !value.split(' ').any(is_option)).unwrap_or("hidden")
+fn shown(value: &SettingValue) -> &str {
+    value.text.as_deref().filter(|value| !quotes_secret(value) && !value.split(' ').any(is_option)).unwrap_or("hidden")
 }
 
 fn is_option(word: &str) -> bool {
@@ -84,31 +148,36 @@ fn is_option(word: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::observe::read_cib;
 
-    fn added_and_removed(pairs: &[(&str, &str)]) -> [String; 2] {
-        let settings = pairs.iter().map(|(name, value)| ((*name).to_owned(), Some((*value).to_owned()))).collect();
-        let empty = SettingValues::new();
-        [differences(&empty, &settings).unwrap(), differences(&settings, &empty).unwrap()]
+    fn added_and_removed(section: &str) -> [String; 2] {
+        let with = read_cib(format!("<configuration>{section}</configuration>").as_bytes()).unwrap();
+        let empty = read_cib(b"<configuration/>").unwrap();
+        [[&empty, &with], [&with, &empty]].map(|[old, new]| configuration_changes(old.root(), new.root()).unwrap())
+    }
+
+    fn added_location(id: &str) -> String {
+        let xml =
+            format!(r#"<constraints><rsc_location id="{id}" rsc="web" node="b" score="INFINITY"/></constraints>"#);
+        let [added, _] = added_and_removed(&xml);
+        added
     }
 
     #[test]
     fn moves_and_stops_are_named_as_such() {
-        let by_hatui = [
-            ("rsc_location hatui-move-web", "rsc=web"),
-            ("rule hatui-move-web-rule", "score=INFINITY boolean-op=and"),
-            ("expression hatui-move-web-node", "attribute=#uname operation=eq value=b"),
-            ("date_expression hatui-move-web-until", "operation=lt end=2026-12-27 09:18:20Z"),
-        ];
+        let by_hatui = r##"<constraints><rsc_location id="hatui-move-web" rsc="web">
+            <rule id="hatui-move-web-rule" score="INFINITY" boolean-op="and">
+            <expression id="hatui-move-web-node" attribute="#uname" operation="eq" value="b"/>
+            <date_expression id="hatui-move-web-until" operation="lt" end="2026-12-27 09:18:20Z"/>
+            </rule></rsc_location></constraints>"##;
         assert_eq!(
-            added_and_removed(&by_hatui),
+            added_and_removed(by_hatui),
             ["move of web to b (constraint hatui-move-web)", "removed rsc_location hatui-move-web"]
         );
-        let location = |name| added_and_removed(&[(name, "rsc=web node=b score=INFINITY")]);
-        assert_eq!(location("rsc_location cli-prefer-web")[0], "move of web to b (constraint cli-prefer-web)");
-        assert_eq!(location("rsc_location home")[0], "added rsc_location home (rsc=web node=b score=INFINITY)");
-        assert_eq!(
-            added_and_removed(&[("hatui-stopped of crm_config", "true")]),
-            ["`cluster stop`", "end of `cluster stop`"]
-        );
+        assert_eq!(added_location("cli-prefer-web"), "move of web to b (constraint cli-prefer-web)");
+        assert_eq!(added_location("home"), "added rsc_location home (rsc=web node=b score=INFINITY)");
+        let stop = r#"<crm_config><cluster_property_set id="options">
+            <nvpair id="mark" name="hatui-stopped" value="true"/></cluster_property_set></crm_config>"#;
+        assert_eq!(added_and_removed(stop), ["`cluster stop`", "end of `cluster stop`"]);
     }
 }

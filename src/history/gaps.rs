@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use hatui_parsers::history::ServiceKind;
-
 use super::timeline::Timeline;
+use super::uptime::ServiceKind;
 use super::{History, Records};
 use crate::model::Text;
 

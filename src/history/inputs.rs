@@ -5,11 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::history::{Input, NodeState, Operation};
 
-use super::changes::{SettingValues, differences, values};
+use super::changes::{SettingValues, configuration_changes, differences, values};
 use super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, end_of_second};
 use super::uptime::PastService;
 use super::{SavedCib, cleaned};
+use crate::model::cib::CibDocument;
 use crate::model::{NodeName, Text};
+use crate::observe::read_cib;
 use crate::wire::Stamp;
 
 /// Attributes that follow from what the story has anyway.
@@ -25,7 +27,7 @@ pub(super) struct InputReader {
     pub(super) misses_change: bool,
     epoch: Option<[u64; 2]>,
     had_quorum: Option<bool>,
-    settings: SettingValues,
+    configuration: Option<CibDocument>,
     nodes: BTreeMap<NodeName, InputNode>,
 }
 
@@ -38,7 +40,8 @@ struct InputNode {
 }
 
 impl InputReader {
-    pub(super) fn read(&mut self, cib: &SavedCib, input: &Input<'_>) {
+    /// `input` is parsed from `text`. The configuration in it is read only if its epoch is another one.
+    pub(super) fn read(&mut self, cib: &SavedCib, input: &Input<'_>, text: &str) {
         let mut calls = Vec::new();
         for node in &input.nodes {
             let seen_calls = &mut self.nodes.entry(NodeName::new(&node.name)).or_default().calls;
@@ -50,7 +53,7 @@ impl InputReader {
         calls.sort_by_key(|(task, _)| *task);
         self.occurrences.extend(calls.into_iter().map(|(_, occurrence)| occurrence));
         let at = cib.at.filter(|_| cib.is_input);
-        self.read_configuration(cib, input, at);
+        self.read_configuration(cib, input, text, at);
         let had_quorum = core::mem::replace(&mut self.had_quorum, input.has_quorum);
         if let (Some(at), Some(true), Some(false)) = (at, had_quorum, input.has_quorum) {
             self.add_cause(at, OccurrenceKind::Node(cib.source.node.clone(), NodeNews::QuorumLost), cib);
@@ -68,20 +71,22 @@ impl InputReader {
         self.occurrences.push(Occurrence { at, earliest: None, what, source: cib.source.clone() });
     }
 
-    fn read_configuration(&mut self, cib: &SavedCib, input: &Input<'_>, at: Option<Stamp>) {
+    fn read_configuration(&mut self, cib: &SavedCib, input: &Input<'_>, text: &str, at: Option<Stamp>) {
         let [admin_epoch, epoch, _] = input.version;
         let before = self.epoch.replace([admin_epoch, epoch]);
         if before == self.epoch {
             return;
         }
-        let settings = values(input.settings.iter());
-        self.cluster = settings.get("cluster-name of crm_config").and_then(|name| name.as_deref().map(Text::new));
+        let Ok(document) = read_cib(text.as_bytes()) else { return };
+        let configuration = document.configuration();
+        self.cluster = configuration.option("cluster-name").map(Text::new);
+        let changed =
+            self.configuration.as_ref().and_then(|old| configuration_changes(old.configuration(), configuration));
         match (before, at) {
             (None, _) => {}
-            (Some(_), None) => return self.misses_change = settings != self.settings,
+            (Some(_), None) => return self.misses_change = changed.is_some(),
             (Some([_, old]), Some(at)) => {
-                let what = differences(&self.settings, &settings)
-                    .unwrap_or_else(|| "changed a secret, or an order".to_owned());
+                let what = changed.unwrap_or_else(|| "changed a secret, or an order".to_owned());
                 let [user, client, origin] =
                     [&input.user, &input.client, &input.origin].map(|name| name.as_deref().unwrap_or("unknown"));
                 // Pacemaker 3.0 has the user in place of the program.
@@ -98,8 +103,8 @@ impl InputReader {
                 self.add_cause(at, OccurrenceKind::Configured(cleaned(&text)), cib);
             }
         }
-        self.settings = settings;
-        let services: Vec<_> = input.services.iter().map(PastService::of).collect();
+        let services = PastService::all_in(configuration);
+        self.configuration = Some(document);
         if self.services.last().is_none_or(|(_, last)| *last != services) {
             self.services.push((before.and(at).unwrap_or(Stamp::from_secs(0)), services));
         }

@@ -3,11 +3,10 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use hatui_parsers::history::ServiceKind;
-
 use super::occurrence::{
     AgentCall, CallResult, CallTask, DrbdNews, NodeNews, Occurrence, OccurrenceKind, RecordName, is_daemon,
 };
+use super::uptime::ServiceKind;
 use crate::action::{Downtime, TimeRange};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;

@@ -54,8 +54,9 @@ impl Timeline {
         records.cibs.sort_by_key(|cib| (!cib.is_input, cib.at));
         let mut reader = InputReader::default();
         for cib in &records.cibs {
-            if let Ok(input) = input(records.documents.text(&cib.document).as_bytes()) {
-                reader.read(cib, &input);
+            let text = records.documents.text(&cib.document);
+            if let Ok(input) = input(text.as_bytes()) {
+                reader.read(cib, &input, &text);
             }
             timeline.transitions.extend(cib.at.filter(|_| cib.is_input));
         }

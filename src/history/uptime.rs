@@ -3,11 +3,10 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use hatui_parsers::history::{Service, ServiceKind};
-
 use super::ServiceDowntime;
 use super::occurrence::{AgentCall, CallResult, CallTask};
 use crate::action::TimeRange;
+use crate::model::cib::CibElement;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
@@ -21,10 +20,36 @@ pub(super) struct PastService {
     parts: Vec<Text>,
 }
 
+/// Where a service runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum ServiceKind {
+    /// On one node: a primitive or a group.
+    Single,
+    /// On several nodes.
+    Clone,
+    /// On several nodes, with the role Promoted.
+    Promotable,
+    /// In containers.
+    Bundle,
+}
+
 impl PastService {
-    pub(super) fn of(service: &Service<'_>) -> Self {
-        let parts = service.parts.iter().filter(|_| service.kind != ServiceKind::Bundle);
-        Self { id: Text::new(&service.id), kind: service.kind, parts: parts.map(|part| Text::new(part)).collect() }
+    /// The top-level resources, without fence devices.
+    pub(super) fn all_in(cib: CibElement<'_>) -> Vec<Self> {
+        cib.section("resources").into_iter().flat_map(CibElement::children).filter_map(Self::of).collect()
+    }
+
+    fn of(top: CibElement<'_>) -> Option<Self> {
+        let id = Text::new(top.attribute("id")?);
+        let kind = match top.name() {
+            "bundle" => return Some(Self { id, kind: ServiceKind::Bundle, parts: Vec::new() }),
+            _ if top.is_promotable() => ServiceKind::Promotable,
+            "clone" => ServiceKind::Clone,
+            _ => ServiceKind::Single,
+        };
+        let primitives = top.all("primitive").into_iter().filter(|part| !part.is_fence_device());
+        let parts: Vec<_> = primitives.map(|part| Text::new(part.id())).collect();
+        (!parts.is_empty()).then_some(Self { id, kind, parts })
     }
 }
 

@@ -4,6 +4,8 @@
 //! combines the views and keeps the source of each fact. Differences between the views are facts too.
 
 pub mod bounds;
+#[doc(hidden)]
+pub mod cib;
 mod cluster;
 mod cluster_identity;
 mod cluster_state;
@@ -16,6 +18,7 @@ mod fence_setup;
 mod fenceability;
 pub mod findings;
 mod first_round;
+pub(crate) mod fixes;
 pub mod generations;
 mod headline;
 mod history;
@@ -73,13 +76,15 @@ pub use view::{Stamped, ToolFailure, View};
 
 pub use crate::compat::model::*;
 pub(crate) use fenceability::{FenceObstacle, Fenceability};
-pub(crate) use options::option_names;
+pub(crate) use findings::{Problem, Rule, Topic};
+pub(crate) use fixes::{Fix, FixReader, Remedy, argv, fix};
+pub(crate) use options::{option_name_in_force, option_names};
 pub(crate) use pacemaker::exit_code_label;
 pub(crate) use placement_rules::{
     AttributeColocation, Dependencies, ExclusiveLocation, LocationRule, PlacementRules, TicketRule, Utilization,
 };
 pub(crate) use planned_stop::LastCib;
 pub(crate) use readiness::{Configuration, FailoverObstacle, Failovers, FencePair, ObstacleKind, Takeover, Takeovers};
-pub(crate) use restrictions::{Meta, MetaAttributes, Restriction, RestrictionOrigin};
+pub(crate) use restrictions::{MetaAttributes, Restriction, RestrictionOrigin};
 pub(crate) use state_macros::states;
 pub(crate) use version::Version;

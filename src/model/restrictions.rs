@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::{Cluster, Item, ResourceId, Role, Text};
+use super::cib::{CibElement, Resolution, SetKind, SettingOrigin, parse_bool};
+use super::{Cluster, Item, ResourceId, Role, Text, argv};
+use crate::wire::Argv;
 
 /// A meta attribute with a value that holds a resource back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,11 +21,20 @@ pub(crate) type Meta = BTreeMap<Text, Text>;
 /// The meta attributes that decide about placement.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct MetaAttributes {
+    /// What each resource sets itself, or by its template.
     pub(crate) own: BTreeMap<ResourceId, Meta>,
-    /// The group, clone or bundle directly around each resource.
-    pub(crate) parents: BTreeMap<ResourceId, ResourceId>,
+    in_force: BTreeMap<ResourceId, BTreeMap<&'static str, MetaInForce>>,
     /// Those of `rsc_defaults`.
     pub(crate) defaults: Meta,
+}
+
+/// The meta attributes that hatui explains.
+const EXPLAINED: [&str; 4] = ["target-role", "is-managed", "maintenance", "multiple-active"];
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct MetaInForce {
+    value: Text,
+    origin: RestrictionOrigin,
 }
 
 /// Where a restriction comes from.
@@ -32,7 +43,7 @@ pub(crate) enum RestrictionOrigin {
     Resource(ResourceId),
     /// `rsc_defaults`, for this top-level resource.
     Defaults(ResourceId),
-    /// This resource; without its value, a default would hold it back.
+    /// This resource, where deleting the value would not help: it is shared with others, or a default would take its place.
     OverDefault(ResourceId),
 }
 
@@ -56,58 +67,93 @@ impl Restriction {
         }
     }
 
-    fn is_in(self, meta: &Meta) -> bool {
-        let Some(value) = meta.get(self.attribute()) else { return false };
+    fn is_set_by(self, value: &str) -> bool {
         let is_one_of = |words: &[&str]| words.iter().any(|word| value.eq_ignore_ascii_case(word));
         match self {
             Self::Stopped => is_one_of(&[Role::Stopped.word()]),
             Self::Unpromoted => is_one_of(&[Role::Unpromoted.word(), "Slave"]),
-            Self::Unmanaged => is_one_of(&["false", "no", "off", "n", "0"]),
-            Self::Maintenance => is_one_of(&["true", "yes", "on", "y", "1"]),
+            Self::Unmanaged => parse_bool(value) == Some(false),
+            Self::Maintenance => parse_bool(value) == Some(true),
         }
     }
 
     /// The command that lifts it. A default stays: without it, other resources would start too.
-    pub(crate) fn fix(self, origin: &RestrictionOrigin) -> String {
+    pub(crate) fn fix(self, origin: &RestrictionOrigin) -> Argv {
         let name = self.attribute();
         match origin {
-            RestrictionOrigin::Resource(id) => format!("crm_resource -r {id} --meta -d {name}"),
+            RestrictionOrigin::Resource(id) => argv!["crm_resource", "-r", id, "--meta", "-d", name],
             RestrictionOrigin::Defaults(id) | RestrictionOrigin::OverDefault(id) => {
-                format!("crm_resource -r {id} --meta -p {name} -v {}", self.normal_value())
+                argv!["crm_resource", "-r", id, "--meta", "-p", name, "-v", self.normal_value()]
             }
         }
     }
 }
 
+impl MetaInForce {
+    /// A set with a rule may not apply, and is left out.
+    fn of(resource: CibElement<'_>, resolution: &Resolution<'_>) -> Option<Self> {
+        let setting = resolution.unconditional?;
+        // The restriction of a parent is lifted there.
+        let mut weaker = resolution.overridden.iter().filter(|weaker| weaker.origin != SettingOrigin::Parent);
+        let hides_restriction = weaker.any(|weaker| restricts(weaker.name, weaker.text().unwrap_or_default()));
+        let owner = ResourceId::new(setting.owner.id());
+        let origin = match setting.origin {
+            SettingOrigin::Defaults => RestrictionOrigin::Defaults(ResourceId::new(resource.top_resource().id())),
+            SettingOrigin::Template => RestrictionOrigin::OverDefault(ResourceId::new(resource.id())),
+            _ if hides_restriction || !setting.is_in_owner() => RestrictionOrigin::OverDefault(owner),
+            SettingOrigin::Own | SettingOrigin::Parent => RestrictionOrigin::Resource(owner),
+        };
+        Some(Self { value: Text::new(setting.text()?), origin })
+    }
+}
+
+fn restricts(name: &str, value: &str) -> bool {
+    Restriction::ALL.iter().any(|restriction| restriction.attribute() == name && restriction.is_set_by(value))
+}
+
 impl MetaAttributes {
-    /// A resource, and those around it from the inside out.
-    fn outwards<'a>(&'a self, id: &'a ResourceId) -> impl Iterator<Item = &'a ResourceId> {
-        // A clone of a group is the deepest nesting.
-        core::iter::successors(Some(id), |id| self.parents.get(*id)).take(3)
+    pub(crate) fn of(cib: CibElement<'_>) -> Self {
+        let section = cib.section("rsc_defaults");
+        let defaults =
+            EXPLAINED.into_iter().filter_map(|name| Some((Text::new(name), Text::new(section?.meta(name)?))));
+        let mut all = Self { defaults: defaults.collect(), ..Self::default() };
+        cib.resources().for_each(|resource| all.add(resource));
+        all
     }
 
-    /// The value that is in force for a resource.
-    pub(crate) fn value<'a>(&'a self, id: &'a ResourceId, name: &str) -> Option<&'a Text> {
-        self.outwards(id).find_map(|id| self.own.get(id)?.get(name)).or_else(|| self.defaults.get(name))
-    }
-
-    pub(crate) fn is_default(&self, restriction: Restriction) -> bool {
-        restriction.is_in(&self.defaults)
-    }
-
-    /// Where a restriction of a primitive is set.
-    pub(crate) fn origin(&self, id: &ResourceId, restriction: Restriction) -> Option<RestrictionOrigin> {
-        let own = || self.outwards(id).filter_map(|id| Some((id, self.own.get(id)?)));
-        if let Some((owner, _)) = own().find(|(_, meta)| restriction.is_in(meta)) {
-            let has_default = Restriction::ALL
-                .iter()
-                .any(|other| other.attribute() == restriction.attribute() && self.is_default(*other));
-            let origin = if has_default { RestrictionOrigin::OverDefault } else { RestrictionOrigin::Resource };
-            return Some(origin(owner.clone()));
+    fn add(&mut self, resource: CibElement<'_>) {
+        let own = self.own.entry(ResourceId::new(resource.id())).or_default();
+        let in_force = self.in_force.entry(ResourceId::new(resource.id())).or_default();
+        let resolutions = resource.resolve_all(SetKind::Meta);
+        for name in EXPLAINED {
+            let Some(resolution) = resolutions.get(name) else { continue };
+            let Some(found) = MetaInForce::of(resource, resolution) else { continue };
+            if resolution.unconditional.is_some_and(|setting| setting.origin <= SettingOrigin::Template) {
+                own.insert(Text::new(name), found.value.clone());
+            }
+            in_force.insert(name, found);
         }
-        let is_overridden = own().any(|(_, meta)| meta.contains_key(restriction.attribute()));
-        let root = self.outwards(id).last()?.clone();
-        (self.is_default(restriction) && !is_overridden).then_some(RestrictionOrigin::Defaults(root))
+    }
+
+    /// The value that is in force for a resource. One that Pacemaker makes itself, such as the container of a bundle, has the default.
+    pub(crate) fn value(&self, id: &ResourceId, name: &str) -> Option<&Text> {
+        self.in_force(id, name).map(|found| &found.value).or_else(|| self.defaults.get(name))
+    }
+
+    fn in_force(&self, id: &ResourceId, name: &str) -> Option<&MetaInForce> {
+        self.in_force.get(id)?.get(name)
+    }
+
+    fn is_default(&self, restriction: Restriction) -> bool {
+        self.defaults.get(restriction.attribute()).is_some_and(|value| restriction.is_set_by(value))
+    }
+
+    /// Where a restriction of a resource is set.
+    pub(crate) fn origin(&self, id: &ResourceId, restriction: Restriction) -> Option<RestrictionOrigin> {
+        match self.in_force(id, restriction.attribute()) {
+            Some(found) => restriction.is_set_by(&found.value).then(|| found.origin.clone()),
+            None => self.is_default(restriction).then(|| RestrictionOrigin::Defaults(id.clone())),
+        }
     }
 }
 
@@ -118,12 +164,14 @@ impl Cluster {
     }
 
     /// The value that lifts a restriction from a resource; `None`: removing the attribute does that.
-    pub(crate) fn value_against(&self, restriction: Restriction) -> Option<&'static str> {
-        self.meta()?.is_default(restriction).then(|| restriction.normal_value())
+    pub(crate) fn value_against(&self, id: &ResourceId, restriction: Restriction) -> Option<&'static str> {
+        let meta = self.meta()?;
+        let stays = matches!(meta.origin(id, restriction), Some(RestrictionOrigin::OverDefault(_)));
+        (stays || meta.is_default(restriction)).then(|| restriction.normal_value())
     }
 
     /// The commands that lift a restriction from all parts of a resource. Without the configuration, the one for the resource itself.
-    pub(crate) fn lifting(&self, item: &Item, restriction: Restriction) -> Vec<String> {
+    pub(crate) fn lifting(&self, item: &Item, restriction: Restriction) -> Vec<Argv> {
         let mut origins: Vec<_> =
             item.primitives().filter_map(|part| self.meta()?.origin(&part.id, restriction)).collect();
         origins.sort();

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use hatui_parsers::{cib, why};
 
-use super::pacemaker;
+use super::{pacemaker, read_cib_piece};
+use crate::model::cib::{CibElement, SetKind};
 use crate::model::{CibVersion, Parameters, ResourceId, Text};
 
 /// The version of the CIB in the output of `cibadmin -Q -n`; `None`: there is none.
@@ -19,17 +20,19 @@ pub fn read_revision(output: &[u8]) -> Option<CibVersion> {
 ///
 /// The output is unreadable; the reason.
 pub fn read_parameters(output: &[u8]) -> Result<Parameters, Text> {
-    let found = cib::parameters(output).map_err(|error| Text::from(error.to_string()))?;
-    let pair = |property: &cib::Property<'_>| {
-        Some((Text::new(property.name.as_deref()?), property.value.as_ref()?.plain().map(super::cleaned_text)))
-    };
-    let entry = |primitive: &cib::Parameters<'_>| {
-        Some((
-            ResourceId::new(primitive.id.as_deref()?),
-            primitive.properties.iter().filter_map(pair).collect::<Vec<_>>(),
-        ))
-    };
-    Ok(found.iter().filter_map(entry).collect())
+    let roots = ["configuration", "resources", "xpath-query", "primitive"];
+    let document = read_cib_piece(output, &roots).map_err(|error| Text::from(error.to_string()))?;
+    Ok(parameters(document.root()))
+}
+
+fn parameters(cib: CibElement<'_>) -> Parameters {
+    let mut all = Parameters::new();
+    for primitive in cib.all("primitive") {
+        let settings = primitive.possible_settings(SetKind::Instance);
+        let pairs = settings.into_iter().map(|setting| (Text::new(setting.name), setting.text().map(Text::new)));
+        all.insert(ResourceId::new(primitive.id()), pairs.collect());
+    }
+    all
 }
 
 /// The devices in the output of `stonith_admin --list NODE`: one on each line, and a sentence with their number.

@@ -6,7 +6,7 @@ use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd, quorumtool};
 
 use super::redact::{cleaned_status, errors_without_secrets, redact};
-use super::{corosync, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies};
+use super::{corosync, dependencies, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies, sections};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::{
     CibVersion, ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, LastCib,
@@ -225,20 +225,14 @@ impl FeedDecoder {
                 header.as_ref().and_then(pacemaker::cib_header).map(Observed::Cib).into_iter().collect()
             }
             "constraints" => {
-                let constraints = cib::parse(payload)?.constraints;
+                let document = sections::read(payload)?;
                 vec![
-                    Observed::Locations(constraints.as_ref().map(pacemaker::locations).unwrap_or_default()),
-                    Observed::Relations(constraints.as_ref().map(pacemaker::relations).unwrap_or_default()),
+                    Observed::Locations(sections::locations(document.root())),
+                    Observed::Relations(dependencies::relations(document.root())),
                 ]
             }
-            "options" => {
-                let sets = cib::parse(payload)?.crm_config.unwrap_or_default();
-                vec![Observed::Options(pacemaker::cluster_options(&sets))]
-            }
-            "attributes" => {
-                let nodes = cib::parse(payload)?.nodes.unwrap_or_default();
-                vec![Observed::NodeAttributes(pacemaker::node_attributes(&nodes))]
-            }
+            "options" => vec![Observed::Options(sections::cluster_options(sections::read(payload)?.root()))],
+            "attributes" => vec![Observed::NodeAttributes(sections::node_attributes(sections::read(payload)?.root()))],
             "quorum" => {
                 let status = quorumtool::status(payload)?;
                 self.local = Some(NodeId(status.node));

@@ -1,47 +1,58 @@
-//! The constraints that are no plain pair of resources, as such pairs: resource sets, promotions, node attributes.
+//! The constraints between resources, as pairs of resources: also those with resource sets, promotions and node attributes.
 
-use hatui_parsers::cib::Entry;
-use hatui_parsers::skeleton::parse_bool;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::{AttributeColocation, Colocation, Dependencies, ResourceId, Role, Score, StartOrder, Text};
+use crate::model::cib::{CibElement, parse_bool};
+use crate::model::{
+    AttributeColocation, Colocation, Dependencies, Relations, ResourceId, Role, Score, StartOrder, Text,
+};
 
 pub(super) fn is_promoted(role: &str) -> bool {
     Role::from(role) == Role::Promoted
 }
 
-/// Whether an order constraint with this `kind` and `score` must hold.
-pub(super) fn is_mandatory(kind: Option<&str>, score: Option<&str>) -> bool {
-    let is_positive = |score: &str| Score::parse(score).is_some_and(|score| score > Score::Of(0));
-    kind.map_or_else(|| score.is_none_or(is_positive), |kind| kind == "Mandatory")
+/// Whether an order constraint must hold.
+fn is_mandatory(order: CibElement<'_>) -> bool {
+    match order.attribute("kind") {
+        Some(kind) => kind == "Mandatory",
+        None => order.attribute("score").is_none() || score(order) > Some(Score::Of(0)),
+    }
 }
 
-fn attribute<'e>(entry: &'e Entry<'_>, name: &str) -> Option<&'e str> {
-    entry.attributes.get(name).map(|value| &**value)
+fn mandatory_orders(cib: CibElement<'_>) -> impl Iterator<Item = CibElement<'_>> {
+    cib.in_section("constraints", "rsc_order").filter(|order| is_mandatory(*order))
 }
 
-fn mandatory_orders<'e, 'a>(cib: &'e Entry<'a>) -> impl Iterator<Item = &'e Entry<'a>> {
-    cib.all("rsc_order").into_iter().filter(|order| is_mandatory(attribute(order, "kind"), attribute(order, "score")))
+fn all_colocations(cib: CibElement<'_>) -> impl Iterator<Item = CibElement<'_>> {
+    cib.in_section("constraints", "rsc_colocation")
+}
+
+/// The resources that a constraint names, also in its sets.
+pub(super) fn named_resources(constraint: CibElement<'_>) -> Vec<ResourceId> {
+    let direct = ["rsc", "with-rsc", "first", "then"].into_iter().filter_map(|name| constraint.attribute(name));
+    let in_sets = ResourceSet::all_in(constraint).into_iter().flat_map(|set| set.members);
+    direct.map(ResourceId::new).chain(in_sets).collect()
 }
 
 /// The score of a colocation, or of one of its sets.
-fn score(entry: &Entry<'_>) -> Option<Score> {
-    Score::parse(attribute(entry, "score")?)
+fn score(entry: CibElement<'_>) -> Option<Score> {
+    Score::parse(entry.attribute("score")?)
 }
 
-struct ResourceSet<'e, 'a> {
-    entry: &'e Entry<'a>,
+struct ResourceSet<'e> {
+    entry: CibElement<'e>,
     members: Vec<ResourceId>,
     is_sequential: bool,
 }
 
-impl<'e, 'a> ResourceSet<'e, 'a> {
-    fn all_in(constraint: &'e Entry<'a>) -> Vec<Self> {
-        let read = |entry: &'e Entry<'a>| Self {
+impl<'e> ResourceSet<'e> {
+    fn all_in(constraint: CibElement<'e>) -> Vec<Self> {
+        let read = |entry: CibElement<'e>| Self {
             entry,
-            members: entry.children.iter().map(|member| ResourceId::new(member.get("id"))).collect(),
+            members: entry.children().map(|member| ResourceId::new(member.id())).collect(),
             is_sequential: parse_bool(entry.get("sequential")) != Some(false),
         };
-        constraint.all("resource_set").into_iter().map(read).collect()
+        constraint.each("resource_set").filter_map(CibElement::referenced).map(read).collect()
     }
 
     /// Each member with the one before it, if they are sequential.
@@ -60,67 +71,116 @@ impl<'e, 'a> ResourceSet<'e, 'a> {
     }
 
     fn role(&self) -> Option<Role> {
-        attribute(self.entry, "role").map(Role::from)
+        self.entry.attribute("role").map(Role::from)
     }
 
     fn action(&self) -> &str {
-        attribute(self.entry, "action").unwrap_or("start")
+        self.entry.attribute("action").unwrap_or("start")
     }
 }
 
+/// The plain pairs, and the resources of all other constraints.
+pub(super) fn relations(cib: CibElement<'_>) -> Relations {
+    let orders = mandatory_orders(cib).filter_map(|order| order_pair(order, "start")).collect();
+    let mut relations = Relations { orders, ..Relations::default() };
+    let mut others = Vec::new();
+    for rule in all_colocations(cib) {
+        // With another role than Started, it affects only the promotion of the dependent resource, not where its instances run.
+        let is_plain = node_attribute(rule).is_none() && matches!(rule.attribute("rsc-role"), None | Some("Started"));
+        match pair(rule).filter(|_| is_plain) {
+            Some(colocation) => relations.colocations.push(colocation),
+            None => others.push(rule),
+        }
+    }
+    others.extend(cib.in_section("constraints", "rsc_order").filter(|order| order.attribute("first").is_none()));
+    others.extend(cib.in_section("constraints", "rsc_ticket"));
+    relations.others = others.into_iter().map(|rule| (Text::new(rule.id()), named_resources(rule))).collect();
+    relations
+}
+
+/// For each resource, those that a mandatory constraint ties to it.
+pub(super) type Followers = BTreeMap<ResourceId, BTreeSet<ResourceId>>;
+
+pub(super) fn followers(cib: CibElement<'_>) -> Followers {
+    let mut colocations: Vec<_> = all_colocations(cib).filter_map(pair).collect();
+    let mut orders: Vec<_> = mandatory_orders(cib).filter_map(|order| order_pair(order, "start")).collect();
+    for more in [of_sets(cib), of_promotions(cib)] {
+        colocations.extend(more.colocations);
+        orders.extend(more.orders.into_iter().flatten());
+    }
+    let mut followers = Followers::new();
+    for rule in colocations.into_iter().filter(|rule| rule.score == Score::Infinity) {
+        followers.entry(rule.with).or_default().insert(rule.resource);
+    }
+    for order in orders {
+        followers.entry(order.first).or_default().insert(order.then);
+    }
+    followers
+}
+
 /// What the resource sets say about starts.
-pub(super) fn of_sets(cib: &Entry<'_>) -> Dependencies {
+pub(super) fn of_sets(cib: CibElement<'_>) -> Dependencies {
     Dependencies::new(
-        cib.all("rsc_colocation").into_iter().flat_map(|rule| set_colocations(rule, false)).collect(),
+        all_colocations(cib).flat_map(|rule| set_colocations(rule, false)).collect(),
         mandatory_orders(cib).flat_map(|rule| set_orders(rule, "start")).collect(),
     )
 }
 
 /// What must hold for a promotion.
-pub(super) fn of_promotions(cib: &Entry<'_>) -> Dependencies {
+pub(super) fn of_promotions(cib: CibElement<'_>) -> Dependencies {
     let (mut colocations, mut orders) = (Vec::new(), Vec::new());
-    for rule in cib.all("rsc_colocation") {
+    for rule in all_colocations(cib) {
         colocations.extend(set_colocations(rule, true));
         colocations.extend(pair(rule).filter(|_| is_promoted(rule.get("rsc-role")) && node_attribute(rule).is_none()));
     }
     for rule in mandatory_orders(cib) {
         orders.extend(set_orders(rule, "promote"));
-        let task = attribute(rule, "first-action").unwrap_or("start");
-        if attribute(rule, "then-action").unwrap_or(task) == "promote" && matches!(task, "start" | "promote") {
-            let [first, then] = ["first", "then"].map(|name| ResourceId::new(rule.get(name)));
-            orders.push(vec![StartOrder { id: Text::new(rule.get("id")), first, promoted: task == "promote", then }]);
-        }
+        orders.extend(order_pair(rule, "promote").map(|order| vec![order]));
     }
     Dependencies::new(colocations, orders)
 }
 
-pub(super) fn by_attribute(cib: &Entry<'_>) -> Vec<AttributeColocation> {
-    let read = |entry: &Entry<'_>| {
+pub(super) fn by_attribute(cib: CibElement<'_>) -> Vec<AttributeColocation> {
+    let read = |entry: CibElement<'_>| {
         let rule = pair(entry).filter(|rule| rule.score == Score::Infinity && !is_promoted(entry.get("rsc-role")))?;
         Some(AttributeColocation { rule, attribute: Text::new(node_attribute(entry)?) })
     };
-    cib.all("rsc_colocation").into_iter().filter_map(read).collect()
+    all_colocations(cib).filter_map(read).collect()
 }
 
-fn node_attribute<'e>(colocation: &'e Entry<'_>) -> Option<&'e str> {
-    attribute(colocation, "node-attribute").filter(|name| *name != "#uname")
+fn node_attribute(colocation: CibElement<'_>) -> Option<&str> {
+    colocation.attribute("node-attribute").filter(|name| *name != "#uname")
 }
 
-fn pair(colocation: &Entry<'_>) -> Option<Colocation> {
+fn pair(colocation: CibElement<'_>) -> Option<Colocation> {
     Some(Colocation {
-        id: Text::new(colocation.get("id")),
-        resource: ResourceId::new(attribute(colocation, "rsc")?),
-        with: ResourceId::new(attribute(colocation, "with-rsc")?),
-        with_role: attribute(colocation, "with-rsc-role").map(Role::from),
-        score: score(colocation)?,
+        id: Text::new(colocation.id()),
+        resource: ResourceId::new(colocation.attribute("rsc")?),
+        with: ResourceId::new(colocation.attribute("with-rsc")?),
+        with_role: colocation.attribute("with-rsc-role").map(Role::from),
+        score: colocation.attribute("score").map_or(Some(Score::Infinity), Score::parse)?,
+    })
+}
+
+/// An order of two resources in which `action` of the second one waits for a start or a promotion.
+fn order_pair(order: CibElement<'_>, action: &str) -> Option<StartOrder> {
+    let task = order.attribute("first-action").unwrap_or("start");
+    if order.attribute("then-action").unwrap_or(task) != action || !matches!(task, "start" | "promote") {
+        return None;
+    }
+    Some(StartOrder {
+        id: Text::new(order.id()),
+        first: ResourceId::new(order.attribute("first")?),
+        promoted: task == "promote",
+        then: ResourceId::new(order.attribute("then")?),
     })
 }
 
 /// In a set, each member runs with the one before it. Each set runs with the one after it.
-fn set_colocations(constraint: &Entry<'_>, for_promotion: bool) -> Vec<Colocation> {
+fn set_colocations(constraint: CibElement<'_>, for_promotion: bool) -> Vec<Colocation> {
     let (sets, mut pairs) = (ResourceSet::all_in(constraint), Vec::new());
-    let mut add = |resource: &ResourceId, with: &ResourceId, of: &ResourceSet<'_, '_>, score: Option<Score>| {
-        let (id, resource, with) = (Text::new(constraint.get("id")), resource.clone(), with.clone());
+    let mut add = |resource: &ResourceId, with: &ResourceId, of: &ResourceSet<'_>, score: Option<Score>| {
+        let (id, resource, with) = (Text::new(constraint.id()), resource.clone(), with.clone());
         pairs.extend(score.map(|score| Colocation { id, resource, with, with_role: of.role(), score }));
     };
     for (at, set) in sets.iter().enumerate() {
@@ -144,10 +204,10 @@ fn set_colocations(constraint: &Entry<'_>, for_promotion: bool) -> Vec<Colocatio
 }
 
 /// The orders that `action` waits for: in a set each member follows the one before it, and each set the one before it.
-fn set_orders(constraint: &Entry<'_>, action: &str) -> Vec<Vec<StartOrder>> {
+fn set_orders(constraint: CibElement<'_>, action: &str) -> Vec<Vec<StartOrder>> {
     let (sets, mut orders) = (ResourceSet::all_in(constraint), Vec::new());
-    let order = |first: &ResourceId, of: &ResourceSet<'_, '_>, then: &ResourceId| StartOrder {
-        id: Text::new(constraint.get("id")),
+    let order = |first: &ResourceId, of: &ResourceSet<'_>, then: &ResourceId| StartOrder {
+        id: Text::new(constraint.id()),
         first: first.clone(),
         promoted: of.action() == "promote",
         then: then.clone(),

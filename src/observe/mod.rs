@@ -3,6 +3,7 @@
 //! Pure: bytes and times in, [`Observation`]s out. Unreadable data becomes an observation too.
 
 mod answers;
+mod cib;
 mod configuration;
 mod copies;
 mod corosync;
@@ -20,11 +21,15 @@ mod pacemaker;
 mod policies;
 mod preview;
 mod redact;
+mod sections;
+mod skeleton;
 mod sources;
 pub(crate) mod stored;
 pub(crate) mod survival;
 
 pub use answers::{read_parameters, read_revision, read_why};
+#[doc(hidden)]
+pub use cib::{read_cib, read_cib_piece};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};
 pub use decode::{Decoded, FeedDecoder, RawOutput};
 pub use drbd_options::read_drbd_options;
@@ -38,9 +43,13 @@ pub(crate) use sources::root_program;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
 
 pub(crate) use answers::read_fence_devices;
+pub(crate) use cib::public_value;
 pub(crate) use configuration::read_configuration;
 pub(crate) use errors::is_denied;
+pub(crate) use fence_setup::fence_setup;
+pub(crate) use hatui_parsers::skeleton::milliseconds as read_milliseconds;
 pub(crate) use redact::{cleaned_text, errors_without_secrets, quotes_secret};
+pub(crate) use sections::locations;
 
 pub use crate::model::Observation;
 

@@ -6,10 +6,9 @@ use hatui_parsers::{cib, crm_mon};
 
 use super::migration::with_migrations;
 use crate::model::{
-    Ban, Bundle, BundleReplica, CibHeader, CibVersion, CloneSet, ClusterOption, ClusterOptions, Colocation,
-    CompletedOperation, ConnectionError, ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health,
-    Item, LastChange, Location, Member, NodeAttribute, NodeId, NodeKind, NodeName, PacemakerStatus, Primitive,
-    Relations, ResourceId, Role, Score, StartOrder, Task, Text,
+    Ban, Bundle, BundleReplica, CibHeader, CibVersion, CloneSet, ClusterOptions, CompletedOperation, ConnectionError,
+    ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health, Item, LastChange, Member,
+    NodeAttribute, NodeId, NodeKind, NodeName, PacemakerStatus, Primitive, ResourceId, Role, Task, Text,
 };
 
 type RawText<'a> = hatui_parsers::xml::Text<'a>;
@@ -307,98 +306,6 @@ fn attribute(attribute: &crm_mon::NodeAttribute<'_>) -> Option<NodeAttribute> {
 pub(super) fn cib_header(header: &cib::Header) -> Option<CibHeader> {
     let [admin_epoch, epoch, num_updates] = header.version?;
     Some(CibHeader { version: CibVersion { admin_epoch, epoch, num_updates }, have_quorum: header.have_quorum })
-}
-
-/// The location constraints.
-pub(super) fn locations(constraints: &cib::Constraints<'_>) -> Vec<Location> {
-    let location = |location: &cib::Location<'_>| {
-        let mut read = Location {
-            id: text(location.id.as_ref())?,
-            resource: location.rsc.as_ref().map(|id| ResourceId::new(id)),
-            node: name(location.node.as_ref()),
-            score: location.score.as_deref().and_then(Score::parse),
-            role: location.role.as_deref().map(|role| Text::new(Role::from(role).word())),
-            ends: location.ends.as_ref().and_then(|time| text(Some(&time.text))),
-        };
-        // DRBD's handler accepts its constraint only with its own spelling of the role.
-        if read.left_by_move() == Some(crate::model::LeftoverKind::DrbdHandler) {
-            read.role = text(location.role.as_ref());
-        }
-        Some(read)
-    };
-    constraints.locations.iter().filter_map(location).collect()
-}
-
-/// The resources of a constraint, including its sets.
-fn resource_ids(single: &[Option<&RawText<'_>>], sets: &[RawText<'_>]) -> Vec<ResourceId> {
-    single.iter().flatten().copied().chain(sets).map(|id| ResourceId::new(id)).collect()
-}
-
-/// The constraints between resources.
-pub(super) fn relations(constraints: &cib::Constraints<'_>) -> Relations {
-    let mut result = Relations::default();
-    for rule in &constraints.colocations {
-        let Some(id) = text(rule.id.as_ref()) else { continue };
-        let given = rule.score.as_deref().map_or(Some(Score::Infinity), Score::parse);
-        // With another role than Started, it affects only the promotion of the dependent resource, not where its instances run.
-        let plain = rule.node_attribute.as_deref().is_none_or(|name| name == "#uname")
-            && rule.rsc_role.as_deref().is_none_or(|role| role == "Started");
-        match (&rule.rsc, &rule.with_rsc, given.filter(|_| plain)) {
-            (Some(resource), Some(with), Some(score)) => result.colocations.push(Colocation {
-                id,
-                resource: ResourceId::new(resource),
-                with: ResourceId::new(with),
-                with_role: rule.with_rsc_role.as_deref().map(Role::from),
-                score,
-            }),
-            (first, second, _) => {
-                result.others.push((id, resource_ids(&[first.as_ref(), second.as_ref()], &rule.sets)));
-            }
-        }
-    }
-    for rule in &constraints.orders {
-        let Some(id) = text(rule.id.as_ref()) else { continue };
-        let (Some(first), Some(then)) = (&rule.first, &rule.then) else {
-            result.others.push((id, resource_ids(&[], &rule.sets)));
-            continue;
-        };
-        let mandatory = super::dependencies::is_mandatory(rule.kind.as_deref(), rule.score.as_deref());
-        let task = rule.first_action.as_deref().unwrap_or("start");
-        let starts = rule.then_action.as_deref().unwrap_or(task) == "start";
-        if mandatory && starts && matches!(task, "start" | "promote") {
-            let (first, then) = (ResourceId::new(first), ResourceId::new(then));
-            result.orders.push(StartOrder { id, first, promoted: task == "promote", then });
-        }
-    }
-    for rule in &constraints.tickets {
-        if let Some(id) = text(rule.id.as_ref()) {
-            result.others.push((id, resource_ids(&[rule.rsc.as_ref()], &rule.sets)));
-        }
-    }
-    result
-}
-
-/// The configured cluster options.
-pub(super) fn cluster_options(properties: &[cib::Property<'_>]) -> Vec<ClusterOption> {
-    let option = |property: &cib::Property<'_>| {
-        let value = property.value.as_ref()?.plain().unwrap_or("•••");
-        Some((text(property.name.as_ref())?, Text::new(value)))
-    };
-    properties.iter().filter_map(option).collect()
-}
-
-/// The permanent attributes of nodes.
-pub(super) fn node_attributes(nodes: &[cib::NodeEntry<'_>]) -> Vec<NodeAttribute> {
-    let mut all = Vec::new();
-    for node in nodes {
-        let Some(node_name) = name(node.name.as_ref()) else { continue };
-        for attribute in &node.attributes {
-            let Some(attribute_name) = text(attribute.name.as_ref()) else { continue };
-            let value = attribute.value.as_ref().and_then(|value| value.plain()).unwrap_or("•••");
-            all.push((node_name.clone(), attribute_name, Text::new(value)));
-        }
-    }
-    all
 }
 
 #[cfg(test)]

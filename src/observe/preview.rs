@@ -4,15 +4,14 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use hatui_parsers::frame::{Bounds, Item as FrameItem, Nonce, WatchFrames};
-use hatui_parsers::{cib, simulate, skeleton};
+use hatui_parsers::{cib, simulate};
 
 use super::cleaned_text;
 use super::errors::read_permission_hint;
-use super::pacemaker;
 use super::sources::{program, tool_path};
+use super::{pacemaker, skeleton};
 use crate::model::{
-    Change, NodeName, NodeScore, PreviewOutput, ResourceConfig, ResourceId, Score, SimulatedStatus, SimulatedStep,
-    Simulation, Skeleton, Text,
+    Change, NodeName, NodeScore, PreviewOutput, ResourceId, Score, SimulatedStatus, SimulatedStep, Simulation, Text,
 };
 use crate::wire::Argv;
 
@@ -64,8 +63,8 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> PreviewO
                 let (stderr, fix) = (message(), read_permission_hint(payload));
                 fail(&mut preview, format!("cibadmin could not read the CIB (exit {rc}): {stderr}{fix}"));
             }
-            ("skeleton", _) => match skeleton::parse(payload) {
-                Ok(found) => preview.skeleton = configured(&found),
+            ("skeleton", _) => match skeleton::read(payload) {
+                Ok(found) => preview.skeleton = found,
                 Err(error) => fail(&mut preview, format!("unreadable configuration: {error}")),
             },
             ("tried", 0) => {}
@@ -181,39 +180,4 @@ fn step(step: &simulate::Step<'_>) -> Option<SimulatedStep> {
             Some(SimulatedStep::Fence(Text::new(action), NodeName::new(target.as_ref()?)))
         }
     }
-}
-
-fn configured(found: &skeleton::Skeleton) -> Skeleton {
-    let mut result = Skeleton::default();
-    let timeouts = found.timeouts();
-    found.resources.iter().for_each(|resource| gather(&timeouts, resource, &mut result));
-    result
-}
-
-fn gather(timeouts: &skeleton::Timeouts<'_>, resource: &skeleton::Resource, result: &mut Skeleton) {
-    let Some(id) = &resource.id else { return };
-    let mut configured = ResourceConfig::default();
-    for pair in resource.meta.iter().filter(|set| !set.conditional).flat_map(|set| &set.pairs) {
-        if let (Some(name), Some(value)) = (&pair.name, &pair.value) {
-            configured.meta.entry(Text::new(name)).or_insert_with(|| Text::new(value));
-        }
-    }
-    if resource.kind == "primitive" {
-        let timeout = timeouts.of(resource);
-        for task in ["start", "stop", "promote", "demote", "migrate_to", "migrate_from", "reload"] {
-            configured.timeouts.insert(Text::new(task), Duration::from_millis(timeout(task, 0)));
-        }
-        for operation in &resource.operations {
-            let interval = operation.interval.unwrap_or(0);
-            if operation.name.as_deref() != Some("monitor") || interval == 0 || operation.enabled == Some(false) {
-                continue;
-            }
-            let longest = configured.timeouts.entry(Text::new("monitor")).or_default();
-            *longest = (*longest).max(Duration::from_millis(timeout("monitor", interval)));
-            let role = operation.role.as_deref().map(Into::into);
-            configured.monitors.push((Duration::from_millis(interval), role));
-        }
-    }
-    result.resources.insert(ResourceId::new(id), configured);
-    resource.children.iter().for_each(|child| gather(timeouts, child, result));
 }

@@ -43,7 +43,7 @@ pub fn without_secrets(output: Vec<u8>) -> Vec<u8> {
     masked(output, secrets)
 }
 
-/// The same for error output, which is free text: the tools quote exit reasons there.
+/// Masks the secrets in error output, which is free text: the tools quote exit reasons there.
 pub(crate) fn errors_without_secrets(output: Vec<u8>) -> Vec<u8> {
     let output = without_secrets(output);
     let secrets = free_text::secrets(&to_ascii(&output));
@@ -53,6 +53,22 @@ pub(crate) fn errors_without_secrets(output: Vec<u8>) -> Vec<u8> {
 /// A free text without its secrets.
 pub(crate) fn cleaned_text(text: &str) -> Text {
     Text::from_bytes(&replaced(text.as_bytes(), free_text::secrets(text), HIDDEN_IN_TEXT))
+}
+
+/// A value of the configuration without the secrets in it; `None`: it contains none.
+pub(super) fn public_part(value: &str) -> Option<String> {
+    // Most values are one name, number or path, and are spared the search.
+    let is_simple = value.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'/'));
+    if is_simple && !value.starts_with('-') {
+        return None;
+    }
+    let mut secrets = free_text::secrets(value);
+    if secrets.is_empty() && value.contains('*') {
+        // These have become stars in `without_secrets`.
+        secrets = argument_secrets(value);
+    }
+    (!secrets.is_empty())
+        .then(|| String::from_utf8_lossy(&replaced(value.as_bytes(), secrets, HIDDEN_IN_TEXT)).into_owned())
 }
 
 /// A document of `crm_mon` without the secrets in the exit reasons of its operations and fencings.

@@ -33,7 +33,7 @@ pub(super) struct MachineInventory<'a> {
     pub(super) record: Option<NodeRecord>,
     pub(super) corosync: Option<CorosyncConf>,
     pub(super) resources: Vec<ConfiguredResource>,
-    pub(super) cib: Cib<'a>,
+    pub(super) cib: Cib,
     survival: Option<Survival>,
     /// What is unknown. The other values may lack something then.
     pub(super) gaps: Vec<Gap>,
@@ -73,13 +73,8 @@ impl<'a> Inventory<'a> {
     }
 
     /// The configuration of the cluster.
-    pub(super) fn cib(&self) -> &Cib<'a> {
+    pub(super) fn cib(&self) -> &Cib {
         self.cib_source.map_or(&Cib::Missing, |id| &self.machines[&id].cib)
-    }
-
-    /// The configuration of the cluster as XML.
-    pub(super) fn cib_text(&self) -> &'a str {
-        self.cib_source.and_then(|id| self.machines[&id].report.cib.as_deref()).unwrap_or_default()
     }
 
     /// Whether a node is online in the cluster with that configuration.

@@ -63,10 +63,10 @@ fn levels_bans_and_delays_decide_who_can_fence_and_who_wins() {
     let (a, b) = (NodeName::new("a"), NodeName::new("b"));
     let setup = |pair: (&str, &str), more: &str| {
         let device = |id: &str, (name, value): (&str, &str), (key, targets): (&str, &str)| {
-            let pairs =
-                format!("<nvpair name='{name}' value='{value}'/><nvpair name='pcmk_host_{key}' value='{targets}'/>");
+            let set = if name == "target-role" { "meta_attributes" } else { "instance_attributes" };
             format!(
-                "<primitive id='{id}' class='stonith'><instance_attributes>{pairs}</instance_attributes></primitive>"
+                "<primitive id='{id}' class='stonith'><{set}><nvpair name='{name}' value='{value}'/></{set}>\
+                 <instance_attributes><nvpair name='pcmk_host_{key}' value='{targets}'/></instance_attributes></primitive>"
             )
         };
         let devices = device("bmc", pair, ("list", "a")) + &device("pdu", ("ip", "x"), ("map", "a:1,2;b:3"));
@@ -75,7 +75,8 @@ fn levels_bans_and_delays_decide_who_can_fence_and_who_wins() {
     };
     let (both, stopped) = ("<fencing-level target='a' index='1' devices='bmc,pdu'/>", ("target-role", "Stopped"));
     assert!(setup(stopped, "").can_fence(&b, &a) && !setup(stopped, both).can_fence(&b, &a));
-    assert!(!setup(stopped, "<rsc_location rsc='pdu' node='b' score='-INFINITY'/>").can_fence(&b, &a));
+    let ban = "<constraints><rsc_location rsc='pdu' node='b' score='-INFINITY'/></constraints>";
+    assert!(!setup(stopped, ban).can_fence(&b, &a));
     assert!(!setup(("", ""), &both.replace("pdu", "gone")).can_fence(&b, &a));
     let fixes = [("delay", "0"), ("delay", "9")].map(|pair| setup(pair, "").race_fix([&a, &b]));
     assert_eq!(fixes, [Some("crm_resource -r bmc -p pcmk_delay_max -v 15s".to_owned()), None]);

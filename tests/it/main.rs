@@ -7,6 +7,7 @@
 )]
 
 mod action_screens;
+mod cib_model;
 mod command_syntax;
 mod docs;
 mod drbd_quorum;

@@ -13,6 +13,7 @@ mod monitoring;
 mod options;
 mod pty;
 mod recorded;
+mod resolver;
 mod scheduler;
 mod scripts;
 mod shell;

@@ -231,5 +231,5 @@ fn fix_overrides_the_target_role_of_a_template() {
     let file = home.0.join("cib.xml");
     std::process::Command::new("crm_resource").args(args.split(' ')).env("CIB_file", &file).output().unwrap();
     let answer = run_on(&home, &std::fs::read_to_string(file).unwrap(), "why|db").out;
-    assert!(answer.contains("db") && !answer.contains("target-role"), "{answer}");
+    assert!(answer.contains("would start here") && !answer.contains("target-role"), "{answer}");
 }

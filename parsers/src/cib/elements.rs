@@ -69,12 +69,6 @@ pub fn configuration(document: &[u8]) -> Result<Entry<'_>, ParseError> {
     read.map_err(without_excerpt)
 }
 
-/// Parses the output of `cibadmin -Q`: the element `cib`, with the status.
-#[doc(hidden)]
-pub fn whole_cib(document: &[u8]) -> Result<Entry<'_>, ParseError> {
-    xml::read("cibadmin", &["cib"], document, |root| Ok(entry(root))).map_err(without_excerpt)
-}
-
 fn entry<'a>(e: Element<'_, 'a>) -> Entry<'a> {
     Entry { name: e.name(), attributes: e.attributes().collect(), children: e.children().map(entry).collect() }
 }

@@ -61,11 +61,22 @@ const PUBLIC: &[&str] = &["bypass", "passive", "operation_key", "op_key", "trans
 
 /// Whether a parameter, option or attribute with this name is a secret. In doubt it is one.
 pub fn is_secret(name: &str) -> bool {
+    if !may_be_secret(name) {
+        return false;
+    }
     let mut name = name.to_ascii_lowercase().replace('-', "_");
     for word in PUBLIC {
         name = name.replace(word, "");
     }
     name == "pin" || SECRET_WORDS.iter().any(|part| name.contains(part))
+}
+
+/// Whether a name contains the beginning of a secret word. Each attribute of each document is checked, and this allocates nothing.
+fn may_be_secret(name: &str) -> bool {
+    name.as_bytes().array_windows::<3>().any(|letters| {
+        let letters = letters.map(|letter| letter.to_ascii_lowercase());
+        &letters == b"pin" || SECRET_WORDS.iter().any(|word| word.as_bytes().first_chunk() == Some(&letters))
+    })
 }
 
 /// The names and values in the sets of an element.

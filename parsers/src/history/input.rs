@@ -1,4 +1,4 @@
-//! A whole CIB, as the scheduler saves it before each decision.
+//! The header and the status of a CIB, as the scheduler saves it before each decision.
 
 use crate::ParseError;
 use crate::cib::{is_secret, without_excerpt};
@@ -23,44 +23,16 @@ pub struct Input<'a> {
     pub origin: Option<Text<'a>>,
     /// The configured nodes, without remote nodes.
     pub members: Vec<Text<'a>>,
-    /// The top-level resources, without fence devices.
-    pub services: Vec<Service<'a>>,
-    /// The configuration as a flat list.
-    pub settings: Vec<Setting>,
     /// The status; empty in a CIB from the disk.
     pub nodes: Vec<NodeState<'a>>,
 }
 
-/// A top-level resource.
+/// An attribute of a node that lasts until the node leaves.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Service<'a> {
-    /// Its id.
-    pub id: Text<'a>,
-    /// Where it runs.
-    pub kind: ServiceKind,
-    /// Its primitives.
-    pub parts: Vec<Text<'a>>,
-}
-
-/// Where a service runs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ServiceKind {
-    /// On one node: a primitive or a group.
-    Single,
-    /// On several nodes.
-    Clone,
-    /// On several nodes, with the role Promoted.
-    Promotable,
-    /// In containers.
-    Bundle,
-}
-
-/// One value or element of the configuration.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Setting {
-    /// `ip of web-ip`, `rsc_location cli-prefer-web`.
+pub struct TransientAttribute {
+    /// Its name.
     pub name: String,
-    /// The value, or the attributes of the element; `None`: a secret.
+    /// Its value; `None`: a secret.
     pub value: Option<String>,
 }
 
@@ -74,7 +46,7 @@ pub struct NodeState<'a> {
     /// Whether the DC expects it to be one.
     pub is_expected: bool,
     /// Its transient attributes.
-    pub attributes: Vec<Setting>,
+    pub attributes: Vec<TransientAttribute>,
     /// The last operations of each resource.
     pub operations: Vec<Operation<'a>>,
 }
@@ -109,10 +81,6 @@ pub fn input(document: &[u8]) -> Result<Input<'_>, ParseError> {
         let states = || root.each("status").flat_map(|status| status.each("node_state"));
         let dc = root.text("dc-uuid").and_then(|id| states().find(|node| node.text("id").as_ref() == Some(&id)));
         let members = section("nodes").filter(|node| node.text("type").as_deref() != Some("remote"));
-        let mut settings = Vec::new();
-        for section in root.each("configuration").flat_map(Element::children) {
-            flatten(section, section.name(), &mut settings);
-        }
         Ok(Input {
             executed: root.number("execution-date")?,
             version: ["admin_epoch", "epoch", "num_updates"].map(|name| number(root, name).unwrap_or(0)),
@@ -122,8 +90,6 @@ pub fn input(document: &[u8]) -> Result<Input<'_>, ParseError> {
             client: root.text("update-client"),
             origin: root.text("update-origin"),
             members: members.filter_map(|node| node.text("uname")).collect(),
-            services: section("resources").filter_map(service).collect(),
-            settings,
             nodes: states().filter_map(node_state).collect(),
         })
     })
@@ -140,52 +106,10 @@ fn is_true(value: &str) -> bool {
     is_word || value.parse::<u64>().is_ok_and(|number| number > 0)
 }
 
-fn service<'a>(top: Element<'_, 'a>) -> Option<Service<'a>> {
-    let is_promotable = top.each("meta_attributes").flat_map(Element::children).any(|pair| {
-        pair.text("name").as_deref() == Some("promotable") && pair.text("value").is_some_and(|value| is_true(&value))
-    });
-    let kind = match top.name() {
-        "primitive" | "group" => ServiceKind::Single,
-        "clone" if !is_promotable => ServiceKind::Clone,
-        "clone" | "master" => ServiceKind::Promotable,
-        "bundle" => ServiceKind::Bundle,
-        _ => return None,
-    };
-    let below = [top].into_iter().chain(top.children()).chain(top.each("group").flat_map(Element::children));
-    let primitives =
-        below.filter(|part| part.name() == "primitive" && part.text("class").as_deref() != Some("stonith"));
-    let parts: Vec<_> = primitives.filter_map(|part| part.text("id")).collect();
-    (!parts.is_empty() || kind == ServiceKind::Bundle).then_some(Service { id: top.text("id")?, kind, parts })
-}
-
-fn pair(element: Element<'_, '_>) -> Option<Setting> {
+fn pair(element: Element<'_, '_>) -> Option<TransientAttribute> {
     let name = element.text("name")?.into_owned();
     let value = (!is_secret(&name)).then(|| element.text("value").unwrap_or_default().into_owned());
-    Some(Setting { name, value })
-}
-
-fn flatten(parent: Element<'_, '_>, owner: &str, settings: &mut Vec<Setting>) {
-    for element in parent.children() {
-        let kind = element.name();
-        let is_set = kind.ends_with("_attributes") || matches!(kind, "cluster_property_set" | "utilization");
-        match element.text("uname").or_else(|| element.text("id")) {
-            _ if kind == "nvpair" => {
-                settings
-                    .extend(pair(element).map(|pair| Setting { name: format!("{} of {owner}", pair.name), ..pair }));
-            }
-            Some(id) if !is_set => {
-                // The recipient of an alert can be a URL with a token.
-                let shown = element.attributes().filter(|(name, _)| *name != "id" && !is_secret(name));
-                let shown: Vec<_> = shown.map(|(name, value)| format!("{name}={value}")).collect();
-                settings.push(Setting {
-                    name: format!("{kind} {id}"),
-                    value: (kind != "recipient").then(|| shown.join(" ")),
-                });
-                flatten(element, &id, settings);
-            }
-            _ => flatten(element, owner, settings),
-        }
-    }
+    Some(TransientAttribute { name, value })
 }
 
 fn node_state<'a>(node: Element<'_, 'a>) -> Option<NodeState<'a>> {

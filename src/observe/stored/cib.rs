@@ -1,20 +1,18 @@
 //! The CIB of one node → what a stop and a start need. No parameter that can be secret is kept.
 
 use std::collections::BTreeSet;
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
-use hatui_parsers::cib::{Entry, whole_cib};
-use hatui_parsers::skeleton::parse_bool;
-
+use crate::model::cib::{CibElement, is_true};
 use crate::model::stored::{
     AgentAttribute, FORCED_MARK, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
     StopMarks, StoredCib, StoredMember, handler_constraint_id,
 };
 use crate::model::survival::SURVIVAL_OPTION;
-use crate::model::{DrbdName, LeftoverKind, NodeName, ResourceId, Score, Text, option_names};
+use crate::model::{DrbdName, LeftoverKind, NodeName, ResourceId, Text};
 use crate::observe::configuration::ticket;
+use crate::observe::dependencies::{Followers, followers};
 use crate::observe::fence_setup::fence_setup;
-use crate::observe::{read_revision, survival};
+use crate::observe::{read_cib_piece, survival};
 use crate::wire::Stamp;
 
 /// The cluster options that change without an operator's edit.
@@ -25,11 +23,13 @@ const OWN_OPTIONS: [&str; 6] =
 const SOME_PROMOTION_SCORE: usize = 100;
 
 pub(super) fn read(document: &[u8], written: Option<Stamp>) -> Option<StoredCib> {
-    let cib = whole_cib(document).ok()?;
-    let root = cib.children.iter().find(|section| section.name == "configuration")?;
-    let version = read_revision(document)?;
+    let document = read_cib_piece(document, &["cib"]).ok()?;
+    let cib = document.root();
+    let root = cib.child("configuration")?;
+    let version = document.version()?;
+    let followers = followers(root);
     let primitives = root.all("primitive");
-    let drbd = primitives.iter().filter_map(|primitive| managed_drbd(root, primitive)).collect();
+    let drbd = primitives.iter().filter_map(|primitive| managed_drbd(root, *primitive, &followers)).collect();
     let members =
         root.all("node").into_iter().filter(|node| node.get("type") != "remote" && !node.get("uname").is_empty());
     let granted = cib.all("ticket_state").into_iter().filter(|ticket| is_true(Some(ticket.get("granted"))));
@@ -47,26 +47,22 @@ pub(super) fn read(document: &[u8], written: Option<Stamp>) -> Option<StoredCib>
         ignores_quorum: root.option("no-quorum-policy") == Some("ignore"),
         fencing: fence_setup(root),
         drbd,
-        fencing_timeout: option_names("stonith-timeout").find_map(|name| root.option(name)).map(Text::new),
-        agent_attributes: primitives.iter().filter_map(|primitive| agent_attribute(root, primitive)).collect(),
+        fencing_timeout: root.option("stonith-timeout").map(Text::new),
+        agent_attributes: primitives.iter().filter_map(|primitive| agent_attribute(*primitive)).collect(),
         tickets: root.all("rsc_ticket").into_iter().map(ticket).collect(),
-        granted_tickets: granted.map(|ticket| Text::new(ticket.get("id"))).collect(),
+        granted_tickets: granted.map(|ticket| Text::new(ticket.id())).collect(),
     })
 }
 
-fn is_true(value: Option<&str>) -> bool {
-    value.and_then(parse_bool) == Some(true)
-}
-
-fn member(node: &Entry<'_>) -> StoredMember {
+fn member(node: CibElement<'_>) -> StoredMember {
     StoredMember {
-        id: Text::new(node.get("id")),
-        is_in_standby: is_true(node.value("standby")),
-        is_in_maintenance: is_true(node.value("maintenance")),
+        id: Text::new(node.id()),
+        is_in_standby: is_true(node.parameter("standby")),
+        is_in_maintenance: is_true(node.parameter("maintenance")),
     }
 }
 
-pub(crate) fn stop_marks(root: &Entry<'_>) -> StopMarks {
+pub(crate) fn stop_marks(root: CibElement<'_>) -> StopMarks {
     StopMarks {
         stops_all: is_true(root.option(STOP_OPTION)),
         is_marked: root.option(STOP_MARK).is_some(),
@@ -74,41 +70,34 @@ pub(crate) fn stop_marks(root: &Entry<'_>) -> StopMarks {
     }
 }
 
-fn add_hashes(entry: &Entry<'_>, hashes: &mut BTreeSet<u64>) {
-    if OWN_OPTIONS.contains(&entry.get("name")) || LeftoverKind::of(entry.get("id")) == Some(LeftoverKind::DrbdHandler)
-    {
+fn add_hashes(entry: CibElement<'_>, hashes: &mut BTreeSet<u64>) {
+    if OWN_OPTIONS.contains(&entry.get("name")) || LeftoverKind::of(entry.id()) == Some(LeftoverKind::DrbdHandler) {
         return;
     }
-    let mut hasher = DefaultHasher::new();
-    entry.name.hash(&mut hasher);
-    entry.attributes.hash(&mut hasher);
-    hashes.insert(hasher.finish());
-    for child in &entry.children {
+    hashes.insert(entry.fingerprint());
+    for child in entry.children() {
         add_hashes(child, hashes);
     }
 }
 
-/// The top-level resource that contains an id.
-fn top_level<'e, 'a>(root: &'e Entry<'a>, id: &str) -> Option<&'e Entry<'a>> {
-    root.around(id).get(1).copied().filter(|_| !id.is_empty())
-}
-
-fn agent_attribute(root: &Entry<'_>, primitive: &Entry<'_>) -> Option<AgentAttribute> {
-    let id = primitive.get("id");
+fn agent_attribute(primitive: CibElement<'_>) -> Option<AgentAttribute> {
+    let id = primitive.id();
     let mut attribute = AgentAttribute { primitive: ResourceId::new(id), name: String::new(), value: 1 };
-    match primitive.get("type") {
+    match primitive.agent() {
         "ping" | "pingd" => {
-            let multiplier = primitive.value("multiplier").and_then(|number| number.parse().ok()).unwrap_or(1_usize);
-            primitive.value("name").unwrap_or("pingd").clone_into(&mut attribute.name);
-            attribute.value = multiplier.saturating_mul(primitive.value("host_list")?.split_whitespace().count());
+            let multiplier =
+                primitive.parameter("multiplier").and_then(|number| number.parse().ok()).unwrap_or(1_usize);
+            primitive.parameter("name").unwrap_or("pingd").clone_into(&mut attribute.name);
+            attribute.value = multiplier.saturating_mul(primitive.parameter("host_list")?.split_whitespace().count());
         }
         "ethmonitor" => {
-            let default = format!("ethmonitor-{}", primitive.value("interface")?);
-            attribute.name = primitive.value("name").map_or(default, ToOwned::to_owned);
+            let default = format!("ethmonitor-{}", primitive.parameter("interface")?);
+            attribute.name = primitive.parameter("name").map_or(default, ToOwned::to_owned);
         }
-        _ if primitive.value("drbd_resource").is_some() => return None,
+        _ if primitive.parameter("drbd_resource").is_some() || !primitive.top_resource().is_promotable() => {
+            return None;
+        }
         _ => {
-            top_level(root, id).filter(|outer| outer.name == "master" || is_true(outer.value("promotable")))?;
             attribute.name = format!("master-{id}");
             attribute.value = SOME_PROMOTION_SCORE;
         }
@@ -116,55 +105,46 @@ fn agent_attribute(root: &Entry<'_>, primitive: &Entry<'_>) -> Option<AgentAttri
     Some(attribute)
 }
 
-fn managed_drbd(root: &Entry<'_>, primitive: &Entry<'_>) -> Option<(DrbdName, ManagedDrbd)> {
-    let name = DrbdName::new(primitive.value("drbd_resource")?);
-    let outer = top_level(root, primitive.get("id"))?;
-    let clone = ResourceId::new(outer.get("id"));
+fn managed_drbd(
+    root: CibElement<'_>,
+    primitive: CibElement<'_>,
+    followers: &Followers,
+) -> Option<(DrbdName, ManagedDrbd)> {
+    let name = DrbdName::new(primitive.parameter("drbd_resource")?);
+    let outer = primitive.top_resource();
+    let clone = ResourceId::new(outer.id());
     let handler_constraint = root.find(&handler_constraint_id(&name, &clone)).map(|constraint| HandlerConstraint {
         role: Text::new(constraint.all("rule").first().map_or("Master", |rule| rule.get("role"))),
-        is_forced: constraint.all("rule").iter().any(|rule| rule.get("id").ends_with(FORCED_MARK)),
-        allowed: constraint.all("expression").iter().flat_map(|test| allowed_nodes(root, test)).collect(),
+        is_forced: constraint.all("rule").iter().any(|rule| rule.id().ends_with(FORCED_MARK)),
+        allowed: constraint.all("expression").iter().flat_map(|test| allowed_nodes(root, *test)).collect(),
     });
-    let primitive = ResourceId::new(primitive.get("id"));
-    Some((name, ManagedDrbd { primitive, clone, dependents: dependents(root, outer), handler_constraint }))
+    let primitive = ResourceId::new(primitive.id());
+    Some((name, ManagedDrbd { primitive, clone, dependents: dependents(root, outer, followers), handler_constraint }))
 }
 
 /// With `--fencing-attribute`, the handler names a value of a node attribute, such as a site, instead of a node.
-fn allowed_nodes(root: &Entry<'_>, test: &Entry<'_>) -> Vec<NodeName> {
+fn allowed_nodes(root: CibElement<'_>, test: CibElement<'_>) -> Vec<NodeName> {
     if test.get("attribute") == "#uname" {
         return vec![NodeName::new(test.get("value"))];
     }
     let nodes =
-        root.all("node").into_iter().filter(|node| node.value(test.get("attribute")) == Some(test.get("value")));
+        root.all("node").into_iter().filter(|node| node.parameter(test.get("attribute")) == Some(test.get("value")));
     nodes.map(|node| NodeName::new(node.get("uname"))).collect()
 }
 
-fn dependents(root: &Entry<'_>, clone: &Entry<'_>) -> BTreeSet<ResourceId> {
-    let constraints = [root.all("rsc_colocation"), root.all("rsc_order")].concat();
+/// The top-level resources that need a DRBD clone, directly or through others. Another DRBD clone ends the chain.
+fn dependents<'c>(root: CibElement<'c>, clone: CibElement<'c>, followers: &Followers) -> BTreeSet<ResourceId> {
     let mut found = BTreeSet::new();
     let mut open = vec![clone];
     while let Some(needed) = open.pop() {
-        let ids = constraints.iter().flat_map(|constraint| followers(constraint, needed));
-        for follower in ids.filter_map(|id| top_level(root, id)) {
-            let is_drbd = follower.all("primitive").iter().any(|part| part.value("drbd_resource").is_some());
-            if !is_drbd && found.insert(ResourceId::new(follower.get("id"))) {
+        let ids = needed.resources().filter_map(|part| followers.get(&ResourceId::new(part.id()))).flatten();
+        for follower in ids.filter_map(|id| root.section("resources")?.find(id.as_str())).map(CibElement::top_resource)
+        {
+            let is_drbd = follower.resources().any(|part| part.parameter("drbd_resource").is_some());
+            if !is_drbd && found.insert(ResourceId::new(follower.id())) {
                 open.push(follower);
             }
         }
     }
     found
-}
-
-/// The resources that a mandatory constraint ties to `needed`. In sets, each member counts as tied to all others.
-fn followers<'e>(constraint: &'e Entry<'_>, needed: &Entry<'_>) -> Vec<&'e str> {
-    let is_optional = match constraint.name {
-        "rsc_order" => matches!(constraint.get("kind"), "Optional" | "Serialize") || constraint.get("score") == "0",
-        _ => Score::parse(constraint.get("score")).is_some_and(|score| score != Score::Infinity),
-    };
-    let in_sets: Vec<&str> = constraint.all("resource_ref").into_iter().map(|member| member.get("id")).collect();
-    let mut leading = in_sets.iter().copied().chain([constraint.get("with-rsc"), constraint.get("first")]);
-    if is_optional || !leading.any(|id| !id.is_empty() && needed.find(id).is_some()) {
-        return Vec::new();
-    }
-    [in_sets, vec![constraint.get("rsc"), constraint.get("then")]].concat()
 }

@@ -3,19 +3,19 @@
 use core::net::IpAddr;
 use std::collections::BTreeMap;
 
-use hatui_parsers::cib::{Entry, configuration};
-
 use crate::input::is_secret;
+use crate::model::cib::{CibElement, SetKind};
 use crate::model::{FenceSetup, NodeName};
-use crate::observe::read_fence_setup;
+use crate::observe::{fence_setup, read_cib};
+use crate::provision::draft::Draft;
 use crate::provision::inventory::{ConfiguredResource, CorosyncConf};
 use crate::provision::{
-    CorosyncDraft, Draft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, ServiceDraft, Spec,
+    CorosyncDraft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, ServiceDraft, Spec,
     VolumeDraft,
 };
 
 /// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
-pub fn adopt(facts: &Facts) -> Draft {
+pub(crate) fn describe_cluster(facts: &Facts) -> Draft {
     let machines: Vec<&Machine> = facts.nodes.iter().filter_map(Probe::read).collect();
     let corosync = machines.iter().find_map(|machine| CorosyncConf::on(machine)).unwrap_or_default();
     let name = Some(corosync.option("cluster_name")).filter(|name| name.starts_with(|c: char| c.is_ascii_alphabetic()));
@@ -36,26 +36,27 @@ pub fn adopt(facts: &Facts) -> Draft {
         .max_by_key(|machine| machine.online.len())
         .and_then(|machine| machine.cib.as_deref())
         .unwrap_or_default();
-    if let Ok(cib) = configuration(text.as_bytes()) {
-        for drbd in with_agent(&cib, "drbd") {
-            add_volume(&mut found, &machines, &cib, drbd);
+    if let Ok(document) = read_cib(text.as_bytes()) {
+        let cib = document.configuration();
+        for drbd in with_agent(cib, "drbd") {
+            add_volume(&mut found, &machines, cib, drbd);
         }
-        add_fencing(&mut found, &cib, text);
+        add_fencing(&mut found, cib);
         // Fence devices are compared for each node.
-        let others = super::configured(&cib)
-            .filter(|one| one.get("class") != "stonith" && !found.1.iter().any(|id| id == one.get("id")));
-        found.0.other = others.map(|one| (one.get("id").to_owned(), summary(&cib, one))).collect();
-        let timed = cib.all("primitive").into_iter().filter(|one| !one.all("op").is_empty());
-        found.0.other.extend(timed.map(|one| (format!("{}-operations", one.get("id")), operations(one))));
+        let others =
+            super::configured(cib).filter(|one| !one.is_fence_device() && !found.1.iter().any(|id| id == one.id()));
+        found.0.other = others.map(|one| (one.id().to_owned(), summary(one))).collect();
+        let timed = cib.all("primitive").into_iter().filter(|one| !one.operations().is_empty());
+        found.0.other.extend(timed.map(|one| (format!("{}-operations", one.id()), operations(one))));
     }
     found.0
 }
 
 /// A resource or constraint in one line, without secrets and without the meta attributes that operators set.
-fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
+fn summary(entry: CibElement<'_>) -> String {
     let mut tokens = Vec::new();
-    if entry.name == "primitive" {
-        tokens.push(["class", "provider", "type"].map(|key| entry.get(key)).join(":").replace("::", ":"));
+    if entry.name() == "primitive" {
+        tokens.push([entry.class(), entry.provider(), entry.agent()].join(":").replace("::", ":"));
         // Any other value, such as a command line or a URL, can contain a password.
         let is_plain = |value: &str| value.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:".contains(c));
         tokens.extend(
@@ -64,17 +65,18 @@ fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
                 .map(|(name, value)| format!("{name}={}", if is_plain(value) { value } else { "(hidden)" })),
         );
         tokens.extend(
-            Some(top_resource(cib, entry))
-                .filter(|outer| outer.name != "primitive")
-                .map(|outer| format!("in {}", outer.get("id"))),
+            Some(entry.top_resource())
+                .filter(|outer| outer.name() != "primitive")
+                .map(|outer| format!("in {}", outer.id())),
         );
     } else {
         for part in entry.tree() {
-            let attributes = part.attributes.iter().filter(|(name, _)| **name != "id" || part.name == "resource_ref");
+            let attributes: BTreeMap<_, _> =
+                part.attributes().filter(|(name, _)| *name != "id" || part.name() == "resource_ref").collect();
             tokens.extend(
-                [part.name.to_owned()]
+                [part.name().to_owned()]
                     .into_iter()
-                    .chain(attributes.map(|(name, value)| format!("{name}={}", &**value))),
+                    .chain(attributes.iter().map(|(name, value)| format!("{name}={value}"))),
             );
         }
     }
@@ -82,12 +84,12 @@ fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
 }
 
 /// The operations of a resource in one line: `monitor interval=10s, stop timeout=60s`.
-fn operations(primitive: &Entry<'_>) -> String {
-    let describe = |op: &Entry<'_>| {
+fn operations(primitive: CibElement<'_>) -> String {
+    let describe = |op: CibElement<'_>| {
         let keys = ["role", "interval", "timeout", "on-fail"].into_iter().filter(|key| !op.get(key).is_empty());
         keys.fold(op.get("name").to_owned(), |text, key| format!("{text} {key}={}", op.get(key)))
     };
-    let mut all: Vec<_> = primitive.all("op").into_iter().map(describe).collect();
+    let mut all: Vec<_> = primitive.operations().into_iter().map(describe).collect();
     all.sort_unstable();
     all.join(", ")
 }
@@ -97,12 +99,12 @@ struct PartialDraft(Draft, Vec<String>);
 
 impl PartialDraft {
     /// Adds a part, unless a cluster file cannot express it.
-    fn add(&mut self, entries: Vec<&Entry<'_>>, part: impl FnOnce(&mut Draft)) {
+    fn add(&mut self, entries: Vec<CibElement<'_>>, part: impl FnOnce(&mut Draft)) {
         let mut draft = self.0.clone();
         part(&mut draft);
-        if Spec::of(&draft).is_ok() {
+        if Spec::from_draft(&draft).is_ok() {
             self.0 = draft;
-            self.1.extend(entries.into_iter().map(|entry| entry.get("id").to_owned()));
+            self.1.extend(entries.into_iter().map(|entry| entry.id().to_owned()));
         }
     }
 }
@@ -138,60 +140,62 @@ fn sbd(machine: &Machine) -> Option<SbdDraft> {
 }
 
 /// The primitives with an agent.
-pub(in crate::provision) fn with_agent<'c, 'a>(entry: &'c Entry<'a>, agent: &str) -> Vec<&'c Entry<'a>> {
-    entry.all("primitive").into_iter().filter(|one| one.get("type") == agent).collect()
+pub(in crate::provision) fn with_agent<'c>(entry: CibElement<'c>, agent: &str) -> Vec<CibElement<'c>> {
+    entry.all("primitive").into_iter().filter(|one| one.agent() == agent).collect()
 }
 
 /// The resource that mounts a DRBD resource.
-pub(in crate::provision) fn mount_of<'c, 'a>(cib: &'c Entry<'a>, file: &ConfiguredResource) -> Option<&'c Entry<'a>> {
+pub(in crate::provision) fn mount_of<'c>(cib: CibElement<'c>, file: &ConfiguredResource) -> Option<CibElement<'c>> {
     let minor = file.hosts().find_map(|host| file.number(host, "device"))?;
     let names = [
         format!("/dev/drbd{minor}"),
         format!("/dev/drbd/by-res/{}", file.name),
         format!("/dev/drbd/by-res/{}/0", file.name),
     ];
-    with_agent(cib, "Filesystem").into_iter().find(|mount| names.iter().any(|name| mount.value("device") == Some(name)))
-}
-
-/// The group or clone around a primitive, or the primitive itself.
-pub(in crate::provision) fn top_resource<'c, 'a>(cib: &'c Entry<'a>, primitive: &'c Entry<'a>) -> &'c Entry<'a> {
-    cib.around(primitive.get("id")).get(1).copied().unwrap_or(primitive)
+    with_agent(cib, "Filesystem")
+        .into_iter()
+        .find(|mount| names.iter().any(|name| mount.parameter("device") == Some(name)))
 }
 
 /// The constraints of a kind that name each of these resources, or a part of it.
-pub(in crate::provision) fn constraints_between<'c, 'a>(
-    cib: &'c Entry<'a>,
+pub(in crate::provision) fn constraints_between<'c>(
+    cib: CibElement<'c>,
     kind: &str,
-    resources: &[&Entry<'_>],
-) -> Vec<&'c Entry<'a>> {
-    let refers_to = |constraint: &Entry<'_>, resource: &Entry<'_>| {
-        let members = constraint.all("resource_ref").into_iter().map(|member| member.get("id"));
+    resources: &[CibElement<'_>],
+) -> Vec<CibElement<'c>> {
+    let refers_to = |constraint: CibElement<'_>, resource: CibElement<'_>| {
+        let members = constraint.all("resource_ref").into_iter().map(CibElement::id);
         let mut ids = ["rsc", "with-rsc", "first", "then"].into_iter().map(|key| constraint.get(key)).chain(members);
         ids.any(|id| !id.is_empty() && resource.find(id).is_some())
     };
     cib.all(kind)
         .into_iter()
-        .filter(|constraint| resources.iter().all(|resource| refers_to(constraint, resource)))
+        .filter(|constraint| resources.iter().all(|resource| refers_to(*constraint, *resource)))
         .collect()
 }
 
 /// Adds a volume with the service on it: the group of its file system, and what is colocated with that.
-fn add_volume(found: &mut PartialDraft, machines: &[&Machine], cib: &Entry<'_>, drbd: &Entry<'_>) -> Option<()> {
-    let name = drbd.value("drbd_resource")?;
+fn add_volume(
+    found: &mut PartialDraft,
+    machines: &[&Machine],
+    cib: CibElement<'_>,
+    drbd: CibElement<'_>,
+) -> Option<()> {
+    let name = drbd.parameter("drbd_resource")?;
     let file = machines
         .iter()
         .find_map(|machine| ConfiguredResource::on(machine, name))
         .filter(|file| !file.has_several_volumes())?;
     let mount = mount_of(cib, &file)?;
-    let (clone, group) = (top_resource(cib, drbd), top_resource(cib, mount));
+    let (clone, group) = (drbd.top_resource(), mount.top_resource());
     let constraints =
         ["rsc_colocation", "rsc_order"].into_iter().flat_map(|kind| constraints_between(cib, kind, &[clone, group]));
-    let is_outside = |ban: &&Entry<'_>| ban.get("score") == "-INFINITY" && file.disk(ban.get("node")).is_none();
+    let is_outside = |ban: &CibElement<'_>| ban.get("score") == "-INFINITY" && file.disk(ban.get("node")).is_none();
     let bans =
         [clone, group].into_iter().flat_map(|one| constraints_between(cib, "rsc_location", &[one])).filter(is_outside);
     found.add(constraints.chain(bans).chain([drbd, mount]).collect(), |draft| {
         let (filesystem, mount) =
-            (mount.value("fstype").map(str::to_owned), mount.value("directory").unwrap_or_default());
+            (mount.parameter("fstype").map(str::to_owned), mount.parameter("directory").unwrap_or_default());
         let mut volume = VolumeDraft {
             name: name.to_owned(),
             mount: mount.trim_end_matches('/').to_owned(),
@@ -208,15 +212,15 @@ fn add_volume(found: &mut PartialDraft, machines: &[&Machine], cib: &Entry<'_>, 
         }
         draft.volumes.push(volume);
     });
-    let follows = |one: &&Entry<'_>| {
-        group.find(one.get("id")).is_some()
-            || !constraints_between(cib, "rsc_colocation", &[group, top_resource(cib, one)]).is_empty()
+    let follows = |one: &CibElement<'_>| {
+        group.find(one.id()).is_some()
+            || !constraints_between(cib, "rsc_colocation", &[group, one.top_resource()]).is_empty()
     };
     let address =
         with_agent(cib, "IPaddr2").into_iter().filter(follows).find_map(|one| Some((one, address(machines, one)?)));
     let units: Vec<_> =
-        cib.all("primitive").into_iter().filter(|one| one.get("class") == "systemd").filter(follows).collect();
-    let names = units.iter().map(|one| format!("{}.service", one.get("type").trim_end_matches(".service"))).collect();
+        cib.all("primitive").into_iter().filter(|one| one.class() == "systemd").filter(follows).collect();
+    let names = units.iter().map(|one| format!("{}.service", one.agent().trim_end_matches(".service"))).collect();
     let (primitive, address) = address.unzip();
     let entries: Vec<_> = units.into_iter().chain(primitive).collect();
     if !entries.is_empty() && found.0.volumes.iter().any(|volume| volume.name == name) {
@@ -226,20 +230,20 @@ fn add_volume(found: &mut PartialDraft, machines: &[&Machine], cib: &Entry<'_>, 
     Some(())
 }
 
-fn address(machines: &[&Machine], primitive: &Entry<'_>) -> Option<String> {
-    let ip: IpAddr = primitive.value("ip")?.parse().ok()?;
+fn address(machines: &[&Machine], primitive: CibElement<'_>) -> Option<String> {
+    let ip: IpAddr = primitive.parameter("ip")?.parse().ok()?;
     // Without a prefix length the agent takes that of the network.
     let mut networks = machines.iter().flat_map(|machine| &machine.addresses).map(|address| address.net);
-    let prefix = primitive.value("cidr_netmask").and_then(|text| text.parse::<u8>().ok());
+    let prefix = primitive.parameter("cidr_netmask").and_then(|text| text.parse::<u8>().ok());
     Some(format!("{ip}/{}", prefix.or_else(|| networks.find(|net| net.contains(ip)).map(|net| net.prefix))?))
 }
 
 /// The devices that fence a node, in their order and each with its level. That of SBD is described by `[sbd]`.
-pub(in crate::provision) fn devices_of<'c, 'a>(
-    cib: &'c Entry<'a>,
+pub(in crate::provision) fn devices_of<'c>(
+    cib: CibElement<'c>,
     setup: &FenceSetup,
     node: &str,
-) -> Vec<(u8, &'c Entry<'a>)> {
+) -> Vec<(u8, CibElement<'c>)> {
     let levels = setup.fence_methods(&NodeName::new(node)).into_iter().zip(1..=9);
     let all = levels.flat_map(|((level, devices), position)| {
         devices.into_iter().map(move |device| (level.unwrap_or(position), device))
@@ -250,21 +254,21 @@ pub(in crate::provision) fn devices_of<'c, 'a>(
 }
 
 /// Adds the fence devices, as far as all nodes have one with the same agent at the same place in their order.
-fn add_fencing(found: &mut PartialDraft, cib: &Entry<'_>, text: &str) {
-    let setup = read_fence_setup(text.as_bytes()).unwrap_or_default();
+fn add_fencing(found: &mut PartialDraft, cib: CibElement<'_>) {
+    let setup = fence_setup(cib);
     let names: Vec<_> = found.0.nodes.iter().map(|node| node.name.clone()).collect();
     let lists: Vec<_> = names.iter().map(|name| devices_of(cib, &setup, name)).collect();
     let devices = setup.devices.iter().filter_map(|device| cib.find(device.id.as_str()));
     found.add(devices.flat_map(|device| constraints_between(cib, "rsc_location", &[device])).collect(), |_| ());
     for index in 0..lists.iter().map(Vec::len).min().unwrap_or_default() {
         let (level, devices): (_, Vec<_>) = (lists[0][index].0, lists.iter().map(|list| list[index].1).collect());
-        let agent = devices[0].get("type").to_owned();
-        if devices.iter().any(|device| device.get("type") != agent)
+        let agent = devices[0].agent().to_owned();
+        if devices.iter().any(|device| device.agent() != agent)
             || found.0.fencing.iter().count() + found.0.fences.len() < index
         {
             break;
         }
-        let mut per_node: Vec<_> = devices.iter().map(|device| parameters(device)).collect();
+        let mut per_node: Vec<_> = devices.iter().map(|device| parameters(*device)).collect();
         let mut parameters = per_node[0].clone();
         parameters.retain(|name, value| per_node.iter().all(|one| one.get(name) == Some(value)));
         for one in &mut per_node {
@@ -283,10 +287,9 @@ fn add_fencing(found: &mut PartialDraft, cib: &Entry<'_>, text: &str) {
 }
 
 /// The parameters of a fence device, without secrets.
-pub(in crate::provision) fn parameters(device: &Entry<'_>) -> BTreeMap<String, String> {
-    let pairs =
-        device.children.iter().filter(|set| set.name == "instance_attributes").flat_map(|set| set.all("nvpair"));
-    let pairs = pairs.map(|pair| (pair.get("name").to_owned(), pair.get("value").to_owned()));
+pub(in crate::provision) fn parameters(device: CibElement<'_>) -> BTreeMap<String, String> {
+    let settings = device.usual_settings(SetKind::Instance).into_iter();
+    let pairs = settings.filter_map(|setting| Some((setting.name.to_owned(), setting.text()?.to_owned())));
     // These would refer to secrets on the host of hatui.
     let is_reference = |value: &str| value.starts_with("file:") || value.starts_with("env:");
     pairs

@@ -1,9 +1,8 @@
 //! Whether the cluster is healthy, and where its service runs.
 
-use hatui_parsers::cib::configuration;
-
 use crate::action::Situation;
 use crate::model::{Freshness, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity};
+use crate::observe::read_cib;
 use crate::provision::{Facts, Probe, Spec, Volume};
 
 /// The constraints of DRBD's fence handler: a copy may be old.
@@ -79,13 +78,10 @@ pub(super) fn service(
 ) -> Option<ResourceId> {
     let status = situation.cluster.state().status.as_ref()?;
     let services = status.services_only_on(&NodeName::new(&spec.nodes[node_index].name));
-    let cib = facts
-        .nodes
-        .iter()
-        .filter_map(Probe::read)
-        .find_map(|machine| configuration(machine.cib.as_ref()?.as_bytes()).ok());
+    let cib =
+        facts.nodes.iter().filter_map(Probe::read).find_map(|machine| read_cib(machine.cib.as_ref()?.as_bytes()).ok());
     let is_mount = |part: &Primitive| {
-        let folder = cib.as_ref().and_then(|cib| cib.find(part.id.as_str())?.value("directory"));
+        let folder = cib.as_ref().and_then(|cib| cib.configuration().find(part.id.as_str())?.parameter("directory"));
         part.agent == "ocf:heartbeat:Filesystem"
             && folder.is_none_or(|folder| folder.trim_end_matches('/') == volume.mount)
     };

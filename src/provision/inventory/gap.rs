@@ -33,7 +33,7 @@ pub(in crate::provision) enum UnknownFact {
 }
 
 /// The gaps of a report, and of what was parsed from it.
-pub(super) fn find(report: &Machine, cib: &Cib<'_>, resources: &[ConfiguredResource]) -> Vec<Gap> {
+pub(super) fn find(report: &Machine, cib: &Cib, resources: &[ConfiguredResource]) -> Vec<Gap> {
     let mut unread = report.unread.clone();
     if let Cib::Unknown(why) = cib {
         unread.push(("cib".to_owned(), why.clone()));

@@ -1,20 +1,12 @@
 //! The program of the owner that Pacemaker calls for each fencing. DRBD calls it for a split brain, by the resource file.
 
 use super::{Level, Planner, cib};
+use crate::model::cib::CibXml;
 use crate::provision::facts::PathContent;
 
 pub(super) fn steps(planner: &mut Planner<'_>) {
     let program = planner.spec.failover.alert.as_ref();
-    let alert = |path| {
-        format!(
-            "<alerts>\n<alert id=\"hatui.alert\" path=\"{path}\">\n<select>\n<select_fencing/>\n</select>\n</alert>\n</alerts>\n"
-        )
-    };
-    let change = cib::CibDiff::of(
-        planner,
-        "alert",
-        format!("<configuration>\n{}</configuration>\n", program.map(alert).unwrap_or_default()),
-    );
+    let change = cib::CibDiff::of(planner, "alert", cib::part(program.map(|path| alerts(path))));
     let Some(program) = program else {
         change.delete(planner, false);
         if change.is_due() {
@@ -33,4 +25,9 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
     }
     change.add(planner, "the alert");
     change.record(planner);
+}
+
+fn alerts(path: &str) -> CibXml {
+    let select = CibXml::new("select").child(CibXml::new("select_fencing"));
+    CibXml::new("alerts").child(CibXml::with_id("alert", "hatui.alert").attribute("path", path).child(select))
 }

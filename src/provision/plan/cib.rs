@@ -3,12 +3,11 @@
 //! It is merged three ways. Each node keeps the parts that hatui configured last, and only what is in them is ever
 //! deleted.
 
-use core::fmt::Write as _;
 use std::collections::BTreeSet;
 
-use hatui_parsers::cib::{Entry, configuration};
-
 use super::{Level, Planner};
+use crate::model::cib::{CibChange, CibDocument, CibElement, CibXml, SetKind, changes};
+use crate::observe::read_cib;
 use crate::provision::{Input, Job, MachineId, Service};
 use crate::wire::Argv;
 
@@ -39,13 +38,15 @@ impl CibDiff {
         let before: BTreeSet<&str> = planner.machines.iter().filter_map(|machine| machine.text(&path)).collect();
         let (mut is_missing, mut is_as_before) = (true, before.is_empty());
         let (mut stale, mut dependents, mut stops) = (Vec::new(), Vec::new(), Vec::new());
-        if let (Some(actual), Ok(wanted)) = (planner.cib().root(), configuration(wanted.as_bytes())) {
-            let before: Vec<_> = before.iter().filter_map(|text| configuration(text.as_bytes()).ok()).collect();
-            is_missing = !contains(actual, &wanted);
-            is_as_before |= before.iter().any(|before| contains(actual, before));
+        if let (Some(actual), Ok(wanted)) = (planner.cib().root(), read_cib(wanted.as_bytes())) {
+            let records: Vec<_> = before.iter().filter_map(|text| read_cib(text.as_bytes()).ok()).collect();
+            let before: Vec<_> = records.iter().map(CibDocument::configuration).collect();
+            let wanted = wanted.configuration();
+            is_missing = !contains(actual, wanted);
+            is_as_before |= before.iter().any(|before| contains(actual, *before));
             // The ids of nodes are numbers.
-            for section in actual.children.iter().filter(|section| section.name != "nodes") {
-                find_stale(section, &before, &wanted, &mut stale);
+            for section in actual.children().filter(|section| section.name() != "nodes") {
+                find_stale(section, &before, wanted, &mut stale);
             }
             stale.reverse();
             let is_other = |id: &&str| {
@@ -59,21 +60,12 @@ impl CibDiff {
                 .filter(is_other)
                 .map(str::to_owned)
                 .collect();
-            let is_stopped = |current: &&Entry<'_>| {
-                let differs = |new: &Entry<'_>| {
-                    let sets = new.children.iter().filter(|set| set.name == "instance_attributes");
-                    sets.flat_map(|set| set.all("nvpair"))
-                        .any(|pair| current.value(pair.get("name")) != Some(pair.get("value")))
-                };
-                stale.iter().any(|(_, id)| id == current.get("id"))
-                    || wanted.find(current.get("id")).is_some_and(differs)
+            let is_stopped = |current: &CibElement<'_>| {
+                stale.iter().any(|(_, id)| id == current.id())
+                    || wanted.find(current.id()).is_some_and(|new| has_other_parameters(*current, new))
             };
-            stops = actual
-                .all("primitive")
-                .into_iter()
-                .filter(is_stopped)
-                .map(|current| current.get("id").to_owned())
-                .collect();
+            stops =
+                actual.all("primitive").into_iter().filter(is_stopped).map(|current| current.id().to_owned()).collect();
         }
         Self { path, wanted, is_missing, has_drifted: is_missing && !is_as_before, stale, dependents, stops }
     }
@@ -121,8 +113,8 @@ impl CibDiff {
     pub(super) fn record(&self, planner: &mut Planner<'_>) {
         let (spec, path, lead) = (planner.spec, &self.path, planner.leader().unwrap_or_default());
         // The order of the cluster file changes only the order of the elements.
-        let is_same = |text: &str| match (configuration(text.as_bytes()), configuration(self.wanted.as_bytes())) {
-            (Ok(recorded), Ok(wanted)) => contains(&recorded, &wanted) && contains(&wanted, &recorded),
+        let is_same = |text: &str| match (read_cib(text.as_bytes()), read_cib(self.wanted.as_bytes())) {
+            (Ok(recorded), Ok(wanted)) => changes(recorded.root(), wanted.root()).into_iter().all(is_harmless_move),
             _ => false,
         };
         let is_old = |index: &usize| !planner.machines[*index].text(path).is_some_and(is_same);
@@ -152,24 +144,27 @@ impl CibDiff {
 }
 
 /// Collects the elements below `actual` that hatui configured before, and that are not wanted there.
-fn find_stale(actual: &Entry<'_>, before: &[Entry<'_>], wanted: &Entry<'_>, stale: &mut Vec<(String, String)>) {
+fn find_stale(
+    actual: CibElement<'_>,
+    before: &[CibElement<'_>],
+    wanted: CibElement<'_>,
+    stale: &mut Vec<(String, String)>,
+) {
     // New members of a group are added at its end: those that must follow them are added again.
-    let group = wanted.find(actual.get("id")).filter(|_| actual.name == "group");
+    let group = wanted.find(actual.id()).filter(|_| actual.name() == "group");
     let mut members =
-        group.into_iter().flat_map(|group| &group.children).filter(|member| member.name == "primitive").peekable();
-    for child in &actual.children {
-        let id = child.get("id");
+        group.into_iter().flat_map(CibElement::children).filter(|member| member.name() == "primitive").peekable();
+    for child in actual.children() {
+        let id = child.id();
         let is_stale = match wanted.find(id) {
             _ if id.is_empty() => false,
             Some(_) => {
-                group.is_some()
-                    && child.name == "primitive"
-                    && members.next_if(|member| member.get("id") == id).is_none()
+                group.is_some() && child.name() == "primitive" && members.next_if(|member| member.id() == id).is_none()
             }
             None => before.iter().any(|before| before.find(id).is_some()),
         };
         if is_stale {
-            stale.push((child.name.to_owned(), id.to_owned()));
+            stale.push((child.name().to_owned(), id.to_owned()));
         } else {
             find_stale(child, before, wanted, stale);
         }
@@ -177,26 +172,22 @@ fn find_stale(actual: &Entry<'_>, before: &[Entry<'_>], wanted: &Entry<'_>, stal
 }
 
 /// The ids of the resources in an element and of the constraints on them; if it `is_recreated`, also of their settings.
-fn dependents_of<'c>(actual: &'c Entry<'_>, id: &str, is_recreated: bool) -> Vec<&'c str> {
+fn dependents_of<'c>(actual: CibElement<'c>, id: &str, is_recreated: bool) -> Vec<&'c str> {
     let Some(deleted) = actual.find(id) else { return Vec::new() };
     let refers_to =
-        |part: &&Entry<'_>| part.attributes.values().any(|value| !value.is_empty() && deleted.find(value).is_some());
-    let constraints = actual
-        .all("constraints")
-        .into_iter()
-        .flat_map(|all| &all.children)
-        .filter(|one| one.tree().iter().any(refers_to));
+        |part: CibElement<'_>| part.attributes().any(|(_, value)| !value.is_empty() && deleted.find(value).is_some());
+    let constraints =
+        actual.all("constraints").into_iter().flat_map(CibElement::children).filter(|one| one.tree().any(refers_to));
     let inner = deleted
         .tree()
-        .into_iter()
-        .filter(|one| one.name == "primitive" || (is_recreated && matches!(one.name, "nvpair" | "op")));
-    constraints.chain(inner).map(|one| one.get("id")).collect()
+        .filter(|one| one.name() == "primitive" || (is_recreated && matches!(one.name(), "nvpair" | "op")));
+    constraints.chain(inner).map(CibElement::id).collect()
 }
 
 /// The ids of all elements in the XML of a part.
 pub(super) fn ids(xml: &str) -> Vec<String> {
-    let Ok(part) = configuration(xml.as_bytes()) else { return Vec::new() };
-    part.tree().iter().map(|entry| entry.get("id").to_owned()).filter(|id| !id.is_empty()).collect()
+    let Ok(part) = read_cib(xml.as_bytes()) else { return Vec::new() };
+    part.root().tree().map(|entry| entry.id().to_owned()).filter(|id| !id.is_empty()).collect()
 }
 
 /// Merges XML into the CIB, by ids.
@@ -206,7 +197,7 @@ pub(super) fn modify(xml: String) -> Job {
 
 /// Deletes an element, if it exists.
 pub(super) fn delete(name: &str, id: &str) -> Job {
-    Job::run("cibadmin", &["--delete", "--xml-text", &format!(r#"<{name} id="{}"/>"#, escape(id))])
+    Job::run("cibadmin", &["--delete", "--xml-text", CibXml::with_id(name, id).into_text().trim_end()])
 }
 
 /// Waits until Pacemaker has nothing left to do. `seconds`: how long that normally takes.
@@ -220,32 +211,68 @@ pub(super) fn wait(planner: &mut Planner<'_>, until: &str, seconds: u64) {
 
 /// Whether a configuration contains all elements and attributes of `wanted`, whatever else it contains. Elements with an id are
 /// the same if the id is. The members of groups and resource sets must have the same order.
-fn contains(actual: &Entry<'_>, wanted: &Entry<'_>) -> bool {
-    let mut from = 0;
-    wanted.attributes.iter().all(|(name, value)| actual.attributes.get(*name) == Some(value))
-        && wanted.children.iter().all(|child| {
-            let is_same = |other: &Entry<'_>| {
-                other.name == child.name && other.attributes.get("id") == child.attributes.get("id")
-            };
-            let is_ordered = matches!((wanted.name, child.name), ("group", "primitive") | ("resource_set", _));
-            let start = if is_ordered { from } else { 0 };
-            let Some(index) = actual.children.iter().skip(start).position(is_same) else { return false };
-            let found = start + index;
-            if is_ordered {
-                from = found + 1;
-            }
-            contains(&actual.children[found], child)
-        })
+fn contains(actual: CibElement<'_>, wanted: CibElement<'_>) -> bool {
+    changes(actual, wanted).into_iter().all(|change| match change {
+        CibChange::Removed(_) => true,
+        CibChange::Modified { old, new } => old.has_attributes_of(new),
+        CibChange::Added(_) | CibChange::Moved(_) => is_harmless_move(change),
+    })
 }
 
-/// A text as the value of an attribute.
-pub(super) fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+/// Whether an element has only moved, and is no member of a group or resource set.
+fn is_harmless_move(change: CibChange<'_>) -> bool {
+    let CibChange::Moved(element) = change else { return false };
+    !matches!(
+        (element.parent().map(CibElement::name), element.name()),
+        (Some("group"), "primitive") | (Some("resource_set"), _)
+    )
 }
 
-/// A constraint that keeps a resource off a node. `more`: other attributes, each after a space.
-pub(super) fn ban(id: &str, resource: &str, node: &str, more: &str) -> String {
-    format!("<rsc_location id=\"{id}\" rsc=\"{resource}\" node=\"{node}\" score=\"-INFINITY\"{more}/>\n")
+/// Whether a primitive shall get a parameter that it lacks, or another value for one.
+fn has_other_parameters(current: CibElement<'_>, wanted: CibElement<'_>) -> bool {
+    let present = current.possible_settings(SetKind::Instance);
+    let mut settings = wanted.possible_settings(SetKind::Instance).into_iter();
+    settings.any(|new| !present.iter().any(|old| old.name == new.name && old.value == new.value))
+}
+
+/// The XML of a part with these sections.
+pub(super) fn part(sections: impl IntoIterator<Item = CibXml>) -> String {
+    CibXml::new("configuration").children(sections).into_text()
+}
+
+/// The section with these options of the cluster.
+pub(super) fn options<'p>(options: impl IntoIterator<Item = (&'p str, &'p str)>) -> CibXml {
+    CibXml::new("crm_config").child(CibXml::set(SetKind::Options, "cib-bootstrap-options", options))
+}
+
+pub(super) fn ocf_primitive(id: &str, provider: &str, agent: &str) -> CibXml {
+    CibXml::with_id("primitive", id).attribute("class", "ocf").attribute("provider", provider).attribute("type", agent)
+}
+
+/// The set with the parameters of a primitive.
+pub(super) fn parameters<'p>(id: &str, parameters: impl IntoIterator<Item = (&'p str, &'p str)>) -> CibXml {
+    CibXml::set(SetKind::Instance, &format!("{id}-instance_attributes"), parameters)
+}
+
+/// An operation of a primitive, with a timeout in seconds.
+pub(super) fn operation(id: &str, name: &str, interval: &str, timeout: u32) -> CibXml {
+    CibXml::with_id("op", &format!("{id}-{name}-{interval}"))
+        .attribute("name", name)
+        .attribute("interval", interval)
+        .attribute("timeout", &format!("{timeout}s"))
+}
+
+/// A constraint that keeps a resource off a node.
+pub(super) fn ban(id: &str, resource: &str, node: &str) -> CibXml {
+    CibXml::with_id("rsc_location", id)
+        .attribute("rsc", resource)
+        .attribute("node", node)
+        .attribute("score", "-INFINITY")
+}
+
+/// A ban with which the resource is not even looked for on the node: its programs may be missing there.
+pub(super) fn ban_without_probe(id: &str, resource: &str, node: &str) -> CibXml {
+    ban(id, resource, node).attribute("resource-discovery", "never")
 }
 
 /// After this many failures on a node, a service moves.
@@ -261,7 +288,7 @@ pub(super) fn migration_threshold(planner: &Planner<'_>, id: &str) -> Option<u32
 }
 
 /// The meta attributes with which a resource recovers from failures. `moves`: whether it leaves a node on which it keeps failing.
-pub(super) fn failure_settings(planner: &Planner<'_>, id: &str, moves: bool) -> String {
+pub(super) fn failure_settings(planner: &Planner<'_>, id: &str, moves: bool) -> Option<CibXml> {
     let default = || Some(FAILURE_TIMEOUT).filter(|_| takes_default(planner, id, "failure-timeout"));
     let timeout = planner
         .spec
@@ -272,26 +299,16 @@ pub(super) fn failure_settings(planner: &Planner<'_>, id: &str, moves: bool) -> 
     let threshold =
         migration_threshold(planner, id).filter(|_| moves).map(|count| ("migration-threshold", count.to_string()));
     let settings: Vec<_> = threshold.into_iter().chain(timeout).collect();
-    let set = format!("{id}.failover");
-    let pairs = pairs(&set, settings.iter().map(|(name, value)| (*name, value.as_str())));
-    if pairs.is_empty() { pairs } else { format!("<meta_attributes id=\"{set}\">\n{pairs}</meta_attributes>\n") }
+    let pairs = settings.iter().map(|(name, value)| (*name, value.as_str()));
+    (!settings.is_empty()).then(|| CibXml::set(SetKind::Meta, &format!("{id}.failover"), pairs))
 }
 
 /// Whether a resource gets hatui's default for a meta attribute: not if the operator has set it there, or for all resources.
 fn takes_default(planner: &Planner<'_>, id: &str, name: &str) -> bool {
     let (cib, own) = (planner.cib(), format!("{id}.failover-{name}"));
     let places = cib.all("rsc_defaults").into_iter().chain(cib.find(id));
-    let mut pairs = places.flat_map(|place| &place.children).flat_map(|set| &set.children);
-    planner.upgrades() && !pairs.any(|pair| pair.name == "nvpair" && pair.get("name") == name && pair.get("id") != own)
-}
-
-/// The names and values of a set. Their ids are those that Pacemaker's own tools give.
-pub(super) fn pairs<'p>(set: &str, pairs: impl IntoIterator<Item = (&'p str, &'p str)>) -> String {
-    let mut text = String::new();
-    for (name, value) in pairs {
-        let _ = writeln!(text, r#"<nvpair id="{set}-{name}" name="{name}" value="{}"/>"#, escape(value));
-    }
-    text
+    let mut pairs = places.flat_map(CibElement::children).flat_map(CibElement::children);
+    planner.upgrades() && !pairs.any(|pair| pair.name() == "nvpair" && pair.get("name") == name && pair.id() != own)
 }
 
 #[cfg(test)]
@@ -306,7 +323,7 @@ mod tests {
 
     fn is_contained(wanted: &str) -> bool {
         let wanted = format!("<configuration>{wanted}</configuration>");
-        contains(&configuration(ACTUAL.as_bytes()).unwrap(), &configuration(wanted.as_bytes()).unwrap())
+        contains(read_cib(ACTUAL.as_bytes()).unwrap().root(), read_cib(wanted.as_bytes()).unwrap().root())
     }
 
     #[test]
@@ -316,8 +333,8 @@ mod tests {
                 r#"<crm_config><cluster_property_set id="options">{pair}</cluster_property_set></crm_config>"#
             ))
         };
-        assert!(option(r#"<nvpair id="b" value="2"/>"#));
-        assert!(!option(r#"<nvpair id="b" value="3"/>"#));
+        assert!(option(r#"<nvpair id="b" name="b" value="2"/>"#));
+        assert!(!option(r#"<nvpair id="b" name="b" value="3"/>"#));
         assert!(!option(r#"<nvpair id="c" value="2"/>"#));
     }
 
@@ -333,6 +350,9 @@ mod tests {
 
     #[test]
     fn attribute_values_are_escaped() {
-        assert_eq!(pairs("x", [("a", r#"1"/><&"#)]), "<nvpair id=\"x-a\" name=\"a\" value=\"1&quot;/>&lt;&amp;\"/>\n");
+        assert_eq!(
+            CibXml::pair("x", "a", r#"1"/><&"#).into_text(),
+            "<nvpair id=\"x-a\" name=\"a\" value=\"1&quot;/>&lt;&amp;\"/>\n"
+        );
     }
 }

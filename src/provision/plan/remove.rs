@@ -120,7 +120,7 @@ pub(super) fn volumes(planner: &mut Planner<'_>) {
     }
     for name in &spec.removed {
         let steps = planner.plan().steps.len();
-        let change = cib::CibDiff::of(planner, &service::cib_part_name(name), "<configuration/>".to_owned());
+        let change = cib::CibDiff::of(planner, &service::cib_part_name(name), cib::part([]));
         if planner.manages(name) {
             restart::require_managed(planner);
             if !change.is_recorded(planner) {

@@ -87,7 +87,7 @@ fn check_ids(planner: &mut Planner<'_>, volume: &Volume, change: &cib::CibDiff) 
 fn check_fail_counts(planner: &mut Planner<'_>, volume: &Volume) {
     let id = format!("{}-group", volume.name);
     let (Some(group), Some(active)) = (planner.cib().find(&id), planner.active_node(&volume.name)) else { return };
-    let is_new = |threshold: &u32| *threshold > 0 && group.value("migration-threshold") != Some(&threshold.to_string());
+    let is_new = |threshold: &u32| *threshold > 0 && group.meta("migration-threshold") != Some(&threshold.to_string());
     let Some(threshold) = cib::migration_threshold(planner, &id).filter(is_new) else { return };
     let node = &planner.spec.nodes[active].name;
     let mut counts = planner.machines[active].details.fail_counts.iter().filter(|failures| failures.node == *node);

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use hatui_parsers::cib::Entry;
-
+use crate::model::cib::CibElement;
 use crate::model::{FenceSetup, NodeName};
+use crate::observe::public_value;
 use crate::provision::adopt::describe::{devices_of, parameters};
 use crate::provision::plan::{Level, Planner};
 use crate::provision::{Spec, Value};
@@ -40,7 +40,7 @@ fn values(spec: &Spec) -> BTreeMap<String, String> {
     all
 }
 
-/// A fence device as one value. The file has no level for the first one.
+/// A fence device as one value. The file has no level for the first one. A secret within a parameter is not compared.
 fn device<'a>(
     node: &str,
     index: usize,
@@ -50,14 +50,14 @@ fn device<'a>(
     let level = (index > 0).then(|| format!("at level {level}"));
     let tokens: Vec<_> = [agent.to_owned()]
         .into_iter()
-        .chain(pairs.map(|(name, value)| format!("{name}={value}")))
+        .chain(pairs.map(|(name, value)| format!("{name}={}", public_value(name, value).unwrap_or_default())))
         .chain(level)
         .collect();
     (format!("fence device {} of {node}", index + 1), tokens.join(" "))
 }
 
 /// Adds a check for each value that differs. `found`: the description of the cluster now.
-pub(super) fn check(planner: &mut Planner<'_>, found: &Spec, cib: &Entry<'_>, setup: &FenceSetup) {
+pub(super) fn check(planner: &mut Planner<'_>, found: &Spec, cib: CibElement<'_>, setup: &FenceSetup) {
     let spec = planner.spec;
     let (mut file, mut actual) = (values(spec), values(found));
     // A broken level is reported as such.
@@ -78,7 +78,7 @@ pub(super) fn check(planner: &mut Planner<'_>, found: &Spec, cib: &Entry<'_>, se
             actual.extend([device(
                 node,
                 index,
-                (entry.get("type"), level),
+                (entry.agent(), level),
                 parameters(entry).iter().map(|(name, value)| (name.as_str(), value)),
             )]);
         }

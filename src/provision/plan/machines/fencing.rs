@@ -66,8 +66,8 @@ pub(super) fn allow(planner: &mut Planner<'_>, guests: &[Guest<'_>], booted: &[u
 fn former_user<'a>(planner: &Planner<'a>, host_index: usize, host: &Host) -> Option<&'a str> {
     let nodes = planner.spec.nodes.iter().filter(|node| planner.spec.fences_by_host() && node.host == host_index);
     let devices = nodes.filter_map(|node| planner.cib().find(&format!("fence-{}", node.name)));
-    let over_libvirt = devices.filter(|device| device.get("type") == "fence_virsh");
-    over_libvirt.filter_map(|device| device.value("username")).find(|user| *user != host.user())
+    let over_libvirt = devices.filter(|device| device.agent() == "fence_virsh");
+    over_libvirt.filter_map(|device| device.parameter("username")).find(|user| *user != host.user())
 }
 
 /// Removes what [`allow`] left on a host.

@@ -1,9 +1,9 @@
 //! With two links, Corosync survives the loss of the network card for the clients, and so does the agent of the address. A monitor
 //! of its carrier moves the service.
 
-use core::fmt::Write as _;
 use core::net::IpAddr;
 
+use crate::model::cib::CibXml;
 use crate::provision::plan::{Planner, cib};
 use crate::provision::{Machine, Volume};
 
@@ -35,64 +35,61 @@ pub(in crate::provision::plan) fn monitored<'p>(
 /// The XML for the monitor.
 #[derive(Default)]
 pub(super) struct CardXml {
-    pub(super) resources: String,
-    pub(super) constraints: String,
+    pub(super) clone: Option<CibXml>,
+    pub(super) constraints: Vec<CibXml>,
 }
 
 pub(super) fn configuration(planner: &Planner<'_>, volume: &Volume) -> CardXml {
     let Some(cards) = monitored(planner, volume) else { return CardXml::default() };
     let (id, group) = (id(&volume.name), format!("{}-group", volume.name));
-    let set = format!("{id}-instance_attributes");
     // The carrier is read twice, 5 s apart: a short flap moves nothing.
     let mut common =
         vec![("name", id.as_str()), ("link_status_only", "true"), ("repeat_count", "2"), ("repeat_interval", "5")];
-    let mut by_node = String::new();
+    let mut by_node = Vec::new();
     if cards.iter().all(|(_, card)| *card == cards[0].1) {
         common.push(("interface", cards[0].1));
     } else {
         for (node, card) in &cards {
             let set = format!("{id}-on-{node}");
-            let rule = format!(
-                r##"<rule id="{set}-rule" score="0"><expression id="{set}-name" attribute="#uname" operation="eq" value="{node}"/></rule>"##
-            );
-            let _ = write!(
-                by_node,
-                "<instance_attributes id=\"{set}\">\n{rule}\n{}</instance_attributes>\n",
-                cib::pairs(&set, [("interface", *card)])
-            );
+            let rule = rule(&set, "0", equality(&format!("{set}-name"), "#uname", node));
+            by_node.push(CibXml::with_id("instance_attributes", &set).child(rule).child(CibXml::pair(
+                &set,
+                "interface",
+                card,
+            )));
         }
     }
-    let (common, recovery) = (cib::pairs(&set, common), cib::failure_settings(planner, &format!("{id}-clone"), false));
-    let resources = format!(
-        r#"<clone id="{id}-clone">
-{recovery}<primitive id="{id}" class="ocf" provider="heartbeat" type="ethmonitor">
-<instance_attributes id="{set}">
-{common}</instance_attributes>
-{by_node}<operations>
-<op id="{id}-start-0s" name="start" interval="0s" timeout="60s"/>
-<op id="{id}-stop-0s" name="stop" interval="0s" timeout="60s"/>
-<op id="{id}-monitor-10s" name="monitor" interval="10s" timeout="60s"/>
-</operations>
-</primitive>
-</clone>
-"#
-    );
+    let operations = [
+        cib::operation(&id, "start", "0s", 60),
+        cib::operation(&id, "stop", "0s", 60),
+        cib::operation(&id, "monitor", "10s", 60),
+    ];
+    let monitor = cib::ocf_primitive(&id, "heartbeat", "ethmonitor")
+        .child(cib::parameters(&id, common))
+        .children(by_node)
+        .child(CibXml::new("operations").children(operations));
+    let clone_id = format!("{id}-clone");
+    let clone =
+        CibXml::with_id("clone", &clone_id).children(cib::failure_settings(planner, &clone_id, false)).child(monitor);
     // A node without the attribute is not banned: adding the monitor moves nothing.
-    let mut constraints = format!(
-        r#"<rsc_location id="{id}-needed" rsc="{group}">
-<rule id="{id}-needed-rule" score="-INFINITY">
-<expression id="{id}-needed-down" attribute="{id}" operation="eq" value="0"/>
-</rule>
-</rsc_location>
-"#
-    );
+    let needed = format!("{id}-needed");
+    let is_down = rule(&needed, "-INFINITY", equality(&format!("{needed}-down"), &id, "0"));
+    let mut constraints = vec![CibXml::with_id("rsc_location", &needed).attribute("rsc", &group).child(is_down)];
     for node in planner.spec.nodes.iter().filter(|node| cards.iter().all(|(name, _)| *name != node.name)) {
-        constraints += &cib::ban(
-            &format!("{id}-not-on-{}", node.name),
-            &format!("{id}-clone"),
-            &node.name,
-            r#" resource-discovery="never""#,
-        );
+        constraints.push(cib::ban_without_probe(&format!("{id}-not-on-{}", node.name), &clone_id, &node.name));
     }
-    CardXml { resources, constraints }
+    CardXml { clone: Some(clone), constraints }
+}
+
+/// The rule of the set or constraint `owner`.
+fn rule(owner: &str, score: &str, condition: CibXml) -> CibXml {
+    CibXml::with_id("rule", &format!("{owner}-rule")).attribute("score", score).child(condition)
+}
+
+/// The condition that a node attribute has a value.
+fn equality(id: &str, attribute: &str, value: &str) -> CibXml {
+    CibXml::with_id("expression", id)
+        .attribute("attribute", attribute)
+        .attribute("operation", "eq")
+        .attribute("value", value)
 }

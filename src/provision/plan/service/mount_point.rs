@@ -15,7 +15,8 @@ fn content(planner: &Planner<'_>, volume: &Volume, node_index: usize) -> Option<
 
 /// Whether Pacemaker can mount a volume on a node already.
 pub(in crate::provision::plan) fn is_in_use(planner: &Planner<'_>, volume: &Volume, node_index: usize) -> bool {
-    let directory = planner.cib().find(&format!("{}-fs", volume.name)).and_then(|resource| resource.value("directory"));
+    let directory =
+        planner.cib().find(&format!("{}-fs", volume.name)).and_then(|resource| resource.parameter("directory"));
     directory == Some(&volume.mount) && planner.inventory.resource(node_index, &volume.name).is_some()
 }
 

@@ -1,153 +1,142 @@
 //! The XML of a service: the replicated volume, and a group with its file system, address and units.
 
-use core::fmt::Write as _;
-
 use super::{card, mount_point};
+use crate::model::cib::{CibXml, SetKind};
 use crate::provision::Volume;
 use crate::provision::plan::{Planner, cib, module, resource_file, storage};
-
-/// An operation: its name, interval and timeout in seconds, and its role if it has one.
-type OperationSpec<'a> = (&'a str, u32, u32, &'a str);
 
 pub(super) fn unit_id(volume: &Volume, unit: &str) -> String {
     let name = unit.trim_end_matches(".service");
     format!("{}-{}", volume.name, name.replace(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c), "_"))
 }
 
-/// The constraints that keep a service off the nodes without a copy. Its programs may be missing there, so that it is not even
-/// looked for.
-fn bans(planner: &Planner<'_>, volume: &Volume, promoted: &str) -> String {
-    let (mut xml, never) = (String::new(), r#" resource-discovery="never""#);
+/// The group runs where the volume is promoted, and both stay off the nodes without a copy.
+fn constraints(planner: &Planner<'_>, volume: &Volume, promoted: &str) -> Vec<CibXml> {
+    let clone = format!("{}-clone", volume.name);
+    let group = format!("{}-group", volume.name);
+    let mut constraints = vec![
+        CibXml::with_id("rsc_colocation", &format!("{}-with-promoted", volume.name))
+            .attribute("rsc", &group)
+            .attribute("with-rsc", &clone)
+            .attribute("with-rsc-role", promoted)
+            .attribute("score", "INFINITY"),
+        CibXml::with_id("rsc_order", &format!("{}-after-promote", volume.name))
+            .attribute("first", &clone)
+            .attribute("first-action", "promote")
+            .attribute("then", &group)
+            .attribute("then-action", "start"),
+    ];
     for (index, node) in planner.spec.nodes.iter().enumerate().filter(|(index, _)| !volume.nodes.contains(index)) {
-        let role = format!(r#" role="{promoted}""#);
-        let clone = if volume.tiebreaker == Some(index) {
-            ("clone", "unpromoted", role.as_str())
+        let node = &node.name;
+        constraints.push(if volume.tiebreaker == Some(index) {
+            cib::ban(&format!("{clone}-unpromoted-on-{node}"), &clone, node).attribute("role", promoted)
         } else {
-            ("clone", "not", never)
-        };
-        for (kind, relation, more) in [clone, ("group", "not", never)] {
-            let resource = format!("{}-{kind}", volume.name);
-            xml += &cib::ban(&format!("{resource}-{relation}-on-{}", node.name), &resource, &node.name, more);
-        }
+            cib::ban_without_probe(&format!("{clone}-not-on-{node}"), &clone, node)
+        });
+        constraints.push(cib::ban_without_probe(&format!("{group}-not-on-{node}"), &group, node));
     }
-    xml
+    constraints
 }
 
-/// The configuration of a service, to be merged by id. The checked values of a specification need no quoting.
+/// The configuration of a service, to be merged by id.
 pub(super) fn configuration(planner: &Planner<'_>, volume: &Volume) -> String {
     let pacemaker = planner.machines[0].packages.get("pacemaker");
     // Pacemaker 2.1 renamed the roles.
     let is_old = pacemaker.is_some_and(|version| version.starts_with("2.0.") || version.starts_with("1."));
     let [promoted, unpromoted] = if is_old { ["Master", "Slave"] } else { ["Promoted", "Unpromoted"] };
-    let (members, bans) = (members(planner, volume), bans(planner, volume, promoted));
     let card = card::configuration(planner, volume);
-    let (monitor, needs_card) = (card.resources, card.constraints);
-    let clone_recovery = cib::failure_settings(planner, &format!("{}-clone", volume.name), false);
-    let group_recovery = cib::failure_settings(planner, &format!("{}-group", volume.name), true);
+    let id = format!("{}-group", volume.name);
+    let group = CibXml::with_id("group", &id)
+        .children(cib::failure_settings(planner, &id, true))
+        .children(members(planner, volume));
+    cib::part([
+        CibXml::new("resources")
+            .child(drbd_clone(planner, volume, promoted, unpromoted))
+            .child(group)
+            .children(card.clone),
+        CibXml::new("constraints").children(constraints(planner, volume, promoted)).children(card.constraints),
+    ])
+}
+
+fn drbd_clone(planner: &Planner<'_>, volume: &Volume, promoted: &str, unpromoted: &str) -> CibXml {
     // After a kernel update without the module, the start then fails with a clear reason.
     let required = storage::uses_drbd9(planner, volume).then_some(("require_drbd_module_version_ge", "9.0.0"));
     let is_refused = required.is_some() && planner.machines.iter().any(module::agent_refuses_new_modules);
     let allowed = is_refused.then_some(("require_drbd_module_version_lt", "10.0.0"));
-    let (count, volume) = (volume.members().len().to_string(), volume.name.as_str());
-    let parameters: Vec<_> = [("drbd_resource", volume)].into_iter().chain(required).chain(allowed).collect();
-    let meta = [("promotable", "true"), ("notify", "true"), ("clone-max", count.as_str()), ("interleave", "true")];
-    let meta = cib::pairs(&format!("{volume}-clone-meta_attributes"), meta);
-    // DRBD's fence-peer handler can take 90 s, and the promotion waits for it.
+    let parameters = [("drbd_resource", volume.name.as_str())].into_iter().chain(required).chain(allowed);
+    let id = format!("{}-drbd", volume.name);
     let operations = [
-        ("start", 0, 240, ""),
-        ("stop", 0, 100, ""),
-        ("promote", 0, 120, ""),
-        ("demote", 0, 90, ""),
-        ("notify", 0, 90, ""),
+        cib::operation(&id, "start", "0s", 240),
+        cib::operation(&id, "stop", "0s", 100),
+        // DRBD's fence-peer handler can take 90 s, and the promotion waits for it.
+        cib::operation(&id, "promote", "0s", 120),
+        cib::operation(&id, "demote", "0s", 90),
+        cib::operation(&id, "notify", "0s", 90),
         // A timeout restarts the service: a busy node needs a reserve.
-        ("monitor", 10, 60, promoted),
-        ("monitor", 20, 60, unpromoted),
+        cib::operation(&id, "monitor", "10s", 60).attribute("role", promoted),
+        cib::operation(&id, "monitor", "20s", 60).attribute("role", unpromoted),
     ];
-    let agent = r#"class="ocf" provider="linbit" type="drbd""#;
-    let drbd = primitive(&format!("{volume}-drbd"), agent, &parameters, &operations);
-    format!(
-        r#"<configuration>
-<resources>
-<clone id="{volume}-clone">
-<meta_attributes id="{volume}-clone-meta_attributes">
-{meta}</meta_attributes>
-{clone_recovery}{drbd}</clone>
-<group id="{volume}-group">
-{group_recovery}{members}</group>
-{monitor}</resources>
-<constraints>
-<rsc_colocation id="{volume}-with-promoted" rsc="{volume}-group" with-rsc="{volume}-clone" with-rsc-role="{promoted}" score="INFINITY"/>
-<rsc_order id="{volume}-after-promote" first="{volume}-clone" first-action="promote" then="{volume}-group" then-action="start"/>
-{bans}{needs_card}</constraints>
-</configuration>
-"#
-    )
+    let drbd = cib::ocf_primitive(&id, "linbit", "drbd")
+        .child(cib::parameters(&id, parameters))
+        .child(CibXml::new("operations").children(operations));
+    let clone = format!("{}-clone", volume.name);
+    let count = volume.members().len().to_string();
+    let meta = [("promotable", "true"), ("notify", "true"), ("clone-max", count.as_str()), ("interleave", "true")];
+    CibXml::with_id("clone", &clone)
+        .child(CibXml::set(SetKind::Meta, &format!("{clone}-meta_attributes"), meta))
+        .children(cib::failure_settings(planner, &clone, false))
+        .child(drbd)
 }
 
 /// The members of the group, in the order of their start.
-fn members(planner: &Planner<'_>, volume: &Volume) -> String {
-    let device = &*resource_file::device(planner, volume);
-    let limit = |default: u32| volume.service.timeout.unwrap_or(default);
-    let parameters = [("device", device), ("directory", volume.mount.as_str()), ("fstype", volume.filesystem.word())];
-    // A mount can wait for the fence-peer handler.
-    let operations = [("start", 0, limit(0).max(120), ""), ("stop", 0, limit(60), ""), ("monitor", 20, 40, "")];
-    let agent = r#"class="ocf" provider="heartbeat" type="Filesystem""#;
-    let id = format!("{}-fs", volume.name);
-    let checks_writes = planner.spec.failover.write_check
-        && planner.upgrades()
-        && !mount_point::would_fail_write_check(planner, volume);
-    let write_check = if checks_writes { write_check(&id) } else { String::new() };
-    let mut members = primitive_with(&id, agent, &parameters, &operations, &write_check);
+fn members(planner: &Planner<'_>, volume: &Volume) -> Vec<CibXml> {
+    let mut members = vec![file_system(planner, volume)];
     if let Some(net) = volume.service.address {
-        let (ip, prefix) = (net.address.to_string(), net.prefix.to_string());
-        let parameters = [("ip", ip.as_str()), ("cidr_netmask", prefix.as_str())];
-        let operations = [("start", 0, limit(60), ""), ("stop", 0, limit(60), ""), ("monitor", 10, 60, "")];
-        let agent = r#"class="ocf" provider="heartbeat" type="IPaddr2""#;
-        members += &primitive(&format!("{}-ip", volume.name), agent, &parameters, &operations);
+        let id = format!("{}-ip", volume.name);
+        let ip = net.address.to_string();
+        let prefix = net.prefix.to_string();
+        let parameters = cib::parameters(&id, [("ip", ip.as_str()), ("cidr_netmask", prefix.as_str())]);
+        let timeout = volume.service.timeout.unwrap_or(60);
+        let operations = start_and_stop(&id, timeout, timeout).child(cib::operation(&id, "monitor", "10s", 60));
+        members.push(cib::ocf_primitive(&id, "heartbeat", "IPaddr2").child(parameters).child(operations));
     }
     for unit in &volume.service.units {
-        let name = unit.trim_end_matches(".service");
-        let operations = [("start", 0, limit(100), ""), ("stop", 0, limit(100), ""), ("monitor", 30, 100, "")];
-        let agent = format!(r#"class="systemd" type="{name}""#);
-        members += &primitive(&unit_id(volume, unit), &agent, &[], &operations);
+        let id = unit_id(volume, unit);
+        let timeout = volume.service.timeout.unwrap_or(100);
+        let operations = start_and_stop(&id, timeout, timeout).child(cib::operation(&id, "monitor", "30s", 100));
+        let primitive = CibXml::with_id("primitive", &id).attribute("class", "systemd");
+        members.push(primitive.attribute("type", unit.trim_end_matches(".service")).child(operations));
     }
     members
 }
 
+fn file_system(planner: &Planner<'_>, volume: &Volume) -> CibXml {
+    let id = format!("{}-fs", volume.name);
+    let device = &*resource_file::device(planner, volume);
+    let parameters = [("device", device), ("directory", volume.mount.as_str()), ("fstype", volume.filesystem.word())];
+    let checks_writes = planner.spec.failover.write_check
+        && planner.upgrades()
+        && !mount_point::would_fail_write_check(planner, volume);
+    let timeout = volume.service.timeout.unwrap_or(60);
+    // A mount can wait for the fence-peer handler.
+    let operations = start_and_stop(&id, timeout.max(120), timeout)
+        .child(cib::operation(&id, "monitor", "20s", 40))
+        .children(checks_writes.then(|| write_check(&id)));
+    cib::ocf_primitive(&id, "heartbeat", "Filesystem").child(cib::parameters(&id, parameters)).child(operations)
+}
+
 /// A second monitor, which writes a file: the first one does not notice a file system that has become read-only. Writes stand
 /// still while DRBD's fence-peer handler runs, for up to 90 s.
-fn write_check(id: &str) -> String {
-    let set = format!("{id}.write-level");
-    format!(
-        "<op id=\"{id}.write\" name=\"monitor\" interval=\"60s\" timeout=\"150s\">\n<instance_attributes id=\"{set}\">\n{}</instance_attributes>\n</op>\n",
-        cib::pairs(&set, [("OCF_CHECK_LEVEL", "20")])
-    )
+fn write_check(id: &str) -> CibXml {
+    CibXml::with_id("op", &format!("{id}.write"))
+        .attribute("name", "monitor")
+        .attribute("interval", "60s")
+        .attribute("timeout", "150s")
+        .child(CibXml::set(SetKind::Instance, &format!("{id}.write-level"), [("OCF_CHECK_LEVEL", "20")]))
 }
 
-fn primitive(id: &str, agent: &str, parameters: &[(&str, &str)], operations: &[OperationSpec<'_>]) -> String {
-    primitive_with(id, agent, parameters, operations, "")
-}
-
-/// `more`: the XML of other operations.
-fn primitive_with(
-    id: &str,
-    agent: &str,
-    parameters: &[(&str, &str)],
-    operations: &[OperationSpec<'_>],
-    more: &str,
-) -> String {
-    let mut xml = format!("<primitive id=\"{id}\" {agent}>\n");
-    if !parameters.is_empty() {
-        let set = format!("{id}-instance_attributes");
-        let pairs = cib::pairs(&set, parameters.iter().copied());
-        let _ = writeln!(xml, "<instance_attributes id=\"{set}\">\n{pairs}</instance_attributes>");
-    }
-    xml += "<operations>\n";
-    for (name, interval, timeout, role) in operations {
-        let role = if role.is_empty() { String::new() } else { format!(" role=\"{role}\"") };
-        let (id, times) =
-            (format!("{id}-{name}-{interval}s"), format!("interval=\"{interval}s\" timeout=\"{timeout}s\""));
-        let _ = writeln!(xml, "<op id=\"{id}\" name=\"{name}\" {times}{role}/>");
-    }
-    xml + more + "</operations>\n</primitive>\n"
+/// The first operations of a primitive, with their timeouts in seconds.
+fn start_and_stop(id: &str, start: u32, stop: u32) -> CibXml {
+    CibXml::new("operations")
+        .children([cib::operation(id, "start", "0s", start), cib::operation(id, "stop", "0s", stop)])
 }

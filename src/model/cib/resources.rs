@@ -1,0 +1,90 @@
+//! A resource as Pacemaker sees it: with its template, and within its group, clone or bundle.
+
+use core::iter::successors;
+use std::collections::BTreeSet;
+
+use super::{CibElement, SetKind, is_true};
+use crate::model::Role;
+
+/// The most operations that a primitive takes from its template. Thousands of primitives can share one.
+const MOST_TEMPLATE_OPERATIONS: usize = 64;
+
+impl<'c> CibElement<'c> {
+    /// `master` is a promotable clone in the notation before Pacemaker 2.0.
+    pub(crate) fn is_resource(self) -> bool {
+        matches!(self.name(), "primitive" | "group" | "clone" | "master" | "bundle")
+    }
+
+    /// The resources in its tree, each before its members.
+    pub(crate) fn resources(self) -> impl Iterator<Item = Self> {
+        self.tree().filter(|element| element.is_resource())
+    }
+
+    /// This element, and the resources directly around it from the inside out.
+    pub(crate) fn outwards(self) -> impl Iterator<Item = Self> {
+        successors(Some(self), |inner| inner.parent().filter(|outer| outer.is_resource()))
+    }
+
+    /// The outermost resource around this one, or itself.
+    pub(crate) fn top_resource(self) -> Self {
+        self.outwards().last().unwrap_or(self)
+    }
+
+    pub(super) fn template(self) -> Option<Self> {
+        self.lookup("template", self.attribute("template")?)
+    }
+
+    /// The class of the agent of a primitive: `ocf`, `stonith`.
+    pub(crate) fn class(self) -> &'c str {
+        self.template().unwrap_or(self).get("class")
+    }
+
+    pub(crate) fn provider(self) -> &'c str {
+        self.template().unwrap_or(self).get("provider")
+    }
+
+    /// The name of the agent of a primitive: `Filesystem`.
+    pub(crate) fn agent(self) -> &'c str {
+        self.template().unwrap_or(self).get("type")
+    }
+
+    pub(crate) fn is_fence_device(self) -> bool {
+        self.class() == "stonith"
+    }
+
+    pub(crate) fn is_promotable(self) -> bool {
+        self.name() == "master" || (self.name() == "clone" && is_true(self.meta("promotable")))
+    }
+
+    /// The operations of a primitive. One of its own replaces those of its template with the same name and role, at any interval.
+    pub fn operations(self) -> Vec<Self> {
+        let mut operations: Vec<_> = self.own_operations().collect();
+        if let Some(template) = self.template() {
+            let replaced: BTreeSet<_> = operations.iter().map(|operation| operation.operation_key()).collect();
+            let inherited = template.own_operations().take(MOST_TEMPLATE_OPERATIONS);
+            operations.extend(inherited.filter(|operation| !replaced.contains(&operation.operation_key())));
+        }
+        operations
+    }
+
+    /// The extract that a preview sends lacks the element `operations` around them.
+    fn own_operations(self) -> impl Iterator<Item = Self> {
+        let list = self.children().find(|child| matches!(child.name(), "operations" | "op"));
+        list.filter(|list| list.name() == "operations").and_then(Self::referenced).unwrap_or(self).each("op")
+    }
+
+    fn operation_key(self) -> [&'c str; 2] {
+        let role = self.attribute("role").filter(|role| !matches!(Role::from(*role), Role::Started | Role::Unpromoted));
+        [self.get("name"), role.unwrap_or("")]
+    }
+
+    /// A property of an operation, such as `timeout`: its attribute, or else its meta attribute. `op_defaults` is not applied.
+    pub fn operation_property(self, name: &str) -> Option<&'c str> {
+        self.attribute(name).or_else(|| self.meta(name))
+    }
+
+    /// A property of the operations that do not set it.
+    pub fn operation_default(self, name: &str) -> Option<&'c str> {
+        self.section("op_defaults")?.resolve(SetKind::Meta, name).unconditional?.text()
+    }
+}

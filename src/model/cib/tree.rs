@@ -1,0 +1,231 @@
+//! The elements of a CIB as they are written.
+
+use core::fmt;
+use core::hash::{Hash as _, Hasher as _};
+use core::iter::successors;
+use std::hash::DefaultHasher;
+use std::sync::OnceLock;
+
+use super::CibValue;
+use crate::model::CibVersion;
+
+const SECTIONS: [&str; 10] = [
+    "crm_config",
+    "nodes",
+    "resources",
+    "constraints",
+    "rsc_defaults",
+    "op_defaults",
+    "fencing-topology",
+    "tags",
+    "alerts",
+    "acls",
+];
+
+/// A CIB, or a piece of one.
+pub struct CibDocument {
+    /// In the order of the document, so that all parts within an element follow it directly. The first is the root.
+    parts: Vec<CibPart>,
+    /// The positions of the sections of the configuration.
+    sections: Vec<usize>,
+    /// The positions of the elements that have an id, ordered by it. Many documents are never asked for one.
+    by_id: OnceLock<Vec<usize>>,
+}
+
+pub(crate) struct CibPart {
+    pub(crate) parent: Option<usize>,
+    /// The position after the last part in it.
+    pub(crate) end: usize,
+    pub(crate) content: CibContent,
+}
+
+pub(crate) enum CibContent {
+    Element { name: String, attributes: Vec<CibAttribute> },
+    Comment(String),
+    Text(String),
+}
+
+#[derive(PartialEq, Eq, Hash)]
+pub(crate) struct CibAttribute {
+    pub(crate) name: String,
+    pub(crate) value: CibValue,
+}
+
+/// An element, which knows its document. No text that it returns contains a secret.
+#[derive(Clone, Copy)]
+pub struct CibElement<'c> {
+    document: &'c CibDocument,
+    part: &'c CibPart,
+    pub(super) position: usize,
+}
+
+impl CibDocument {
+    /// `parts` begins with the root.
+    pub(crate) fn new(parts: Vec<CibPart>) -> Self {
+        let mut document = Self { parts, sections: Vec::new(), by_id: OnceLock::new() };
+        let top = document.configuration();
+        let found = SECTIONS.iter().filter_map(|name| if top.name() == *name { Some(top) } else { top.child(name) });
+        document.sections = found.map(|section| section.position).collect();
+        document
+    }
+
+    pub fn root(&self) -> CibElement<'_> {
+        self.at(0)
+    }
+
+    /// The element `configuration`, or the root if the document is a piece of that.
+    pub fn configuration(&self) -> CibElement<'_> {
+        self.root().child("configuration").unwrap_or(self.root())
+    }
+
+    /// `None`: the document is a piece of a CIB, or its header is incomplete.
+    pub(crate) fn version(&self) -> Option<CibVersion> {
+        Some(CibVersion {
+            admin_epoch: self.root().get("admin_epoch").parse().ok()?,
+            epoch: self.root().get("epoch").parse().ok()?,
+            num_updates: self.root().get("num_updates").parse().ok()?,
+        })
+    }
+
+    fn at(&self, position: usize) -> CibElement<'_> {
+        CibElement { document: self, part: &self.parts[position], position }
+    }
+
+    /// The elements with an id. There can be several, because a `resource_ref` has the id of its resource.
+    fn with_id<'c>(&'c self, id: &str) -> impl Iterator<Item = CibElement<'c>> {
+        let by_id = self.by_id.get_or_init(|| {
+            let with_ids = self.root().tree().filter_map(|element| Some((element.attribute("id")?, element.position)));
+            let mut all: Vec<_> = with_ids.collect();
+            all.sort_unstable();
+            all.into_iter().map(|(_, position)| position).collect()
+        });
+        let first = by_id.partition_point(|position| self.at(*position).id() < id);
+        by_id[first..].iter().map(|position| self.at(*position)).take_while(move |element| element.id() == id)
+    }
+}
+
+impl<'c> CibElement<'c> {
+    /// The name of its tag: `primitive`.
+    pub fn name(self) -> &'c str {
+        if let CibContent::Element { name, .. } = &self.part.content { name } else { "" }
+    }
+
+    /// Its id; empty if it has none.
+    pub fn id(self) -> &'c str {
+        self.get("id")
+    }
+
+    /// The value of an attribute; empty if it is missing or secret.
+    pub fn get(self, name: &str) -> &'c str {
+        self.attribute(name).unwrap_or("")
+    }
+
+    /// The value of an attribute; `None` if it is missing or secret.
+    pub(crate) fn attribute(self, name: &str) -> Option<&'c str> {
+        self.value(name)?.public()
+    }
+
+    /// The names and values of the attributes that are not secret, in their order.
+    pub(crate) fn attributes(self) -> impl Iterator<Item = (&'c str, &'c str)> {
+        self.all_attributes().iter().filter_map(|attribute| Some((attribute.name.as_str(), attribute.value.public()?)))
+    }
+
+    /// Whether it has each attribute of another element, with the same value. Secrets are compared too.
+    pub(crate) fn has_attributes_of(self, other: CibElement<'_>) -> bool {
+        other.all_attributes().iter().all(|attribute| self.value(&attribute.name) == Some(&attribute.value))
+    }
+
+    /// A hash of its name and attributes, in whichever order they are written.
+    pub(crate) fn fingerprint(self) -> u64 {
+        let mut attributes: Vec<_> = self.all_attributes().iter().collect();
+        attributes.sort_unstable_by_key(|attribute| attribute.name.as_str());
+        let mut hasher = DefaultHasher::new();
+        (self.name(), attributes).hash(&mut hasher);
+        hasher.finish()
+    }
+
+    pub(super) fn value(self, name: &str) -> Option<&'c CibValue> {
+        self.all_attributes().iter().find(|attribute| attribute.name == name).map(|attribute| &attribute.value)
+    }
+
+    pub(super) fn all_attributes(self) -> &'c [CibAttribute] {
+        if let CibContent::Element { attributes, .. } = &self.part.content { attributes } else { &[] }
+    }
+
+    pub(super) fn content(self) -> &'c CibContent {
+        &self.part.content
+    }
+
+    fn is_element(self) -> bool {
+        matches!(self.part.content, CibContent::Element { .. })
+    }
+
+    pub(crate) fn parent(self) -> Option<Self> {
+        self.part.parent.map(|position| self.document.at(position))
+    }
+
+    /// What is directly in it, including comments and texts.
+    pub(super) fn contents(self) -> impl Iterator<Item = Self> {
+        successors(self.within(self.position + 1), move |before| self.within(before.part.end))
+    }
+
+    fn within(self, position: usize) -> Option<Self> {
+        (position < self.part.end).then(|| self.document.at(position))
+    }
+
+    /// The elements directly in it.
+    pub(crate) fn children(self) -> impl Iterator<Item = Self> {
+        self.contents().filter(|inner| inner.is_element())
+    }
+
+    /// The elements directly in it that have this name.
+    pub(crate) fn each(self, name: &'static str) -> impl Iterator<Item = Self> {
+        self.contents().filter(move |child| child.name() == name)
+    }
+
+    pub(crate) fn child(self, name: &'static str) -> Option<Self> {
+        self.each(name).next()
+    }
+
+    /// This element and all below it, in the order of the document.
+    pub(crate) fn tree(self) -> impl Iterator<Item = Self> {
+        (self.position..self.part.end).map(move |position| self.document.at(position)).filter(|part| part.is_element())
+    }
+
+    /// The elements of its tree that have this name.
+    pub fn all(self, name: &str) -> Vec<Self> {
+        self.tree().filter(|element| element.name() == name).collect()
+    }
+
+    /// The first element of its tree that has this id.
+    pub fn find(self, id: &str) -> Option<Self> {
+        self.document.with_id(id).find(|element| (self.position..self.part.end).contains(&element.position))
+    }
+
+    /// A section of the configuration; `None`: the CIB has none, or it was not read.
+    pub(crate) fn section(self, name: &str) -> Option<Self> {
+        let mut sections = self.document.sections.iter().map(|position| self.document.at(*position));
+        sections.find(|section| section.name() == name)
+    }
+
+    /// The elements with this name that are directly in a section.
+    pub(crate) fn in_section(self, section: &'static str, name: &'static str) -> impl Iterator<Item = Self> {
+        self.section(section).into_iter().flat_map(move |section| section.each(name))
+    }
+
+    /// The element of the document that has this name and id.
+    pub(super) fn lookup(self, name: &str, id: &str) -> Option<Self> {
+        self.document.with_id(id).find(|element| element.name() == name)
+    }
+
+    /// The element that its `id-ref` names, or itself without one; `None`: the document lacks that element.
+    pub(crate) fn referenced(self) -> Option<Self> {
+        self.attribute("id-ref").map_or(Some(self), |id| self.lookup(self.name(), id))
+    }
+}
+
+impl fmt::Debug for CibElement<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.name(), self.id())
+    }
+}
