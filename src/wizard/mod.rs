@@ -98,6 +98,8 @@ pub struct Wizard {
     /// The fields with a value from the user, also if it is empty. No report of the machines replaces it.
     typed: BTreeSet<Field>,
     shelved: Option<ShelvedAnswers>,
+    /// What was typed for a list that is still being read, from the Space that opens it.
+    early_search: String,
     planner: WizardPlanFn,
     /// The name of the cluster file; `None`: simulated machines, and nothing is saved.
     file: Option<String>,
@@ -171,6 +173,7 @@ impl Wizard {
             answered,
             typed: BTreeSet::new(),
             shelved: None,
+            early_search: String::new(),
             planner,
             file,
             saved,
@@ -219,7 +222,10 @@ impl Wizard {
         match event {
             WizardEvent::Key(key) => self.press(key),
             WizardEvent::Resize { columns, rows } => self.size = (columns, rows),
-            WizardEvent::Found(found) => self.on_found(&found),
+            WizardEvent::Found(found) => {
+                self.on_found(&found);
+                self.open_awaited_list();
+            }
             WizardEvent::Proof { lines, is_over } => {
                 self.failover_test.report = lines;
                 if is_over {

@@ -24,6 +24,9 @@ impl Wizard {
     pub(super) fn question_key(&mut self, key: Key) {
         // A key press cancels the pending move to the next page.
         self.goal = AfterRead::Stay;
+        if self.awaits_list(key) {
+            return;
+        }
         if matches!(key, Key::Char(' ' | ',') | Key::Ctrl('j')) && self.separate_addresses() {
             return;
         }
@@ -34,6 +37,35 @@ impl Wizard {
             Some(FormAction::Refuse(why)) => self.notice = why,
             Some(FormAction::Submit) => self.advance(),
             Some(FormAction::Leave) => self.go_back(),
+        }
+    }
+
+    /// Keeps a key that is meant for a list which the host has not reported yet. Returns whether it did.
+    fn awaits_list(&mut self, key: Key) -> bool {
+        let is_listed = matches!(self.fields().get(self.form.selected()), Some(Field::System | Field::Pool));
+        let is_reading = is_listed && self.requested.is_some() && self.found.is_none() && !self.form.is_typing();
+        let has_begun = key == Key::Char(' ') || !self.early_search.is_empty();
+        match key {
+            Key::Char(typed) if is_reading && has_begun => self.early_search.push(typed),
+            // Nobody has seen what it would pick.
+            Key::Enter if is_reading && has_begun => {}
+            _ => {
+                self.early_search.clear();
+                return false;
+            }
+        }
+        "the list opens when the host has answered".clone_into(&mut self.notice);
+        true
+    }
+
+    pub(super) fn open_awaited_list(&mut self) {
+        let search = take(&mut self.early_search);
+        if search.is_empty() {
+            return;
+        }
+        self.notice.clear();
+        if self.form_fields().get(self.form.selected()).is_some_and(|field| !field.choices.is_empty()) {
+            search.chars().for_each(|typed| self.question_key(Key::Char(typed)));
         }
     }
 

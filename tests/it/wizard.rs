@@ -557,3 +557,13 @@ fn refused_answer_is_not_saved_from_another_page() {
     session.key(Key::Enter);
     assert_eq!(session.file, before);
 }
+
+#[test]
+fn list_that_is_opened_before_the_host_answers_changes_no_field() {
+    let mut session = Session::opened(true);
+    let effects = session.wizard.update(WizardEvent::Key(Key::Enter), NOW);
+    let Some(WizardEffect::Read { spec, .. }) = effects.into_iter().last() else { panic!("the host is not read") };
+    session.text(" deb");
+    session.handle(WizardEvent::Found(Box::new(report(*spec, |_| {}))));
+    assert!(session.shows("Enter pick") && !session.shows("qcow2 deb"), "{}", session.screen(80, 24));
+}
