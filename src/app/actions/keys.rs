@@ -83,8 +83,8 @@ impl Actions {
             return false;
         }
         match (stage, key) {
-            // Scrolling does no harm.
-            (Stage::Running { .. }, _) | (_, Key::Char('j' | 'k')) => false,
+            // Scrolling does no harm, and the undo only opens a preview.
+            (Stage::Running { .. }, _) | (_, Key::Char('j' | 'k')) | (Stage::Over { .. }, Key::Char('u')) => false,
             // The status line shows the result.
             (Stage::Over { .. }, Key::Esc | Key::Char('q')) => context.screen.overlays.pop().is_some(),
             // Typing a name continues.
