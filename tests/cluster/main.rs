@@ -83,13 +83,15 @@ const ACTING: &[Scene] = &[
     ("hatui is killed during a move", AsBefore, action_faults::killed),
     ("a node is lost, with the result of the what-if matrix", Changed, what_if::node_lost),
     ("rolling maintenance of one node", AsBefore, what_if::rolling),
-    ("stack: stop and start, of one node and of all", Changed, stack::stop_and_start),
     ("read-only mode has no actions", AsBefore, program::read_only),
     ("exit codes, and plan changes nothing", AsBefore, program::exit_codes),
     ("adopt, and a drift", AsBefore, program::adopt),
 ];
 
 /// On a lab of its own, so that all labs end at about the same time.
+const STOPPING: &[Scene] = &[("stack: stop and start, of one node and of all", AsBefore, stack::stop_and_start)];
+
+/// Part of `.ci/run --long lab`. Each `cargo test` checks the rules for these actions with the real sudo.
 const ACTING_WITHOUT_ROOT: &[Scene] =
     &[("actions of a haclient member and of a user with sudo", AsBefore, program::without_root)];
 
@@ -109,7 +111,9 @@ fn main() -> ExitCode {
             .with_ignored_flag(true),
         on_labs("some_outages_end_well", outages::some_end_well),
         on_labs("all_outages_end_well", outages::all_end_well).with_ignored_flag(true),
-        test("users_act_on_a_real_cluster", ACTING_WITHOUT_ROOT, leftovers::assert_no_leftovers, leftovers::heal),
+        test("users_act_on_a_real_cluster", ACTING_WITHOUT_ROOT, leftovers::assert_no_leftovers, leftovers::heal)
+            .with_ignored_flag(true),
+        test("stopping_a_real_cluster", STOPPING, leftovers::assert_no_leftovers, leftovers::heal),
         on_labs("some_failovers_are_as_answered", failover::some_answers_come_true),
         on_labs("all_failovers_are_as_answered", failover::all_answers_come_true).with_ignored_flag(true),
         on_labs("ordinary_states_are_shown", ordinary_states::all_are_shown),

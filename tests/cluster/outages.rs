@@ -18,11 +18,11 @@ struct Outage {
 const USUAL: &[Outage] = &[
     Outage { name: "an abandoned survivor returns", lab: RECORDS_TRIO, play: abandoned_survivor },
     Outage { name: "a volume is mounted by hand", lab: RECORDS_PAIR, play: mounted_by_hand },
-    Outage { name: "a survivor without qnetd", lab: RECORDS_PAIR_WITH_QDEVICE, play: qnetd_is_down },
-    Outage { name: "two survivors with one copy", lab: RECORDS_TRIO, play: two_survivors },
 ];
 
 const FURTHER: &[Outage] = &[
+    Outage { name: "a survivor without qnetd", lab: RECORDS_PAIR_WITH_QDEVICE, play: qnetd_is_down },
+    Outage { name: "two survivors with one copy", lab: RECORDS_TRIO, play: two_survivors },
     Outage { name: "a survivor with the vote of qnetd", lab: RECORDS_PAIR_WITH_QDEVICE, play: qnetd_votes },
     Outage { name: "a survivor in standby", lab: RECORDS_PAIR, play: survivor_in_standby },
     Outage { name: "a survivor in maintenance-mode", lab: RECORDS_PAIR, play: survivor_in_maintenance },

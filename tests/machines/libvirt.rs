@@ -253,10 +253,6 @@ fn cluster_is_built_tested_and_destroyed() {
     host.on(1, "cloud-init schema --config-file /var/lib/cloud/instance/user-data.txt");
     host.build();
     host.assert_independent_of_image();
-    for (args, expected) in [(&["test"][..], "interrupts its service"), (&["destroy", "--confirm", "yes"], "not yes")] {
-        let (code, text) = host.provision(args);
-        assert!(code == 64 && text.contains(expected) && text.contains("--confirm my_cluster"), "exit {code}\n{text}");
-    }
     host.test_failover(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);
     assert_success(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
     host.assert_clean();
@@ -271,9 +267,17 @@ fn interrupted_build_passes_full_failover_test_and_node_is_replaced() {
     host.play(&[
         ("three kills", kill_three_times),
         ("the rest", Host::build),
+        ("no test and no destroy without the name", refuse_without_the_name),
         ("the whole proof", |host| host.test_failover(&["test", "--confirm", "my_cluster"], 6)),
         ("the machine of the Primary is deleted", replace_the_primary),
     ]);
+}
+
+fn refuse_without_the_name(host: &Host) {
+    for (args, expected) in [(&["test"][..], "interrupts its service"), (&["destroy", "--confirm", "yes"], "not yes")] {
+        let (code, text) = host.provision(args);
+        assert!(code == 64 && text.contains(expected) && text.contains("--confirm my_cluster"), "exit {code}\n{text}");
+    }
 }
 
 fn kill_three_times(host: &Host) {

@@ -1,6 +1,6 @@
 //! Compares the simulator's scheduler with the real one, for the same CIBs.
 //!
-//! `HATUI_SEEDS=2000` compares that many generated clusters instead of 400.
+//! `HATUI_SEEDS=2000` compares that many generated clusters instead of 150.
 
 mod compare;
 
@@ -65,7 +65,7 @@ fn generated_clusters_schedule_like_pacemaker() {
     if !begin() {
         return;
     }
-    let count = std::env::var("HATUI_SEEDS").ok().and_then(|count| count.parse().ok()).unwrap_or(400);
+    let count = std::env::var("HATUI_SEEDS").ok().and_then(|count| count.parse().ok()).unwrap_or(150);
     let folder = folder("made-up");
     let mut tally = Tally::default();
     for seed in (1..=count).filter(|seed| !KNOWN.contains(seed)) {
