@@ -227,3 +227,11 @@ fn copies_that_were_fenced_one_by_one_are_not_current_by_their_majority() {
     let history = [Die(vec![1]), Die(vec![2]), Die(vec![0, 3, 4]), Boot(vec![1, 2]), Recover];
     assert_lawful(&shape, &history, Reached::WritesGivenUp);
 }
+
+#[test]
+fn two_halves_are_not_both_current() {
+    let mut shape = Shape::plain(4, &[0, 1, 2, 3]);
+    shape.volumes[0].protection = shape::Protection::QuorumAndRedundancy;
+    let history = [Die(vec![0, 1, 2, 3]), Boot(vec![1, 3]), Recover, Die(vec![1, 3]), Boot(vec![0, 2]), Recover];
+    assert_lawful(&shape, &history, Reached::WritesGivenUp);
+}

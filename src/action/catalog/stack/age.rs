@@ -70,7 +70,8 @@ impl<'a> StartingVolume<'a> {
         let sound = self.copies.values().filter(|copy| copy.is_sound()).count();
         let is_majority = 2 * sound > lineup.size() && !lineup.cib().ignores_quorum;
         let has_lasting_voter = if file.has_fencing() { is_majority } else { sound > 0 };
-        let voters = if has_lasting_voter { complete } else { 0 };
+        // Two halves would each count as current, and could survive one after the other without a warning.
+        let voters = if has_lasting_voter && 2 * complete > all { complete } else { 0 };
         // A diskless node keeps the quorum of copies that are one too few, whatever the minimum redundancy is.
         let tiebreaker = usize::from(!file.diskless.is_empty());
         let is_redundant = tiebreaker == 0 && all - complete < file.redundancy(1);

@@ -108,10 +108,12 @@ fn end_on_volume(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &Starti
     if missing.is_empty() {
         return Ok(());
     }
-    Err(Hindrance::new(
-        format!("{stays} until the copy on {} is UpToDate", names(missing)),
-        "when DRBD runs there: cluster start",
-    ))
+    let mut present = missing.iter().filter(|node| lineup.nodes.contains_key(**node));
+    let fix = match present.find(|node| cib.members.get(**node).is_some_and(|own| own.is_in_standby)) {
+        Some(node) => format!("node online {node}; then: cluster start"),
+        None => "when DRBD runs there: cluster start".to_owned(),
+    };
+    Err(Hindrance::new(format!("{stays} until the copy on {} is UpToDate", names(missing)), fix))
 }
 
 /// After a split brain of several copies, some connections stay StandAlone, and the resync would be awaited in vain.
