@@ -50,8 +50,8 @@ impl Cli {
     ///
     /// The exit code after such output: 0 for help and version, 64 for every usage error, since 1 to 3 are verdicts.
     pub fn read() -> Result<Self, u8> {
-        let words: Vec<OsString> = std::env::args_os().collect();
-        Self::parse_in_scope(Self::command(), &words).map(|(cli, _)| cli).map_err(|error| Self::report(&error))
+        let arguments: Vec<OsString> = std::env::args_os().collect();
+        Self::parse_in_scope(Self::command(), &arguments).map(|(cli, _)| cli).map_err(|error| Self::report(&error))
     }
 
     /// Prints a usage error, the help or the version, and returns the exit code.
@@ -61,9 +61,9 @@ impl Cli {
     }
 
     /// Whether the command is `check`, even if its options are wrong.
-    pub(crate) fn is_check(words: &[OsString]) -> bool {
-        let words = words.iter().skip(1).map(|word| word.to_string_lossy().into_owned());
-        scope::command_name(&Self::command(), words).is_some_and(|name| name == "check")
+    pub(crate) fn is_check(arguments: &[OsString]) -> bool {
+        let arguments = arguments.iter().skip(1).map(|word| word.to_string_lossy().into_owned());
+        scope::command_name(&Self::command(), arguments).is_some_and(|name| name == "check")
     }
 
     /// Parses a command line, and refuses options that their command would not obey.

@@ -13,7 +13,7 @@ use crate::spelling::closest;
 /// The translated command line.
 pub(super) struct Arguments {
     /// The program and its arguments.
-    words: Vec<OsString>,
+    typed: Vec<OsString>,
     /// Whether the command stands where `--demo` expects its scenario.
     lacks_scenario: bool,
     /// Whether an action was typed without `run`.
@@ -21,37 +21,37 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    pub(super) fn new(mut words: Vec<OsString>) -> Self {
-        let command = first_operand(&words);
+    pub(super) fn new(mut typed: Vec<OsString>) -> Self {
+        let command = first_operand(&typed);
         let is_run_implied = command.as_ref().is_some_and(|command| begins_action(&command.word));
-        let demo = words.iter().position(|word| word.to_string_lossy().split('=').next() == Some("--demo"));
+        let demo = typed.iter().position(|word| word.to_string_lossy().split('=').next() == Some("--demo"));
         let lacks_scenario = demo.is_some_and(|demo| {
-            command.as_ref().is_none_or(|command| demo < command.position) && takes_command_as_scenario(&words, demo)
+            command.as_ref().is_none_or(|command| demo < command.position) && takes_command_as_scenario(&typed, demo)
         });
         match (command, demo) {
-            _ if is_run_implied => words.insert(1, "run".into()),
-            (Some(command), _) if command.word == "version" => words.insert(1, "--version".into()),
-            (Some(command), _) if command.word == "help" && is_action_at(&words, command.position + 1) => {
-                words.truncate(command.position + 1);
-                words.push("run".into());
+            _ if is_run_implied => typed.insert(1, "run".into()),
+            (Some(command), _) if command.word == "version" => typed.insert(1, "--version".into()),
+            (Some(command), _) if command.word == "help" && is_action_at(&typed, command.position + 1) => {
+                typed.truncate(command.position + 1);
+                typed.push("run".into());
             }
             // A command that has no such option then refuses it: it never runs on a real cluster instead.
             (Some(command), Some(demo)) if demo < command.position => {
-                let name = words.remove(command.position);
-                words.insert(1, name);
+                let name = typed.remove(command.position);
+                typed.insert(1, name);
             }
             (None, Some(demo)) => {
-                let option = words.remove(demo);
-                words.insert(demo, "demo".into());
-                words.extend(option.to_string_lossy().strip_prefix("--demo=").map(OsString::from));
+                let option = typed.remove(demo);
+                typed.insert(demo, "demo".into());
+                typed.extend(option.to_string_lossy().strip_prefix("--demo=").map(OsString::from));
             }
             _ => {}
         }
-        Self { words, lacks_scenario, is_run_implied }
+        Self { typed, lacks_scenario, is_run_implied }
     }
 
     pub(super) fn is_check(&self) -> bool {
-        Cli::is_check(&self.words)
+        Cli::is_check(&self.typed)
     }
 
     pub(super) fn parse(&self) -> Result<(Cli, Extras), clap::Error> {
@@ -60,7 +60,7 @@ impl Arguments {
             let message = "--demo needs a scenario, as in `--demo two-nodes`; `hatui demo --list` lists them";
             return Err(root.error(ErrorKind::InvalidValue, message));
         }
-        Cli::parse_in_scope(root, &self.words).map_err(|error| self.with_action_tip(error))
+        Cli::parse_in_scope(root, &self.typed).map_err(|error| self.with_action_tip(error))
     }
 
     /// Gives the error for a mistyped action, such as `hatui move web`, a tip in place of similar subcommands.
@@ -77,7 +77,7 @@ impl Arguments {
 
     /// The usage of the action that was probably meant; `None`: none is similar, or a subcommand is more so.
     fn similar_action(&self) -> Option<String> {
-        let command = first_operand(&self.words)?;
+        let command = first_operand(&self.typed)?;
         if let Some(usage) = usage_with(&command.word) {
             return Some(usage);
         }
@@ -85,20 +85,20 @@ impl Arguments {
         let mut known: Vec<&str> = action_names().filter_map(|name| name.split(' ').next()).collect();
         known.extend(root.get_subcommands().map(clap::Command::get_name));
         let first = closest(&command.word, known).filter(|word| begins_action(word))?;
-        let second = first_operand(self.words.get(command.position..)?).map(|verb| verb.word).unwrap_or_default();
+        let second = first_operand(self.typed.get(command.position..)?).map(|verb| verb.word).unwrap_or_default();
         nearest(&format!("{first} {second}")).or_else(|| group_usage(first))
     }
 }
 
-fn is_action_at(words: &[OsString], position: usize) -> bool {
-    words.get(position).is_some_and(|word| begins_action(&word.to_string_lossy()))
+fn is_action_at(typed: &[OsString], position: usize) -> bool {
+    typed.get(position).is_some_and(|word| begins_action(&word.to_string_lossy()))
 }
 
 /// Whether a command or an action follows `--demo` directly. `provision` is also the name of a scenario.
-fn takes_command_as_scenario(words: &[OsString], demo: usize) -> bool {
-    let Some([option, value, ..]) = words.get(demo..) else { return false };
+fn takes_command_as_scenario(typed: &[OsString], demo: usize) -> bool {
+    let Some([option, value, ..]) = typed.get(demo..) else { return false };
     let is_command = value != "provision" && Cli::command().find_subcommand(value).is_some();
-    option == "--demo" && (is_command || is_action_at(words, demo + 1))
+    option == "--demo" && (is_command || is_action_at(typed, demo + 1))
 }
 
 /// Lets an action have `--wait` without a time, as in pcs. hatui always waits for the result.
@@ -120,13 +120,13 @@ struct Operand {
 }
 
 /// The argument that stands in the place of the command.
-fn first_operand(words: &[OsString]) -> Option<Operand> {
+fn first_operand(typed: &[OsString]) -> Option<Operand> {
     let root = Cli::command();
     let mut with_value = options_with_value(&root);
     with_value.extend(root.find_subcommand("run").into_iter().flat_map(options_with_value));
     let mut position = 1;
     loop {
-        let argument = words.get(position)?.to_string_lossy().into_owned();
+        let argument = typed.get(position)?.to_string_lossy().into_owned();
         if !argument.starts_with('-') {
             let word = argument.split_whitespace().next().unwrap_or_default().to_owned();
             return Some(Operand { position, word });
@@ -161,7 +161,7 @@ mod tests {
             ("hatui plan node standby a", "hatui plan node standby a"),
         ] {
             let arguments = Arguments::new(typed.split(' ').map(OsString::from).collect());
-            assert_eq!(arguments.words, meant.split(' ').collect::<Vec<_>>());
+            assert_eq!(arguments.typed, meant.split(' ').collect::<Vec<_>>());
         }
     }
 }

@@ -44,6 +44,12 @@ pub struct PacemakerStatus {
 }
 
 impl PacemakerStatus {
+    /// The resource of each failed operation and of each fail count.
+    pub(crate) fn failed_resources(&self) -> impl Iterator<Item = &ResourceId> {
+        let counted = self.fail_counts.iter().map(|count| &count.resource);
+        self.failures.iter().map(|failure| &failure.resource).chain(counted)
+    }
+
     /// Every primitive, in the order of the configuration; for a clone one for each instance.
     pub fn primitives(&self) -> impl Iterator<Item = &Primitive> {
         self.resources.iter().flat_map(Item::primitives)

@@ -209,9 +209,7 @@ impl App {
     /// A cleanup for each resource that has failed.
     pub(in crate::app) fn cleanups_of_failures(&self) -> Vec<Offer> {
         let Some(status) = self.live().state().status.as_deref() else { return Vec::new() };
-        let counted = status.fail_counts.iter().map(|count| &count.resource);
-        let failed: BTreeSet<&ResourceId> =
-            status.failures.iter().map(|failure| &failure.resource).chain(counted).collect();
+        let failed: BTreeSet<&ResourceId> = status.failed_resources().collect();
         let cleanup = |id: &ResourceId| Intent::Cleanup(vec![ActionTarget::Resource(id.clone())]);
         failed
             .into_iter()

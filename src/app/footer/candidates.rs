@@ -170,9 +170,7 @@ impl App {
                 others: vec![UNMOVE, STOP, MAINTENANCE],
             }
         };
-        let counted = status.fail_counts.iter().map(|count| &count.resource);
-        let mut failed = status.failures.iter().map(|failure| &failure.resource).chain(counted);
-        if failed.any(|id| parts.iter().any(|part| part.id == *id)) {
+        if status.failed_resources().any(|id| parts.iter().any(|part| part.id == *id)) {
             keys.likely.insert(0, CLEANUP);
         }
         Some(keys)

@@ -1,4 +1,5 @@
-//! What a cluster file leaves open. For a new cluster the order of the file decides it; for one that exists, the cluster does.
+//! What a `Spec` keeps about its file, and what the file leaves open. For a new cluster the order of the file decides that; for
+//! one that exists, the cluster does.
 //!
 //! Node numbers, minors and ports are read from the machines, so that they survive any edit of the file.
 
