@@ -85,6 +85,9 @@ impl PartialReport {
             }
             "unread" => drop(state.unread.insert(resource, Text::from_bytes(payload))),
             "mounted" => drop(state.copies.entry(resource).and_modify(|copy| copy.is_mounted = true)),
+            "mount" => {
+                drop(state.copies.entry(resource).and_modify(|copy| copy.mounts.push(Text::from_bytes(payload))))
+            }
             "minor" => drop(self.devices.insert(resource, format!("drbd{}", text(frame, "number")))),
             "boot" => {
                 let log = String::from_utf8_lossy(payload);

@@ -7,6 +7,7 @@
 #   @hatui NONCE gi resource=… volume=N [peer=…] set=…   generation identifiers and flags; with DRBD 9 one set for each peer
 #   @hatui NONCE unread resource=… bytes=N           why its metadata cannot be read
 #   @hatui NONCE mounted resource=…
+#   @hatui NONCE mount resource=… bytes=N            a mount point of the whole file system; a bound subfolder is none
 # With `peers`, also the signs of life of other nodes:
 #   @hatui NONCE own address=…                       an address of Corosync on this node
 #   @hatui NONCE answers address=…                   another one, which answers a ping
@@ -56,7 +57,7 @@ generations() { # RESOURCE VOLUME [PEER]
 }
 
 metadata() { # RESOURCE
-  local volume volumes xml host disk device peers=()
+  local volume volumes xml host disk device root directory details peers=()
   xml=$(drbdadm dump-xml "$1")
   while read -r host disk; do
     say "host resource=$1 node=$host disk=$disk"
@@ -78,7 +79,11 @@ metadata() { # RESOURCE
     for host in "${peers[@]}"; do generations "$1" "$volume" "$host"; done
   done
   for device in $(drbdadm sh-dev "$1"); do
-    ! grep -q "^$device " /proc/mounts || say "mounted resource=$1"
+    grep -q "^$device " /proc/mounts || continue
+    say "mounted resource=$1"
+    while read -r _ _ _ root directory details; do
+      [[ $root != / || $details != *" - "*" $device "* ]] || frame "mount resource=$1" "${directory//\\040/ }"
+    done </proc/self/mountinfo
   done
 }
 

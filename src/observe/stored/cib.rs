@@ -1,6 +1,6 @@
 //! The CIB of one node → what a stop and a start need. No parameter that can be secret is kept.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::cib::{CibElement, is_true};
 use crate::model::stored::{
@@ -119,7 +119,15 @@ fn managed_drbd(
         allowed: constraint.all("expression").iter().flat_map(|test| allowed_nodes(root, *test)).collect(),
     });
     let primitive = ResourceId::new(primitive.id());
-    Some((name, ManagedDrbd { primitive, clone, dependents: dependents(root, outer, followers), handler_constraint }))
+    let dependents = dependents(root, outer, followers);
+    let filesystems = filesystems(root, &dependents);
+    Some((name, ManagedDrbd { primitive, clone, dependents, filesystems, handler_constraint }))
+}
+
+fn filesystems(root: CibElement<'_>, services: &BTreeSet<ResourceId>) -> BTreeMap<ResourceId, Text> {
+    let services = services.iter().filter_map(|id| root.section("resources")?.find(id.as_str()));
+    let parts = services.flat_map(CibElement::resources).filter(|part| part.agent() == "Filesystem");
+    parts.map(|part| (ResourceId::new(part.id()), Text::new(part.parameter("directory").unwrap_or_default()))).collect()
 }
 
 /// With `--fencing-attribute`, the handler names a value of a node attribute, such as a site, instead of a node.

@@ -47,7 +47,7 @@ pub(super) fn identifiers(disk: &SimDrbd, end: usize, peer: usize) -> String {
 }
 
 /// What uses a volume on the node: mount points and programs.
-fn uses(world: &World, node: Ix, disk: &SimDrbd) -> Vec<(&'static str, String)> {
+pub(super) fn uses(world: &World, node: Ix, disk: &SimDrbd) -> Vec<(&'static str, String)> {
     let device = format!("/dev/drbd{}", disk.spec.minor);
     let runs = |id: &str| world.machines[node].lrm.get(id).is_some_and(|instance| instance.role != SimRole::Stopped);
     let mut uses = Vec::new();

@@ -19,9 +19,9 @@ pub(super) struct Ledger {
     forks: Vec<AnnouncedFork>,
     /// The nodes that had quorum last.
     last_active: Vec<usize>,
-    /// Whether a qdevice has given quorum to one half of the nodes after the other, at their boot. Each half then has a
-    /// configuration of its own, and hatui had no part in that.
-    has_parted_by_qdevice: bool,
+    /// Whether nodes that are no majority have got quorum at their boot, without any that had it before: from a qdevice, or from a
+    /// peer whose Pacemaker they never met. They keep their own configuration, and no command of hatui has started them.
+    has_parted_at_boot: bool,
 }
 
 #[derive(Default, Clone)]
@@ -180,7 +180,7 @@ impl Site {
                 self.fail(Law::Writes, format!("acknowledged writes of vol{volume} are on no disk"));
             }
         }
-        if !active.is_empty() && (self.parts_by_qdevice(&active) || is_forked) {
+        if !active.is_empty() && (self.parts_at_boot(&active) || is_forked) {
             self.keep_changes_of(&active);
         }
         for node in &active {
@@ -190,14 +190,19 @@ impl Site {
         }
         if active == all {
             self.ledger.forks.clear();
-            self.ledger.has_parted_by_qdevice = false;
+            self.ledger.has_parted_at_boot = false;
         }
     }
 
-    fn parts_by_qdevice(&mut self, active: &[usize]) -> bool {
+    fn parts_at_boot(&mut self, active: &[usize]) -> bool {
         let before = std::mem::replace(&mut self.ledger.last_active, active.to_vec());
-        let is_other_half = 2 * before.len() == self.shape.nodes && !before.iter().any(|node| active.contains(node));
-        self.ledger.has_parted_by_qdevice |= self.shape.qdevice && is_other_half && !self.ledger.is_acting;
-        self.ledger.has_parted_by_qdevice && !self.ledger.is_acting
+        let are_others = !before.is_empty() && !before.iter().any(|node| active.contains(node));
+        let has_borrowed_votes = if self.shape.qdevice {
+            2 * before.len() == self.shape.nodes
+        } else {
+            2 * active.len() <= self.shape.nodes && self.shape.starts_at_boot
+        };
+        self.ledger.has_parted_at_boot |= are_others && has_borrowed_votes && !self.ledger.is_acting;
+        self.ledger.has_parted_at_boot && !self.ledger.is_acting
     }
 }
