@@ -102,7 +102,9 @@ fn killing_either_shell_ends_all_processes() {
     assert_nothing_left_after("SIGKILL of the main shell", |_, watcher| kill(watcher.pid(), "KILL"));
     assert_nothing_left_after("SIGKILL of the one that reads the keepalive", |node, watcher| {
         let shells = node.processes().into_iter().filter(|(_, line)| line.contains(" hatui-watch "));
-        kill(shells.map(|(pid, _)| pid).filter(|pid| *pid != watcher.pid()).min().unwrap(), "KILL");
+        let children = shells.map(|(pid, _)| pid).filter(|pid| *pid != watcher.pid());
+        // It is the first that was started. Pids begin again at the bottom when they have run out.
+        kill(children.min_by_key(|pid| pid.wrapping_sub(watcher.pid())).unwrap(), "KILL");
     });
 }
 
