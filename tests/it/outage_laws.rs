@@ -207,6 +207,22 @@ fn start_does_not_fence_a_node_with_a_mount_by_hand() {
 }
 
 #[test]
+fn stop_does_not_fence_a_node_whose_mount_by_hand_has_outlasted_a_maintenance() {
+    let history = [
+        Occurrence::Maintenance,
+        Die(vec![0, 1]),
+        Boot(vec![0, 1]),
+        MountByHand { volume: 0 },
+        Run(Command::Start, None),
+        Recover,
+        Run(Command::Stop, None),
+    ];
+    let site = play(&Shape::plain(2, &[0, 1]), &history, 1);
+    let log = site.log.join("\n");
+    assert!(site.breach.is_none() && log.contains("Refuse: vol0 is mounted at /mnt"), "{log}\n{:?}", site.breach);
+}
+
+#[test]
 fn survivor_in_standby_or_maintenance_is_promised_no_service() {
     for obstacle in [Run(Command::Standby(1), None), Occurrence::Maintenance] {
         let history = [obstacle, Die(vec![0, 1]), Boot(vec![1]), Run(Command::Survive, None), Recover];
