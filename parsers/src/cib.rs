@@ -20,6 +20,7 @@ pub use elements::{Entry, configuration};
 pub use parameters::{Parameters, parameters};
 #[doc(hidden)]
 pub use parts::{Extent, Part, PartAttribute, PartContent, parts};
+pub(crate) use properties::property;
 pub use properties::{NodeEntry, Property, SECRET_WORDS, Value, is_secret};
 
 /// A CIB, or a section of it.
@@ -46,7 +47,22 @@ pub struct Header {
 
 /// Parses the output of `cibadmin`: the root is `cib`, `crm_config`, `nodes` or `constraints`.
 pub fn parse(document: &[u8]) -> Result<Cib<'_>, ParseError> {
-    xml::read("cibadmin", &["cib", "crm_config", "nodes", "constraints"], document, cib).map_err(without_excerpt)
+    read(document, &["cib", "crm_config", "nodes", "constraints"], cib)
+}
+
+/// Parses only the header of a CIB.
+#[doc(hidden)]
+pub fn parse_header(document: &[u8]) -> Result<Header, ParseError> {
+    read(document, &["cib"], header)
+}
+
+/// The one reader of a CIB, or of a piece whose root is one of `roots`. `form` takes from it what its caller returns.
+pub(crate) fn read<'a, T>(
+    document: &'a [u8],
+    roots: &[&str],
+    form: impl for<'d> FnOnce(Element<'d, 'a>) -> Result<T, Fault>,
+) -> Result<T, ParseError> {
+    xml::read("cibadmin", roots, document, form).map_err(without_excerpt)
 }
 
 /// Removes the excerpt from an error.

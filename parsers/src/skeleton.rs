@@ -11,9 +11,9 @@ mod duration;
 use std::collections::BTreeMap;
 
 use crate::ParseError;
-use crate::cib::{is_secret, without_excerpt};
+use crate::cib::{self, Value, without_excerpt};
 use crate::crm_mon::score;
-use crate::xml::{self, Element, Text};
+use crate::xml::{Element, Text};
 
 #[doc(hidden)]
 pub use duration::milliseconds;
@@ -101,7 +101,7 @@ pub struct Pair {
 /// Parses a fragment. Errors contain no excerpt.
 pub fn parse(fragment: &[u8]) -> Result<Skeleton, ParseError> {
     let document = [ROOT.as_bytes(), fragment, END.as_bytes()].concat();
-    xml::read(FORMAT, &["skeleton"], &document, |root| {
+    cib::read(&document, &["skeleton"], |root| {
         let resources = root.children().chain(root.each("resources").flat_map(Element::children)).filter_map(resource);
         let (templates, resources) = resources.partition(|resource| resource.kind == "template");
         Ok(Skeleton { resources, templates, op_defaults: root.each("op_defaults").flat_map(sets).collect() })
@@ -158,10 +158,8 @@ fn sets(e: Element<'_, '_>) -> Vec<Set> {
 }
 
 fn pair(e: Element<'_, '_>) -> Pair {
-    let (name, value) = (owned(e, "name"), owned(e, "value"));
-    // A value without a name may be a secret.
-    let secret = name.as_deref().is_none_or(is_secret);
-    Pair { name, value: value.filter(|_| !secret) }
+    let pair = cib::property(e);
+    Pair { name: pair.name.map(Text::into_owned), value: pair.value.as_ref().and_then(Value::plain).map(str::to_owned) }
 }
 
 /// The timeouts of all operations by the rules of Pacemaker: from the operation, its template, `op_defaults`, or 20 s.

@@ -10,8 +10,7 @@ use crate::model::{CibVersion, Parameters, ResourceId, Text};
 
 /// The version of the CIB in the output of `cibadmin -Q -n`; `None`: there is none.
 pub fn read_revision(output: &[u8]) -> Option<CibVersion> {
-    let document = cib::parse(output).ok()?;
-    pacemaker::cib_header(document.header.as_ref()?).map(|header| header.version)
+    pacemaker::cib_header(&cib::parse_header(output).ok()?).map(|header| header.version)
 }
 
 /// The parameters of resources in the output of `cibadmin`.
@@ -22,12 +21,13 @@ pub fn read_revision(output: &[u8]) -> Option<CibVersion> {
 pub fn read_parameters(output: &[u8]) -> Result<Parameters, Text> {
     let roots = ["configuration", "resources", "xpath-query", "primitive"];
     let document = read_cib_piece(output, &roots).map_err(|error| Text::from(error.to_string()))?;
-    Ok(parameters(document.root()))
+    Ok(parameters_of(document.root().resources()))
 }
 
-fn parameters(cib: CibElement<'_>) -> Parameters {
+/// The parameters of the primitives among these resources.
+pub(crate) fn parameters_of<'c>(resources: impl Iterator<Item = CibElement<'c>>) -> Parameters {
     let mut all = Parameters::new();
-    for primitive in cib.all("primitive") {
+    for primitive in resources.filter(|resource| resource.name() == "primitive") {
         let settings = primitive.possible_settings(SetKind::Instance);
         let pairs = settings.into_iter().map(|setting| (Text::new(setting.name), setting.text().map(Text::new)));
         all.insert(ResourceId::new(primitive.id()), pairs.collect());

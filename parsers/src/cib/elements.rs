@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::without_excerpt;
+use super::read;
 use crate::ParseError;
-use crate::xml::{self, Element, Text};
+use crate::xml::{Element, Text};
 
 /// An element. It can contain secrets, and is therefore never printed.
 #[derive(Clone, PartialEq, Eq)]
@@ -63,10 +63,7 @@ impl Entry<'_> {
 
 /// Parses the output of `cibadmin -Q` or `cibadmin -Q -o configuration`: the element `configuration`.
 pub fn configuration(document: &[u8]) -> Result<Entry<'_>, ParseError> {
-    let read = xml::read("cibadmin", &["cib", "configuration"], document, |root| {
-        Ok(entry(root.child("configuration").unwrap_or(root)))
-    });
-    read.map_err(without_excerpt)
+    read(document, &["cib", "configuration"], |root| Ok(entry(root.child("configuration").unwrap_or(root))))
 }
 
 fn entry<'a>(e: Element<'_, 'a>) -> Entry<'a> {

@@ -1,9 +1,9 @@
 //! The parameters of resources, without secrets.
 
 use super::properties::{Property, properties};
-use super::without_excerpt;
+use super::read;
 use crate::ParseError;
-use crate::xml::{self, Element, Text};
+use crate::xml::{Element, Text};
 
 /// The parameters of one `primitive`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -21,13 +21,12 @@ pub struct Parameters<'a> {
 /// Parses the output of `cibadmin -Q -o resources` or `-o configuration`, or of a `--xpath` query for primitives.
 pub fn parameters(document: &[u8]) -> Result<Vec<Parameters<'_>>, ParseError> {
     let roots = ["configuration", "resources", "xpath-query", "primitive"];
-    let read = xml::read("cibadmin", &roots, document, |root| {
+    read(document, &roots, |root| {
         let mut found = Vec::new();
         let root = root.child("resources").unwrap_or(root);
         gather(root, root, &mut found);
         Ok(found)
-    });
-    read.map_err(without_excerpt)
+    })
 }
 
 fn gather<'d, 'a>(root: Element<'d, 'a>, e: Element<'d, 'a>, found: &mut Vec<Parameters<'a>>) {

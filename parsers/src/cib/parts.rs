@@ -1,8 +1,8 @@
 //! A CIB, or a piece of one, as a flat list that loses nothing. It is the only reader of the configuration that hatui uses.
 
-use super::without_excerpt;
+use super::read;
 use crate::ParseError;
-use crate::xml::{self, Content, Element};
+use crate::xml::{Content, Element};
 
 /// An element, a comment or a text. It can contain secrets, and is therefore never printed.
 pub struct Part {
@@ -34,12 +34,11 @@ pub enum Extent {
 
 /// Parses the output of `cibadmin -Q`, whose root must be one of `roots`. The parts are in the order of the document.
 pub fn parts(document: &[u8], roots: &[&str], extent: Extent) -> Result<Vec<Part>, ParseError> {
-    let read = xml::read("cibadmin", roots, document, |root| {
+    read(document, roots, |root| {
         let mut parts = Vec::new();
         add(root, None, extent, &mut parts);
         Ok(parts)
-    });
-    read.map_err(without_excerpt)
+    })
 }
 
 fn add(element: Element<'_, '_>, parent: Option<usize>, extent: Extent, parts: &mut Vec<Part>) {

@@ -84,7 +84,7 @@ pub(super) fn properties<'a>(e: Element<'_, 'a>, set: &str) -> Vec<Property<'a>>
     e.each(set).flat_map(|set| set.each("nvpair")).map(property).collect()
 }
 
-fn property<'a>(e: Element<'_, 'a>) -> Property<'a> {
+pub(crate) fn property<'a>(e: Element<'_, 'a>) -> Property<'a> {
     let name = e.text("name");
     // A value without a name may be a secret.
     let secret = name.as_deref().is_none_or(is_secret);

@@ -1,8 +1,8 @@
 //! The header and the status of a CIB, as the scheduler saves it before each decision.
 
 use crate::ParseError;
-use crate::cib::{is_secret, without_excerpt};
-use crate::xml::{self, Element, Text};
+use crate::cib::{is_secret, read};
+use crate::xml::{Element, Text};
 
 /// A scheduler input, or another CIB.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -76,7 +76,7 @@ pub struct Operation<'a> {
 
 /// Parses a whole CIB. An error has no excerpt, which could contain a secret.
 pub fn input(document: &[u8]) -> Result<Input<'_>, ParseError> {
-    xml::read("CIB", &["cib"], document, |root| {
+    read(document, &["cib"], |root| {
         let section = |name| root.each("configuration").flat_map(move |all| all.each(name)).flat_map(Element::children);
         let states = || root.each("status").flat_map(|status| status.each("node_state"));
         let dc = root.text("dc-uuid").and_then(|id| states().find(|node| node.text("id").as_ref() == Some(&id)));
@@ -93,7 +93,10 @@ pub fn input(document: &[u8]) -> Result<Input<'_>, ParseError> {
             nodes: states().filter_map(node_state).collect(),
         })
     })
-    .map_err(without_excerpt)
+    .map_err(|mut error| {
+        error.format = "CIB";
+        error
+    })
 }
 
 fn number<N: core::str::FromStr>(element: Element<'_, '_>, name: &str) -> Option<N> {
