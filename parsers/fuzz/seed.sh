@@ -31,6 +31,13 @@ seed log -path '*/logs-*' ! -name ORIGIN.md
 seed history '(' -path '*/logs-*' -o -name '*cib*.xml' ')' ! -name ORIGIN.md
 seed drbd '(' -name 'proc-drbd*' -o -name 'drbdadm-dump*' -o -name 'drbdsetup-show*' ')'
 
+mkdir -p corpus/agent
+printf '%s' '<?xml version="1.0"?><!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd"><resource-agent><shortdesc lang="en">a</shortdesc>
+<parameters><parameter name="a" required="1" obsoletes="b"><deprecated><replaced-with name="c"/></deprecated>
+<content type="select" default="x"><option value="x"/></content></parameter></parameters>
+<actions><action name="monitor" timeout="20s" interval="10"/></actions></resource-agent>' >corpus/agent/seed-1
+printf 'agent: 1 seed\n'
+
 # Every kind of frame, after eight sizes of parts.
 mkdir -p corpus/frame
 nonce=01234567

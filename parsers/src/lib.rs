@@ -28,6 +28,8 @@
 //!
 //! Hidden items, `Debug` output and the texts of errors can change at any time.
 
+#[doc(hidden)]
+pub mod agent;
 pub mod cfgtool;
 pub mod cib;
 pub mod cmap;
@@ -39,6 +41,8 @@ pub mod drbd_log;
 mod error;
 pub mod events2;
 pub mod frame;
+#[doc(hidden)]
+pub mod graph;
 #[doc(hidden)]
 pub mod history;
 pub mod log;
