@@ -2,6 +2,7 @@
 //!
 //! It also has the running commands. Each part recognises its own by their `RunId`.
 
+use super::queries::{CheckScope, WantedAnswers};
 use super::runs::Runs;
 use super::{Effect, KeyTarget, Screen};
 use crate::action::Situation;
@@ -26,6 +27,8 @@ pub(super) struct AppContext {
     /// The name that the user gave the cluster.
     pub(super) title: Option<Text>,
     pub(super) read_only: bool,
+    pub(super) check_scope: CheckScope,
+    pub(super) wanted: WantedAnswers,
 }
 
 impl AppContext {
@@ -56,6 +59,14 @@ impl AppContext {
     pub(super) fn is_reconfigured(&self, since: Option<CibVersion>) -> bool {
         let epoch = |version: CibVersion| (version.admin_epoch, version.epoch);
         self.cib().zip(since).is_some_and(|(now, then)| epoch(now) > epoch(then))
+    }
+
+    /// Whether nothing may be changed. Shows a notice then.
+    pub(super) fn refuse_read_only(&mut self) -> bool {
+        if self.read_only {
+            self.notify("read-only: nothing can be changed");
+        }
+        self.read_only
     }
 
     /// Shows a notice until the next key.

@@ -3,8 +3,10 @@
 use core::time::Duration;
 
 use super::{Audit, Command, DurationRecord, Pane};
-use crate::action::JournalEntry;
+use crate::action::preview::PreviewStep;
+use crate::action::{JournalEntry, native};
 use crate::model::{Contact, DrbdName, Feed, NodeName, Text};
+use crate::observe::{agents, without_secrets};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 
 /// An event: a key, a change of the terminal, data from a node, the end of a command.
@@ -166,7 +168,7 @@ pub struct FaultOffer {
 /// A command to run on a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NodeJob {
-    /// A tool that changes nothing; without environment and sudo.
+    /// A tool that changes nothing; without environment and sudo. A program with an input runs as it is.
     Ask(Argv),
     /// A tool that changes something: a channel is reserved for it.
     Change(Argv),
@@ -185,10 +187,40 @@ pub enum NodeJob {
     },
 }
 
+impl NodeJob {
+    /// What removes the secrets from its standard output. A whole CIB keeps them, because an undo and a fence agent need them; its
+    /// reader stores them in a type that cannot be printed. The metadata of agents only names secrets.
+    pub(crate) fn cleaner(&self) -> fn(Vec<u8>) -> Vec<u8> {
+        match self {
+            Self::Ask(argv) if *argv == native::whole_cib() || agents::is_program(argv) => core::convert::identity,
+            Self::Stored { .. } => core::convert::identity,
+            _ => without_secrets,
+        }
+    }
+}
+
+impl NodeJob {
+    /// The name under which an `Ask` runs the preview program. The released `Preview` has no place for patches.
+    pub(crate) const PREVIEW: &str = "hatui-preview";
+
+    pub(super) fn preview(steps: &[PreviewStep]) -> Self {
+        let args = steps.iter().flat_map(PreviewStep::args);
+        let patches: String = steps.iter().map(PreviewStep::payload).collect();
+        if patches.is_empty() {
+            return Self::Preview(args.collect());
+        }
+        Self::Ask(Argv::new(Self::PREVIEW).args(args).with_payload(&patches))
+    }
+}
+
 impl core::fmt::Display for NodeJob {
     /// Formats the job for the log of commands.
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         match self {
+            Self::Ask(program) if !program.input().is_empty() => {
+                let named = program.as_slice().iter().skip_while(|argument| !argument.starts_with("hatui-"));
+                write!(f, "{}", Argv::new("bash").args(["-c", "…"]).args(named))
+            }
             Self::Ask(argv) | Self::Change(argv) => write!(f, "{argv}"),
             Self::Preview(args) => {
                 write!(f, "sh -c '…' hatui-preview {}", Argv::new("on a copy:").args(args.iter().cloned()))

@@ -9,10 +9,12 @@ mod background;
 pub mod clock;
 mod clusters;
 mod command;
+mod configure;
 mod context;
 mod event;
 mod feeds;
 mod filter_text;
+mod folding;
 mod footer;
 pub(crate) mod form;
 mod history;
@@ -35,13 +37,16 @@ mod summary;
 pub use actions::{Actions, Audit, CurrentAction, DurationRecord, Offer, Stage, StatusLine};
 pub(crate) use background::{BackgroundJob, BackgroundResult};
 pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
+#[doc(hidden)]
+pub use configure::{CONFIG_KEYS, ConfigKey};
+pub(crate) use configure::{ConfigCommand, ConfigListing, DETAIL_OPTIONS, RowSelection, shown_by};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Key, Mouse, NodeJob};
 pub(crate) use footer::FooterKey;
 pub(crate) use history::{HistoryState, ReportFormat};
 pub use line::LineEdit;
 pub(crate) use pages::history as history_page;
 pub(crate) use pages::{
-    CommandLayout, PageBuilder, PageContext, cut, list_lines, padded, page_with_layout, result_lines, source_note,
+    CommandLayout, PageBuilder, PageContext, cut, cut_middle, list_lines, padded, page_with_layout, result_lines, source_note,
 };
 pub use pages::{Line, Page, Tone, action_to_copy, page};
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
@@ -60,6 +65,7 @@ use crate::model::{Cluster, Feed, FixReader, Observed, Text};
 use crate::observe::RawOutput;
 use crate::wire::{NodeKey, RunId, Stamp};
 use context::AppContext;
+use queries::ModelChange;
 use runs::CommandResult;
 
 pub use crate::compat::app::*;
@@ -79,11 +85,13 @@ pub struct App {
     context: AppContext,
     feeds: feeds::Feeds,
     actions: Actions,
-    queries: Queries,
+    queries: Box<Queries>,
     rolling: Option<crate::action::rolling::Rolling>,
     faults: Vec<FaultOffer>,
     covered_filter: Option<screen::CoveredFilter>,
+    folds: folding::FoldChoices,
     clusters: clusters::ClusterList,
+    config: configure::ConfigScreen,
     past: history::HistoryBrowser,
     /// The jobs that the runtime has not started yet.
     jobs: Vec<BackgroundJob>,
@@ -109,16 +117,20 @@ impl App {
             effects: Vec::new(),
             title: title.map(Text::new),
             read_only: false,
+            check_scope: CheckScope::Nothing,
+            wanted: queries::WantedAnswers::default(),
         };
         Self {
             context,
             feeds: feeds::Feeds::new(nodes),
             actions: Actions::default(),
-            queries: Queries::default(),
+            queries: Box::default(),
             rolling: None,
             faults: Vec::new(),
             covered_filter: None,
+            folds: folding::FoldChoices::new(),
             clusters: clusters::ClusterList::default(),
+            config: configure::ConfigScreen::default(),
             past: history::HistoryBrowser::default(),
             jobs: Vec::new(),
             source,
@@ -242,6 +254,7 @@ impl App {
     }
 
     fn take_effects(&mut self) -> Vec<Effect> {
+        self.queries.start_wanted(&mut self.context);
         core::mem::take(&mut self.context.effects)
     }
 
@@ -304,6 +317,7 @@ impl App {
             self.changed = true;
             self.refresh();
         }
+        self.poll_config();
         self.take_effects()
     }
 
@@ -311,12 +325,7 @@ impl App {
     fn on_run_ended(&mut self, run: RunId, ended: &CommandResult) {
         if self.context.finish_run(run, ended) {
             self.actions.on_run_ended(run, ended, &mut self.context);
-            self.feeds.stale |= self.queries.on_copies_ended(run, ended, &mut self.context);
-            self.feeds.stale |= self.queries.stored.on_run_ended(run, ended, &mut self.context);
-            self.feeds.stale |= self.queries.on_readiness_ended(run, ended, &mut self.context);
-            if self.queries.on_run_ended(run, ended, &mut self.context) {
-                self.poll_rolling();
-            }
+            self.feeds.stale |= self.queries.on_run_ended(run, ended, &mut self.context) == ModelChange::Changed;
         }
     }
 
@@ -325,7 +334,7 @@ impl App {
         let before = self.marked_or_selected();
         self.context.cluster.refresh(self.context.now);
         // The answers follow from the state, and findings from the answers.
-        if self.queries.poll_readiness(&mut self.context) {
+        if self.queries.poll(&mut self.context) == ModelChange::Changed {
             self.context.cluster.refresh(self.context.now);
         }
         let now = self.marked_or_selected();
@@ -339,7 +348,6 @@ impl App {
             self.context.screen.turned.insert(KeyTarget::Row, self.context.now);
         }
         self.feeds.throttle(&mut self.context);
-        self.queries.poll(&mut self.context);
         self.actions.poll(&mut self.context);
         self.poll_stored();
         self.poll_rolling();

@@ -63,7 +63,7 @@ impl App {
         match step(rolling, self.context.situation(), self.actions.is_active()) {
             RollingRequest::Nothing => {}
             RollingRequest::Check(node) => {
-                self.queries.start(QueryKind::Check, vec![Question::Reboot(node)], &mut self.context);
+                self.queries.series.start(QueryKind::Check, vec![Question::Reboot(node)], &mut self.context);
             }
             RollingRequest::Do(intent) => self.actions.start(&intent, &mut self.context),
             RollingRequest::Refuse(why) => self.context.notify(why),

@@ -1,4 +1,4 @@
-//! Log lines and resource parameters. Both are read on demand and are not part of the cluster state.
+//! Log lines and resource parameters. Both are read on demand.
 
 use std::collections::BTreeMap;
 

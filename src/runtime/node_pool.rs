@@ -10,15 +10,16 @@ use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
 use super::clock::{Clock, instant};
-use super::node_task::{CONNECTING, MonitoredNode, NodeOrder, node_task, nonce};
+use super::node_task::{CONNECTING, MonitoredNode, NodeOrder, TaskSetup, nonce, run_node};
+use super::reader::ReadMode;
 use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
 use crate::action::preview::PROGRAM;
 use crate::app::{Event, NodeJob};
 use crate::observe::{
-    FeedOptions, copies_argv, errors_without_secrets, files_argv, logs_argv, preview_argv, stored, tool_argv,
-    without_secrets,
+    FeedOptions, copies_argv, errors_without_secrets, files_argv, logs_argv, preview_argv_within, stored, tool_argv,
+   
 };
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
@@ -26,13 +27,15 @@ use crate::wire::{Argv, Exit, NodeKey, RunId};
 /// The queue length for events from nodes. A node that sends too much has to wait; keys use another channel.
 const EVENT_QUEUE: usize = 64;
 
+/// The queue length for orders to a node. It may be asked about each other node at once.
+const ORDER_QUEUE: usize = 256;
+
 /// The tasks of all nodes.
 #[derive(Debug)]
 pub struct NodePool {
     tasks: BTreeMap<NodeKey, NodeTask>,
     events: mpsc::Sender<Event>,
-    connecting: Arc<Semaphore>,
-    clock: Clock,
+    setup: TaskSetup,
     /// The name of this host.
     host: Option<String>,
     /// The connection settings for members found later: those of the first remote node.
@@ -51,14 +54,22 @@ struct NodeTask {
 impl NodePool {
     /// Starts a task for each node. Their events arrive on the returned channel.
     pub fn start(nodes: Vec<MonitoredNode>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
+        Self::start_with(nodes, clock, ReadMode::Watch)
+    }
+
+    pub(super) fn start_with(
+        nodes: Vec<MonitoredNode>,
+        clock: Clock,
+        mode: ReadMode,
+    ) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
+        let read_again = (mode == ReadMode::Once).then(Arc::default);
         let (events, receiver) = mpsc::channel(EVENT_QUEUE);
         let mut transports = nodes.iter().map(|node| &node.transport);
         let template = transports.find(|transport| !matches!(transport, Transport::Local)).cloned();
         let mut pool = Self {
             tasks: BTreeMap::new(),
             events: events.clone(),
-            connecting: Arc::new(Semaphore::new(CONNECTING)),
-            clock,
+            setup: TaskSetup { connecting: Arc::new(Semaphore::new(CONNECTING)), clock, read_again },
             host: None,
             template,
         };
@@ -78,10 +89,10 @@ impl NodePool {
     }
 
     fn add(&mut self, node: MonitoredNode) {
-        let (orders, receiver) = mpsc::channel(16);
+        let (orders, receiver) = mpsc::channel(ORDER_QUEUE);
         let (stop, stopped) = watch::channel(false);
         let (key, options, transport) = (node.key.clone(), node.options, node.transport.clone());
-        let task = node_task(node, self.events.clone(), receiver, stopped, Arc::clone(&self.connecting), self.clock);
+        let task = run_node(node, self.events.clone(), receiver, stopped, self.setup.clone());
         self.tasks.insert(key, NodeTask { orders, options, transport, stop, task: tokio::spawn(task) });
     }
 
@@ -106,6 +117,13 @@ impl NodePool {
     /// Sends an order to the task of a node. If that is not possible, a command ends as not started.
     pub fn order(&self, node: &NodeKey, order: NodeOrder) {
         send_order(self.tasks.get(node).map(|node_task| &node_task.orders), order);
+    }
+
+    /// Lets the readers read their nodes again. Watchers need no request.
+    pub(super) fn read_again(&self) {
+        if let Some(signal) = &self.setup.read_again {
+            signal.notify_waiters();
+        }
     }
 
     /// Sends the event to the app when the future completes with one.
@@ -138,11 +156,17 @@ impl NodePool {
             _ => Exit::NotStarted("not connected".to_owned()),
         };
         let query_lane = if for_action { Lane::Check } else { Lane::Command };
+        let clean = job.cleaner();
         let new_nonce = nonce();
         let (argv, lane, nonce) = match job {
+            NodeJob::Ask(program) if !program.input().is_empty() => (program, query_lane, None),
+            NodeJob::Ask(steps) if steps.program() == NodeJob::PREVIEW => {
+                let argv = preview_argv_within(limit, PROGRAM, &new_nonce, sudo, steps.arguments()).with_payload(steps.payload());
+                (argv, query_lane, Some(new_nonce))
+            }
             NodeJob::Ask(argv) => (tool_argv(&argv, sudo), query_lane, None),
             NodeJob::Change(argv) => (tool_argv(&argv, sudo), Lane::Action, None),
-            NodeJob::Preview(args) => (preview_argv(PROGRAM, &new_nonce, sudo, &args), query_lane, Some(new_nonce)),
+            NodeJob::Preview(args) => (preview_argv_within(limit, PROGRAM, &new_nonce, sudo, &args), query_lane, Some(new_nonce)),
             NodeJob::Logs => (logs_argv(&new_nonce), query_lane, Some(new_nonce)),
             NodeJob::Copies(name) => (copies_argv(&new_nonce, sudo, &name), query_lane, Some(new_nonce)),
             NodeJob::Stored { with_peers } => (stored::argv(&new_nonce, sudo, with_peers), query_lane, Some(new_nonce)),
@@ -163,7 +187,7 @@ impl NodePool {
             let fallback = Finished { exit: fallback, stdout: Vec::new(), stderr: Vec::new() };
             let Finished { exit, stdout, stderr } = result.await.unwrap_or(fallback);
             // All output of commands enters the app here, so secrets are removed here.
-            let stdout = without_secrets(stdout);
+            let stdout = clean(stdout);
             let stderr = errors_without_secrets(stderr);
             let _ = events.send(Event::Ran { run, exit, stdout, stderr, nonce }).await;
         });

@@ -12,7 +12,7 @@ use crate::wire::Stamp;
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let title = "fencing";
     let status = context.cluster.state().status.as_deref().filter(|_| context.status_is_fresh());
-    let (setup, status) = match (app.fencing_board().setup(), status) {
+    let (setup, status) = match (app.fence_setup(), status) {
         (_, None) => return Page::placeholder(title, "no current cluster status", width),
         (None, _) => return Page::placeholder(title, "reading the configuration", width),
         (Some(Err(why)), _) => return Page::placeholder(title, &format!("configuration unknown: {why}"), width),

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::Queries;
+use super::{ModelChange, NodeQuery, Queries};
 use crate::action::Intent;
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
@@ -55,60 +55,41 @@ impl CopiesQuery {
     }
 }
 
-impl Queries {
-    /// Reads the copies on all nodes with a disk for the resource.
-    pub(in crate::app) fn query_copies(&mut self, name: &DrbdName, context: &mut AppContext) {
-        // A repeated key must not use up the command slots of the nodes.
-        if self
-            .copies
-            .as_ref()
-            .is_some_and(|copies| copies.name == *name && copies.is_running() || copies.reads_files())
-        {
-            return;
-        }
-        let state = context.cluster.state();
-        let Some(replica) = state.replicas.iter().find(|replica| replica.name == *name) else { return };
-        let key = |node: &NodeName| state.node(node).and_then(|row| row.key.clone());
-        let nodes: Vec<_> = replica.holders().into_iter().map(|node| (node.clone(), key(node))).collect();
-        let lost = self.copies.take().filter(|before| before.name == *name).map(|before| before.lost);
-        let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
-        for (node, key) in nodes {
-            let Some(key) = key else {
-                missing.push((node, Text::new("not connected")));
-                continue;
-            };
-            for (job, limit, kind) in [
-                (NodeJob::Copies(name.clone()), COPIES_LIMIT, ReadKind::Copies),
-                (NodeJob::Logs, LOGS_LIMIT, ReadKind::Log),
-            ] {
-                waiting.insert(context.run_query(key.clone(), job, limit), (key.clone(), node.clone(), kind));
-            }
-        }
-        self.copies = Some(CopiesQuery {
-            name: name.clone(),
-            since: context.now,
-            missing,
-            lost: lost.unwrap_or_default(),
-            files: BTreeMap::new(),
-            waiting,
-        });
+/// Reads the copies on all nodes with a disk for the resource.
+fn query_copies(last: &mut Option<CopiesQuery>, name: &DrbdName, context: &mut AppContext) {
+    // A repeated key must not use up the command slots of the nodes.
+    if last.as_ref().is_some_and(|copies| copies.name == *name && copies.is_running() || copies.reads_files()) {
+        return;
     }
-
-    /// Rereads the copies that are shown, if their data is no longer valid.
-    pub(super) fn poll_copies(&mut self, context: &mut AppContext) {
-        let (Some(Overlay::Copies { name, .. }), Some(copies)) = (context.screen.overlays.last(), &self.copies) else {
-            return;
+    let state = context.cluster.state();
+    let Some(replica) = state.replicas.iter().find(|replica| replica.name == *name) else { return };
+    let key = |node: &NodeName| state.node(node).and_then(|row| row.key.clone());
+    let nodes: Vec<_> = replica.holders().into_iter().map(|node| (node.clone(), key(node))).collect();
+    let lost = last.take().filter(|before| before.name == *name).map(|before| before.lost);
+    let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
+    for (node, key) in nodes {
+        let Some(key) = key else {
+            missing.push((node, Text::new("not connected")));
+            continue;
         };
-        let read = context.cluster.views().values().filter(|view| view.copies.contains_key(name));
-        let mut nodes =
-            read.filter_map(View::name).filter(|node| copies.missing.iter().all(|(missing, _)| missing != *node));
-        if context.now.since(copies.since) >= MIN_INTERVAL
-            && nodes.any(|node| context.cluster.copy_report(node, name).is_none())
-        {
-            self.query_copies(&name.clone(), context);
+        for (job, limit, kind) in [
+            (NodeJob::Copies(name.clone()), COPIES_LIMIT, ReadKind::Copies),
+            (NodeJob::Logs, LOGS_LIMIT, ReadKind::Log),
+        ] {
+            waiting.insert(context.run_query(key.clone(), job, limit), (key.clone(), node.clone(), kind));
         }
     }
+    *last = Some(CopiesQuery {
+        name: name.clone(),
+        since: context.now,
+        missing,
+        lost: lost.unwrap_or_default(),
+        files: BTreeMap::new(),
+        waiting,
+    });
+}
 
+impl Queries {
     /// Reads the newest files of the copies that were read, where LVM can make a snapshot.
     fn query_files(&mut self, context: &mut AppContext) {
         let Some(copies) = &mut self.copies else { return };
@@ -135,16 +116,28 @@ impl Queries {
             );
         }
     }
+}
 
-    /// Handles the end of a command. Returns whether the data of the copies changed.
-    pub(in crate::app) fn on_copies_ended(
-        &mut self,
-        run: RunId,
-        ended: &CommandResult,
-        context: &mut AppContext,
-    ) -> bool {
-        let Some(copies) = &mut self.copies else { return false };
-        let Some((key, node, kind)) = copies.waiting.remove(&run) else { return false };
+impl NodeQuery for Option<CopiesQuery> {
+    /// Rereads the copies that are shown, if their data is no longer valid.
+    fn poll(&mut self, context: &mut AppContext) -> ModelChange {
+        let (Some(Overlay::Copies { name, .. }), Some(copies)) = (context.screen.overlays.last(), self.as_ref()) else {
+            return ModelChange::None;
+        };
+        let read = context.cluster.views().values().filter(|view| view.copies.contains_key(name));
+        let mut nodes =
+            read.filter_map(View::name).filter(|node| copies.missing.iter().all(|(missing, _)| missing != *node));
+        if context.now.since(copies.since) >= MIN_INTERVAL
+            && nodes.any(|node| context.cluster.copy_report(node, name).is_none())
+        {
+            query_copies(self, &name.clone(), context);
+        }
+        ModelChange::None
+    }
+
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
+        let Some(copies) = self else { return ModelChange::None };
+        let Some((key, node, kind)) = copies.waiting.remove(&run) else { return ModelChange::None };
         let nonce = ended.nonce.as_deref().unwrap_or_default();
         if kind == ReadKind::Files {
             let files = if ended.exit.success() {
@@ -153,7 +146,7 @@ impl Queries {
                 Err(Text::from(ended.error_message()))
             };
             copies.files.insert(node, Some(files));
-            return false;
+            return ModelChange::None;
         }
         if kind == ReadKind::Log {
             let drbd = format!("drbd {}", copies.name);
@@ -170,7 +163,7 @@ impl Queries {
             if let Some(line) = lost.next_back() {
                 copies.lost.insert(node.clone(), context.cluster.by_clock_of(&node, line.at.secs()));
             }
-            return false;
+            return ModelChange::None;
         }
         let result = match read_copies(nonce, &ended.stdout, &copies.name, context.now) {
             Err(_) if !ended.exit.success() => Err(Text::from(ended.error_message())),
@@ -183,7 +176,7 @@ impl Queries {
             }
             Err(why) => copies.missing.push((node, why)),
         }
-        true
+        ModelChange::Changed
     }
 }
 
@@ -202,7 +195,7 @@ impl App {
             && !self.context.read_only
             && !self.has_recent_copies(resource)
         {
-            self.queries.query_copies(resource, &mut self.context);
+            query_copies(&mut self.queries.copies, resource, &mut self.context);
         }
         if !self.actions.is_running() {
             self.forget_stored();
@@ -252,7 +245,7 @@ impl App {
     /// Opens the page about a split brain, and reads the copies.
     pub(in crate::app) fn open_copies(&mut self, name: &DrbdName) {
         self.context.screen.open(Overlay::Copies { name: name.clone(), keep: None, scroll: 0 });
-        self.queries.query_copies(name, &mut self.context);
+        query_copies(&mut self.queries.copies, name, &mut self.context);
     }
 
     /// The node whose data is to be kept: as selected, else as proposed.
@@ -288,7 +281,7 @@ impl App {
                 Some(keep) => self.begin_action(&Intent::Resolve { resource: name, keep, snapshot: true }),
                 None => self.context.notify("select the node to keep first (Tab)"),
             },
-            Key::Char('r') => self.queries.query_copies(&name, &mut self.context),
+            Key::Char('r') => query_copies(&mut self.queries.copies, &name, &mut self.context),
             Key::Char('f') => self.queries.query_files(&mut self.context),
             Key::Char('d') => {
                 let offers = self.drbd_commands(&Subject::Replica(name));

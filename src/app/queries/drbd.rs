@@ -5,7 +5,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::Queries;
+use super::{ModelChange, NodeQuery};
 use crate::action::native;
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
@@ -37,20 +37,25 @@ pub(super) struct DrbdOptionsQuery {
     settings: DrbdSettings,
 }
 
-impl Queries {
+impl DrbdOptionsQuery {
+    /// Whether to read the options again.
+    fn is_old(&self, now: Stamp) -> bool {
+        self.waiting.is_empty() && now.since(self.since) >= INTERVAL
+    }
+}
+
+impl NodeQuery for Option<DrbdOptionsQuery> {
     /// Reads the options that are shown, on every node that has the resource. The old ones stay until the new ones arrive.
-    ///
-    /// Other nodes are not queried: `drbdsetup` would load the kernel module there.
-    pub(super) fn poll_drbd(&mut self, context: &mut AppContext) {
-        let Some(Overlay::Details { subject, .. }) = context.screen.overlays.last() else { return };
-        let Some(name) = subject.replica().cloned() else { return };
+    fn poll(&mut self, context: &mut AppContext) -> ModelChange {
+        let Some(Overlay::Details { subject, .. }) = context.screen.overlays.last() else { return ModelChange::None };
+        let Some(name) = subject.replica().cloned() else { return ModelChange::None };
         let mut settings = DrbdSettings::new();
-        if let Some(options) = self.drbd.take_if(|options| options.resource != name || options.is_old(context.now)) {
+        if let Some(options) = self.take_if(|options| options.resource != name || options.is_old(context.now)) {
             if options.resource == name {
                 settings = options.settings;
             }
-        } else if self.drbd.is_some() {
-            return;
+        } else if self.is_some() {
+            return ModelChange::None;
         }
         let views = context.cluster.views().iter().filter(|(_, view)| view.is_fresh(Feed::Drbd, context.now));
         let with_resource =
@@ -64,14 +69,14 @@ impl Queries {
                 waiting.insert(context.run_query(key.clone(), NodeJob::Ask(query), TIMEOUT), (node.clone(), index));
             }
         }
-        self.drbd =
+        *self =
             Some(DrbdOptionsQuery { resource: name, since: context.now, waiting, parts: BTreeMap::new(), settings });
+        ModelChange::None
     }
 
-    /// Handles the end of a command.
-    pub(super) fn on_drbd_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
-        let Some(options) = &mut self.drbd else { return };
-        let Some((node, index)) = options.waiting.remove(&run) else { return };
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
+        let Some(options) = self else { return ModelChange::None };
+        let Some((node, index)) = options.waiting.remove(&run) else { return ModelChange::None };
         let part = if ended.exit.success() {
             let view = context.cluster.views().values().find(|view| view.name() == Some(&node));
             let host = view.and_then(|view| view.identity.as_ref()).map_or("", |identity| identity.host.as_str());
@@ -81,19 +86,13 @@ impl Queries {
         };
         options.parts.insert((node.clone(), index), part);
         if options.waiting.values().any(|(other, _)| *other == node) {
-            return;
+            return ModelChange::None;
         }
         let [file, in_force, changed] =
             [0, 1, 2].map(|index| options.parts.remove(&(node.clone(), index)).unwrap_or_else(|| Ok(Vec::new())));
         let settings = file.and_then(|file| Ok(DrbdSetting::all(&file, &in_force?, &changed?)));
         options.settings.insert(node, settings);
-    }
-}
-
-impl DrbdOptionsQuery {
-    /// Whether to read the options again.
-    fn is_old(&self, now: Stamp) -> bool {
-        self.waiting.is_empty() && now.since(self.since) >= INTERVAL
+        ModelChange::None
     }
 }
 

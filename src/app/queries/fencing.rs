@@ -1,16 +1,15 @@
-//! The fencing board: the configuration of fencing, and checks of each device from each node that may use it.
+//! The fencing board: checks of each device from each node that may use it.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
-use super::parameters::{ConfigQuery, refresh};
+use super::{ModelChange, NodeQuery};
 use crate::action::{FenceAction, Intent, native};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, Key, NodeJob, Offer, Overlay};
-use crate::model::{Configuration, Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
-use crate::observe::{is_denied, read_configuration, sudo_refused};
+use crate::model::{CibVersion, Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
+use crate::observe::sudo_refused;
 use crate::wire::{RunId, Stamp};
 
 /// The timeout of a check.
@@ -30,7 +29,8 @@ pub(in crate::app) enum CheckFailure {
 /// What the board shows besides the cluster status.
 #[derive(Debug, Default)]
 pub(in crate::app) struct FencingQuery {
-    setup: Option<ConfigQuery<Arc<Configuration>>>,
+    /// The configuration with which the checks succeeded.
+    version: Option<CibVersion>,
     /// The checks that are still to run. One runs at a time: many devices allow only one login.
     waiting: Vec<DeviceOnNode>,
     running: Option<(RunId, DeviceOnNode)>,
@@ -39,43 +39,26 @@ pub(in crate::app) struct FencingQuery {
 }
 
 impl FencingQuery {
-    /// The configuration, or why it is unknown; `None`: not read yet.
-    pub(in crate::app) fn setup(&self) -> Option<Result<&FenceSetup, &Text>> {
-        Some(self.setup.as_ref()?.result.as_ref()?.as_ref().map(|configuration| &configuration.fencing))
-    }
-
-    /// Whether the configuration is being read.
-    pub(super) fn is_reading(&self) -> bool {
-        self.setup.as_ref().is_some_and(|query| query.is_running)
-    }
-
-    /// Keeps the configuration current while the board is open, or if `is_wanted`. One that is not kept current is dropped.
-    pub(super) fn poll_configuration(&mut self, is_wanted: bool, context: &mut AppContext) {
-        let was_denied = self.setup().is_some_and(|setup| setup.is_err_and(|why| is_denied(why.as_bytes())));
-        if is_open(context) || (is_wanted && !was_denied) {
-            refresh(&mut self.setup, native::whole_cib, context);
-        } else if !was_denied && self.setup.take_if(|query| query.is_outdated(context)).is_some() {
-            self.publish(context);
-        }
-    }
-
-    /// Passes the configuration and the failed checks to the model.
-    fn publish(&self, context: &mut AppContext) {
-        let readiness = context.cluster.readiness_mut();
-        readiness.configuration = self.setup.as_ref().and_then(|query| query.result.clone()?.ok());
-        let failed = self.checked.iter().filter(|(_, (_, result))| matches!(result, Err(CheckFailure::Device(_))));
-        readiness.failed_checks = failed.map(|(key, _)| key.clone()).collect();
-    }
-
     /// Whether a check runs or waits.
     pub(in crate::app) fn is_checking(&self, key: &DeviceOnNode) -> bool {
         self.waiting.contains(key) || self.running.as_ref().is_some_and(|(_, running)| running == key)
     }
+}
 
+fn is_open(context: &AppContext) -> bool {
+    matches!(context.screen.overlays.last(), Some(Overlay::Fencing { .. }))
+}
+
+impl NodeQuery for FencingQuery {
     /// Starts the next check. Closing the board cancels the waiting checks.
-    pub(super) fn poll(&mut self, context: &mut AppContext) {
+    fn poll(&mut self, context: &mut AppContext) -> ModelChange {
+        let version = context.cluster.whole_cib().and_then(|document| document.version());
+        if core::mem::replace(&mut self.version, version) != version {
+            // The devices may have other parameters now.
+            self.checked.retain(|_, (_, result)| result.is_err());
+        }
         if !is_open(context) {
-            return self.waiting.clear();
+            self.waiting.clear();
         }
         while self.running.is_none()
             && let Some(check) = self.waiting.pop()
@@ -88,32 +71,27 @@ impl FencingQuery {
                     Some((context.run_query(key, NodeJob::Ask(native::check_device(&check.0)), CHECK_TIMEOUT), check));
             }
         }
+        ModelChange::None
     }
 
-    /// Handles the end of a command. Returns whether it was one of these.
-    pub(super) fn on_run_ended(&mut self, run: RunId, output: &CommandResult, context: &mut AppContext) -> bool {
-        let read = |output: &[u8]| read_configuration(output).map(Arc::new);
-        if self.setup.as_mut().is_some_and(|setup| setup.on_run_ended(run, output, read)) {
-            // The devices may have other parameters now.
-            self.checked.retain(|_, (_, result)| result.is_err());
-        } else if let Some((_, key)) = self.running.take_if(|(own, _)| *own == run) {
-            // The agent's own "permission denied" is a wrong password.
-            let failure = if sudo_refused(&output.stderr) { CheckFailure::Denied } else { CheckFailure::Device };
-            let result = if output.exit.success() { Ok(()) } else { Err(failure(Text::from(output.error_message()))) };
-            self.checked.insert(key, (context.now, result));
-        } else {
-            return false;
-        }
-        self.publish(context);
-        true
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
+        let Some((_, key)) = self.running.take_if(|(own, _)| *own == run) else { return ModelChange::None };
+        // The agent's own "permission denied" is a wrong password.
+        let failure = if sudo_refused(&ended.stderr) { CheckFailure::Denied } else { CheckFailure::Device };
+        let result = if ended.exit.success() { Ok(()) } else { Err(failure(Text::from(ended.error_message()))) };
+        self.checked.insert(key, (context.now, result));
+        let failed = self.checked.iter().filter(|(_, (_, result))| matches!(result, Err(CheckFailure::Device(_))));
+        context.cluster.readiness_mut().failed_checks = failed.map(|(key, _)| key.clone()).collect();
+        ModelChange::Changed
     }
-}
-
-fn is_open(context: &AppContext) -> bool {
-    matches!(context.screen.overlays.last(), Some(Overlay::Fencing { .. }))
 }
 
 impl App {
+    /// The configuration of fencing, or why it is unknown; `None`: not read yet.
+    pub(in crate::app) fn fence_setup(&self) -> Option<Result<&FenceSetup, &Text>> {
+        self.live().readiness().fence_setup().map(Ok).or_else(|| self.live().cib().whole()?.err().map(Err))
+    }
+
     pub(in crate::app) fn fencing_board(&self) -> &FencingQuery {
         &self.queries.fencing
     }
@@ -126,13 +104,13 @@ impl App {
 
     pub(in crate::app) fn open_fencing(&mut self) {
         self.context.screen.open(Overlay::Fencing { scroll: 0 });
-        self.queries.fencing.poll_configuration(true, &mut self.context);
+        self.queries.cib.poll(&mut self.context);
     }
 
     /// Handles a key on the board; `false`: it has its usual meaning.
     pub(in crate::app) fn press_fencing(&mut self, key: Key) -> bool {
         let nodes = self.fencers();
-        match (key, self.fencing_board().setup()) {
+        match (key, self.fence_setup()) {
             (Key::Char('r'), Some(Ok(setup))) => {
                 let mut all = std::collections::BTreeSet::new();
                 for target in &nodes {

@@ -5,7 +5,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Queries;
+use super::{ModelChange, NodeQuery, Queries};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, Effect, NodeJob, Overlay, ResourcePath, Subject};
@@ -80,11 +80,12 @@ impl Queries {
         }
         self.logs = Some(Logs { of, since: context.now, lines, missing, answered: false, waiting });
     }
+}
 
-    /// Handles the end of a command.
-    pub(super) fn on_logs_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
-        let Some(logs) = &mut self.logs else { return };
-        let Some(node) = logs.waiting.remove(&run) else { return };
+impl NodeQuery for Option<Logs> {
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
+        let Some(logs) = self else { return ModelChange::None };
+        let Some(node) = logs.waiting.remove(&run) else { return ModelChange::None };
         let output = read_logs(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout);
         if ended.exit.success() {
             logs.answered = true;
@@ -110,6 +111,7 @@ impl Queries {
         logs.lines.sort_by_key(|(_, line)| line.at);
         let old = logs.lines.len().saturating_sub(MAX_LINES);
         logs.lines.drain(..old);
+        ModelChange::None
     }
 }
 

@@ -1,254 +1,147 @@
-//! Queries that change nothing. Simulations (what if, safe to reboot, why) run one at a time; reads such as logs and
-//! parameters run in parallel.
+//! Commands that change nothing. All have the life cycle of [`NodeQuery`]: a new one is a file here, and a line in `queries!`.
 
+mod addresses;
+mod agents;
+mod cib;
 mod copies;
 mod drbd;
+mod equipment;
 mod failover;
 pub(super) mod fencing;
 mod logs;
-mod parameters;
 mod removal_preview;
+mod series;
 mod stored;
 mod why;
 
-use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
+use super::App;
 use super::context::AppContext;
 use super::runs::CommandResult;
-use super::{App, Effect, Key, Overlay};
-use crate::action::preview::PreviewStep;
-use crate::action::whatif::{self, Matrix, Question};
-use crate::model::{FindingKey, NodeName, Text};
-use crate::wire::{RunId, Stamp};
+use crate::model::agents::AgentQuestion;
+use crate::wire::RunId;
 
 pub use copies::CopiesQuery;
 pub use failover::CheckScope;
 pub use logs::{LogSubject, Logs};
+pub use series::{Query, QueryKind};
 pub use why::Explanation;
-
-/// How long to wait for a node that can run simulations.
-const NODE_WAIT: Duration = Duration::from_secs(5);
 
 /// Why no simulation was run.
 const NO_NODE: &str = "no connected node has a current Pacemaker status";
 
-/// The kinds of simulations, in the order of priority.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum QueryKind {
-    /// Whether the current node of rolling maintenance is safe to reboot.
-    Check,
-    /// Whether each node is safe to reboot.
-    Reboots,
-    /// Each node and pair of nodes lost, each resource failed; for scripts, the cases that they name.
-    Matrix,
+/// Declares [`Queries`] with these fields. They are polled in this order.
+macro_rules! queries {
+    ($($visibility:vis $name:ident: $query:ty,)*) => {
+        /// The state of all queries.
+        #[derive(Debug, Default)]
+        pub struct Queries {
+            $($visibility $name: $query,)*
+        }
+
+        impl Queries {
+            fn each(&mut self) -> impl Iterator<Item = &mut dyn NodeQuery> {
+                [$(&mut self.$name as &mut dyn NodeQuery),*].into_iter()
+            }
+
+            fn is_checking(&self) -> bool {
+                $(NodeQuery::is_checking(&self.$name))||*
+            }
+        }
+    };
 }
 
-/// A series of simulations.
-#[derive(Debug, Clone)]
-pub struct Query {
-    /// The cases, with their results.
-    pub matrix: Matrix,
-    /// When it started.
-    pub since: Stamp,
-    /// The node that ran the last simulation; `None`: none could.
-    pub node: Option<NodeName>,
-    /// The findings when it started.
-    findings: Vec<FindingKey>,
+queries! {
+    cib: cib::CibQuery,
+    agents: agents::AgentQuery,
+    equipment: equipment::EquipmentQuery,
+    failover: failover::FailoverCheck,
+    removal: Option<removal_preview::RemovalPreview>,
+    addresses: addresses::AddressQuery,
+    drbd: Option<drbd::DrbdOptionsQuery>,
+    fencing: fencing::FencingQuery,
+    copies: Option<CopiesQuery>,
+    pub(super) series: series::SeriesQuery,
+    why: Option<Explanation>,
+    logs: Option<Logs>,
+    stored: stored::StoredQuery,
 }
 
-impl Query {
-    /// Whether the series has ended, and either the cluster has changed since its start or no node could run it.
-    fn is_outdated(&self, context: &AppContext) -> bool {
-        let changed = context.cib().zip(self.matrix.revision()).is_some_and(|(now, then)| now > then);
-        self.matrix.is_over() && (changed || self.node.is_none() || self.findings != findings(context))
+/// The life cycle of a query.
+trait NodeQuery {
+    /// Starts what is due. It is called after each change of the cluster, and at each tick.
+    fn poll(&mut self, _context: &mut AppContext) -> ModelChange {
+        ModelChange::None
+    }
+
+    /// Takes the result of a command, if it is one of its own.
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange;
+
+    /// Whether a command with one answer, such as `hatui status`, must still wait for it.
+    fn is_checking(&self) -> bool {
+        false
     }
 }
 
-/// The current findings.
-fn findings(context: &AppContext) -> Vec<FindingKey> {
-    context.cluster.findings().iter().map(|finding| finding.key.clone()).collect()
+/// Whether a query has changed what findings or plans are derived from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum ModelChange {
+    None,
+    Changed,
 }
 
-/// The state of all simulations.
+impl ModelChange {
+    fn when(is_changed: bool) -> Self {
+        if is_changed { Self::Changed } else { Self::None }
+    }
+}
+
+/// What other parts of the app wait for. The answers appear in the model.
 #[derive(Debug, Default)]
-pub struct Queries {
-    all: BTreeMap<QueryKind, Query>,
-    /// The running simulation and its kind; `None`: its result is not needed any more.
-    running: Option<(RunId, Option<QueryKind>)>,
-    clear_preview: Option<removal_preview::RemovalPreview>,
-    why: Option<Explanation>,
-    logs: Option<Logs>,
-    copies: Option<CopiesQuery>,
-    pub(super) stored: stored::StoredQuery,
-    /// The parameters of all resources, for the details page.
-    parameters: Option<parameters::ConfigQuery>,
-    /// The parameters of the resources that manage an IP address, for the list of resources.
-    addresses: Option<parameters::ConfigQuery>,
-    /// The configuration of fencing, and the checks of its devices.
-    fencing: fencing::FencingQuery,
-    /// The check of the next failover.
-    failover: failover::FailoverCheck,
-    /// The options of a DRBD resource, for the details page.
-    drbd: Option<drbd::DrbdOptionsQuery>,
+pub(super) struct WantedAnswers {
+    cib: bool,
+    agents: BTreeSet<AgentQuestion>,
+}
+
+impl AppContext {
+    /// Asks for the configuration of the present epoch. Asking again costs nothing.
+    pub(super) fn want_cib(&mut self) {
+        self.wanted.cib = true;
+    }
+
+    /// Asks about the agents of the nodes. Asking again costs nothing.
+    pub(super) fn want_agent(&mut self, question: AgentQuestion) {
+        self.wanted.agents.insert(question);
+    }
 }
 
 impl Queries {
-    /// The series of a kind.
-    pub fn of(&self, kind: QueryKind) -> Option<&Query> {
-        self.all.get(&kind)
+    pub(super) fn poll(&mut self, context: &mut AppContext) -> ModelChange {
+        self.each().map(|query| query.poll(context)).fold(ModelChange::None, Ord::max)
     }
 
-    /// Whether the series of a kind has ended.
-    pub fn is_over(&self, kind: QueryKind) -> bool {
-        self.all.get(&kind).is_none_or(|query| query.matrix.is_over())
+    pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
+        self.each().map(|query| query.on_run_ended(run, ended, context)).fold(ModelChange::None, Ord::max)
     }
 
-    /// Runs simulations for these cases, one after the other.
-    pub(super) fn start(&mut self, kind: QueryKind, questions: Vec<Question>, context: &mut AppContext) {
-        if let Some((_, running_kind)) = &mut self.running
-            && *running_kind == Some(kind)
-        {
-            *running_kind = None;
+    /// Starts what was asked for since the last poll, so that it does not wait for a tick.
+    pub(super) fn start_wanted(&mut self, context: &mut AppContext) {
+        if context.wanted.cib {
+            self.cib.poll(context);
         }
-        let (matrix, findings) = (Matrix::new(questions), findings(context));
-        self.all.insert(kind, Query { matrix, since: context.now, node: None, findings });
-        self.start_next(context);
-    }
-
-    fn start_next(&mut self, context: &mut AppContext) {
-        if self.running.is_some() || self.all.is_empty() {
-            return;
-        }
-        let live = whatif::command_node(context.situation());
-        for (kind, query) in &mut self.all {
-            // At the start, or after a lost connection, a node may become available soon.
-            if live.is_none() && query.matrix.needs_a_node() && context.now.since(query.since) < NODE_WAIT {
-                continue;
-            }
-            let Some(items) = query.matrix.next(context.situation()) else { continue };
-            let Some((key, name)) = live.clone() else {
-                query.matrix.give_up(&Text::new(NO_NODE), context.situation());
-                continue;
-            };
-            query.node = Some(name);
-            let run = context.run_preview(key, items.iter().flat_map(PreviewStep::args).collect());
-            self.running = Some((run, Some(*kind)));
-            return;
-        }
-    }
-
-    /// Reacts to an update of the cluster state: continues waiting simulations, refreshes outdated ones.
-    pub(super) fn poll(&mut self, context: &mut AppContext) {
-        self.poll_clear_preview(false, context);
-        self.poll_parameters(context);
-        self.poll_drbd(context);
-        self.fencing.poll(context);
-        self.poll_copies(context);
-        self.start_next(context);
-        self.poll_why(context);
-    }
-
-    /// Continues the check of the next failover. Returns whether its answers changed.
-    pub(super) fn poll_readiness(&mut self, context: &mut AppContext) -> bool {
-        self.fencing.poll_configuration(self.failover.scope != CheckScope::Nothing, context);
-        self.failover.poll(context)
-    }
-
-    /// Handles the end of a command; whether it was about fencing or the next failover.
-    pub(super) fn on_readiness_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
-        self.fencing.on_run_ended(run, ended, context) || self.failover.on_run_ended(run, ended, context)
-    }
-
-    /// Handles the end of a command; whether it belonged to a series.
-    pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
-        self.on_clear_preview_ended(run, ended);
-        self.on_why_ended(run, ended, context);
-        self.on_logs_ended(run, ended, context);
-        self.on_parameters_ended(run, ended);
-        self.on_drbd_ended(run, ended, context);
-        let Some((_, kind)) = self.running.take_if(|(running, _)| *running == run) else { return false };
-        if let Some(query) = kind.and_then(|kind| self.all.get_mut(&kind)) {
-            query.matrix.answered(ended.preview_output(), context.situation());
-        }
-        self.start_next(context);
-        true
+        self.agents.poll(context);
     }
 }
 
 impl App {
-    /// The state of all simulations.
+    /// The state of all queries.
     pub fn queries(&self) -> &Queries {
         &self.queries
     }
 
-    /// Runs simulations for these cases, one after the other.
-    pub fn query(&mut self, kind: QueryKind, questions: Vec<Question>) -> Vec<Effect> {
-        self.queries.start(kind, questions, &mut self.context);
-        self.take_effects()
-    }
-
-    /// Stops a series; the running simulation ends by itself.
-    pub fn cancel_query(&mut self, kind: QueryKind) {
-        if let Some(query) = self.queries.all.get_mut(&kind) {
-            query.matrix.cancel();
-        }
-    }
-
-    /// Opens the matrix; runs it if there is none, or if the cluster has changed since.
-    pub(super) fn open_matrix(&mut self) {
-        self.context.screen.open(Overlay::Matrix { chosen: 0, scroll: 0 });
-        // A matrix without rows was started before there was a cluster status.
-        let is_current = |query: &Query| {
-            !query.matrix.is_cancelled() && !query.matrix.rows().is_empty() && !query.is_outdated(&self.context)
-        };
-        if !self.queries.of(QueryKind::Matrix).is_some_and(is_current) {
-            self.query_matrix();
-        }
-    }
-
-    fn query_matrix(&mut self) {
-        let questions = whatif::everything(self.situation());
-        self.queries.start(QueryKind::Matrix, questions, &mut self.context);
-    }
-
-    /// Opens the list of nodes that are safe to reboot; always refreshes it.
-    pub(super) fn open_reboots(&mut self) {
-        self.context.screen.open(Overlay::Reboots { scroll: 0 });
-        let questions = whatif::reboots(self.situation(), None).unwrap_or_default();
-        self.queries.start(QueryKind::Reboots, questions, &mut self.context);
-    }
-
-    /// Handles a key on the matrix; `false`: it has its usual meaning.
-    pub(super) fn press_matrix(&mut self, key: Key) -> bool {
-        let rows = self.queries.of(QueryKind::Matrix).map_or(0, |query| query.matrix.rows().len());
-        let Some(&Overlay::Matrix { chosen: from, .. }) = self.context.screen.overlays.last() else { return false };
-        let moved = self.move_in_list(key, from, rows);
-        let Some(Overlay::Matrix { chosen, .. }) = self.context.screen.overlays.last_mut() else { return false };
-        if let Some(row) = moved {
-            *chosen = row;
-            return true;
-        }
-        match key {
-            Key::Enter if rows > 0 => {
-                let row = *chosen;
-                self.context.screen.open(Overlay::Answer { row, scroll: 0 });
-            }
-            Key::Enter => {}
-            Key::Char('x') => self.cancel_query(QueryKind::Matrix),
-            Key::Char('r') => self.query_matrix(),
-            _ => return false,
-        }
-        true
-    }
-
-    /// Handles a key on the list of reboots; `false`: it has its usual meaning.
-    pub(super) fn press_reboots(&mut self, key: Key) -> bool {
-        match key {
-            Key::Char('r') => self.open_reboots(),
-            Key::Char('x') => self.cancel_query(QueryKind::Reboots),
-            _ => return false,
-        }
-        true
+    /// Whether a query of the checks runs.
+    pub(crate) fn is_checking(&self) -> bool {
+        self.queries.is_checking()
     }
 }

@@ -1,6 +1,6 @@
 //! The preview of removing a left-over constraint, for its details page.
 
-use super::Queries;
+use super::{ModelChange, NodeQuery};
 use crate::action::preview::PreviewStep;
 use crate::action::{Intent, Preview, PreviewRequest, plan};
 use crate::app::context::AppContext;
@@ -20,40 +20,49 @@ pub(super) struct RemovalPreview {
     outcome: Option<Result<Simulation, Text>>,
 }
 
-impl App {
-    /// The preview of removing a constraint; `None`: not started, or still running.
-    pub fn clear_preview(&self, id: &Text) -> Option<&Result<Simulation, Text>> {
-        self.queries.clear_preview.as_ref().filter(|removal| removal.id == *id)?.outcome.as_ref()
-    }
-}
-
-impl Queries {
+impl NodeQuery for Option<RemovalPreview> {
     /// Starts the preview when the details of a left-over constraint are open, and again after a change of the configuration.
-    pub(in crate::app) fn poll_clear_preview(&mut self, opened: bool, context: &mut AppContext) {
+    fn poll(&mut self, context: &mut AppContext) -> ModelChange {
         let Some(Overlay::Details { subject: Subject::Finding(key), .. }) = context.screen.overlays.last() else {
-            return;
+            return ModelChange::None;
         };
-        let Some(id) = context.cluster.problem(key).and_then(Problem::left_over).cloned() else { return };
-        let removal = self.clear_preview.as_ref().filter(|removal| removal.id == id);
-        let outdated = removal.is_some_and(|removal| context.is_reconfigured(removal.revision));
+        let Some(id) = context.cluster.problem(key).and_then(Problem::left_over).cloned() else {
+            return ModelChange::None;
+        };
+        let removal = self.as_ref().filter(|removal| removal.id == id);
+        let outdated = removal.is_none_or(|removal| context.is_reconfigured(removal.revision));
         let running = removal.is_some_and(|removal| removal.outcome.is_none());
-        if context.read_only || running || !(opened || outdated) {
-            return;
+        if context.read_only || running || !outdated {
+            return ModelChange::None;
         }
-        let Ok(plan) = plan(&Intent::Clear(vec![id.clone()]), context.situation()) else { return };
-        let PreviewRequest::Copy(items) = plan.request else { return };
+        let Ok(plan) = plan(&Intent::Clear(vec![id.clone()]), context.situation()) else { return ModelChange::None };
+        let PreviewRequest::Copy(items) = plan.request else { return ModelChange::None };
         let run = context.run_preview(plan.asked.0, items.iter().flat_map(PreviewStep::args).collect());
-        self.clear_preview = Some(RemovalPreview { id, run, revision: None, outcome: None });
+        *self = Some(RemovalPreview { id, run, revision: None, outcome: None });
+        ModelChange::None
     }
 
-    /// Handles the end of a command.
-    pub(super) fn on_clear_preview_ended(&mut self, run: RunId, ended: &CommandResult) {
-        let Some(removal) = self.clear_preview.as_mut().filter(|removal| removal.run == run) else { return };
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, _: &mut AppContext) -> ModelChange {
+        let Some(removal) = self.as_mut().filter(|removal| removal.run == run) else { return ModelChange::None };
         let preview = Preview::of(ended.preview_output());
         removal.revision = preview.revision;
         removal.outcome = Some(match (preview.missing, preview.simulation) {
             (None, Some(simulation)) => Ok(simulation),
             (missing, _) => Err(missing.unwrap_or_else(|| Text::new("no output"))),
         });
+        ModelChange::None
+    }
+}
+
+impl App {
+    /// Starts a new preview for details that were just opened.
+    pub(in crate::app) fn renew_removal_preview(&mut self) {
+        self.queries.removal.take_if(|removal| removal.outcome.is_some());
+        self.queries.removal.poll(&mut self.context);
+    }
+
+    /// The preview of removing a constraint; `None`: not started, or still running.
+    pub fn clear_preview(&self, id: &Text) -> Option<&Result<Simulation, Text>> {
+        self.queries.removal.as_ref().filter(|removal| removal.id == *id)?.outcome.as_ref()
     }
 }

@@ -2,17 +2,18 @@
 
 use core::time::Duration;
 
-use super::{NO_NODE, Queries};
+use super::{ModelChange, NO_NODE, NodeQuery};
+use crate::action::why::answer::{self, FurtherEvidence};
 use crate::action::why::{self, WhyAnswer};
 use crate::action::{native, whatif};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, Command, Effect, NodeJob, Overlay, Subject};
 use crate::model::{NodeName, PreviewOutput, ResourceId, Text};
-use crate::observe::read_why;
+use crate::observe::{read_fail_counts, read_graph, read_why};
 use crate::wire::{RunId, Stamp};
 
-/// The time limit of `crm_resource --why`.
+/// The time limit of `crm_resource --why` and of `cibadmin`.
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The shortest time between two refreshes of the open page.
@@ -31,61 +32,108 @@ pub struct Explanation {
     pub why: Option<WhyAnswer>,
     /// The output of `crm_resource --why`.
     pub settings: Vec<Text>,
+    /// The same as `why`, with all that the released type cannot hold.
+    pub(crate) answer: Option<answer::WhyAnswer>,
     preview_run: Option<RunId>,
     tool_run: Option<RunId>,
+    second_attempt: Option<Box<SecondAttempt>>,
+}
+
+/// The reading of the CIB for an answer that has gaps, with the simulation that it is to explain.
+#[derive(Debug, Clone)]
+struct SecondAttempt {
+    run: RunId,
+    previewed: PreviewOutput,
+    evidence: FurtherEvidence,
 }
 
 impl Explanation {
     /// Whether the explanation is complete.
     pub fn is_over(&self) -> bool {
-        self.preview_run.is_none() && self.tool_run.is_none()
+        self.preview_run.is_none() && self.tool_run.is_none() && self.second_attempt.is_none()
+    }
+
+    fn on_preview_ended(&mut self, ended: &CommandResult, context: &mut AppContext) {
+        let previewed = ended.preview_output();
+        let graph = read_graph(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout);
+        let evidence = FurtherEvidence { graph, fail_counts: Vec::new() };
+        self.set_answer(answer::explain(context.situation(), &self.resource, &previewed, &evidence));
+        if self.answer.as_ref().is_some_and(answer::WhyAnswer::has_gaps)
+            && context.cluster.whole_cib().is_some()
+            && let Some((key, _)) = whatif::command_node(context.situation())
+        {
+            let run = context.run_query(key, NodeJob::Ask(native::whole_cib()), TIMEOUT);
+            self.second_attempt = Some(Box::new(SecondAttempt { run, previewed, evidence }));
+        }
+    }
+
+    fn set_answer(&mut self, answer: Option<answer::WhyAnswer>) {
+        self.why = answer.as_ref().map(answer::WhyAnswer::published);
+        self.answer = answer;
     }
 }
 
-impl Queries {
-    /// Explains a resource. The old result stays until the new one is there.
-    fn query_why(&mut self, resource: &ResourceId, context: &mut AppContext) {
-        // A repeated key must not use up the command slots of the node.
-        if self.why.as_ref().is_some_and(|explanation| explanation.resource == *resource && !explanation.is_over()) {
-            return;
-        }
-        let before = self.why.take().filter(|before| before.resource == *resource);
-        let (why, settings) = before.map(|before| (before.why, before.settings)).unwrap_or_default();
-        let (resource, since) = (resource.clone(), context.now);
-        let mut explanation =
-            Explanation { resource, node: None, since, why, settings, preview_run: None, tool_run: None };
-        if let Some((key, name)) = whatif::command_node(context.situation()) {
-            explanation.node = Some(name);
-            explanation.preview_run = Some(context.run_preview(key.clone(), why::question()));
-            explanation.tool_run =
-                Some(context.run_query(key, NodeJob::Ask(native::why(&explanation.resource, None)), TIMEOUT));
-        } else {
-            let failed = PreviewOutput { failed: Some(Text::new(NO_NODE)), ..PreviewOutput::default() };
-            explanation.why = why::explain(context.situation(), &explanation.resource, &failed);
-        }
-        self.why = Some(explanation);
+/// Explains a resource. The old result stays until the new one is there.
+fn explain(last: &mut Option<Explanation>, resource: &ResourceId, context: &mut AppContext) {
+    // A repeated key must not use up the command slots of the node.
+    if last.as_ref().is_some_and(|explanation| explanation.resource == *resource && !explanation.is_over()) {
+        return;
     }
-
-    /// Handles the end of a command.
-    pub(super) fn on_why_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
-        let Some(explanation) = &mut self.why else { return };
-        if explanation.preview_run.take_if(|running| *running == run).is_some() {
-            explanation.why = why::explain(context.situation(), &explanation.resource, &ended.preview_output());
-        } else if explanation.tool_run.take_if(|running| *running == run).is_some() {
-            explanation.settings = read_why(&ended.stdout);
-        }
+    let mut explanation = Explanation {
+        resource: resource.clone(),
+        node: None,
+        since: context.now,
+        why: None,
+        settings: Vec::new(),
+        answer: None,
+        preview_run: None,
+        tool_run: None,
+        second_attempt: None,
+    };
+    if let Some(before) = last.take().filter(|before| before.resource == *resource) {
+        explanation.set_answer(before.answer);
+        explanation.settings = before.settings;
     }
+    if let Some((key, name)) = whatif::command_node(context.situation()) {
+        explanation.node = Some(name);
+        explanation.preview_run = Some(context.run_preview(key.clone(), why::question()));
+        explanation.tool_run =
+            Some(context.run_query(key, NodeJob::Ask(native::why(&explanation.resource, None)), TIMEOUT));
+    } else {
+        let failed = PreviewOutput { failed: Some(Text::new(NO_NODE)), ..PreviewOutput::default() };
+        explanation.set_answer(answer::explain(context.situation(), resource, &failed, &FurtherEvidence::default()));
+    }
+    *last = Some(explanation);
+}
 
+impl NodeQuery for Option<Explanation> {
     /// Refreshes the open page after a change of the CIB, or if no node could run the simulation.
-    pub(super) fn poll_why(&mut self, context: &mut AppContext) {
-        let Some(Overlay::Why { .. }) = context.screen.overlays.last() else { return };
-        let Some(explanation) = self.why.as_ref().filter(|explanation| explanation.is_over()) else { return };
+    fn poll(&mut self, context: &mut AppContext) -> ModelChange {
+        let Some(Overlay::Why { .. }) = context.screen.overlays.last() else { return ModelChange::None };
+        let Some(explanation) = self.as_ref().filter(|explanation| explanation.is_over()) else {
+            return ModelChange::None;
+        };
         let then = explanation.why.as_ref().and_then(|why| why.revision);
         let outdated = explanation.node.is_none() || context.cib().zip(then).is_some_and(|(now, then)| now > then);
         if outdated && context.now.since(explanation.since) >= MIN_INTERVAL {
             let resource = explanation.resource.clone();
-            self.query_why(&resource, context);
+            explain(self, &resource, context);
         }
+        ModelChange::None
+    }
+
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
+        let Some(explanation) = self else { return ModelChange::None };
+        if explanation.preview_run.take_if(|running| *running == run).is_some() {
+            explanation.on_preview_ended(ended, context);
+        } else if let Some(mut attempt) = explanation.second_attempt.take_if(|attempt| attempt.run == run) {
+            attempt.evidence.fail_counts = read_fail_counts(&ended.stdout);
+            let answer = answer::explain(context.situation(), &explanation.resource, &attempt.previewed, &attempt.evidence);
+            explanation.set_answer(answer);
+        } else if explanation.tool_run.take_if(|running| *running == run).is_some() {
+            explanation.settings = read_why(&ended.stdout);
+        }
+        ModelChange::None
     }
 }
 
@@ -97,7 +145,7 @@ impl App {
 
     /// Explains a resource. The old result stays until the new one is there.
     pub fn query_why(&mut self, resource: &ResourceId) -> Vec<Effect> {
-        self.queries.query_why(resource, &mut self.context);
+        explain(&mut self.queries.why, resource, &mut self.context);
         self.take_effects()
     }
 
@@ -117,10 +165,10 @@ impl App {
 
     /// Opens the page for a resource.
     pub(in crate::app) fn show_why(&mut self, resource: &ResourceId) {
-        if !self.situation().has_resource(resource) {
+        if !answer::can_explain(self.situation(), resource) {
             return self.context.notify(self.situation().no_such_resource(resource));
         }
         self.context.screen.open(Overlay::Why { scroll: 0 });
-        self.queries.query_why(resource, &mut self.context);
+        explain(&mut self.queries.why, resource, &mut self.context);
     }
 }

@@ -7,21 +7,39 @@
 //! |---|---|
 //! | `tree` | what is written in the document? |
 //! | `value` | may a value be shown, or written again? |
+//! | `private` | which values are secret by the metadata of their agent? |
+//! | `reading` | how much of the configuration has this session read? |
 //! | `resources` | what is a resource, with its template and the resources around it? |
 //! | `resolver` | which value is in force, and where is it set? |
+//! | `rule`, `rule_dates`, `node_attributes` | does a rule hold? |
 //! | `diff` | how do two documents differ? |
+//! | `edit` | how is that difference sent, stored and undone? |
 //! | `writer` | how is an element written as XML? |
 
 mod diff;
+mod edit;
+mod node_attributes;
+mod private;
+mod reading;
 mod resolver;
 mod resources;
+mod rule;
+mod rule_dates;
 mod tree;
 mod value;
 mod writer;
 
 pub use diff::{CibChange, changes};
+pub(crate) use node_attributes::NodeAttributes;
+pub(crate) use rule::{MissingInput, RuleInputs};
+pub(super) use rule_dates::printed_time;
+pub(crate) use edit::MissingSecret;
+pub(crate) use edit::{CibBranch, CibRevision};
+pub(crate) use rule_dates::is_rule_date;
+pub use edit::{CibEdit, EditConflict};
+pub(crate) use reading::{CibReading, CibStore};
 pub use resolver::{CibSetting, Resolution, SetKind, SettingOrigin};
-pub(crate) use tree::{CibAttribute, CibContent, CibPart};
+pub(crate) use tree::{CibAttribute, CibContent, CibPart, SECTIONS};
 pub use tree::{CibDocument, CibElement};
 pub(crate) use value::{CibValue, is_true, parse_bool};
 pub use writer::{CibXml, WithheldValue};

@@ -7,12 +7,12 @@
 //! 3. Of sets with the same score, the last one wins. `cib-bootstrap-options` wins with any score.
 //! 4. Within a set, the first pair wins.
 //!
-//! Rules depend on the node and the time, and are not evaluated: a [`Resolution`] lists the settings that a rule decides about.
+//! A [`Resolution`] lists the settings that a rule decides about; `rule.rs` selects among them for a node and a time.
 
 use core::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::{CibElement, CibValue};
+use super::{CibElement, CibValue, RuleInputs};
 use crate::model::{Score, option_names};
 
 /// The kinds of sets of names and values.
@@ -70,7 +70,7 @@ struct OwnedSet<'c> {
 }
 
 impl SetKind {
-    pub(super) fn tag(self) -> &'static str {
+    pub(crate) fn tag(self) -> &'static str {
         match self {
             Self::Instance => "instance_attributes",
             Self::Meta => "meta_attributes",
@@ -86,6 +86,11 @@ impl<'c> CibSetting<'c> {
         self.value.public()
     }
 
+    /// Its value with secrets, only for the standard input of its agent; `None`: it is withheld.
+    pub(crate) fn for_agent(self) -> Option<&'c str> {
+        self.value.exact()
+    }
+
     /// Whether it is written in its owner, and not reached through an `id-ref`.
     pub(crate) fn is_in_owner(self) -> bool {
         self.pair.parent().and_then(CibElement::parent).is_some_and(|holder| holder.position == self.owner.position)
@@ -93,9 +98,11 @@ impl<'c> CibSetting<'c> {
 }
 
 impl<'c> Resolution<'c> {
-    /// The setting for a reader that needs one answer for all nodes and times: the unconditional one, or else that of the first rule.
+    /// The setting for a reader that needs one answer for all nodes: the one that is known to apply, or else the first that may.
     pub(crate) fn usual(&self) -> Option<CibSetting<'c>> {
-        self.unconditional.or(self.conditional.first().copied())
+        let Some(first) = self.conditional.first() else { return self.unconditional };
+        let inputs = RuleInputs::of(first.owner);
+        self.certain(&inputs).or_else(|| self.conditional.iter().copied().find(|one| one.applies(&inputs).is_err()))
     }
 
     /// Adds the next weaker setting.
@@ -171,9 +178,9 @@ impl<'c> CibElement<'c> {
         self.resolve(SetKind::Instance, name).usual()?.text()
     }
 
-    /// A meta attribute. A set with a rule may not apply, and is left out.
+    /// A meta attribute. A set whose rule cannot be evaluated is left out.
     pub fn meta(self, name: &str) -> Option<&'c str> {
-        self.resolve(SetKind::Meta, name).unconditional?.text()
+        self.resolve(SetKind::Meta, name).certain(&RuleInputs::of(self))?.text()
     }
 
     /// An option of the cluster. One that Pacemaker has renamed is found by its old name.
@@ -182,7 +189,7 @@ impl<'c> CibElement<'c> {
     }
 
     /// All settings that count for this element, the strongest first.
-    fn settings(self, kind: SetKind) -> impl Iterator<Item = CibSetting<'c>> {
+    pub(super) fn settings(self, kind: SetKind) -> impl Iterator<Item = CibSetting<'c>> {
         let owner = if kind == SetKind::Options { self.section("crm_config").unwrap_or(self) } else { self };
         let mut sets = owner.ranked_sets(kind, SettingOrigin::Own);
         if self.is_resource() && matches!(kind, SetKind::Instance | SetKind::Meta) {

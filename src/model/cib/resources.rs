@@ -3,7 +3,7 @@
 use core::iter::successors;
 use std::collections::BTreeSet;
 
-use super::{CibElement, SetKind, is_true};
+use super::{CibElement, RuleInputs, SetKind, is_true};
 use crate::model::Role;
 
 /// The most operations that a primitive takes from its template. Thousands of primitives can share one.
@@ -30,8 +30,20 @@ impl<'c> CibElement<'c> {
         self.outwards().last().unwrap_or(self)
     }
 
-    pub(super) fn template(self) -> Option<Self> {
+    pub(crate) fn template(self) -> Option<Self> {
         self.lookup("template", self.attribute("template")?)
+    }
+
+    /// The resources that an id in a constraint stands for: those of a tag, those that use a template, or the one with this id.
+    pub(crate) fn resources_named<'a>(self, id: &'a str) -> Vec<&'a str>
+    where
+        'c: 'a,
+    {
+        if let Some(tag) = self.lookup("tag", id) {
+            return tag.each("obj_ref").map(Self::id).collect();
+        }
+        let Some(all) = self.lookup("template", id).and_then(Self::parent) else { return vec![id] };
+        all.resources().filter(|resource| resource.get("template") == id).map(Self::id).collect()
     }
 
     /// The class of the agent of a primitive: `ocf`, `stonith`.
@@ -46,6 +58,14 @@ impl<'c> CibElement<'c> {
     /// The name of the agent of a primitive: `Filesystem`.
     pub(crate) fn agent(self) -> &'c str {
         self.template().unwrap_or(self).get("type")
+    }
+
+    /// The full name of the agent of a primitive: `ocf:heartbeat:Filesystem`, `systemd:nginx`.
+    pub(crate) fn agent_name(self) -> String {
+        match self.class() {
+            "ocf" => format!("ocf:{}:{}", self.provider(), self.agent()),
+            class => format!("{class}:{}", self.agent()),
+        }
     }
 
     pub(crate) fn is_fence_device(self) -> bool {
@@ -85,6 +105,11 @@ impl<'c> CibElement<'c> {
 
     /// A property of the operations that do not set it.
     pub fn operation_default(self, name: &str) -> Option<&'c str> {
-        self.section("op_defaults")?.resolve(SetKind::Meta, name).unconditional?.text()
+        self.operation_default_for(name, &RuleInputs::of(self))
+    }
+
+    /// The same for one operation, which the rules of `op_defaults` can select.
+    pub(crate) fn operation_default_for(self, name: &str, inputs: &RuleInputs<'_>) -> Option<&'c str> {
+        self.section("op_defaults")?.resolve(SetKind::Meta, name).certain(inputs)?.text()
     }
 }

@@ -3,13 +3,15 @@
 use core::fmt;
 use core::hash::{Hash as _, Hasher as _};
 use core::iter::successors;
+use std::collections::BTreeSet;
 use std::hash::DefaultHasher;
 use std::sync::OnceLock;
 
 use super::CibValue;
 use crate::model::CibVersion;
+use crate::wire::Stamp;
 
-const SECTIONS: [&str; 10] = [
+pub(crate) const SECTIONS: [&str; 10] = [
     "crm_config",
     "nodes",
     "resources",
@@ -23,6 +25,7 @@ const SECTIONS: [&str; 10] = [
 ];
 
 /// A CIB, or a piece of one.
+#[derive(Clone)]
 pub struct CibDocument {
     /// In the order of the document, so that all parts within an element follow it directly. The first is the root.
     parts: Vec<CibPart>,
@@ -30,8 +33,10 @@ pub struct CibDocument {
     sections: Vec<usize>,
     /// The positions of the elements that have an id, ordered by it. Many documents are never asked for one.
     by_id: OnceLock<Vec<usize>>,
+    read_at: Option<Stamp>,
 }
 
+#[derive(Clone)]
 pub(crate) struct CibPart {
     pub(crate) parent: Option<usize>,
     /// The position after the last part in it.
@@ -39,13 +44,14 @@ pub(crate) struct CibPart {
     pub(crate) content: CibContent,
 }
 
+#[derive(Clone)]
 pub(crate) enum CibContent {
     Element { name: String, attributes: Vec<CibAttribute> },
     Comment(String),
     Text(String),
 }
 
-#[derive(PartialEq, Eq, Hash)]
+#[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) struct CibAttribute {
     pub(crate) name: String,
     pub(crate) value: CibValue,
@@ -62,11 +68,16 @@ pub struct CibElement<'c> {
 impl CibDocument {
     /// `parts` begins with the root.
     pub(crate) fn new(parts: Vec<CibPart>) -> Self {
-        let mut document = Self { parts, sections: Vec::new(), by_id: OnceLock::new() };
+        let mut document = Self { parts, sections: Vec::new(), by_id: OnceLock::new(), read_at: None };
         let top = document.configuration();
         let found = SECTIONS.iter().filter_map(|name| if top.name() == *name { Some(top) } else { top.child(name) });
         document.sections = found.map(|section| section.position).collect();
         document
+    }
+
+    /// Sets the time for its rules with dates.
+    pub(crate) fn read_at(self, now: Stamp) -> Self {
+        Self { read_at: Some(now), ..self }
     }
 
     pub fn root(&self) -> CibElement<'_> {
@@ -85,6 +96,39 @@ impl CibDocument {
             epoch: self.root().get("epoch").parse().ok()?,
             num_updates: self.root().get("num_updates").parse().ok()?,
         })
+    }
+
+    /// The sections that it lacks.
+    pub(crate) fn missing_sections(&self) -> Vec<&'static str> {
+        SECTIONS.into_iter().filter(|name| self.root().section(name).is_none()).collect()
+    }
+
+    /// The document in which no resource has anything from a template or an `id-ref`, or parameters from a parent.
+    pub(crate) fn without_inheritance(mut self) -> Self {
+        let parents = self.root().resources().filter(|resource| resource.name() != "primitive");
+        let pairs = parents.flat_map(|parent| parent.each("instance_attributes")).flat_map(CibElement::children);
+        let inherited: BTreeSet<_> = pairs.map(|pair| pair.position).collect();
+        for (position, part) in self.parts.iter_mut().enumerate() {
+            if let CibContent::Element { attributes, .. } = &mut part.content {
+                attributes.retain(|attribute| match attribute.name.as_str() {
+                    "template" | "id-ref" => false,
+                    "value" => !inherited.contains(&position),
+                    _ => true,
+                });
+            }
+        }
+        self
+    }
+
+    /// Makes a secret of the whole value of a pair.
+    pub(super) fn hide_value(&mut self, pair: usize) {
+        if let CibContent::Element { attributes, .. } = &mut self.parts[pair].content
+            && let Some(CibAttribute { value, .. }) = attributes.iter_mut().find(|attribute| attribute.name == "value")
+        {
+            *value = value
+                .exact()
+                .map_or(CibValue::Withheld { public: None }, |text| CibValue::secret(text.to_owned(), None));
+        }
     }
 
     fn at(&self, position: usize) -> CibElement<'_> {
@@ -128,6 +172,21 @@ impl<'c> CibElement<'c> {
     /// The names and values of the attributes that are not secret, in their order.
     pub(crate) fn attributes(self) -> impl Iterator<Item = (&'c str, &'c str)> {
         self.all_attributes().iter().filter_map(|attribute| Some((attribute.name.as_str(), attribute.value.public()?)))
+    }
+
+    /// The names of all attributes, including the secret ones.
+    pub(crate) fn attribute_names(self) -> impl Iterator<Item = &'c str> {
+        self.all_attributes().iter().map(|attribute| attribute.name.as_str())
+    }
+
+    /// The number of comments in its tree. Their text is not returned, because a secret in it has no name to be known by.
+    pub(crate) fn comment_count(self) -> usize {
+        self.tree().flat_map(Self::contents).filter(|inner| matches!(inner.content(), CibContent::Comment(_))).count()
+    }
+
+    /// Whether both are the same place in the same document.
+    pub(crate) fn is_same(self, other: CibElement<'_>) -> bool {
+        core::ptr::eq(self.part, other.part)
     }
 
     /// Whether it has each attribute of another element, with the same value. Secrets are compared too.
@@ -214,13 +273,28 @@ impl<'c> CibElement<'c> {
     }
 
     /// The element of the document that has this name and id.
-    pub(super) fn lookup(self, name: &str, id: &str) -> Option<Self> {
+    pub(crate) fn lookup(self, name: &str, id: &str) -> Option<Self> {
         self.document.with_id(id).find(|element| element.name() == name)
+    }
+
+    /// The time of a recorded CIB.
+    pub(super) fn execution_date(self) -> Option<Stamp> {
+        self.document.root().get("execution-date").parse().ok().map(Stamp::from_secs)
+    }
+
+    pub(super) fn time_of_document(self) -> Option<Stamp> {
+        self.execution_date().or(self.document.read_at)
     }
 
     /// The element that its `id-ref` names, or itself without one; `None`: the document lacks that element.
     pub(crate) fn referenced(self) -> Option<Self> {
         self.attribute("id-ref").map_or(Some(self), |id| self.lookup(self.name(), id))
+    }
+}
+
+impl fmt::Debug for CibDocument {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "CIB {:?}", self.version())
     }
 }
 

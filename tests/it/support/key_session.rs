@@ -11,10 +11,13 @@ use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
-use hatui::transport::{SimulatedCluster, Transport};
-use hatui::wire::{Argv, RunId, Stamp};
+use hatui::transport::{Lane, SimulatedCluster, Transport};
+use hatui::wire::{Argv, Exit, NodeKey, RunId, Stamp};
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
+
+/// The output of a query that the test answers in place of the simulator.
+type OwnAnswer = Box<dyn Fn(&NodeKey, &Argv) -> Option<String>>;
 
 /// hatui on a simulated cluster, in tokio's paused time.
 pub(crate) struct Session {
@@ -26,6 +29,7 @@ pub(crate) struct Session {
     pub(crate) state: StateDir,
     /// Whether hatui has quit.
     pub(crate) quit: bool,
+    pub(crate) own_answer: OwnAnswer,
 }
 
 impl Session {
@@ -50,7 +54,7 @@ impl Session {
         let app = App::new(source, Some("test"), &demo.nodes(), clock.now());
         let (pool, _, events) = NodePool::start(watched.collect(), clock);
         let past = state.read();
-        let mut session = Self { app, demo, pool, events, clock, state, quit: false };
+        let mut session = Self { app, demo, pool, events, clock, state, quit: false, own_answer: Box::new(|_, _| None) };
         if let Some(past) = past {
             session.handle(past);
         }
@@ -84,6 +88,12 @@ impl Session {
     }
 
     pub(crate) fn perform(&mut self, effect: Effect) {
+        if let Effect::Run { run, node, job: NodeJob::Ask(argv), .. } = &effect
+            && let Some(output) = (self.own_answer)(node, argv)
+        {
+            let stdout = output.into_bytes();
+            return self.handle(Event::Ran { run: *run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce: None });
+        }
         match perform(effect, &mut self.pool, &self.state) {
             Ok(Some(event)) => self.handle(event),
             Ok(None) => {}
@@ -95,6 +105,12 @@ impl Session {
     pub(crate) fn run_on_first_node(&mut self, argv: Argv) {
         let (run, node, job) = (RunId(u64::MAX), self.demo.nodes().remove(0), NodeJob::Ask(argv));
         self.perform(Effect::Run { run, node, job, deadline: Duration::from_secs(10), for_action: false, first: None });
+    }
+
+    /// The output of a command, with its secrets.
+    pub(crate) async fn output_on_first_node(&self, argv: Argv) -> String {
+        let run = self.pool.start_run(&self.demo.nodes()[0], argv, Lane::Command, Duration::from_secs(10));
+        String::from_utf8(run.await.unwrap().stdout).unwrap()
     }
 
     pub(crate) fn press(&mut self, keys: &[Key]) {

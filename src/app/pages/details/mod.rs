@@ -3,7 +3,8 @@
 use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::labels::severity_tone;
 use crate::app::{Subject, labels};
-use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Parameters, Text, Topic};
+use crate::model::cib::CibReading;
+use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Topic};
 
 mod finding;
 mod link;
@@ -17,14 +18,14 @@ mod resource;
 pub(super) fn page(
     context: &PageContext<'_>,
     subject: &Subject,
-    parameters: Option<&Result<Parameters, Text>>,
+    cib: &CibReading,
     drbd: Option<&DrbdSettings>,
     width: usize,
 ) -> Page {
     let mut page = PageBuilder::new(width);
     match subject {
         Subject::Node(name) => node::write(context, name, &mut page),
-        Subject::Resource(path) => resource::write(context, path, parameters, &mut page),
+        Subject::Resource(path) => resource::write(context, path, cib, &mut page),
         Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
             replication::write(context, name, subject, drbd, &mut page);
         }

@@ -6,18 +6,14 @@ use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reporte
 use crate::app::labels::{self, yes_no};
 use crate::app::units::joined;
 use crate::app::{Branch, ResourcePath};
+use crate::model::cib::CibReading;
 use crate::model::{
-    Count, FactKey, FailCount, Failure, Item, LeftoverKind, Location, NodeName, PacemakerStatus, Parameters, Primitive,
-    ResourceId, Text,
+    Count, FactKey, FailCount, Failure, Item, LeftoverKind, Location, NodeName, PacemakerStatus, Primitive, ResourceId,
 };
+use crate::observe::parameters_of;
 
 /// Writes the details of a resource.
-pub(super) fn write(
-    context: &PageContext<'_>,
-    path: &ResourcePath,
-    all_parameters: Option<&Result<Parameters, Text>>,
-    page: &mut PageBuilder,
-) {
+pub(super) fn write(context: &PageContext<'_>, path: &ResourcePath, cib: &CibReading, page: &mut PageBuilder) {
     let status = context.cluster.state().status.as_deref();
     let found = status.and_then(|status| Some((status, path.find(&status.resources)?)));
     let Some((status, (place, branch))) = found else {
@@ -35,7 +31,7 @@ pub(super) fn write(
         page.field("part of", Line::plain(joined(&parents, ", ")));
     }
     members(context, branch, &primitives, page);
-    parameters(&ids, all_parameters, page);
+    parameters(&ids, cib, page);
     findings_about(context, |subject| ids.iter().any(|id| context.cluster.concerns(subject, id)), page);
     failures("Failures:", status, |id, node| ids.contains(id).then(|| format!("{id} on {node}")), page);
     constraints(context, status, &ids.iter().copied().chain(parents).collect(), page);
@@ -144,10 +140,10 @@ fn members(context: &PageContext<'_>, branch: Branch<'_>, primitives: &[&Primiti
 }
 
 /// The parameters of the agents: IP address, device, directory.
-fn parameters(ids: &BTreeSet<&ResourceId>, result: Option<&Result<Parameters, Text>>, page: &mut PageBuilder) {
-    let all = match result {
+fn parameters(ids: &BTreeSet<&ResourceId>, cib: &CibReading, page: &mut PageBuilder) {
+    let document = match cib.whole() {
         None => return,
-        Some(Ok(all)) => all,
+        Some(Ok(document)) => document,
         Some(Err(why)) => {
             page.heading("Parameters:");
             return page.item(2, Line::of(Tone::Warn, format!("unknown: {why}")));
@@ -155,7 +151,8 @@ fn parameters(ids: &BTreeSet<&ResourceId>, result: Option<&Result<Parameters, Te
     };
     // The instances of a clone can have a number after their ID.
     let ids: BTreeSet<&str> = ids.iter().filter_map(|id| id.split(':').next()).collect();
-    for (id, pairs) in all.iter().filter(|(id, pairs)| ids.contains(id.as_str()) && !pairs.is_empty()) {
+    let all = parameters_of(document.configuration().resources().filter(|resource| ids.contains(resource.id())));
+    for (id, pairs) in all.iter().filter(|(_, pairs)| !pairs.is_empty()) {
         let suffix = if ids.len() > 1 { format!(" of {id}") } else { String::new() };
         page.heading(&format!("Parameters{suffix}:"));
         for (name, value) in pairs {

@@ -1,0 +1,59 @@
+//! The configuration as a session has read it. `app/queries/cib.rs` fills it, once for each epoch.
+
+use std::sync::Arc;
+
+use super::CibDocument;
+use crate::model::{Cluster, Text};
+
+#[derive(Debug, Clone, Default)]
+pub(crate) enum CibReading {
+    #[default]
+    Unread,
+    Failed(Text),
+    /// With its header and its secrets, and without the status.
+    Whole(Arc<CibDocument>),
+    /// The user may read only some sections. Their secrets are withheld.
+    Partial {
+        document: Arc<CibDocument>,
+        denied: Vec<&'static str>,
+        why: Text,
+    },
+}
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct CibStore {
+    pub(crate) reading: CibReading,
+    /// Whether the reading belongs to the present epoch.
+    pub(crate) is_current: bool,
+    /// The agents whose metadata can still mark a parameter as secret. Nothing is shown until they have answered.
+    pub(crate) awaited_agents: Vec<String>,
+}
+
+impl CibReading {
+    /// The whole configuration, or why it is unknown; `None`: it is unread.
+    pub(crate) fn whole(&self) -> Option<Result<&Arc<CibDocument>, &Text>> {
+        match self {
+            Self::Unread => None,
+            Self::Failed(why) | Self::Partial { why, .. } => Some(Err(why)),
+            Self::Whole(document) => Some(Ok(document)),
+        }
+    }
+}
+
+impl Cluster {
+    /// The configuration to show. It stays while that of the next epoch is read.
+    pub(crate) fn cib(&self) -> &CibReading {
+        static UNREAD: CibReading = CibReading::Unread;
+        if self.cib_store.awaited_agents.is_empty() { &self.cib_store.reading } else { &UNREAD }
+    }
+
+    /// The configuration to change: the whole one of the present epoch. `None`: it has not arrived.
+    pub(crate) fn current_cib(&self) -> Option<Result<&Arc<CibDocument>, &Text>> {
+        self.cib().whole().filter(|_| self.cib_store.is_current)
+    }
+
+    /// The configuration to judge: the last whole one.
+    pub(crate) fn whole_cib(&self) -> Option<&Arc<CibDocument>> {
+        self.cib_store.reading.whole()?.ok()
+    }
+}
