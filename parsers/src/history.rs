@@ -49,8 +49,10 @@ pub fn fencings(document: &[u8]) -> Result<Vec<Fencing<'_>>, ParseError> {
 pub const SECRET_KEYWORDS: &str = "requirepass|masterauth|auth[-_]pass|shared-secret|identified by|bearer";
 
 /// An extended regular expression for the start of a secret within a text in lower case: `passwd=`, `"password" :`,
-/// `--password `, `-p`, `-u user:`, a URL. A name before a space counts only where it is no prose: `requirepass `.
+/// `--password `, `-p`, `-u user:`, a URL with a user. A name before a space counts only where it is no prose: `requirepass `.
 pub fn secret_pattern() -> String {
     let names = crate::cib::SECRET_WORDS.join("|");
-    format!(r#"({names})[a-z_-]*("|&quot;)? *[=:]|--[a-z-]*({names})|[ "(]-(p|u *[^ ]*:)|://|({SECRET_KEYWORDS}) "#)
+    let named = format!(r#"({names})[a-z_-]*("|&quot;)? *[=:]|--[a-z-]*({names})|({SECRET_KEYWORDS}) "#);
+    // A path after `-p` is no password, as in `mkdir -p /srv`.
+    format!(r#"{named}|[ "(]-(p[^ ]|p +[^ /]|u *[^ ]*:)|(sshpass|ipmitool|fence_)[^"]* -p |://[^ ]*@"#)
 }

@@ -7,7 +7,7 @@ use hatui_parsers::history::TransientAttribute;
 use crate::model::LeftoverKind;
 use crate::model::cib::{CibChange, CibElement, changes};
 use crate::model::stored::STOP_MARK;
-use crate::observe::quotes_secret;
+use crate::observe::public_value;
 
 /// The most differences that a sentence names.
 const MOST_DIFFERENCES: usize = 5;
@@ -32,7 +32,8 @@ enum SettingPurpose {
 
 pub(super) fn values<'a>(attributes: impl Iterator<Item = &'a TransientAttribute>) -> SettingValues {
     let values = attributes.map(|attribute| {
-        (attribute.name.clone(), SettingValue { text: attribute.value.clone(), purpose: SettingPurpose::Ordinary })
+        let text = attribute.value.as_deref().and_then(|value| public_value(&attribute.name, value));
+        (attribute.name.clone(), SettingValue { text, purpose: SettingPurpose::Ordinary })
     });
     values.collect()
 }
@@ -136,13 +137,8 @@ fn removal(name: &str, value: &SettingValue) -> Option<String> {
     }
 }
 
-/// A URL or the options of a program can contain a password.
 fn shown(value: &SettingValue) -> &str {
-    value.text.as_deref().filter(|value| !quotes_secret(value) && !value.split(' ').any(is_option)).unwrap_or("hidden")
-}
-
-fn is_option(word: &str) -> bool {
-    word.strip_prefix('-').is_some_and(|rest| rest != "INFINITY" && !rest.starts_with(char::is_numeric))
+    value.text.as_deref().unwrap_or("hidden")
 }
 
 #[cfg(test)]

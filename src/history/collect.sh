@@ -10,7 +10,6 @@
 #   @hatui NONCE gap TEXT
 #   @hatui NONCE bye
 nonce=$1 since=$2 until=$3 messages=$4 secrets=$5 within=$6
-say() { printf '@hatui %s %s\n' "$nonce" "$1"; }
 exec </dev/null
 renice 10 $$ >/dev/null 2>&1
 
@@ -54,7 +53,12 @@ cibs | awk -v mark="@hatui $nonce " -v secrets="$secrets" -v within="$within" '
     line = tolower($0)
     is_score = line ~ / id="(status|nodes)-[^"]*" name="(fail-count|last-failure|master)-[^"]*" value="[-+]?([0-9]+|infinity)"/
     if (line ~ secret && !is_score) gsub(/ value="[^"]*"/, " value=\"****\"")
-    if (line ~ " exit-reason=\"[^\"]*(" within ")") gsub(/ exit-reason="[^"]*"/, " exit-reason=\"****\"")
+    if (match($0, / exit-reason="[^"]*/)) {
+      quote = RSTART + 13
+      rest = substr($0, RSTART + RLENGTH)
+      # What stands before the first secret is the cause of the failure.
+      if (match(tolower(substr($0, quote, RLENGTH - 13)), within)) $0 = substr($0, 1, quote) substr($0, quote + 1, RSTART - 2) "****" rest
+    }
     if (line ~ " (options|run-command)=(\"[^\"]*)?(" within ")") gsub(/ (options|run-command)="[^"]*"/, "")
     print "+" $0
   }'
@@ -64,7 +68,11 @@ timeout 15 stonith_admin --history '*' --verbose --output-as=xml 2>/dev/null | s
 
 first_time() { grep -a -m 1 -oE '^([A-Z][a-z]{2} +[0-9]+ [0-9:.]+|[0-9-]+T[0-9:.+Z-]+)' | sed 's/$/ node log: begins/'; }
 # Lines with XML are changes of the CIB, with its secrets.
-wanted() { grep -aE "$messages" | sed -E "/<[a-z_]+ |@value=/d; s/ \| .*//; s#(Result of [^:]*: [^(]*).*($within).*#\1(****)#I"; }
+wanted() {
+  local result='Result of [^:]*: [^(]*'
+  grep -aE "$messages" | sed -E -e '/<[a-z_]+ |@value=/d; s/ \| .*//' \
+    -e :cut -e "s#($result\(.*)($within).*#\1****)#I" -e 't cut' -e "s#($result).*($within).*#\1(****)#I"
+}
 journal() { journalctl -q --no-pager -o short-iso-precise "$@" 2>/dev/null; }
 unpacked() {
   case $1 in

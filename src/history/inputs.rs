@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::history::{Input, NodeState, Operation};
 
+use super::SavedCib;
 use super::changes::{SettingValues, configuration_changes, differences, values};
 use super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, end_of_second};
 use super::uptime::PastService;
-use super::{SavedCib, cleaned};
 use crate::model::cib::CibDocument;
 use crate::model::{NodeName, Text};
 use crate::observe::read_cib;
@@ -100,7 +100,7 @@ impl InputReader {
                     Some(_) => format!("{what}; by {author}"),
                     None => format!("the DC had an older configuration: {what}"),
                 };
-                self.add_cause(at, OccurrenceKind::Configured(cleaned(&text)), cib);
+                self.add_cause(at, OccurrenceKind::Configured(text.into()), cib);
             }
         }
         let services = PastService::all_in(configuration);
@@ -129,11 +129,7 @@ impl InputReader {
         let is_news = match (&before, &news) {
             (Some(NodeNews::Joined), NodeNews::Joined) => {
                 if let Some(what) = changed {
-                    self.add_cause(
-                        at,
-                        OccurrenceKind::Attribute(cleaned(&format!("attributes of {name}: {what}"))),
-                        cib,
-                    );
+                    self.add_cause(at, OccurrenceKind::Attribute(format!("attributes of {name}: {what}").into()), cib);
                 }
                 false
             }

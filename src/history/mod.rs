@@ -14,6 +14,7 @@ mod logs;
 mod occurrence;
 mod older_tools;
 mod period;
+mod recorded_time;
 mod records;
 mod story;
 #[cfg(test)]
@@ -25,6 +26,7 @@ use jiff::tz::TimeZone;
 
 pub(crate) use older_tools::FeatureSet;
 pub(crate) use period::{Period, parse_time};
+pub(crate) use recorded_time::TimeShift;
 pub(crate) use records::{Records, SavedCib};
 pub(crate) use story::{Incident, Redundancy, Sentence, ServiceDowntime};
 
@@ -132,11 +134,4 @@ impl History {
     pub(crate) fn format(&self, at: Stamp, format: &str) -> String {
         period::timestamp(at).to_zoned(self.zone.clone()).strftime(format).to_string()
     }
-}
-
-/// Text from a node that may quote a secret.
-fn cleaned(text: &str) -> Text {
-    let words: Vec<_> =
-        text.split(' ').map(|word| if word.contains("://") && word.contains('@') { "****" } else { word }).collect();
-    Text::from_bytes(&crate::observe::without_secrets(words.join(" ").into_bytes()))
 }

@@ -70,7 +70,7 @@ impl Records {
     }
 
     pub(crate) fn add_gap(&mut self, text: &str) {
-        self.gaps.push(super::cleaned(text));
+        self.gaps.push(crate::observe::cleaned_text(text));
     }
 
     /// Adds a CIB of a node, or else of its DC. `read_at` is the time of one that is no scheduler input.

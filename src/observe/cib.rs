@@ -1,10 +1,10 @@
-//! The output of `cibadmin` → the model of the configuration. Here it is decided which values are secret.
+//! The output of `cibadmin` → the model of the configuration.
 
 use hatui_parsers::ParseError;
 use hatui_parsers::cib::{Extent, Part, PartAttribute, PartContent, is_secret, parts};
 
-use super::redact::public_part;
-use crate::model::cib::{CibAttribute, CibContent, CibDocument, CibPart, CibValue};
+use super::secrecy::Secrecy;
+use crate::model::cib::{CibAttribute, CibContent, CibDocument, CibPart, SECTIONS};
 
 /// Reads the configuration in the output of `cibadmin -Q` or `cibadmin -Q -o configuration`.
 pub fn read_cib(output: &[u8]) -> Result<CibDocument, ParseError> {
@@ -16,9 +16,18 @@ pub fn read_cib_piece(output: &[u8], roots: &[&str]) -> Result<CibDocument, Pars
     parts(output, roots, Extent::Whole).map(document)
 }
 
-/// What the model would show of a parameter with this name and value.
-pub(crate) fn public_value(name: &str, text: &str) -> Option<String> {
-    value(text.to_owned(), secrecy_of_pair(name)).public().map(str::to_owned)
+/// Joins the outputs of `cibadmin -Q -o SECTION` to one configuration, without those that are unreadable.
+pub(crate) fn read_cib_sections<'o>(outputs: impl Iterator<Item = &'o Vec<u8>>) -> CibDocument {
+    let content = PartContent::Element { name: "configuration".to_owned(), attributes: Vec::new() };
+    let mut all = vec![Part { parent: None, end: 1, content }];
+    for section in outputs.filter_map(|output| parts(output, &SECTIONS, Extent::Whole).ok()) {
+        let start = all.len();
+        for Part { parent, end, content } in section {
+            all.push(Part { parent: Some(parent.map_or(0, |parent| start + parent)), end: start + end, content });
+        }
+    }
+    all[0].end = all.len();
+    document(all)
 }
 
 fn document(parts: Vec<Part>) -> CibDocument {
@@ -39,36 +48,16 @@ fn content(content: PartContent) -> CibContent {
     }
 }
 
-/// What the place of a value says about it.
-#[derive(Clone, Copy)]
-enum Secrecy {
-    Public,
-    /// It can contain a secret, as a URL or a command line does.
-    FreeText,
-    Secret,
-}
-
 /// The secrecy of the attribute `value` of an element.
 fn secrecy_of_value(element: &str, attributes: &[PartAttribute]) -> Secrecy {
     match element {
         "nvpair" => {
             let name = attributes.iter().find(|attribute| attribute.name == "name");
-            name.map_or(Secrecy::Secret, |name| secrecy_of_pair(&name.value))
+            name.map_or(Secrecy::Secret, |name| Secrecy::of_parameter(&name.value, None))
         }
         // The recipient of an alert can be a URL with a token anywhere in it.
         "recipient" => Secrecy::Secret,
         _ => Secrecy::Public,
-    }
-}
-
-fn secrecy_of_pair(name: &str) -> Secrecy {
-    // These list nodes, and `monkey:2` is no key.
-    if matches!(name, "pcmk_host_map" | "pcmk_host_list" | "pcmk_delay_base") || name.starts_with("hatui-") {
-        Secrecy::Public
-    } else if is_secret(name) {
-        Secrecy::Secret
-    } else {
-        Secrecy::FreeText
     }
 }
 
@@ -82,22 +71,5 @@ fn attribute(written: PartAttribute, of_value: Secrecy) -> CibAttribute {
         other if is_secret(other) => Secrecy::Secret,
         _ => Secrecy::Public,
     };
-    CibAttribute { name, value: value(text, secrecy) }
-}
-
-/// The programs on the nodes, and `without_secrets`, replace a secret by stars.
-fn value(text: String, secrecy: Secrecy) -> CibValue {
-    match secrecy {
-        Secrecy::Secret if !text.is_empty() && text.bytes().all(|byte| byte == b'*') => {
-            CibValue::Withheld { public: None }
-        }
-        Secrecy::Secret => CibValue::secret(text, None),
-        Secrecy::FreeText => match public_part(&text) {
-            Some(public) if text.contains('*') => CibValue::Withheld { public: Some(public) },
-            Some(public) => CibValue::secret(text, Some(public)),
-            None => value(text, Secrecy::Public),
-        },
-        Secrecy::Public if text == "****" => CibValue::Withheld { public: Some(text) },
-        Secrecy::Public => CibValue::Plain(text),
-    }
+    CibAttribute { name, value: secrecy.value(text) }
 }

@@ -5,11 +5,8 @@ mod xml;
 
 use core::ops::Range;
 use std::borrow::Cow;
-use std::sync::LazyLock;
 
 use hatui_parsers::cib::is_secret;
-use hatui_parsers::history::secret_pattern;
-use regex_lite::Regex;
 
 use crate::model::Text;
 use xml::Attribute;
@@ -98,13 +95,6 @@ fn named_secrets(tag: &[Attribute<'_>]) -> Vec<Range<usize>> {
 
 fn argument_secrets(text: &str) -> Vec<Range<usize>> {
     [option_secrets(text), assigned_secrets(text)].concat()
-}
-
-/// Whether a free text seems to contain a secret.
-pub(crate) fn quotes_secret(text: &str) -> bool {
-    static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(&secret_pattern()).ok());
-    PATTERN.as_ref().is_none_or(|pattern| pattern.is_match(&text.to_ascii_lowercase()))
-        || !free_text::secrets(text).is_empty()
 }
 
 /// The positions of the secrets in DRBD's configuration, in order: `shared-secret "x";`, one option per line.

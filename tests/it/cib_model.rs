@@ -48,6 +48,10 @@ fn every_fixture_survives_reading_and_writing() {
             count += 1;
         }
     }
+    // `HATUI_CIBS` names a folder with further ones.
+    for path in std::env::var_os("HATUI_CIBS").iter().flat_map(|folder| files(Path::new(folder))) {
+        assert_survives(&std::fs::read_to_string(path).unwrap());
+    }
     assert!(count > 50, "only {count} fixtures");
     assert_survives(r#"<cib z="1" a="&lt;&amp;&quot;&#10;&#9;ä"><!-- a < b --><new>]]&gt; text<b/></new></cib>"#);
 }
@@ -71,6 +75,11 @@ fn secret_is_written_but_not_shown_and_stars_are_not_written() {
         }
         assert_eq!(CibXml::copy_of(masked.root()).err().unwrap().element.as_str(), "pair");
     }
+}
+
+#[test]
+fn star_in_a_password_is_no_mask() {
+    assert_survives(r#"<configuration><nvpair name="dsn" value="db://app:hunter*2@host/*"/></configuration>"#);
 }
 
 #[test]
@@ -125,8 +134,15 @@ fn diff_finds_each_kind_of_change_and_ignores_notation() {
 /// The parsers keep these readers because they are released. They know neither scores nor `id-ref`.
 #[test]
 fn no_layer_reads_the_configuration_past_the_model() {
-    let readers =
-        ["cib::Entry", "cib::{Entry", "cib::configuration", "skeleton::parse", "cib::Constraints", "cib::Property"];
+    let readers = [
+        "cib::Entry",
+        "cib::{Entry",
+        "cib::configuration",
+        "skeleton::parse",
+        "cib::parse(",
+        "cib::Constraints",
+        "cib::Property",
+    ];
     for path in in_project("src").into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
     {
         let code = std::fs::read_to_string(&path).unwrap();

@@ -36,6 +36,7 @@ static FORMS: LazyLock<Option<Vec<Regex>>> = LazyLock::new(|| {
         format!(r"{WORD_START}-[pP](?: +(?:\d{{1,5}}\b|[-/])| *{VALUE})"),
         format!(r"(?:sshpass|ipmitool|fence_\w+)(?: .*?)? -[pP] +{VALUE}"),
         format!("redis-cli(?: .*?)? -a +{VALUE}"),
+        format!(r"ldap\w+(?: .*?)? -w *{VALUE}"),
         // -u user:x
         format!(r"{WORD_START}(?:-u *|--user[ =])[^\s:]+:{VALUE}"),
         // user%x, as Samba takes it
@@ -56,7 +57,7 @@ pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
 /// Whether the text has a part that one of the forms needs. Most lines of a log have none, and are spared the search.
 fn may_have_secret(text: &str) -> bool {
     let text = text.to_ascii_lowercase().replace('-', "_");
-    let signs = ["pin", "://", "%", "_p", "_u", "redis_cli"];
+    let signs = ["pin", "://", "%", "_p", "_u", "redis_cli", "ldap"];
     SECRET_WORDS.iter().copied().chain(SECRET_KEYWORDS.split('|')).chain(signs).any(|part| text.contains(part))
 }
 
@@ -83,6 +84,7 @@ mod tests {
         "Password: |hunter2| is wrong",
         "Authorization: Bearer |hunter2| expired",
         "bad line: requirepass |hunter2|",
+        "ldapsearch -x -w |hunter2| -b dc=shop",
         "redis-cli -h db -a |hunter2| ping",
         "CREATE USER a IDENTIFIED BY |'hunter2'|;",
         "curl -u admin:|hunter2| https://|hunter2|@host/",

@@ -14,6 +14,7 @@ pub mod random_cib;
 mod require;
 pub mod scenes;
 pub mod screen;
+pub mod secrets;
 pub mod terminal;
 
 pub use require::{may_skip, require, require_command, require_file, require_pacemaker_2_1_5};

@@ -1,0 +1,66 @@
+//! What is secret in the configuration: by the name of a value, by the metadata of its agent, and by its text.
+
+use hatui_parsers::agent::{Mark, Parameter};
+use hatui_parsers::cib::is_secret;
+
+use super::redact::public_part;
+use crate::model::cib::CibValue;
+
+/// A name with such an end says where a secret is or how it is used. `_script` is none of them, because it is often `echo SECRET`.
+const ABOUT_A_SECRET: [&str; 7] = ["_file", "keyfile", "_url", "_prot", "_backend", "_use_empty", "use_cookies"];
+
+/// What the place of a value says about it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Secrecy {
+    Public,
+    /// It can contain a secret, as a URL or a command line does.
+    FreeText,
+    Secret,
+}
+
+impl Secrecy {
+    /// The secrecy of a parameter, or of any other pair of a name and a value.
+    pub(super) fn of_parameter(name: &str, metadata: Option<&Parameter<'_>>) -> Self {
+        match metadata {
+            Some(parameter) if parameter.marks.contains(&Mark::Private) => Self::Secret,
+            Some(parameter) if !parameter.choices.is_empty() => Self::Public,
+            // These list nodes, and `monkey:2` is no key.
+            _ if matches!(name, "pcmk_host_map" | "pcmk_host_list" | "pcmk_delay_base")
+                || name.starts_with("hatui-") =>
+            {
+                Self::Public
+            }
+            _ if is_secret(name) && !ABOUT_A_SECRET.iter().any(|end| name.replace('-', "_").ends_with(end)) => {
+                Self::Secret
+            }
+            _ => Self::FreeText,
+        }
+    }
+
+    /// A text in such a place. The programs on the nodes, and `without_secrets`, have replaced a secret in it by stars.
+    pub(super) fn value(self, text: String) -> CibValue {
+        let is_masked = !text.is_empty() && text.bytes().all(|byte| byte == b'*');
+        match self {
+            Self::Secret if is_masked => CibValue::Withheld { public: None },
+            Self::Secret => CibValue::secret(text, None),
+            Self::FreeText => match public_part(&text) {
+                Some(public) if has_masked_secret(&text, &public) => CibValue::Withheld { public: Some(public) },
+                Some(public) => CibValue::secret(text, Some(public)),
+                None => Self::Public.value(text),
+            },
+            // A single star is a wildcard.
+            Self::Public if is_masked && text.len() > 1 => CibValue::Withheld { public: Some("****".to_owned()) },
+            Self::Public => CibValue::Plain(text),
+        }
+    }
+}
+
+/// Whether a secret within a text has been replaced. One star in a password, or a wildcard beside it, is no such sign.
+fn has_masked_secret(text: &str, public: &str) -> bool {
+    text.contains("***") || text.replace(['*', '"', '\''], "") == public.replace(['*', '"', '\''], "")
+}
+
+/// What may be shown of a pair with this name and value.
+pub(crate) fn public_value(name: &str, text: &str) -> Option<String> {
+    Secrecy::of_parameter(name, None).value(text.to_owned()).public().map(str::to_owned)
+}
