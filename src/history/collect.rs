@@ -17,7 +17,8 @@ const MOST_OUTPUT: usize = 256 << 20;
 
 pub(crate) fn argv(nonce: &str, sudo: bool, period: Period) -> Argv {
     let times = [period.first_record(), period.last_record()].map(|at| at.secs().to_string());
-    let program = root_program("hatui-history", include_str!("collect.sh"), sudo);
+    let program =
+        root_program("hatui-history", concat!(include_str!("../observe/prelude.sh"), include_str!("collect.sh")), sudo);
     program.arg(nonce).args(times).arg(MESSAGE_PATTERN).arg(SECRET_WORDS.join("|")).arg(secret_pattern())
 }
 

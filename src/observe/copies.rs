@@ -15,7 +15,7 @@ use crate::wire::{Argv, Stamp};
 pub const COPIES_LIMIT: Duration = Duration::from_secs(20);
 
 /// The program on the node. It only reads, and contains only constants.
-const PROGRAM: &str = include_str!("copies.sh");
+const PROGRAM: &str = concat!(include_str!("prelude.sh"), include_str!("copies.sh"));
 
 /// The most volumes, and the most names in a list.
 const MAX_ENTRIES: usize = 64;

@@ -12,12 +12,10 @@ LC_ALL=C
 export LC_ALL
 set -f
 refuse() { echo "hatui-copies: $1" >&2; exit 64; }
-nonce=$1 sudo=$2 name=$3
-case $nonce in *[!0-9a-f]*|'') refuse nonce ;; esac
+sudo=$2 name=$3
+case $1 in *[!0-9a-f]*|'') refuse nonce ;; esac
 case $sudo in -|sudo) ;; *) refuse sudo ;; esac
 case $name in ''|-*|all|*/*) refuse name ;; esac
-say() { printf '@hatui %s %s\n' "$nonce" "$1"; }
-frame() { printf '@hatui %s %s bytes=%d\n%s\n' "$nonce" "$1" "${#2}" "$2"; }
 root() {
   tool=$1
   shift
@@ -33,8 +31,8 @@ $(printf '%s\n' "$shown" | sed -n '/^[[:space:]]*after-sb-[0-2]pri[[:space:]]/p'
 fi
 # devices: prints volume and minor number of each device.
 devices() {
-  printf '%s\n' "$events" | while read -r _ kind of volume minor _; do
-    case $minor in minor:*) [ "$kind $of" != "device name:$name" ] || echo "${volume#volume:} ${minor#minor:}" ;; esac
+  printf '%s\n' "$events" | while read -r _ kind of number minor _; do
+    case $minor in minor:*) [ "$kind $of" != "device name:$name" ] || echo "${number#volume:} ${minor#minor:}" ;; esac
   done
 }
 # mounts MINOR: prints the mount points of a device, with spaces as \040. 147: the block devices of DRBD.
@@ -64,7 +62,9 @@ devices | while read -r volume minor; do
       # It begins with spaces.
       for lv in $lv; do say "lvm volume=$volume is=$lv"; break; done ;;
   esac
-  for holder in $(ls "/sys/block/drbd$minor/holders" 2>/dev/null); do say "holder volume=$volume of=$holder"; done
+  set +f
+  for holder in "/sys/block/drbd$minor/holders"/*; do [ ! -e "$holder" ] || say "holder volume=$volume of=${holder##*/}"; done
+  set -f
   mounts "$minor" | while read -r at; do say "mount volume=$volume of=$at"; done
 done
 written() {

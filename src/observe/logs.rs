@@ -14,7 +14,7 @@ use crate::wire::{Argv, Stamp, civil};
 pub const LOGS_LIMIT: Duration = Duration::from_secs(20);
 
 /// The program on the node. It only reads, and contains only constants.
-const PROGRAM: &str = include_str!("logs.sh");
+const PROGRAM: &str = concat!(include_str!("prelude.sh"), include_str!("logs.sh"));
 
 /// The command that prints the last lines of a node's logs.
 pub fn logs_argv(nonce: &str) -> Argv {

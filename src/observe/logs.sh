@@ -4,9 +4,7 @@
 #   @hatui NONCE part of=pacemaker|corosync|kernel how=journal|file|dmesg  source and format of the following lines, see `hatui_parsers::log`
 #   @hatui NONCE denied of=…                                               no permission to read this log
 #   @hatui NONCE bye
-nonce=$1
-case $nonce in *[!0-9a-f]*|'') echo 'hatui-logs: nonce' >&2; exit 64 ;; esac
-say() { printf '@hatui %s %s\n' "$nonce" "$1"; }
+case $1 in *[!0-9a-f]*|'') echo 'hatui-logs: nonce' >&2; exit 64 ;; esac
 # Log files use the time zone of the node.
 unset TZ
 up=

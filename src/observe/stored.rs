@@ -2,6 +2,7 @@
 
 mod cib;
 mod copy;
+mod power;
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -9,28 +10,42 @@ use std::collections::BTreeMap;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
 pub(crate) use cib::stop_marks;
+pub use power::power_command;
+pub(crate) use power::read_power;
 
 use super::policies::policies;
 use super::sources::root_program;
-use crate::model::stored::{PeerSigns, PowerReport, StoredState, StoredVotes, TieRule};
-use crate::model::{DrbdName, NodeName, ResourceId, Text};
+use super::{errors_without_secrets, read_cib_piece};
+use crate::model::cib::CibDocument;
+use crate::model::stored::{PeerSigns, StoredState, StoredVotes, TieRule};
+use crate::model::{DrbdName, NodeName, Text};
 use crate::wire::{Argv, Stamp};
 
 /// The timeout of the program.
 pub(crate) const LIMIT: Duration = Duration::from_secs(90);
 
 pub(crate) fn argv(nonce: &str, sudo: bool, with_peers: bool) -> Argv {
-    root_program("hatui-stored", include_str!("stored.sh"), sudo).arg(nonce).args(with_peers.then_some("peers"))
+    root_program("hatui-stored", concat!(include_str!("prelude.sh"), include_str!("stored.sh")), sudo)
+        .arg(nonce)
+        .args(with_peers.then_some("peers"))
 }
 
-pub(crate) fn read(nonce: &str, output: &[u8], with_peers: bool) -> Result<StoredState, Text> {
+pub(crate) struct StoredOutput {
+    /// It lacks the power of the other nodes, for which the devices in the CIB must be asked.
+    pub(crate) state: StoredState,
+    pub(crate) cib: Option<CibDocument>,
+}
+
+/// The output still has its secrets.
+pub(crate) fn read(nonce: &str, output: &[u8], with_peers: bool) -> Result<StoredOutput, Text> {
     let mut frames = WatchFrames::new(&Nonce::new(nonce).map_err(|_| "not started")?, Bounds::default());
     frames.push(output);
     let mut report = PartialReport::default();
     while let Some(item) = frames.next() {
         match item {
             Item::Frame(frame) if frame.kind.as_str() == "bye" => {
-                return Ok(StoredState { peers: with_peers.then_some(report.peers), ..report.state });
+                let state = StoredState { peers: with_peers.then_some(report.peers), ..report.state };
+                return Ok(StoredOutput { state, cib: report.cib });
             }
             Item::Frame(frame) => report.add(&frame)?,
             Item::Raw(_) => {}
@@ -43,6 +58,7 @@ pub(crate) fn read(nonce: &str, output: &[u8], with_peers: bool) -> Result<Store
 #[derive(Default)]
 struct PartialReport {
     state: StoredState,
+    cib: Option<CibDocument>,
     peers: PeerSigns,
     /// The first device of each resource: `drbd0`.
     devices: BTreeMap<DrbdName, String>,
@@ -56,7 +72,13 @@ impl PartialReport {
         match frame.kind.as_str() {
             "cib" => {
                 let written = seconds(text(frame, "written"));
-                state.cib = Some(cib::read(payload, written).ok_or("its CIB is unreadable")?);
+                self.cib = read_cib_piece(payload, &["cib"]).ok();
+                state.cib = Some(
+                    self.cib
+                        .as_ref()
+                        .and_then(|document| cib::read(document, written))
+                        .ok_or("its CIB is unreadable")?,
+                );
             }
             "corosync" => {
                 state.votes = votes(frame);
@@ -83,10 +105,12 @@ impl PartialReport {
                     text(frame, "volume").parse().ok().zip(volume).ok_or("unreadable DRBD metadata")?;
                 state.copies.entry(resource).or_default().volumes.entry(number).or_default().push(volume);
             }
-            "unread" => drop(state.unread.insert(resource, Text::from_bytes(payload))),
+            "unread" => {
+                drop(state.unread.insert(resource, Text::from_bytes(&errors_without_secrets(payload.to_vec()))))
+            }
             "mounted" => drop(state.copies.entry(resource).and_modify(|copy| copy.is_mounted = true)),
             "mount" => {
-                drop(state.copies.entry(resource).and_modify(|copy| copy.mounts.push(Text::from_bytes(payload))))
+                drop(state.copies.entry(resource).and_modify(|copy| copy.mounts.push(Text::from_bytes(payload))));
             }
             "minor" => drop(self.devices.insert(resource, format!("drbd{}", text(frame, "number")))),
             "boot" => {
@@ -98,7 +122,6 @@ impl PartialReport {
             }
             "own" => self.peers.own_addresses.push(Text::new(text(frame, "address"))),
             "answers" => self.peers.answering.push(Text::new(text(frame, "address"))),
-            "power" => self.peers.power.push(power(frame)),
             _ => {}
         }
         Ok(())
@@ -130,14 +153,5 @@ fn votes(frame: &Frame) -> StoredVotes {
         tie,
         waits_for_all: is_yes(frame, "wait_for_all"),
         is_weighted: is_yes(frame, "weighted"),
-    }
-}
-
-/// A fence agent exits with 0 for on, and with 2 for off.
-fn power(frame: &Frame) -> PowerReport {
-    PowerReport {
-        node: NodeName::new(frame.text("node").unwrap_or_default()),
-        device: ResourceId::new(frame.text("device").unwrap_or_default()),
-        is_on: frame.number("rc").filter(|code| [0, 2].contains(code)).map(|code| code == 0),
     }
 }

@@ -11,14 +11,11 @@
 # With `peers`, also the signs of life of other nodes:
 #   @hatui NONCE own address=…                       an address of Corosync on this node
 #   @hatui NONCE answers address=…                   another one, which answers a ping
-#   @hatui NONCE power node=… device=… rc=N          the exit code of the action `status` of a fence device
 #   @hatui NONCE minor resource=… number=N           the device by which DRBD 8.4 names it in the log
 #   @hatui NONCE boot ended=SECONDS bytes=N          the last changes of DRBD's connections in the kernel's log; newest boot first
 #   @hatui NONCE bye
 set -f
-nonce=$1 conf=/etc/corosync/corosync.conf
-say() { printf '@hatui %s %s\n' "$nonce" "$1"; }
-frame() { printf '@hatui %s %s bytes=%d\n%s\n' "$nonce" "$1" "${#2}" "$2"; }
+conf=/etc/corosync/corosync.conf
 is_configured() { if grep -qsE "^[[:space:]]*$1" $conf; then echo yes; else echo no; fi; }
 exec </dev/null
 [ "$UID" = 0 ] || { echo 'needs root' >&2; exit 77; }
@@ -97,63 +94,6 @@ connection_log() {
   done
 }
 
-# Sets `value` to an attribute of the element in a line.
-attribute() { # LINE NAME
-  value=
-  [[ $1 =~ \ $2=\"([^\"]*) ]] || return
-  value=${BASH_REMATCH[1]//&quot;/\"}
-  value=${value//&lt;/<} value=${value//&gt;/>} value=${value//&apos;/\'} value=${value//&amp;/\&}
-}
-
-# Asks a device for the power of each other node that it names. Its parameters go to standard input, so `ps` does not show them.
-ask_device() {
-  local entry node plug plugs
-  # These cut a node off its disks or network, or wait for it: their status is not its power.
-  case $agent in */* | fence_scsi | fence_mpath | fence_sbd | fence_kdump | fence_watchdog | fence_ifmib | fence_brocade | fence_heur*) return ;; esac
-  # Like Pacemaker, ask a device that names no node for its list.
-  if [ -z "$host_map$host_list$own_plug" ]; then
-    for node in $(printf '%saction=list\n' "$parameters" | timeout -k 1 10 "$agent" | cut -d, -f1); do
-      [[ $cib != *" uname=\"$node\""* ]] || host_list+=" $node"
-    done
-  fi
-  for entry in ${host_map:-${host_list//,/ }}; do
-    node=${entry%%[:=]*} plugs=${entry#*[:=]}
-    [ "$node" != "$HOSTNAME" ] || continue
-    [ -n "$host_map" ] || plugs=${own_plug:-$node}
-    for plug in ${plugs//,/ }; do
-      {
-        printf '%splug=%s\nport=%s\naction=status\n' "$parameters" "$plug" "$plug" | timeout -k 1 25 "$agent" >/dev/null
-        say "power node=$node device=$device rc=$?"
-      } &
-    done
-  done
-}
-ask_devices() {
-  local line name device=''
-  while IFS= read -r line; do
-    case $device,$line in
-      *'<primitive '*'class="stonith"'*)
-        attribute "$line" id && device=$value
-        attribute "$line" type
-        agent=$value parameters='' host_list='' host_map='' own_plug='' ;;
-      *'<primitive '*) device='' ;;
-      ?*,*'<nvpair '*)
-        attribute "$line" name && name=$value
-        attribute "$line" value
-        [ "$value" != lrm:// ] || value=$(<"/var/lib/pacemaker/lrm/secrets/$device/$name")
-        case $name in
-          pcmk_host_list) host_list=$value ;;
-          pcmk_host_map) host_map=${value//;/ } ;;
-          plug | port) own_plug=$value ;;
-          pcmk_* | action | option | delay) ;;
-          *) parameters+=$name=$value$'\n' ;;
-        esac ;;
-      *'</primitive>'*)
-        [[ -z $device || $agent != fence_* ]] || ask_device
-        device='' ;;
-    esac
-  done < <(printf '%s\n' "$cib")
-}
 ping_peers() {
   local address
   while read -r address; do
@@ -170,8 +110,8 @@ ping_peers() {
 exec 2>/dev/null
 cib=$(timeout -k 1 15 cibadmin -Q) || cib=$(cat /var/lib/pacemaker/cib/cib.xml)
 written=
-# Pacemaker writes this time in the zone of the node.
-! attribute "${cib%%<configuration*}" cib-last-written || written=$(unset TZ; date -d "$value" +%s)
+# Pacemaker writes this time in the zone of the node, so only the node can convert it.
+[[ ! $cib =~ cib-last-written=\"([^\"]*) ]] || written=$(unset TZ; date -d "${BASH_REMATCH[1]}" +%s)
 [ -z "$cib" ] || frame "cib${written:+ written=$written}" "$cib"
 votes
 resources=
@@ -184,9 +124,8 @@ if type -P drbdadm >/dev/null; then
 fi
 for resource in $resources; do metadata "$resource"; done
 if [ "${2-}" = peers ]; then
-  ask_devices
   ping_peers
-  # The answers of the devices must not end up inside a frame.
+  # The answers to the pings must not end up inside a frame.
   log=$([ -z "$resources" ] || connection_log)
   wait
   [ -z "$log" ] || printf '%s\n\n' "$log"

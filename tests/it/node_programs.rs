@@ -3,12 +3,15 @@
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use hatui::observe::{files_argv, logs_argv, node_program, read_files};
+use hatui::observe::{files_argv, logs_argv, node_program, power_command, read_cib, read_files};
 use hatui::wire::Argv;
 use hatui_parsers::cib::SECRET_WORDS;
 use hatui_parsers::history::{MESSAGE_PATTERN, secret_pattern};
 
 const NONCE: &str = "0123456789abcdef";
+const STORED: &str = concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/observe/stored.sh"));
+const HISTORY: &str =
+    concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/history/collect.sh"));
 
 /// Keeps all changes in memory, and defines `stub TOOL SCRIPT`.
 const START: &str = r#"set -e
@@ -21,7 +24,7 @@ stub() { rm -f "/usr/sbin/$1"; printf '#!/bin/sh\n%s\n' "$2" >"/usr/sbin/$1"; ch
 "#;
 
 /// The output of a program that must succeed, after the script `setup`; `None`: skipped.
-fn output_after(setup: &str, argv: &Argv) -> Option<String> {
+pub(crate) fn output_after(setup: &str, argv: &Argv) -> Option<String> {
     let unshare = |script: &str| {
         let mut command = Command::new("unshare");
         command.args(["--mount", "sh", "-c", &format!("{START}{script}"), "sh"]);
@@ -35,7 +38,7 @@ fn output_after(setup: &str, argv: &Argv) -> Option<String> {
     let mut command = unshare(&format!("{setup}\nexec \"$@\""));
     command.args(argv.as_slice()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().unwrap();
-    child.stdin.take().unwrap().write_all(argv.input().as_bytes()).unwrap();
+    child.stdin.take().unwrap().write_all([argv.input(), argv.payload()].concat().as_bytes()).unwrap();
     let output = child.wait_with_output().unwrap();
     assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
     Some(String::from_utf8(output.stdout).unwrap())
@@ -77,21 +80,54 @@ stub mount 'exec /bin/mount --bind /run/files /mnt'"#;
 }
 
 #[test]
-fn stored_state_has_the_metadata_and_the_power_of_the_other_nodes() {
+fn devices_are_asked_for_the_power_of_the_other_nodes_also_from_a_template() {
+    let setup = r#"
+mkdir -p /var/lib/pacemaker/lrm/secrets/stored
+echo 'a&b' >/var/lib/pacemaker/lrm/secrets/stored/password
+stub fence_stub 'case $(cat) in *=list) printf "own,\nother,\nstranger,\n" ;; "password=a&b"*plug=other*) exit 2 ;; *plug=7*) ;; *) exit 1 ;; esac'
+"#;
+    let cib = br#"<configuration><nodes><node id="1" uname="own"/><node id="2" uname="other"/></nodes><resources>
+        <template id="base" class="stonith" type="fence_stub"><instance_attributes id="a">
+        <nvpair name="password" value="a&amp;b"/></instance_attributes></template>
+        <primitive id="listed" template="base"/>
+        <primitive id="mapped" class="stonith" type="fence_stub"><instance_attributes id="b">
+        <nvpair name="pcmk_host_map" value="own:6;other:7,8"/><nvpair name="ip" value="x&#10;ask own 7"/></instance_attributes></primitive>
+        <primitive id="stored" class="stonith" type="fence_stub"><instance_attributes id="c">
+        <nvpair name="password" value="lrm://"/><nvpair name="pcmk_host_list" value="other"/></instance_attributes></primitive>
+        <primitive id="disk" class="stonith" type="fence_scsi"/></resources></configuration>"#;
+    let argv = power_command(read_cib(cib).unwrap().root(), "own").unwrap();
+    assert!(argv.to_string().ends_with("hatui-power listed mapped stored"), "{argv}");
+    let Some(output) = output_after(setup, &argv) else { return };
+    let mut lines: Vec<_> = output.lines().collect();
+    lines.sort_unstable();
+    assert_eq!(lines, ["other listed 2", "other mapped 0", "other mapped 1", "other stored 2"]);
+}
+
+#[test]
+fn only_agents_are_asked_for_their_metadata() {
+    let setup = r#"
+stub crm_resource 'echo asked'
+stub other_tool :
+set -- sh -c '"$@"; echo "exit $?"' sh "$@""#;
+    for (agent, expected) in [
+        ("stonith:external/ipmi", "asked\nexit 0\n"),
+        ("stonith:other_tool", "exit 105\n"),
+        ("stonith:fence_virtd", "exit 105\n"),
+        ("ocf:../../../sbin:other_tool", "exit 105\n"),
+    ] {
+        let argv = node_program("hatui-agents", include_str!("../../src/observe/agents.sh")).args(["metadata", agent]);
+        let Some(output) = output_after(setup, &argv) else { return };
+        assert_eq!(output, expected, "{agent}");
+    }
+}
+
+#[test]
+fn stored_state_has_the_votes_the_metadata_and_the_log() {
     let setup = r#"
 mkdir -p /var/lib/pacemaker/cib /etc/corosync
 echo '  two_node: 1' >/etc/corosync/corosync.conf
-cat >/var/lib/pacemaker/cib/cib.xml <<'END'
-<node id="2" uname="other"/>
-<primitive id="listed" class="stonith" type="fence_stub">
-  <nvpair name="password" value="a&amp;b"/>
-</primitive>
-<primitive id="mapped" class="stonith" type="fence_stub">
-  <nvpair name="pcmk_host_map" value="other:7"/>
-</primitive>
-END
+echo '<cib/>' >/var/lib/pacemaker/cib/cib.xml
 stub cibadmin 'exit 102'
-stub fence_stub 'case $(cat) in *=list) printf "other,\nstranger,\n" ;; "password=a&b"*plug=other*) exit 2 ;; *plug=7*) ;; *) exit 1 ;; esac'
 stub journalctl 'case $* in
   *"-b 0 "*) echo "1700000900.1 host systemd: started" ;;
   *"-b -1 "*) echo "1700000000.5 host kernel: drbd store: conn( Connected -> NetworkFailure )" ;;
@@ -105,19 +141,18 @@ stub drbdadm 'case $1 in
   get-gi) echo 0123456789ABCDEF:0:1 ;;
   -d) printf "resource store {\n  shared-secret hunter2;\n  quorum majority;\n" ;;
 esac'"#;
-    let argv = node_program("hatui-stored", include_str!("../../src/observe/stored.sh")).args([NONCE, "peers"]);
+    let argv = node_program("hatui-stored", STORED).args([NONCE, "peers"]);
     let Some(output) = output_after(setup, &argv) else { return };
     for line in [
         "corosync qdevice=no two_node=yes wait_for_all=yes tie_breaker=no weighted=no at_boot=yes device_votes=1",
         "quorum majority;",
         "gi resource=store volume=3 set=0123456789ABCDEF:0:1",
-        "power node=other device=listed rc=2",
-        "power node=other device=mapped rc=0",
+        "cib bytes=6",
         "boot ended=1700000000 bytes=73",
     ] {
         assert!(output.contains(&format!(" {line}\n")), "{line}\n{output}");
     }
-    assert!(output.ends_with(" bye\n") && !output.contains("stranger") && !output.contains("hunter2"), "{output}");
+    assert!(output.ends_with(" bye\n") && !output.contains("hunter2"), "{output}");
 }
 
 #[test]
@@ -144,7 +179,7 @@ resource inline 1 ' quorum majority; ' >/etc/inline.res
 echo 'global { usage-count no; } include "store.res"; include "inline.res";' >/etc/drbd.conf
 stub cibadmin 'echo "<cib cib-last-written=\"Sun Dec 27 03:00:00 2026\"><configuration/></cib>"'
 stub drbdsetup 'echo 0123456789ABCDEF:$3'"#;
-    let argv = node_program("hatui-stored", include_str!("../../src/observe/stored.sh")).arg(NONCE);
+    let argv = node_program("hatui-stored", STORED).arg(NONCE);
     let Some(output) = has_drbdadm.then(|| output_after(setup, &argv)).flatten() else { return };
     for part in [
         " cib written=1798",
@@ -169,6 +204,9 @@ secrets='<nvpair name="master-password" value="hunter2"/>
 <podman image="db" options="-e ROOT_PASSWORD=hunter2"/>
 <nvpair name="extra" value="requirepass hunter2"/>
 <nvpair name="query" value="CREATE USER app IDENTIFIED BY hunter2"/>
+<lrm_rsc_op exit-reason="mkdir -p /srv/x: Read-only file system"/>
+<lrm_rsc_op exit-reason="no login with password=hunter2" rc-code="1"/>
+<lrm_rsc_op exit-reason="-phunter2"/>
 <nvpair id="db-pin" name="master-password" value="47114711"/>
 <nvpair id="status-1-master-passdb" name="master-passdb" value="10000"/>'
 for at in 800 900 1500 2100 2200; do
@@ -180,9 +218,12 @@ for name in recent old; do
   echo "Jan 01 00:20:00 one pacemaker-controld[1]: notice: Node $name state is now lost" | gzip >pacemaker.log-$name.gz
 done
 touch -d @900 pacemaker.log-old.gz
+for reason in 'mkdir -p /srv/y failed' 'refused: token=hunter2 -phunter2' -phunter2; do
+  echo "Jan 01 00:20:00 one pacemaker-controld[1]: notice: Result of start operation for db on one: error ($reason)"
+done >pacemaker.log
 for tool in cibadmin stonith_admin journalctl dmesg; do stub $tool 'exit 1'; done
 stub crm_node 'echo one'"#;
-    let program = node_program("hatui-history", include_str!("../../src/history/collect.sh"));
+    let program = node_program("hatui-history", HISTORY);
     let argv = program.args([NONCE, "1000", "2000", MESSAGE_PATTERN, &SECRET_WORDS.join("|"), &secret_pattern()]);
     let Some(output) = output_after(setup, &argv) else { return };
     let output = output.replace(&format!("@hatui {NONCE} "), "");
@@ -190,6 +231,11 @@ stub crm_node 'echo one'"#;
     let inputs: Vec<_> = output.lines().filter_map(|line| line.strip_prefix("cib pe-input-")).collect();
     assert_eq!(inputs, ["1500.bz2", "2100.bz2", "900.bz2"]);
     assert!(output.contains("Node recent state") && !output.contains("Node old state"), "{output}");
+    for cause in
+        ["/srv/x: Read-only file system", "no login with ****\" rc-code", "(mkdir -p /srv/y failed)", "(refused: ****)"]
+    {
+        assert!(output.contains(cause), "{cause}\n{output}");
+    }
     assert!(!output.contains("value=\"47114711"), "{output}");
     assert!(output.contains("value=\"10000\"") && !output.contains("hunter2") && output.ends_with("bye\n"), "{output}");
 }

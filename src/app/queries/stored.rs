@@ -4,13 +4,15 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+use super::{ModelChange, NodeQuery};
 use crate::action::{Intent, Refusal, StackTask, open_question};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, NodeJob, Stage};
-use crate::model::stored::{ForecastQuestion, Forecasts, StoredBasis, StoredReport};
+use crate::model::stored::{ForecastQuestion, Forecasts, StoredBasis, StoredReport, StoredState};
 use crate::model::{NodeName, Text};
-use crate::observe::{PREVIEW_LIMIT, stored};
+use crate::observe::stored;
+use crate::observe::stored::StoredOutput;
 use crate::wire::RunId;
 
 /// When a valid report is read again: the power of other nodes changes without a sign.
@@ -20,7 +22,7 @@ const REPEAT: Duration = Duration::from_secs(30);
 const BOOT_DELAY: Duration = Duration::from_mins(1);
 
 #[derive(Debug, Default)]
-pub(in crate::app) struct StoredQuery {
+pub(super) struct StoredQuery {
     running: BTreeMap<RunId, StoredReading>,
     asking: BTreeMap<RunId, ForecastQuestion>,
 }
@@ -30,10 +32,26 @@ struct StoredReading {
     node: NodeName,
     basis: StoredBasis,
     with_peers: bool,
+    /// What is on the disks, while the fence devices are asked.
+    disks: Option<StoredState>,
+}
+
+impl StoredReading {
+    /// Adds the result of its first or second command.
+    fn read(&mut self, ended: &CommandResult) -> Result<StoredOutput, Text> {
+        if !ended.exit.success() {
+            return Err(Text::from(ended.error_message()));
+        }
+        let Some(mut state) = self.disks.take() else {
+            return stored::read(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout, self.with_peers);
+        };
+        state.peers.get_or_insert_default().power = stored::read_power(&ended.stdout);
+        Ok(StoredOutput { state, cib: None })
+    }
 }
 
 impl StoredQuery {
-    fn poll(&mut self, task: &StackTask, context: &mut AppContext) {
+    fn read_disks(&mut self, task: &StackTask, context: &mut AppContext) {
         let with_peers = matches!(task, StackTask::Survive(_));
         let is_due = |node: &NodeName| {
             let is_old = context.cluster.stored(node).is_none_or(|report| context.now.since(report.at) >= REPEAT);
@@ -41,7 +59,12 @@ impl StoredQuery {
         };
         let due = context.cluster.connected().filter(|(node, _)| is_due(node));
         let due: Vec<_> = due
-            .map(|(node, view)| StoredReading { node: node.clone(), basis: view.stored_basis(), with_peers })
+            .map(|(node, view)| StoredReading {
+                node: node.clone(),
+                basis: view.stored_basis(),
+                with_peers,
+                disks: None,
+            })
             .collect();
         for reading in due {
             if let Some(key) = context.situation().key_of(&reading.node) {
@@ -56,25 +79,35 @@ impl StoredQuery {
             && let Some(question) = open_question(task, refusal, context.situation())
             && let Some(key) = context.situation().key_of(&question.node)
         {
-            self.asking
-                .insert(context.run_check(key, NodeJob::Preview(question.args.clone()), PREVIEW_LIMIT), question);
+            self.asking.insert(
+                context.run_check(key, NodeJob::Preview(question.args.clone()), context.preview_limit()),
+                question,
+            );
         }
     }
+}
 
-    /// Returns whether the command was one of these.
-    pub(in crate::app) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
+impl NodeQuery for StoredQuery {
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
         if let Some(question) = self.asking.remove(&run) {
             context.cluster.forecasts.add(question, ended.preview_output());
-            return true;
+            return ModelChange::Changed;
         }
-        let Some(StoredReading { node, basis, with_peers }) = self.running.remove(&run) else { return false };
-        let state = if ended.exit.success() {
-            stored::read(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout, with_peers)
-        } else {
-            Err(Text::from(ended.error_message()))
-        };
-        context.cluster.stored.insert(node, StoredReport { basis, at: context.now, state });
-        true
+        let Some(mut reading) = self.running.remove(&run) else { return ModelChange::None };
+        let output = reading.read(ended);
+        if let Ok(StoredOutput { state, cib: Some(cib) }) = &output
+            && reading.with_peers
+            && let Some(command) = stored::power_command(cib.configuration(), &reading.node)
+        {
+            if let Some(key) = context.situation().key_of(&reading.node) {
+                reading.disks = Some(state.clone());
+                self.running.insert(context.run_query(key, NodeJob::Ask(command), stored::LIMIT), reading);
+            }
+            return ModelChange::None;
+        }
+        let state = output.map(|output| output.state);
+        context.cluster.stored.insert(reading.node, StoredReport { basis: reading.basis, at: context.now, state });
+        ModelChange::Changed
     }
 }
 
@@ -106,7 +139,7 @@ impl App {
             _ => return,
         };
         if let Intent::Stack(task) = intent {
-            self.queries.stored.poll(task, &mut self.context);
+            self.queries.stored.read_disks(task, &mut self.context);
             if let Some(Stage::Refused { refusal, .. }) = stage {
                 self.queries.stored.ask_scheduler(task, refusal, &mut self.context);
             }

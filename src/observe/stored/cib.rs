@@ -2,17 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::cib::{CibElement, is_true};
+use crate::model::cib::{CibDocument, CibElement, is_true};
 use crate::model::stored::{
     AgentAttribute, FORCED_MARK, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
     StopMarks, StoredCib, StoredMember, handler_constraint_id,
 };
 use crate::model::survival::SURVIVAL_OPTION;
 use crate::model::{DrbdName, LeftoverKind, NodeName, ResourceId, Text};
-use crate::observe::configuration::ticket;
 use crate::observe::dependencies::{Followers, followers};
 use crate::observe::fence_setup::fence_setup;
-use crate::observe::{read_cib_piece, survival};
+use crate::observe::survival;
+use crate::observe::tickets;
 use crate::wire::Stamp;
 
 /// The cluster options that change without an operator's edit.
@@ -22,8 +22,7 @@ const OWN_OPTIONS: [&str; 6] =
 /// Stands for the promotion score of an agent other than DRBD's.
 const SOME_PROMOTION_SCORE: usize = 100;
 
-pub(super) fn read(document: &[u8], written: Option<Stamp>) -> Option<StoredCib> {
-    let document = read_cib_piece(document, &["cib"]).ok()?;
+pub(super) fn read(document: &CibDocument, written: Option<Stamp>) -> Option<StoredCib> {
     let cib = document.root();
     let root = cib.child("configuration")?;
     let version = document.version()?;
@@ -49,7 +48,7 @@ pub(super) fn read(document: &[u8], written: Option<Stamp>) -> Option<StoredCib>
         drbd,
         fencing_timeout: root.option("stonith-timeout").map(Text::new),
         agent_attributes: primitives.iter().filter_map(|primitive| agent_attribute(*primitive)).collect(),
-        tickets: root.all("rsc_ticket").into_iter().map(ticket).collect(),
+        tickets: tickets::rules(root),
         granted_tickets: granted.map(|ticket| Text::new(ticket.id())).collect(),
     })
 }

@@ -11,7 +11,7 @@ fn with_payload(head: &str, payload: &str) -> String {
     format!("{head} bytes={}\n{payload}", payload.len())
 }
 
-/// The CIB and the metadata on the disks of a node, and the power of the others.
+/// The CIB and the metadata on the disks of a node.
 pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
     let scenario = &world.scenario;
     let mut frames = Vec::new();
@@ -32,15 +32,20 @@ pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
             frames.extend(copy_frames(world, index, end));
         }
     }
-    for other in (0..world.machines.len()).filter(|other| *other != node) {
-        let code = if world.fence_broken.contains(&other) { 1 } else { 2 * u8::from(!world.machines[other].powered) };
-        frames.extend(
-            world.device_of(other).map(|device| format!("power node={} device={device} rc={code}", world.name(other))),
-        );
-    }
     frames.push("bye".to_owned());
     let out: String = frames.iter().flat_map(|frame| ["@hatui ", nonce, " ", frame, "\n"]).collect();
     ToolOutput::text(out, 300)
+}
+
+/// What these fence devices say about the power of the other nodes.
+pub(super) fn power(world: &World, node: Ix, devices: &[&str]) -> ToolOutput {
+    let mut lines = Vec::new();
+    for other in (0..world.machines.len()).filter(|other| *other != node) {
+        let code = if world.fence_broken.contains(&other) { 1 } else { 2 * u8::from(!world.machines[other].powered) };
+        let device = world.device_of(other).filter(|device| devices.contains(&device.as_str()));
+        lines.extend(device.map(|device| format!("{} {device} {code}\n", world.name(other))));
+    }
+    ToolOutput::text(lines.concat(), 50)
 }
 
 fn copy_frames(world: &World, index: usize, end: usize) -> Vec<String> {

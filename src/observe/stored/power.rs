@@ -1,0 +1,88 @@
+//! The power of the other nodes: what to ask the fence devices of a stored CIB, and their answers.
+
+use crate::model::cib::{CibElement, CibSetting, SetKind};
+use crate::model::stored::PowerReport;
+use crate::model::{NodeName, ResourceId};
+use crate::observe::node_program;
+use crate::wire::Argv;
+
+const PROGRAM: &str = include_str!("power.sh");
+
+/// These agents cut a node off its disks or network, or wait for it: their status is not its power.
+const WITHOUT_POWER: [&str; 8] = ["scsi", "mpath", "sbd", "kdump", "watchdog", "ifmib", "brocade", "heuristics_ping"];
+
+/// The command with which the node `asking` asks for the others; `None`: no device knows their power.
+pub fn power_command(cib: CibElement<'_>, asking: &str) -> Option<Argv> {
+    let devices: Vec<_> = cib.resources().filter(|resource| knows_power(*resource)).collect();
+    let mut payload = PROGRAM.to_owned();
+    for device in &devices {
+        let mut orders = vec![format!("agent {}", device.agent())];
+        orders.extend(device.usual_settings(SetKind::Instance).into_iter().filter_map(parameter));
+        orders.extend(questions(*device, asking));
+        // A second line in a value would be another order, or another action of the agent.
+        payload.extend(orders.iter().filter(|order| !order.contains(['\n', '\r'])).flat_map(|order| [order, "\n"]));
+        payload.push_str("end\n");
+    }
+    // With the program in its payload it counts as a tool, which gets `sudo` where that is configured.
+    let command = node_program("hatui-power", PROGRAM).with_input("").with_payload(&payload);
+    (!devices.is_empty()).then(|| command.args(devices.iter().map(|device| device.id())))
+}
+
+fn knows_power(resource: CibElement<'_>) -> bool {
+    let kind = resource.agent().strip_prefix("fence_");
+    resource.is_fence_device() && kind.is_some_and(|kind| is_plain_name(kind) && !WITHOUT_POWER.contains(&kind))
+}
+
+fn is_plain_name(name: &str) -> bool {
+    name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.'))
+}
+
+fn parameter(setting: CibSetting<'_>) -> Option<String> {
+    let name = setting.name;
+    if !is_plain_name(name)
+        || name.starts_with("pcmk_")
+        || matches!(name, "action" | "option" | "delay" | "plug" | "port")
+    {
+        return None;
+    }
+    Some(match setting.for_agent()? {
+        "lrm://" => format!("stored {name}"),
+        value => format!("set {name}={value}"),
+    })
+}
+
+fn questions(device: CibElement<'_>, asking: &str) -> Vec<String> {
+    let own_plugs = device.parameter("plug").or_else(|| device.parameter("port"));
+    let mut entries = entries_of(device.parameter("pcmk_host_map"), &[' ', '\t', ';']);
+    if entries.is_empty() {
+        entries = entries_of(device.parameter("pcmk_host_list"), &[' ', '\t', ';', ',']);
+    }
+    if entries.is_empty() && own_plugs.is_none() {
+        // Like Pacemaker, ask a device that names no node for its list.
+        let nodes = device.in_section("nodes", "node").map(|node| node.get("uname"));
+        return vec![format!("find {}", nodes.filter(|node| *node != asking).collect::<Vec<_>>().join(" "))];
+    }
+    let mut all = Vec::new();
+    for entry in entries {
+        let (node, plugs) = entry.split_once([':', '=']).unwrap_or((entry, own_plugs.unwrap_or(entry)));
+        if node != asking {
+            all.extend(plugs.split(',').filter(|plug| !plug.is_empty()).map(|plug| format!("ask {node} {plug}")));
+        }
+    }
+    all
+}
+
+fn entries_of<'c>(list: Option<&'c str>, separators: &[char]) -> Vec<&'c str> {
+    list.unwrap_or_default().split(separators).filter(|entry| !entry.is_empty()).collect()
+}
+
+pub(crate) fn read_power(output: &[u8]) -> Vec<PowerReport> {
+    String::from_utf8_lossy(output).lines().filter_map(report).collect()
+}
+
+/// A fence agent exits with 0 for on, and with 2 for off.
+fn report(line: &str) -> Option<PowerReport> {
+    let [node, device, code] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
+    let is_on = matches!(code, "0" | "2").then_some(code == "0");
+    Some(PowerReport { node: NodeName::new(node), device: ResourceId::new(device), is_on })
+}

@@ -1,0 +1,39 @@
+# Asks fence devices for the power of nodes, without Pacemaker: hatui-power DEVICE…. Changes nothing. Needs root.
+# It prints `NODE DEVICE CODE` for each plug, with the exit code of the action `status`.
+# The orders are on standard input, so that `ps` shows no password. Each device has these lines, in the order of the arguments:
+#   agent NAME
+#   set NAME=VALUE     a parameter
+#   stored NAME        a parameter that cibsecret keeps on this node
+#   ask NODE PLUG
+#   find NODE…         ask for those of these nodes that the device lists
+#   end
+set -f
+exec 2>/dev/null
+
+ask() { # NODE PLUG
+  printf '%splug=%s\nport=%s\naction=status\n' "$parameters" "$2" "$2" | timeout -k 1 25 "$agent" >/dev/null
+  echo "$1 $device $?"
+}
+
+ask_listed() { # NODES
+  local node
+  for node in $(printf '%saction=list\n' "$parameters" | timeout -k 1 10 "$agent" | cut -d, -f1); do
+    if [[ " $1 " = *" $node "* ]]; then ask "$node" "$node" & fi
+  done
+  wait
+}
+
+for device; do
+  parameters=
+  while IFS= read -r line && [ "$line" != end ]; do
+    rest=${line#* }
+    case ${line%% *} in
+      agent) agent=$rest ;;
+      set) parameters+=$rest$'\n' ;;
+      stored) parameters+=$rest=$(cat "/var/lib/pacemaker/lrm/secrets/$device/$rest")$'\n' ;;
+      ask) ask "${rest%% *}" "${rest#* }" & ;;
+      find) ask_listed "$rest" & ;;
+    esac
+  done
+done
+wait
