@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::cib::{CibElement, Resolution, SetKind, SettingOrigin, parse_bool};
-use super::{Cluster, Item, ResourceId, Role, Text, argv};
+use super::cib::{CibElement, CibSetting, CibXml, Resolution, RuleInputs, SetKind, SettingOrigin, parse_bool};
+use super::{Cluster, Item, ResourceId, Role, Text, argv, is_nonzero};
 use crate::wire::Argv;
 
 /// A meta attribute with a value that holds a resource back.
@@ -45,6 +45,23 @@ pub(crate) enum RestrictionOrigin {
     Defaults(ResourceId),
     /// This resource, where deleting the value would not help: it is shared with others, or a default would take its place.
     OverDefault(ResourceId),
+    /// This resource, where `crm_resource` cannot help: it refuses to choose among several sets, and gives its own set no score.
+    Contested {
+        resource: ResourceId,
+        /// What `cibadmin --modify` must write.
+        change: String,
+    },
+}
+
+impl RestrictionOrigin {
+    pub(crate) fn resource(&self) -> &ResourceId {
+        match self {
+            Self::Resource(resource)
+            | Self::Defaults(resource)
+            | Self::OverDefault(resource)
+            | Self::Contested { resource, .. } => resource,
+        }
+    }
 }
 
 impl Restriction {
@@ -81,6 +98,9 @@ impl Restriction {
     pub(crate) fn fix(self, origin: &RestrictionOrigin) -> Argv {
         let name = self.attribute();
         match origin {
+            RestrictionOrigin::Contested { change, .. } => {
+                argv!["cibadmin", "--modify", "-o", "resources", "--xml-text", change]
+            }
             RestrictionOrigin::Resource(id) => argv!["crm_resource", "-r", id, "--meta", "-d", name],
             RestrictionOrigin::Defaults(id) | RestrictionOrigin::OverDefault(id) => {
                 argv!["crm_resource", "-r", id, "--meta", "-p", name, "-v", self.normal_value()]
@@ -90,9 +110,8 @@ impl Restriction {
 }
 
 impl MetaInForce {
-    /// A set with a rule may not apply, and is left out.
     fn of(resource: CibElement<'_>, resolution: &Resolution<'_>) -> Option<Self> {
-        let setting = resolution.unconditional?;
+        let setting = resolution.certain(&RuleInputs::of(resource))?;
         // The restriction of a parent is lifted there.
         let mut weaker = resolution.overridden.iter().filter(|weaker| weaker.origin != SettingOrigin::Parent);
         let hides_restriction = weaker.any(|weaker| restricts(weaker.name, weaker.text().unwrap_or_default()));
@@ -103,8 +122,37 @@ impl MetaInForce {
             _ if hides_restriction || !setting.is_in_owner() => RestrictionOrigin::OverDefault(owner),
             SettingOrigin::Own | SettingOrigin::Parent => RestrictionOrigin::Resource(owner),
         };
-        Some(Self { value: Text::new(setting.text()?), origin })
+        Some(Self { value: Text::new(setting.text()?), origin: contested(resource, setting).unwrap_or(origin) })
     }
+}
+
+/// How to lift a restriction that `crm_resource` cannot lift; `None`: it can, or the setting is no restriction.
+fn contested<'c>(resource: CibElement<'c>, setting: CibSetting<'c>) -> Option<RestrictionOrigin> {
+    let name = setting.name;
+    let value = setting.text()?;
+    let restriction = Restriction::ALL.into_iter().find(|one| one.attribute() == name && one.is_set_by(value))?;
+    let holder = match setting.origin {
+        SettingOrigin::Defaults => return None,
+        SettingOrigin::Template => resource,
+        SettingOrigin::Own | SettingOrigin::Parent => setting.owner,
+    };
+    let pairs = holder.each("meta_attributes").flat_map(|set| set.each("nvpair"));
+    let written = pairs.filter(|pair| pair.get("name") == name).count();
+    let change = if setting.origin != SettingOrigin::Template && setting.is_in_owner() {
+        (written > 1)
+            .then(|| CibXml::with_id("nvpair", setting.pair.id()).attribute("value", restriction.normal_value()))?
+    } else {
+        let mut sets = holder.each("meta_attributes").chain(setting.owner.each("meta_attributes"));
+        let is_ranked = sets.any(|set| is_nonzero(set.referenced().unwrap_or(set).attribute("score").unwrap_or("0")));
+        if !is_ranked && written == 0 && setting.origin == SettingOrigin::Template {
+            return None;
+        }
+        // The value is shared with other resources, so this one gets a stronger set of its own.
+        let set =
+            CibXml::set(SetKind::Meta, &format!("{}-override", holder.id()), [(name, restriction.normal_value())]);
+        CibXml::with_id(holder.name(), holder.id()).child(set.attribute("score", "INFINITY"))
+    };
+    Some(RestrictionOrigin::Contested { resource: ResourceId::new(holder.id()), change: change.into_text() })
 }
 
 fn restricts(name: &str, value: &str) -> bool {
@@ -128,7 +176,10 @@ impl MetaAttributes {
         for name in EXPLAINED {
             let Some(resolution) = resolutions.get(name) else { continue };
             let Some(found) = MetaInForce::of(resource, resolution) else { continue };
-            if resolution.unconditional.is_some_and(|setting| setting.origin <= SettingOrigin::Template) {
+            if resolution
+                .certain(&RuleInputs::of(resource))
+                .is_some_and(|setting| setting.origin <= SettingOrigin::Template)
+            {
                 own.insert(Text::new(name), found.value.clone());
             }
             in_force.insert(name, found);
@@ -141,7 +192,7 @@ impl MetaAttributes {
     }
 
     fn in_force(&self, id: &ResourceId, name: &str) -> Option<&MetaInForce> {
-        self.in_force.get(id)?.get(name)
+        self.in_force.get(&ResourceId::new(id.without_instance()))?.get(name)
     }
 
     fn is_default(&self, restriction: Restriction) -> bool {
@@ -168,6 +219,18 @@ impl Cluster {
         let meta = self.meta()?;
         let stays = matches!(meta.origin(id, restriction), Some(RestrictionOrigin::OverDefault(_)));
         (stays || meta.is_default(restriction)).then(|| restriction.normal_value())
+    }
+
+    /// The command that lifts a restriction from a resource, if hatui's actions and `crm_resource` cannot.
+    pub(crate) fn contested_lifting(&self, id: &ResourceId, restriction: Restriction) -> Option<Argv> {
+        let origin = self.meta()?.origin(id, restriction)?;
+        matches!(origin, RestrictionOrigin::Contested { .. }).then(|| restriction.fix(&origin))
+    }
+
+    /// The command that lifts a restriction from one primitive.
+    pub(super) fn lifting_of(&self, id: &ResourceId, restriction: Restriction) -> Argv {
+        let origin = self.meta().and_then(|meta| meta.origin(id, restriction));
+        restriction.fix(&origin.unwrap_or_else(|| RestrictionOrigin::Resource(id.clone())))
     }
 
     /// The commands that lift a restriction from all parts of a resource. Without the configuration, the one for the resource itself.

@@ -8,12 +8,12 @@ use super::scripts::{CommandOutput, Home, hatui};
 const PENDING: u32 = 193;
 const DB: &str = r#"<primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/>"#;
 
-fn has_tools() -> bool {
+pub(super) fn has_tools() -> bool {
     require_command(&["crm_mon", "--version"])
 }
 
 /// A cluster of the nodes a and b, with the content of each `node_state`.
-fn cib(resources: &str, [on_a, on_b]: [&str; 2]) -> String {
+pub(super) fn cib(resources: &str, [on_a, on_b]: [&str; 2]) -> String {
     let online = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
     format!(
         r#"<cib crm_feature_set="3.2.0" validate-with="pacemaker-3.2" admin_epoch="0" epoch="1" num_updates="1" have-quorum="1" dc-uuid="1">
@@ -27,7 +27,7 @@ fn cib(resources: &str, [on_a, on_b]: [&str; 2]) -> String {
 }
 
 /// The history of a resource on a node: tasks with their exit codes, oldest first.
-fn operations(resource: &str, agent: &str, results: &[(&str, u32)]) -> String {
+pub(super) fn operations(resource: &str, agent: &str, results: &[(&str, u32)]) -> String {
     let entries = results.iter().zip(1..).map(|((task, code), number)| {
         let status = if *code == PENDING { -1 } else { 0 };
         let call = if *code == PENDING { -1 } else { number };
@@ -45,7 +45,7 @@ last-rc-change="170000000{number}" migrate_source="a" migrate_target="b" exit-re
     )
 }
 
-fn lrm(resources: &str) -> String {
+pub(super) fn lrm(resources: &str) -> String {
     format!("<lrm><lrm_resources>{resources}</lrm_resources></lrm>")
 }
 
@@ -53,7 +53,7 @@ fn history_of_db(results: &[(&str, u32)]) -> String {
     lrm(&operations("db", "Dummy", results))
 }
 
-fn run_on(home: &Home, cib: &str, command: &str) -> CommandOutput {
+pub(super) fn run_on(home: &Home, cib: &str, command: &str) -> CommandOutput {
     let file = home.0.join("cib.xml");
     std::fs::write(&file, cib).unwrap();
     hatui(home, &format!("--from|{}|{command}", file.display()))
@@ -75,6 +75,18 @@ fn fail_counts_are_kept_with_an_older_and_a_newer_feature_set() {
         let answer = run_on(&home, &cib, "what-if|node-down|a").out;
         assert!(answer.contains("fail count") && !answer.contains("recovers"), "{answer}");
     }
+}
+
+#[test]
+fn change_is_previewed_on_a_file_and_cannot_be_run() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-change");
+    let cib = cib(DB, [&history_of_db(&[("start", 0)]), &history_of_db(&[("stop", 0)])]);
+    let preview = run_on(&home, &cib, "plan|resource|delete|db").out;
+    assert!(preview.contains("stops db") && preview.contains("After the deletion"), "{preview}");
+    assert!(run_on(&home, &cib, "resource|delete|db|--yes").err.contains("--from cannot be used"));
 }
 
 /// A promotable bundle whose first replica runs on a. `task` is the last operation of the database in it.
@@ -232,4 +244,29 @@ fn fix_overrides_the_target_role_of_a_template() {
     std::process::Command::new("crm_resource").args(args.split(' ')).env("CIB_file", &file).output().unwrap();
     let answer = run_on(&home, &std::fs::read_to_string(file).unwrap(), "why|db").out;
     assert!(answer.contains("would start here") && !answer.contains("target-role"), "{answer}");
+}
+
+#[test]
+fn fix_lifts_a_target_role_that_has_a_score_or_is_in_several_sets() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-contested");
+    let agent = r#"class="ocf" provider="pacemaker" type="Dummy""#;
+    let strong = target_role("strong", 10, "Stopped");
+    let weak = target_role("weak", 1, "Stopped");
+    for resources in [
+        format!(r#"<template id="base" {agent}>{strong}</template><primitive id="db" template="base"/>"#),
+        format!(r#"<primitive id="db" {agent}>{weak}{strong}</primitive>"#),
+    ] {
+        let answer = run_on(&home, &cib(&resources, ["", ""]), "why|db|--json").out.replace("\\\"", "\"");
+        let change = answer
+            .split_once("cibadmin --modify -o resources --xml-text '")
+            .and_then(|(_, rest)| rest.split('\'').next());
+        let args = ["--modify", "-o", "resources", "--xml-text", change.unwrap_or_else(|| panic!("{answer}"))];
+        let file = home.0.join("cib.xml");
+        std::process::Command::new("cibadmin").args(args).env("CIB_file", &file).output().unwrap();
+        let answer = run_on(&home, &std::fs::read_to_string(file).unwrap(), "why|db").out;
+        assert!(answer.contains("would start here") && !answer.contains("target-role"), "{answer}");
+    }
 }

@@ -52,7 +52,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switc
                 let value = if enable {
                     Some("true")
                 } else {
-                    situation.cluster.value_against(&root, Restriction::Maintenance)
+                    draft.value_against(&root, Restriction::Maintenance)
                 };
                 let change = ConfigChange::meta(&root, "maintenance", value);
                 (Expect::ResourceMaintenance(root, enable), description, change)
@@ -136,7 +136,7 @@ pub(super) fn manage(mut draft: PlanDraft<'_>, resource: &ResourceId, on: Switch
     }
     let description = format!("{} {root}", if enable { "manage" } else { "unmanage" });
     let value =
-        if enable { draft.situation.cluster.value_against(&root, Restriction::Unmanaged) } else { Some("false") };
+        if enable { draft.value_against(&root, Restriction::Unmanaged) } else { Some("false") };
     draft.change(description, ConfigChange::meta(&root, "is-managed", value), vec![expect.clone()]);
     draft.wait("until the status shows it", vec![expect.clone()], format!("{root} stays {state}"));
     draft.expected.push(expect);

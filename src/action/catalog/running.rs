@@ -76,7 +76,7 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
     }
     let enabled = Expect::ToldToStop(id.clone(), false);
     let runs = Expect::Runs(id.clone());
-    let role = draft.situation.cluster.value_against(&id, Restriction::Stopped);
+    let role = draft.value_against(&id, Restriction::Stopped);
     draft.change(format!("start {id}"), ConfigChange::meta(&id, TARGET_ROLE, role), vec![enabled.clone()]);
     draft.wait(format!("until {id} runs"), vec![enabled, runs.clone()], format!("{id} stays enabled"));
     draft.expected.push(runs);
