@@ -4,8 +4,9 @@ use core::net::IpAddr;
 use std::collections::BTreeMap;
 
 use crate::input::is_secret;
-use crate::model::cib::{CibElement, SetKind};
+use crate::model::cib::{CibDocument, CibElement, SetKind};
 use crate::model::{FenceSetup, NodeName};
+use crate::observe::setup::{constraints_between, mount_of, with_agent};
 use crate::observe::{fence_setup, read_cib};
 use crate::provision::draft::Draft;
 use crate::provision::inventory::{ConfiguredResource, CorosyncConf};
@@ -16,6 +17,14 @@ use crate::provision::{
 
 /// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
 pub(crate) fn describe_cluster(facts: &Facts) -> Draft {
+    let with_cib = facts.nodes.iter().filter_map(Probe::read).filter(|machine| machine.cib.is_some());
+    let text = with_cib.max_by_key(|machine| machine.online.len()).and_then(|machine| machine.cib.as_deref());
+    let document = text.and_then(|text| read_cib(text.as_bytes()).ok());
+    describe_with(facts, document.as_ref().map(CibDocument::configuration))
+}
+
+/// The cluster file of these machines with this configuration.
+pub(in crate::provision) fn describe_with(facts: &Facts, cib: Option<CibElement<'_>>) -> Draft {
     let machines: Vec<&Machine> = facts.nodes.iter().filter_map(Probe::read).collect();
     let corosync = machines.iter().find_map(|machine| CorosyncConf::on(machine)).unwrap_or_default();
     let name = Some(corosync.option("cluster_name")).filter(|name| name.starts_with(|c: char| c.is_ascii_alphabetic()));
@@ -31,13 +40,7 @@ pub(crate) fn describe_cluster(facts: &Facts) -> Draft {
     found.0.corosync =
         Some(CorosyncDraft { transport: option("transport").filter(|name| name == "udpu"), token, qdevice });
     found.add(Vec::new(), |draft| draft.sbd = machines.iter().find_map(|machine| sbd(machine)));
-    let with_cib = machines.iter().filter(|machine| machine.cib.is_some());
-    let text = with_cib
-        .max_by_key(|machine| machine.online.len())
-        .and_then(|machine| machine.cib.as_deref())
-        .unwrap_or_default();
-    if let Ok(document) = read_cib(text.as_bytes()) {
-        let cib = document.configuration();
+    if let Some(cib) = cib {
         for drbd in with_agent(cib, "drbd") {
             add_volume(&mut found, &machines, cib, drbd);
         }
@@ -137,41 +140,6 @@ fn sbd(machine: &Machine) -> Option<SbdDraft> {
     let devices = value("SBD_DEVICE=").split_terminator(';').map(str::to_owned).collect();
     let softdog = machine.watchdog.as_deref() == Some("Software Watchdog");
     Some(SbdDraft { devices, timeout: value("SBD_WATCHDOG_TIMEOUT=").parse().ok(), softdog })
-}
-
-/// The primitives with an agent.
-pub(in crate::provision) fn with_agent<'c>(entry: CibElement<'c>, agent: &str) -> Vec<CibElement<'c>> {
-    entry.all("primitive").into_iter().filter(|one| one.agent() == agent).collect()
-}
-
-/// The resource that mounts a DRBD resource.
-pub(in crate::provision) fn mount_of<'c>(cib: CibElement<'c>, file: &ConfiguredResource) -> Option<CibElement<'c>> {
-    let minor = file.hosts().find_map(|host| file.number(host, "device"))?;
-    let names = [
-        format!("/dev/drbd{minor}"),
-        format!("/dev/drbd/by-res/{}", file.name),
-        format!("/dev/drbd/by-res/{}/0", file.name),
-    ];
-    with_agent(cib, "Filesystem")
-        .into_iter()
-        .find(|mount| names.iter().any(|name| mount.parameter("device") == Some(name)))
-}
-
-/// The constraints of a kind that name each of these resources, or a part of it.
-pub(in crate::provision) fn constraints_between<'c>(
-    cib: CibElement<'c>,
-    kind: &str,
-    resources: &[CibElement<'_>],
-) -> Vec<CibElement<'c>> {
-    let refers_to = |constraint: CibElement<'_>, resource: CibElement<'_>| {
-        let members = constraint.all("resource_ref").into_iter().map(CibElement::id);
-        let mut ids = ["rsc", "with-rsc", "first", "then"].into_iter().map(|key| constraint.get(key)).chain(members);
-        ids.any(|id| !id.is_empty() && resource.find(id).is_some())
-    };
-    cib.all(kind)
-        .into_iter()
-        .filter(|constraint| resources.iter().all(|resource| refers_to(*constraint, *resource)))
-        .collect()
 }
 
 /// Adds a volume with the service on it: the group of its file system, and what is colocated with that.

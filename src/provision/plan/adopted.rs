@@ -25,15 +25,16 @@ pub(super) fn check(planner: &mut Planner<'_>) {
     if let Some((what, fix)) = adoption_obstacle(planner.facts) {
         return planner.check(Level::Refused, None, what, fix);
     }
-    let cib = match planner.cib() {
-        Cib::Parsed(document) => document.configuration(),
+    let document = match planner.cib() {
+        Cib::Parsed(document) => document,
         Cib::Unknown(why) => return planner.check(Level::Unread, None, why, "crm_verify --live-check"),
         Cib::Missing => return planner.check(Level::Unread, None, "no CIB", "crm_verify --live-check"),
     };
+    let cib = document.configuration();
     let setup = fence_setup(cib);
     findings::report_all(planner, cib, &setup);
     match Spec::from_draft(&describe_cluster(planner.facts)) {
-        Ok(found) => drift::check(planner, &found, cib, &setup),
+        Ok(found) => drift::check(planner, &found, document),
         Err(errors) => {
             for spec_error in errors {
                 planner.check(Level::Drift, None, format!("no file can describe the cluster now: {spec_error}"), "");

@@ -125,6 +125,35 @@ fn adopted_cluster_needs_no_change() {
 }
 
 #[test]
+fn file_without_the_values_of_a_template_has_no_drift() {
+    let with_template = r#"<resources><template id="base" class="ocf" provider="pacemaker" type="Dummy">
+        <instance_attributes id="b1"><nvpair id="b2" name="fake" value="1"/></instance_attributes></template>
+        <primitive id="job" template="base"/>"#;
+    let facts = running("<resources>", with_template);
+    let changed = running("<resources>", &with_template.replace(r#"value="1""#, r#"value="2""#));
+    let file = adopt(&facts).text();
+    // Release 0.2.0 found neither an agent nor a parameter.
+    let released = file.replace("ocf:pacemaker:Dummy fake=1", ":");
+    assert_ne!(file, released);
+    for (text, facts, drift) in [(&file, &facts, 0), (&released, &facts, 0), (&file, &changed, 1)] {
+        let checks = plan(&Spec::parse(text).unwrap(), facts).checks;
+        assert_eq!(checks.iter().filter(|check| check.level == Level::Drift).count(), drift, "{checks:?}");
+    }
+}
+
+#[test]
+fn adopted_file_has_no_secret_of_the_table() {
+    let set = r#"<instance_attributes id="ha-node-1">"#;
+    let device = running(set, &format!("{set}{}", hatui_test_harness::secrets::pairs()));
+    let other = running("<resources>", &format!("<resources>{}", hatui_test_harness::secrets::primitive()));
+    for facts in [device, other] {
+        let file = adopt(&facts).text();
+        let text = super::plan_text(&adopted(), &facts) + &file;
+        assert!(file.contains("dsn") && !text.contains("hunter"), "{text}");
+    }
+}
+
+#[test]
 fn a_secret_under_a_misspelled_name_is_not_copied() {
     let text = adopt(&running(r#"name="password""#, r#"name="pasword""#)).text();
     assert!(!text.contains("hunter2") && Spec::parse(&text).is_ok(), "{text}");
@@ -237,7 +266,7 @@ fn a_warning_that_breaks_the_next_failover_keeps_the_exit_code() {
 #[test]
 fn a_fix_names_the_option_that_is_in_force() {
     let plan = plan(&adopted(), &running(r#""stonith-enabled" value="true""#, r#""fencing-enabled" value="false""#));
-    assert_eq!(plan.checks[0].fix, "crm_attribute -n fencing-enabled -v true");
+    assert_eq!(plan.checks[0].fix, "`hatui property set fencing-enabled=true`, or: crm_attribute -n fencing-enabled -v true");
 }
 
 #[test]

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::cib::CibElement;
-use crate::model::{FenceSetup, NodeName};
-use crate::observe::public_value;
-use crate::provision::adopt::describe::{devices_of, parameters};
+use crate::model::NodeName;
+use crate::model::cib::{CibDocument, CibElement};
+use crate::observe::{fence_setup, public_value};
+use crate::provision::adopt::describe::{describe_with, devices_of, parameters};
 use crate::provision::plan::{Level, Planner};
 use crate::provision::{Spec, Value};
 
@@ -57,8 +57,30 @@ fn device<'a>(
 }
 
 /// Adds a check for each value that differs. `found`: the description of the cluster now.
-pub(super) fn check(planner: &mut Planner<'_>, found: &Spec, cib: CibElement<'_>, setup: &FenceSetup) {
-    let spec = planner.spec;
+pub(super) fn check(planner: &mut Planner<'_>, found: &Spec, document: &CibDocument) {
+    let mut all = differences(planner.spec, found, document.configuration());
+    if !all.is_empty()
+        && let Some(fewer) = own_differences(planner, document).filter(|own| own.len() < all.len())
+    {
+        let note =
+            "the file lacks what resources have from a template, an id-ref or their group, so that is not compared";
+        planner.check(Level::Note, None, note, "adopt the cluster again");
+        all = fewer;
+    }
+    for difference in all {
+        planner.check(Level::Drift, None, difference, "");
+    }
+}
+
+/// The differences in what is written in each resource itself. The files of releases up to 0.2.0 contain no more.
+fn own_differences(planner: &Planner<'_>, document: &CibDocument) -> Option<Vec<String>> {
+    let document = document.clone().without_inheritance();
+    let found = Spec::from_draft(&describe_with(planner.facts, Some(document.configuration()))).ok()?;
+    Some(differences(planner.spec, &found, document.configuration()))
+}
+
+fn differences(spec: &Spec, found: &Spec, cib: CibElement<'_>) -> Vec<String> {
+    let setup = &fence_setup(cib);
     let (mut file, mut actual) = (values(spec), values(found));
     // A broken level is reported as such.
     for node in
@@ -83,10 +105,12 @@ pub(super) fn check(planner: &mut Planner<'_>, found: &Spec, cib: CibElement<'_>
             )]);
         }
     }
+    let mut all = Vec::new();
     for key in file.keys().chain(actual.keys()).collect::<BTreeSet<_>>() {
         let [file, actual] = [&file, &actual].map(|values| values.get(key).map_or("none", String::as_str));
         if file != actual {
-            planner.check(Level::Drift, None, format!("{key}: {actual} in the cluster, {file} in the file"), "");
+            all.push(format!("{key}: {actual} in the cluster, {file} in the file"));
         }
     }
+    all
 }
