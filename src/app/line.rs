@@ -13,7 +13,7 @@ pub struct LineEdit {
 }
 
 /// The longest text, in characters.
-const MAX_CHARS: usize = 200;
+const MAX_CHARS: usize = 4000;
 
 impl LineEdit {
     /// A field with `text`, the cursor at its end.

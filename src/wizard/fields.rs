@@ -114,11 +114,12 @@ impl Wizard {
         FormField {
             label: field.label(&self.draft),
             value,
-            placeholder: field.placeholder(),
+            placeholder: field.placeholder().to_owned(),
             input,
             choices,
             explanation: consent.unwrap_or(field.explanation()).to_owned(),
             problem: field.problem(&self.draft, errors).or(unpicked),
+            ..FormField::default()
         }
     }
 }

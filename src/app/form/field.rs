@@ -14,6 +14,8 @@ pub(crate) enum FieldInput {
     List,
     /// One of its choices, from a list that is always open. Such a field is the only one of its form.
     Menu,
+    /// One of many choices. Typing opens their list and narrows it. If no choice matches, the typed text is the value.
+    Search,
 }
 
 /// What it means to pick a choice.
@@ -53,7 +55,13 @@ pub(crate) struct FormField {
     pub(crate) label: String,
     pub(crate) value: String,
     /// What is shown in place of an empty value.
-    pub(crate) placeholder: &'static str,
+    pub(crate) placeholder: String,
+    /// The heading above it and its neighbours; it can be empty.
+    pub(crate) section: &'static str,
+    /// A few words that a wide form shows beside the value.
+    pub(crate) summary: String,
+    /// Whether it is marked as changed.
+    pub(crate) is_changed: bool,
     pub(crate) input: FieldInput,
     pub(crate) choices: Vec<FieldChoice>,
     pub(crate) explanation: String,
@@ -85,6 +93,21 @@ impl FormField {
     pub(super) fn preceding(&self) -> Option<usize> {
         let earlier = self.harmless().rfind(|(index, _)| Some(*index) < self.chosen());
         earlier.or_else(|| self.harmless().next_back()).map(|(index, _)| index)
+    }
+
+    /// The field with only the choices that contain each word of a text, the best first.
+    pub(super) fn narrowed(&self, text: &str) -> Self {
+        let text = text.trim().to_lowercase();
+        let mut field = self.clone();
+        field.choices.retain(|choice| {
+            let searched = format!("{} {}", choice.label, choice.detail).to_lowercase();
+            text.split_whitespace().all(|word| searched.contains(word))
+        });
+        field.choices.sort_by_cached_key(|choice| {
+            let label = choice.label.to_lowercase();
+            [label != text, !label.split(':').any(|part| part.starts_with(&text)), !label.contains(&text)]
+        });
+        field
     }
 
     /// The first harmless choice whose label begins with a text in lower case, or else contains it.

@@ -7,6 +7,7 @@ mod field;
 mod view;
 
 pub(crate) use field::{ChoiceRisk, FieldChoice, FieldInput, FormField};
+pub(crate) use view::FormView;
 
 use super::{Key, LineEdit};
 
@@ -33,6 +34,11 @@ enum FieldActivity {
     Typing(LineEdit),
     /// Its list is open, with the cursor on this choice.
     Picking(usize),
+    /// Its list is open, and has only the choices that match the text.
+    Searching {
+        line: LineEdit,
+        cursor: usize,
+    },
 }
 
 /// The selection and the unfinished input of a form.
@@ -47,6 +53,11 @@ pub(crate) struct Form {
 }
 
 impl Form {
+    /// A form that begins in the list of its first field, which is a [`FieldInput::Search`].
+    pub(crate) fn searching(cursor: usize) -> Self {
+        Self { activity: FieldActivity::Searching { line: LineEdit::default(), cursor }, ..Self::default() }
+    }
+
     /// The index of the selected field.
     pub(crate) fn selected(&self) -> usize {
         self.selected
@@ -56,12 +67,17 @@ impl Form {
         *self = Self { selected: index, ..Self::default() };
     }
 
+    /// Keeps the input of the selected field, which has another index now.
+    pub(crate) fn follow(&mut self, index: usize) {
+        self.selected = index;
+    }
+
     pub(crate) fn is_typing(&self) -> bool {
         matches!(self.activity, FieldActivity::Typing(_))
     }
 
     pub(crate) fn is_picking(&self) -> bool {
-        matches!(self.activity, FieldActivity::Picking(_))
+        matches!(self.activity, FieldActivity::Picking(_) | FieldActivity::Searching { .. })
     }
 
     /// Handles a key. Enter submits the form only if all fields are valid; otherwise it selects the first invalid one.
@@ -77,11 +93,15 @@ impl Form {
             return self.press_in_list(key, cursor, field);
         }
         match key {
+            _ if self.is_picking() => return self.press_in_search(key, field),
             Key::Enter => return self.submit(fields),
             Key::Esc => return Some(FormAction::Leave),
             _ if field.input == FieldInput::Menu => return self.choose(key, field),
             Key::Tab | Key::Down => self.select((self.selected + 1) % fields.len()),
             Key::BackTab | Key::Up => self.select((self.selected + fields.len() - 1) % fields.len()),
+            Key::PageDown => self.select((self.selected + PAGE_ROWS).min(fields.len() - 1)),
+            Key::PageUp => self.select(self.selected.saturating_sub(PAGE_ROWS)),
+            _ if field.input == FieldInput::Search => return self.begin_search(key, field),
             Key::Char(' ') if self.can_open_list(field) => {
                 self.search.clear();
                 self.activity = FieldActivity::Picking(field.chosen().or_else(|| field.following()).unwrap_or(0));
@@ -147,16 +167,41 @@ impl Form {
                 return None;
             }
             Key::Enter | Key::Char(' ') => return field.choices.get(cursor).map(|choice| self.pick(choice)),
-            Key::Down | Key::Tab => cursor + 1,
-            Key::Up | Key::BackTab => cursor.saturating_sub(1),
-            Key::PageDown => cursor + PAGE_ROWS,
-            Key::PageUp => cursor.saturating_sub(PAGE_ROWS),
-            Key::Home => 0,
-            Key::End => usize::MAX,
             Key::Char(typed) => self.find(typed, field)?,
-            _ => cursor,
+            _ => moved_cursor(key, cursor)?,
         };
         self.activity = FieldActivity::Picking(moved.min(field.choices.len().saturating_sub(1)));
+        None
+    }
+
+    fn begin_search(&mut self, key: Key, field: &FormField) -> Option<FormAction> {
+        self.activity = match key {
+            Key::Char(' ') => {
+                FieldActivity::Searching { line: LineEdit::default(), cursor: field.chosen().unwrap_or(0) }
+            }
+            Key::Char(typed) if !typed.is_control() => {
+                FieldActivity::Searching { line: LineEdit::new(&typed.to_string()), cursor: 0 }
+            }
+            Key::Backspace | Key::Delete | Key::Ctrl('u') => return Some(FormAction::Change(String::new())),
+            _ => return None,
+        };
+        None
+    }
+
+    fn press_in_search(&mut self, key: Key, field: &FormField) -> Option<FormAction> {
+        let FieldActivity::Searching { line, cursor } = &mut self.activity else { return None };
+        let choices = field.narrowed(line.text()).choices;
+        if let Some(moved) = moved_cursor(key, *cursor) {
+            *cursor = moved.min(choices.len().saturating_sub(1));
+        } else if key == Key::Enter {
+            let typed = FieldChoice::new(line.text().trim(), "");
+            let choice = choices.get(*cursor).unwrap_or(&typed);
+            return Some(self.pick(choice));
+        } else if key == Key::Esc {
+            self.select(self.selected);
+        } else if line.press(key) {
+            *cursor = 0;
+        }
         None
     }
 
@@ -175,5 +220,18 @@ impl Form {
             self.search = typed.to_lowercase().collect();
         }
         field.matching(&self.search)
+    }
+}
+
+/// Where a key moves the cursor of a list, which can be past its end.
+fn moved_cursor(key: Key, cursor: usize) -> Option<usize> {
+    match key {
+        Key::Down | Key::Tab => Some(cursor + 1),
+        Key::Up | Key::BackTab => Some(cursor.saturating_sub(1)),
+        Key::PageDown => Some(cursor + PAGE_ROWS),
+        Key::PageUp => Some(cursor.saturating_sub(PAGE_ROWS)),
+        Key::Home => Some(0),
+        Key::End => Some(usize::MAX),
+        _ => None,
     }
 }

@@ -8,10 +8,11 @@
 //! ```
 
 use super::{ChoiceRisk, FieldActivity, FieldChoice, FieldInput, Form, FormField};
-use crate::app::{Line, LineEdit, PageBuilder, Tone, padded};
+use crate::app::{Line, LineEdit, PageBuilder, Tone, cut, padded};
 
+const MIN_WIDTH_WITH_SUMMARIES: usize = 96;
 const MIN_LABEL_WIDTH: usize = 13;
-const MAX_LABEL_WIDTH: usize = 24;
+const MAX_LABEL_WIDTH: usize = 28;
 
 /// The columns of the cursor before a label, and of the gap after it.
 const LABEL_MARGINS: usize = 4;
@@ -27,8 +28,9 @@ pub(crate) struct FormView {
     pub(crate) cursor_row: usize,
     /// The column at which the values begin.
     pub(crate) value_column: usize,
-    /// The text field that is drawn in the row of the cursor.
+    /// The text field that is drawn in the row of the selected field.
     pub(crate) input: Option<LineEdit>,
+    pub(crate) input_row: usize,
     /// Whether some rows are scrolled out.
     pub(crate) is_cut: bool,
 }
@@ -39,18 +41,29 @@ impl Form {
         let label_width = widest(fields.iter().map(|field| &field.label)).clamp(MIN_LABEL_WIDTH, MAX_LABEL_WIDTH);
         let mut view = FormView { value_column: label_width + LABEL_MARGINS, ..FormView::default() };
         let mut end_of_selected = 0;
+        let mut section = "";
         for (index, field) in fields.iter().enumerate() {
+            if core::mem::replace(&mut section, field.section) != field.section {
+                view.lines.extend((index > 0).then(Line::default));
+                view.lines.push(Line::of(Tone::Title, section));
+            }
             if index == self.selected {
+                view.input_row = view.lines.len();
                 self.put_selected(field, &mut view, width, rows);
                 end_of_selected = view.lines.len();
             } else {
-                view.lines.push(Line::plain(format!("  {}  ", padded(&field.label, label_width))).joined(value(field)));
+                let sign = if field.is_changed { Line::of(Tone::Warn, "◆ ") } else { Line::plain("  ") };
+                let line = sign.then(padded(&field.label, label_width) + "  ").joined(value(field));
+                view.lines.push(with_summary(line, field, width));
                 if !field.value.is_empty() {
                     put_problem(field, &mut view, width);
                 }
             }
         }
-        let first = end_of_selected.saturating_sub(rows).min(view.cursor_row);
+        // The next fields stay in view, so that a long form does not seem to end at the cursor.
+        let ahead = (end_of_selected + rows / 3).min(view.lines.len()).saturating_sub(rows).min(view.input_row);
+        let first = end_of_selected.saturating_sub(rows).max(ahead).min(view.cursor_row);
+        view.input_row = view.input_row.saturating_sub(first);
         view.is_cut = view.lines.len() > rows;
         view.lines.drain(..first);
         view.lines.truncate(rows);
@@ -70,6 +83,15 @@ impl Form {
             FieldActivity::Picking(cursor) => {
                 view.lines.push(label);
                 return put_list(field, *cursor, view, width, rows.saturating_sub(LIST_MARGINS).max(1));
+            }
+            FieldActivity::Searching { line, cursor } => {
+                view.lines.push(label);
+                view.input = Some(line.clone());
+                let found = field.narrowed(line.text());
+                if found.choices.is_empty() {
+                    return view.lines.push(Line::of(Tone::Dim, "  no match"));
+                }
+                return put_list(&found, *cursor, view, width, rows.saturating_sub(LIST_MARGINS).max(1));
             }
             FieldActivity::Typing(line) => {
                 view.lines.push(label);
@@ -107,6 +129,7 @@ impl Form {
         let own = match field.input {
             FieldInput::Menu => Some(("Up Down", "choose")),
             FieldInput::Switch => Some(("Space", "switch")),
+            FieldInput::Search => Some(("Space", "list")),
             _ => self.can_open_list(field).then_some(("Space", "list")),
         };
         own.into_iter().chain((fields.len() > 1).then_some(("Up Down", "field"))).collect()
@@ -138,12 +161,20 @@ fn value(field: &FormField) -> Line {
     let chosen = field.chosen().and_then(|index| field.choices.get(index));
     let text = match chosen {
         Some(choice) => Line::of(Tone::Accent, &choice.label),
-        None if field.value.is_empty() => Line::of(Tone::Dim, field.placeholder),
+        None if field.value.is_empty() => Line::of(Tone::Dim, &field.placeholder),
         None if field.input == FieldInput::Masked => Line::of(Tone::Accent, "*".repeat(field.value.chars().count())),
         None => Line::of(Tone::Accent, &field.value),
     };
     let detail = chosen.map(|choice| Line::of(choice.detail_tone(), format!(" {}", choice.detail.trim_start())));
     text.then(if field.choices.is_empty() { "" } else { " ▾" }).joined(detail.unwrap_or_default())
+}
+
+fn with_summary(line: Line, field: &FormField, width: usize) -> Line {
+    let gap = (width / 2).saturating_sub(line.columns());
+    if gap < 2 || width < MIN_WIDTH_WITH_SUMMARIES || field.summary.is_empty() {
+        return line;
+    }
+    line.then(" ".repeat(gap)).and(Tone::Dim, cut(&field.summary, width / 2))
 }
 
 fn put_problem(field: &FormField, view: &mut FormView, width: usize) {
