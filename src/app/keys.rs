@@ -1,6 +1,6 @@
 //! Keys → commands → changes to the screen, or effects.
 
-use super::{App, ClusterKind, Command, Effect, HelpGroup, Key, KeyTarget, LineEdit, Overlay, Subject};
+use super::{App, ClusterKind, Command, ConfigCommand, Effect, HelpGroup, Key, KeyTarget, LineEdit, Overlay, Subject};
 use crate::wire::NodeKey;
 
 impl App {
@@ -15,7 +15,7 @@ impl App {
             Key::Char('q') => {}
             _ => self.actions.cancel_quit(),
         }
-        if too_small {
+        if too_small || (self.is_config_on_top() && self.press_config(key)) {
             return;
         }
         let handled = match self.context.screen.overlays.last_mut() {
@@ -43,6 +43,9 @@ impl App {
             Some(Overlay::Stage) => Self::moves_hidden_selection(key),
             _ => false,
         };
+        if let Some(command) = ConfigCommand::of_key(key).filter(|_| !handled) {
+            return self.run_config_command(command);
+        }
         // Hidden rows are not changed.
         let hidden = !self.context.screen.overlays.is_empty();
         let command = Command::of_key(key).filter(|command| !hidden || !affects_rows(*command));
@@ -59,14 +62,17 @@ impl App {
         if self.live().is_recorded() && !self.has_command(command) {
             return self.context.notify("this needs a live cluster");
         }
+        if self.is_config_on_top() && (self.run_on_config(command) || affects_rows(command)) {
+            return;
+        }
         let screen = &mut self.context.screen;
         match command {
             Command::Focus(pane) => {
-                screen.overlays.clear();
                 screen.focus = pane;
+                self.close_all_pages();
             }
             Command::NextPane | Command::PreviousPane => {
-                screen.overlays.clear();
+                self.close_all_pages();
                 self.focus_next(if command == Command::NextPane { 1 } else { -1 });
             }
             Command::Up | Command::Down | Command::PageUp | Command::PageDown | Command::First | Command::Last => {
@@ -78,7 +84,7 @@ impl App {
                 if let (true, Some(subject)) = (self.context.screen.overlays.is_empty(), self.selected()) {
                     self.context.screen.open(Overlay::Details { subject, scroll: 0 });
                 }
-                self.queries.poll_clear_preview(true, &mut self.context);
+                self.renew_removal_preview();
             }
             Command::Back => self.back(),
             Command::Zoom => screen.zoomed = !screen.zoomed,
@@ -141,9 +147,18 @@ impl App {
             Command::Suspend => self.context.effects.push(Effect::Suspend),
             Command::Quit => {
                 if screen.overlays.pop().is_none() {
-                    self.request_quit();
+                    self.quit_unless_collecting();
                 }
             }
+        }
+    }
+
+    /// `q` also closes pages, so one too many must not lose the collected changes.
+    fn quit_unless_collecting(&mut self) {
+        if self.collected_edits().is_empty() || self.actions.is_running() {
+            self.request_quit();
+        } else {
+            self.context.notify("collected changes not applied: A previews them, Ctrl-C quits without them");
         }
     }
 
@@ -165,7 +180,7 @@ impl App {
         if let Some(missing) = self.missing_subject() {
             return self.context.notify(format!("{missing} no longer exists"));
         }
-        let on_rows = self.context.screen.overlays.is_empty();
+        let on_rows = self.context.screen.overlays.is_empty() && !self.shows_config();
         if on_rows && self.context.is_too_soon(KeyTarget::Row) {
             return;
         }
@@ -312,12 +327,12 @@ impl App {
     }
 
     fn open_filter(&mut self) {
-        let screen = &mut self.context.screen;
-        match screen.overlays.last_mut() {
+        match self.context.screen.overlays.last_mut() {
             Some(Overlay::Help { scroll }) => *scroll = 0,
             Some(overlay) if overlay.is_filtered() => {}
-            _ => screen.overlays.clear(),
+            _ => self.close_all_pages(),
         }
+        let screen = &mut self.context.screen;
         let line = LineEdit::new(screen.filter_mut());
         screen.open(Overlay::FilterInput { line });
     }
@@ -368,7 +383,7 @@ impl App {
             Key::Tab => {
                 if let Some(completion) = offered.get(chosen.unwrap_or(0)) {
                     // The next key begins the next word.
-                    let line = LineEdit::new(&format!("{} ", completion.words.trim_end()));
+                    let line = super::palette::continued(&completion.words);
                     self.open_palette(line);
                 }
             }
@@ -377,7 +392,7 @@ impl App {
                 let input = picked.as_deref().unwrap_or(line.text()).trim().to_owned();
                 // An action without its arguments is completed, not run.
                 if picked.is_some() && self.needs_arguments(&input) {
-                    return self.open_palette(LineEdit::new(&format!("{input} ")));
+                    return self.open_palette(super::palette::continued(&input));
                 }
                 self.context.screen.overlays.pop();
                 self.run_input(&input);

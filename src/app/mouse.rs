@@ -20,6 +20,9 @@ impl App {
                 }
             }
             Mouse::Wheel(Hit::Pane(pane, _), delta) => self.move_selection(pane, isize::from(delta)),
+            Mouse::Wheel(Hit::Overlay, delta) if self.is_config_on_top() => {
+                self.scroll_config(isize::from(delta));
+            }
             Mouse::Wheel(Hit::Overlay, delta) => {
                 self.scroll_overlay(isize::from(delta));
             }

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::navigate::delta;
-use super::{App, COMMANDS, Command, Effect, HelpGroup, LineEdit, Overlay, Pane, Row, Subject};
+use super::{App, COMMANDS, CONFIG_KEYS, Command, ConfigCommand, shown_by, Effect, HelpGroup, LineEdit, Overlay, Pane, Row, Subject};
 use crate::action;
 use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::wire::NodeKey;
@@ -47,6 +47,12 @@ const ALIASES: &[(&str, Command)] = &[
     ("q", Command::Quit),
 ];
 
+/// The line after a completion was taken. A value follows its `=` directly.
+pub(super) fn continued(completion: &str) -> LineEdit {
+    let completion = completion.trim_end();
+    LineEdit::new(&format!("{completion}{}", if completion.ends_with('=') { "" } else { " " }))
+}
+
 /// The command with this name; `None`: an action, or unknown.
 fn command_of(input: &str) -> Option<Command> {
     let input = input.to_lowercase();
@@ -68,10 +74,14 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
         app.has_command(entry.command) && allowed && !is_key_only(entry.command)
     });
     let mut offers: Vec<Completion> = builtin.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();
+    let of_config = CONFIG_KEYS.iter().filter(|row| row.command == ConfigCommand::Show || !app.is_read_only());
+    offers.extend(of_config.map(|row| offer(row.word.to_owned(), row.doc)));
     let aliases = ALIASES.iter().filter_map(|(text, command)| Some(offer((*text).to_owned(), command.entry()?.doc)));
     offers.extend(aliases);
     if !app.is_read_only() {
-        offers.extend(action::completions(typed, app.situation()).into_iter().map(|(text, doc)| offer(text, doc)));
+        let mut actions = action::completions(&typed.to_lowercase(), app.situation());
+        actions.extend(action::edit_completions(typed, app.document_with_collected().as_deref(), &app.context.cluster.agents));
+        offers.extend(actions.into_iter().map(|(text, doc)| offer(text, doc)));
     }
     offers.extend(app.unmonitored().map(|name| offer(format!("watch {name}"), &format!("monitor node {name}"))));
     let (mut shown, mut questions) = (BTreeSet::new(), Vec::new());
@@ -81,6 +91,7 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
         if shown.insert(name.to_owned()) {
             offers.push(offer(format!("show {name}"), &format!("show details of this {kind}")));
             if kind == "resource" {
+                questions.push(offer(format!("config {name}"), "show its configuration, and what it needs"));
                 questions.push(offer(format!("why {name}"), "show why it runs where it does"));
             }
             questions.push(offer(format!("logs {name}"), "show its last log lines"));
@@ -135,8 +146,8 @@ fn distance(command: &str, typed: &str) -> Option<usize> {
 
 /// The completions that a measure accepts, best first.
 fn ranked(app: &App, typed: &str, measure: fn(&str, &str) -> Option<usize>) -> Vec<(usize, Completion)> {
+    let all = candidates(app, typed.trim_start()).into_iter();
     let typed = typed.trim_start().to_lowercase();
-    let all = candidates(app, &typed).into_iter();
     let mut ranked: Vec<_> =
         all.filter_map(|offer| Some((measure(&offer.words.to_lowercase(), &typed)?, offer))).collect();
     ranked.sort_by_key(|(rank, _)| *rank);
@@ -146,6 +157,12 @@ fn ranked(app: &App, typed: &str, measure: fn(&str, &str) -> Option<usize>) -> V
 impl App {
     /// Opens the palette with this text. The completions stay as shown until the text changes.
     pub(super) fn open_palette(&mut self, line: LineEdit) {
+        if !self.is_read_only() && action::is_edit(line.text()) {
+            self.context.want_cib();
+            if let Some(question) = action::completion_question(line.text(), self.document_with_collected().as_deref()) {
+                self.context.want_agent(question);
+            }
+        }
         let offered =
             ranked(self, line.text(), rank).into_iter().map(|(_, offer)| offer).take(MAX_COMPLETIONS).collect();
         self.context.screen.open(Overlay::Palette { line, offered, chosen: None });
@@ -159,6 +176,15 @@ impl App {
             Some(Command::Quit) => return self.request_quit(),
             Some(command) => return self.run(command),
             None => {}
+        }
+        if let Some(names) = shown_by(&input.split_whitespace().collect::<Vec<_>>()) {
+            return self.open_config(names.into_iter().map(str::to_owned).collect(), None);
+        }
+        if let Some(command) = ConfigCommand::of_word(input) {
+            return self.run_config_command(command);
+        }
+        if self.run_edit_input(input) {
+            return;
         }
         match action::parse(input, self.situation()) {
             Ok(intent) => return self.begin_action(&intent),
@@ -188,6 +214,9 @@ impl App {
 
     /// Whether the input is an action without all its arguments.
     pub(super) fn needs_arguments(&self, input: &str) -> bool {
+        if let Some(request) = action::parse_request(input, self.situation()).filter(|_| command_of(input).is_none()) {
+            return request.is_err() || input.ends_with('=');
+        }
         command_of(input).is_none()
             && matches!(action::parse(input, self.situation()), Err(action::SyntaxError::Wrong { .. }))
     }

@@ -12,7 +12,10 @@ pub fn event(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> {
         Raw::Mouse(mouse) => {
             let hit = ui::hit(app, appearance, mouse.column, mouse.row);
             match mouse.kind {
-                MouseEventKind::Down(MouseButton::Left) => Some(Event::Mouse(Mouse::Click(hit))),
+                MouseEventKind::Down(MouseButton::Left) => {
+                    let key = ui::config_key_at(app, *appearance, mouse.column, mouse.row);
+                    Some(key.map_or(Event::Mouse(Mouse::Click(hit)), Event::Key))
+                }
                 MouseEventKind::ScrollUp => Some(Event::Mouse(Mouse::Wheel(hit, -3))),
                 MouseEventKind::ScrollDown => Some(Event::Mouse(Mouse::Wheel(hit, 3))),
                 _ => None,

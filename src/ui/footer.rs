@@ -10,7 +10,9 @@ use super::scene::Scene;
 use super::symbols;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, fit, put, put_line, width};
-use crate::app::{Command, FooterKey, Line, Overlay, Pane, StatusLine, Tone, clock, first_fitting, units};
+use crate::app::{
+    Command, ConfigCommand, FooterKey, Key, Line, Overlay, Pane, StatusLine, Tone, clock, first_fitting, units,
+};
 
 /// The largest width of the target's name.
 const MAX_TARGET_WIDTH: usize = 24;
@@ -18,12 +20,18 @@ const MAX_TARGET_WIDTH: usize = 24;
 /// The columns between two keys.
 const GAP: u16 = 2;
 
-/// Below this width, the key of the palette makes room for the keys of the selection.
+/// Below this width, the keys of the palette and of the configuration make room for the keys of the selection.
 const MIN_WIDTH_WITH_PALETTE: u16 = 100;
+
+#[derive(Clone, Copy)]
+pub(super) enum FooterCommand {
+    Monitor(Command),
+    Config(ConfigCommand),
+}
 
 /// A key of the footer, with its place.
 struct KeyHint {
-    command: Command,
+    command: FooterCommand,
     line: Line,
     area: Rect,
 }
@@ -46,7 +54,7 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
         put_line(buffer, regions.footer, &line, scene);
         return;
     }
-    if !scene.app.screen().overlays.is_empty() {
+    if !scene.app.screen().overlays.is_empty() || scene.app.shows_config() {
         return;
     }
     for hint in key_hints(regions.footer, scene) {
@@ -55,9 +63,13 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
 }
 
 /// The command of the key at a place.
-pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Option<Command> {
+pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Option<FooterCommand> {
     let screen = scene.app.screen();
-    if !regions.footer.contains(at) || !screen.overlays.is_empty() || screen.notice.is_some() {
+    if !regions.footer.contains(at)
+        || !screen.overlays.is_empty()
+        || screen.notice.is_some()
+        || scene.app.shows_config()
+    {
         return None;
     }
     key_hints(regions.footer, scene).into_iter().find(|hint| hint.area.contains(at)).map(|hint| hint.command)
@@ -66,6 +78,16 @@ pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> 
 fn key_line(key: FooterKey) -> Line {
     let name = key.command.entry().and_then(|entry| entry.keys.first()).map(|key| key.label());
     Line::of(Tone::Key, name.unwrap_or_default()).then(format!(" {}", key.label))
+}
+
+/// A key for the configuration, at the start of `free`.
+fn config_hint(command: ConfigCommand, label: &str, free: Rect) -> KeyHint {
+    let line = Line::of(Tone::Key, command.key().map(Key::label).unwrap_or_default()).then(format!(" {label}"));
+    KeyHint {
+        command: FooterCommand::Config(command),
+        area: Rect { width: columns(&line).min(free.width), ..free },
+        line,
+    }
 }
 
 /// The keys of the program at the right, and as many others as fit at the left. The first action names its target.
@@ -77,7 +99,18 @@ fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
         let line = key_line(key);
         let area = after(free, free.width.saturating_sub(columns(&line)));
         free.width = free.width.saturating_sub(area.width + GAP);
-        hints.push(KeyHint { command: key.command, line, area });
+        hints.push(KeyHint { command: FooterCommand::Monitor(key.command), line, area });
+    }
+    if row.width >= MIN_WIDTH_WITH_PALETTE {
+        let mut hint = config_hint(ConfigCommand::Show, "config", free);
+        hint.area.x = free.right().saturating_sub(hint.area.width);
+        free.width = free.width.saturating_sub(hint.area.width + GAP);
+        hints.push(hint);
+    }
+    if let Some((command, label)) = scene.app.likely_config_key() {
+        let hint = config_hint(command, &label, free);
+        free = after(free, hint.area.width + GAP);
+        hints.push(hint);
     }
     let mut target = scene.app.target();
     for key in scene.app.footer_keys() {
@@ -94,7 +127,7 @@ fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
         }
         let area = Rect { width: columns(&line), ..free };
         free = after(free, area.width + GAP);
-        hints.push(KeyHint { command: key.command, line, area });
+        hints.push(KeyHint { command: FooterCommand::Monitor(key.command), line, area });
     }
     hints
 }

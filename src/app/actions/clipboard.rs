@@ -1,6 +1,7 @@
 //! Copies to the terminal's clipboard: the commands of an action, or the text of a page.
 
 use super::Stage;
+use crate::action::editing::EditNeed;
 use crate::action::{ActionPlan, Danger};
 use crate::app::{App, Effect, Key, Overlay, page};
 use crate::model::Text;
@@ -19,7 +20,7 @@ impl App {
     pub(in crate::app) fn is_copy_key(&self, key: Key) -> bool {
         let typing = match self.actions().current().map(|current| &current.stage) {
             Some(Stage::Ready { plan, .. }) => !plan.refused() && plan.confirmation.danger > Danger::Confirm,
-            _ => false,
+            _ => matches!(self.edit_need(), Some(EditNeed::Prompt(_))),
         };
         key == Key::Ctrl('y') || (key == Key::Char('Y') && !typing)
     }
@@ -28,7 +29,8 @@ impl App {
     pub(in crate::app) fn copy(&mut self) {
         let top = self.context.screen.overlays.last();
         let action = self.actions.current().filter(|_| matches!(top, Some(Overlay::Action { .. })));
-        let plan = action.and_then(|current| current.stage.plan());
+        // The commands of a change are of no use without their patches, which can contain secrets.
+        let plan = action.and_then(|current| current.stage.plan()).filter(|plan| !plan.is_edit());
         let commands: Vec<String> = plan.into_iter().flat_map(ActionPlan::commands).map(ToString::to_string).collect();
         if commands.iter().any(|command| Text::new(command).as_str() != command) {
             return self.context.notify("not copied: a command contains control characters");
@@ -45,7 +47,7 @@ impl App {
         let details = || self.selected().map(|subject| Overlay::Details { subject, scroll: 0 });
         let shown = self.context.screen.overlays.last().cloned().or_else(details);
         let width = if let Some(Overlay::Help { .. }) = shown { HELP_WIDTH } else { PAGE_WIDTH };
-        let Some(page) = shown.and_then(|shown| page(self, &shown, width)) else {
+        let Some(page) = self.config_to_copy(width).or_else(|| page(self, &shown?, width)) else {
             return self.context.notify("nothing to copy");
         };
         let (mut text, mut copied) = (page.title, 0);

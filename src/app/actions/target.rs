@@ -8,6 +8,7 @@ impl App {
     /// of the page. Empty if the page on top has no subject.
     pub(in crate::app) fn targets(&self) -> Vec<Subject> {
         match self.screen().overlays.last() {
+            None if self.shows_config() => self.config_subject().into_iter().collect(),
             None => self.marked_or_selected(),
             Some(Overlay::Details { subject, .. }) => vec![subject.clone()],
             Some(Overlay::Why { .. }) => {
@@ -50,7 +51,7 @@ impl App {
         }
     }
 
-    fn resource_row(&self, id: &ResourceId) -> Option<Subject> {
+    pub(in crate::app) fn resource_row(&self, id: &ResourceId) -> Option<Subject> {
         let (place, _) = ResourcePath { place: Vec::new(), id: id.clone() }
             .find(&self.cluster().state().status.as_deref()?.resources)?;
         Some(Subject::Resource(ResourcePath { place, id: id.clone() }))
@@ -104,7 +105,7 @@ impl App {
 
     /// Whether the page on top hides the target of actions.
     pub(in crate::app) fn hides_target(&self) -> bool {
-        !self.screen().overlays.is_empty() && self.targets().is_empty()
+        (self.shows_config() || !self.screen().overlays.is_empty()) && self.targets().is_empty()
     }
 
     /// The top-level resource of a row, and the ID for actions on the row: members of a group have their own, else it is the ID

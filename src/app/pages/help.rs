@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::app::{App, COMMANDS, Command, CommandEntry, HelpGroup, Key, Overlay, Pane, Subject};
+use crate::app::{
+    App, COMMANDS, CONFIG_KEYS, Command, CommandEntry, ConfigCommand, HelpGroup, Key, Overlay, Pane, Subject,
+};
 
 /// From this width on, the help has two columns.
 const TWO_COLUMN_WIDTH: usize = 100;
@@ -39,6 +41,18 @@ const PAGE_KEYS: &[(&str, &str)] = &[
     ("/", "help, per-node view, events, logs, commands, raw output: filter"),
     ("Tab Enter", "palette: complete, run"),
     ("Esc q", "close the page"),
+];
+
+/// The keys on the page of the configuration, and in its forms.
+const CONFIG_PAGE_KEYS: &[(&str, &str)] = &[
+    ("Enter", "show what an entry inherits and needs; go to where a value is set"),
+    ("/", "search for entries and values that contain each word"),
+    ("Tab", "go to the next section (Shift-Tab: previous)"),
+    ("Left Right", "hide or show all values"),
+    ("w L t f", "the keys of the overview act on the selected resource or node"),
+    ("Ctrl-S", "form: collect the change, to apply it together with the next ones"),
+    ("Ctrl-F", "form: find a field by its name or description"),
+    ("Ctrl-U", "form: clear a field, which removes its setting"),
 ];
 
 /// What the mouse does.
@@ -128,6 +142,11 @@ fn sections(app: &App, width: usize) -> Vec<HelpSection> {
         let rows = entries.map(HelpRow::of_command).collect();
         sections.push(HelpSection { heading: group.word().to_owned(), rows, has_short_rows: true });
     }
+    let of_config = CONFIG_KEYS.iter().filter(|row| row.command == ConfigCommand::Show || !app.is_read_only());
+    let rows = of_config
+        .map(|row| HelpRow { palette_word: row.word, ..HelpRow::new(Tone::Key, &row.key.to_string(), row.doc) });
+    let config = HelpSection { heading: "Configuration".to_owned(), rows: rows.collect(), has_short_rows: true };
+    sections.insert(if app.shows_config() { 1 } else { 2 }, config);
     for (heading, rows) in [
         ("On pages", rows_of(Tone::Key, PAGE_KEYS)),
         ("Mouse", rows_of(Tone::Key, MOUSE)),
@@ -152,6 +171,10 @@ fn current_keys(app: &App, width: usize) -> HelpSection {
     let screen = app.screen();
     let below = screen.overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. })).last();
     let Some(overlay) = below else {
+        if app.shows_config() {
+            let rows = rows_of(Tone::Key, CONFIG_PAGE_KEYS);
+            return HelpSection { heading: "This page: configuration".to_owned(), rows, has_short_rows: false };
+        }
         let common = [Command::Open, Command::Filter, Command::Zoom, Command::NextPane, Command::Palette];
         let rows = command_rows(app, &[commands_of(screen.focus), &common].concat());
         return HelpSection { heading: format!("This pane: {}", screen.focus.title()), rows, has_short_rows: true };

@@ -1,6 +1,7 @@
 //! Overlays over the overview: text pages and small boxes.
 
 mod boxes;
+mod config;
 mod filter;
 mod page;
 mod palette;
@@ -28,12 +29,12 @@ fn is_page(overlay: &Overlay) -> bool {
 
 /// Whether the overview is hidden.
 pub(super) fn hides_overview(scene: &Scene<'_>) -> bool {
-    top_page(scene).is_some()
+    top_page(scene).is_some() || scene.app.shows_config()
 }
 
 /// Draws the overlays and their keys; returns the place of the text cursor, if there is one.
 pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) -> Option<Position> {
-    let mut cursor = None;
+    let mut cursor = if top_page(scene).is_none() { config::draw(buffer, regions, scene) } else { None };
     let mut keys = None;
     for overlay in scene.app.screen().overlays.iter().skip(top_page(scene).unwrap_or(0)) {
         let place = area(overlay, regions, scene);

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use clap::CommandFactory as _;
-use hatui::app::COMMANDS;
+use hatui::app::{COMMANDS, CONFIG_KEYS};
 use hatui::cli::Cli;
 
 /// The page in roff.
@@ -27,6 +27,9 @@ pub(crate) fn page() -> std::io::Result<String> {
     for entry in COMMANDS {
         let keys: Vec<_> = entry.keys.iter().map(|key| roff(&key.label())).collect();
         let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{} (palette: {})", keys.join(", "), roff(entry.doc), roff(entry.word));
+    }
+    for row in CONFIG_KEYS {
+        let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{} (palette: {})", roff(&row.key.to_string()), roff(row.doc), row.word);
     }
     text.push_str(TAIL);
     Ok(text)

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use hatui::app::{COMMANDS, HelpGroup};
+use hatui::app::{COMMANDS, CONFIG_KEYS, HelpGroup};
 use hatui::config::Config;
 use hatui::model::findings::rule_names;
 use regex::Regex;
@@ -76,8 +76,11 @@ fn keys_are_those_of_the_help() {
         });
         format!("## {}\n\n{}", group.word(), table(&["key", "name", "effect"], rows))
     });
+    let of_config = CONFIG_KEYS.iter().map(|row| format!("`{}` | `{}` | {}", row.key, row.word, row.doc));
     let parts = [
         ("keys", sections.join("\n")),
+        ("config keys", table(&["key", "name", "effect"], of_config)),
+        ("config page keys", help_table("CONFIG_PAGE_KEYS", &["keys", "effect"])),
         ("page keys", help_table("PAGE_KEYS", &["keys", "effect"])),
         ("mouse", help_table("MOUSE", &["mouse", "effect"])),
     ];

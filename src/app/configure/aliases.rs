@@ -1,0 +1,74 @@
+//! The commands of pcs and crmsh that show the configuration.
+
+/// The commands of pcs that take `config`, `show` or `list`, with the section that each prints.
+const SUBJECTS: [(&str, &str); 15] = [
+    ("resource op defaults", "defaults"),
+    ("resource defaults", "defaults"),
+    ("constraint location", "location"),
+    ("constraint colocation", "colocation"),
+    ("constraint order", "order"),
+    ("constraint ticket", "ticket"),
+    ("stonith level", "fencing"),
+    ("node attribute", "nodes"),
+    ("node utilization", "nodes"),
+    ("resource utilization", "resources"),
+    ("constraint", "constraints"),
+    ("property", "properties"),
+    ("tag", "tags"),
+    ("alert", "alerts"),
+    ("acl", "acls"),
+];
+
+/// The options of pcs for more details. hatui always shows those.
+pub(crate) const DETAIL_OPTIONS: [&str; 2] = ["--full", "--all"];
+
+/// The ids and sections that a command shows, none for all; `None`: it is another command.
+pub(crate) fn shown_by<'t>(typed: &[&'t str]) -> Option<Vec<&'t str>> {
+    let without_tool = typed.iter().copied().skip_while(|token| matches!(*token, "pcs" | "crm"));
+    let tokens: Vec<&str> = without_tool.filter(|token| !DETAIL_OPTIONS.contains(token)).collect();
+    match tokens.as_slice() {
+        ["resource", "config" | "show"] => Some(vec!["resources"]),
+        ["stonith", "config" | "show"] => Some(vec!["fencing"]),
+        ["property", "config" | "show" | "list", ..] => Some(vec!["properties"]),
+        ["config" | "configure", "show", names @ ..]
+        | ["resource" | "stonith", "config" | "show" | "relations", names @ ..]
+        | ["constraint", "ref", names @ ..] => Some(names.to_vec()),
+        // `pcs config backup` and its like do something else.
+        ["config", names @ ..] if names.is_empty() || typed.first() == Some(&"config") => Some(names.to_vec()),
+        ["node", "attribute" | "utilization", name] | ["resource", "utilization", name] | ["tag", "config", name]
+            if !name.contains('=') =>
+        {
+            Some(vec![*name])
+        }
+        [subject @ .., "config" | "show" | "list"] | subject => {
+            let subject = subject.join(" ");
+            SUBJECTS.iter().find(|(known, _)| *known == subject).map(|(_, section)| vec![*section])
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shown(line: &str) -> Option<String> {
+        shown_by(&line.split(' ').collect::<Vec<_>>()).map(|names| names.join(" "))
+    }
+
+    #[test]
+    fn only_commands_that_change_nothing_lead_to_the_configuration() {
+        for (line, names) in [
+            ("pcs config", ""),
+            ("crm configure show web db", "web db"),
+            ("pcs resource config web", "web"),
+            ("constraint --full", "constraints"),
+            ("pcs constraint order config", "order"),
+            ("pcs resource op defaults", "defaults"),
+        ] {
+            assert_eq!(shown(line).as_deref(), Some(names), "{line}");
+        }
+        for line in ["pcs config restore a", "resource", "property set a=b", "constraint delete config", "show", ""] {
+            assert_eq!(shown(line), None, "{line}");
+        }
+    }
+}

@@ -1,0 +1,216 @@
+//! What the keys for edit, add, delete and undo do with the selection.
+
+use super::forms::{FormSubject, level_deletion, setting_verb, unsupported};
+use super::rows::RowTarget;
+use super::{ConfigCommand, ConfigListing, ConfigPage, FormPage, MenuPage};
+use crate::action::edits::EditCommand;
+use crate::action::{LiteralSecrets, parse_edit};
+use crate::app::{App, Command, KeyTarget, Overlay, Subject};
+use crate::model::Text;
+use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueKind};
+use crate::model::units::count;
+
+impl App {
+    pub(in crate::app) fn run_config_command(&mut self, command: ConfigCommand) {
+        match command {
+            ConfigCommand::Show => self.show_selection(),
+            _ if self.is_read_only() => self.context.notify("read-only: nothing can be changed"),
+            _ if self.actions.is_running() => self.context.notify("action still running (press a)"),
+            _ if self.context.paused.take().is_some() => {
+                self.context.notify("display resumed: check the current state, then press again");
+            }
+            ConfigCommand::Undo => match self.collected_edits().last().map(ToString::to_string) {
+                Some(last) => {
+                    self.drop_collected_edit();
+                    self.context.notify(format!("dropped: {last}"));
+                }
+                None => self.undo_edit(),
+            },
+            ConfigCommand::Send if self.collected_edits().is_empty() => {
+                self.context.notify("no collected changes: Ctrl-S in a form collects one");
+            }
+            ConfigCommand::Send => self.send_collected_edits(),
+            ConfigCommand::Edit | ConfigCommand::Add | ConfigCommand::Delete => self.change_selection(command),
+        }
+    }
+
+    /// The key that the footer of the overview offers before all others, with its label.
+    pub(crate) fn likely_config_key(&self) -> Option<(ConfigCommand, String)> {
+        match self.collected_edits().len() {
+            _ if self.is_read_only() || self.actions.is_running() => None,
+            0 => self.selected_fix().map(|_| (ConfigCommand::Edit, "fix".to_owned())),
+            changes => Some((ConfigCommand::Send, format!("apply {}", count(changes, "change")))),
+        }
+    }
+
+    /// The command of the edit that fixes a finding.
+    pub(super) fn fix_of(&self, subject: &Subject) -> Option<Vec<String>> {
+        let Subject::Finding(key) = subject else { return None };
+        let edit = self.cluster().problem(key)?.edit()?;
+        Some([edit.program().to_owned()].into_iter().chain(edit.arguments().iter().cloned()).collect())
+    }
+
+    fn selected_fix(&self) -> Option<Vec<String>> {
+        self.fix_of(self.targets().first()?)
+    }
+
+    /// The resource or node that is selected in the monitor, or that the selected finding is about.
+    fn selected_name(&self) -> Option<String> {
+        match self.targets_of(Command::Why).first()? {
+            Subject::Resource(path) => path.id.split(':').next().map(str::to_owned),
+            Subject::Node(name) => Some(name.to_string()),
+            _ => None,
+        }
+    }
+
+    /// The details of something lead to its own configuration, and the overview leads to the whole one.
+    fn show_selection(&mut self) {
+        let name = self.selected_name();
+        if let Some(Overlay::Details { .. } | Overlay::Why { .. }) = self.screen().overlays.last() {
+            return self.open_config(name.into_iter().collect(), None);
+        }
+        let has_moved = self.screen().selected.contains_key(&self.screen().focus);
+        self.open_config(Vec::new(), name.filter(|_| has_moved));
+    }
+
+    fn change_target(&self) -> Option<RowTarget> {
+        if self.is_config_on_top() {
+            return self.config.list()?.target().cloned();
+        }
+        match self.targets().as_slice() {
+            [Subject::Resource(path)] => self.config.listing.as_ref()?.resource(&path.id).map(RowTarget::of),
+            [Subject::Node(name)] => {
+                Some(RowTarget { entry: EntryKey { kind: ConfigKind::Node, id: Text::new(name) }, value: None })
+            }
+            _ => None,
+        }
+    }
+
+    fn change_selection(&mut self, command: ConfigCommand) {
+        if !self.shows_config() && self.screen().overlays.is_empty() && self.context.is_too_soon(KeyTarget::Row) {
+            return;
+        }
+        if let Some(fix) = self.selected_fix().filter(|_| command == ConfigCommand::Edit) {
+            return self.submit_arguments(&fix);
+        }
+        if let Some(Err(why)) = self.live().cib().whole() {
+            return self.context.notify(format!("cannot read the configuration: {why}"));
+        }
+        self.update_listing();
+        if self.config.listing.is_none() {
+            let name = self.selected_name();
+            self.config.waiting = (name.is_some() || command == ConfigCommand::Add).then_some(command);
+            return self.open_config(name.into_iter().collect(), None);
+        }
+        match self.change_target() {
+            target if command == ConfigCommand::Add => {
+                self.open_config_page(ConfigPage::Menu(MenuPage::to_add(target.as_ref())))
+            }
+            Some(target) if command == ConfigCommand::Edit => self.edit_row(target),
+            Some(target) => self.delete_row(&target),
+            None => self.context.notify("select one resource or node, or a row of the configuration (o)"),
+        }
+    }
+
+    fn edit_row(&mut self, target: RowTarget) {
+        let Some(value) = &target.value else { return self.open_form(FormSubject::Existing(target.entry), None) };
+        // The form of the entry overrides an inherited setting. An operation is changed only where it is written.
+        let is_setting = setting_verb(&target.entry, value.kind).is_some();
+        match obstacle(value).filter(|_| !(is_setting && value.inherited_from.is_some())) {
+            Some(obstacle) => self.context.notify(obstacle),
+            None if value.kind == ValueKind::Operation && target.entry.kind.is_resource() => {
+                let resource = target.entry.id.to_string();
+                self.open_form(FormSubject::Operation { resource, id: Some(value.id.to_string()) }, None);
+            }
+            None => self.open_form(FormSubject::Existing(target.entry), Some(value.name.to_string())),
+        }
+    }
+
+    /// Opens a form, at the field with this label.
+    pub(super) fn open_form(&mut self, subject: FormSubject, label: Option<String>) {
+        let Some(listing) = &self.config.listing else { return };
+        match FormPage::new(subject, label, listing, self.live()) {
+            Ok(form) => self.open_config_page(ConfigPage::Form(Box::new(form))),
+            Err(why) => self.context.notify(why),
+        }
+    }
+
+    fn delete_row(&mut self, target: &RowTarget) {
+        let Some(listing) = &self.config.listing else { return };
+        if target.value.is_none() && matches!(target.entry.kind, ConfigKind::Group | ConfigKind::Clone) {
+            return self.open_config_page(ConfigPage::Menu(MenuPage::to_delete(&target.entry)));
+        }
+        match deletion(target, listing) {
+            Ok(arguments) => self.submit_arguments(&arguments),
+            Err(why) => self.context.notify(why),
+        }
+    }
+
+    pub(super) fn submit_arguments(&mut self, arguments: &[String]) {
+        match parse_edit(arguments, LiteralSecrets::Refused) {
+            Ok(command) => self.submit_or_collect(vec![command]),
+            Err(error) => self.context.notify(error.to_string()),
+        }
+    }
+
+    /// A change can depend on the collected ones, so it joins them.
+    pub(super) fn submit_or_collect(&mut self, commands: Vec<EditCommand>) {
+        if self.collected_edits().is_empty() {
+            self.config.is_submitted = self.shows_config() && !self.actions.is_running();
+            self.submit_edit(commands);
+        } else {
+            self.collect_from_form(commands);
+        }
+    }
+
+    pub(super) fn collect_from_form(&mut self, commands: Vec<EditCommand>) {
+        self.collect_edit(commands);
+        if !self.are_collected_edits_refused() {
+            // The page says the same, and its keys are needed next.
+            self.context.screen.notice = None;
+        }
+        self.close_forms();
+        if !self.shows_config() {
+            self.open_config(Vec::new(), None);
+        }
+    }
+}
+
+/// Why a value cannot be changed in the entry that lists it.
+fn obstacle(value: &ConfigValue) -> Option<String> {
+    match value.inherited_from.as_ref().or(value.shared_with.as_ref()) {
+        Some(holder) => Some(format!("{} is set in {}: Enter goes there", value.name, holder.title())),
+        None => {
+            value.condition.as_ref().map(|_| "hatui cannot change a value with a rule: use pcs or crmsh".to_owned())
+        }
+    }
+}
+
+/// The command that deletes a row, or why there is none.
+pub(super) fn deletion(target: &RowTarget, listing: &ConfigListing) -> Result<Vec<String>, String> {
+    let EntryKey { kind, id } = &target.entry;
+    if let Some(value) = &target.value {
+        return obstacle(value).map_or_else(|| value_deletion(&target.entry, value), Err);
+    }
+    let subject = match kind {
+        ConfigKind::FenceLevel => {
+            return listing.document.root().find(id).map(level_deletion).ok_or_else(|| unsupported(&target.entry));
+        }
+        ConfigKind::FenceDevice => "stonith",
+        _ if kind.is_resource() => "resource",
+        _ if kind.is_constraint() => "constraint",
+        _ if kind.is_single() => return Err("select the value to delete".to_owned()),
+        _ => return Err(format!("hatui cannot delete {}: use pcs or crmsh", target.entry.title())),
+    };
+    Ok([subject, "delete", id].map(str::to_owned).to_vec())
+}
+
+fn value_deletion(entry: &EntryKey, value: &ConfigValue) -> Result<Vec<String>, String> {
+    if value.kind == ValueKind::Operation && entry.kind.is_resource() {
+        return Ok(["resource", "op", "delete", &value.id].map(str::to_owned).to_vec());
+    }
+    let verb = setting_verb(entry, value.kind);
+    let verb =
+        verb.ok_or_else(|| format!("hatui cannot delete {} of {}: use pcs or crmsh", value.name, entry.title()))?;
+    Ok(verb.into_iter().map(str::to_owned).chain([format!("{}=", value.name)]).collect())
+}

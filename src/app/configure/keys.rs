@@ -1,0 +1,105 @@
+//! The keys on the pages of the configuration.
+
+use super::form_page::FormOutcome;
+use super::menu::MenuOutcome;
+use super::{ConfigCommand, ConfigPage};
+use crate::app::navigate::delta;
+use crate::app::{App, Command, Key, LineEdit, Subject};
+use crate::model::listing::ConfigKind;
+use crate::model::{NodeName, ResourceId};
+
+impl App {
+    /// Handles a key; `false`: it has its usual meaning.
+    pub(in crate::app) fn press_config(&mut self, key: Key) -> bool {
+        self.config.waiting = None;
+        self.config.is_submitted = false;
+        let Some(listing) = self.config.listing.as_ref().filter(|_| !matches!(key, Key::Ctrl('l' | 'z'))) else {
+            return false;
+        };
+        match self.config.pages.last_mut() {
+            Some(ConfigPage::List(list)) if list.input.is_some() => list.type_search(key, listing),
+            Some(ConfigPage::List(_)) if key == Key::Delete => self.run_config_command(ConfigCommand::Delete),
+            Some(ConfigPage::List(_)) | None => return false,
+            Some(ConfigPage::Menu(menu)) => match menu.press(key, &self.context.cluster.agents) {
+                Some(MenuOutcome::Leave) => self.close_config_page(),
+                Some(MenuOutcome::Open(subject)) => self.open_form(subject, None),
+                Some(MenuOutcome::Agents(kind)) => {
+                    self.open_config_page(ConfigPage::Menu(super::MenuPage::of_agents(kind)))
+                }
+                Some(MenuOutcome::Run(arguments)) => self.submit_arguments(&arguments),
+                None => {}
+            },
+            Some(ConfigPage::Form(form)) => match form.press(key, listing, &self.context.cluster) {
+                Some(FormOutcome::Leave) => self.close_config_page(),
+                Some(FormOutcome::Notice(text)) => self.context.notify(text),
+                Some(FormOutcome::Submit(commands)) => self.submit_or_collect(commands),
+                Some(FormOutcome::Collect(commands)) => self.collect_from_form(commands),
+                None => {}
+            },
+        }
+        true
+    }
+
+    /// Runs a command of the monitor on the list; `false`: it has its usual meaning.
+    pub(in crate::app) fn run_on_config(&mut self, command: Command) -> bool {
+        let size = self.list_size();
+        let Some(ConfigPage::List(list)) = self.config.pages.last_mut() else { return false };
+        match command {
+            Command::Back if !list.selection.search.is_empty() => {
+                list.selection.search.clear();
+                self.fill_list();
+            }
+            Command::Back | Command::Quit => self.close_config_page(),
+            Command::Left | Command::Right => {
+                list.selection.is_outline = command == Command::Left;
+                self.fill_list();
+            }
+            Command::NextPane => list.move_by_section(1),
+            Command::PreviousPane => list.move_by_section(-1),
+            Command::Filter => list.input = Some(LineEdit::new(&list.selection.search)),
+            Command::Open => self.open_row(),
+            _ => return delta(command, size.height.saturating_sub(2)).is_some_and(|rows| self.scroll_config(rows)),
+        }
+        true
+    }
+
+    /// Moves the selection of the list on top; `false`: there is none.
+    pub(in crate::app) fn scroll_config(&mut self, rows: isize) -> bool {
+        let size = self.list_size();
+        let Some(ConfigPage::List(list)) = self.config.pages.last_mut() else { return false };
+        list.keep_scroll(size);
+        list.move_by(rows);
+        true
+    }
+
+    fn fill_list(&mut self) {
+        if let (Some(ConfigPage::List(list)), Some(listing)) = (self.config.pages.last_mut(), &self.config.listing) {
+            list.fill(listing);
+        }
+    }
+
+    /// The entry that Enter leads to: the selected one, or the one that sets the selected value.
+    pub(super) fn linked_entry(&self) -> Option<String> {
+        let list = self.config.list()?;
+        let target = list.target()?;
+        let holder =
+            target.value.as_ref().and_then(|value| value.inherited_from.as_ref().or(value.shared_with.as_ref()));
+        Some(holder.unwrap_or(&target.entry).id.to_string()).filter(|id| list.selection.names != [id.as_str()])
+    }
+
+    fn open_row(&mut self) {
+        if let Some(id) = self.linked_entry() {
+            self.open_config(vec![id], None);
+        }
+    }
+
+    /// The resource or node of the selected row, on which the keys of the monitor act.
+    pub(in crate::app) fn config_subject(&self) -> Option<Subject> {
+        let entry = &self.config.list()?.target()?.entry;
+        match entry.kind {
+            ConfigKind::Node => Some(Subject::Node(NodeName::new(&entry.id))),
+            kind if kind.is_resource() => self.resource_row(&ResourceId::new(&entry.id)),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,187 @@
+//! The configuration in the monitor: its pages, and the forms that change it.
+//!
+//! While these pages are open, they take the place of the overview. So the help, the palette and the preview of an edit open above
+//! them as above the panes, and a form is still there when its preview is closed.
+
+mod aliases;
+mod changes;
+mod command;
+mod form_page;
+mod forms;
+mod keys;
+mod list;
+mod listing;
+mod menu;
+mod rows;
+mod view;
+
+use core::fmt;
+use core::time::Duration;
+use std::sync::Arc;
+
+pub(crate) use aliases::{DETAIL_OPTIONS, shown_by};
+pub(crate) use command::ConfigCommand;
+pub use command::{CONFIG_KEYS, ConfigKey};
+pub(crate) use listing::ConfigListing;
+pub(crate) use rows::RowSelection;
+use view::{ConfigView, PageSize, ViewInput};
+
+use super::{App, Overlay};
+use crate::model::cib::{CibDocument, CibReading};
+use form_page::FormPage;
+use list::ListPage;
+use menu::MenuPage;
+
+/// How often the rules are evaluated again. They depend on the time, and on node attributes.
+const RULE_INTERVAL: Duration = Duration::from_secs(10);
+
+#[derive(Default)]
+pub(super) struct ConfigScreen {
+    /// The last one is shown.
+    pages: Vec<ConfigPage>,
+    /// The overlays from which the first page was opened.
+    covered: Vec<Overlay>,
+    /// With the collected changes.
+    listing: Option<ConfigListing>,
+    /// A command that waits for the configuration. Any key cancels it.
+    waiting: Option<ConfigCommand>,
+    /// Whether the current action comes from the form or menu on top.
+    is_submitted: bool,
+}
+
+enum ConfigPage {
+    List(ListPage),
+    Menu(MenuPage),
+    Form(Box<FormPage>),
+}
+
+/// A form can contain a password.
+impl fmt::Debug for ConfigScreen {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("ConfigScreen").field("pages", &self.pages.len()).finish_non_exhaustive()
+    }
+}
+
+impl ConfigScreen {
+    fn list(&self) -> Option<&ListPage> {
+        if let Some(ConfigPage::List(list)) = self.pages.last() { Some(list) } else { None }
+    }
+
+    /// Shows another configuration. If it has a new entry, that is selected after a change by the user.
+    fn show(&mut self, listing: ConfigListing, follows_change: bool) {
+        let before =
+            self.listing.as_ref().filter(|before| follows_change && before.entries.len() < listing.entries.len());
+        let added = before.and_then(|before| listing.entries.iter().find(|entry| before.entry(&entry.key).is_none()));
+        for page in &mut self.pages {
+            if let ConfigPage::List(list) = page {
+                list.fill(&listing);
+            }
+        }
+        if let (Some(ConfigPage::List(list)), Some(entry)) = (self.pages.last_mut(), added) {
+            list.reveal(&entry.key, &listing);
+        }
+        self.listing = Some(listing);
+    }
+}
+
+impl App {
+    /// Whether the configuration is in the place of the overview.
+    pub(crate) fn shows_config(&self) -> bool {
+        !self.config.pages.is_empty()
+    }
+
+    /// Whether it also gets the keys.
+    pub(super) fn is_config_on_top(&self) -> bool {
+        self.shows_config() && self.screen().overlays.is_empty()
+    }
+
+    /// Lists these ids and sections; without any, everything.
+    pub(super) fn open_config(&mut self, names: Vec<String>, selected: Option<String>) {
+        self.update_listing();
+        let mut list = ListPage::new(names, selected);
+        if let Some(listing) = &self.config.listing {
+            list.fill(listing);
+        }
+        if self.config.list().is_some_and(|top| top.selection.names == list.selection.names) {
+            self.context.screen.overlays.clear();
+        } else {
+            self.open_config_page(ConfigPage::List(list));
+        }
+    }
+
+    fn open_config_page(&mut self, page: ConfigPage) {
+        let mut overlays = core::mem::take(&mut self.context.screen.overlays);
+        if !self.shows_config() {
+            overlays.retain(|overlay| !matches!(overlay, Overlay::Help { .. } | Overlay::Action { .. }));
+            self.config.covered = overlays;
+        }
+        self.config.pages.push(page);
+    }
+
+    fn close_config_page(&mut self) {
+        self.config.pages.pop();
+        if !self.shows_config() {
+            self.context.screen.overlays.splice(..0, core::mem::take(&mut self.config).covered);
+        }
+    }
+
+    /// Closes the forms and menus on top.
+    fn close_forms(&mut self) {
+        self.config.is_submitted = false;
+        while self.shows_config() && self.config.list().is_none() {
+            self.close_config_page();
+        }
+    }
+
+    /// Goes to the overview.
+    pub(super) fn close_all_pages(&mut self) {
+        self.config = ConfigScreen::default();
+        self.context.screen.overlays.clear();
+    }
+
+    /// Keeps the open pages current, and asks for what they lack.
+    pub(super) fn poll_config(&mut self) {
+        if self.config.is_submitted && self.actions.is_running() {
+            self.close_forms();
+        }
+        if !self.shows_config() {
+            return;
+        }
+        self.context.want_cib();
+        self.update_listing();
+        let Some(listing) = &self.config.listing else { return };
+        let question = match self.config.pages.last_mut() {
+            Some(ConfigPage::Form(form)) => form.follow(listing, &self.context.cluster),
+            Some(ConfigPage::Menu(menu)) => menu.question(),
+            _ => None,
+        };
+        if let Some(question) = question {
+            self.context.want_agent(question);
+        }
+        if let Some(command) = self.config.waiting.take() {
+            self.run_config_command(command);
+        }
+    }
+
+    fn listed_document(&self) -> Option<Arc<CibDocument>> {
+        match self.live().cib() {
+            CibReading::Whole(document) => self.document_with_collected().or_else(|| Some(Arc::clone(document))),
+            CibReading::Partial { document, .. } => Some(Arc::clone(document)),
+            CibReading::Unread | CibReading::Failed(_) => None,
+        }
+    }
+
+    fn update_listing(&mut self) {
+        let Some(document) = self.listed_document() else { return };
+        let is_current = self.config.listing.as_ref().is_some_and(|listing| {
+            let is_same = Arc::ptr_eq(&listing.document, &document) && self.now().since(listing.at) < RULE_INTERVAL;
+            is_same || self.paused_since().is_some()
+        });
+        if !is_current {
+            let listing = ConfigListing::new(document, self.live(), self.now());
+            let follows_change = self.screen().shows_action() || !self.collected_edits().is_empty();
+            self.config.show(listing, follows_change);
+            self.changed = true;
+        }
+    }
+}

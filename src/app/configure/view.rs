@@ -1,0 +1,186 @@
+//! The page on top as lines, with its keys.
+
+use core::ops::Range;
+
+use super::changes::deletion;
+use super::{ConfigPage, ListPage};
+use crate::app::form::FormView;
+use crate::app::{App, Line, LineEdit, Page, PageBuilder, Subject, Tone, cut};
+use crate::model::cib::CibReading;
+use crate::model::listing::{ConfigHeading, ConfigKind};
+use crate::model::units::count;
+
+/// The room inside the frame.
+#[derive(Clone, Copy)]
+pub(super) struct PageSize {
+    pub(super) width: usize,
+    pub(super) height: usize,
+}
+
+#[derive(Default)]
+pub(crate) struct ConfigView {
+    pub(crate) title: String,
+    /// Where the selection is in a page that scrolls.
+    pub(crate) place: String,
+    pub(crate) lines: Vec<Line>,
+    /// The lines of the selection.
+    pub(crate) selected: Range<usize>,
+    pub(crate) input: Option<ViewInput>,
+    pub(crate) keys: Vec<(&'static str, &'static str)>,
+}
+
+/// A text field, which is drawn over its line.
+pub(crate) struct ViewInput {
+    pub(crate) row: usize,
+    pub(crate) column: usize,
+    pub(crate) line: LineEdit,
+}
+
+impl ConfigView {
+    /// Adds a text in at most `most` lines.
+    pub(super) fn put_text(&mut self, tone: Tone, text: &str, width: usize, most: usize) {
+        if text.is_empty() {
+            return;
+        }
+        let mut page = PageBuilder::new(width);
+        page.put(Line::of(tone, text));
+        let mut lines = page.into_lines();
+        if lines.len() > most {
+            let rest: Vec<String> = lines.drain(most.saturating_sub(1)..).map(|line| line.text()).collect();
+            lines.push(Line::of(tone, cut(&rest.join(" "), width)));
+        }
+        self.lines.extend(lines);
+    }
+
+    pub(super) fn put_form(&mut self, form: FormView) {
+        let top = self.lines.len();
+        let cursor = top + form.cursor_row;
+        self.selected = cursor..cursor + 1;
+        self.input = form.input.map(|line| ViewInput { row: top + form.input_row, column: form.value_column, line });
+        self.lines.extend(form.lines);
+    }
+}
+
+impl App {
+    /// The page on top; `None`: the configuration is not open.
+    pub(crate) fn config_view(&self) -> Option<ConfigView> {
+        let page = self.config.pages.last()?;
+        let mut view = self.config_banner();
+        let size = self.list_size();
+        view.title = match page {
+            ConfigPage::List(list) => list.title(),
+            ConfigPage::Menu(menu) => menu.title.clone(),
+            ConfigPage::Form(form) => form.subject.title(),
+        };
+        let Some(listing) = &self.config.listing else {
+            view.keys = vec![("Esc", "back")];
+            return Some(view);
+        };
+        match page {
+            ConfigPage::List(list) => {
+                list.put(&mut view, size);
+                view.keys = self.list_keys(list);
+            }
+            ConfigPage::Menu(menu) => menu.put(&mut view, size, &self.live().agents),
+            ConfigPage::Form(form) => {
+                let keys: &[_] = match self.collected_edits() {
+                    [] => &[("Enter", "preview"), ("Ctrl-S", "collect")],
+                    _ => &[("Enter", "collect")],
+                };
+                form.put(&mut view, size, listing, self.live(), keys);
+            }
+        }
+        Some(view)
+    }
+
+    /// All rows of the list on top, for the clipboard.
+    pub(in crate::app) fn config_to_copy(&self, width: usize) -> Option<Page> {
+        let list = self.config.list().filter(|_| self.is_config_on_top())?;
+        Some(Page { title: list.title(), lines: list.all_lines(width), ..Page::default() })
+    }
+
+    fn page_size(&self) -> PageSize {
+        let (columns, rows) = self.screen().size;
+        // Two lines of the header, two of the frame, one of the footer.
+        PageSize { width: usize::from(columns.saturating_sub(4)), height: usize::from(rows.saturating_sub(5)) }
+    }
+
+    /// The room below the banner.
+    pub(super) fn list_size(&self) -> PageSize {
+        let size = self.page_size();
+        PageSize { height: size.height.saturating_sub(self.config_banner().lines.len()), ..size }
+    }
+
+    /// The lines that say why the page is not the present configuration of the cluster.
+    fn config_banner(&self) -> ConfigView {
+        let PageSize { width, height } = self.page_size();
+        let mut view = ConfigView::default();
+        let has_rows = self.config.listing.is_some();
+        match self.live().cib() {
+            CibReading::Failed(why) if has_rows => {
+                view.put_text(Tone::Warn, &format!("last known configuration: {why}"), width, 2);
+            }
+            CibReading::Failed(why) => {
+                view.put_text(Tone::Warn, &format!("cannot read the configuration: {why}"), width, height);
+            }
+            _ if !self.live().state().has_fresh_status() => {
+                let state = if has_rows { "last known configuration" } else { "configuration unknown" };
+                view.put_text(Tone::Warn, &format!("{state}: no current cluster status"), width, 1);
+            }
+            _ if !has_rows => view.put_text(Tone::Dim, "reading the configuration …", width, 1),
+            _ => {}
+        }
+        let collected = self.collected_edits();
+        if !collected.is_empty() && self.config.list().is_some() {
+            let outlook = if self.are_collected_edits_refused() {
+                "refused; A shows why"
+            } else {
+                "shown below, but not in the cluster yet"
+            };
+            let state = format!("◆ {} collected: {outlook}", count(collected.len(), "change"));
+            view.put_text(Tone::Warn, &state, width, 1);
+            for (index, command) in collected.iter().enumerate().skip(collected.len().saturating_sub(height / 6)) {
+                view.put_text(Tone::Plain, &format!("{} {command}", index + 1), width, 1);
+            }
+            view.lines.push(Line::of(Tone::Dim, "─".repeat(width)));
+        }
+        view
+    }
+
+    fn list_keys(&self, list: &ListPage) -> Vec<(&'static str, &'static str)> {
+        if list.input.is_some() {
+            return vec![("Enter", "keep"), ("Up Down", "move"), ("Esc", "clear")];
+        }
+        let editable = self.config.listing.as_ref().filter(|listing| listing.denied.is_none() && !self.is_read_only());
+        let is_collecting = !self.collected_edits().is_empty();
+        let mut keys = if is_collecting { vec![("A", "apply"), ("Z", "drop last")] } else { Vec::new() };
+        keys.extend(self.actions.is_running().then_some(("a", "show action")));
+        keys.extend(self.linked_entry().map(|_| ("Enter", "details")));
+        if let Some(listing) = editable {
+            let entry = list.target().and_then(|target| listing.entry(&target.entry));
+            let has_form = entry
+                .is_some_and(|entry| entry.heading <= ConfigHeading::Nodes && entry.key.kind != ConfigKind::Ticket);
+            keys.extend(has_form.then_some(("E", "edit")));
+            keys.push(("+", "add"));
+            keys.extend(list.target().filter(|target| deletion(target, listing).is_ok()).map(|_| ("-", "delete")));
+        }
+        keys.push(("/", "search"));
+        keys.extend(editable.filter(|_| !is_collecting).map(|_| ("Z", "undo")));
+        keys.push(("Tab", "section"));
+        keys.push(if list.selection.is_outline { ("Right", "unfold") } else { ("Left", "fold") });
+        keys.push(("?", "help"));
+        keys.push(("Esc", if list.selection.search.is_empty() { "back" } else { "clear" }));
+        keys
+    }
+
+    /// The keys for the configuration on the details of a subject.
+    pub(in crate::app) fn config_keys_of(&self, subject: &Subject) -> &'static [(&'static str, &'static str)] {
+        match subject {
+            Subject::Resource(_) | Subject::Node(_) if self.is_read_only() => &[("o", "config")],
+            Subject::Resource(_) => &[("o", "config"), ("E", "edit"), ("+", "add"), ("-", "delete")],
+            Subject::Node(_) => &[("o", "config"), ("E", "edit")],
+            _ if !self.is_read_only() && self.fix_of(subject).is_some() => &[("E", "fix")],
+            _ => &[],
+        }
+    }
+}
