@@ -46,10 +46,11 @@ const SCOPES: &[Scope] = &[
     Scope { command: "sudoers", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "completions", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "man", unused: CLUSTER_AND_SCREEN, refused: &[] },
+    Scope { command: "config", unused: SCREEN_BUT_THEME, refused: &[] },
 ];
 
 /// The commands that can read a file in place of a cluster; the first is the monitor.
-const WITH_FILE: &[&str] = &["", "status", "why", "what-if", "history"];
+const WITH_FILE: &[&str] = &["", "status", "config", "why", "what-if", "plan", "history"];
 
 fn scope(command: &str) -> Option<&'static Scope> {
     SCOPES.iter().find(|scope| scope.command == command)

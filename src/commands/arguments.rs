@@ -5,8 +5,9 @@ use std::ffi::OsString;
 use clap::CommandFactory as _;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
-use super::action_help;
+use super::{action_help, edit_words};
 use crate::action::{action_names, begins_action, group_usage, nearest, usage_with};
+use crate::app::{DETAIL_OPTIONS, shown_by};
 use crate::cli::{Cli, Extras, options_with_value};
 use crate::spelling::closest;
 
@@ -22,6 +23,7 @@ pub(super) struct Arguments {
 
 impl Arguments {
     pub(super) fn new(mut typed: Vec<OsString>) -> Self {
+        translate_to_config(&mut typed);
         let command = first_operand(&typed);
         let is_run_implied = command.as_ref().is_some_and(|command| begins_action(&command.word));
         let demo = typed.iter().position(|word| word.to_string_lossy().split('=').next() == Some("--demo"));
@@ -47,6 +49,7 @@ impl Arguments {
             }
             _ => {}
         }
+        let typed = edit_words::after_options(&typed).unwrap_or(typed);
         Self { typed, lacks_scenario, is_run_implied }
     }
 
@@ -87,6 +90,20 @@ impl Arguments {
         let first = closest(&command.word, known).filter(|word| begins_action(word))?;
         let second = first_operand(self.typed.get(command.position..)?).map(|verb| verb.word).unwrap_or_default();
         nearest(&format!("{first} {second}")).or_else(|| group_usage(first))
+    }
+}
+
+/// Replaces a command of pcs or crmsh that shows the configuration with `config`. The options stay.
+fn translate_to_config(typed: &mut Vec<OsString>) {
+    let Some(first) = first_operand(typed).map(|operand| operand.position) else { return };
+    let rest = typed.iter().skip(first).map(|argument| argument.to_string_lossy().into_owned());
+    let operands: Vec<String> = rest.take_while(|argument| !argument.starts_with('-')).collect();
+    let tokens: Vec<&str> = operands.iter().flat_map(|operand| operand.split_whitespace()).collect();
+    let end = first + operands.len();
+    // An operand after an option can make it a change: `resource defaults --yes priority=1`.
+    if let Some(names) = shown_by(&tokens).filter(|_| typed.get(end - 1..).and_then(first_operand).is_none()) {
+        typed.splice(first..end, ["config"].into_iter().chain(names).map(OsString::from));
+        typed.retain(|argument| !DETAIL_OPTIONS.iter().any(|option| argument == option));
     }
 }
 
@@ -156,6 +173,9 @@ mod tests {
             ("hatui --demo=two-nodes status", "hatui status --demo=two-nodes"),
             ("hatui --demo three-nodes --stage", "hatui demo three-nodes --stage"),
             ("hatui --demo=three-nodes", "hatui demo three-nodes"),
+            ("hatui -c a pcs constraint --full --json", "hatui -c a config constraints --json"),
+            ("hatui crm configure show web", "hatui config web"),
+            ("hatui resource defaults --yes priority=1", "hatui run resource defaults --yes priority=1"),
             ("hatui why version", "hatui why version"),
             ("hatui -n node", "hatui -n node"),
             ("hatui plan node standby a", "hatui plan node standby a"),

@@ -13,10 +13,10 @@ use super::arguments::Arguments;
 use super::context::is_stderr_coloured;
 use super::demo::run_demo;
 use super::provision::run_provision;
-use super::sudoers::{Allow, print_rules};
+use super::sudoers::{Allow, print_edit_rules, print_rules};
 use super::watch::run_monitor;
 use super::{
-    Context, check, connect, events, history, logs, man, metrics, plan, print, run, scenarios, status, test_panic,
+    Context, check, config, connect, events, history, logs, man, metrics, plan, print, run, scenarios, status, test_panic,
     what_if, why,
 };
 use crate::cli::{Cli, CliCommand, Extras};
@@ -69,7 +69,10 @@ fn execute(
 
 async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<ExitCode> {
     Ok(match command {
-        None => Box::pin(run_monitor(context)).await?,
+        None => match &context.extras.config {
+            Some(args) => Box::pin(config::config(context, args)).await?,
+            None => Box::pin(run_monitor(context)).await?,
+        },
         Some(CliCommand::Demo { list: true, .. }) => scenarios()?,
         Some(CliCommand::Demo { scenario, seed, .. }) => Box::pin(run_demo(context, &scenario, seed)).await?,
         Some(CliCommand::Status { how: args, .. }) if context.extras.all => status::all(context, &args).await?,
@@ -87,6 +90,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::History(args)) => history::history(context, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
         Some(CliCommand::Connect { nodes }) => connect(context, &nodes).await?,
+        Some(CliCommand::Sudoers { user, .. }) if context.extras.edit => print_edit_rules(&user, context.extras.dialect)?,
         Some(CliCommand::Sudoers { user, act: true, .. }) => print_rules(&user, Allow::Act, context.extras.dialect)?,
         Some(CliCommand::Sudoers { user, preview: true, .. }) => {
             print_rules(&user, Allow::Preview, context.extras.dialect)?

@@ -4,6 +4,7 @@
 
 mod applying;
 pub(crate) mod check;
+pub(crate) mod config;
 mod current;
 mod events;
 mod exit;
@@ -14,6 +15,8 @@ pub(crate) mod history;
 mod json;
 mod json_error;
 mod line;
+mod findings;
+mod folded;
 mod lines;
 mod logs;
 #[doc(hidden)]
