@@ -1,18 +1,34 @@
 //! A command as a list of arguments, never a shell string.
 
 use core::fmt;
+use std::sync::Arc;
 
 /// A program and its arguments.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Argv {
     words: Vec<String>,
     input: &'static str,
+    /// Few commands have one, and many types contain a command.
+    attachment: Option<Arc<Attachment>>,
+}
+
+/// What travels with a command. The payload can contain secrets, so `Debug` prints nothing of it.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct Attachment {
+    payload: String,
+    undo_record: Option<String>,
+}
+
+impl fmt::Debug for Attachment {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("hidden")
+    }
 }
 
 impl Argv {
     /// The command `program` without arguments.
     pub fn new(program: &str) -> Self {
-        Self { words: vec![program.to_owned()], input: "" }
+        Self { words: vec![program.to_owned()], input: "", attachment: None }
     }
 
     /// The command with the first text on its standard input, for programs that are too long for `ps`.
@@ -25,6 +41,32 @@ impl Argv {
     /// The first text on its standard input; empty for most commands.
     pub fn input(&self) -> &'static str {
         self.input
+    }
+
+    /// The command with data on its standard input, after [`Self::input`]. The data is never printed or logged.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_payload(mut self, data: &str) -> Self {
+        if !data.is_empty() {
+            data.clone_into(&mut Arc::make_mut(self.attachment.get_or_insert_default()).payload);
+        }
+        self
+    }
+
+    /// The data for its standard input, which can contain secrets; empty for most commands.
+    #[doc(hidden)]
+    pub fn payload(&self) -> &str {
+        self.attachment.as_ref().map_or("", |attachment| &attachment.payload)
+    }
+
+    /// The command with what its undo needs, as JSON. It is not started unless that was stored.
+    pub(crate) fn with_undo_record(mut self, record: String) -> Self {
+        Arc::make_mut(self.attachment.get_or_insert_default()).undo_record = Some(record);
+        self
+    }
+
+    pub(crate) fn undo_record(&self) -> Option<&str> {
+        self.attachment.as_ref()?.undo_record.as_deref()
     }
 
     /// The command with one more argument.
@@ -85,5 +127,12 @@ mod tests {
         assert_eq!(argv.to_string(), r"crm_mon -1 'it'\''s a *' ''");
         assert_eq!(argv.program(), "crm_mon");
         assert_eq!(argv.arguments().len(), 3);
+    }
+
+    #[test]
+    fn payload_is_never_printed() {
+        let argv = Argv::new("cibadmin").with_payload("hunter2");
+        assert_eq!(argv.payload(), "hunter2");
+        assert!(!format!("{argv} {argv:?} {:?}", argv.as_slice()).contains("hunter2"));
     }
 }

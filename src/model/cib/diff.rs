@@ -20,6 +20,17 @@ pub enum CibChange<'c> {
     Moved(CibElement<'c>),
 }
 
+impl<'c> CibChange<'c> {
+    /// The element in the new tree, or in the old one if it was removed.
+    pub(crate) fn element(self) -> CibElement<'c> {
+        let (Self::Added(element)
+        | Self::Removed(element)
+        | Self::Modified { new: element, .. }
+        | Self::Moved(element)) = self;
+        element
+    }
+}
+
 /// What makes `new` of `old`.
 pub fn changes<'c>(old: CibElement<'c>, new: CibElement<'c>) -> Vec<CibChange<'c>> {
     let mut found = Vec::new();

@@ -75,6 +75,11 @@ impl CibXml {
         Ok(xml)
     }
 
+    /// The XML in one line, for an argument of a command.
+    pub(crate) fn into_line(self) -> String {
+        self.into_text().replace('\n', "")
+    }
+
     /// The XML, which ends with a line break.
     pub fn into_text(self) -> String {
         let Self { name, attributes, content } = self;

@@ -1,0 +1,157 @@
+//! One edit of the configuration, which gives the patch for the cluster and the undo.
+//!
+//! It has the old and the new form of each element that it touches. So it can be inverted, and it can tell whether another
+//! configuration still has what it expects.
+
+mod apply;
+mod branch;
+mod patch;
+mod revision;
+mod secrets;
+
+use core::fmt;
+use core::iter::successors;
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use super::{CibChange, CibDocument, CibElement, changes};
+use branch::ElementKey;
+
+pub use apply::EditConflict;
+pub(crate) use branch::CibBranch;
+pub(crate) use revision::CibRevision;
+pub(crate) use secrets::MissingSecret;
+
+/// The difference between two configurations. Its serialized form has no secrets.
+#[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct CibEdit {
+    deleted: Vec<PlacedElement>,
+    modified: Vec<ModifiedElement>,
+    created: Vec<PlacedElement>,
+    /// The ids of the elements that it touches without changing their secrets. An undo finds those in the cluster.
+    kept_secrets: BTreeSet<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct PlacedElement {
+    /// The path from below the root of the document.
+    parent: Vec<ElementKey>,
+    /// Comments count too, as they do for Pacemaker.
+    position: usize,
+    /// The element before it, for a parent whose content has changed since.
+    after: Option<ElementKey>,
+    element: CibBranch,
+}
+
+/// An element whose attributes differ.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct ModifiedElement {
+    path: Vec<ElementKey>,
+    old: CibBranch,
+    new: CibBranch,
+}
+
+impl CibEdit {
+    /// The edit that makes `new` of `old`. An element that has moved is deleted and created again.
+    pub fn between(old: &CibDocument, new: &CibDocument) -> Self {
+        let differences = changes(old.configuration(), new.configuration());
+        let replaced: BTreeSet<_> = differences.iter().flat_map(|change| replaced_paths(*change)).collect();
+        let mut edit = Self::default();
+        for path in &replaced {
+            if !replaced.iter().any(|outer| outer != path && path.starts_with(outer)) {
+                edit.deleted.extend(element_at(old, path).map(PlacedElement::of));
+                edit.created.extend(element_at(new, path).map(PlacedElement::of));
+            }
+        }
+        for change in differences {
+            let path = path_of(change.element());
+            match change {
+                _ if replaced.iter().any(|outer| path.starts_with(outer)) => {}
+                CibChange::Added(element) => edit.created.push(PlacedElement::of(element)),
+                CibChange::Removed(element) => edit.deleted.push(PlacedElement::of(element)),
+                CibChange::Modified { old, new } => edit.modified.push(ModifiedElement {
+                    path,
+                    old: CibBranch::without_content(old),
+                    new: CibBranch::without_content(new),
+                }),
+                CibChange::Moved(_) => {}
+            }
+        }
+        // Each position is right once the elements before it are there.
+        edit.deleted.sort_by_key(|placed| placed.position);
+        edit.created.sort_by_key(|placed| placed.position);
+        edit.note_kept_secrets(old);
+        edit
+    }
+
+    /// Whether it changes nothing.
+    pub fn is_empty(&self) -> bool {
+        self.deleted.is_empty() && self.modified.is_empty() && self.created.is_empty()
+    }
+
+    /// The edit that undoes this one.
+    #[must_use]
+    pub fn inverted(&self) -> Self {
+        let mut inverse = self.clone();
+        core::mem::swap(&mut inverse.deleted, &mut inverse.created);
+        for modified in &mut inverse.modified {
+            core::mem::swap(&mut modified.old, &mut modified.new);
+        }
+        inverse
+    }
+}
+
+impl fmt::Debug for CibEdit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} deleted, {} modified, {} created", self.deleted.len(), self.modified.len(), self.created.len())
+    }
+}
+
+impl PlacedElement {
+    fn of(element: CibElement<'_>) -> Self {
+        let siblings = element.parent().into_iter().flat_map(CibElement::contents);
+        let before: Vec<_> = siblings.take_while(|sibling| sibling.position < element.position).collect();
+        Self {
+            parent: element.parent().map(path_of).unwrap_or_default(),
+            position: before.len(),
+            after: before.into_iter().rfind(|sibling| !sibling.name().is_empty()).map(ElementKey::of),
+            element: CibBranch::of(element),
+        }
+    }
+}
+
+/// The paths of the elements that must be replaced as a whole for a change.
+fn replaced_paths(change: CibChange<'_>) -> Vec<Vec<ElementKey>> {
+    let mut replaced = Vec::from_iter(around_ambiguity(change.element()));
+    match change {
+        CibChange::Modified { old, .. } => replaced.extend(around_ambiguity(old)),
+        CibChange::Moved(element) => replaced.push(element),
+        CibChange::Added(_) | CibChange::Removed(_) => {}
+    }
+    replaced.into_iter().map(path_of).collect()
+}
+
+/// A path cannot tell apart two elements without an id, such as two sets with `id-ref`. This is the parent of the outermost such
+/// element on the way to `element`.
+fn around_ambiguity(element: CibElement<'_>) -> Option<CibElement<'_>> {
+    successors(Some(element), |inner| inner.parent()).filter(|step| is_ambiguous(*step)).last()?.parent()
+}
+
+fn is_ambiguous(element: CibElement<'_>) -> bool {
+    let key = ElementKey::of(element);
+    let siblings = element.parent().into_iter().flat_map(CibElement::children);
+    // Pacemaker's paths have no escapes.
+    key.id.contains(['\'', '/']) || siblings.filter(|sibling| key.names(sibling.name(), sibling.id())).count() > 1
+}
+
+fn path_of(element: CibElement<'_>) -> Vec<ElementKey> {
+    let mut path: Vec<_> = successors(Some(element), |inner| inner.parent()).map(ElementKey::of).collect();
+    path.pop();
+    path.reverse();
+    path
+}
+
+fn element_at<'c>(document: &'c CibDocument, path: &[ElementKey]) -> Option<CibElement<'c>> {
+    path.iter().try_fold(document.root(), |outer, key| outer.children().find(|one| key.names(one.name(), one.id())))
+}

@@ -1,0 +1,113 @@
+//! The secrets that an edit writes. A stored edit has none, so they come from the cluster or from the operator.
+
+use std::collections::BTreeSet;
+
+use super::CibEdit;
+use super::branch::{CibBranch, ElementKey};
+use crate::model::Text;
+use crate::model::cib::{CibDocument, CibValue};
+
+/// A secret that only the operator knows.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct MissingSecret {
+    /// The id of the resource, or of another element that has it.
+    pub(crate) owner: Text,
+    /// The name of the parameter.
+    pub(crate) name: Text,
+}
+
+/// The place of a value that is not plain.
+struct SecretPlace<'a> {
+    owner: &'a str,
+    /// The id of the element.
+    element: &'a str,
+    attribute: &'a str,
+    /// The name of the parameter, or else of the attribute.
+    name: &'a str,
+}
+
+impl SecretPlace<'_> {
+    fn value_in<'c>(&self, document: &'c CibDocument) -> Option<&'c CibValue> {
+        document.root().find(self.element)?.value(self.attribute)
+    }
+}
+
+impl CibEdit {
+    /// The first secret that it lacks.
+    pub(crate) fn missing_secret(&self) -> Option<MissingSecret> {
+        let mut missing = None;
+        self.clone().visit_secrets(&mut |place, value| {
+            if missing.is_none() && value.exact().is_none() && !self.kept_secrets.contains(place.element) {
+                missing = Some(MissingSecret { owner: Text::new(place.owner), name: Text::new(place.name) });
+            }
+        });
+        missing
+    }
+
+    /// Sets the [first secret that it lacks](Self::missing_secret).
+    pub(crate) fn provide_secret(&mut self, text: String) {
+        let kept = self.kept_secrets.clone();
+        let mut text = Some(text);
+        self.visit_secrets(&mut |place, value| {
+            if let Some(text) = text.take_if(|_| value.exact().is_none() && !kept.contains(place.element)) {
+                *value = CibValue::secret(text, None);
+            }
+        });
+    }
+
+    pub(super) fn note_kept_secrets(&mut self, old: &CibDocument) {
+        let mut kept = BTreeSet::new();
+        self.visit_secrets(&mut |place, value| {
+            if place.value_in(old) == Some(&*value) {
+                kept.insert(place.element.to_owned());
+            }
+        });
+        self.kept_secrets = kept;
+    }
+
+    pub(super) fn with_kept_secrets(&self, document: &CibDocument) -> Self {
+        self.clone().with_secrets_of(document, |id| self.kept_secrets.contains(id))
+    }
+
+    /// Takes the withheld values of the selected elements from a document.
+    pub(super) fn with_secrets_of(mut self, document: &CibDocument, is_selected: impl Fn(&str) -> bool) -> Self {
+        self.visit_secrets(&mut |place, value| {
+            if let Some(present) =
+                place.value_in(document).filter(|_| value.exact().is_none() && is_selected(place.element))
+            {
+                *value = present.clone();
+            }
+        });
+        self
+    }
+
+    fn visit_secrets(&mut self, visit: &mut impl FnMut(&SecretPlace<'_>, &mut CibValue)) {
+        for modified in &mut self.modified {
+            visit_branch(&mut modified.new, owner_in(&modified.path), visit);
+        }
+        for created in &mut self.created {
+            visit_branch(&mut created.element, owner_in(&created.parent), visit);
+        }
+    }
+}
+
+fn visit_branch(branch: &mut CibBranch, outer: &str, visit: &mut impl FnMut(&SecretPlace<'_>, &mut CibValue)) {
+    let key = branch.key();
+    let owner = if is_owner(&key) { &key.id } else { outer };
+    let parameter = (branch.name == "nvpair").then(|| branch.get("name").to_owned());
+    for attribute in branch.attributes.iter_mut().filter(|one| !matches!(one.value, CibValue::Plain(_))) {
+        let name = parameter.as_deref().unwrap_or(&attribute.name);
+        visit(&SecretPlace { owner, element: &key.id, attribute: &attribute.name, name }, &mut attribute.value);
+    }
+    for child in branch.children_mut() {
+        visit_branch(child, owner, visit);
+    }
+}
+
+fn owner_in(path: &[ElementKey]) -> &str {
+    path.iter().rfind(|key| is_owner(key)).map_or("the cluster", |key| &key.id)
+}
+
+fn is_owner(key: &ElementKey) -> bool {
+    !key.id.is_empty() && key.name != "nvpair" && !key.name.ends_with("_attributes")
+}
