@@ -3,6 +3,7 @@
 //! The cluster's own commands never run on a copy: some versions contact the live daemons even if `CIB_file` is set.
 
 use super::command::native;
+use crate::model::cib::CibXml;
 use crate::model::{NodeName, ResourceId};
 use crate::wire::Argv;
 
@@ -49,12 +50,18 @@ impl ConfigChange {
 
     /// A ban of a resource, or of its promoted role, from a node; `role` as the cluster's version spells it.
     pub(super) fn ban(resource: &ResourceId, node: &NodeName, role: Option<&str>) -> Self {
-        let (rsc, uname) = (native::escaped(resource.as_str()), native::escaped(node.as_str()));
-        let role_word = role.unwrap_or("Started");
-        let xml = format!(
-            "<rsc_location id=\"cli-ban-{rsc}-on-{uname}\" rsc=\"{rsc}\" role=\"{role_word}\" node=\"{uname}\" score=\"-INFINITY\"/>"
-        );
+        let xml = CibXml::with_id("rsc_location", &format!("cli-ban-{resource}-on-{node}"))
+            .attribute("rsc", resource.as_str())
+            .attribute("role", role.unwrap_or("Started"))
+            .attribute("node", node.as_str())
+            .attribute("score", "-INFINITY")
+            .into_line();
         Self { argv: native::ban(resource, node, role), on_copy: PreviewStep::Try(native::add_constraint(&xml)) }
+    }
+
+    /// A patch, which is the same for a copy.
+    pub(super) fn patch(xml: &str) -> Self {
+        Self::constraint(native::patch(xml))
     }
 
     /// A constraint added or removed by `cibadmin`, which works the same on a copy.
@@ -90,6 +97,11 @@ pub enum Owner {
 }
 
 impl PreviewStep {
+    /// What the preview program reads from its standard input for this step.
+    pub(crate) fn payload(&self) -> &str {
+        if let Self::Try(argv) = self { argv.payload() } else { "" }
+    }
+
     /// The arguments for the preview program.
     pub fn args(&self) -> Vec<String> {
         let counted = |name: &str, args: &[String]| {
@@ -98,6 +110,7 @@ impl PreviewStep {
             all
         };
         match self {
+            Self::Try(argv) if !argv.payload().is_empty() => vec!["patch".to_owned(), argv.payload().len().to_string()],
             Self::Try(argv) => counted("try", argv.as_slice()),
             Self::Plan(args) => counted("plan", args),
             Self::Attribute(owner, name, value) => {

@@ -3,12 +3,13 @@
 use core::time::Duration;
 
 use super::intent::{ActionTarget, DrbdTask, FenceAction};
+use crate::model::cib::CibXml;
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::wire::Argv;
 
 /// All commands that change something, and the related queries.
 pub mod native {
-    use super::{ActionTarget, Argv, DrbdName, DrbdTask, Duration, FenceAction, NodeName, ResourceId, Text};
+    use super::{ActionTarget, Argv, CibXml, DrbdName, DrbdTask, Duration, FenceAction, NodeName, ResourceId, Text};
 
     /// The meta attribute that stops, demotes or starts a resource.
     pub(in crate::action) const TARGET_ROLE: &str = "target-role";
@@ -90,7 +91,7 @@ pub mod native {
 
     /// Removes a location constraint by its exact id.
     pub fn remove_constraint(id: &str) -> Argv {
-        let xml = format!("<rsc_location id=\"{}\"/>", escaped(id));
+        let xml = CibXml::with_id("rsc_location", id).into_line();
         tool("cibadmin", &["--delete", "--scope", "constraints", "--xml-text", &xml])
     }
 
@@ -149,21 +150,22 @@ pub mod native {
         role: &str,
         exists: bool,
     ) -> Argv {
-        let clone = escaped(clone.as_str());
-        let id = escaped(id);
-        let prefix = id.strip_suffix(&format!("-{clone}")).unwrap_or(&id);
+        let prefix = id.strip_suffix(&format!("-{clone}")).unwrap_or(id);
         let tests = nodes.iter().enumerate().map(|(position, node)| {
             let suffix = if position == 0 { String::new() } else { format!("-{position}") };
-            let node = escaped(node.as_str());
-            format!("<expression attribute=\"#uname\" operation=\"ne\" value=\"{node}\" id=\"{prefix}-expr-{clone}{suffix}\"/>")
+            CibXml::new("expression")
+                .attribute("attribute", "#uname")
+                .attribute("operation", "ne")
+                .attribute("value", node.as_str())
+                .attribute("id", &format!("{prefix}-expr-{clone}{suffix}"))
         });
-        let xml = format!(
-            "<rsc_location rsc=\"{clone}\" id=\"{id}\"><rule role=\"{}\" score=\"-INFINITY\" id=\"{prefix}-rule-{clone}{}\">\
-             {}</rule></rsc_location>",
-            escaped(role),
-            crate::model::stored::FORCED_MARK,
-            crate::model::units::joined(tests, ""),
-        );
+        let rule = CibXml::new("rule")
+            .attribute("role", role)
+            .attribute("score", "-INFINITY")
+            .attribute("id", &format!("{prefix}-rule-{clone}{}", crate::model::stored::FORCED_MARK))
+            .children(tests);
+        let xml =
+            CibXml::new("rsc_location").attribute("rsc", clone.as_str()).attribute("id", id).child(rule).into_line();
         let flag = if exists { "--replace" } else { "--create" };
         tool("cibadmin", &[flag, "--scope", "constraints", "--xml-text", &xml])
     }
@@ -218,18 +220,9 @@ pub mod native {
         why.arg("--output-as=xml")
     }
 
-    /// Text, escaped for a double-quoted XML attribute.
-    pub(in crate::action) fn escaped(text: &str) -> String {
-        let mut out = String::with_capacity(text.len());
-        for c in text.chars() {
-            match c {
-                '&' => out.push_str("&amp;"),
-                '<' => out.push_str("&lt;"),
-                '"' => out.push_str("&quot;"),
-                c => out.push(c),
-            }
-        }
-        out
+    /// Applies a patch. It can contain secrets, so it goes to standard input.
+    pub(in crate::action) fn patch(xml: &str) -> Argv {
+        tool("cibadmin", &["--patch", "--xml-pipe"]).with_payload(xml)
     }
 
     /// Whether a constraint's id is a valid XML id, and safe as an argument.

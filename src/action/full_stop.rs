@@ -4,6 +4,7 @@
 //! operator's own, and hatui leaves it alone.
 
 use super::command::native;
+use crate::model::cib::CibXml;
 use crate::model::stored::{PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION, StopMarks};
 use crate::wire::Argv;
 
@@ -35,7 +36,7 @@ impl StopStep {
             Self::StopServices => native::cluster_switch(STOP_OPTION, true),
             Self::EndProvisioningStop => Argv::new("cibadmin")
                 .args(["--delete", "--scope", "crm_config", "--xml-text"])
-                .arg(format!("<nvpair id=\"{PROVISIONING_STOP_ID}\"/>")),
+                .arg(CibXml::with_id("nvpair", PROVISIONING_STOP_ID).into_line()),
             Self::ReleaseServices => native::cluster_switch(STOP_OPTION, false),
             Self::Unmark => native::cluster_switch(STOP_MARK, false),
         }

@@ -4,6 +4,7 @@
 //! no other constraint.
 
 use super::command::native;
+use crate::model::cib::CibXml;
 use crate::model::{LEASE_LIFETIME, LEASE_PREFIX, Location, NodeName, ResourceId, Text};
 use crate::wire::{Argv, Stamp};
 
@@ -45,16 +46,24 @@ impl Lease {
 
     /// The constraint as XML.
     pub fn xml(&self) -> String {
-        let (id, resource, node) =
-            (&self.id, native::escaped(self.resource.as_str()), native::escaped(self.node.as_str()));
-        let role = self.role.map_or_else(String::new, |role| format!(" role=\"{role}\""));
-        let until = self.ends.map_or_else(String::new, |ends| {
-            format!("<date_expression id=\"{id}-until\" operation=\"lt\" end=\"{}\"/>", ends.utc())
+        let id = &self.id;
+        let mut rule = CibXml::with_id("rule", &format!("{id}-rule"))
+            .attribute("score", "INFINITY")
+            .attribute("boolean-op", "and");
+        if let Some(role) = self.role {
+            rule = rule.attribute("role", role);
+        }
+        let on_node = CibXml::with_id("expression", &format!("{id}-node"))
+            .attribute("attribute", "#uname")
+            .attribute("operation", "eq")
+            .attribute("value", self.node.as_str());
+        let until = self.ends.map(|ends| {
+            CibXml::with_id("date_expression", &format!("{id}-until"))
+                .attribute("operation", "lt")
+                .attribute("end", &ends.utc())
         });
-        format!(
-            "<rsc_location id=\"{id}\" rsc=\"{resource}\"><rule id=\"{id}-rule\" score=\"INFINITY\" boolean-op=\"and\"{role}>\
-             <expression id=\"{id}-node\" attribute=\"#uname\" operation=\"eq\" value=\"{node}\"/>{until}</rule></rsc_location>"
-        )
+        let location = CibXml::with_id("rsc_location", id).attribute("rsc", self.resource.as_str());
+        location.child(rule.child(on_node).children(until)).into_line()
     }
 
     /// The command that adds it.

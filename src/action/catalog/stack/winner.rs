@@ -9,6 +9,7 @@ use std::sync::LazyLock;
 use super::members::CIB_FOLDER;
 use super::{ConnectedMember, PlanDraft, RemarkLevel, list};
 use crate::model::NodeName;
+use crate::model::cib::CibXml;
 use crate::model::stored::{OwnQuorum, StoredCib};
 use crate::wire::Argv;
 
@@ -104,7 +105,8 @@ pub(super) fn set_aside_command() -> Argv {
 /// Pacemaker has 31 bits for it.
 pub(super) fn outrank_absent(draft: &mut PlanDraft<'_>, winner: CibOwner<'_>, absent: &[&NodeName]) {
     let minutes = draft.situation.cluster.forecasts.asked_at.map_or(0, |at| at.secs() / 60);
-    let xml = format!("<cib admin_epoch=\"{}\"/>", winner.cib.version.admin_epoch.saturating_add(1).max(minutes));
+    let admin_epoch = winner.cib.version.admin_epoch.saturating_add(1).max(minutes);
+    let xml = CibXml::new("cib").attribute("admin_epoch", &admin_epoch.to_string()).into_line();
     let argv = Argv::new("cibadmin").args(["--modify", "--xml-text", &xml]);
     draft.run_on(winner.node, "let this CIB outrank that of the other nodes", argv);
     draft.note(lost_changes(absent));

@@ -1,17 +1,15 @@
 //! The question for the scheduler: the CIB of the leader, with the status that the nodes will report once they run.
 
-use core::fmt::Write as _;
-
 use super::super::lineup::Lineup;
-use super::super::native::escaped;
 use super::super::volume::{Decision, StartingVolume};
 use crate::action::change::{Owner, PreviewStep};
 use crate::action::situation::Situation;
+use crate::model::cib::CibXml;
 use crate::model::stored::{ForecastQuestion, STOP_OPTION};
 use crate::model::{NodeName, NodeState};
 
-const ONLINE: &str = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
-const OFFLINE: &str = r#"in_ccm="false" crmd="offline" join="down" expected="down""#;
+const ONLINE: [[&str; 2]; 4] = [["in_ccm", "true"], ["crmd", "online"], ["join", "member"], ["expected", "member"]];
+const OFFLINE: [[&str; 2]; 4] = [["in_ccm", "false"], ["crmd", "offline"], ["join", "down"], ["expected", "down"]];
 
 pub(super) fn question(
     situation: Situation<'_>,
@@ -21,33 +19,38 @@ pub(super) fn question(
     let cib = lineup.cib();
     let has_status = lineup.leader.member.runs_pacemaker();
     let mut args = vec!["stored".to_owned()];
-    let mut states = String::new();
+    let mut states = Vec::new();
     for (node, member) in &cib.members {
         let is_up = situation.is_fresh() && situation.state(node).is_some_and(NodeState::is_up);
         let keeps_status = has_status && is_up;
         if has_status && !keeps_status {
             args.extend(["reset".to_owned(), node.to_string()]);
         }
-        let id = escaped(&member.id);
         let starts = lineup.nodes.contains_key(node);
-        let state = if starts || keeps_status { ONLINE } else { OFFLINE };
-        let _ = write!(states, r#"<node_state id="{id}" uname="{}" {state}>"#, escaped(node));
+        let mut state = CibXml::with_id("node_state", &member.id).attribute("uname", node);
+        for [name, value] in if starts || keeps_status { ONLINE } else { OFFLINE } {
+            state = state.attribute(name, value);
+        }
         if starts {
-            let _ = write!(states, r#"<transient_attributes id="{id}"><instance_attributes id="status-{id}">"#);
+            // With the ids that Pacemaker gives them, the attributes replace the present values.
+            let set = format!("status-{}", member.id);
+            let mut pairs = Vec::new();
             for attribute in &cib.agent_attributes {
                 let mut instances = situation.primitives().filter(|part| part.id == attribute.primitive);
                 if !(keeps_status && instances.any(|part| part.on.contains(node))) {
-                    states += &pair(&id, &attribute.name, &attribute.value.to_string());
+                    pairs.push(CibXml::pair(&set, &attribute.name, &attribute.value.to_string()));
                 }
             }
             for volume in volumes.iter().filter(|volume| !volume.is_served(lineup)) {
-                states += &pair(&id, &format!("master-{}", volume.managed.primitive), promotion_score(volume, node));
+                let name = format!("master-{}", volume.managed.primitive);
+                pairs.push(CibXml::pair(&set, &name, promotion_score(volume, node)));
             }
-            states += "</instance_attributes></transient_attributes>";
+            let attributes = CibXml::with_id("instance_attributes", &set).children(pairs);
+            state = state.child(CibXml::with_id("transient_attributes", &member.id).child(attributes));
         }
-        states += "</node_state>";
+        states.push(state);
     }
-    args.extend(["status".to_owned(), format!("<status>{states}</status>")]);
+    args.extend(["status".to_owned(), CibXml::new("status").children(states).into_line()]);
     let mut steps: Vec<_> =
         volumes.iter().filter_map(StartingVolume::constraint_change).map(PreviewStep::Try).collect();
     if cib.stop.stops_all && !cib.stop.is_by_operator() {
@@ -63,12 +66,6 @@ pub(super) fn question(
         node_states: cib.members.keys().map(|node| situation.state(node)).collect(),
         failures: situation.status().map_or(0, |status| status.failures.len()),
     }
-}
-
-/// A node attribute with the id that Pacemaker gives it, so that it replaces the present value.
-fn pair(node_id: &str, name: &str, value: &str) -> String {
-    let name = escaped(name);
-    format!(r#"<nvpair id="status-{node_id}-{name}" name="{name}" value="{value}"/>"#)
 }
 
 /// The score that DRBD's agent will set: by default 10000 for an UpToDate disk, and 10 for access to one.
