@@ -1,5 +1,8 @@
 //! Queries on the `configuration` section of a CIB: options, nodes, resources and constraints.
 
+use std::collections::BTreeSet;
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
+
 use super::status::{AgentTask, SimRole};
 use super::xml::Element;
 
@@ -60,6 +63,13 @@ impl Element {
     pub(super) fn agent(&self) -> String {
         let parts: Vec<&str> = ["class", "provider", "type"].into_iter().filter_map(|part| self.get(part)).collect();
         parts.join(":")
+    }
+
+    /// A fingerprint of the parameters of a primitive. It is not Pacemaker's, so the status has it as `sim-digest`.
+    pub(super) fn parameter_digest(&self) -> String {
+        let pairs = self.all("instance_attributes").flat_map(|set| set.all("nvpair"));
+        let parameters: BTreeSet<_> = pairs.map(|pair| [pair.get("name"), pair.get("value")]).collect();
+        format!("{:016x}", BuildHasherDefault::<DefaultHasher>::new().hash_one(parameters))
     }
 
     fn operations(&self, task: AgentTask) -> impl Iterator<Item = &Self> {

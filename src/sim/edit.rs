@@ -1,6 +1,7 @@
 //! Commands that change a CIB, a copy or the live one, with output and exit codes of Pacemaker 2.1.5.
 
 use super::answers::ToolOutput;
+use super::patch;
 use super::xml::Element;
 
 /// The result of a command: output, exit code, and whether the CIB changed.
@@ -17,11 +18,11 @@ impl EditResult {
         ToolOutput { out: self.out.into_bytes(), err: self.err.into_bytes(), code: self.code, ms }
     }
 
-    fn changed(out: String) -> Self {
+    pub(super) fn changed(out: String) -> Self {
         Self { out, changed: true, ..Self::default() }
     }
 
-    fn refused(err: &str, code: u8) -> Self {
+    pub(super) fn refused(err: &str, code: u8) -> Self {
         Self { err: err.to_owned(), code, ..Self::default() }
     }
 
@@ -48,6 +49,7 @@ pub(super) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> Option<Ed
         "cibadmin" if has(args, &["--replace", "-R"]) => replace(cib, value(args, &["--xml-text", "-X"])?),
         "cibadmin" if has(args, &["--delete", "-D"]) => delete(cib, value(args, &["--xml-text", "-X"])?),
         "cibadmin" if has(args, &["--modify", "-M"]) => set_admin_epoch(cib, value(args, &["--xml-text", "-X"])?)?,
+        "cibadmin" if has(args, &["--patch", "-P"]) => patch::apply(cib, value(args, &["--xml-text", "-X"])?),
         "crm_standby" => {
             let node = value(args, &["-N", "--node"])?;
             node_attribute(cib, node, "standby", value(args, &["-v", "--update"]))
@@ -239,7 +241,9 @@ fn set_meta(cib: &mut Element, rsc: &str, name: &str, value: &str) -> EditResult
 }
 
 fn delete_meta(cib: &mut Element, rsc: &str, name: &str) -> EditResult {
-    let Some((id, _)) = owner(cib, rsc) else { return EditResult::not_found(&format!("Resource '{rsc}'")) };
+    let Some((parent, _)) = owner(cib, rsc) else { return EditResult::not_found(&format!("Resource '{rsc}'")) };
+    let has_own = cib.find_id(rsc).is_some_and(|own| own.pair(name).is_some());
+    let id = if has_own { rsc.to_owned() } else { parent };
     let Some(element) = find(configuration(cib, "resources"), &id) else { return EditResult::default() };
     let set = element.children.iter_mut().find(|child| child.name == "meta_attributes");
     match set.and_then(|set| take(set, name)) {

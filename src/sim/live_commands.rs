@@ -30,6 +30,9 @@ impl World {
             }
             "systemctl" => return self.systemctl(id, node, &args),
             "mv" if has(&args, &[CIB_FOLDER]) => Some(self.set_cib_aside(node)),
+            "cibadmin" if args == ["--patch", "--xml-pipe"] => {
+                self.edit_cib(node, program, &["--patch", "--xml-text", argv.payload()])
+            }
             "cibadmin" | "crm_standby" | "crm_attribute" | "crm_resource" => self.edit_cib(node, program, &args),
             "stonith_admin" if args.first() == Some(&"--query") => {
                 let is_broken =

@@ -30,6 +30,7 @@ mod membership;
 #[cfg(test)]
 mod operator_tests;
 mod outage_faults;
+mod patch;
 mod policy;
 mod preview;
 mod records;

@@ -29,6 +29,10 @@ impl FrameWriter {
         self.output.push((ms, format!("@hatui {} {head}\n", self.nonce).into_bytes()));
     }
 
+    fn pause(&mut self, ms: u64) {
+        self.output.push((ms, Vec::new()));
+    }
+
     fn frame(&mut self, ms: u64, head: &str, payload: &str) {
         let text = format!("@hatui {} {head} bytes={}\n{payload}\n", self.nonce, payload.len());
         self.output.push((ms, text.into_bytes()));
@@ -57,7 +61,7 @@ impl World {
         let rest = args.get(index + 1..).unwrap_or(&[]);
         let (Some(nonce), Some(items)) = (rest.first(), rest.get(2..)) else { return false };
         let mut writer = FrameWriter { nonce: nonce.clone(), output: Vec::new() };
-        let refused = self.run_preview_items(node, items, &mut writer).is_none();
+        let refused = self.run_preview_items(node, items, argv.payload(), &mut writer).is_none();
         let mut wait = Duration::ZERO;
         for (ms, text) in writer.output {
             wait += self.rng.about(ms);
@@ -71,7 +75,7 @@ impl World {
         true
     }
 
-    fn run_preview_items(&self, node: Ix, items: &[String], writer: &mut FrameWriter) -> Option<()> {
+    fn run_preview_items(&self, node: Ix, items: &[String], mut input: &str, writer: &mut FrameWriter) -> Option<()> {
         writer.line(STARTUP_MS, &format!("hello v=1 node={}", self.name(node)));
         let is_stored = items.first().is_some_and(|item| item == "stored");
         let items = items.get(usize::from(is_stored)..)?;
@@ -83,9 +87,11 @@ impl World {
             writer.line(0, "bye why=failed");
             return Some(());
         };
-        let header = Element { children: Vec::new(), ..copy.clone() };
-        writer.frame(TOOL_MS, "cib rc=0", &header.to_string());
-        writer.frame(2, "skeleton", &skeleton(&copy));
+        let mut configuration = copy.clone();
+        configuration.children.retain(|child| child.name != "status");
+        mask_parameters(&mut configuration);
+        writer.frame(TOOL_MS, "cib rc=0", &configuration.to_string());
+        writer.pause(2);
         let (mut rest, mut number) = (items, 0);
         while let Some((item, args)) = rest.split_first() {
             number += 1;
@@ -99,6 +105,11 @@ impl World {
                     }
                     let args: Vec<&str> = args.iter().map(String::as_str).collect();
                     run_on_copy(&mut copy, program, &args, number, writer)
+                }
+                "patch" => {
+                    let (patch, unread) = input.split_at_checked(rest.split_off_first()?.parse().ok()?)?;
+                    input = unread;
+                    run_on_copy(&mut copy, "cibadmin", &["--patch", "--xml-text", patch], number, writer)
                 }
                 "set" | "unset" => {
                     let (args, left) = rest.split_at_checked(if item == "set" { 4 } else { 3 })?;
@@ -128,6 +139,8 @@ impl World {
                     writer.frame(TOOL_MS, &format!("tried n={number} rc=0"), "");
                     false
                 }
+                // The simulated scheduler plans no graph, so the frame is missing.
+                "graph" => false,
                 "plan" => self.run_plan(&mut copy, take_counted(&mut rest)?, number, writer),
                 _ => return None,
             };
@@ -237,29 +250,12 @@ fn clear_history(copy: &mut Element, rsc: &str, node: &str) {
     }
 }
 
-/// The resources and defaults, one element per line, without values that may be secret.
-fn skeleton(copy: &Element) -> String {
-    const SHOWN: [&str; 8] = ["resources", "primitive", "group", "clone", "master", "bundle", "template", "op"];
-    let text = copy.child("configuration").map(ToString::to_string).unwrap_or_default();
-    let (mut out, mut inside, mut whole) = (String::new(), false, None);
-    for line in text.lines() {
-        let body = line.trim_start();
-        let name = body.trim_start_matches('<').trim_start_matches('/');
-        let name = name.split([' ', '>', '/']).next().unwrap_or_default();
-        let (opens, closed) = (!body.starts_with("</"), body.ends_with("/>"));
-        inside |= name == "resources" && opens && !closed;
-        let begins = matches!(name, "op_defaults" | "rsc_defaults") || (inside && name == "meta_attributes");
-        if whole.is_none() && begins && opens && !closed {
-            whole = Some(name.to_owned());
+/// The values of parameters stay on the node.
+fn mask_parameters(element: &mut Element) {
+    for child in &mut element.children {
+        if element.name == "instance_attributes" && child.get("value").is_some() {
+            child.set("value", "****");
         }
-        if whole.is_some() || (inside && SHOWN.contains(&name)) {
-            out.push_str(line);
-            out.push('\n');
-        }
-        if !opens && whole.as_deref() == Some(name) {
-            whole = None;
-        }
-        inside &= name != "resources" || opens;
+        mask_parameters(child);
     }
-    out
 }

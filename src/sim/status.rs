@@ -130,6 +130,8 @@ pub(super) struct Instance {
     pub(super) failure: Option<FinishedOperation>,
     pub(super) fail_count: u32,
     pub(super) last_failure: Option<Stamp>,
+    /// The digest of the parameters that it was started with; `None`: it was found running.
+    pub(super) digest: Option<String>,
 }
 
 impl Instance {

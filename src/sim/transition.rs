@@ -7,6 +7,7 @@ use super::drbd_agent::AgentResult;
 use super::policy;
 use super::status::{AgentTask, FinishedOperation, INFINITY, Instance, Ix, Join, SimRole};
 use super::world::{ActionProgress, RunningOperation, SimEvent, World};
+use super::xml::Element;
 use crate::wire::Stamp;
 
 /// Pacemaker's timeout of an operation that names none.
@@ -81,9 +82,22 @@ impl World {
         }
     }
 
+    /// A primitive with its top-level resource, by the newest configuration that has it.
+    fn configured(&self, rsc: &str) -> Option<(&Element, &Element)> {
+        let newest = self.partitions.values().max_by_key(|partition| (partition.admin_epoch, partition.epoch));
+        let edited = newest.and_then(|partition| partition.configuration.primitive(rsc));
+        edited.or_else(|| self.scenario.configuration.primitive(rsc))
+    }
+
+    /// The digest of the parameters that a node has for a primitive.
+    fn digest_on(&self, node: Ix, rsc: &str) -> Option<String> {
+        let partition = self.partitions.get(&self.machines[node].partition?)?;
+        partition.configuration.primitive(rsc).map(|(_, primitive)| primitive.parameter_digest())
+    }
+
     /// The duration of one run of an operation.
     fn operation_duration(&mut self, rsc: &str, task: AgentTask) -> Duration {
-        let primitive = self.scenario.configuration.primitive(rsc);
+        let primitive = self.configured(rsc);
         let agent = primitive.and_then(|(_, primitive)| self.scenario.takes_ms.get(&primitive.agent()));
         let milliseconds = agent.map_or(60, |agent| agent.get(task.name()).copied().unwrap_or(0));
         self.rng.about(milliseconds)
@@ -128,6 +142,8 @@ impl World {
         let refused = match self.run_storage_agent(node, &operation.rsc, operation.task, waited) {
             AgentResult::Done => {
                 let refused = self.device_start_error(&operation.rsc, operation.task);
+                let missing = self.missing_program(node, &operation.rsc).filter(|_| operation.task == AgentTask::Start);
+                let refused = refused.or(missing);
                 return self.record_operation(node, operation, refused.as_deref());
             }
             AgentResult::Retries if waited < self.timeout(&operation) => {
@@ -144,7 +160,7 @@ impl World {
     }
 
     fn timeout(&self, operation: &RunningOperation) -> Duration {
-        let primitive = self.scenario.configuration.primitive(&operation.rsc);
+        let primitive = self.configured(&operation.rsc);
         let seconds = primitive.and_then(|(_, primitive)| primitive.timeout_seconds(operation.task));
         seconds.map_or(DEFAULT_TIMEOUT, Duration::from_secs)
     }
@@ -165,12 +181,16 @@ impl World {
         let queue_ms = self.rng.below(6).saturating_sub(3) as u32;
         let (now, interval_ms) = (self.now, self.monitor_interval(&rsc, role));
         let exec_ms = now.since(began).as_millis() as u32;
+        let digest = self.digest_on(node, &rsc);
         let machine = &mut self.machines[node];
         let Some(instance) = machine.lrm.get_mut(&rsc) else { return };
         machine.calls += 1;
         let (call, rc, reason) = (machine.calls, u8::from(refused.is_some()), refused.unwrap_or_default().to_owned());
         let done = FinishedOperation { call, task, rc, interval_ms: 0, at: began, exec_ms, queue_ms, reason };
         instance.pending = None;
+        if task == AgentTask::Start {
+            instance.digest = digest;
+        }
         instance.role = role;
         instance.failed = refused.is_some() && role != SimRole::Stopped;
         if refused.is_some() {
@@ -198,16 +218,16 @@ impl World {
     }
 
     fn is_promotable(&self, rsc: &str) -> bool {
-        self.scenario.configuration.primitive(rsc).is_some_and(|(top, _)| top.is_on("promotable"))
+        self.configured(rsc).is_some_and(|(top, _)| top.is_on("promotable"))
     }
 
     pub(super) fn monitor_interval(&self, rsc: &str, role: SimRole) -> u32 {
-        self.scenario.configuration.primitive(rsc).map_or(0, |(_, primitive)| primitive.monitor_ms(role))
+        self.configured(rsc).map_or(0, |(_, primitive)| primitive.monitor_ms(role))
     }
 
     /// Sets the node attributes of an agent: the promotion score, or the attribute of a ping clone.
     pub(super) fn update_agent_attributes(&mut self, node: Ix, rsc: &str) {
-        let Some((top, member)) = self.scenario.configuration.primitive(rsc) else { return };
+        let Some((top, member)) = self.configured(rsc) else { return };
         let role = self.machines[node].lrm.get(rsc).map_or(SimRole::Stopped, |instance| instance.role);
         if top.is_on("promotable") {
             let score = match (role, member.pair("drbd_resource")) {
@@ -296,13 +316,14 @@ impl World {
         let interval_ms = self.monitor_interval(rsc, role);
         let exec_ms = self.operation_duration(rsc, task).as_millis() as u32;
         let monitor_ms = self.operation_duration(rsc, AgentTask::Monitor).as_millis() as u32;
+        let digest = self.digest_on(node, rsc);
         let machine = &mut self.machines[node];
         let at = began + Duration::from_millis(u64::from(machine.calls) * 90);
         let last =
             Some(FinishedOperation { call: machine.calls + 3, task, at, exec_ms, ..FinishedOperation::default() });
         machine.calls += 5;
         let monitor = Some(FinishedOperation::monitor(machine.calls, role, interval_ms, at, monitor_ms));
-        machine.lrm.insert(rsc.to_owned(), Instance { role, last, monitor, ..Instance::default() });
+        machine.lrm.insert(rsc.to_owned(), Instance { role, last, monitor, digest, ..Instance::default() });
         self.update_agent_attributes(node, rsc);
         self.publish(node, rsc);
     }

@@ -84,6 +84,9 @@ fn status(world: &World, partition: &SimPartition) -> Element {
             if let Some(provider) = member.get("provider") {
                 let _ = write!(xml, " provider='{provider}'");
             }
+            if let Some(digest) = &instance.digest {
+                let _ = write!(xml, " sim-digest='{digest}'");
+            }
             xml.push('>');
             instance.last.iter().for_each(|finished| operation(&mut xml, rsc, node, finished, "last"));
             instance.failure.iter().for_each(|finished| operation(&mut xml, rsc, node, finished, "last_failure"));

@@ -62,6 +62,7 @@ fn create_primitive(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx) {
     let (role, next, place) = (resource.role, resource.next, resource.assigned);
     let current = resource.running.first().copied();
     let mut stops = resource.failed && !resource.blocked;
+    stops |= resource.is_outdated && resource.managed;
     stops |= resource.running.len() > 1 || resource.blocked;
     stops |= current.is_some() && place.is_some() && current != place;
     let resource = &cluster.rscs[rsc];

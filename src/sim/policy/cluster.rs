@@ -124,6 +124,10 @@ pub(super) struct Rsc {
     pub(super) name: String,
     /// `ocf:heartbeat:IPaddr2`.
     pub(super) agent: String,
+    /// The digest of its parameters.
+    pub(super) digest: String,
+    /// Whether it runs with other parameters, and so must restart.
+    pub(super) is_outdated: bool,
     pub(super) kind: RscKind,
     pub(super) parent: Option<RscIx>,
     pub(super) children: Vec<RscIx>,

@@ -141,7 +141,7 @@ fn resource(cluster: &mut WorkingSet, node: NodeIx, history: &Element) -> Result
         return Ok(());
     }
     if !configured {
-        return Err(format!("{name} is in the status but not configured"));
+        return if has_stopped(&operations) { Ok(()) } else { Err(format!("{name} runs but is not configured")) };
     }
     let Some(rsc) = instance(cluster, node, name) else { return surplus(cluster, node, name, &operations) };
     for copy in cluster.rscs.iter_mut().filter(|copy| copy.name == name) {
@@ -190,6 +190,7 @@ fn resource(cluster: &mut WorkingSet, node: NodeIx, history: &Element) -> Result
     }
     if running {
         target.running.push(node);
+        target.is_outdated |= history.get("sim-digest").is_some_and(|digest| digest != target.digest);
         if status.maintenance {
             target.managed = false;
         }
@@ -197,10 +198,13 @@ fn resource(cluster: &mut WorkingSet, node: NodeIx, history: &Element) -> Result
     Ok(())
 }
 
+fn has_stopped(operations: &[&Element]) -> bool {
+    operations.last().is_some_and(|op| op.get("operation") == Some("stop") || op.get("rc-code") == Some("7"))
+}
+
 /// Handles a history for which the clone has no instance left: nothing is active there, or `clone-max` was lowered.
 fn surplus(cluster: &mut WorkingSet, node: NodeIx, name: &str, operations: &[&Element]) -> Result<(), String> {
-    let idle = |op: &&&Element| op.get("operation") == Some("stop") || op.get("rc-code") == Some("7");
-    if !operations.last().is_some_and(|op| idle(&op)) {
+    if !has_stopped(operations) {
         return Err(format!("more copies of {name} than configured"));
     }
     let clone = cluster.find(name).and_then(|rsc| cluster.clone_of(rsc));

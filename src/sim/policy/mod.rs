@@ -6,16 +6,16 @@
 //! | within | outside |
 //! |---|---|
 //! | primitives, groups, anonymous clones and promotable clones of a primitive, fence devices | bundles, templates, clones of groups, unique or ordered clones, remote nodes |
-//! | `priority`, `target-role`, `is-managed`, `maintenance`, `resource-stickiness`, `migration-threshold`, `clone-max`, `promoted-max` | `allow-migrate`, `failure-timeout`, `requires`, `multiple-active`, meta attributes by rule, utilization |
+//! | `priority`, `target-role`, `is-managed`, `maintenance`, `resource-stickiness`, `migration-threshold`, `clone-max`, `promoted-max` | `allow-migrate`, `requires`, `multiple-active`, meta attributes by rule, utilization |
 //! | location by node, by rules with `#uname`, node attributes, `date_expression` (`lt`, `gt`, `in_range`) in UTC, roles | resource sets and patterns, tickets, date specifications |
 //! | colocation of primitives and groups with anything, of any score; with the promoted role | colocation of a clone with another resource, by node attribute, of a promoted role with another |
 //! | order of starts and promotions, mandatory or optional, symmetrical | order of two clones, of stops, serialize, asymmetrical |
-//! | failed monitors, starts and stops; fencing, `stonith-enabled=false`; standby, maintenance, shutdown, unclean and pending nodes | operations under way, `on-fail`, other exit codes than 0, 1, 7 and 8, changed parameters |
+//! | failed monitors, starts and stops; fencing, `stonith-enabled=false`; standby, maintenance, shutdown, unclean and pending nodes | operations under way, `on-fail`, other exit codes than 0, 1, 7 and 8; a reload: a changed parameter always restarts |
 //! | `no-quorum-policy` stop, freeze, ignore; `maintenance-mode`; `stop-all-resources`; `start-failure-is-fatal` by fail counts | opt-in clusters, node health, fencing enabled without a fence device |
 //!
 //! Known differences (5 of 2000 generated clusters): the output for groups in which one member is unmanaged or
 //! blocked while another must stop, and the order of instances when a clone leaves two nodes at once. A transition
-//! contains no notifications and no `clear_failcount`.
+//! contains no notifications and no `clear_failcount`, so failures never expire, whatever `failure-timeout` says.
 
 mod actions;
 mod clones;

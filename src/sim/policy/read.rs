@@ -149,6 +149,7 @@ fn resource(
         id: id.to_owned(),
         name: id.to_owned(),
         agent: element.agent(),
+        digest: element.parameter_digest(),
         kind,
         parent,
         managed: meta.managed && !meta.maintenance && !cluster.options.maintenance,
@@ -190,7 +191,7 @@ fn meta(cluster: &WorkingSet, id: &str, kind: RscKind, attributes: &BTreeMap<Str
             return Err(format!("{id}: {name}"));
         }
     }
-    for name in ["multiple-active", "requires", "failure-timeout", "container", "remote-node", "clone-min"] {
+    for name in ["multiple-active", "requires", "container", "remote-node", "clone-min"] {
         if attributes.contains_key(name) {
             return Err(format!("{id}: {name}"));
         }
@@ -232,7 +233,9 @@ pub(super) fn milliseconds(text: &str) -> u64 {
 fn monitors(id: &str, element: &Element) -> Result<Vec<Monitor>, String> {
     let mut found = Vec::new();
     for op in element.all("operations").flat_map(|operations| operations.all("op")) {
-        if op.get("on-fail").is_some() || op.child("meta_attributes").is_some() {
+        if op.get("on-fail").is_some_and(|policy| policy != "restart" || op.get("name") == Some("stop"))
+            || op.child("meta_attributes").is_some()
+        {
             return Err(format!("{id}: an operation with on-fail or meta attributes"));
         }
         let interval_ms = op.get("interval").map_or(0, milliseconds);

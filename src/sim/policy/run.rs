@@ -216,6 +216,7 @@ pub(super) fn record(
         (_, interval) => format!("{name}_monitor_{interval}"),
     };
     if task == "stop" {
+        history.attributes.retain(|(name, _)| name != "sim-digest");
         history.children.retain(|op| op.get("interval") == Some("0"));
     }
     history.children.retain(|op| op.id() != id);
