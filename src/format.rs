@@ -25,6 +25,8 @@ pub(crate) const NODE_RECORD: Format = Format { version: 1 };
 pub(crate) const MACHINE_METADATA: Format = Format { version: 1 };
 /// A line of `journal.jsonl`.
 pub(crate) const JOURNAL: Format = Format { version: 1 };
+/// A line of `edits.jsonl`.
+pub(crate) const EDITS: Format = Format { version: 1 };
 /// A line of `times.jsonl`.
 pub(crate) const TIMES: Format = Format { version: 2 };
 /// A line of `audit.jsonl`.

@@ -168,6 +168,9 @@ pub(super) fn list<T: ToString>(names: &[T]) -> String {
 }
 
 impl Intent {
+    /// The intent that names nothing. The released plans and stages have it for a change of the configuration.
+    pub(crate) const NONE: Self = Self::Clear(Vec::new());
+
     /// Whether it is `cluster start` or `cluster survive`.
     pub(crate) fn starts_stack(&self) -> bool {
         matches!(self, Self::Stack(StackTask::Start(_) | StackTask::Survive(_)))

@@ -11,6 +11,9 @@ mod danger;
 mod dependencies;
 mod downtime;
 mod drbd_quorum;
+pub(crate) mod editing;
+#[doc(hidden)]
+pub mod edits;
 mod evidence;
 mod execution;
 mod expect;
@@ -30,13 +33,14 @@ mod situation;
 mod stack_state;
 mod stopwatch;
 mod syntax;
+pub(crate) mod validation;
 mod verdict;
 pub mod whatif;
 pub mod why;
 
 pub use basis::{Basis, BasisChange};
-pub(crate) use catalog::open_question;
 pub use catalog::plan;
+pub(crate) use catalog::{open_question, plan_edit};
 pub use command::native;
 pub use danger::{Confirmation, Danger, Statement};
 pub use downtime::{Downtime, TimeRange};
@@ -53,12 +57,14 @@ pub use service_snapshot::OutagePhase;
 pub use situation::{RemainingResource, Situation};
 pub use stack_state::StackState;
 pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
+pub(crate) use syntax::parse_request;
 #[doc(hidden)]
-pub use syntax::{ActionUsage, to_command, usages};
-pub use syntax::{SyntaxError, completions, nearest, parse};
+pub use syntax::{ActionUsage, parse_edit_file, to_command, usages};
 pub(crate) use syntax::{
-    action_names, asks_for_status, begins_action, group_usage, names_action, refused_edit, usage_with,
+    LiteralSecrets, action_names, asks_for_status, begins_action, completion_question, edit_completions, group_usage,
+    is_edit, join_command, names_action, parse_edit, refused_edit, split_command, usage_with,
 };
+pub use syntax::{SyntaxError, completions, nearest, parse};
 pub use verdict::{ActionVerdict, Outcome};
 pub use whatif::interrupted;
 

@@ -91,6 +91,10 @@ pub struct ActionStep {
 }
 
 impl ActionStep {
+    pub(super) fn is_patch(&self) -> bool {
+        !self.argv.payload().is_empty()
+    }
+
     /// The purpose with the node that runs the command, unless it names that node already.
     pub(crate) fn description_on(&self, node: &NodeName) -> String {
         let is_named = format!("{} ", self.words).contains(&format!(" on {node} "));
@@ -134,6 +138,28 @@ pub struct Wait {
 }
 
 impl ActionPlan {
+    /// The step that sends a change of the configuration; `None`: it is another action.
+    pub(super) fn patch_step(&self) -> Option<usize> {
+        self.steps.iter().rposition(ActionStep::is_patch)
+    }
+
+    /// Whether it is a change of the configuration.
+    pub(crate) fn is_edit(&self) -> bool {
+        self.patch_step().is_some()
+    }
+
+    /// Whether it stops a resource in order to delete it.
+    pub(super) fn deletes(&self, id: &ResourceId) -> bool {
+        let mut stops = self.steps.iter().filter(|step| step.is_patch()).filter_map(|step| step.leaves.as_ref());
+        stops.any(|stop| matches!(stop, TemporaryChange::TargetRole { resource, .. } if resource == id))
+    }
+
+    /// What the name to type stands for, if the title has another: that of the copy to keep after a split brain.
+    pub(crate) fn consequence(&self) -> Option<String> {
+        matches!(self.intent, Intent::Resolve { .. })
+            .then(|| format!("discards the changes on {}", self.confirmation.name))
+    }
+
     /// Whether the action targets a resource, or a group or clone that contains it.
     pub(super) fn is_about(&self, id: &ResourceId, situation: Situation<'_>) -> bool {
         self.about.iter().any(|about| concerns(situation, about, id))

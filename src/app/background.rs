@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::{App, ClusterSummary, HistoryState, ReportFormat};
+use crate::action::editing::{EditNeed, LocalAnswer, LocalQuestion};
 use crate::history::{History, Period};
 
 #[derive(Debug, Clone)]
@@ -11,6 +12,7 @@ pub(crate) enum BackgroundJob {
     ReadClusters,
     ReadHistory(Period),
     CancelHistory,
+    ReadForEdit(LocalQuestion),
     /// Save one incident, or all.
     SaveReport {
         history: Arc<History>,
@@ -24,10 +26,13 @@ pub(crate) enum BackgroundResult {
     Cluster(ClusterSummary),
     History(HistoryState),
     Notice(String),
+    ReadForEdit(LocalQuestion, LocalAnswer),
 }
 
 impl App {
     pub(crate) fn take_jobs(&mut self) -> Vec<BackgroundJob> {
+        let question = self.take_edit_question();
+        self.jobs.extend(question.map(BackgroundJob::ReadForEdit));
         core::mem::take(&mut self.jobs)
     }
 
@@ -36,6 +41,7 @@ impl App {
         match result {
             BackgroundResult::Cluster(summary) => self.add_summary(summary),
             BackgroundResult::History(state) => self.set_history(state),
+            BackgroundResult::ReadForEdit(question, answer) => self.answer_edit(&EditNeed::Local(question), answer),
             BackgroundResult::Notice(text) => self.context.notify(text),
         }
     }

@@ -4,11 +4,14 @@ use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
 use super::confirmation::{confirmation_error, is_stated, wrong_name_error};
+use super::edit_input::complete_preview;
+use super::edit_words::quoted_line;
 use super::output::prose_width;
 use super::question::{Dialogue, Unconfirmed};
 use super::{Context, print, print_json_error, require_status};
 use crate::action::{
     ActionPlan, Intent, Outcome, Refusal, SyntaxError, asks_for_status, group_usage, names_action, nearest, parse,
+    parse_request,
 };
 use crate::app::{App, CheckScope, CopiesQuery, Event, Key, Stage, result_lines};
 use crate::cli::{ConfirmArgs, QueryArgs};
@@ -43,7 +46,7 @@ async fn act(
     confirming: Option<&ConfirmArgs>,
 ) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, true).await?;
-    let outcome = ActionCall { session: &mut session, context, args }.act(&action.join(" "), confirming).await;
+    let outcome = ActionCall { session: &mut session, context, args }.act(action, confirming).await;
     session.stop().await;
     outcome
 }
@@ -56,7 +59,7 @@ struct ActionCall<'a> {
 }
 
 impl ActionCall<'_> {
-    async fn act(&mut self, action: &str, confirming: Option<&ConfirmArgs>) -> Result<ExitCode, UserError> {
+    async fn act(&mut self, action: &[String], confirming: Option<&ConfirmArgs>) -> Result<ExitCode, UserError> {
         self.begin(action, if confirming.is_some() { "hatui run" } else { "hatui plan" }).await?;
         if let Some(confirming) = confirming.filter(|confirming| !confirming.yes && !self.args.json)
             && let Some(mut console) = TerminalConsole::open()
@@ -111,7 +114,19 @@ impl ActionCall<'_> {
     }
 
     /// Plans the action and starts its preview. `command`: the words before the action in a fix.
-    async fn begin(&mut self, action: &str, command: &str) -> Result<(), UserError> {
+    async fn begin(&mut self, action: &[String], command: &str) -> Result<(), UserError> {
+        let line = quoted_line(action);
+        let Some(request) = parse_request(&line, self.session.app.situation()) else {
+            return self.begin_intent(&action.join(" "), command).await;
+        };
+        let request = request.map_err(|error| invalid_action_error(error, command, &line))?;
+        require_status(self.session).inspect_err(|error| self.print_json_error(error))?;
+        let effects = self.session.app.plan_edit(request);
+        self.session.perform(effects);
+        Ok(())
+    }
+
+    async fn begin_intent(&mut self, action: &str, command: &str) -> Result<(), UserError> {
         let app = &self.session.app;
         let intent = parse(action, app.situation());
         let is_for_drbd =
@@ -132,12 +147,8 @@ impl ActionCall<'_> {
     /// Waits for the preview; `None`: the action is refused.
     async fn previewed_plan(&mut self) -> Result<Option<Box<ActionPlan>>, UserError> {
         while is_reading(&self.session.app) && self.session.step().await == StepResult::Handled {}
-        wait_for_stage(self.session, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
+        complete_preview(self.session).await?;
         match stage(self.session) {
-            Some(Stage::Previewing { .. }) => {
-                let cause = "interrupted or timed out; nothing was changed";
-                Err(UserError::outside("no preview", cause, "run the command again"))
-            }
             Some(Stage::Ready { plan, .. }) if !plan.refused() => Ok(Some(plan.clone())),
             _ => Ok(None),
         }
@@ -341,7 +352,7 @@ mod tests {
         session.gather(Duration::from_secs(10)).await;
         let args = QueryArgs { json: false, demo: None, wait: 10 };
         let mut call = ActionCall { session: &mut session, context: &context, args: &args };
-        call.begin("resource stop web", "hatui").await.unwrap();
+        call.begin_intent("resource stop web", "hatui").await.unwrap();
         let confirming = ConfirmArgs::default();
         let outcome = tokio::time::timeout(Duration::from_secs(50), call.ask_and_run(&confirming, &mut operator)).await;
         assert_eq!(outcome, Ok(Err(UserError::usage(NOT_CONFIRMED, ""))), "{}", operator.shown);

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use crate::action::{ActionPlan, Danger, Intent, RemarkLevel};
+use crate::action::{ActionPlan, Danger, RemarkLevel};
 use crate::app::{App, Stage};
 use crate::runtime::console::Console;
 use crate::runtime::headless::{HeadlessSession, StepResult};
@@ -64,9 +64,8 @@ impl<'a, C: Console> Dialogue<'a, C> {
             return if is_yes { Ok(()) } else { Err(Unconfirmed::Declined) };
         }
         self.console.show(&format!("{}\n", plan.title));
-        // The name in the title is the copy to keep: the one to type is the other.
-        if matches!(plan.intent, Intent::Resolve { .. }) {
-            self.console.show(&format!("This discards the changes on {}.\n", required.name));
+        if let Some(consequence) = plan.consequence() {
+            self.console.show(&format!("This {consequence}.\n"));
         }
         let name = self.ask(session, &format!("Type {} to confirm: ", required.name)).await?;
         if !required.is_named(&name) {

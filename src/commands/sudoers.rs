@@ -24,10 +24,18 @@ pub fn sudoers(user: &str, allow: Allow) -> Result<ExitCode, UserError> {
 }
 
 pub(super) fn print_rules(user: &str, allow: Allow, dialect: SudoDialect) -> Result<ExitCode, UserError> {
+    print_for(user, &text_for(user, allow, dialect))
+}
+
+pub(super) fn print_edit_rules(user: &str, dialect: SudoDialect) -> Result<ExitCode, UserError> {
+    print_for(user, &edit_text(user, dialect))
+}
+
+fn print_for(user: &str, text: &str) -> Result<ExitCode, UserError> {
     if !is_plain_user(user) {
         return Err(UserError::usage(format!("invalid user name `{user}`"), "use letters, digits and - _ . only"));
     }
-    print(&text_for(user, allow, dialect))?;
+    print(text)?;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -37,16 +45,27 @@ pub fn text(user: &str, allow: Allow) -> String {
 }
 
 fn text_for(user: &str, allow: Allow, dialect: SudoDialect) -> String {
+    let warning = match (dialect, allow) {
+        (SudoDialect::Sudo, Allow::Act) => ACTION_WARNING,
+        (SudoDialect::OldSudo | SudoDialect::SudoRs, Allow::Act) => FIXED_ACTION_WARNING,
+        (_, Allow::Watch | Allow::Preview) => "",
+    };
+    let levels = [(Allow::Watch, WATCHING), (Allow::Preview, PREVIEWING), (Allow::Act, ACTING)];
+    let allowed: Vec<_> = levels.iter().filter(|(level, _)| *level <= allow).map(|(_, groups)| *groups).collect();
+    file_text(user, warning, &allowed, dialect)
+}
+
+fn edit_text(user: &str, dialect: SudoDialect) -> String {
+    file_text(user, EDIT_WARNING, &[WATCHING, PREVIEWING, ACTING, EDITING], dialect)
+}
+
+fn file_text(user: &str, warning: &str, levels: &[Rules], dialect: SudoDialect) -> String {
     let mut text = format!(
         "# sudo rules for hatui with `sudo = true`, user {user}.\n\
          # Check this file with `visudo -cf FILE`, then install it as /etc/sudoers.d/hatui on every node.\n\
          # Members of the group haclient need only the rules for Corosync and DRBD.\n"
     );
-    text.push_str(match (dialect, allow) {
-        (SudoDialect::Sudo, Allow::Act) => ACTION_WARNING,
-        (SudoDialect::OldSudo | SudoDialect::SudoRs, Allow::Act) => FIXED_ACTION_WARNING,
-        (_, Allow::Watch | Allow::Preview) => "",
-    });
+    text.push_str(warning);
     text.push_str(match dialect {
         SudoDialect::Sudo => {
             "# For sudo-rs, or a sudo before 1.9.10, print the rules with `--for sudo-rs` or `--for old-sudo`.\n"
@@ -54,8 +73,7 @@ fn text_for(user: &str, allow: Allow, dialect: SudoDialect) -> String {
         SudoDialect::OldSudo | SudoDialect::SudoRs => WITHOUT_PATTERNS,
     });
     text.push('\n');
-    let levels = [(Allow::Watch, WATCHING), (Allow::Preview, PREVIEWING), (Allow::Act, ACTING)];
-    for group in levels.iter().filter(|(level, _)| *level <= allow).flat_map(|(_, groups)| *groups) {
+    for group in levels.iter().copied().flatten() {
         let _ = writeln!(text, "# {}", group.title);
         for rule in group.rules_for(dialect) {
             let _ = writeln!(text, "{user} ALL=(root) NOPASSWD: {rule}");
@@ -244,6 +262,19 @@ const ACTING: Rules = &[
     ),
 ];
 
+/// The warning above the rules for changes of the configuration.
+const EDIT_WARNING: &str = "\
+# WARNING: the rules for changes of the configuration are equal to root. With a new resource, this user can run any program
+# as root on every node.
+";
+
+/// A patch can do anything, so narrower rules for the other commands would protect nothing. `crm_resource` runs `validate-all`,
+/// and undoes the stop before a deletion. It has no arguments here, because each sudo reads that as all arguments.
+const EDITING: Rules = &[RuleGroup::fixed(
+    "Changes of the configuration: equal to root",
+    &["/usr/sbin/cibadmin --patch --xml-pipe", "/usr/sbin/crm_resource"],
+)];
+
 /// Whether `user` needs no quoting in a sudoers file.
 fn is_plain_user(user: &str) -> bool {
     let plain = |c: char| c.is_ascii_alphanumeric() || "_-.".contains(c);
@@ -277,6 +308,16 @@ mod tests {
     fn action_warning_precedes_rules() {
         let text = text("night", Allow::Act);
         assert!(text.split("NOPASSWD").next().is_some_and(|head| head.contains("fence every node")), "{text}");
+    }
+
+    #[test]
+    fn only_edit_rules_allow_a_patch() {
+        assert!(!text("night", Allow::Act).contains("--patch"));
+        for dialect in [SudoDialect::Sudo, SudoDialect::OldSudo, SudoDialect::SudoRs] {
+            let text = edit_text("night", dialect);
+            let (head, rules) = text.split_once("NOPASSWD").unwrap();
+            assert!(head.contains("equal to root") && rules.contains("cibadmin --patch --xml-pipe\n"), "{text}");
+        }
     }
 
     #[test]

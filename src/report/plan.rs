@@ -14,6 +14,7 @@ use crate::action::{
 use crate::app::units::millis;
 use crate::app::{App, Line, Stage, Tone, action_to_copy};
 use crate::format::{Document, with_deprecated_keys};
+use crate::model::listing::ConfigDifference;
 use crate::model::{Change, Simulation};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -110,6 +111,7 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
             .into_iter()
             .flat_map(|plan| plan.steps.iter().map(move |step| command(plan, step)))
             .collect::<Value>(),
+        "differences": app.edit_differences().iter().map(difference).collect::<Value>(),
         "preview": preview,
         "undo": plan.and_then(|plan| match &plan.undo {
             Undo::By(intent) => Some(intent.title()),
@@ -133,6 +135,10 @@ fn headline(app: &App, stage: &Stage) -> Option<String> {
         Stage::Over { verdict, .. } => Some(verdict.headline()),
         Stage::Previewing { .. } | Stage::Running { .. } => None,
     }
+}
+
+fn difference(line: &ConfigDifference) -> Value {
+    json!({ "kind": line.kind.word(), "id": line.entry, "depth": line.depth, "text": line.text })
 }
 
 fn remark(remark: &Remark) -> Value {

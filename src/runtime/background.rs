@@ -8,7 +8,8 @@ use tokio::task::JoinSet;
 
 use super::fleet::Fleet;
 use super::history::{read_history, save};
-use super::{Clock, NodePool};
+use super::state::StateDir;
+use super::{Clock, NodePool, edit_input};
 use crate::app::{BackgroundJob, BackgroundResult, HistoryState, ReportFormat};
 use crate::history::History;
 use crate::report::history::report;
@@ -30,7 +31,7 @@ impl Background {
     }
 
     /// Starts a job, and cancels an earlier reading of its kind.
-    pub(super) fn start(&mut self, job: BackgroundJob, pool: &NodePool, clock: Clock) {
+    pub(super) fn start(&mut self, job: BackgroundJob, pool: &NodePool, state: &StateDir, clock: Clock) {
         let sender = self.sender.clone();
         let send = move |result| drop(sender.send(result));
         match job {
@@ -52,6 +53,13 @@ impl Background {
                 });
             }
             BackgroundJob::CancelHistory => self.history_reading = JoinSet::new(),
+            BackgroundJob::ReadForEdit(question) => {
+                let state = state.clone();
+                tokio::task::spawn_blocking(move || {
+                    let answer = edit_input::answer(&question, &state);
+                    send(BackgroundResult::ReadForEdit(question, answer));
+                });
+            }
             BackgroundJob::SaveReport { history, incident, format } => {
                 tokio::task::spawn_blocking(move || {
                     send(BackgroundResult::Notice(save_report(&history, incident, format)));

@@ -2,7 +2,7 @@
 
 use std::io::{IsTerminal as _, Write as _, stderr, stdin, stdout};
 
-use rustix::termios::{QueueSelector, tcflush, tcgetpgrp};
+use rustix::termios::{LocalModes, OptionalActions, QueueSelector, Termios, tcflush, tcgetattr, tcgetpgrp, tcsetattr};
 use tokio::task::{JoinHandle, spawn_blocking};
 
 /// The place where an operator reads and answers.
@@ -24,8 +24,7 @@ pub(crate) struct TerminalConsole {
 impl TerminalConsole {
     /// `None`: a standard stream is redirected, or hatui runs in the background, where a read would stop it.
     pub(crate) fn open() -> Option<Self> {
-        let is_in_foreground = tcgetpgrp(stdin()).is_ok_and(|group| group == rustix::process::getpgrp());
-        (is_in_foreground && stdout().is_terminal() && stderr().is_terminal()).then_some(Self { reading: None })
+        (is_in_foreground() && stdout().is_terminal() && stderr().is_terminal()).then_some(Self { reading: None })
     }
 }
 
@@ -43,13 +42,46 @@ impl Console for TerminalConsole {
     async fn answer(&mut self) -> Option<String> {
         let line = self.reading.get_or_insert_with(|| spawn_blocking(read_line)).await;
         self.reading = None;
-        line.ok().flatten()
+        line.ok().flatten().map(|line| line.trim().to_owned())
     }
+}
+
+/// A question whose answer is not echoed. The terminal is restored when it is dropped.
+pub(crate) struct SecretPrompt {
+    before: Termios,
+}
+
+impl SecretPrompt {
+    /// `None`: there is no terminal to ask on.
+    pub(crate) fn open(question: &str) -> Option<Self> {
+        let before = tcgetattr(stdin()).ok().filter(|_| is_in_foreground() && stderr().is_terminal())?;
+        let mut hidden = before.clone();
+        hidden.local_modes.remove(LocalModes::ECHO);
+        tcsetattr(stdin(), OptionalActions::Flush, &hidden).ok()?;
+        let _ = stderr().write_all(question.as_bytes());
+        Some(Self { before })
+    }
+
+    pub(crate) async fn answer(self) -> Option<String> {
+        spawn_blocking(read_line).await.ok().flatten()
+    }
+}
+
+impl Drop for SecretPrompt {
+    fn drop(&mut self) {
+        // Half a secret must not reach the shell.
+        let _ = tcsetattr(stdin(), OptionalActions::Flush, &self.before);
+        let _ = stderr().write_all(b"\n");
+    }
+}
+
+fn is_in_foreground() -> bool {
+    tcgetpgrp(stdin()).is_ok_and(|group| group == rustix::process::getpgrp())
 }
 
 /// Text that ends with Ctrl-D in place of Enter is no answer.
 fn read_line() -> Option<String> {
     let mut line = String::new();
     stdin().read_line(&mut line).ok()?;
-    line.strip_suffix('\n').map(|line| line.trim().to_owned())
+    line.strip_suffix('\n').map(str::to_owned)
 }

@@ -6,7 +6,8 @@ use super::clock::Clock;
 use super::node_pool::NodePool;
 use super::node_task::NodeOrder;
 use super::state::{PendingWrite, StateDir};
-use crate::app::{App, Effect, Event};
+use crate::action::editing::PatchResult;
+use crate::app::{App, Effect, Event, NodeJob};
 use crate::model::Text;
 
 /// Passes an event to the app, and each effect to `perform`. The events that this returns go the same way.
@@ -39,11 +40,21 @@ pub fn perform(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<
         }
         Effect::Run { run, node, job, deadline, for_action, first } => {
             let first = first.map(|entry| state.write("the journal", move |state| state.remember(&entry)));
+            let record =
+                if let NodeJob::Change(argv) = &job { state.record_edit(argv, PatchResult::Unknown) } else { None };
+            let first = record.or(first);
             pool.run(run, &node, job, deadline, for_action, first);
             None
         }
         Effect::Forget(entry) => report_failure(pool, state.write("the journal", move |state| state.forget(&entry))),
-        Effect::Audit(audit) => report_failure(pool, state.write("the audit log", move |state| state.audit(&audit))),
+        Effect::Audit(audit) => {
+            if let Some(line) =
+                audit.exit.as_ref().and_then(|exit| state.record_edit(&audit.argv, PatchResult::of(exit)))
+            {
+                report_failure(pool, line);
+            }
+            report_failure(pool, state.write("the audit log", move |state| state.audit(&audit)))
+        }
         Effect::KeepTime(time) => {
             report_failure(pool, state.write("the list of times", move |state| state.keep_time(&time)))
         }

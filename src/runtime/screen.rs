@@ -124,7 +124,7 @@ async fn show_past(
 ) -> Result<(), String> {
     while let Some((history, position)) = wanted {
         let PastCluster { mut app, node, clock } =
-            PastCluster::open(&history, position, demo.as_ref()).await.map_err(|error| error.in_one_line())?;
+            PastCluster::open(&history, position, demo.as_ref(), None).await.map_err(|error| error.in_one_line())?;
         app.set_nested();
         let (mut crew, _, mut seen) = NodePool::start(vec![node], clock);
         let state = StateDir::nowhere();
@@ -204,7 +204,8 @@ async fn event_loop(
             () = sleep_until(due), if changed.draw && !*is_gone => LoopAction::default(),
             Some(result) = background.results.recv() => {
                 session.app.add_result(result);
-                LoopAction { quit: false, draw: true }
+                // A result can start a preview, whose effects leave the app with the next event.
+                LoopAction { draw: true, ..session.handle(Event::Tick, guard) }
             }
             event = session.seen.recv() => match event {
                 Some(event) => session.handle(event, guard),
@@ -216,7 +217,7 @@ async fn event_loop(
             }
         };
         for job in session.app.take_jobs() {
-            background.start(job, &session.crew, session.clock);
+            background.start(job, &session.crew, &session.state, session.clock);
         }
         if let Some(wanted) = session.app.take_wanted_state().filter(|_| !*is_ending) {
             return Ok(Some(wanted));

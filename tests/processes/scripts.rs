@@ -211,7 +211,7 @@ fn unknown_cluster_exits_with_3_and_json_error() {
 }
 
 /// Every key of a value, as `commands[].argv`.
-fn keys(value: &Value, path: &str, found: &mut BTreeSet<String>) {
+pub(super) fn keys(value: &Value, path: &str, found: &mut BTreeSet<String>) {
     match value {
         Value::Object(map) => {
             for (key, value) in map {
@@ -225,7 +225,7 @@ fn keys(value: &Value, path: &str, found: &mut BTreeSet<String>) {
     }
 }
 
-fn documented(document: &str) -> BTreeSet<String> {
+pub(super) fn documented(document: &str) -> BTreeSet<String> {
     let text = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(document)).unwrap();
     let rows = text.lines().filter_map(|line| line.strip_prefix("| `"));
     rows.filter_map(|line| line.split('`').next()).map(ToOwned::to_owned).collect()
@@ -238,6 +238,7 @@ fn json_keys_match_documentation() {
     let mut tops: Option<BTreeSet<String>> = None;
     for (call, state) in [
         ("plan|--demo|two-nodes|resource move web ha-node-2", "ready"),
+        ("plan|--demo|two-nodes|resource meta web priority=2", "ready"),
         ("plan|--demo|two-nodes|node online ha-node-1", "refused"),
         ("run|--demo|two-nodes|--yes|node standby ha-node-1", "over"),
         ("plan|--node|127.0.0.1:1|--wait|2|node standby x", "unknown"),

@@ -115,3 +115,11 @@ fn mistyped_subject_of_ignore_gets_a_note_only_on_a_terminal() {
     assert_ends(&mut piped, 0, "CRITICAL");
     assert!(!piped.screen().contains("did you mean"));
 }
+
+#[test]
+fn secret_of_a_change_is_asked_for_without_an_echo() {
+    let mut terminal = on_demo("plan stonith update fence-ha-node-1 password=prompt:");
+    answer(&mut terminal, "password of fence-ha-node-1:", "hunter2\n");
+    assert_ends(&mut terminal, 0, "restarts fence-ha-node-1");
+    assert!(!terminal.screen().contains("hunter2"));
+}

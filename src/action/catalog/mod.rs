@@ -3,6 +3,7 @@
 mod cleanup;
 mod constraints;
 mod drbd;
+mod edit;
 mod fence;
 mod maintenance;
 mod moving;
@@ -14,6 +15,7 @@ mod stack;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+pub(crate) use edit::plan_edit;
 pub(crate) use stack::open_question;
 pub(super) use stack::{cancel_result, closing_notes, shortfalls};
 
@@ -28,7 +30,8 @@ use super::remark::{Refusal, Remark, RemarkLevel};
 use super::situation::{FoundResource, Situation};
 use super::whatif::Votes;
 use crate::model::{
-    Dc, FactKey, Fix, Item as Resource, NodeName, NodeState, Remedy, ReplicaSet, ResourceId, Score, Text, fix,
+    Dc, FactKey, Fix, Item as Resource, NodeName, NodeState, Remedy, ReplicaSet, ResourceId, Restriction, Rule, Score,
+    Text, Topic, fix,
 };
 use crate::wire::Argv;
 
@@ -145,6 +148,28 @@ impl<'a> PlanDraft<'a> {
         self.remarks.push(remark);
     }
 
+    /// Gives the last remark the id and the fix of the finding about the same fault.
+    fn cite(&mut self, rules: &[Rule], subject: &Topic) {
+        let cluster = self.situation.cluster;
+        let mut problems = cluster.problems().iter();
+        if let Some(problem) = problems.find(|problem| rules.contains(&problem.rule) && problem.subject == *subject)
+            && let Some(remark) = self.remarks.pop()
+        {
+            self.remarks.push(remark.citing(problem, cluster));
+        }
+    }
+
+    /// The value with which `crm_resource` lifts a restriction; `None`: it removes the attribute. Refuses where neither would work.
+    fn value_against(&mut self, id: &ResourceId, restriction: Restriction) -> Option<&'static str> {
+        if let Some(command) = self.situation.cluster.contested_lifting(id, restriction) {
+            self.refuse(
+                format!("{} of {id} is in several sets, or in one that is shared", restriction.attribute()),
+                command,
+            );
+        }
+        self.situation.cluster.value_against(id, restriction)
+    }
+
     fn refuse(&mut self, message: impl Into<String>, fix: impl Into<Fix>) {
         self.remark(RemarkLevel::Refuse, message, fix);
     }
@@ -194,28 +219,32 @@ impl<'a> PlanDraft<'a> {
                 "no quorum (no-quorum-policy=ignore): the other partition may run the services too",
                 fix!["first compare the nodes: ", Remedy::PerNodeView],
             ),
-            Some(false) => self.refuse(
-                "no quorum: the cluster starts and moves nothing",
-                fix!["bring more nodes online, or see ", Remedy::Pane("quorum")],
-            ),
+            Some(false) => {
+                self.refuse(
+                    "no quorum: the cluster starts and moves nothing",
+                    Fix::start_missing_nodes().without_keys(),
+                );
+                self.cite(&[Rule::NoQuorum, Rule::WaitsForAll], &Topic::Cluster);
+            }
             None => self.warn("quorum unknown"),
         }
         self.require_dc();
         if options.and_then(|options| options.maintenance_mode) == Some(true) {
-            self.refuse(
-                "the cluster is in maintenance mode: it moves nothing",
-                "end it first: cluster maintenance off",
-            );
+            self.refuse("the cluster is in maintenance mode: it moves nothing", Fix::end_cluster_maintenance());
+            self.cite(&[Rule::MaintenanceMode], &Topic::Cluster);
         }
         if options.and_then(|options| options.stop_all_resources) == Some(true) {
             self.refuse("all resources are stopped (stop-all-resources=true)", "set stop-all-resources=false first");
+            self.cite(&[Rule::StopAllResources], &Topic::Cluster);
         }
         if options.and_then(|options| options.fencing_enabled) == Some(false) {
             self.warn("fencing disabled: after a failed stop, a service may run twice");
+            self.cite(&[Rule::FencingDisabled, Rule::TwoWithoutFencing], &Topic::Cluster);
         }
         for node in situation.unclean() {
             let fix = format!("fence {node}, or check why its fencing does not finish");
             self.remark(RemarkLevel::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), fix);
+            self.cite(&[Rule::NodeUnclean], &node.into());
         }
         if situation.cluster.state().is_partitioned() {
             self.remark(
@@ -223,9 +252,11 @@ impl<'a> PlanDraft<'a> {
                 "the cluster is partitioned",
                 fix!["first compare the nodes: ", Remedy::PerNodeView],
             );
+            self.cite(&[Rule::SplitCluster], &Topic::Cluster);
         }
         if Votes::any_node_is_critical(situation) && situation.has_quorum() != Some(false) {
             self.warn("quorum lost if one more node fails");
+            self.cite(&[Rule::QuorumFragile], &Topic::Cluster);
         }
     }
 

@@ -3,12 +3,14 @@
 use super::super::basis::BasisChange;
 use super::super::catalog::QUICK;
 use super::super::command::native;
+use super::super::editing::PatchResult;
 use super::super::expect::{Expect, ExpectResult};
 use super::super::intent::list;
 use super::super::journal::TemporaryChange;
 use super::super::plan::{ActionStep, Guard, StepNode};
 use super::super::situation::Situation;
 use super::super::stack_state::StackState;
+use super::edit::RunningEdit;
 use super::exited::exited_daemon;
 use super::verifier::{Verifier, missing, unreached};
 use crate::observe::read_revision;
@@ -81,6 +83,10 @@ impl Checks<Argv> for StepChecks<'_> {
 
     fn may_begin(&mut self, step: usize) -> Gate<Argv> {
         let releases = self.step(step).is_some_and(|step| step.releases);
+        // The stop of a deleted resource is gone with it.
+        if releases && self.verifier.edit.as_ref().is_some_and(RunningEdit::is_applied) {
+            return Gate::Skip(None);
+        }
         if releases && self.verifier.is_lease_foreign(self.situation) {
             let message = "the constraint with this id is not from this action: not removed";
             return Gate::Skip(Some(message.to_owned()));
@@ -119,6 +125,9 @@ impl Checks<Argv> for StepChecks<'_> {
     }
 
     fn holds(&mut self, step: usize) -> Option<bool> {
+        if let Some(edit) = self.verifier.edit.as_mut().filter(|edit| edit.step == step) {
+            return edit.check_configuration(self.situation);
+        }
         let effects = self.step(step).into_iter().flat_map(|step| &step.effect);
         let held: Vec<ExpectResult> = effects.map(|effect| effect.holds(self.situation)).collect();
         if held.iter().all(|held| *held == ExpectResult::Yes) {
@@ -168,6 +177,9 @@ impl Checks<Argv> for StepChecks<'_> {
     }
 
     fn refused(&mut self, step: usize, code: u8) -> Option<&'static str> {
+        if self.step(step).is_some_and(ActionStep::is_patch) {
+            return PatchResult::refusal(code);
+        }
         let leaves = self.step(step).is_some_and(|step| step.leaves.is_some()) && self.verifier.lease().is_some();
         (leaves && ID_EXISTS_CODES.contains(&code)).then_some("another constraint with this id exists")
     }

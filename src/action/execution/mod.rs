@@ -1,6 +1,7 @@
 //! A running plan: [`crate::steps`] runs the commands, and the model shows their effects.
 
 mod checks;
+mod edit;
 mod exited;
 mod progress;
 mod services;
@@ -10,6 +11,7 @@ use core::time::Duration;
 
 use super::catalog::{QUICK, closing_notes, shortfalls};
 use super::command::native;
+use super::editing::{EditRecord, PatchResult};
 use super::headline::WorstFirst;
 use super::intent::{DrbdTask, Intent, list};
 use super::journal::TemporaryChange;
@@ -24,6 +26,7 @@ use crate::steps::{self, GRACE, JobResult, JournalRecord, NEWS, Run, RunTag};
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 use checks::StepChecks;
+use edit::RunningEdit;
 pub use progress::ExecutionProgress;
 use verifier::{Verifier, missing, unreached};
 
@@ -82,7 +85,25 @@ pub struct Execution {
 impl Execution {
     /// Starts a plan at `situation.now`.
     pub fn start(plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> (Self, Vec<ExecutionOrder>) {
-        let leaves = plan.steps.iter().position(|step| step.leaves.is_some());
+        Self::start_with(plan, preview, None, situation)
+    }
+
+    /// [`Self::start`], with the record of a change of the configuration. It is stored before the patch is sent.
+    pub(crate) fn start_with(
+        mut plan: ActionPlan,
+        preview: &Preview,
+        record: Option<EditRecord>,
+        situation: Situation<'_>,
+    ) -> (Self, Vec<ExecutionOrder>) {
+        let edit =
+            record.zip(plan.patch_step()).map(|(record, step)| RunningEdit::new(record, step, preview, situation));
+        if let Some(edit) = &edit
+            && let Some(step) = plan.steps.get_mut(edit.step)
+        {
+            step.argv = step.argv.clone().with_undo_record(serde_json::to_string(&edit.record).unwrap_or_default());
+        }
+        // Temporary changes are undone in the order in which they were made.
+        let mut temporary = plan.steps.iter().enumerate().filter(|(_, step)| step.leaves.is_some()).map(|(at, _)| at);
         let steps = plan.steps.iter().enumerate().map(|(at, step)| steps::RunStep {
             words: step.words.clone(),
             job: step.argv.clone(),
@@ -90,10 +111,10 @@ impl Execution {
             deadline: step.deadline,
             // A command that does not change the CIB only triggers daemons, which continue without it.
             lingers: step.bumps == 0,
-            undoes: leaves.filter(|_| step.releases),
+            undoes: if step.releases { temporary.next() } else { None },
         });
         let run = Run::new(steps.collect());
-        let verifier = Verifier::new(plan, preview, situation);
+        let verifier = Verifier::new(plan, preview, edit, situation);
         let mut execution = Self { verifier, run, stage: ExecutionStage::Steps, began: situation.now, lost_on: None };
         let orders = execution.advance(situation, |run, checks| run.poll(checks));
         (execution, orders)
@@ -102,6 +123,26 @@ impl Execution {
     /// The plan.
     pub fn plan(&self) -> &ActionPlan {
         &self.verifier.plan
+    }
+
+    /// The change of the configuration, with what is known about its patch; `None`: it is another action.
+    pub(crate) fn edit_record(&self) -> Option<&EditRecord> {
+        self.verifier.edit.as_ref().map(|edit| &edit.record)
+    }
+
+    /// Whether only the configuration can tell if a patch took effect.
+    pub(crate) fn needs_configuration(&self) -> bool {
+        self.verifier.edit.is_some() && self.run.stages().any(|stage| matches!(stage, steps::StepStage::Unsure { .. }))
+    }
+
+    fn note_patch_result(&mut self, ended: RunTag, exit: &Exit) {
+        if let Some(edit) = &mut self.verifier.edit
+            && let Some(steps::StepStage::Running { tag, .. } | steps::StepStage::Unsure { tag, .. }) =
+                self.run.stages().nth(edit.step)
+            && *tag == ended
+        {
+            edit.record.result = PatchResult::of(exit);
+        }
     }
 
     /// The start time.
@@ -151,6 +192,7 @@ impl Execution {
                 if *exit == Exit::Lost {
                     self.lost_on = self.node(situation);
                 }
+                self.note_patch_result(tag, exit);
                 let message = error_output(stdout, stderr);
                 let end = JobResult { exit, stdout, message: &message };
                 self.advance(situation, |run, checks| run.ended(tag, &end, checks))
@@ -251,7 +293,8 @@ impl Execution {
         let ExecutionStage::Settling { since } = self.stage else { return };
         self.record_reached(situation);
         let missing = missing(&self.plan().expected, situation);
-        let not_reached = unreached(&self.verifier.predicted, situation);
+        let mut not_reached = unreached(&self.verifier.predicted, situation);
+        not_reached.extend(self.verifier.open_restarts());
         let timed_out = situation.now.since(since) >= self.verifier.timeout(self.step()).max(SETTLE_TIMEOUT);
         let is_idle = self.verifier.is_idle(since, situation.now);
         let down = self.verifier.services.failure(situation);

@@ -65,7 +65,8 @@ impl PreviewedServices {
             if on.is_empty() || stopped_by_drbd.contains(&id) || plan.intent.stops_cluster() {
                 continue;
             }
-            let changes = preview.changes().iter().any(|change| change.resource == id && !change.blocked);
+            let later = preview.later_changes().iter().filter(|_| plan.is_edit());
+            let changes = preview.changes().iter().chain(later).any(|change| change.resource == id && !change.blocked);
             let service =
                 PromisedService { id, is_promoted: on.iter().any(|(_, role)| *role == Role::Promoted), changes };
             if changes || service.runs(&instances, situation) {

@@ -12,6 +12,7 @@ use super::super::preview::Preview;
 use super::super::situation::Situation;
 use super::super::stack_state::{SERVICES_LIMIT, StackState};
 use super::SETTLE_TIMEOUT;
+use super::edit::RunningEdit;
 use super::services::PreviewedServices;
 use crate::model::{
     ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text, units,
@@ -32,6 +33,7 @@ pub(super) struct Verifier {
     /// The previewed state before the last step.
     pub(super) predicted_first: Vec<(Expect, bool)>,
     pub(super) services: PreviewedServices,
+    pub(super) edit: Option<RunningEdit>,
     /// The placements of all resources, and since when they are unchanged.
     idle_since: Option<(Placement, Stamp)>,
     budget: Option<Duration>,
@@ -80,9 +82,17 @@ impl PriorProblems {
 }
 
 impl Verifier {
-    pub(super) fn new(plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> Self {
+    pub(super) fn new(
+        plan: ActionPlan,
+        preview: &Preview,
+        edit: Option<RunningEdit>,
+        situation: Situation<'_>,
+    ) -> Self {
         let services = PreviewedServices::of(&plan, preview, situation);
         let mut changed: BTreeSet<&ResourceId> = preview.changes().iter().map(|change| &change.resource).collect();
+        if edit.is_some() {
+            changed.extend(preview.later_changes().iter().map(|change| &change.resource));
+        }
         changed.retain(|id| !services.stopped_by_drbd.contains(id));
         let expectations = |placements: Option<Placement>| -> Vec<(Expect, bool)> {
             let placements = placements.into_iter().flatten().filter(|(id, _)| changed.contains(id));
@@ -94,6 +104,7 @@ impl Verifier {
             predicted: expectations(preview.placements()),
             predicted_first: expectations(preview.first_placements()),
             services,
+            edit,
             idle_since: None,
             budget: preview.budget(situation).filter(|_| !plan.intent.is_of_stack()),
             command_node: plan.asked.0.clone(),
@@ -133,11 +144,20 @@ impl Verifier {
         if !self.syncs(situation).is_empty() {
             self.last_sync = Some(situation.now);
         }
-        // Before the last step, the end state may be reached only because nothing has happened yet.
+        if let Some(edit) = &mut self.edit {
+            edit.track_restarts(situation);
+        }
+        // Before the last step or a restart, the end state may be reached only because nothing has happened yet.
+        let last = last && self.open_restarts().next().is_none();
         let in_the_end = self.predicted.iter_mut().filter(|_| last);
         for (expect, reached) in in_the_end.chain(&mut self.predicted_first) {
             *reached |= expect.holds(situation) == ExpectResult::Yes;
         }
+    }
+
+    /// The previewed restarts that have not begun.
+    pub(super) fn open_restarts(&self) -> impl Iterator<Item = String> {
+        self.edit.iter().flat_map(RunningEdit::open_restarts)
     }
 
     /// The resyncs or verifies that the action waits for, unless they are stalled.
@@ -330,7 +350,7 @@ impl Verifier {
             })?;
             return Some(describe_failure(failure));
         }
-        let runs = self.plan.expected.iter().any(|expect| matches!(expect, Expect::Runs(_)));
+        let runs = self.edit.is_some() || self.plan.expected.iter().any(|expect| matches!(expect, Expect::Runs(_)));
         let nowhere = |failure: &&Failure| {
             let able = situation.available_nodes();
             !able.is_empty() && able.into_iter().all(|node| is_exhausted(failure, node))

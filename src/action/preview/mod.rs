@@ -8,6 +8,8 @@
 
 mod budget;
 mod copies;
+mod edit_effect;
+mod equipment;
 mod fence_action;
 mod interrupted;
 mod move_back;
@@ -36,7 +38,7 @@ pub use crate::compat::action_preview::*;
 pub(super) use placement::apply_changes;
 
 /// The program that runs on a node; its contract is `PROTOCOL.md` beside it.
-pub const PROGRAM: &str = include_str!("preview.sh");
+pub const PROGRAM: &str = concat!(include_str!("../../observe/prelude.sh"), include_str!("preview.sh"));
 
 /// The preview of an action.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -98,6 +100,11 @@ impl Preview {
     /// The changes of resources.
     pub fn changes(&self) -> &[Change] {
         self.simulation.as_ref().and_then(|simulation| simulation.changes.as_deref()).unwrap_or_default()
+    }
+
+    /// The changes of resources after the last step.
+    pub(super) fn later_changes(&self) -> &[Change] {
+        self.cleared.as_ref().and_then(|simulation| simulation.changes.as_deref()).unwrap_or_default()
     }
 
     /// Whether the action is about where services run, and changes that.
@@ -222,9 +229,7 @@ impl Preview {
     pub fn remarks(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
         let mut remarks = Vec::new();
         if let Some(why) = &self.missing {
-            let message = format!("no preview from the cluster, only hatui's own checks: {why}");
-            remarks.push(Remark::new(RemarkLevel::Raise, message));
-            return remarks;
+            return vec![missing_remark(plan, why)];
         }
         let Some(simulation) = &self.simulation else { return remarks };
         remarks.extend(quorum::remarks(plan, self.changes(), situation));
@@ -237,7 +242,9 @@ impl Preview {
         }
         let (down, absent) = self.down(situation);
         let is_intended = |id: &ResourceId| {
-            plan.intent.stops_cluster() || matches!(plan.intent, Intent::Stop(_)) && plan.is_about(id, situation)
+            plan.intent.stops_cluster()
+                || plan.deletes(id)
+                || matches!(plan.intent, Intent::Stop(_)) && plan.is_about(id, situation)
         };
         let is_device = |id: &&ResourceId| {
             situation.primitives().any(|primitive| primitive.id == **id && primitive.is_fence_device())
@@ -296,6 +303,7 @@ impl Preview {
         // A restart promotes in its second stage.
         let cleared = self.cleared.as_ref().filter(|_| !moves).and_then(|cleared| cleared.changes.as_deref());
         let changes: Vec<&Change> = self.changes().iter().chain(cleared.unwrap_or_default()).collect();
+        remarks.extend(equipment::remarks(&changes, situation));
         remarks.extend(copies::remarks(plan, changes, situation));
         if moves && (simulation.is_noop() || self.arrives(plan, situation) == Some(false)) {
             remarks.push(no_move_refusal(plan, situation));
@@ -309,6 +317,14 @@ impl Preview {
         }
         remarks
     }
+}
+
+/// Only the preview checks a change of the configuration against the cluster's own schema.
+fn missing_remark(plan: &ActionPlan, why: &Text) -> Remark {
+    if plan.is_edit() {
+        return Remark::new(RemarkLevel::Refuse, format!("no preview from the cluster: {why}"));
+    }
+    Remark::new(RemarkLevel::Raise, format!("no preview from the cluster, only hatui's own checks: {why}"))
 }
 
 /// The refusal of a move that would not bring its resource to the target.

@@ -43,6 +43,7 @@ impl Preview {
             // Warnings do not matter while the action is refused.
             Some(SummaryLevel::Refusal) => lines.retain(|line| line.level == SummaryLevel::Refusal),
             _ if self.missing.is_some() || self.simulation.is_none() => {}
+            _ if plan.is_edit() => lines.push(self.edit_effect(plan)),
             // The scheduler may not know the danger, so neither a short downtime nor an undisturbed service is promised.
             Some(SummaryLevel::Danger) => lines.extend(self.interruption(plan, situation, |_| None)),
             _ => {

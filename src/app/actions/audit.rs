@@ -185,7 +185,8 @@ impl Actions {
     fn store_time(&mut self, outage: &OutageTimeline, context: &mut AppContext) {
         let stage = self.current.as_ref().map(|current| &current.stage);
         let plan = stage.and_then(Stage::plan).filter(|plan| outage.by_action && *outage.title == *plan.title);
-        let kind = plan.map(|plan| kind(&plan.intent)).unwrap_or_default();
+        let kind =
+            plan.map(|plan| if plan.is_edit() { "edit".to_owned() } else { kind(&plan.intent) }).unwrap_or_default();
         let mut time = DurationRecord::of(&context.name(), &kind, outage);
         if let Some(Stage::Over { verdict, course: Some(finished), .. }) = stage
             && outage.by_action

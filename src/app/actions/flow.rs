@@ -4,16 +4,14 @@ use core::time::Duration;
 
 use super::quit::QuitState;
 use super::{Actions, CurrentAction, Stage};
-use crate::action::preview::PreviewStep;
 use crate::action::{
     ActionPlan, Danger, Execution, ExecutionOrder, Intent, JournalEntry, Outcome, Preview, PreviewRequest, RemarkLevel,
-    Situation, StepNode, native, plan, whatif,
+    Situation, StepNode, native, whatif,
 };
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{KeyTarget, LineEdit, NodeJob, Overlay};
 use crate::model::Text;
-use crate::observe::PREVIEW_LIMIT;
 use crate::wire::RunId;
 
 /// The time limit of a dry run.
@@ -22,22 +20,30 @@ const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
 impl Actions {
     /// Plans an action and starts its preview.
     pub(in crate::app) fn start(&mut self, intent: &Intent, context: &mut AppContext) {
-        if context.read_only {
-            return context.notify("read-only: nothing can be changed");
+        if self.may_start(context) {
+            self.edits.drop_current();
+            self.replan(intent, None, LineEdit::default(), context);
+        }
+    }
+
+    /// Whether a new action may replace the current one. If so, a pause ends, because an action needs the live state.
+    pub(super) fn may_start(&self, context: &mut AppContext) -> bool {
+        if context.refuse_read_only() {
+            return false;
         }
         if self.is_running() {
             context.screen.open(Overlay::Action { scroll: 0 });
-            return context.notify("one action at a time: this one is still running");
+            context.notify("one action at a time: this one is still running");
+            return false;
         }
-        // An action needs the live state.
         context.paused = None;
-        self.replan(intent, None, LineEdit::default(), context);
+        true
     }
 
     /// Plans and previews an action. `reason`: why the preview is refreshed; `typed`: the confirmation typed so far.
     pub(super) fn replan(&mut self, intent: &Intent, reason: Option<Text>, typed: LineEdit, context: &mut AppContext) {
         let mut preview_run = None;
-        let stage = match plan(intent, context.situation()) {
+        let stage = match self.edits.plan(intent, context.situation()) {
             Err(refusal) => Stage::Refused { intent: Box::new(intent.clone()), refusal },
             Ok(plan) => {
                 preview_run = start_preview(&plan, context);
@@ -63,6 +69,9 @@ impl Actions {
 
     /// Handles the end of a command of the action.
     pub(in crate::app) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) {
+        if self.on_edit_check_ended(run, ended, context) {
+            return self.poll(context);
+        }
         let Some(current) = &self.current else { return };
         match (self.runs.remove(&run), &current.stage) {
             (Some(None), Stage::Previewing { plan, .. }) => {
@@ -70,8 +79,16 @@ impl Actions {
                     PreviewRequest::DryRun(_) => dry_run(ended),
                     _ => Preview::of(ended.preview_output()).with_fence_action(&plan.intent),
                 };
+                if self.edits.is_outdated_by(&preview) {
+                    return self.replan(&Intent::NONE, current.refreshed.clone(), LineEdit::default(), context);
+                }
+                let is_edit = plan.is_edit();
                 let stage = ready_stage((**plan).clone(), preview, context.situation());
                 self.set_stage(stage, context);
+                // Its checks on the nodes may have ended meanwhile.
+                if is_edit {
+                    self.poll(context);
+                }
             }
             (Some(Some(tag)), Stage::Running { .. }) => self.advance(context, |execution, situation| {
                 execution.ran(tag, &ended.exit, &ended.stdout, &ended.stderr, situation)
@@ -146,6 +163,7 @@ impl Actions {
     fn finish_if_ended(&mut self, context: &mut AppContext) {
         let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let Some(verdict) = execution.verdict().cloned() else { return };
+        self.edits.finish(execution);
         let (plan, has_begun, started_at) = (execution.plan().clone(), execution.has_begun(), execution.began());
         if has_begun && !matches!(verdict.outcome, Outcome::Moved(_)) {
             self.stopwatch.settle(context.now);
@@ -180,7 +198,8 @@ impl Actions {
         }
         self.stopwatch.begin(&plan.title, context.now);
         self.shows_commands = !preview.moves_services(plan);
-        let (execution, orders) = Execution::start((**plan).clone(), preview, context.situation());
+        let record = self.edits.record(context.now);
+        let (execution, orders) = Execution::start_with((**plan).clone(), preview, record, context.situation());
         let stage = Stage::Running { execution: Box::new(execution), preview: preview.clone() };
         self.set_stage(stage, context);
         // The marks were for this action.
@@ -196,13 +215,14 @@ impl Actions {
         if self.can_quit(context) {
             return context.quit();
         }
+        self.poll_edit(context);
         let situation = context.situation();
         let Some(current) = &mut self.current else { return };
         let (intent, why) = match &mut current.stage {
             Stage::Running { .. } => return self.advance(context, Execution::poll),
             Stage::Previewing { .. } | Stage::Over { .. } => return,
             Stage::Refused { intent, refusal } => {
-                if let Err(fresh) = plan(intent, situation) {
+                if let Err(fresh) = self.edits.plan(intent, situation) {
                     *refusal = fresh;
                     return;
                 }
@@ -217,7 +237,7 @@ impl Actions {
             }
             Stage::Ready { plan: shown, preview } => {
                 let changes = changed_facts(shown, preview, context);
-                let why = match plan(&shown.intent, situation) {
+                let why = match self.edits.plan(&shown.intent, situation) {
                     _ if !changes.is_empty() => format!("preview refreshed: {}", changes.join("; ")),
                     Ok(fresh) => {
                         // Remarks such as the progress of a resync change without a new preview.
@@ -249,8 +269,7 @@ fn start_preview(plan: &ActionPlan, context: &mut AppContext) -> Option<RunId> {
     let source = plan.asked.0.clone();
     match &plan.request {
         PreviewRequest::Copy(items) => {
-            let args = items.iter().flat_map(PreviewStep::args).collect();
-            Some(context.run_check(source, NodeJob::Preview(args), PREVIEW_LIMIT))
+            Some(context.run_check(source, NodeJob::preview(items), context.preview_limit()))
         }
         PreviewRequest::DryRun(argv) => {
             let dry_run_step = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);

@@ -9,7 +9,7 @@ use crate::app::{Key, KeyTarget, LineEdit, Overlay};
 impl Actions {
     /// Handles a key; `false`: not handled, and the caller may only scroll with it.
     pub(in crate::app) fn press(&mut self, key: Key, context: &mut AppContext) -> bool {
-        if self.is_too_soon(key, context) {
+        if self.type_secret(key, context) || self.is_too_soon(key, context) {
             return true;
         }
         let Some(current) = &mut self.current else {
@@ -65,6 +65,7 @@ impl Actions {
             }
             stage => match (key, stage) {
                 (Key::Esc | Key::Char('q') | Key::Enter, _) => self.drop_current(context),
+                (Key::Char('u'), Stage::Over { plan, .. }) if plan.is_edit() => self.undo_ended_edit(context),
                 (Key::Char('u'), Stage::Over { plan, .. }) => {
                     if let Undo::By(intent) = plan.undo.clone() {
                         self.start(&intent, context);
@@ -116,5 +117,6 @@ impl Actions {
     fn drop_current(&mut self, context: &mut AppContext) {
         context.screen.overlays.retain(|overlay| !matches!(overlay, Overlay::Action { .. }));
         self.current = None;
+        self.edits.drop_current();
     }
 }

@@ -2,6 +2,7 @@
 
 mod audit;
 mod clipboard;
+mod edit;
 mod flow;
 mod headline;
 mod keys;
@@ -34,6 +35,7 @@ const MAX_TIMES: usize = 200;
 pub struct Actions {
     stopwatch: Stopwatch,
     current: Option<CurrentAction>,
+    edits: Box<edit::Edits>,
     /// The running commands of the current action, with the tag that the execution gave them; the preview has none.
     runs: BTreeMap<RunId, Option<RunTag>>,
     /// The number of the current preview.

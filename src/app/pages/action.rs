@@ -1,10 +1,11 @@
 //! The page of the current action: preview, confirmation, progress, verdict.
 
+use super::action_edit::{put_differences, put_need};
 use super::{CommandLayout, Line, Page, PageBuilder, Tone, padded};
 use crate::action::preview::{SummaryLevel, in_order, phrase};
 use crate::action::{
     self, ActionPlan, ActionVerdict, Danger, Execution, Intent, OutagePhase, OutageTimeline, Outcome, Preview,
-    PreviewRequest, Refusal, Remark, Situation, StepNode, TemporaryChange, Undo, WorstFirst,
+    PreviewRequest, Refusal, Remark, StepNode, TemporaryChange, Undo, WorstFirst,
 };
 use crate::app::clock::{span, time};
 use crate::app::units::{format_seconds, percent};
@@ -26,6 +27,9 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
     let mut page = PageBuilder::with_layout(width, layout);
     let mut fixed = 0;
     let (title, keys): (String, ActionKeys) = match &current.stage {
+        Stage::Refused { refusal, .. } if app.edit_need().is_some() => {
+            (refusal.title.clone(), put_need(&mut page, app))
+        }
         Stage::Refused { refusal, .. } if app.is_reading_for_action() => {
             page.put(Line::of(Tone::Accent, "reading the disks of the nodes …"));
             (refusal.title.clone(), &[])
@@ -37,6 +41,7 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
         Stage::Previewing { plan, since } => {
             let text = format!("preview running on {} … {}", plan.asked.1, span(app.now().since(*since)));
             page.put(Line::of(Tone::Accent, text));
+            put_differences(&mut page, app);
             commands(&mut page, plan, None, layout);
             (plan.title.clone(), COPY)
         }
@@ -56,7 +61,7 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
             (execution.plan().title.clone(), keys)
         }
         Stage::Over { plan, verdict, course: outage } => {
-            let undo = undo_now(&plan.undo, app.situation());
+            let undo = undo_now(plan, app);
             let outage = outage_now(app, plan, outage.as_ref());
             put_verdict(plan, verdict, outage, app, &mut page);
             if let Some(outage) = outage {
@@ -64,7 +69,8 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
             }
             put_undo(&mut page, &undo, layout == CommandLayout::Folded);
             commands(&mut page, plan, None, layout);
-            let keys: ActionKeys = if matches!(undo, Undo::By(_)) { &[("u", "undo"), ("Y", "copy")] } else { COPY };
+            let has_undo = matches!(undo, Undo::By(_)) || app.can_undo_ended_edit();
+            let keys: ActionKeys = if has_undo { &[("u", "undo"), ("Y", "copy")] } else { COPY };
             (plan.title.clone(), keys)
         }
     };
@@ -84,10 +90,12 @@ pub(crate) fn result_lines(app: &App, width: usize, hatui: &Argv) -> Option<Vec<
     if let Some(outage) = outage.filter(|outage| outage.marks.len() > 1 || !outage.down.is_empty()) {
         timeline(&mut page, outage, app.now(), app.utc_offset_s());
     }
-    let undo = undo_now(&plan.undo, app.situation());
-    if let Undo::By(intent) = &undo
-        && let Some(command) = action::to_command(intent, app.situation())
-    {
+    let undo = undo_now(plan, app);
+    let command = match &undo {
+        Undo::By(intent) => action::to_command(intent, app.situation()),
+        _ => app.can_undo_ended_edit().then(|| "undo".to_owned()),
+    };
+    if let Some(command) = command {
         page.heading("Undo:");
         page.unwrapped(Line::plain("  ").and(Tone::Key, hatui.clone().args(command.split(' ')).to_string()));
     } else if let Undo::Words(advice) = &undo {
@@ -154,13 +162,17 @@ fn running(
 }
 
 /// How to undo an ended action now: not by an action that would be refused.
-fn undo_now(undo: &Undo, situation: Situation<'_>) -> Undo {
+fn undo_now(plan: &ActionPlan, app: &App) -> Undo {
+    if plan.is_edit() && !app.was_edit_sent() {
+        return Undo::No("the change was not made".to_owned());
+    }
+    let undo = &plan.undo;
     let Undo::By(intent) = undo else { return undo.clone() };
     // Its plan needs a new reading of the nodes.
     if intent.is_of_stack() {
         return undo.clone();
     }
-    match action::plan(intent, situation) {
+    match action::plan(intent, app.situation()) {
         Ok(_) => undo.clone(),
         Err(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.words).unwrap_or_default()),
     }
@@ -191,6 +203,7 @@ fn ready(
     for line in summary {
         put_summary_line(page, &line);
     }
+    put_differences(page, app);
     match &plan.request {
         PreviewRequest::Copy(_) => changes(page, "The cluster would:", preview.simulation.as_ref()),
         PreviewRequest::DryRun(_) => {
@@ -208,6 +221,7 @@ fn ready(
         let undone = plan.steps.iter().find_map(|step| step.leaves.as_ref());
         page.heading(&match undone {
             Some(TemporaryChange::Constraint { id }) => format!("After temporary constraint {id} is removed:"),
+            _ if plan.is_edit() => "After the deletion:".to_owned(),
             _ => "The cluster would then:".to_owned(),
         });
         put_simulation(page, cleared);
@@ -257,10 +271,9 @@ fn confirmation(page: &mut PageBuilder, current: &CurrentAction, plan: &ActionPl
         return 0;
     }
     let confirmation = &plan.confirmation;
-    // The name in the title is the copy to keep: the one to type is the other.
-    let discards = matches!(plan.intent, Intent::Resolve { .. });
-    if discards {
-        page.verbatim(Line::of(Tone::Bad, format!("  discards the changes on {}", confirmation.name)));
+    let consequence = plan.consequence();
+    if let Some(consequence) = &consequence {
+        page.verbatim(Line::of(Tone::Bad, format!("  {consequence}")));
     }
     match confirmation.danger {
         Danger::Confirm => {
@@ -284,7 +297,7 @@ fn confirmation(page: &mut PageBuilder, current: &CurrentAction, plan: &ActionPl
             }
         }
     }
-    1 + usize::from(discards) + usize::from(confirmation.danger == Danger::Statement)
+    1 + usize::from(consequence.is_some()) + usize::from(confirmation.danger == Danger::Statement)
 }
 
 fn ready_keys(current: &CurrentAction, plan: &ActionPlan) -> ActionKeys {

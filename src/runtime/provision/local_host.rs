@@ -62,7 +62,7 @@ fn password(bytes: &[u8], path: &str) -> Result<Vec<u8>, String> {
 }
 
 /// Reads a secret of the cluster file.
-pub(super) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
+pub(crate) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
     let (name, value) = match secret {
         Secret::File(path) | Secret::Key(path) => {
             let whole = expand_home(Path::new(path), crate::runtime::home_dir().as_deref());

@@ -22,7 +22,7 @@ pub(crate) use connections::{Connections, Endpoint, proxy_command};
 pub(crate) use demo::scenario_from_spec;
 pub(crate) use driver::run_steps;
 pub(crate) use known_hosts::KnownHosts;
-pub(crate) use local_host::LocalHost;
+pub(crate) use local_host::{LocalHost, read_secret};
 pub(crate) use log::Log;
 pub(crate) use progress::ProgressLines;
 pub(crate) use test_run::{EndedTest, TestRun};

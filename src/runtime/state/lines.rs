@@ -10,8 +10,8 @@ use serde::de::DeserializeOwned;
 use crate::format::{self, Format, NewerFormat};
 use crate::transport::private_file;
 
-/// The longest line that is read, in bytes.
-const LONGEST: u64 = 64 * 1024;
+/// The longest line that is read, in bytes. A change can contain a whole configuration.
+const LONGEST: u64 = 16 * 1024 * 1024;
 
 /// The size from which a file is rotated, in bytes. One older file is kept.
 pub(super) const FULL: u64 = 5 * 1024 * 1024;
@@ -27,6 +27,7 @@ pub(super) struct LineFile {
 
 pub(super) const JOURNAL: LineFile = LineFile { name: "journal.jsonl", format: format::JOURNAL, is_log: false };
 pub(super) const TIMES: LineFile = LineFile { name: "times.jsonl", format: format::TIMES, is_log: true };
+pub(super) const EDITS: LineFile = LineFile { name: "edits.jsonl", format: format::EDITS, is_log: true };
 pub(super) const AUDIT: LineFile = LineFile { name: "audit.jsonl", format: format::AUDIT, is_log: true };
 
 #[derive(Serialize)]

@@ -1,0 +1,14 @@
+//! From the request for a change of the configuration to its patches, and what an undo needs later.
+//!
+//! `EditRequest` → `PreparedEdit` → `catalog/edit.rs` → an ordinary `ActionPlan`.
+
+pub(crate) mod cluster_file;
+mod prepared;
+mod record;
+mod request;
+mod undo;
+
+pub(crate) use prepared::PreparedEdit;
+pub(crate) use record::{EditRecord, EditRecords, PatchResult};
+pub(crate) use request::{EditNeed, EditRequest, LocalAnswer, LocalQuestion, Unprepared};
+pub(crate) use undo::UndoRequest;

@@ -1,0 +1,121 @@
+//! The changes that hatui has sent. Each is stored before its patch is sent, so that it can be undone after a crash too.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::model::cib::{CibDocument, CibEdit};
+use crate::wire::{Exit, Stamp};
+
+/// The exit code of `cibadmin --patch` if the epoch has risen.
+const OUTDATED: u8 = 103;
+/// Its exit code if the result violates the schema.
+const INVALID: u8 = 78;
+
+/// One change. Its serialized form has no secrets.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct EditRecord {
+    /// When it was confirmed, in microseconds since 1970. This identifies it.
+    pub(crate) at: u64,
+    /// The option `cluster-name`.
+    cluster: String,
+    /// The nodes, since many clusters have the same name.
+    nodes: Vec<String>,
+    pub(super) title: String,
+    /// The change that it undoes.
+    undoes: Option<u64>,
+    pub(crate) result: PatchResult,
+    pub(in crate::action) edit: CibEdit,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum PatchResult {
+    /// The patch may have been sent. The configuration tells whether it took effect.
+    Unknown,
+    Applied,
+    Refused,
+}
+
+impl PatchResult {
+    pub(crate) fn of(exit: &Exit) -> Self {
+        match exit {
+            Exit::Code(0) => Self::Applied,
+            Exit::Code(OUTDATED | INVALID) | Exit::NotStarted(_) => Self::Refused,
+            _ => Self::Unknown,
+        }
+    }
+
+    /// Why an exit code means that a patch had no effect; `None`: it does not.
+    pub(in crate::action) fn refusal(code: u8) -> Option<&'static str> {
+        match code {
+            OUTDATED => Some("patch refused, because the configuration has changed since the preview"),
+            INVALID => Some("patch refused by the schema"),
+            _ => None,
+        }
+    }
+}
+
+impl EditRecord {
+    pub(super) fn new(title: String, undoes: Option<u64>, old: &CibDocument, new: &CibDocument) -> Self {
+        Self {
+            at: 0,
+            cluster: cluster_name(new).to_owned(),
+            nodes: node_names(new).map(str::to_owned).collect(),
+            title,
+            undoes,
+            result: PatchResult::Unknown,
+            edit: CibEdit::between(old, new),
+        }
+    }
+
+    pub(crate) fn confirmed_at(&self, now: Stamp) -> Self {
+        Self { at: now.micros(), ..self.clone() }
+    }
+
+    pub(crate) fn is_undo(&self) -> bool {
+        self.undoes.is_some()
+    }
+
+    fn is_of(&self, cib: &CibDocument) -> bool {
+        self.cluster == cluster_name(cib) && node_names(cib).any(|node| self.nodes.iter().any(|own| own == node))
+    }
+
+    fn took_effect(&self, cib: &CibDocument) -> bool {
+        match self.result {
+            PatchResult::Applied => true,
+            PatchResult::Refused => false,
+            // If neither state is there, it counts as made. Its undo is then refused with the difference.
+            PatchResult::Unknown => self.edit.is_in_effect(cib) || self.edit.apply(cib).is_err(),
+        }
+    }
+}
+
+fn cluster_name(cib: &CibDocument) -> &str {
+    cib.root().option("cluster-name").unwrap_or_default()
+}
+
+fn node_names(cib: &CibDocument) -> impl Iterator<Item = &str> {
+    cib.root().in_section("nodes", "node").map(|node| node.get("uname"))
+}
+
+/// The changes of all clusters, by their time.
+#[derive(Debug, Default)]
+pub(crate) struct EditRecords(BTreeMap<u64, EditRecord>);
+
+impl EditRecords {
+    /// Of a change that is known, only the result is taken: one of this session still has its secrets.
+    pub(crate) fn add(&mut self, record: EditRecord) {
+        let result = record.result;
+        self.0.entry(record.at).or_insert(record).result = result;
+    }
+
+    /// The changes of this cluster that are not undone, newest first.
+    pub(super) fn in_effect<'a>(&'a self, cib: &'a CibDocument) -> impl Iterator<Item = &'a EditRecord> {
+        let mut undone = BTreeSet::new();
+        self.0.values().rev().filter(|record| record.is_of(cib) && record.took_effect(cib)).filter(move |record| {
+            undone.extend(record.undoes);
+            !record.is_undo() && !undone.contains(&record.at)
+        })
+    }
+}

@@ -1,0 +1,94 @@
+//! The undo of a change: its inverse, applied to the present configuration.
+
+use std::collections::BTreeMap;
+
+use super::prepared::PreparedEdit;
+use super::record::{EditRecord, EditRecords};
+use super::request::{EditNeed, Unprepared};
+use crate::action::edits::{SecretSource, UnreadSecret};
+use crate::action::remark::{Remark, RemarkLevel};
+use crate::model::Text;
+use crate::model::agents::Agents;
+use crate::model::cib::{CibDocument, CibEdit, EditConflict, MissingSecret};
+use crate::model::listing::differences;
+use crate::model::units::joined;
+
+/// `undo [NUMBER] [NAME=SOURCE]…`.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct UndoRequest {
+    /// How many newer changes stay.
+    pub(in crate::action) skipped: usize,
+    /// The sources of secrets, by `NAME` or `RESOURCE.NAME`. Any other secret is asked for.
+    pub(in crate::action) sources: BTreeMap<String, SecretSource>,
+}
+
+/// An undo whose change is selected, so that a refreshed preview is still about the same one.
+#[derive(Debug, Clone)]
+pub(crate) struct SelectedUndo {
+    request: UndoRequest,
+    undone: u64,
+    pub(super) title: String,
+    pub(super) inverse: CibEdit,
+    /// The title of the change before it.
+    older: Option<Text>,
+}
+
+impl UndoRequest {
+    pub(super) fn select(&self, records: &EditRecords, cib: &CibDocument) -> Result<SelectedUndo, Unprepared> {
+        let mut changes = records.in_effect(cib).skip(self.skipped);
+        let record = changes.next().ok_or_else(|| {
+            let fix = "undo on the machine and as the user that made the change; `hatui history` lists all changes";
+            Unprepared::because("no change left to undo on this cluster", fix)
+        })?;
+        Ok(SelectedUndo {
+            request: self.clone(),
+            older: changes.next().map(|older| Text::new(&older.title)),
+            ..SelectedUndo::of(record)
+        })
+    }
+}
+
+impl SelectedUndo {
+    pub(super) fn of(record: &EditRecord) -> Self {
+        Self {
+            request: UndoRequest::default(),
+            undone: record.at,
+            title: format!("undo {}", Text::new(&record.title)),
+            inverse: record.edit.inverted(),
+            older: None,
+        }
+    }
+
+    pub(super) fn prepare(&self, cib: &CibDocument, agents: &Agents) -> Result<PreparedEdit, Unprepared> {
+        let restored = self.inverse.apply(cib).map_err(|conflicts| self.refusal(&conflicts, cib))?;
+        if let Some(MissingSecret { owner, name }) = self.inverse.missing_secret() {
+            let sources = &self.request.sources;
+            let given = sources.get(&format!("{owner}.{name}")).or_else(|| sources.get(name.as_str()));
+            let source = given.cloned().unwrap_or(SecretSource::Prompt);
+            let label = format!("earlier {name} of {owner}");
+            return Err(Unprepared::Needs(EditNeed::of_secret(UnreadSecret { label, source })));
+        }
+        PreparedEdit::new(
+            EditRecord::new(self.title.clone(), Some(self.undone), cib, &restored),
+            cib,
+            &restored,
+            agents,
+        )
+    }
+
+    fn refusal(&self, conflicts: &[EditConflict], cib: &CibDocument) -> Unprepared {
+        let expected = self.inverse.expectation(cib);
+        let since = differences(expected.configuration(), cib.configuration());
+        let mut lines: Vec<_> = since.iter().filter(|line| line.depth == 0).map(ToString::to_string).collect();
+        if lines.is_empty() {
+            lines.push(joined(conflicts, ", "));
+        }
+        let mut reasons: Vec<_> =
+            lines.iter().map(|line| Remark::new(RemarkLevel::Refuse, format!("changed since: {line}"))).collect();
+        let older = self.older.as_ref().map(|title| format!("; `undo {}` undoes {title}", self.request.skipped + 2));
+        if let Some(last) = reasons.last_mut() {
+            last.helps = Some(format!("set the values that you want with a new change{}", older.unwrap_or_default()));
+        }
+        Unprepared::Refused(reasons)
+    }
+}

@@ -1,0 +1,129 @@
+//! Gets what a change of the configuration needs before its preview is complete, for `hatui plan` and `hatui run`.
+
+use core::time::Duration;
+use std::pin::pin;
+
+use crate::action::editing::{EditNeed, LocalAnswer};
+use crate::app::{App, Event, Stage};
+use crate::error::UserError;
+use crate::runtime::console::SecretPrompt;
+use crate::runtime::headless::{HeadlessSession, StepResult};
+
+/// The longest wait for the nodes: longer than the timeouts of the configuration, the metadata and the preview together.
+const TIMEOUT: Duration = Duration::from_mins(2);
+
+/// Runs the session until the current action needs nothing more for its preview.
+pub(super) async fn complete_preview(session: &mut HeadlessSession) -> Result<(), UserError> {
+    let mut end = session.app.now() + TIMEOUT;
+    while is_incomplete(&session.app) {
+        let need = session.app.edit_need().cloned();
+        let answer = match &need {
+            Some(EditNeed::Local(question)) => {
+                let reading = session.read_for_edit(question.clone());
+                meanwhile(session, reading).await?.map_err(|_| no_preview())?
+            }
+            Some(EditNeed::Prompt(label)) => ask_secret(session, label).await?,
+            _ if session.app.now() < end && session.step().await == StepResult::Handled => continue,
+            _ => return Err(no_preview()),
+        };
+        if let Some(need) = &need {
+            session.app.answer_edit(need, answer);
+        }
+        session.send(Event::Tick);
+        end = session.app.now() + TIMEOUT;
+    }
+    Ok(())
+}
+
+fn is_incomplete(app: &App) -> bool {
+    let is_previewing =
+        app.actions().current().is_some_and(|current| matches!(current.stage, Stage::Previewing { .. }));
+    is_previewing || app.edit_need().is_some() || app.is_checking_edit()
+}
+
+async fn ask_secret(session: &mut HeadlessSession, label: &str) -> Result<LocalAnswer, UserError> {
+    // A signal must not end hatui while the echo is off.
+    session.listen();
+    let typed = match SecretPrompt::open(&format!("{label}: ")) {
+        Some(prompt) => meanwhile(session, prompt.answer()).await?,
+        None => None,
+    };
+    let fix = "type it on a terminal, or add NAME=file:PATH or NAME=env:VARIABLE";
+    let missing = LocalAnswer::Failed { cause: format!("{label} needed"), fix };
+    Ok(typed.filter(|text| !text.is_empty()).map_or(missing, LocalAnswer::secret))
+}
+
+/// Keeps the session running until a future is ready.
+async fn meanwhile<T>(session: &mut HeadlessSession, future: impl Future<Output = T>) -> Result<T, UserError> {
+    let mut future = pin!(future);
+    loop {
+        tokio::select! {
+            output = &mut future => return Ok(output),
+            step = session.step() => if step != StepResult::Handled {
+                return Err(no_preview());
+            },
+        }
+    }
+}
+
+fn no_preview() -> UserError {
+    UserError::outside("no preview", "interrupted or timed out; nothing was changed", "run the command again")
+}
+
+#[cfg(test)]
+#[expect(clippy::disallowed_methods, reason = "a test of files")]
+mod tests {
+    use std::path::Path;
+
+    use super::*;
+    use crate::action::parse_request;
+    use crate::app::ClusterKind;
+    use crate::cli::Options;
+    use crate::commands::Context;
+    use crate::commands::context::SelectedCluster;
+    use crate::report::plan_text;
+    use crate::runtime::state::StateDir;
+    use crate::wire::Stamp;
+
+    /// A new session that stores its changes, with the preview of a line.
+    async fn previewed(cluster: &SelectedCluster, folder: &Path, line: &str) -> HeadlessSession {
+        let app = App::new(ClusterKind::Real, None, &cluster.demo.as_ref().unwrap().nodes(), cluster.clock.now());
+        let state = StateDir::within(folder, "night", "desk").unwrap();
+        let mut session = HeadlessSession::start(app, cluster.selection.nodes.clone(), cluster.clock, state);
+        session.gather(Duration::from_secs(10)).await;
+        let effects = session.app.plan_edit(parse_request(line, session.app.situation()).unwrap().unwrap());
+        session.perform(effects);
+        complete_preview(&mut session).await.unwrap();
+        session
+    }
+
+    fn stage(session: &HeadlessSession) -> &Stage {
+        &session.app.actions().current().unwrap().stage
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn later_session_undoes_a_deletion_with_a_secret_that_was_not_stored() {
+        let folder = std::env::temp_dir().join(format!("hatui-edits-{}", std::process::id()));
+        let cluster =
+            Context::new(Options::default()).scenario("two-nodes", 1, Stamp::from_secs(1_800_000_000)).unwrap();
+        let mut first = previewed(&cluster, &folder, "stonith delete fence-ha-node-1").await;
+        let effects = first.app.confirm_with("fence-ha-node-1", true);
+        first.perform(effects);
+        while stage(&first).is_running() {
+            first.step().await;
+        }
+        first.stop().await;
+        let file = folder.join("edits.jsonl");
+        let stored = std::fs::read_to_string(&file).unwrap();
+        assert!(stored.contains("fence_virsh") && !stored.contains("demo"), "{stored}");
+        // As after a kill, only the line from before the patch is left.
+        std::fs::write(&file, stored.lines().next().unwrap()).unwrap();
+        std::fs::write(folder.join("secret"), "hunter2\n").unwrap();
+        let undo = format!("undo password=file:{}/secret", folder.display());
+        let second = previewed(&cluster, &folder, &undo).await;
+        assert!(stage(&second).plan().unwrap().steps[0].argv.payload().contains(r#"name="password" value="hunter2""#));
+        std::fs::write(&file, stored + "{\"version\":2}\n").unwrap();
+        assert!(plan_text(&previewed(&cluster, &folder, &undo).await.app, 200, false).contains("upgrade hatui"));
+        std::fs::remove_dir_all(folder).unwrap();
+    }
+}

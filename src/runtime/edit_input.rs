@@ -1,0 +1,42 @@
+//! Reads what a change of the configuration needs from this machine: a file of commands, a secret, the earlier changes.
+
+use std::path::Path;
+
+use super::provision::read_secret;
+use super::state::StateDir;
+use super::user_file::read_text;
+use crate::action::editing::{LocalAnswer, LocalQuestion};
+use crate::action::parse_edit_file;
+use crate::format::NewerFormat;
+use crate::provision::Secret;
+
+/// This blocks, so it must run outside the event loop.
+pub(super) fn answer(question: &LocalQuestion, state: &StateDir) -> LocalAnswer {
+    match question {
+        LocalQuestion::Commands(path) => commands(path),
+        LocalQuestion::SecretFile(path) => secret(&Secret::File(path.clone()), "put the secret into its first line"),
+        LocalQuestion::SecretVariable(name) => secret(&Secret::Env(name.clone()), "export it before hatui starts"),
+        LocalQuestion::Records => match state.edits() {
+            Ok(records) => LocalAnswer::Records(records),
+            Err(newer) => {
+                let cause = format!("cannot read the list of changes in {}: {newer}", state.place());
+                LocalAnswer::Failed { cause, fix: NewerFormat::FIX }
+            }
+        },
+    }
+}
+
+fn commands(path: &str) -> LocalAnswer {
+    let path = if path == "-" { "/dev/stdin" } else { path };
+    match read_text(Path::new(path)).map(|text| parse_edit_file(&text)) {
+        Ok(Ok(commands)) => LocalAnswer::Commands(commands),
+        Ok(Err(mistake)) => LocalAnswer::Failed { cause: format!("{path}: {mistake}"), fix: "correct the file" },
+        Err(error) => LocalAnswer::Failed { cause: format!("cannot read {path}: {}", error.cause), fix: error.fix },
+    }
+}
+
+fn secret(source: &Secret, fix: &'static str) -> LocalAnswer {
+    let text = read_secret(source)
+        .and_then(|bytes| String::from_utf8(bytes).map_err(|_| "the secret is not UTF-8".to_owned()));
+    text.map_or_else(|cause| LocalAnswer::Failed { cause, fix }, LocalAnswer::secret)
+}
