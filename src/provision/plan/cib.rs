@@ -21,8 +21,8 @@ pub(super) struct CibDiff {
     wanted: String,
     /// Whether something must be added or modified.
     is_missing: bool,
-    /// Whether someone changed what hatui configured.
-    has_drifted: bool,
+    /// The ids of what hatui configured, someone changed, and this would restore.
+    drifted: Vec<String>,
     /// The names and ids of the elements to delete; constraints before their resources, and those in the reverse order of their start.
     stale: Vec<(String, String)>,
     /// The ids of what operators added to the stale elements, or made depend on them.
@@ -36,14 +36,21 @@ impl CibDiff {
     pub(super) fn of(planner: &Planner<'_>, name: &str, wanted: String) -> Self {
         let path = format!("/etc/hatui/cib-{name}.xml");
         let before: BTreeSet<&str> = planner.machines.iter().filter_map(|machine| machine.text(&path)).collect();
-        let (mut is_missing, mut is_as_before) = (true, before.is_empty());
+        let mut is_missing = true;
+        let mut drifted = Vec::new();
         let (mut stale, mut dependents, mut stops) = (Vec::new(), Vec::new(), Vec::new());
         if let (Some(actual), Ok(wanted)) = (planner.cib().root(), read_cib(wanted.as_bytes())) {
             let records: Vec<_> = before.iter().filter_map(|text| read_cib(text.as_bytes()).ok()).collect();
             let before: Vec<_> = records.iter().map(CibDocument::configuration).collect();
             let wanted = wanted.configuration();
             is_missing = !contains(actual, wanted);
-            is_as_before |= before.iter().any(|before| contains(actual, *before));
+            if !before.is_empty() {
+                drifted = lacking_ids(actual, wanted);
+            }
+            for record in &before {
+                let changed = lacking_ids(actual, *record);
+                drifted.retain(|id| changed.contains(id));
+            }
             // The ids of nodes are numbers.
             for section in actual.children().filter(|section| section.name() != "nodes") {
                 find_stale(section, &before, wanted, &mut stale);
@@ -67,7 +74,7 @@ impl CibDiff {
             stops =
                 actual.all("primitive").into_iter().filter(is_stopped).map(|current| current.id().to_owned()).collect();
         }
-        Self { path, wanted, is_missing, has_drifted: is_missing && !is_as_before, stale, dependents, stops }
+        Self { path, wanted, is_missing, drifted, stale, dependents, stops }
     }
 
     /// Whether the configuration must change.
@@ -77,9 +84,10 @@ impl CibDiff {
 
     /// Adds what is missing. `what`: `the fence devices`.
     pub(super) fn add(&self, planner: &mut Planner<'_>, what: &str) {
-        if self.has_drifted {
+        if !self.drifted.is_empty() {
             let what = format!("the configuration of {what} was changed by hand: the change will be lost");
-            planner.check(Level::Warning, None, what, "compare it with the plan");
+            let fix = format!("to keep it, make it in the cluster file too: {}", self.drifted.join(", "));
+            planner.check(Level::Warning, None, what, fix);
         }
         if self.is_missing {
             planner.step(planner.leader_place(), format!("configure {what}"), modify(self.wanted.clone()), 1);
@@ -212,11 +220,21 @@ pub(super) fn wait(planner: &mut Planner<'_>, until: &str, seconds: u64) {
 /// Whether a configuration contains all elements and attributes of `wanted`, whatever else it contains. Elements with an id are
 /// the same if the id is. The members of groups and resource sets must have the same order.
 fn contains(actual: CibElement<'_>, wanted: CibElement<'_>) -> bool {
-    changes(actual, wanted).into_iter().all(|change| match change {
+    lacking_ids(actual, wanted).is_empty()
+}
+
+/// The ids of the elements for which [`contains`] fails; for one without an id, its name.
+fn lacking_ids(actual: CibElement<'_>, wanted: CibElement<'_>) -> Vec<String> {
+    let lacking = changes(actual, wanted).into_iter().filter(|change| !is_tolerated(*change)).map(CibChange::element);
+    lacking.map(|element| element.attribute("id").unwrap_or(element.name()).to_owned()).collect()
+}
+
+fn is_tolerated(change: CibChange<'_>) -> bool {
+    match change {
         CibChange::Removed(_) => true,
         CibChange::Modified { old, new } => old.has_attributes_of(new),
         CibChange::Added(_) | CibChange::Moved(_) => is_harmless_move(change),
-    })
+    }
 }
 
 /// Whether an element has only moved, and is no member of a group or resource set.
