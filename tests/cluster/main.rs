@@ -7,10 +7,12 @@
 mod action_faults;
 mod agreement;
 mod cluster_identity;
+mod edits;
 mod failover;
 mod failures;
 mod faults;
 mod fixes;
+mod hidden_causes;
 mod leftovers;
 mod logins;
 mod measure;
@@ -25,6 +27,7 @@ mod placement;
 mod program;
 mod quit;
 mod stack;
+mod standby;
 mod what_if;
 mod why;
 
@@ -46,8 +49,6 @@ const WATCHING: &[Scene] = &[
     ("hatui why has the scores of the scheduler", AsBefore, why::scores_match_scheduler),
     ("hatui logs has the latest lines, without secrets", AsBefore, why::logs),
     ("monitoring: the series of ha_cluster_exporter", AsBefore, monitoring::exporter_has_the_same_series),
-    ("monitoring: all clusters, worst first", Changed, monitoring::all_clusters_are_listed_worst_first),
-    ("monitoring: a power cut in Prometheus and Icinga", Changed, monitoring::power_cut_fires_an_alert),
     ("standby and online", AsBefore, faults::standby),
     ("a failed resource", Changed, faults::resource_dies),
     ("a disconnected link", AsBefore, faults::link_cut),
@@ -56,16 +57,12 @@ const WATCHING: &[Scene] = &[
     ("a node without power is fenced and recovered", Changed, faults::power_off),
     ("a split cluster, seen from both sides", Changed, faults::split),
     ("exit codes of hatui status, and a start while a node is off", Changed, missing_nodes::exit_codes_and_late_start),
-    ("a frozen node: data late, missing, fenced, back", Changed, missing_nodes::frozen_node),
-    ("a member of haclient, and few failing queries to Corosync", AsBefore, logins::operator),
     ("a user with sudo sees everything", AsBefore, logins::sudoer),
     ("a plain user gets a fix, and no false states", AsBefore, logins::plain),
     ("an unknown host key is never accepted", AsBefore, logins::unknown_host_key),
     ("hatui on a node finds its cluster", AsBefore, cluster_identity::discovery_on_node),
-    ("nodes of two clusters", Changed, cluster_identity::two_clusters),
     ("stack: one of three nodes survives", Changed, stack::survive),
     ("no processes left after q, SIGTERM and SIGKILL", AsBefore, quit::no_processes_after_exit),
-    ("no processes left without a network", Changed, quit::no_processes_without_network),
 ];
 
 const ACTING: &[Scene] = &[
@@ -73,27 +70,39 @@ const ACTING: &[Scene] = &[
     ("promotion on another node", AsBefore, moves::promoted_role),
     ("fencing needs the name of the node", Changed, nodes::fence),
     ("standby and online", AsBefore, nodes::standby),
-    ("maintenance of a node, a resource, the cluster", AsBefore, nodes::maintenance),
     ("cleanup after a failure", Changed, failures::cleanup),
-    ("a move blocked by a failed stop", AsBefore, failures::stop_fails),
-    ("the target of a move fails", Changed, action_faults::target_dies),
     ("the configuration changes before the confirmation", AsBefore, action_faults::changed_before_confirmation),
     ("connection lost during a command", Changed, action_faults::connection_lost),
-    ("connection lost during a command without effect", Changed, action_faults::connection_lost_without_effect),
     ("hatui is killed during a move", AsBefore, action_faults::killed),
     ("a node is lost, with the result of the what-if matrix", Changed, what_if::node_lost),
-    ("rolling maintenance of one node", AsBefore, what_if::rolling),
     ("read-only mode has no actions", AsBefore, program::read_only),
     ("exit codes, and plan changes nothing", AsBefore, program::exit_codes),
+    ("a change is undone by a later session", AsBefore, edits::change_and_undo),
     ("adopt, and a drift", AsBefore, program::adopt),
 ];
 
 /// On a lab of its own, so that all labs end at about the same time.
 const STOPPING: &[Scene] = &[("stack: stop and start, of one node and of all", AsBefore, stack::stop_and_start)];
 
-/// Part of `.ci/run --long lab`. Each `cargo test` checks the rules for these actions with the real sudo.
-const ACTING_WITHOUT_ROOT: &[Scene] =
-    &[("actions of a haclient member and of a user with sudo", AsBefore, program::without_root)];
+/// Part of `.ci/run --long lab`.
+const MORE_WATCHING: &[Scene] = &[
+    ("monitoring: all clusters, worst first", Changed, monitoring::all_clusters_are_listed_worst_first),
+    ("monitoring: a power cut in Prometheus and Icinga", Changed, monitoring::power_cut_fires_an_alert),
+    ("a frozen node: data late, missing, fenced, back", Changed, missing_nodes::frozen_node),
+    ("a member of haclient, and few failing queries to Corosync", AsBefore, logins::operator),
+    ("nodes of two clusters", Changed, cluster_identity::two_clusters),
+    ("no processes left without a network", Changed, quit::no_processes_without_network),
+];
+
+/// Part of `.ci/run --long lab`. Each `cargo test` plays these on the simulator, and checks the rules for actions with the real sudo.
+const MORE_ACTING: &[Scene] = &[
+    ("maintenance of a node, a resource, the cluster", AsBefore, nodes::maintenance),
+    ("a move blocked by a failed stop", AsBefore, failures::stop_fails),
+    ("the target of a move fails", Changed, action_faults::target_dies),
+    ("connection lost during a command without effect", Changed, action_faults::connection_lost_without_effect),
+    ("rolling maintenance of one node", AsBefore, what_if::rolling),
+    ("actions of a haclient member and of a user with sudo", AsBefore, program::without_root),
+];
 
 /// Measurements for BENCHMARKS.md; run by hand on an idle machine.
 const MEASURING: &[Scene] =
@@ -111,12 +120,15 @@ fn main() -> ExitCode {
             .with_ignored_flag(true),
         on_labs("some_outages_end_well", outages::some_end_well),
         on_labs("all_outages_end_well", outages::all_end_well).with_ignored_flag(true),
-        test("users_act_on_a_real_cluster", ACTING_WITHOUT_ROOT, leftovers::assert_no_leftovers, leftovers::heal)
-            .with_ignored_flag(true),
+        test("more_watching", MORE_WATCHING, |_| (), Lab::heal).with_ignored_flag(true),
+        test("more_acting", MORE_ACTING, leftovers::assert_no_leftovers, leftovers::heal).with_ignored_flag(true),
         test("stopping_a_real_cluster", STOPPING, leftovers::assert_no_leftovers, leftovers::heal),
         on_labs("some_failovers_are_as_answered", failover::some_answers_come_true),
         on_labs("all_failovers_are_as_answered", failover::all_answers_come_true).with_ignored_flag(true),
         on_labs("ordinary_states_are_shown", ordinary_states::all_are_shown),
+        on_labs("standby_answers_come_true", standby::answers_come_true).with_ignored_flag(true),
+        on_labs("standby_is_validated", standby::validation_finds_what_no_parameter_names).with_ignored_flag(true),
+        on_labs("hidden_causes_are_named", hidden_causes::all_are_named).with_ignored_flag(true),
         on_labs("some_fixes_work_as_printed", fixes::some_work),
         on_labs("all_fixes_work_as_printed", fixes::all_work).with_ignored_flag(true),
     ];

@@ -50,6 +50,21 @@ pub(super) fn previews(lab: &Lab) {
     all.sort_unstable();
     let (n, median, p90, load) = (all.len(), percentile(&all, 50), percentile(&all, 90), load());
     eprintln!("key to preview: n {n}, median {median} ms, p90 {p90} ms, worst {} ms, load {load}", all[n - 1]);
+    preview_of_change(&mut operator);
+}
+
+/// The first time includes the reading of the agent's metadata.
+fn preview_of_change(operator: &mut Operator) {
+    let title = "resource update web-ip ip=10.77.0.101";
+    let mut took = Vec::new();
+    for _ in 0..6 {
+        operator.terminal.keys(&format!(":{title}"));
+        operator.terminal.wait_for(title, 20);
+        operator.terminal.keys("\r");
+        took.push(operator.wait_for_preview(title).as_millis());
+        operator.close_page();
+    }
+    eprintln!("       {title}: {took:?}");
 }
 
 /// The time of a line in Pacemaker's log, in milliseconds of the day, and its text.
