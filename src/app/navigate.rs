@@ -1,7 +1,8 @@
 //! Navigation: focus, selection, branches, scrolling.
 
 use super::filter_text::search_text;
-use super::subject::{self, Branch, Pane, ResourcePath, Row, Subject};
+use super::folding::Folding;
+use super::subject::{self, Branch, Pane, Row, Subject};
 use super::{App, Command, Overlay};
 
 /// The rows that page up and page down move by.
@@ -24,8 +25,7 @@ impl App {
     /// The rows of a pane that match the filter, with their parents.
     pub fn rows(&self, pane: Pane) -> Vec<Row> {
         let screen = self.screen();
-        let closed = |path: &ResourcePath| screen.closed.contains(path) && screen.filter.is_empty();
-        let mut rows = subject::rows(self.cluster(), pane, &closed);
+        let mut rows = subject::rows(self.cluster(), pane, Folding { screen, choices: &self.folds });
         if !screen.filter.is_empty() {
             // Parents of a match stay, to show where it belongs.
             let mut below = 0;
@@ -132,6 +132,10 @@ impl App {
         match (&row.subject, row.open, open) {
             (Subject::Resource(path), Some(_), true) => {
                 self.context.screen.closed.remove(path);
+                self.folds.insert(row.subject.clone(), true);
+            }
+            (Subject::Finding(_), Some(_), _) => {
+                self.folds.insert(row.subject.clone(), open);
             }
             (Subject::Resource(path), Some(true), false) => {
                 self.context.screen.closed.insert(path.clone());

@@ -1,8 +1,9 @@
 //! Subjects that can be selected, and the rows of each pane.
 
+use super::folding::Folding;
 use crate::model::{
-    Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, Primitive, ReplicaSet, ReplicaVolume,
-    ResourceId,
+    Attention, Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, Primitive, ReplicaSet,
+    ReplicaVolume, ResourceId,
 };
 
 /// A pane of the overview.
@@ -185,19 +186,35 @@ impl Row {
     }
 }
 
-/// The rows of a pane, without a filter. `closed`: the closed branches of the resource tree.
-pub(super) fn rows(cluster: &Cluster, pane: Pane, closed: &dyn Fn(&ResourcePath) -> bool) -> Vec<Row> {
+/// The rows of a pane, without a filter.
+pub(super) fn rows(cluster: &Cluster, pane: Pane, folding: Folding<'_>) -> Vec<Row> {
     let state = cluster.state();
     match pane {
-        Pane::Nodes => state.nodes.iter().map(|row| Row::flat(Subject::Node(row.name.clone()))).collect(),
-        Pane::Resources => resource_rows(state, closed),
+        Pane::Nodes => {
+            cluster.nodes_by_attention().iter().map(|row| Row::flat(Subject::Node(row.name.clone()))).collect()
+        }
+        Pane::Resources => resource_rows(cluster, folding),
         Pane::Replication => replication_rows(state),
         Pane::Quorum => quorum_rows(state),
         Pane::Events => cluster.log().numbers().rev().map(|at| Row::flat(Subject::Happening(at))).collect(),
-        Pane::Findings => {
-            cluster.findings().iter().map(|finding| Row::flat(Subject::Finding(finding.key.clone()))).collect()
+        Pane::Findings => finding_rows(cluster, folding),
+    }
+}
+
+/// Each first cause, with what stands under it.
+fn finding_rows(cluster: &Cluster, folding: Folding<'_>) -> Vec<Row> {
+    let mut rows = Vec::new();
+    for group in &cluster.outline().groups {
+        let mut keys = group.positions().filter_map(|at| cluster.findings().get(at)).map(|finding| finding.key.clone());
+        let Some(lead) = keys.next() else { continue };
+        let members: Vec<_> = keys.map(Subject::Finding).collect();
+        let open = (!members.is_empty()).then(|| folding.is_group_open(&lead, &members));
+        rows.push(Row { subject: Subject::Finding(lead), depth: 0, open });
+        if open == Some(true) {
+            rows.extend(members.into_iter().map(|subject| Row { depth: 1, ..Row::flat(subject) }));
         }
     }
+    rows
 }
 
 /// The order of resources: services first, then fence devices, then resources that only measure nodes (ping, health).
@@ -210,7 +227,8 @@ fn rank(item: &Item) -> u8 {
     first.unwrap_or(0)
 }
 
-fn resource_rows(state: &ClusterState, closed: &dyn Fn(&ResourcePath) -> bool) -> Vec<Row> {
+/// In a large cluster, the resources that need attention come first, and the branches that show no more than their summary are closed.
+fn resource_rows(cluster: &Cluster, folding: Folding<'_>) -> Vec<Row> {
     fn walk(branch: Branch<'_>, place: Vec<usize>, closed: &dyn Fn(&ResourcePath) -> bool, rows: &mut Vec<Row>) {
         let path = ResourcePath { place, id: branch.id().clone() };
         let children = branch.children();
@@ -227,10 +245,16 @@ fn resource_rows(state: &ClusterState, closed: &dyn Fn(&ResourcePath) -> bool) -
         }
     }
     let mut rows = Vec::new();
-    let mut items: Vec<_> = state.status.iter().flat_map(|status| &status.resources).enumerate().collect();
-    items.sort_by_cached_key(|(_, item)| rank(item));
+    let mut items: Vec<_> = cluster.state().status.iter().flat_map(|status| &status.resources).enumerate().collect();
+    let attention = Attention::of(cluster);
+    items.sort_by_cached_key(|(_, item)| {
+        (attention.as_ref().and_then(|all| all.rank(item)).unwrap_or(usize::MAX), rank(item))
+    });
     for (index, item) in items {
-        walk(Branch::Item(item), vec![index], closed, &mut rows);
+        let is_folded = !matches!(item, Item::Primitive(_))
+            && attention.as_ref().is_some_and(|attention| !attention.shows_parts(item))
+            && !folding.keeps_open(&ResourcePath { place: vec![index], id: item.id().clone() });
+        walk(Branch::Item(item), vec![index], &|path| is_folded || folding.is_closed(path), &mut rows);
     }
     rows
 }

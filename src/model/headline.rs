@@ -2,8 +2,8 @@
 
 use super::units::{count, list};
 use super::{
-    Cluster, Failovers, Feed, FenceStatus, Item, NodeName, Primitive, Problem, ResourceId, Rule, Severity, Text,
-    Verdict,
+    Cluster, Failovers, Feed, FenceStatus, FindingGroup, Item, NodeName, Primitive, Problem, ResourceId, Rule,
+    Severity, Text, Verdict,
 };
 use crate::wire::Stamp;
 
@@ -27,7 +27,7 @@ fn actionable_findings(cluster: &Cluster) -> Vec<&Problem> {
     cluster.counted_problems().filter(|finding| finding.severity > Severity::Info).collect()
 }
 
-/// The line beside the verdict at `now`. `(+2 more)`: there are two more warnings or critical findings.
+/// The line beside the verdict at `now`. `(+2 more)`: two more warnings or critical findings have other causes.
 pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
     let line = match cluster.ignored_findings().count() {
         0 => summary(cluster, now),
@@ -46,10 +46,35 @@ pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
 }
 
 fn summary(cluster: &Cluster, now: Stamp) -> Text {
-    let actionable = actionable_findings(cluster);
-    let [worst, others @ ..] = actionable.as_slice() else { return without_findings(cluster, now) };
-    let line = if worst.rule.is_node_lost() { lost_line(cluster, &actionable, worst) } else { worst.title.to_string() };
-    Text::from(if others.is_empty() { line } else { format!("{line} (+{} more)", others.len()) })
+    let groups = cluster.outline().groups.iter();
+    let actionable =
+        groups.filter(|group| group.severity > Severity::Info && !cluster.problems()[group.lead].is_ignored);
+    let Some(worst) = actionable.clone().next() else { return without_findings(cluster, now) };
+    let line = group_line(cluster, worst);
+    Text::from(match actionable.map(FindingGroup::causes).sum::<usize>() - 1 {
+        0 => line,
+        others => format!("{line} (+{others} more)"),
+    })
+}
+
+/// The worst state in a group of findings, and its first cause.
+fn group_line(cluster: &Cluster, group: &FindingGroup) -> String {
+    let cause = &cluster.problems()[group.lead];
+    let worst = &cluster.problems()[group.worst()];
+    if cause.rule.is_node_lost() {
+        return lost_line(cluster, &actionable_findings(cluster), cause);
+    }
+    let services: Vec<_> = group.services(cluster).collect();
+    match services.as_slice() {
+        // Its own title names the resource that it waits for, and nothing more is known about that one.
+        [one] if one.rule == Rule::ResourceDown && cause.rule.is_stop() => one.title.to_string(),
+        _ if cause.severity == group.severity && services.is_empty() => cause.title.to_string(),
+        _ if cause.severity == group.severity => group.title.to_string(),
+        [] if worst.rule == Rule::NoFailover => format!("no failover: {}", cause.title),
+        [] => format!("{}; cause: {}", worst.title, cause.title),
+        [one] => format!("{} DOWN: {}", one.subject, cause.title),
+        many => format!("{} DOWN: {}", count(many.len(), "service"), cause.title),
+    }
 }
 
 /// One line for a lost node: its services, and the state of its fencing. Narrow screens cut the end, which the panes show too.

@@ -1,10 +1,13 @@
 //! The answers about the next failover, as text and as JSON.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use serde_json::{Value, json};
 
+use super::folded::MANY_ROWS;
 use crate::app::{Line, PageBuilder, Tone};
-use crate::model::units::joined;
-use crate::model::{Cluster, Failovers, Takeover};
+use crate::model::units::{count, joined, list};
+use crate::model::{Cluster, Failovers, NodeName, ResourceId, Takeover};
 
 /// Adds the section of `hatui status`.
 pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
@@ -28,9 +31,42 @@ pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
         Failovers::Unchecked(why) => format!("not checked: {why}"),
         Failovers::NotWanted | Failovers::Pending => "not checked: the cluster is not idle".to_owned(),
         Failovers::Checked(_) if rows.is_empty() => "no service depends on a single node".to_owned(),
+        Failovers::Checked(_) if rows.len() > MANY_ROWS => return folded(failovers, page),
         Failovers::Checked(_) => return page.table(2, rows),
     };
     page.item(2, Line::plain(summary));
+}
+
+/// The lost nodes and the services that have the same answer.
+#[derive(Default)]
+struct SharedAnswer<'a> {
+    nodes: BTreeSet<&'a NodeName>,
+    services: BTreeSet<&'a ResourceId>,
+    is_impossible: bool,
+}
+
+/// One line for each answer but a recovery, and the number of the services that recover.
+fn folded(failovers: &Failovers, page: &mut PageBuilder) {
+    let mut recovering = BTreeSet::new();
+    let mut others: BTreeMap<String, SharedAnswer<'_>> = BTreeMap::new();
+    for (node, service, takeover) in failovers.answers() {
+        if let Takeover::On(_) = takeover {
+            recovering.insert(service);
+            continue;
+        }
+        let shared = others.entry(description(takeover)).or_default();
+        shared.nodes.insert(node);
+        shared.services.insert(service);
+        shared.is_impossible = takeover.obstacle().is_some();
+    }
+    for (answer, shared) in others {
+        recovering.retain(|service| !shared.services.contains(service));
+        let start = format!("{} lost: {}: ", joined(shared.nodes, " or "), list(&Vec::from_iter(shared.services)));
+        page.item(2, Line::plain(start).and(if shared.is_impossible { Tone::Bad } else { Tone::Plain }, answer));
+    }
+    if !recovering.is_empty() {
+        page.item(2, Line::plain(format!("recovery on another node: {}", count(recovering.len(), "service"))));
+    }
 }
 
 fn description(takeover: &Takeover) -> String {

@@ -2,15 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use super::{current, failover, lines};
+use super::{current, failover, findings, folded, lines};
 use crate::app::clock::{date, span, time, zone};
 use crate::app::{Branch, CommandLayout, Line, PageBuilder, PageContext, Tone, labels, units};
 use crate::model::{
-    Cluster, ClusterState, ConnectionState, Feed, Finding, Freshness, NodeName, ReplicaSet, ReplicaVolume, Resync,
-    Severity, headline,
+    Attention, Cluster, ClusterState, ConnectionState, Feed, Freshness, NodeName, NodeState, ReplicaSet, ReplicaVolume,
+    Resync, headline,
 };
 use crate::wire::Stamp;
 use core::time::Duration;
+
+/// With more DRBD resources, those that are in sync share a line.
+const MANY_REPLICAS: usize = 8;
 
 /// The format of the text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,7 +49,7 @@ pub(crate) fn status_lines(
     let context = PageContext { cluster, now, utc_offset_s: options.utc_offset_s, filter: "" };
     let mut page = PageBuilder::with_layout(options.width.max(20), layout);
     head(&context, title, options, &mut page);
-    findings(&context, &mut page);
+    findings::text(&context, &mut page);
     nodes(&context, &mut page);
     resources(&context, &mut page);
     failover::text(cluster, &mut page);
@@ -107,41 +110,12 @@ fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, p
     }
 }
 
-fn findings(context: &PageContext<'_>, page: &mut PageBuilder) {
-    page.heading("FINDINGS");
-    let findings = context.cluster.findings();
-    if findings.is_empty() && context.cluster.unknown().is_empty() {
-        page.item(2, Line::plain("none"));
-    } else if findings.is_empty() {
-        page.item(2, Line::plain("none found, but some checks have no data: see MISSING DATA"));
-    }
-    for finding in findings {
-        one_finding(context, finding, page);
-    }
-}
-
-fn one_finding(context: &PageContext<'_>, finding: &Finding, page: &mut PageBuilder) {
-    let severity = match finding.severity {
-        Severity::Info => "info",
-        Severity::Warning => "WARNING",
-        Severity::Critical => "CRITICAL",
-    };
-    let since = context.since(finding.since);
-    let severity = Line::of(labels::severity_tone(finding.severity), format!("{severity}:"));
-    page.item(2, severity.then(format!(" {} [{}], {since}", finding.words, finding.key.rule)));
-    if let Some(meaning) = &finding.meaning {
-        page.item(6, Line::plain(meaning.to_string()));
-    }
-    for evidence in &finding.evidence {
-        let node_name = context.node_name(&evidence.node);
-        page.item(6, Line::plain(format!("{node_name} reports {}, {}", evidence.words, context.since(evidence.at))));
-    }
-    page.fix(6, &finding.help);
-}
-
 fn nodes(context: &PageContext<'_>, page: &mut PageBuilder) {
     page.heading("NODES");
-    let rows = context.cluster.state().nodes.iter().map(|row| {
+    let mut shown = context.cluster.nodes_by_attention();
+    let may_fold = context.cluster.has_many_nodes() && context.status_is_fresh();
+    let online: Vec<_> = shown.extract_if(.., |row| may_fold && row.state == NodeState::Online && !row.is_dc).collect();
+    let rows = shown.iter().map(|row| {
         let (_, connection, _) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
         let connection = if context.cluster.is_recorded() { String::new() } else { connection };
         let running =
@@ -152,10 +126,11 @@ fn nodes(context: &PageContext<'_>, page: &mut PageBuilder) {
         self::row(&[row.name.as_str()], tone, row.state.word(), &[dc, &running, &connection])
     });
     let rows: Vec<_> = rows.collect();
-    if rows.is_empty() {
+    if rows.is_empty() && online.is_empty() {
         page.item(2, Line::plain("none known"));
     }
     page.table(2, rows);
+    folded::names(Line::of(Tone::Good, "online"), &online.iter().map(|row| &row.name).collect::<Vec<_>>(), page);
 }
 
 fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
@@ -165,13 +140,20 @@ fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
         return;
     };
     let mut rows = Vec::new();
-    for item in &status.resources {
+    let mut shown: Vec<_> = status.resources.iter().collect();
+    let mut summed_up = Vec::new();
+    if let Some(attention) = Attention::of(context.cluster) {
+        shown.sort_by_cached_key(|item| attention.rank(item).unwrap_or(usize::MAX));
+        summed_up.extend(shown.extract_if(.., |item| !attention.shows_parts(item)));
+    }
+    for item in shown {
         branch(context, Branch::Item(item), 0, &mut rows);
     }
-    if rows.is_empty() {
+    if status.resources.is_empty() {
         page.item(2, Line::plain("none"));
     }
     page.table(2, rows);
+    folded::resources(context, &summed_up, page);
     if !status.failures.is_empty() {
         page.heading("FAILED OPERATIONS");
     }
@@ -193,6 +175,7 @@ fn branch(context: &PageContext<'_>, branch: Branch<'_>, depth: usize, rows: &mu
         if let Some(target) = &primitive.target {
             notes.push(format!("target-role {target}"));
         }
+        notes.extend(primitive.is_arriving().then(|| "Migrating".to_owned()));
         let tone = if primitive.has_failed() { Tone::Bad } else { context.role(primitive).0 };
         rows.push(row(&[&id], tone, primitive.role.word(), &[&notes.join("  ")]));
     } else {
@@ -214,7 +197,11 @@ fn replication(context: &PageContext<'_>, page: &mut PageBuilder) {
     if !is_current {
         page.item(2, Line::plain("unknown: no current data"));
     }
-    for replica in replicas {
+    let mut shown: Vec<_> = replicas.iter().collect();
+    let may_fold = is_current && replicas.len() > MANY_REPLICAS;
+    let in_sync: Vec<_> =
+        shown.extract_if(.., |replica| may_fold && replica.is_in_sync()).map(|one| &one.name).collect();
+    for replica in shown {
         for volume in &replica.volumes {
             let size = volume.size_kib.map_or_else(|| "size unknown".to_owned(), units::size);
             let copies = format!("{} of {} copies UpToDate", volume.up_to_date(), volume.wanted());
@@ -238,6 +225,7 @@ fn replication(context: &PageContext<'_>, page: &mut PageBuilder) {
             page.item(4, Line::of(if replica.is_split(connection) { Tone::Bad } else { Tone::Plain }, line));
         }
     }
+    folded::names(Line::of(Tone::Good, "all copies UpToDate"), &in_sync, page);
 }
 
 fn copies(replica: &ReplicaSet, volume: &ReplicaVolume, page: &mut PageBuilder) {
@@ -304,7 +292,13 @@ fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
     if !current::links(context.cluster, context.now) {
         page.item(2, Line::plain("links unknown: no current data"));
     }
-    let rows = cluster_state.links.iter().map(|row| {
+    let mut shown: Vec<_> = cluster_state.links.iter().collect();
+    if shown.len() > folded::MANY_ROWS && current::links(context.cluster, context.now) {
+        shown.retain(|row| row.disputed() || row.state().map(labels::link_tone) != Some(Tone::Good));
+        let all = cluster_state.links.len();
+        page.item(2, Line::plain(format!("{} of {all} links connected", all - shown.len())));
+    }
+    let rows = shown.iter().map(|row| {
         let state = row.state().map_or("unknown", |state| state.word());
         let average = row.latency.and_then(|latency| latency.average_us);
         let latency = average.map_or_else(|| "latency unknown".to_owned(), units::latency);

@@ -4,15 +4,16 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::lines::plain;
-use crate::action::why::{NodeAnswer, PlacementStatus, Reason};
+use crate::action::why::answer::{NodeAnswer, PlacementStatus};
+use crate::action::why::cause::{ChainLink, Reason};
 use crate::app::{App, CommandLayout, Line, Overlay, page_with_layout};
-use crate::model::ResourceId;
+use crate::model::{NodeName, ResourceId};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHY_VERSION: u32 = 1;
 
-fn on_node(place: &NodeAnswer) -> Value {
-    let reason_json = |reason: &Reason| {
+fn reasons(all: &[Reason], node: &NodeName) -> Value {
+    let each = all.iter().map(|reason| {
         json!({
             "kind": reason.kind(),
             "resource": reason.resource,
@@ -21,24 +22,44 @@ fn on_node(place: &NodeAnswer) -> Value {
             "constraint": reason.constraint(),
             "left_by": reason.origin(),
             "age_s": reason.age().map(|age| age.as_secs()),
-            "fix": reason.fix(&place.node),
+            "chain": reason.behind.iter().map(ChainLink::description).collect::<Value>(),
+            "fix": reason.fix(node),
         })
-    };
+    });
+    each.collect()
+}
+
+fn link(ChainLink { node, reason }: &ChainLink) -> Value {
+    json!({
+        "node": node,
+        "kind": reason.kind(),
+        "resource": reason.resource,
+        "words": reason.description(),
+        "fix": reason.fix(node),
+    })
+}
+
+fn wait(reason: &Reason, node: &NodeName) -> Value {
+    json!({ "kind": reason.kind(), "words": reason.description(), "fix": reason.fix(node) })
+}
+
+fn on_node(place: &NodeAnswer) -> Value {
     json!({
         "node": place.node,
         "standing": place.standing.word(),
         "role": if let PlacementStatus::Runs(role) = &place.standing { Some(role.word()) } else { None },
         "about": place.about,
         "score": place.score.map(|score| score.to_string()),
-        "reasons": place.reasons.iter().map(reason_json).collect::<Value>(),
-        "unpromoted": place.unpromoted.iter().map(reason_json).collect::<Value>(),
+        "reasons": reasons(&place.reasons, &place.node),
+        "unpromoted": reasons(&place.unpromoted, &place.node),
+        "waits": place.waits.iter().map(|reason| wait(reason, &place.node)).collect::<Value>(),
     })
 }
 
 /// The explanation for `resource` as JSON, or the error before it.
 pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) -> String {
     let explanation = app.explanation().filter(|_| error.is_none());
-    let why = explanation.and_then(|explanation| explanation.why.as_ref());
+    let why = explanation.and_then(|explanation| explanation.answer.as_ref());
     let json = json!({
         "hatui-why": WHY_VERSION,
         "title": app.title(),
@@ -48,6 +69,7 @@ pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) 
         "cib": why.and_then(|why| why.revision).map(|version| version.to_string()),
         "no_scores": why.and_then(|why| why.missing.as_ref()),
         "fencing": why.and_then(|why| why.fencing.as_ref()),
+        "causes": why.into_iter().flat_map(|why| &why.causes).map(link).collect::<Value>(),
         "nodes": why.into_iter().flat_map(|why| &why.nodes).map(on_node).collect::<Value>(),
         "settings": explanation.map(|explanation| explanation.settings.as_slice()).unwrap_or_default(),
         "error": error,

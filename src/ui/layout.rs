@@ -161,6 +161,9 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
         Pane::Events => (2, 3),
     };
     let wanted = if rows.is_empty() { panes::empty_height(app, pane, width).max(1) } else { wanted };
+    // Many nodes must leave room for the resources. Those that are not online come first.
+    let is_folded = pane == Pane::Nodes && app.cluster().has_many_nodes() && !app.screen().zoomed;
+    let wanted = if is_folded { wanted.min(useful.max(app.screen().size.1 / 5)) } else { wanted };
     PaneHeight { pane, rows, min: wanted.min(min), useful: wanted.min(useful), wanted, height: None }
 }
 

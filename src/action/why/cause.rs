@@ -2,20 +2,30 @@
 
 use core::time::Duration;
 
+use crate::model::findings::Unfencing;
 use crate::model::{ChangeKind, Count, Failure, LeftoverKind, NodeName, NodeState, ResourceId, Role, Score, Text};
+use crate::wire::Argv;
 
 /// A reason why a resource does not run on a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Reason {
+pub(crate) struct Reason {
     /// The affected resource: the requested one, or one that must run on the same node.
-    pub resource: ResourceId,
-    /// The cause.
-    pub cause: Cause,
+    pub(crate) resource: ResourceId,
+    pub(crate) cause: Cause,
+    /// If the cause names another resource: the reason of that one, and so on to the first cause.
+    pub(crate) behind: Vec<ChainLink>,
+}
+
+/// A reason in a chain, with the node that it was found for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ChainLink {
+    pub(crate) node: NodeName,
+    pub(crate) reason: Reason,
 }
 
 /// The cause of a reason, most important first.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Cause {
+pub(crate) enum Cause {
     /// `stop-all-resources` is set.
     StopAll,
     /// Its target role is Stopped.
@@ -249,11 +259,77 @@ pub enum Cause {
     NotOnRemote,
     /// The node is a Remote or guest node whose resource does not run.
     NoConnection(ResourceId),
+    /// The cluster would stop that resource.
+    LosesConnection(ResourceId),
+    /// That resource is placed, but the node has not joined.
+    NotConnectedYet,
+    /// The connection to a Remote node failed, and its `reconnect_interval` has not passed.
+    ReconnectWait {
+        failure: Box<Failure>,
+        interval: Text,
+    },
+    /// A resource in this container has reached its threshold.
+    InnerFailures {
+        inner: ResourceId,
+        count: Count,
+    },
+    /// It provides a guest node, and cannot run on one.
+    NotOnGuest,
+    /// The node belongs to a bundle, and runs only the service of that.
+    BundleNode,
+    /// It runs only on the nodes of this bundle.
+    InsideBundle(ResourceId),
+    /// It runs with its container, which is on another node or on none.
+    Container {
+        container: ResourceId,
+        on: Option<NodeName>,
+    },
+    /// The node has this many replicas of the bundle, and may have no more.
+    ReplicasPerHost(usize),
+    /// It starts after the instance of another clone on the same node, and there is none.
+    Interleaved {
+        constraint: Text,
+        first: ResourceId,
+    },
+    TicketInStandby {
+        constraint: Text,
+        ticket: Text,
+    },
+    /// Like `Override`, but several sets have the attribute, so that it needs a command of its own.
+    Contested {
+        name: Text,
+        value: Text,
+        lifting: Argv,
+    },
+    /// It is no longer configured.
+    Orphaned,
+    /// Its constraints lead back to itself.
+    Circle,
+    /// Its start comes after an operation that the cluster cannot run.
+    Unrunnable {
+        task: Text,
+        resource: ResourceId,
+        node: NodeName,
+    },
+    AwaitsFencing(NodeName),
+    AwaitsUnfencing(Unfencing),
+    /// Its start comes after an operation that has begun.
+    AwaitsResult {
+        resource: ResourceId,
+        role: Role,
+        node: NodeName,
+    },
+    /// Its start comes after an operation of the same transition.
+    AwaitsOperation {
+        task: Text,
+        resource: ResourceId,
+        node: NodeName,
+    },
 }
 
 impl Cause {
     /// Whether it only prefers another node.
-    pub fn is_preference(&self) -> bool {
+    pub(crate) fn is_preference(&self) -> bool {
         matches!(self, Self::Prefers { .. } | Self::Sticks { .. } | Self::Better { .. })
     }
 
@@ -295,6 +371,17 @@ impl Cause {
             Self::Sticks { .. } => 8,
             Self::Node(_) | Self::ShuttingDown | Self::NoConnection(_) => 9,
             Self::NoQuorum => 10,
+            Self::NotOnGuest | Self::BundleNode | Self::InsideBundle(_) | Self::Orphaned => 0,
+            Self::Contested { .. } => 1,
+            Self::ReconnectWait { .. } => 2,
+            Self::TicketInStandby { .. } | Self::InnerFailures { .. } => 4,
+            Self::Container { .. } => 5,
+            Self::Interleaved { .. } | Self::Circle => 6,
+            Self::LosesConnection(_) | Self::NotConnectedYet => 9,
+            Self::ReplicasPerHost(_) => 11,
+            Self::Unrunnable { .. } | Self::AwaitsFencing(_) | Self::AwaitsUnfencing(_) => 12,
+            Self::AwaitsResult { .. } => 13,
+            Self::AwaitsOperation { .. } => 14,
             Self::Instances { .. } | Self::Capacity { .. } | Self::NoPromotionScore | Self::PromotedOn { .. } => 11,
             Self::CannotChange { .. } | Self::Named { .. } | Self::Better { .. } | Self::Unexplained(_) => 12,
         }
@@ -302,5 +389,5 @@ impl Cause {
 }
 
 pub(super) fn reason(resource: &ResourceId, cause: Cause) -> Reason {
-    Reason { resource: resource.clone(), cause }
+    Reason { resource: resource.clone(), cause, behind: Vec::new() }
 }

@@ -1,16 +1,15 @@
 //! What removes each cause.
 
-use super::cause::reason;
-use super::{Cause, Reason};
+use super::cause::{Cause, Reason, reason};
 use crate::action::command::native::is_id;
-use crate::model::findings::{ADD_FENCE_DEVICE, SHOW_HEALTH};
+use crate::model::findings::{ADD_FENCE_DEVICE, SHOW_HEALTH, manual_fencing_steps};
 use crate::model::{
     Fix, FixReader, LeftoverKind, NodeName, NodeState, Remedy, ResourceId, Restriction, RestrictionOrigin, argv, fix,
 };
 
 impl Reason {
     /// The command or the steps that remove the reason on a node; `None`: another node is only preferred, or it is unknown.
-    pub fn fix(&self, node: &NodeName) -> Option<String> {
+    pub(crate) fn fix(&self, node: &NodeName) -> Option<String> {
         self.way_out(node).map(|fix| fix.with_tools_only().render(FixReader::Shell))
     }
 
@@ -20,6 +19,9 @@ impl Reason {
     }
 
     fn way_out(&self, node: &NodeName) -> Option<Fix> {
+        if let Some(end) = self.behind.last() {
+            return end.reason.way_out(&end.node);
+        }
         let id = &self.resource;
         let lift = |restriction: Restriction| restriction.fix(&RestrictionOrigin::Resource(id.clone()));
         Some(match &self.cause {
@@ -51,6 +53,18 @@ impl Reason {
                     argv!["crm_resource", "--refresh", "-r", id]
                 ]
             }
+            Cause::Contested { lifting, .. } => lifting.clone().into(),
+            Cause::ReconnectWait { .. } => {
+                fix![format!("once pacemaker_remote runs on {id}, end the wait: "), Fix::cleanup(id)]
+            }
+            Cause::NotConnectedYet => {
+                format!("if it stays offline, on {node}: systemctl start pacemaker_remote").into()
+            }
+            Cause::AwaitsUnfencing(unfencing) => unfencing.fix(),
+            Cause::AwaitsFencing(target) => manual_fencing_steps(target).into_iter().next()?,
+            Cause::AwaitsResult { resource, .. } => fix!["if it does not end, see: ", Remedy::Logs(resource.clone())],
+            Cause::Circle => fix!["delete one of the constraints: ", argv!["crm_resource", "--stack", "-r", id]],
+            Cause::InnerFailures { inner, .. } => Fix::cleanup_on(inner, node).after_repair(),
             Cause::Locked(locked) => refresh(id, locked),
             Cause::Promotion(cause) => return reason(id, (**cause).clone()).way_out(node),
             Cause::Follower { because, .. } => return because.way_out(node),
@@ -121,15 +135,8 @@ fn of_configuration(cause: &Cause, id: &ResourceId, node: &NodeName) -> Option<F
         Cause::Exclusive { .. } => allow(" resource-discovery='exclusive'"),
         Cause::Instances { limit } => fix!["for one more: ", set("clone-max", limit.saturating_add(1))],
         Cause::ZeroLimit(name) => set(name, 1),
-        Cause::Ticket { ticket, .. } if is_id(ticket) => {
-            fix![
-                argv!["booth", "ticket", "grant", ticket],
-                "; without booth, only if no other site has it: ",
-                argv!["crm_ticket", "--ticket", ticket, "--activate"],
-                " && ",
-                argv!["crm_ticket", "--ticket", ticket, "--grant", "--force"]
-            ]
-        }
+        Cause::Ticket { ticket, .. } if is_id(ticket) => Fix::grant_ticket(ticket),
+        Cause::TicketInStandby { ticket, .. } if is_id(ticket) => Fix::activate_ticket(ticket),
         Cause::Capacity { name, needed, used, .. } if is_id(name) => {
             let total = used.saturating_add(*needed);
             fix![

@@ -1,11 +1,20 @@
 //! The reasons why the instance of a promotable clone on a node is not promoted.
 
+use std::collections::BTreeSet;
+
 use super::cause::{Cause, Reason, reason};
-use super::reasons::WhyContext;
-use crate::action::dependencies::contained_ids;
+use super::context::WhyContext;
+use super::guests::is_bundled;
 use crate::model::{Item, NodeName, ResourceId, Restriction, Role, Score};
 
 impl WhyContext<'_> {
+    /// Of a bundle, only the service has roles.
+    pub(super) fn is_promotable(&self, root: &Item, id: &ResourceId) -> bool {
+        root.is_promotable()
+            || (is_bundled(root, id)
+                && self.placements(id).any(|(_, role)| matches!(role, Role::Promoted | Role::Unpromoted)))
+    }
+
     /// Why the instance on a node is not promoted; empty: it is.
     pub(super) fn unpromoted(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
         if self.placements(id).any(|(on, role)| on == node && *role == Role::Promoted) {
@@ -15,29 +24,28 @@ impl WhyContext<'_> {
         let by_status = is_demoted.then(|| reason(root.id(), Cause::NotToPromote));
         let mut found: Vec<Reason> = self.restricted(id, Restriction::Unpromoted).or(by_status).into_iter().collect();
         found.extend(self.zero_limit(root, &["promoted-max", "promoted-node-max", "master-max", "master-node-max"]));
-        let contained = contained_ids(root);
-        for ban in self.situation.status().into_iter().flat_map(|status| &status.bans) {
-            if ban.node == *node && ban.promoted_only && contained.contains(&ban.resource) {
+        let host = self.host(node).unwrap_or_else(|| node.clone());
+        for ban in &self.index.ties(root).bans {
+            if (ban.node == *node || ban.node == host) && ban.promoted_only {
                 found.push(reason(&ban.resource, self.ban(ban)));
             }
         }
         found.extend(self.has_no_quorum().then(|| reason(id, Cause::NoQuorum)));
         let promoted = self.placements(id).find(|(_, role)| *role == Role::Promoted);
-        let mut needs = self.promotion_dependencies(root, node);
-        if found.is_empty() && needs.is_empty() && promoted.is_none() && self.is_offered(id, node) {
-            needs.extend(self.missing_ticket(root, true));
-        }
+        let needs = self.promotion_dependencies(root, &host);
         found.extend(needs.into_iter().map(|need| reason(&need.resource, Cause::Promotion(Box::new(need.cause)))));
-        let here = self.score(id, node, true);
+        let here = self.promotion_score(id, node);
         if self.has_scores() && here.is_none_or(|score| score < Score::Of(0)) && found.is_empty() {
-            found.push(reason(id, Cause::NoPromotionScore));
+            found.push(
+                self.followers_of_promoted(root, id, &host).unwrap_or_else(|| reason(id, Cause::NoPromotionScore)),
+            );
         }
         if let Some((other, _)) = promoted {
-            let score = self.score(id, other, true);
+            let score = self.promotion_score(id, other);
             found.push(reason(id, Cause::PromotedOn { node: other.clone(), score, here }));
         }
         if found.is_empty() && self.has_scores() {
-            found.push(reason(id, Cause::Unexplained(here)));
+            found.push(self.blocked_change(id, node).unwrap_or_else(|| reason(id, Cause::Unexplained(here))));
         }
         found.sort_by_key(|reason| reason.cause.rank());
         found
@@ -53,13 +61,22 @@ impl WhyContext<'_> {
         })
     }
 
-    /// The colocations and orders of the promoted role that do not hold.
+    /// The tickets, colocations and orders of the promoted role that do not hold.
     fn promotion_dependencies(&self, root: &Item, node: &NodeName) -> Vec<Reason> {
-        let Some(rules) = self.situation.cluster.readiness().rules() else { return Vec::new() };
-        let contained = contained_ids(root);
-        let colocations = rules.of_promotions.colocations.iter().filter(|rule| contained.contains(&rule.resource));
-        let orders = rules.of_promotions.orders.iter().filter_map(|any| self.unmet_order(any, &contained));
-        colocations.filter_map(|rule| self.leader(rule, node)).chain(orders).collect()
+        let needs = &self.index.ties(root).for_promotion;
+        let mut found = self.missing_tickets(root, needs);
+        found.extend(needs.colocations.iter().filter_map(|rule| self.leader(rule, node)));
+        found.extend(needs.orders.iter().filter_map(|any| self.unmet_order(any, root)));
+        found
+    }
+
+    /// A resource that must run with the promoted role takes the score from an instance that the agent offers.
+    fn followers_of_promoted(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Option<Reason> {
+        let followers = self.index.ties(root).followers.iter().filter(|_| self.is_offered(id, node));
+        let mut visited = BTreeSet::from([root.id().clone()]);
+        followers
+            .filter(|rule| rule.with_role == Some(Role::Promoted))
+            .find_map(|rule| self.follower(rule, node, &mut visited))
     }
 
     /// The resource whose promoted role is the only reason, if it could be promoted on this node.
@@ -74,9 +91,9 @@ impl WhyContext<'_> {
 
     /// Whether only the instance promoted elsewhere prevents a promotion on this node.
     fn can_promote(&self, id: &ResourceId, node: &NodeName) -> bool {
-        let Some(found) = self.situation.find(id) else { return false };
-        found.is_promotable()
-            && found.parts().iter().all(|part| {
+        let Some(found) = self.index.get(id) else { return false };
+        found.root.is_promotable()
+            && found.parts.iter().all(|part| {
                 let against = self.unpromoted(found.root, &part.id, node);
                 let replica = self.situation.replica_of(part);
                 self.is_placed(&part.id, node)

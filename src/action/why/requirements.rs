@@ -1,27 +1,56 @@
-//! What a resource needs besides its constraints: a working agent, a healthy node, a ticket, capacity.
-
-use std::collections::BTreeSet;
+//! What a resource needs besides its constraints: a working agent, a healthy node, a ticket.
 
 use super::cause::{Cause, Reason, reason};
-use super::reasons::WhyContext;
-use crate::action::dependencies::contained_ids;
-use crate::model::{Ban, Failure, Health, Item, LeftoverKind, LocationRule, NodeName, ResourceId, Score, Text};
+use super::context::WhyContext;
+use super::guests::replica_of;
+use crate::model::{Count, Health, Item, NodeName, Prerequisites, ResourceId, Score, TicketState};
 
 /// The exit code `not configured`, with which a resource runs on no node.
 pub(super) const FATAL_CODE: u32 = 6;
 
 impl WhyContext<'_> {
-    /// An operation whose exit code keeps a part of the resource off a node.
-    pub(super) fn hard_failure(&self, root: &Item, node: &NodeName) -> Option<Reason> {
-        let status = self.situation.status()?;
-        let excludes = |failure: &&Failure| match failure.code {
+    /// The exit codes and fail counts that keep a primitive, or one that runs with it, off a node.
+    pub(super) fn failures(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
+        let ties = self.index.ties(root);
+        let failures = ties.failures.iter().chain(&ties.failed_probes);
+        let hard = failures.filter(|one| runs_with(root, id, &one.resource)).find(|failure| match failure.code {
             Some(2..FATAL_CODE) => failure.node == *node,
             code => code == Some(FATAL_CODE),
-        };
-        status.failures.iter().chain(&status.failed_probes).filter(excludes).find_map(|failure| {
-            let part = root.primitives().find(|part| failure.is_of(&part.id))?;
-            Some(reason(&part.id, Cause::HardFailure(Box::new(failure.clone()))))
-        })
+        });
+        let mut found = Vec::new();
+        if let Some(&hard) = hard {
+            let failed = ResourceId::new(hard.resource.without_instance());
+            found.push(reason(&failed, Cause::HardFailure(Box::new(hard.clone()))));
+        }
+        let reached = ties.fail_counts.iter().filter(|count| count.is_reached() && count.node == *node);
+        for count in reached.filter(|count| runs_with(root, id, &count.resource)) {
+            found.push(reason(&count.resource, Cause::Failures { count: count.count, threshold: count.threshold }));
+            let last = ties.failures.iter().find(|failure| failure.is_of(&count.resource) && failure.node == *node);
+            if let Some(&last) = last.filter(|_| hard.is_none()) {
+                found.push(reason(&count.resource, Cause::Failed(Box::new(last.clone()))));
+            }
+        }
+        if found.is_empty() {
+            found.extend(self.inner_failures(root, id, node));
+        }
+        found
+    }
+
+    /// The fail counts of the resources in a container are added to its own.
+    fn inner_failures(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Option<Reason> {
+        let ties = self.index.ties(root);
+        let mut inner =
+            ties.inner_fail_counts.iter().filter(|one| one.node == *node && runs_with(root, id, &one.resource));
+        let own = ties.fail_counts.iter().filter(|one| one.node == *node && one.resource == *id);
+        let each = inner
+            .clone()
+            .chain(own)
+            .map(|one| if let Count::Of(count) = one.count { i64::from(count) } else { i64::MAX });
+        let sum = Score::new(each.fold(0, i64::saturating_add));
+        let first = inner.next()?;
+        let threshold = [id, root.id()].into_iter().find_map(|id| Score::parse(self.meta(id, "migration-threshold")?));
+        let is_reached = threshold != Some(Score::Of(0)) && sum >= threshold.unwrap_or(Score::Infinity);
+        is_reached.then(|| reason(id, Cause::InnerFailures { inner: first.resource.clone(), count: first.count }))
     }
 
     pub(super) fn bad_health(&self, root: &Item, node: &NodeName) -> Option<Reason> {
@@ -37,79 +66,24 @@ impl WhyContext<'_> {
         }
     }
 
-    /// What decides about a ban by an administrator's rule: the value of an attribute that an agent sets, or the expressions.
-    pub(super) fn ban_by_rule(&self, ban: &Ban, rule: &LocationRule) -> Option<Cause> {
-        if Score::new(ban.weight) != Score::MinusInfinity || LeftoverKind::of(&rule.constraint).is_some() {
-            return None;
-        }
-        let constraint = rule.constraint.clone();
-        let Some(name) = rule.variable.clone() else {
-            return Some(Cause::Rule { constraint, condition: rule.condition.clone()? });
-        };
-        let mut attributes = self.situation.status()?.attributes.iter();
-        let value =
-            attributes.find(|(node, own, _)| *node == ban.node && *own == name).map(|(.., value)| value.clone());
-        Some(Cause::Attribute { constraint, name, value })
-    }
-
-    /// A constraint that allows the resource only on other nodes.
-    pub(super) fn exclusive_elsewhere(&self, root: &Item, node: &NodeName) -> Option<Reason> {
-        let (rules, contained) = (self.situation.cluster.readiness().rules()?, contained_ids(root));
-        let own: Vec<_> = rules.exclusive.iter().filter(|location| contained.contains(&location.resource)).collect();
-        let first =
-            own.first().filter(|_| own.iter().all(|location| location.node.as_ref().is_some_and(|own| own != node)))?;
-        Some(reason(&first.resource, Cause::Exclusive { constraint: first.constraint.clone() }))
-    }
-
-    pub(super) fn not_on_remote(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Option<Reason> {
-        let needs_member =
-            root.primitives().any(|part| part.id == *id && (part.is_fence_device() || part.is_remote_connection()));
-        (needs_member && !self.situation.is_member(node)).then(|| reason(id, Cause::NotOnRemote))
-    }
-
-    /// The colocation by a node attribute, of a resource that has no other reason.
-    pub(super) fn other_attribute_value(&self, root: &Item) -> Option<Reason> {
-        let (rules, contained) = (self.situation.cluster.readiness().rules()?, contained_ids(root));
-        let found = rules.by_attribute.iter().find(|found| contained.contains(&found.rule.resource))?;
-        let (constraint, with, name) = (found.rule.id.clone(), found.rule.with.clone(), found.attribute.clone());
-        Some(reason(&found.rule.resource, Cause::SameAttribute { constraint, with, name }))
-    }
-
-    /// In an opt-in cluster: that no constraint can allow the resource on a node.
-    pub(super) fn opt_in(&self, root: &Item, node: &NodeName) -> Option<Reason> {
-        if self.situation.status()?.options.symmetric != Some(false) {
-            return None;
-        }
-        let contained = contained_ids(root);
-        let may_allow = self.locations?.value.iter().any(|location| {
-            location.resource.as_ref().is_none_or(|id| contained.contains(id))
-                && location.node.as_ref().is_none_or(|own| own == node)
+    pub(super) fn missing_tickets(&self, root: &Item, needs: &Prerequisites<'_>) -> Vec<Reason> {
+        let missing = needs.tickets.iter().filter_map(|rule| {
+            let constraint = rule.constraint.clone();
+            let ticket = rule.ticket.clone();
+            match self.situation.cluster.ticket(&ticket)? {
+                TicketState::Granted => None,
+                TicketState::Standby => Some(Cause::TicketInStandby { constraint, ticket }),
+                TicketState::Revoked => Some(Cause::Ticket { constraint, ticket }),
+            }
         });
-        (!may_allow).then(|| reason(root.id(), Cause::NotEnabled))
+        missing.map(|cause| reason(root.id(), cause)).collect()
     }
+}
 
-    /// The ticket of a resource that is placed nowhere, or promoted nowhere, without another reason.
-    pub(super) fn missing_ticket(&self, root: &Item, promoted: bool) -> Option<Reason> {
-        let (rules, contained) = (self.situation.cluster.readiness().rules()?, contained_ids(root));
-        let mut tickets = rules.tickets.iter().filter(|rule| rule.promoted == promoted);
-        let rule = tickets.find(|rule| rule.resources.iter().any(|id| contained.contains(id)))?;
-        Some(reason(root.id(), Cause::Ticket { constraint: rule.constraint.clone(), ticket: rule.ticket.clone() }))
-    }
-
-    /// The first utilization attribute of which the other resources on a node leave too little.
-    pub(super) fn lacking_capacity(&self, root: &Item, node: &NodeName) -> Option<Reason> {
-        let rules = self.situation.cluster.readiness().rules()?;
-        let parts: BTreeSet<&ResourceId> = root.primitives().map(|part| &part.id).collect();
-        let sum = |name: &Text, counts: &dyn Fn(&ResourceId) -> bool| {
-            let amounts = rules.needs.iter().filter(|(id, _)| counts(id)).filter_map(|(_, needs)| needs.get(name));
-            amounts.fold(0_u64, |sum, amount| sum.saturating_add(*amount))
-        };
-        let mut names = parts.iter().filter_map(|id| rules.needs.get(*id)).flat_map(|needs| needs.keys());
-        names.find_map(|name| {
-            let capacity = rules.capacities.get(node).and_then(|capacities| capacities.get(name)).copied().unwrap_or(0);
-            let used = sum(name, &|id| !parts.contains(id) && self.is_placed(id, node));
-            let (needed, free) = (sum(name, &|id| parts.contains(id)), capacity.saturating_sub(used));
-            (needed > free).then(|| reason(root.id(), Cause::Capacity { name: name.clone(), needed, free, used }))
-        })
-    }
+/// The replicas of a bundle are placed one by one, and so is the service in them.
+fn runs_with(root: &Item, id: &ResourceId, other: &ResourceId) -> bool {
+    let Some(replica) = replica_of(root, id) else { return true };
+    let is_service = replica.service().is_some_and(|service| service.id == *other);
+    other.without_instance() == id.without_instance()
+        || (!is_service && replica.members.iter().any(|part| part.id == *other))
 }

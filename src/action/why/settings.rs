@@ -1,7 +1,7 @@
 //! The settings and failures that keep a primitive from starting on any node.
 
 use super::cause::{Cause, Reason, reason};
-use super::reasons::WhyContext;
+use super::context::WhyContext;
 use crate::model::{Item, Primitive, ResourceId, Restriction, RestrictionOrigin, Role, Text};
 
 impl WhyContext<'_> {
@@ -12,21 +12,25 @@ impl WhyContext<'_> {
 
     /// The reasons in the settings of the resource, for all nodes.
     pub(super) fn settings(&self, root: &Item, id: &ResourceId) -> Vec<Reason> {
-        let parts: Vec<&Primitive> = root.primitives().filter(|part| part.id == *id).collect();
+        let parts = self.index.parts(id);
         let mut found = Vec::new();
         if self.situation.status().is_some_and(|status| status.options.stop_all_resources == Some(true)) {
             found.push(reason(id, Cause::StopAll));
         }
-        if self.situation.cluster.lacks_fence_device() && self.placements(id).next().is_none() {
+        if self.situation.cluster.lacks_fence_device() && self.is_nowhere(id) {
             found.push(reason(id, Cause::NoFenceDevice));
         }
         found.extend(parts.iter().find_map(|part| part.locked_to.clone()).map(|node| reason(id, Cause::Locked(node))));
-        found.extend(self.disabled(root, id, &parts));
+        found.extend(
+            (!parts.is_empty() && parts.iter().all(|part| part.orphaned == Some(true)))
+                .then(|| reason(id, Cause::Orphaned)),
+        );
+        found.extend(self.disabled(root, id, parts));
         found.extend(self.zero_limit(root, &["clone-node-max"]));
-        if let Some(on_fail) = self.on_fail(id) {
+        if let Some(on_fail) = self.on_fail(root, id).or_else(|| self.reconnect_wait(root, id)) {
             found.push(on_fail);
         } else if let Some(blocked) = parts.iter().find(|part| part.blocked == Some(true)) {
-            found.extend(self.blocked(blocked));
+            found.extend(self.blocked(root, blocked));
         } else if parts.iter().any(|part| part.managed == Some(false)) {
             found.push(self.unmanaged(id));
         }
@@ -36,14 +40,23 @@ impl WhyContext<'_> {
     /// A restriction of a primitive as a reason of the resource that sets it; `None`: the configuration shows none.
     pub(super) fn restricted(&self, id: &ResourceId, restriction: Restriction) -> Option<Reason> {
         let meta = self.situation.cluster.meta()?;
+        // The parts that Pacemaker makes for a bundle have its meta attributes.
+        let id = &match self.situation.cluster.configured_resource(id) {
+            Some(configured) => ResourceId::new(configured.id()),
+            None => self.index.root(id)?.id().clone(),
+        };
         Some(match (meta.origin(id, restriction)?, restriction) {
             (RestrictionOrigin::Resource(owner), Restriction::Stopped) => reason(&owner, Cause::Stopped),
             (RestrictionOrigin::Resource(owner), Restriction::Unpromoted) => reason(&owner, Cause::NotToPromote),
             (RestrictionOrigin::Resource(owner), Restriction::Unmanaged) => reason(&owner, Cause::Unmanaged),
             (RestrictionOrigin::Resource(owner), Restriction::Maintenance) => reason(&owner, Cause::Maintenance),
-            (RestrictionOrigin::OverDefault(owner), _) => {
+            (RestrictionOrigin::OverDefault(owner) | RestrictionOrigin::Contested { resource: owner, .. }, _) => {
                 let (name, value) = meta.own.get(&owner)?.get_key_value(restriction.attribute())?;
-                reason(&owner, Cause::Override { name: name.clone(), value: value.clone() })
+                let cause = match self.situation.cluster.contested_lifting(id, restriction) {
+                    Some(lifting) => Cause::Contested { name: name.clone(), value: value.clone(), lifting },
+                    None => Cause::Override { name: name.clone(), value: value.clone() },
+                };
+                reason(&owner, cause)
             }
             (RestrictionOrigin::Defaults(root), _) => {
                 let (name, value) = meta.defaults.get_key_value(restriction.attribute())?;
@@ -59,7 +72,7 @@ impl WhyContext<'_> {
     }
 
     pub(super) fn clone_limit(&self, clone: &ResourceId, name: &str) -> Option<usize> {
-        self.previewed.skeleton.own_meta(clone, name)?.parse().ok()
+        self.meta(clone, name)?.parse().ok()
     }
 
     fn disabled(&self, root: &Item, id: &ResourceId, parts: &[&Primitive]) -> Option<Reason> {
@@ -81,21 +94,21 @@ impl WhyContext<'_> {
     }
 
     /// A failure after which the cluster must not recover the primitive. A stop blocks by default.
-    fn on_fail(&self, id: &ResourceId) -> Option<Reason> {
-        let rules = self.situation.cluster.readiness().rules()?;
-        self.situation.status()?.failures.iter().filter(|failure| failure.is_of(id)).find_map(|failure| {
+    fn on_fail(&self, root: &Item, id: &ResourceId) -> Option<Reason> {
+        let rules = self.rules()?;
+        self.index.ties(root).failures.iter().copied().filter(|failure| failure.is_of(id)).find_map(|failure| {
             let policy = rules.on_fail_of(id, failure.task.as_deref().filter(|task| *task != "stop")?)?.clone();
             let is_final = matches!(policy.as_str(), "stop" | "block");
             is_final.then(|| reason(id, Cause::OnFail { failure: Box::new(failure.clone()), policy }))
         })
     }
 
-    fn blocked(&self, part: &Primitive) -> Vec<Reason> {
+    fn blocked(&self, root: &Item, part: &Primitive) -> Vec<Reason> {
         let policy = self.situation.cluster.meta().and_then(|meta| meta.value(&part.id, "multiple-active"));
         if part.on.len() > 1 && policy.is_some_and(|policy| policy == "block") {
             return vec![reason(&part.id, Cause::ActiveTwice(part.on.clone()))];
         }
-        let mut failures = self.situation.status().into_iter().flat_map(|status| &status.failures);
+        let mut failures = self.index.ties(root).failures.iter().copied();
         let stop = failures.find(|failure| failure.is_of(&part.id) && failure.task.as_deref() == Some("stop"));
         let causes = [Some(Cause::Blocked), stop.map(|stop| Cause::Failed(Box::new(stop.clone())))];
         causes.into_iter().flatten().map(|cause| reason(&part.id, cause)).collect()

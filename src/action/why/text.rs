@@ -2,15 +2,15 @@
 
 use core::time::Duration;
 
-use super::cause::reason;
+use super::cause::{Cause, ChainLink, Reason, reason};
 use super::requirements::FATAL_CODE;
-use super::{Cause, Reason};
 use crate::action::intent::list;
 use crate::model::{Failure, LeftoverKind, Role, Score, Text, exit_code_label};
 
 impl Reason {
     /// The reason as text: `web must run with db (Promoted), which is on ha-node-1`.
-    pub fn description(&self) -> String {
+    #[expect(clippy::too_many_lines, reason = "one arm for each cause")]
+    pub(crate) fn description(&self) -> String {
         let id = &self.resource;
         match &self.cause {
             Cause::StopAll => "stop-all-resources is set".to_owned(),
@@ -79,7 +79,9 @@ impl Reason {
             Cause::Maintenance => format!("{id} is in maintenance: the cluster neither starts nor stops it"),
             Cause::MaintenanceMode => "maintenance-mode is set: the cluster starts and stops nothing".to_owned(),
             Cause::Default { name, value } => format!("{id} has {name} {value} from rsc_defaults"),
-            Cause::Override { name, value } => format!("{id} has {name} {value}"),
+            Cause::Override { name, value } | Cause::Contested { name, value, .. } => {
+                format!("{id} has {name} {value}")
+            }
             Cause::Rule { condition, .. } => format!("{id} is banned there by a rule: {condition}"),
             Cause::Exclusive { .. } => format!("{id} runs only on other nodes: resource-discovery is exclusive"),
             Cause::SameAttribute { with, name, .. } => {
@@ -103,7 +105,44 @@ impl Reason {
             }
             Cause::NodeHealth => "node health red".to_owned(),
             Cause::NotEnabled => format!("no constraint allows {id} there: symmetric-cluster is false"),
-            Cause::Ticket { ticket, .. } => format!("{id} needs the ticket {ticket}: not granted, or in standby"),
+            Cause::Ticket { ticket, .. } => format!("{id} needs the ticket {ticket}: not granted"),
+            Cause::TicketInStandby { ticket, .. } => format!("{id} needs the ticket {ticket}: in standby"),
+            Cause::LosesConnection(resource) => format!("node leaves: its resource {resource} would stop"),
+            Cause::NotConnectedYet => "node OFFLINE: not connected yet".to_owned(),
+            Cause::ReconnectWait { failure, interval } => {
+                format!("{id} failed, and waits for reconnect_interval={interval}: {}", failure.summary())
+            }
+            Cause::InnerFailures { inner, count } => {
+                format!("{inner} failed there, which counts for {id}: fail count {count}")
+            }
+            Cause::NotOnGuest => format!("{id} provides a guest node, and cannot run on one"),
+            Cause::BundleNode => "node of a bundle: runs only the service of that bundle".to_owned(),
+            Cause::InsideBundle(bundle) => format!("{id} runs only in the containers of {bundle}"),
+            Cause::Container { container, on: None } => {
+                format!("{id} needs its container {container}, which runs nowhere")
+            }
+            Cause::Container { container, on: Some(on) } => {
+                format!("{id} follows its container {container}, which is on {on}")
+            }
+            Cause::ReplicasPerHost(limit) => format!("{id} has another replica there: replicas-per-host {limit}"),
+            Cause::Interleaved { first, .. } => {
+                format!("{id} starts after {first} on the same node, which has no instance")
+            }
+            Cause::Orphaned => format!("{id} is no longer configured"),
+            Cause::Circle => format!("{id} depends on itself: its constraints form a circle"),
+            Cause::Unrunnable { task, resource, node } => {
+                let task = noun(task);
+                format!("{id} waits for the {task} of {resource} on {node}, which cannot run")
+            }
+            Cause::AwaitsFencing(node) => format!("waits for the fencing of {node}"),
+            Cause::AwaitsUnfencing(unfencing) => {
+                let failure = unfencing.failure().map_or_else(String::new, |failure| format!(", which {failure}"));
+                format!("waits for the {}{failure}", unfencing.subject())
+            }
+            Cause::AwaitsResult { resource, role, node } => format!("waits for {resource}, which is {role} on {node}"),
+            Cause::AwaitsOperation { task, resource, node } => {
+                format!("waits for the {} of {resource} on {node}", noun(task))
+            }
             Cause::Capacity { name, needed, free, .. } => format!("{id} needs {needed} of {name}, {free} left there"),
             Cause::Locked(node) => format!("{id} waits for {node}, which was shut down: shutdown-lock"),
             Cause::Unexplained(Some(score)) => format!("the scheduler gives no reason: score {score}"),
@@ -112,17 +151,17 @@ impl Reason {
     }
 
     /// The kind of reason in JSON.
-    pub fn kind(&self) -> &'static str {
+    pub(crate) fn kind(&self) -> &'static str {
         self.cause.kind()
     }
 
     /// The constraint that causes the reason.
-    pub fn constraint(&self) -> Option<&Text> {
+    pub(crate) fn constraint(&self) -> Option<&Text> {
         self.cause.constraint()
     }
 
     /// The origin of a left-over constraint; `None`: set by an administrator, or there is none.
-    pub fn origin(&self) -> Option<LeftoverKind> {
+    pub(crate) fn origin(&self) -> Option<LeftoverKind> {
         match &self.cause {
             Cause::Ban { origin, .. } | Cause::Prefers { origin, .. } => *origin,
             _ => None,
@@ -130,42 +169,85 @@ impl Reason {
     }
 
     /// The minimum age of its constraint; `None`: unknown.
-    pub fn age(&self) -> Option<Duration> {
+    pub(crate) fn age(&self) -> Option<Duration> {
         if let Cause::Ban { age, .. } = &self.cause { *age } else { None }
     }
 }
 
+impl ChainLink {
+    /// The reason as text, behind its node if it holds only there.
+    pub(crate) fn description(&self) -> String {
+        let text = self.reason.description();
+        if self.reason.cause.is_local() { format!("{}: {text}", self.node) } else { text }
+    }
+}
+
 impl Cause {
+    fn is_local(&self) -> bool {
+        let kinds =
+            ["ban", "location", "node", "node-health", "opt-in", "utilization", "promotion-score", "unexplained"];
+        kinds.contains(&self.kind())
+            || matches!(
+                self,
+                Self::Apart { .. }
+                    | Self::Follower { .. }
+                    | Self::Failures { .. }
+                    | Self::InnerFailures { .. }
+                    | Self::ReplicasPerHost(_)
+            )
+            || matches!(self, Self::HardFailure(failure) if failure.code != Some(FATAL_CODE))
+    }
+
     fn kind(&self) -> &'static str {
         match self {
             Self::Promotion(cause) => cause.kind(),
             Self::StopAll => "stop-all-resources",
-            Self::Stopped => "disabled",
+            Self::Stopped | Self::Orphaned => "disabled",
             Self::Unmanaged | Self::Maintenance | Self::MaintenanceMode => "unmanaged",
-            Self::Default { name, value } | Self::Override { name, value } => match name.as_str() {
-                "target-role" if value.eq_ignore_ascii_case("Stopped") => "disabled",
-                "target-role" => "target-role",
-                _ => "unmanaged",
-            },
+            Self::Default { name, value } | Self::Override { name, value } | Self::Contested { name, value, .. } => {
+                match name.as_str() {
+                    "target-role" if value.eq_ignore_ascii_case("Stopped") => "disabled",
+                    "target-role" => "target-role",
+                    _ => "unmanaged",
+                }
+            }
             Self::Blocked | Self::ActiveTwice(_) => "blocked",
-            Self::With { .. } | Self::Apart { .. } | Self::Follower { .. } | Self::SameAttribute { .. } => "colocation",
-            Self::After { .. } | Self::TooFewInstances { .. } => "order",
+            Self::With { .. }
+            | Self::Apart { .. }
+            | Self::Follower { .. }
+            | Self::SameAttribute { .. }
+            | Self::Container { .. } => "colocation",
+            Self::After { .. } | Self::TooFewInstances { .. } | Self::Interleaved { .. } => "order",
             Self::Ban { score: Score::MinusInfinity, .. } | Self::Attribute { .. } | Self::Rule { .. } => "ban",
             Self::Ban { .. } | Self::Prefers { .. } | Self::Exclusive { .. } => "location",
             Self::Sticks { .. } => "stickiness",
-            Self::Failures { .. } | Self::HardFailure(_) | Self::Failed(_) | Self::OnFail { .. } => "failures",
-            Self::Node(_) | Self::ShuttingDown | Self::NotOnRemote | Self::NoConnection(_) => "node",
+            Self::Failures { .. }
+            | Self::HardFailure(_)
+            | Self::Failed(_)
+            | Self::OnFail { .. }
+            | Self::ReconnectWait { .. }
+            | Self::InnerFailures { .. } => "failures",
+            Self::Node(_)
+            | Self::ShuttingDown
+            | Self::NotOnRemote
+            | Self::NoConnection(_)
+            | Self::LosesConnection(_)
+            | Self::NotConnectedYet
+            | Self::NotOnGuest
+            | Self::BundleNode => "node",
+            Self::InsideBundle(_) | Self::ReplicasPerHost(_) => "bundle",
+            Self::AwaitsResult { .. } | Self::AwaitsOperation { .. } => "operation",
             Self::NoQuorum => "quorum",
             Self::Instances { .. } | Self::ZeroLimit(_) => "clone-max",
-            Self::CannotChange { .. } => "blocked-action",
+            Self::CannotChange { .. } | Self::Unrunnable { .. } => "blocked-action",
             Self::NotToPromote => "target-role",
             Self::NoPromotionScore | Self::PromotedOn { .. } => "promotion-score",
-            Self::Named { .. } => "constraint",
+            Self::Named { .. } | Self::Circle => "constraint",
             Self::Better { .. } => "score",
-            Self::NoFenceDevice => "fencing",
+            Self::NoFenceDevice | Self::AwaitsFencing(_) | Self::AwaitsUnfencing(_) => "fencing",
             Self::NodeHealth | Self::NodeHealthYellow => "node-health",
             Self::NotEnabled => "opt-in",
-            Self::Ticket { .. } => "ticket",
+            Self::Ticket { .. } | Self::TicketInStandby { .. } => "ticket",
             Self::Capacity { .. } => "utilization",
             Self::Locked(_) => "shutdown-lock",
             Self::Unexplained(_) => "unexplained",
@@ -186,10 +268,22 @@ impl Cause {
             | Self::Prefers { constraint, .. }
             | Self::Attribute { constraint, .. }
             | Self::Ticket { constraint, .. }
+            | Self::TicketInStandby { constraint, .. }
+            | Self::Interleaved { constraint, .. }
             | Self::Exclusive { constraint }
             | Self::Named { constraint } => Some(constraint),
             _ => None,
         }
+    }
+}
+
+/// The only monitor that a start waits for is a probe.
+fn noun(task: &str) -> &str {
+    match task {
+        "monitor" => "probe",
+        "promote" => "promotion",
+        "demote" => "demotion",
+        other => other,
     }
 }
 

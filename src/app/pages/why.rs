@@ -1,11 +1,33 @@
 //! The why page: why a resource runs where it does, and not on the other nodes.
 
 use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::action::why::{Cause, NodeAnswer, PlacementStatus, Reason, WhyAnswer};
+use crate::action::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
+use crate::action::why::cause::{Cause, Reason};
 use crate::app::clock::span;
 use crate::app::{App, labels};
-use crate::model::Cluster;
 use crate::model::findings::manual_fencing_steps;
+use crate::model::units::{count, joined};
+use crate::model::{Cluster, NodeName, Role};
+
+/// With more nodes, the answer begins with its cause, and the nodes that matter come first.
+const FEW_NODES: usize = 3;
+
+/// The most links of a chain, and the most waits, that are listed.
+const MOST_LINKS: usize = 8;
+const MOST_WAITS: usize = 4;
+
+/// The nodes that have the same answer.
+struct NodeSection<'a> {
+    nodes: Vec<&'a NodeName>,
+    state: Line,
+    details: Vec<IndentedLine>,
+}
+
+#[derive(PartialEq)]
+struct IndentedLine {
+    indent: usize,
+    line: Line,
+}
 
 /// The why page.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
@@ -15,7 +37,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize, layout: C
         let state = if explanation.is_over() { "" } else { "; refreshing" };
         page.put(Line::of(Tone::Dim, format!("source: {node}, at {}{state}", context.time(explanation.since))));
     }
-    match &explanation.why {
+    match &explanation.answer {
         Some(why) => answer(context.cluster, why, &mut page),
         None if explanation.is_over() => {
             page.put(Line::of(Tone::Warn, format!("no such resource: {}", explanation.resource)));
@@ -42,25 +64,93 @@ fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
     if let Some(missing) = &why.missing {
         page.put(Line::of(Tone::Warn, format!("no scores from the scheduler: {missing}")));
     }
-    let widest = why.nodes.iter().map(|place| super::builder::columns(place.node.as_str())).max().unwrap_or(0);
-    for place in &why.nodes {
+    if let Some(Err(missing)) = cluster.cib().whole()
+        && why.has_gaps()
+    {
+        page.put(Line::of(
+            Tone::Warn,
+            format!("cannot judge sets, tickets and utilization without the whole CIB: {missing}"),
+        ));
+    }
+    first_causes(cluster, why, page);
+    let sections = sections(cluster, why);
+    let single = sections.iter().filter(|section| section.nodes.len() == 1).flat_map(|section| &section.nodes);
+    let widest = single.map(|node| super::builder::columns(node.as_str())).max().unwrap_or(0);
+    for section in sections {
         page.blank();
-        let (tone, text) = standing(place, why);
-        // The score of a follower is -INFINITY until the other resource is promoted there.
-        let score = place.score.filter(|_| !matches!(place.standing, PlacementStatus::Follows(_)));
-        let score = score.map_or_else(String::new, |score| format!("  score {score}"));
-        let start = Line::of(Tone::Accent, padded(place.node.as_str(), widest + 2));
-        page.hanging(start, Line::of(tone, text).and(Tone::Dim, score));
-        for reason in &place.reasons {
-            put_reason(cluster, reason, place, page);
+        match section.nodes.as_slice() {
+            [one] => page.hanging(Line::of(Tone::Accent, padded(one.as_str(), widest + 2)), section.state),
+            many => page.put(Line::of(Tone::Accent, format!("{}: ", joined(many, ", "))).joined(section.state)),
         }
-        if !place.unpromoted.is_empty() {
-            page.item(2, Line::of(Tone::Warn, "not promoted:"));
-        }
-        for reason in &place.unpromoted {
-            put_reason(cluster, reason, place, page);
+        for detail in section.details {
+            page.item(detail.indent, detail.line);
         }
     }
+}
+
+/// A short answer without a chain shows its cause at a glance anyway.
+fn first_causes(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
+    let has_chain = why.nodes.iter().flat_map(NodeAnswer::obstacles).any(|reason| !reason.behind.is_empty());
+    for cause in why.causes.iter().filter(|_| has_chain || why.nodes.len() > FEW_NODES) {
+        page.item(0, Line::of(Tone::Bad, format!("cause: {}", cause.description())));
+        if let Some(line) = fix_line(cluster, &cause.reason, &cause.node) {
+            page.item(2, line);
+        }
+    }
+}
+
+fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
+    let mut places: Vec<&NodeAnswer> = why.nodes.iter().collect();
+    let has_many = places.len() > FEW_NODES;
+    if has_many {
+        places.sort_by_key(|place| {
+            (
+                place.is_foreign(),
+                not_selected(place).is_some(),
+                !matches!(place.standing, PlacementStatus::Runs(_) | PlacementStatus::Starts),
+            )
+        });
+    }
+    let mut sections: Vec<NodeSection<'a>> = Vec::new();
+    for place in places {
+        let (tone, text) = standing(place, why);
+        // The score of a follower is -INFINITY until the other resource is promoted there.
+        let score =
+            place.score.filter(|_| !matches!(place.standing, PlacementStatus::Follows(_)) && !place.is_foreign());
+        let state =
+            Line::of(tone, text).and(Tone::Dim, score.map_or_else(String::new, |score| format!("  score {score}")));
+        // The fix would be another command for each of many nodes that are left out on purpose.
+        let details = match not_selected(place).filter(|_| has_many && place.standing == PlacementStatus::Away) {
+            Some(reason) => with_details(reason, constraint_line(reason)),
+            None => details(cluster, place),
+        };
+        let may_join = has_many || place.obstacles().any(|reason| !reason.behind.is_empty());
+        match sections.iter_mut().find(|known| may_join && known.state == state && known.details == details) {
+            Some(known) => known.nodes.push(&place.node),
+            None => sections.push(NodeSection { nodes: vec![&place.node], state, details }),
+        }
+    }
+    sections
+}
+
+fn not_selected(place: &NodeAnswer) -> Option<&Reason> {
+    place.reasons.iter().find(|reason| matches!(reason.cause, Cause::Exclusive { .. } | Cause::NotEnabled))
+}
+
+fn details(cluster: &Cluster, place: &NodeAnswer) -> Vec<IndentedLine> {
+    let mut lines = Vec::new();
+    for reason in place.reasons.iter().chain(place.waits.iter().take(MOST_WAITS)) {
+        lines.extend(reason_lines(cluster, reason, place));
+    }
+    if place.waits.len() > MOST_WAITS {
+        let line = Line::of(Tone::Dim, format!("and for {} more", place.waits.len() - MOST_WAITS));
+        lines.push(IndentedLine { indent: 2, line });
+    }
+    if !place.unpromoted.is_empty() {
+        lines.push(IndentedLine { indent: 2, line: Line::of(Tone::Warn, "not promoted:") });
+    }
+    lines.extend(place.unpromoted.iter().flat_map(|reason| reason_lines(cluster, reason, place)));
+    lines
 }
 
 fn standing(place: &NodeAnswer, why: &WhyAnswer) -> (Tone, String) {
@@ -72,8 +162,13 @@ fn standing(place: &NodeAnswer, why: &WhyAnswer) -> (Tone, String) {
         PlacementStatus::Runs(role) if place.reasons.iter().any(|reason| reason.cause.is_block()) => {
             (Tone::Bad, format!("{role}, blocked"))
         }
+        PlacementStatus::Runs(Role::Migrating) => (Tone::Accent, "Migrating away".to_owned()),
         PlacementStatus::Runs(role) => (Tone::Warn, format!("{role}, but would not stay here")),
+        PlacementStatus::Starts if place.waits.iter().any(|wait| matches!(wait.cause, Cause::AwaitsUnfencing(_))) => {
+            (Tone::Warn, "cannot start here before unfencing".to_owned())
+        }
         PlacementStatus::Starts if why.fencing.is_some() => (Tone::Warn, "would start here after fencing".to_owned()),
+        PlacementStatus::Starts if !place.waits.is_empty() => (Tone::Warn, "would start here, but waits".to_owned()),
         PlacementStatus::Starts => (Tone::Good, "would start here".to_owned()),
         PlacementStatus::Could => (Tone::Plain, "could run here".to_owned()),
         PlacementStatus::Follows(with) => (Tone::Good, format!("can take over: follows {with} (Promoted)")),
@@ -82,18 +177,44 @@ fn standing(place: &NodeAnswer, why: &WhyAnswer) -> (Tone, String) {
     }
 }
 
-/// A reason, its constraint, and its fix.
-fn put_reason(cluster: &Cluster, reason: &Reason, place: &NodeAnswer, page: &mut PageBuilder) {
-    page.item(2, Line::plain(reason.description()));
-    if let Some(constraint) = reason.constraint() {
-        let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", labels::left_over(left)));
-        let age = reason.age().map_or_else(String::new, |age| format!(", at least {} old", span(age)));
-        page.item(4, Line::of(Tone::Dim, format!("constraint {constraint}{origin}{age}")));
-    }
+/// A reason, its constraint, its chain and its fix.
+fn reason_lines(cluster: &Cluster, reason: &Reason, place: &NodeAnswer) -> Vec<IndentedLine> {
+    let mut below = Vec::from_iter(constraint_line(reason));
+    let mut earlier = place.obstacles().take_while(|other| !core::ptr::eq(*other, reason));
+    let is_repeated = !reason.behind.is_empty() && earlier.any(|other| other.behind.last() == reason.behind.last());
     // The other resource is no problem if the node can take over, or if there is an earlier reason.
-    let is_harmless = matches!(reason.cause, Cause::With { .. })
+    let is_harmless = matches!(&reason.cause, Cause::With { on, .. } if !on.is_empty())
         && (matches!(place.standing, PlacementStatus::Follows(_)) || place.reasons.first() != Some(reason));
-    if let Some(fix) = reason.fix_in_hatui(&place.node).filter(|_| !is_harmless).map(|fix| cluster.render(&fix)) {
-        page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
+    if !is_harmless && !is_repeated {
+        below.extend(chain_lines(reason));
+        below.extend(fix_line(cluster, reason, &place.node));
     }
+    with_details(reason, below)
+}
+
+fn with_details(reason: &Reason, below: impl IntoIterator<Item = Line>) -> Vec<IndentedLine> {
+    let first = IndentedLine { indent: 2, line: Line::plain(reason.description()) };
+    core::iter::once(first).chain(below.into_iter().map(|line| IndentedLine { indent: 4, line })).collect()
+}
+
+fn chain_lines(reason: &Reason) -> Vec<Line> {
+    let Some((end, between)) = reason.behind.split_last() else { return Vec::new() };
+    let mut lines: Vec<_> = between.iter().take(MOST_LINKS).map(|link| Line::plain(link.description())).collect();
+    if between.len() > MOST_LINKS {
+        lines
+            .push(Line::of(Tone::Dim, format!("and so on, through {}", count(between.len() - MOST_LINKS, "resource"))));
+    }
+    lines.push(Line::of(Tone::Warn, end.description()));
+    lines.extend(constraint_line(&end.reason));
+    lines
+}
+
+fn constraint_line(reason: &Reason) -> Option<Line> {
+    let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", labels::left_over(left)));
+    let age = reason.age().map_or_else(String::new, |age| format!(", at least {} old", span(age)));
+    Some(Line::of(Tone::Dim, format!("constraint {}{origin}{age}", reason.constraint()?)))
+}
+
+fn fix_line(cluster: &Cluster, reason: &Reason, node: &NodeName) -> Option<Line> {
+    Some(Line::of(Tone::Dim, "fix: ").and(Tone::Accent, cluster.render(&reason.fix_in_hatui(node)?)))
 }

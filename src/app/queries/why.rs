@@ -128,7 +128,8 @@ impl NodeQuery for Option<Explanation> {
             explanation.on_preview_ended(ended, context);
         } else if let Some(mut attempt) = explanation.second_attempt.take_if(|attempt| attempt.run == run) {
             attempt.evidence.fail_counts = read_fail_counts(&ended.stdout);
-            let answer = answer::explain(context.situation(), &explanation.resource, &attempt.previewed, &attempt.evidence);
+            let answer =
+                answer::explain(context.situation(), &explanation.resource, &attempt.previewed, &attempt.evidence);
             explanation.set_answer(answer);
         } else if explanation.tool_run.take_if(|running| *running == run).is_some() {
             explanation.settings = read_why(&ended.stdout);

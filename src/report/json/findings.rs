@@ -16,20 +16,28 @@ pub(super) fn findings(cluster: &Cluster) -> Value {
             "words": item.words,
         })
     };
-    let to_json = |finding: &Finding| {
+    let to_json = |(position, finding): (usize, &Finding)| {
+        let link = cluster.outline().link(position);
         json!({
             "severity": finding.severity,
             "rule": finding.key.rule,
             "subject": finding.key.subject,
             "ignored": cluster.is_ignored(finding),
             "words": finding.words,
+            "cause": link.and_then(|link| id(cluster, link.direct)),
+            "first_cause": link.and_then(|link| id(cluster, link.first)),
             "meaning": finding.meaning,
             "since": rfc3339(finding.since),
             "help": (!finding.help.is_empty()).then(|| joined(&finding.help, "\n")),
             "evidence": finding.evidence.iter().map(evidence).collect::<Value>(),
         })
     };
-    cluster.findings().iter().map(to_json).collect()
+    cluster.findings().iter().enumerate().map(to_json).collect()
+}
+
+/// `RULE:SUBJECT`, as `--ignore` takes it.
+fn id(cluster: &Cluster, position: usize) -> Option<String> {
+    cluster.findings().get(position).map(|finding| format!("{}:{}", finding.key.rule, finding.key.subject))
 }
 
 pub(super) fn unknown(cluster: &Cluster) -> Value {

@@ -1,7 +1,7 @@
-//! The findings, the most severe first.
+//! The findings, the most severe first, and under each what follows from it.
 
-use crate::app::{Line, Tone, units};
-use crate::model::{Cluster, FindingKey, Severity};
+use crate::app::{Line, Row, Tone, units};
+use crate::model::{Cluster, Finding, FindingKey, Severity};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::{width, wrap};
@@ -9,45 +9,67 @@ use crate::ui::widgets::line::{width, wrap};
 /// The columns for the age of a finding, at the right.
 const AGE_WIDTH: usize = 8;
 
-/// The columns for the text of a finding in a line of `room` columns.
-fn text_width(room: usize) -> usize {
-    room.saturating_sub(2 + AGE_WIDTH).max(10)
+/// A finding as its row shows it: with the title and the severity of its group, if it leads one.
+struct FindingRow<'a> {
+    finding: &'a Finding,
+    title: &'a str,
+    severity: Severity,
+    /// The sign of its branch, or its indentation.
+    prefix: String,
+}
+
+impl<'a> FindingRow<'a> {
+    fn of(cluster: &'a Cluster, key: &FindingKey, row: &Row) -> Option<Self> {
+        let (position, finding) = cluster.findings().iter().enumerate().find(|(_, finding)| finding.key == *key)?;
+        let group = row.open.and_then(|_| cluster.outline().group_of(position));
+        Some(Self {
+            finding,
+            title: group.map_or(&finding.words, |group| &group.title).as_str(),
+            severity: group.map_or(finding.severity, |group| group.severity),
+            prefix: match row.open {
+                Some(false) => format!("{} ", symbols::CLOSED),
+                Some(true) | None => "  ".repeat(usize::from(row.depth)),
+            },
+        })
+    }
+
+    /// The columns for its text in a line of `room` columns.
+    fn text_width(&self, room: usize) -> usize {
+        room.saturating_sub(width(&self.prefix) + 2 + AGE_WIDTH).max(10)
+    }
 }
 
 /// The number of lines of a finding in a pane of `columns` columns.
-pub(super) fn height(cluster: &Cluster, key: &FindingKey, columns: usize) -> u16 {
-    let finding = cluster.findings().iter().find(|finding| finding.key == *key);
-    let room = text_width(columns.saturating_sub(1));
-    match finding {
-        Some(finding) if width(&finding.words) > room => 2,
+pub(super) fn height(cluster: &Cluster, key: &FindingKey, row: &Row, columns: usize) -> u16 {
+    match FindingRow::of(cluster, key, row) {
+        Some(shown) if width(shown.title) > shown.text_width(columns.saturating_sub(1)) => 2,
         _ => 1,
     }
 }
 
 /// The lines of a finding, at most `max_lines` of them.
-pub(super) fn lines(key: &FindingKey, room: usize, max_lines: usize, scene: &Scene<'_>) -> Vec<Line> {
-    let Some(finding) = scene.cluster.findings().iter().find(|finding| finding.key == *key) else { return Vec::new() };
-    let (tone, sign) = symbols::severity(finding.severity);
+pub(super) fn lines(key: &FindingKey, row: &Row, room: usize, max_lines: usize, scene: &Scene<'_>) -> Vec<Line> {
+    let Some(shown) = FindingRow::of(scene.cluster, key, row) else { return Vec::new() };
+    let finding = shown.finding;
+    let room = shown.text_width(room);
+    let (tone, sign) = symbols::severity(shown.severity);
     let tone = if scene.cluster.is_ignored(finding) { Tone::Dim } else { tone };
-    let text_tone = if finding.severity == Severity::Info { Tone::Plain } else { tone };
+    let text_tone = if shown.severity == Severity::Info { Tone::Plain } else { tone };
+    let start = if row.depth == 0 { format!("{sign} {}", shown.prefix) } else { format!("{}{sign} ", shown.prefix) };
     let age = scene.now.since(finding.since).as_secs();
     let since = if scene.cluster.is_recorded() { String::new() } else { units::format_seconds(age) };
-    let mut text = wrap(&finding.words, text_width(room), usize::MAX);
+    let mut text = wrap(shown.title, room, usize::MAX);
     if text.len() > max_lines {
         let rest = text.split_off(max_lines.saturating_sub(1)).join(" ");
-        text.push(scene.shortener().fit(&rest, text_width(room)));
+        text.push(scene.shortener().fit(&rest, room));
     }
     text.iter()
         .enumerate()
         .map(|(at, text)| {
             if at > 0 {
-                return Line::of(Tone::Plain, "  ").and(text_tone, text.as_str());
+                return Line::of(Tone::Plain, " ".repeat(width(&start))).and(text_tone, text.as_str());
             }
-            Line::of(tone, format!("{sign} ")).cell(text_width(room), text_tone, text).right(
-                AGE_WIDTH,
-                Tone::Dim,
-                &since,
-            )
+            Line::of(tone, start.as_str()).cell(room, text_tone, text).right(AGE_WIDTH, Tone::Dim, &since)
         })
         .collect()
 }

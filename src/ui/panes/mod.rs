@@ -28,7 +28,7 @@ use crate::ui::symbols;
 /// The number of lines of a row in `width` columns.
 pub(super) fn height(app: &App, pane: Pane, row: &Row, width: u16) -> u16 {
     match (pane, &row.subject) {
-        (Pane::Findings, Subject::Finding(key)) => findings::height(app.cluster(), key, usize::from(width)),
+        (Pane::Findings, Subject::Finding(key)) => findings::height(app.cluster(), key, row, usize::from(width)),
         (Pane::Replication, Subject::Sync(..)) if usize::from(width) < replication::ONE_LINE => 2,
         (Pane::Quorum, Subject::Quorum) if usize::from(width) < quorum::ONE_LINE => 2,
         (Pane::Quorum, Subject::Partition(_)) => 2,
@@ -142,7 +142,7 @@ impl Columns {
             (Self::Replication(columns), subject) => replication::lines(subject, columns, room, scene),
             (Self::Quorum, subject) => quorum::lines(subject, room, scene),
             (Self::Events(columns), Subject::Happening(at)) => vec![events::line(*at, columns, room, scene)],
-            (Self::Findings, Subject::Finding(key)) => findings::lines(key, room, max_lines, scene),
+            (Self::Findings, Subject::Finding(key)) => findings::lines(key, row, room, max_lines, scene),
             _ => Vec::new(),
         }
     }

@@ -1,7 +1,7 @@
 //! The nodes: the state in the cluster, and the connection of hatui to each.
 
 use super::widest;
-use crate::app::{Line, Tone, units};
+use crate::app::{Line, Tone, cut_middle, units};
 use crate::model::{Feed, Freshness, NodeConnection, NodeKind, NodeName, NodeRow, NodeState};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -46,7 +46,7 @@ pub(super) fn line(name: &NodeName, columns: &NodeColumns, scene: &Scene<'_>) ->
     let (tone, word, sign) = state(row, scene);
     let name_tone = if tone == Tone::Good || tone == Tone::Dim { Tone::Plain } else { tone };
     let cells = Line::of(tone, format!("{sign} "))
-        .cell(columns.name, name_tone, name.as_str())
+        .cell(columns.name, name_tone, &cut_middle(name, columns.name))
         .space(columns.gap)
         .cell(columns.state, tone, &word)
         .space(columns.gap)

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::widest;
 use crate::app::units::{count, joined};
-use crate::app::{Branch, Line, ResourcePath, Row, Subject, Tone, first_fitting};
+use crate::app::{Branch, Line, ResourcePath, Row, Subject, Tone, cut_middle, first_fitting};
 use crate::model::{Item, NodeName, NodeState, Primitive, Role, Takeover};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -33,6 +33,8 @@ impl ResourceColumns {
         // `was` needs room where a role can be old.
         let reliable = scene.status_is_fresh() && scene.state.nodes.iter().all(|row| is_reliable(row.state));
         let role = if reliable { ROLE_WIDTH } else { 4 + ROLE_WIDTH };
+        // Names of nodes differ at their ends, which the edge of the pane must not cut.
+        let node = node.min(room.saturating_sub(2 + name + 2 + role + 2 + 2));
         // The agent is shown only if the notes still fit.
         let rest = room.saturating_sub(2 + name + 2 + role + 2 + node + 2);
         let agent = if rest >= 52 { 26 } else { 0 };
@@ -83,7 +85,7 @@ fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: us
             .space(2)
             .cell(columns.role, state.tone, &state.word)
             .space(2)
-            .cell(columns.node, Tone::Plain, on.first().copied().unwrap_or_default())
+            .cell(columns.node, Tone::Plain, &cut_middle(on.first().copied().unwrap_or_default(), columns.node))
             .space(2);
         if columns.agent > 0 {
             cells = cells.cell(columns.agent, Tone::Dim, &primitive.agent).space(2);
@@ -111,13 +113,18 @@ fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: us
         Branch::Item(Item::Bundle(bundle)) => format!("bundle {}", bundle.kind),
         _ => branch.kind().to_owned(),
     };
-    let mut cells = Line::default()
-        .space(indent)
-        .and(Tone::Key, format!("{sign} "))
-        .cell(name_room, Tone::Title, branch.id().as_str())
-        .space(2)
-        .and(Tone::Dim, kind);
-    for (tone, text) in summary(branch, row.open != Some(true), scene) {
+    let mut cells = Line::default().space(indent).and(Tone::Key, format!("{sign} ")).cell(
+        name_room,
+        Tone::Title,
+        branch.id().as_str(),
+    );
+    let notes = summary(branch, row.open != Some(true), scene);
+    let wanted: usize = notes.iter().map(|(_, text)| width(text) + 2).sum();
+    // The state of a closed branch matters more than its kind.
+    if row.open != Some(false) || cells.columns() + 2 + width(&kind) + wanted <= room {
+        cells = cells.space(2).and(Tone::Dim, kind);
+    }
+    for (tone, text) in notes {
         cells = cells.space(2).and(tone, text);
     }
     cells
@@ -217,7 +224,16 @@ fn short(state: NodeState) -> &'static str {
 
 /// The summary of a branch; if it is closed, with the numbers and nodes of its resources.
 fn summary(branch: Branch<'_>, closed: bool, scene: &Scene<'_>) -> Vec<(Tone, String)> {
-    let primitives = branch.primitives();
+    let mut primitives = branch.primitives();
+    // The status lists an instance for each node, also for the Remote and guest nodes that are not meant to run the clone.
+    if closed
+        && matches!(branch, Branch::Item(Item::Clone(_)))
+        && scene.cluster.has_many_nodes()
+        && primitives.iter().any(|part| !part.on.is_empty())
+        && scene.cluster.findings_about(|subject| subject.resource() == Some(branch.id())).is_empty()
+    {
+        primitives.retain(|part| !part.on.is_empty());
+    }
     let mut notes = flags(branch);
     let states: Vec<StateLabel> = primitives.iter().map(|primitive| StateLabel::of(primitive, scene)).collect();
     let bad = states.iter().filter(|state| state.tone == Tone::Bad).count();

@@ -28,7 +28,7 @@ fn runs(effects: &[Effect]) -> (RunId, RunId) {
     else {
         panic!("{effects:?}");
     };
-    assert_eq!(args[..], ["plan", "1", "--show-scores"]);
+    assert_eq!(args[..], ["graph", "plan", "1", "--show-scores"]);
     assert!(argv.as_slice().contains(&"--why".to_owned()), "{argv}");
     (*preview, *tool)
 }

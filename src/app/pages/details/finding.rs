@@ -3,7 +3,7 @@
 use super::{Line, PageBuilder, PageContext, Tone};
 use crate::app::clock::span;
 use crate::app::labels::severity_tone;
-use crate::model::{FindingKey, View};
+use crate::model::{Cluster, FindingKey, GroupRelation, View};
 
 /// Writes the details of a finding.
 pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut PageBuilder) {
@@ -24,6 +24,7 @@ pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut Page
     for line in &finding.help {
         page.item(2, Line::of(Tone::Accent, line.as_str()));
     }
+    relations(context.cluster, key, page);
     page.heading("Source:");
     if finding.evidence.is_empty() {
         page.note("hatui, from the data of all nodes");
@@ -40,4 +41,20 @@ pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut Page
     page.heading("Identification:");
     page.field("rule", Line::plain(key.rule));
     page.field("subject", Line::plain(key.subject.to_string()));
+}
+
+/// Writes the first cause of a finding, or what follows from it.
+fn relations(cluster: &Cluster, key: &FindingKey, page: &mut PageBuilder) {
+    let Some(position) = cluster.findings().iter().position(|finding| finding.key == *key) else { return };
+    if let Some(cause) = cluster.outline().link(position).and_then(|link| cluster.findings().get(link.first)) {
+        page.heading("Cause:");
+        page.item(2, Line::plain(cause.words.to_string()));
+    }
+    let group = cluster.outline().group_of(position).filter(|group| group.relation == GroupRelation::Consequences);
+    if let Some(group) = group.filter(|group| !group.members.is_empty()) {
+        page.heading("Follows from it:");
+        for member in group.members.iter().filter_map(|at| cluster.findings().get(*at)) {
+            page.item(2, Line::of(severity_tone(member.severity), member.words.to_string()));
+        }
+    }
 }

@@ -1,0 +1,271 @@
+//! Which findings can have caused another one. Findings are named by their positions in the list.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::needs::{self, NeededResource};
+use super::resources::has_started;
+use super::{Problem, Rule, Severity, Topic};
+use crate::model::{
+    Cluster, Item, Member, NodeKind, NodeName, NodeState, PacemakerStatus, ResourceId, ResourceIndex, Role, Score,
+};
+use crate::wire::Stamp;
+
+/// The findings about a resource that can keep it down, the most telling first.
+const KEEP_DOWN: [Rule; 6] = [
+    Rule::ResourceDisabled,
+    Rule::ResourceBlocked,
+    Rule::ResourceFailed,
+    Rule::ResourceDown,
+    Rule::ResourceStopped,
+    Rule::ResourceUnmanaged,
+];
+
+const FAILURES: [Rule; 3] = [Rule::ResourceBlocked, Rule::ResourceFailed, Rule::FenceDeviceFailed];
+
+const NODE_OUT: [Rule; 7] = [
+    Rule::NodeUnclean,
+    Rule::NodeOffline,
+    Rule::NodeStandby,
+    Rule::NodeStandbyOnFail,
+    Rule::NodeMaintenance,
+    Rule::NodePending,
+    Rule::NoPacemaker,
+];
+
+struct CauseSearch<'a> {
+    cluster: &'a Cluster,
+    status: &'a PacemakerStatus,
+    now: Stamp,
+    index: ResourceIndex<'a>,
+    /// The findings that are not ignored, by their rules and subjects.
+    positions: BTreeMap<Rule, BTreeMap<String, usize>>,
+    /// The finding because of which nothing starts at all.
+    standstill: Option<usize>,
+    /// The fencing or unfencing that starts wait for.
+    fencing: Option<usize>,
+}
+
+/// For each finding of the cluster, those that it follows from directly.
+pub(super) fn direct_causes(cluster: &Cluster, now: Stamp) -> Vec<Vec<usize>> {
+    let problems = cluster.problems();
+    let status = cluster.state().status.as_deref().filter(|_| problems.len() > 1);
+    let Some(status) = status else { return vec![Vec::new(); problems.len()] };
+    let search = CauseSearch::new(cluster, status, now);
+    let all = problems.iter().enumerate().map(|(own, problem)| {
+        search.causes_of(problem).into_iter().filter(|cause| *cause != own && !problem.is_ignored).collect()
+    });
+    all.collect()
+}
+
+impl<'a> CauseSearch<'a> {
+    fn new(cluster: &'a Cluster, status: &'a PacemakerStatus, now: Stamp) -> Self {
+        let mut positions: BTreeMap<Rule, BTreeMap<String, usize>> = BTreeMap::new();
+        for (position, problem) in cluster.counted_problems().enumerate() {
+            positions.entry(problem.rule).or_default().insert(problem.subject.to_string(), position);
+        }
+        let standstill = cluster.counted_problems().position(|problem| match problem.rule {
+            Rule::NoFenceDevice | Rule::TwoWithoutFencing => cluster.lacks_fence_device(),
+            rule => rule == Rule::MaintenanceMode,
+        });
+        let fencing = cluster.counted_problems().position(|problem| {
+            matches!(problem.rule, Rule::NodeUnclean | Rule::Unfencing)
+                && status.options.fencing_enabled != Some(false)
+                && problem.subject.node().is_some_and(|node| status.resource_of_guest(node).is_none())
+        });
+        Self { cluster, status, now, index: ResourceIndex::of(cluster), positions, standstill, fencing }
+    }
+
+    fn find(&self, rules: &[Rule], subject: &str) -> Option<usize> {
+        rules.iter().find_map(|rule| self.positions.get(rule)?.get(subject).copied())
+    }
+
+    fn first_of(&self, rule: Rule) -> Option<usize> {
+        self.positions.get(&rule)?.values().min().copied()
+    }
+
+    fn causes_of(&self, problem: &Problem) -> Vec<usize> {
+        let cause = match (problem.rule, &problem.subject) {
+            (Rule::ResourceDown | Rule::ResourceStopped, Topic::Resource(id)) => {
+                return self.index.root(id).map(|service| self.of_service(service, problem)).unwrap_or_default();
+            }
+            (Rule::FenceDeviceStopped, Topic::Resource(id)) => {
+                self.standstill.filter(|_| self.index.parts(id).iter().all(|part| part.is_enabled()))
+            }
+            (Rule::FailCount | Rule::FailCountReached, Topic::ResourceOn { resource, .. }) => {
+                self.find(&FAILURES, resource)
+            }
+            (Rule::ResourceFailed, Topic::Resource(id)) => self.of_failure(id),
+            (Rule::NodeOffline, Topic::Node(node)) => {
+                self.find(&[Rule::NodeStray], node).or_else(|| self.of_node(node))
+            }
+            (Rule::NodeUnclean, Topic::Node(node)) => self.of_node(node),
+            (Rule::QuorumFragile, _) => self.first_of(Rule::QdeviceNoVote),
+            (Rule::SplitCluster, _) => self.first_of(Rule::CorosyncConfDiffers),
+            (Rule::NoQuorum | Rule::WaitsForAll, _) => {
+                let of_files =
+                    self.first_of(Rule::CorosyncConfDiffers).filter(|_| self.cluster.state().is_partitioned());
+                of_files.or_else(|| self.first_of(Rule::QdeviceNoVote))
+            }
+            (Rule::NoFailover, Topic::Node(node)) => self.of_failover(node),
+            _ => None,
+        };
+        cause.into_iter().collect()
+    }
+
+    fn of_service(&self, service: &Item, problem: &Problem) -> Vec<usize> {
+        if service.primitives().any(|part| matches!(part.role, Role::Starting | Role::Promoting)) {
+            return Vec::new();
+        }
+        if let Some(cause) = self.standstill.or_else(|| self.within(service)) {
+            return vec![cause];
+        }
+        let tickets = needs::prerequisites(&self.index, service).flat_map(|needs| &needs.tickets);
+        let mut causes: Vec<_> = tickets.filter_map(|rule| self.find(&[Rule::TicketMissing], &rule.ticket)).collect();
+        causes.extend(needs::unmet(&self.index, service).into_iter().filter_map(|needed| self.of_needed(needed)));
+        if causes.is_empty() {
+            let is_partial = problem.severity < Severity::Critical;
+            let partner = is_partial.then(|| self.of_missing_partner(service)).flatten();
+            causes.extend(partner.or_else(|| self.of_missing_node(service)).or_else(|| self.of_fencing(service)));
+        }
+        causes
+    }
+
+    /// Only the scheduler can tell whether a service that needs capacity would start after the fencing.
+    fn of_fencing(&self, service: &Item) -> Option<usize> {
+        let rules = self.cluster.readiness().rules();
+        let mut needs = service.primitives().filter_map(|part| rules?.needs.get(&part.id));
+        self.fencing.filter(|_| needs.all(BTreeMap::is_empty))
+    }
+
+    /// The finding about a stopped part of the service itself.
+    fn within(&self, service: &Item) -> Option<usize> {
+        let rules = [Rule::ResourceDisabled, Rule::ResourceBlocked, Rule::ResourceFailed, Rule::ResourceUnmanaged];
+        let stopped = service.primitives().filter(|part| !has_started(part) || part.has_failed() || !part.is_enabled());
+        // The later members of a group only wait for the first one.
+        let mut stopped = stopped.take(if matches!(service, Item::Group(_)) { 1 } else { usize::MAX });
+        let of_part = stopped.find_map(|part| self.find(&rules, &part.id));
+        of_part.or_else(|| self.find(&[Rule::ResourceUnmanaged], service.id()))
+    }
+
+    fn of_needed(&self, needed: NeededResource<'_>) -> Option<usize> {
+        self.of_stopped(&needed.missing_parts(&self.index).first()?.id)
+    }
+
+    /// The finding that reports a primitive as stopped: its own, or one about the resource around it.
+    fn of_stopped(&self, id: &ResourceId) -> Option<usize> {
+        let root = self.index.root(id)?;
+        let own = self.find(&[Rule::ResourceDisabled], root.id()).or_else(|| self.find(&KEEP_DOWN, id));
+        own.or_else(|| self.find(&KEEP_DOWN, root.id())).or_else(|| self.within(root))
+    }
+
+    /// A clone lacks instances, and a clone that it needs runs on no further node.
+    fn of_missing_partner(&self, service: &Item) -> Option<usize> {
+        let needed = needs::needed(&self.index, service).into_iter().flatten();
+        let partners = needed.filter_map(|one| self.index.root(one.id));
+        partners
+            .filter(|partner| nodes_of(partner) == nodes_of(service))
+            .find_map(|partner| self.of_stopped(&partner.primitives().find(|part| !has_started(part))?.id))
+    }
+
+    /// If no node is left for a service: the finding about the first one that it could otherwise have.
+    fn of_missing_node(&self, service: &Item) -> Option<usize> {
+        let stopped = match service {
+            Item::Bundle(bundle) => {
+                bundle.replicas.iter().filter_map(|replica| replica.container()).find(|part| !has_started(part))?;
+                service.id()
+            }
+            _ => &service.primitives().find(|part| !has_started(part))?.id,
+        };
+        let taken =
+            if matches!(service, Item::Clone(_) | Item::Bundle(_)) { nodes_of(service) } else { BTreeSet::new() };
+        let mut cause = None;
+        for member in self.status.members.iter().filter(|member| !taken.contains(&member.name)) {
+            if let Some(left_over) = self.left_over_ban(service, &member.name) {
+                cause = cause.or(Some(left_over));
+            } else if self.is_meant_for(service, stopped, member) {
+                cause = cause.or(Some(self.of_unusable(service, member)?));
+            }
+        }
+        cause
+    }
+
+    fn left_over_ban(&self, service: &Item, node: &NodeName) -> Option<usize> {
+        let mut bans = self.index.ties(service).bans.iter().filter(|ban| ban.node == *node && !ban.promoted_only);
+        bans.find_map(|ban| self.find(&[Rule::LeftOver], &ban.id))
+    }
+
+    fn is_meant_for(&self, service: &Item, id: &ResourceId, member: &Member) -> bool {
+        if let NodeKind::Guest(resource) = &member.kind
+            && self
+                .index
+                .root(resource)
+                .is_some_and(|root| matches!(root, Item::Bundle(_)) || root.id() == service.id())
+        {
+            return false;
+        }
+        if member.kind != NodeKind::Member && self.index.parts(id).iter().all(|part| part.is_remote_connection()) {
+            return false;
+        }
+        let mut bans = self.index.ties(service).bans.iter().filter(|ban| ban.node == member.name);
+        !bans.any(|ban| !ban.promoted_only && Score::new(ban.weight) == Score::MinusInfinity)
+            && self.cluster.locations_allow(id, &member.name, self.now) != Some(false)
+    }
+
+    /// `None`: no finding keeps the service off the node.
+    fn of_unusable(&self, service: &Item, member: &Member) -> Option<usize> {
+        if member.state() != NodeState::Online {
+            return self.find(&NODE_OUT, &member.name);
+        }
+        let ties = self.index.ties(service);
+        let mut counts = ties.fail_counts.iter().chain(&ties.inner_fail_counts);
+        let reached = counts.find(|count| count.node == member.name && count.is_reached())?;
+        self.find(&[Rule::FailCountReached], &Topic::from(&reached.resource).on(&member.name).to_string())
+    }
+
+    /// Pacemaker marks the connection of a guest node as failed with its container, and the resources on that node too.
+    fn of_failure(&self, id: &ResourceId) -> Option<usize> {
+        let found = self.index.get(id)?;
+        let failed = found.parts.iter().find(|part| part.has_failed())?;
+        if failed.is_remote_connection() {
+            let node = NodeName::new(id);
+            let Some(container) = self.status.resource_of_guest(&node) else {
+                return self.find(&[Rule::NodeUnclean], &node);
+            };
+            return self.find(&FAILURES, container);
+        }
+        if self.index.ties(found.root).failures.iter().any(|failure| failure.is_of(id)) {
+            return None;
+        }
+        let node = failed.on.first()?;
+        let of_container = self.status.resource_of_guest(node).and_then(|container| self.find(&FAILURES, container));
+        of_container.or_else(|| self.find(&FAILURES, node))
+    }
+
+    /// The state of a Remote or guest node follows from its resource. A needed fencing is a cause in itself.
+    fn of_node(&self, node: &NodeName) -> Option<usize> {
+        let member = self.status.member(node)?;
+        let id = match &member.kind {
+            NodeKind::Guest(resource) => resource.clone(),
+            NodeKind::Remote if !member.state().is_unclean() => ResourceId::new(node),
+            _ => return None,
+        };
+        let mut hosts = self.index.parts(&id).iter().flat_map(|part| &part.on);
+        let lost_host = hosts.find_map(|host| self.find(&[Rule::NodeUnclean], host));
+        lost_host.or_else(|| self.of_stopped(&id)).or_else(|| self.find(&FAILURES, node))
+    }
+
+    /// The finding behind the obstacles of all services on a node, if they have the same.
+    fn of_failover(&self, node: &NodeName) -> Option<usize> {
+        let answers = self.cluster.readiness().failovers.answers().filter(|(lost, ..)| *lost == node);
+        let mut causes = answers.filter_map(|(.., takeover)| takeover.obstacle()).map(|obstacle| {
+            let root = self.index.root(obstacle.disabled.as_ref()?)?;
+            self.find(&[Rule::ResourceDisabled], root.id())
+        });
+        let first = causes.next()??;
+        causes.all(|cause| cause == Some(first)).then_some(first)
+    }
+}
+
+fn nodes_of(item: &Item) -> BTreeSet<&NodeName> {
+    item.primitives().flat_map(|part| &part.on).collect()
+}

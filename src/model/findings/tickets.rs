@@ -1,0 +1,28 @@
+//! Tickets that resources need, and that this site does not have.
+
+use std::collections::BTreeSet;
+
+use super::context::RuleContext;
+use super::{RuleOutcome, info, raise};
+use crate::model::{Fix, Rule, Text, TicketState, Topic};
+
+/// The ticket alone is no fault, since another site can have it. The services that are down have the severity.
+pub(super) fn missing(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let rules = context.cluster.readiness().rules().into_iter().flat_map(|rules| &rules.tickets);
+    let names: BTreeSet<&Text> = rules.map(|rule| &rule.ticket).collect();
+    names.into_iter().filter_map(|name| of_ticket(context, name)).collect()
+}
+
+fn of_ticket(context: &RuleContext<'_>, name: &Text) -> Option<RuleOutcome> {
+    let state = context.cluster.ticket(name)?;
+    let fix = match state {
+        TicketState::Granted => return None,
+        TicketState::Standby => Fix::activate_ticket(name),
+        TicketState::Revoked => Fix::grant_ticket(name),
+    };
+    let title = format!("ticket {name} {}", state.label());
+    let finding = info(Rule::TicketMissing, Topic::Ticket(name.clone()), &title)
+        .meaning("Its services may run at another site")
+        .help(fix);
+    Some(raise(context.with_status_evidence(finding, title)))
+}
