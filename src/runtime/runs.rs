@@ -32,18 +32,25 @@ pub struct RunRequest {
 
 impl RunRequest {
     /// Starts the command and returns immediately.
-    pub(super) fn start(self, connection: Arc<Connection>) {
+    pub(super) fn start(mut self, connection: Arc<Connection>) {
         if instant() - self.asked >= MAX_QUEUE_TIME {
             return self.refuse("the node responds too slowly");
         }
         tokio::spawn(async move {
-            let Self { argv, lane, limit, mut answer, .. } = self;
             let finished = tokio::select! {
-                finished = connection.run(&argv, lane, limit) => finished,
-                () = answer.closed() => return,
+                finished = connection.run_attended(&self.argv, self.lane, self.limit) => finished,
+                () = self.answer.closed() => return,
             };
-            let _ = answer.send(finished);
+            self.finish(finished);
         });
+    }
+
+    /// Sends the result. The timeout of a query names its limit.
+    pub(super) fn finish(self, mut finished: Finished) {
+        if finished.exit == Exit::TimedOut && self.lane != Lane::Action && finished.stderr.is_empty() {
+            finished.stderr = format!("no answer within {} s", self.limit.as_secs()).into_bytes();
+        }
+        let _ = self.answer.send(finished);
     }
 
     /// Ends the command as not started, with the reason.

@@ -8,6 +8,7 @@ use tokio::time::sleep;
 
 use super::Lane;
 use super::lanes::LanePermit;
+use super::lifeline::IfAbandoned;
 use super::login_text::LoginText;
 use super::streams::{ClosedSignal, Streams, exit_of, relay, streams};
 use crate::wire::{Argv, Exit};
@@ -26,13 +27,14 @@ impl LocalConnection {
         &self,
         argv: &Argv,
         lane: Lane,
+        abandoned: IfAbandoned,
         permit: LanePermit,
         closed: ClosedSignal,
     ) -> Result<Streams, Exit> {
         let Self = self;
         let mut command = tokio::process::Command::new(argv.program());
         command.args(argv.arguments()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-        if lane == Lane::Action {
+        if lane == Lane::Action || abandoned == IfAbandoned::Kill {
             command.process_group(0);
         } else {
             command.kill_on_drop(true);

@@ -1,11 +1,12 @@
 //! The only access to the nodes: argv in, bytes and an exit code out.
 //!
 //! Transports with the same interface: SSH, the local host, a recorded CIB, and the simulators. A program is
-//! abandoned when its [`Process`] is dropped: a watcher then ends because its standard input is closed; other programs run
-//! to their end.
+//! abandoned when its [`Process`] is dropped: a watcher or a query then ends because its standard input is closed; other
+//! programs run to their end.
 
 mod folder;
 mod lanes;
+mod lifeline;
 mod local;
 mod login_text;
 mod machines;
@@ -36,6 +37,7 @@ pub use ssh_config::ssh_config;
 
 use crate::wire::{Argv, Exit, Output};
 use lanes::{LanePermit, Lanes};
+use lifeline::{IfAbandoned, with_lifeline};
 use local::LocalConnection;
 use machines::MachineConnection;
 use simulated::SimulatedConnection;
@@ -137,23 +139,32 @@ impl Connection {
     /// Starts a program in a lane. If the lane is full, it waits for at most 8 s.
     pub async fn start(&self, argv: &Argv, lane: Lane) -> Result<Process, Exit> {
         let permit = self.lanes.enter(lane, LANE_TIMEOUT, self.close_signal.clone()).await?;
-        self.start_with_permit(argv, lane, permit).await
+        self.start_with_permit(argv, lane, permit, IfAbandoned::Close).await
     }
 
-    async fn start_with_permit(&self, argv: &Argv, lane: Lane, permit: LanePermit) -> Result<Process, Exit> {
+    async fn start_with_permit(
+        &self,
+        argv: &Argv,
+        lane: Lane,
+        permit: LanePermit,
+        abandoned: IfAbandoned,
+    ) -> Result<Process, Exit> {
         let close_signal = self.close_signal.clone();
         let replaced = if let ConnectionKind::Recorded(cib) = &self.kind { Some(cib.command(argv)?) } else { None };
         let argv = replaced.as_ref().unwrap_or(argv);
+        let guarded = (abandoned == IfAbandoned::Kill).then(|| with_lifeline(argv));
+        let argv = guarded.as_ref().unwrap_or(argv);
         let (output, input) = match &self.kind {
-            ConnectionKind::Recorded(_) => LocalConnection.start(argv, lane, permit, close_signal)?,
+            ConnectionKind::Recorded(_) => LocalConnection.start(argv, lane, abandoned, permit, close_signal)?,
             ConnectionKind::Ssh(connection) => connection.start(argv, permit, close_signal).await?,
-            ConnectionKind::Local(connection) => connection.start(argv, lane, permit, close_signal)?,
+            ConnectionKind::Local(connection) => connection.start(argv, lane, abandoned, permit, close_signal)?,
             ConnectionKind::Simulated(connection) => connection.start(argv, permit, close_signal),
             ConnectionKind::Machine(connection) => connection.start(argv, permit, close_signal),
         };
         // The queue is still empty. The simulator recognises programs by name.
-        if !argv.input().is_empty() && !matches!(self.kind, ConnectionKind::Simulated(_) | ConnectionKind::Machine(_)) {
-            let _ = input.try_send(argv.input().into());
+        let first_input = [argv.input(), argv.payload()].concat();
+        if !first_input.is_empty() && !matches!(self.kind, ConnectionKind::Simulated(_) | ConnectionKind::Machine(_)) {
+            let _ = input.try_send(first_input.into());
         }
         Ok(Process { output, input: Some(input) })
     }
@@ -161,17 +172,31 @@ impl Connection {
     /// Runs a command in a lane, and collects its output (up to 16 MiB). `limit` is its timeout. If the lane is full for that
     /// time, or for 8 s, the command is not started.
     pub async fn run(&self, argv: &Argv, lane: Lane, limit: Duration) -> Finished {
+        self.collect(argv, lane, limit, IfAbandoned::Close).await
+    }
+
+    /// Like [`Self::run`], but a query leaves no process after its timeout, or after the end of hatui. A change runs to its end.
+    #[doc(hidden)]
+    pub async fn run_attended(&self, argv: &Argv, lane: Lane, limit: Duration) -> Finished {
+        let is_simulated = matches!(self.kind, ConnectionKind::Simulated(_) | ConnectionKind::Machine(_));
+        let abandoned = if lane == Lane::Action || is_simulated { IfAbandoned::Close } else { IfAbandoned::Kill };
+        self.collect(argv, lane, limit, abandoned).await
+    }
+
+    async fn collect(&self, argv: &Argv, lane: Lane, limit: Duration, abandoned: IfAbandoned) -> Finished {
         let mut finished = Finished { exit: Exit::TimedOut, stdout: Vec::new(), stderr: Vec::new() };
         let permit = match self.lanes.enter(lane, limit.min(LANE_TIMEOUT), self.close_signal.clone()).await {
             Ok(permit) => permit,
             Err(exit) => return Finished { exit, ..finished },
         };
         let work = async {
-            let mut process = match self.start_with_permit(argv, lane, permit).await {
+            let mut process = match self.start_with_permit(argv, lane, permit, abandoned).await {
                 Ok(process) => process,
                 Err(exit) => return exit,
             };
-            process.close_input();
+            if abandoned == IfAbandoned::Close {
+                process.close_input();
+            }
             loop {
                 match process.next().await {
                     Output::Stdout(bytes) => append(&mut finished.stdout, &bytes),

@@ -10,6 +10,9 @@ use super::login_text::LoginText;
 use super::{CHUNK_SIZE, QUEUE_CAPACITY};
 use crate::wire::{Exit, Output};
 
+/// The number of writes that can wait for a program. A reader gets a request about each other node at once.
+const INPUT_CAPACITY: usize = 256;
+
 /// The caller's ends: the output of the program, with its exit as the last item, and its input.
 pub(super) type Streams = (mpsc::Receiver<Output>, mpsc::Sender<Vec<u8>>);
 
@@ -19,7 +22,7 @@ pub(super) type ProgramStreams = (mpsc::Sender<Output>, mpsc::Receiver<Vec<u8>>)
 /// Both ends of a program's streams.
 pub(super) fn streams() -> (Streams, ProgramStreams) {
     let (sender, output) = mpsc::channel(QUEUE_CAPACITY);
-    let (input, receiver) = mpsc::channel(QUEUE_CAPACITY);
+    let (input, receiver) = mpsc::channel(INPUT_CAPACITY);
     ((output, input), (sender, receiver))
 }
 
