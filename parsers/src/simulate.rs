@@ -65,6 +65,23 @@ pub fn parse(output: &[u8]) -> Result<Simulation<'_>, ParseError> {
     }
 }
 
+/// Parses the XML of `--run`, which has no cluster afterwards: `revised` is the cluster before the plan, in which the nodes
+/// of `--node-fail` are offline.
+#[doc(hidden)]
+pub fn parse_with_initial_status(output: &[u8]) -> Result<Simulation<'_>, ParseError> {
+    xml::read(FORMAT, &["pacemaker-result"], output, |root| {
+        let mut status = root.child("cluster_status").map(cluster_status).transpose()?;
+        let events = root.each("modifications").flat_map(|all| all.each("modify_node"));
+        for event in events.filter(|event| event.text("action").as_deref() == Some("Failing")) {
+            let nodes = status.iter_mut().flat_map(|status| status.nodes.iter_mut().flatten());
+            for node in nodes.filter(|node| node.name == event.text("node")) {
+                node.online = Some(false);
+            }
+        }
+        Ok(Simulation { revised: status, ..simulation(root)? })
+    })
+}
+
 fn simulation<'a>(root: Element<'_, 'a>) -> Result<Simulation<'a>, Fault> {
     Ok(Simulation {
         status: tool_status(root)?,

@@ -104,7 +104,7 @@ impl ServiceSnapshot {
     /// The likely order of starts that were seen at once: promotions, then each group from its first member.
     fn in_start_order<'a>(&self, services: impl Iterator<Item = &'a ResourceId>) -> std::vec::IntoIter<&'a ResourceId> {
         let mut services: Vec<_> = services.collect();
-        services.sort_by_key(|id| (!self.promotable.contains(*id), self.positions.get(*id)));
+        services.sort_by_cached_key(|id| (!self.promotable.contains(*id), self.positions.get(*id)));
         services.into_iter()
     }
 

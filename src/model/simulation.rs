@@ -22,7 +22,7 @@ pub fn placements_of(resources: &[Item]) -> Placement {
 /// The result of one run of `crm_simulate`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Simulation {
-    /// The nodes that would be fenced or shut down, in order: node, action (`Fence (reboot)`), reason.
+    /// The nodes that would be fenced or shut down, in order: node, action (`fencing (reboot)`), reason.
     pub nodes: Vec<(NodeName, Text, Option<Text>)>,
     /// The planned changes of resources, in the order of the output; `None`: unknown.
     pub changes: Option<Vec<Change>>,
@@ -36,6 +36,14 @@ pub struct Simulation {
     pub scores: Option<Vec<NodeScore>>,
     /// Unreadable output, and errors of the tool.
     pub troubles: Vec<Text>,
+}
+
+impl Simulation {
+    /// The nodes that would be fenced. The action `on` is an unfencing.
+    pub(crate) fn fenced_nodes(&self) -> impl Iterator<Item = &NodeName> {
+        let fencings = self.nodes.iter().filter(|(_, task, _)| task.starts_with("fencing") && !task.ends_with("(on)"));
+        fencings.map(|(node, ..)| node)
+    }
 }
 
 /// The final score of a node for a primitive; for clones the highest of all instances.

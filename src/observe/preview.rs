@@ -1,15 +1,18 @@
 //! The output of the preview program → the model's types.
 
+mod after;
+pub(super) mod graph;
+
 use core::time::Duration;
 use std::collections::BTreeMap;
 
 use hatui_parsers::frame::{Bounds, Item as FrameItem, Nonce, WatchFrames};
-use hatui_parsers::{cib, simulate};
+use hatui_parsers::simulate;
 
 use super::cleaned_text;
 use super::errors::read_permission_hint;
 use super::sources::{program, tool_path};
-use super::{pacemaker, skeleton};
+use super::{pacemaker, read_cib, skeleton};
 use crate::model::{
     Change, NodeName, NodeScore, PreviewOutput, ResourceId, Score, SimulatedStatus, SimulatedStep, Simulation, Text,
 };
@@ -20,8 +23,19 @@ pub const PREVIEW_LIMIT: Duration = Duration::from_mins(1);
 
 /// The command that runs the preview program `text` with these items.
 pub fn preview_argv(text: &'static str, nonce: &str, sudo: bool, items: &[String]) -> Argv {
+    preview_argv_within(PREVIEW_LIMIT, text, nonce, sudo, items)
+}
+
+/// That command with another timeout. The node needs its own, because it may not notice a lost connection.
+pub(crate) fn preview_argv_within(
+    limit: Duration,
+    text: &'static str,
+    nonce: &str,
+    sudo: bool,
+    items: &[String],
+) -> Argv {
     let sudo = if sudo { "sudo" } else { "-" };
-    let limit = PREVIEW_LIMIT.as_secs().to_string();
+    let limit = limit.as_secs().max(1).to_string();
     let shell = tool_path("timeout").arg(limit).arg("sh");
     program(shell, "hatui-preview", text.len(), text).arg(nonce).arg(sudo).args(items.iter().cloned())
 }
@@ -52,25 +66,26 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> PreviewO
         let payload = frame.payload.as_deref().unwrap_or_default();
         let (rc, message) = (frame.number("rc").unwrap_or(-1), || cleaned_text(&String::from_utf8_lossy(payload)));
         match (frame.kind.as_str(), rc) {
-            ("cib", 0) => match cib::parse(payload) {
+            ("cib", 0) => match read_cib(payload) {
                 Ok(document) => {
-                    let header = document.header.as_ref().and_then(pacemaker::cib_header);
-                    preview.revision = header.map(|header| header.version);
+                    preview.revision = document.version();
+                    preview.skeleton = skeleton::of(document.configuration());
                 }
-                Err(error) => fail(&mut preview, format!("unreadable CIB header: {error}")),
+                Err(error) => fail(&mut preview, format!("unreadable CIB: {error}")),
             },
             ("cib", _) => {
                 let (stderr, fix) = (message(), read_permission_hint(payload));
                 fail(&mut preview, format!("cibadmin could not read the CIB (exit {rc}): {stderr}{fix}"));
             }
+            // Only the program of release 0.2.0 and before sends this frame.
             ("skeleton", _) => match skeleton::read(payload) {
                 Ok(found) => preview.skeleton = found,
                 Err(error) => fail(&mut preview, format!("unreadable configuration: {error}")),
             },
             ("tried", 0) => {}
             ("tried", _) => fail(&mut preview, format!("change failed on the copy (exit {rc}): {}", message())),
-            ("plan", 0) => match simulate::parse(payload) {
-                Ok(found) => preview.simulations.push(simulation(&found, frame.text("how"))),
+            ("plan", 0) => match read_plan(payload, frame.text("how")) {
+                Ok(found) => preview.simulations.push(found),
                 Err(error) => fail(&mut preview, format!("unreadable output of crm_simulate: {error}")),
             },
             ("plan", _) => fail(&mut preview, format!("crm_simulate failed (exit {rc}): {}", message())),
@@ -92,6 +107,18 @@ fn base(id: &str) -> ResourceId {
         }
         _ => ResourceId::new(id),
     }
+}
+
+fn read_plan(output: &[u8], mode: Option<&str>) -> Result<Simulation, hatui_parsers::ParseError> {
+    if mode != Some("brief") {
+        return Ok(simulation(&simulate::parse(output)?, mode));
+    }
+    let mut result = simulation(&simulate::parse_with_initial_status(output)?, mode);
+    match (&mut result.after, &result.changes) {
+        (Some(status), Some(changes)) => after::apply(status, changes),
+        (status, _) => *status = None,
+    }
+    Ok(result)
 }
 
 /// Converts the output of `crm_simulate` in the given mode. Only the mode `simulate` prints the resulting state.
@@ -179,5 +206,20 @@ fn step(step: &simulate::Step<'_>) -> Option<SimulatedStep> {
             let action = operation.as_deref().unwrap_or("fence");
             Some(SimulatedStep::Fence(Text::new(action), NodeName::new(target.as_ref()?)))
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn planned_fencing_is_found_and_an_unfencing_is_none() {
+        let output =
+            include_str!("../../parsers/fixtures/pacemaker-2.1.5-simulated/node-fails-and-is-fenced/crm_simulate.xml");
+        let fencing = read_plan(output.as_bytes(), None).unwrap();
+        assert_eq!(fencing.fenced_nodes().collect::<Vec<_>>(), [&NodeName::new("node-3")]);
+        let unfencing = read_plan(output.replace("(reboot)", "(on)").as_bytes(), None).unwrap();
+        assert_eq!(unfencing.fenced_nodes().count(), 0);
     }
 }

@@ -1,4 +1,4 @@
-//! The extract of the CIB that a preview sends → the meta attributes, monitors and timeouts of each resource.
+//! The configuration → the meta attributes, monitors and timeouts of each resource.
 
 use core::time::Duration;
 
@@ -6,7 +6,7 @@ use hatui_parsers::ParseError;
 use hatui_parsers::skeleton::milliseconds;
 
 use super::read_cib;
-use crate::model::cib::{CibElement, SetKind, SettingOrigin, parse_bool};
+use crate::model::cib::{CibElement, RuleInputs, SetKind, SettingOrigin, parse_bool};
 use crate::model::{DEFAULT_TIMEOUT, ResourceConfig, ResourceId, Role, Skeleton, Text};
 
 /// The operations that do not recur.
@@ -15,13 +15,15 @@ const TASKS: [&str; 7] = ["start", "stop", "promote", "demote", "migrate_to", "m
 /// The extract has the resources and the defaults, and no root.
 pub(super) fn read(extract: &[u8]) -> Result<Skeleton, ParseError> {
     let document = read_cib(&[b"<configuration>", extract, b"</configuration>"].concat())?;
-    let cib = document.configuration();
-    let default = duration(cib.operation_default("timeout")).unwrap_or(DEFAULT_TIMEOUT);
-    let resources = cib.resources().map(|resource| (ResourceId::new(resource.id()), configured(resource, default)));
-    Ok(Skeleton { resources: resources.collect() })
+    Ok(of(document.configuration()))
 }
 
-fn configured(resource: CibElement<'_>, default: Duration) -> ResourceConfig {
+pub(super) fn of(cib: CibElement<'_>) -> Skeleton {
+    let resources = cib.resources().map(|resource| (ResourceId::new(resource.id()), configured(resource)));
+    Skeleton { resources: resources.collect() }
+}
+
+fn configured(resource: CibElement<'_>) -> ResourceConfig {
     let meta = resource.usual_settings(SetKind::Meta).into_iter();
     let own = meta.filter(|setting| setting.rule.is_none() && setting.origin <= SettingOrigin::Template);
     let meta = own.filter_map(|setting| Some((Text::new(setting.name), Text::new(setting.text()?)))).collect();
@@ -34,11 +36,11 @@ fn configured(resource: CibElement<'_>, default: Duration) -> ResourceConfig {
     for task in TASKS {
         // Pacemaker accepts `migrate` for both halves of a migration.
         let operation = single(&operations, task).or_else(|| single(&operations, task.split_once('_')?.0));
-        config.timeouts.insert(Text::new(task), operation.and_then(timeout).unwrap_or(default));
+        config.timeouts.insert(Text::new(task), timeout(resource, task, operation));
     }
     for monitor in operations.into_iter().filter(|one| one.get("name") == "monitor" && !interval(*one).is_zero()) {
         let longest = config.timeouts.entry(Text::new("monitor")).or_default();
-        *longest = timeout(monitor).unwrap_or(default).max(*longest);
+        *longest = timeout(resource, "monitor", Some(monitor)).max(*longest);
         config.monitors.push((interval(monitor), monitor.attribute("role").map(Role::from)));
     }
     config
@@ -53,8 +55,12 @@ fn interval(operation: CibElement<'_>) -> Duration {
     duration(operation.attribute("interval")).unwrap_or_default()
 }
 
-fn timeout(operation: CibElement<'_>) -> Option<Duration> {
-    duration(operation.operation_property("timeout"))
+/// The rules of `op_defaults` can select by the agent, the task and the interval.
+fn timeout(resource: CibElement<'_>, task: &str, operation: Option<CibElement<'_>>) -> Duration {
+    let is_interval = |text: &str| duration(Some(text)) == Some(operation.map(interval).unwrap_or_default());
+    let inputs = RuleInputs::of(resource).for_operation(task, &is_interval);
+    let own = duration(operation.and_then(|operation| operation.operation_property("timeout")));
+    own.or_else(|| duration(resource.operation_default_for("timeout", &inputs))).unwrap_or(DEFAULT_TIMEOUT)
 }
 
 fn duration(text: Option<&str>) -> Option<Duration> {

@@ -5,17 +5,24 @@
     reason = "tests use real files, clocks and processes, and end at what they cannot set up"
 )]
 
+mod causes;
+mod config;
 mod demo;
 mod examples;
+mod foreign;
 mod habits;
 mod history;
+mod large_clusters;
 mod monitoring;
 mod options;
+mod oracles;
+mod patches;
 mod pty;
 mod recorded;
 mod resolver;
 mod scheduler;
 mod scripts;
+mod secrets;
 mod shell;
 mod sudoers;
 mod tape;

@@ -1,12 +1,14 @@
-# The preview: copies the CIB, changes the copy, runs crm_simulate. See PROTOCOL.md. Needs POSIX sh, coreutils, sed.
+# shellcheck shell=sh disable=SC2317,SC2030,SC2031,SC2024,SC2154
+# The preview: copies the CIB, changes the copy, runs crm_simulate. See PROTOCOL.md. Follows prelude.sh. Needs POSIX sh, coreutils, sed.
 LC_ALL=C TZ=UTC
 export LC_ALL TZ
 refuse() { echo "hatui-preview: $1" >&2; exit 64; }
-nonce=$1 sudo=$2
+sudo=$2
 case $nonce in *[!0-9a-f]*) refuse nonce ;; ????????????????) ;; *) refuse nonce ;; esac
 case $sudo in -|sudo) ;; *) refuse sudo ;; esac
 shift 2
 umask 077
+# shellcheck disable=SC3045
 ulimit -c 0
 d=$(mktemp -d /dev/shm/hatui-preview.XXXXXXXXXX 2>/dev/null) || d=$(mktemp -d /tmp/hatui-preview.XXXXXXXXXX) || refuse 'no folder for the copy'
 # The copy may contain secrets: it is removed on any exit. The traps on signals run this one too.
@@ -15,14 +17,15 @@ trap 'exit 129' HUP
 trap 'exit 130' INT
 trap 'exit 141' PIPE
 trap 'exit 143' TERM
+# The largest CIB, in bytes, for which the last plan is carried out. That takes a time of its size times its operations.
+largest_simulated=200000
 CIB_shadow_dir=$d
 export CIB_shadow_dir
-say() { printf '@hatui %s %s\n' "$nonce" "$1"; }
-# frame HEAD FILE: prints a frame with the file as payload.
-frame() {
-  printf '@hatui %s %s bytes=%d\n' "$nonce" "$1" "$(wc -c <"$2")"
-  cat "$2"
-  echo
+# report HEAD: a frame with the start of the last error output. Lines of XML in it can have secrets.
+report() {
+  errors=
+  [ ! -s "$d/err" ] || errors=$(sed '/^ *</d' "$d/err" | head -c 2000)
+  frame "$1" "$errors"
 }
 leave() { say "bye why=$1"; exit 0; }
 # run COUNT WORD...: runs the first COUNT words: moves them to the end, then drops the others.
@@ -46,11 +49,27 @@ counted() {
 named() { case $1 in ''|*[\'\"\<\>\&]*) refuse "$item" ;; esac; }
 # change COMMAND…: runs a command on the copy. A failure ends the preview.
 change() {
-  (CIB_file=$d/cib.xml; export CIB_file; "$@") >"$d/all" 2>&1 </dev/null
+  (CIB_file=$d/cib.xml; export CIB_file; "$@") >"$d/err" 2>&1 3<&0 </dev/null
   rc=$?
-  head -c 2000 "$d/all" >"$d/out"
-  frame "tried n=$n rc=$rc" "$d/out"
+  report "tried n=$n rc=$rc"
   [ $rc = 0 ] || leave failed
+}
+is_large() { [ "$(wc -c <"$d/cib.xml")" -gt $largest_simulated ]; }
+# before_status FILE END: prints a CIB up to the end of its configuration, and then END.
+before_status() { sed -E "/<\/configuration>/{s,(</configuration>).*,\1$2,;q;}" "$1"; }
+# without_status COMMAND…: for several calls of cibadmin, each of which would read and validate the status of a large copy.
+without_status() {
+  is_large || { "$@"; return; }
+  CIB_file=$d/configuration.xml
+  before_status "$d/cib.xml" '<status/></cib>' >"$CIB_file" && "$@" || return
+  { before_status "$CIB_file" '' && sed -n '/<\/configuration>/,$ {s,^.*</configuration>,,;p;}' "$d/cib.xml"; } >"$d/joined.xml" &&
+    mv "$d/joined.xml" "$d/cib.xml"
+}
+# apply_patch BYTES: the patch can have secrets, so it comes from the input of this program.
+apply_patch() {
+  # crm_simulate takes the secrets in a file for masked. With these digests it would not restart for a changed password or user.
+  [ -n "${HATUI_RECORDED-}" ] || sed -i 's/ op-secure-digest="[^"]*"//' "$d/cib.xml" || return
+  head -c "$1" <&3 | cibadmin --patch --xml-pipe
 }
 # remove XPATH: removes all matches.
 remove() { cibadmin --delete-all --force --xpath "$1"; }
@@ -92,7 +111,7 @@ attribute() {
     resource) group=$id-meta_attributes ;;
     *) group=cib-bootstrap-options with='' ;;
   esac
-  cibadmin $how --scope $scope --xml-text \
+  cibadmin "$how" --scope "$scope" --xml-text \
     "<$element$with><$set id='$group'><nvpair id='$group-$3' name='$3' value='$4'/></$set></$element>"
 }
 # forget RESOURCE NODE: removes failures.
@@ -106,19 +125,63 @@ forget() {
   remove "//node_state$of_node//lrm_resource$of_rsc/lrm_rsc_op[contains(@id,'_last_failure_')]" || return
   remove "//node_state$of_node//transient_attributes//nvpair[$of_name]"
 }
-# simulate COUNT WORD...: runs crm_simulate in the mode $how. Versions before 2.1.0 print no XML.
-simulate() {
-  count=$1
-  shift
-  case $how in
-    simulate) run $((count + 7)) crm_simulate --simulate --xml-file "$d/cib.xml" --save-output "$d/next.xml" --output-as=xml "$@" ;;
-    run) run $((count + 5)) crm_simulate --run --xml-file "$d/cib.xml" --output-as=xml "$@" ;;
-    text) run $((count + 4)) crm_simulate --run --xml-file "$d/cib.xml" "$@" ;;
+# scheduler WORD...: runs crm_simulate in the mode $how. Versions before 2.1.0 print no XML.
+scheduler() {
+  # The dates of rules are in the local time of the node.
+  [ -n "${CIB_file-}" ] || unset TZ
+  [ -z "$graph" ] || set -- "$@" --save-dotfile "$d/graph"
+  # A long first stage in a large cluster must leave time for `--run`, which still gives its plan.
+  # shellcheck disable=SC3045
+  if [ "$how,$is_last" = simulate,no ] && is_large; then ulimit -t 20; fi
+  case $how,$is_last in
+    simulate,yes) exec crm_simulate --simulate --xml-file "$d/cib.xml" --output-as=xml "$@" ;;
+    simulate,no) exec crm_simulate --simulate --xml-file "$d/cib.xml" --save-output "$d/next.xml" --output-as=xml "$@" ;;
+    text,*) exec crm_simulate --run --xml-file "$d/cib.xml" "$@" ;;
+    *) exec crm_simulate --run --xml-file "$d/cib.xml" --output-as=xml "$@" ;;
   esac
 }
+# plan COUNT WORD... ITEM...
+plan() {
+  count=$1
+  shift
+  # `--simulate` also prints the resulting state, but some versions abort on it. `--run` then works.
+  modes='simulate run text' is_last=no
+  if [ "$count" = $# ]; then
+    is_last=yes
+    if [ -n "$brief" ] || is_large; then modes='brief text'; fi
+  fi
+  for how in $modes; do
+    output=$(run $((count + 1)) scheduler "$@" 2>"$d/err" </dev/null)
+    rc=$?
+    [ $rc != 0 ] || break
+  done
+  if [ $rc != 0 ]; then
+    report "plan n=$n how=$how rc=$rc"
+    leave failed
+  fi
+  if [ "$how,$is_last" = simulate,no ]; then
+    # Without a written result, a later simulation cannot start from it.
+    if [ -s "$d/next.xml" ]; then mv "$d/next.xml" "$d/cib.xml"; else how=run; fi
+  fi
+  frame "plan n=$n how=$how rc=0" "$output"
+  [ -z "$graph" ] || frame graph "$(cat "$d/graph")"
+  graph=
+}
+# The copy up to its status, without the values that can be secret. Pacemaker writes one element per line.
+masked_configuration() {
+  masks='/<instance_attributes[^>]*[^\/]>/,/<\/instance_attributes>/s/ value="[^"]*"/ value="****"/g
+/<recipient /s/ value="[^"]*"/ value="****"/g
+s/ (description|options|run-command)="[^"]*"//g'
+  # A recorded CIB comes from hatui, and can have any layout.
+  [ -z "${HATUI_RECORDED-}" ] || masks=
+  before_status "$d/cib.xml" '</cib>' | sed -E "$masks"
+}
 
-say "hello v=1 node=$(uname -n)"
-if [ "$sudo" = sudo ]; then
+read -r host </proc/sys/kernel/hostname
+say "hello v=1 node=$host"
+if [ -n "${HATUI_RECORDED-}" ]; then
+  cat "$CIB_file" >"$d/cib.xml" 2>"$d/err"
+elif [ "$sudo" = sudo ]; then
   sudo -n /usr/sbin/cibadmin -Q >"$d/cib.xml" 2>"$d/err" </dev/null
 else
   cibadmin -Q >"$d/cib.xml" 2>"$d/err" </dev/null
@@ -134,21 +197,12 @@ if [ "${1-}" = stored ]; then
   fi
 fi
 if [ $rc != 0 ]; then
-  head -c 2000 "$d/err" >"$d/out"
-  frame "cib rc=$rc" "$d/out"
+  report "cib rc=$rc"
   leave failed
 fi
-sed -nE '/<cib /{s/>$/\/>/;p;q;}' "$d/cib.xml" >"$d/out"
-frame 'cib rc=0' "$d/out"
-# Empty sets of meta attributes have no end tag, and must not start a range.
-sed -nE '/<resources[ >]/,/<\/resources>/{
-/<\/?(resources|primitive|group|clone|master|bundle|template|op)[ >\/]/p
-/<meta_attributes[^>]*[^\/]>/,/<\/meta_attributes>/p
-}
-/<(op|rsc)_defaults[^>]*[^\/]>|<(op|rsc)_defaults>/,/<\/(op|rsc)_defaults>/p' "$d/cib.xml" >"$d/out"
-frame skeleton "$d/out"
+frame 'cib rc=0' "$(masked_configuration)"
 
-n=0
+n=0 graph='' brief=''
 while [ $# -gt 0 ]; do
   n=$((n + 1)) item=$1
   shift
@@ -163,7 +217,7 @@ while [ $# -gt 0 ]; do
     set)
       [ $# -ge 4 ] || refuse set
       for word in "$1" "$2" "$3" "$4"; do named "$word"; done
-      change attribute "$1" "$2" "$3" "$4"
+      change without_status attribute "$1" "$2" "$3" "$4"
       shift 4
       ;;
     unset)
@@ -196,27 +250,19 @@ while [ $# -gt 0 ]; do
       change cibadmin --modify --xml-text "<cib have-quorum='1'>$1</cib>"
       shift
       ;;
+    patch)
+      case ${1-} in ''|*[!0-9]*) refuse patch ;; esac
+      change apply_patch "$1"
+      shift
+      ;;
+    brief) brief=yes ;;
+    graph) graph=yes ;;
     plan)
       counted "$@"
-      # `--simulate` also prints the resulting state, but some versions abort on it. `--run` then works.
-      for how in simulate run text; do
-        rm -f "$d/next.xml"
-        (simulate "$@") >"$d/out" 2>"$d/err" </dev/null
-        rc=$?
-        [ $rc != 0 ] || break
-      done
+      plan "$@"
       shift "$(($1 + 1))"
-      if [ $rc != 0 ]; then
-        head -c 2000 "$d/err" >"$d/out"
-        frame "plan n=$n how=$how rc=$rc" "$d/out"
-        leave failed
-      fi
-      # Without a written result, a later simulation cannot start from it.
-      if [ $how = simulate ] && [ ! -s "$d/next.xml" ]; then how=run; fi
-      frame "plan n=$n how=$how rc=0" "$d/out"
-      if [ $how = simulate ]; then mv "$d/next.xml" "$d/cib.xml"; fi
       ;;
     *) refuse "$item" ;;
   esac
 done
-leave done
+leave "done"

@@ -105,6 +105,22 @@ impl Matrix {
         }
     }
 
+    /// The input for the first question while the initial query is pending, if it does not depend on that.
+    pub(crate) fn first_input(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
+        let first = self.rows.first().filter(|_| self.pending == Some(PendingQuestion::Baseline))?;
+        match first.question.method(situation, &Skeleton::default()) {
+            AnswerMethod::Simulated(steps) => Some(steps),
+            AnswerMethod::Known(_) => None,
+        }
+    }
+
+    /// Takes the answer to [`Self::first_input`].
+    pub(crate) fn first_answered(&mut self, previewed: PreviewOutput, situation: Situation<'_>) {
+        let pending = self.pending.replace(PendingQuestion::Row(0));
+        self.answered(previewed, situation);
+        self.pending = pending;
+    }
+
     /// Whether an open question needs a node.
     pub fn needs_a_node(&self) -> bool {
         let mut open = self.rows.iter().filter(|row| row.answer.is_none());

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::{Item, NodeName, NodeState, PreviewOutput, Primitive, ResourceId, Role, Text};
+use crate::model::{Item, NodeName, NodeState, PreviewOutput, Primitive, ResourceId, Role, Simulation, Text};
 use crate::wire::Stamp;
 
 /// More answers than one plan needs.
@@ -54,8 +54,7 @@ impl Forecast {
         if let Some(why) = output.failed {
             return Err(why);
         }
-        let actions = output.simulations.iter().flat_map(|simulation| &simulation.nodes);
-        let fenced = actions.filter(|(_, task, _)| task.starts_with("Fence")).map(|(node, ..)| node.clone()).collect();
+        let fenced = output.simulations.iter().flat_map(Simulation::fenced_nodes).cloned().collect();
         let after =
             output.simulations.pop().and_then(|last| last.after).ok_or("crm_simulate printed no resulting state")?;
         Ok(Self { resources: after.resources, fenced })
