@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
 use super::context::AppContext;
-use super::{Audit, CommandLine, Effect, NodeJob};
+use super::{App, Audit, CommandLine, Effect, NodeJob};
 use crate::action::JournalEntry;
 use crate::model::{PreviewOutput, Text};
 use crate::observe::{PREVIEW_LIMIT, read_preview};
@@ -23,6 +23,8 @@ pub(super) struct Runs {
     pub(super) log: VecDeque<(Stamp, CommandLine)>,
     running: BTreeMap<RunId, RunningCommand>,
     last_id: u64,
+    /// The timeout that the user has given for queries and previews.
+    query_limit: Option<Duration>,
     /// The journal entry to write before the next change.
     pub(super) pending_entry: Option<JournalEntry>,
 }
@@ -65,7 +67,23 @@ impl CommandResult {
     }
 }
 
+impl App {
+    /// Replaces the timeouts of queries and previews.
+    pub(crate) fn limit_queries(&mut self, limit: Option<Duration>) {
+        self.context.runs.query_limit = limit;
+    }
+
+    pub(crate) fn query_limit(&self) -> Option<Duration> {
+        self.context.runs.query_limit
+    }
+}
+
 impl AppContext {
+    /// The timeout of a preview.
+    pub(super) fn preview_limit(&self) -> Duration {
+        self.runs.query_limit.unwrap_or(PREVIEW_LIMIT)
+    }
+
     /// Runs the preview program with these arguments, for a query.
     pub(super) fn run_preview(&mut self, node: NodeKey, args: Vec<String>) -> RunId {
         self.run_query(node, NodeJob::Preview(args), PREVIEW_LIMIT)
@@ -73,7 +91,7 @@ impl AppContext {
 
     /// Runs a command that changes nothing, for a query.
     pub(super) fn run_query(&mut self, node: NodeKey, job: NodeJob, deadline: Duration) -> RunId {
-        self.start(node, job, deadline, false, None)
+        self.start(node, job, self.runs.query_limit.unwrap_or(deadline), false, None)
     }
 
     /// Runs a command that changes nothing, and that an action waits for.

@@ -9,6 +9,7 @@ use crate::error::UserError;
 use crate::model::Verdict;
 use crate::report::check::{self, CheckOptions};
 use crate::report::exit_code;
+use crate::runtime::reader::ReadMode;
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, headless};
 
@@ -17,7 +18,8 @@ pub(super) async fn check(context: &Context, args: &CheckArgs) -> Result<ExitCod
     let started = clock.now();
     let mut context = context.clone();
     context.options.node.extend_from_slice(&args.hostname);
-    let session = headless::read_within(timeout, context.monitoring(&args.common, StateDir::nowhere())).await?;
+    let session =
+        headless::read_within(timeout, context.monitoring(&args.common, StateDir::nowhere(), ReadMode::Once)).await?;
     let options = CheckOptions {
         if_unreachable: match args.unreachable {
             UnreachableState::Critical => Verdict::Critical,

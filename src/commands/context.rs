@@ -19,6 +19,7 @@ use crate::runtime::headless::HeadlessSession;
 use crate::runtime::history::PastCluster;
 use crate::runtime::node_task::MonitoredNode;
 use crate::runtime::provision::ProgressLines;
+use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, Selection, read_config, select};
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir};
@@ -142,7 +143,7 @@ impl Context {
         let Some(path) = &self.extras.from else { return self.cluster_in(&self.config()?).await };
         let history = Arc::new(history::from_file(self, path, Period::default())?);
         let PastCluster { app, node, clock } =
-            PastCluster::open(&history, history.states.len().saturating_sub(1), None).await?;
+            PastCluster::open(&history, history.states.len().saturating_sub(1), None, self.given_wait()).await?;
         let state =
             app.recorded_file().zip(app.recorded_moment()).map(|(file, at)| format!("recorded state: {file}, {at}"));
         for note in history.unread.iter().map(ToString::to_string).chain(state) {
@@ -181,7 +182,11 @@ impl Context {
         let (context, config) = (self.clone(), Arc::new(self.config()?));
         Ok(Fleet::new(config.clusters.keys().cloned().collect(), wait, move |name| {
             let (context, config) = (context.with_cluster(name), Arc::clone(&config));
-            Box::pin(async move { Ok(context.cluster_in(&config).await?.watch(StateDir::nowhere())) })
+            Box::pin(async move {
+                let mut selected = context.cluster_in(&config).await?;
+                selected.app.limit_queries(context.given_wait());
+                Ok(selected.read(StateDir::nowhere(), ReadMode::Once))
+            })
         }))
     }
 
@@ -190,6 +195,7 @@ impl Context {
         &self,
         args: &MonitoringArgs,
         state: StateDir,
+        mode: ReadMode,
     ) -> Result<HeadlessSession, UserError> {
         let ignored = ignore::patterns(&args.ignore)?;
         let mut selected = match &args.demo {
@@ -197,7 +203,7 @@ impl Context {
             None => self.cluster().await?,
         };
         selected.app.ignore(ignored);
-        Ok(selected.watch(state))
+        Ok(selected.read(state, mode))
     }
 
     /// A simulated cluster. Its clock stops while the machine is suspended.
@@ -231,14 +237,39 @@ impl Context {
 
     /// A session without a screen, after the first data of all nodes. With `changes`, it may change the cluster.
     pub(super) async fn session(&self, args: &QueryArgs, changes: bool) -> Result<HeadlessSession, UserError> {
-        let SelectedCluster { app, selection, clock, .. } = self.cluster_or_scenario(args.demo.as_deref()).await?;
+        self.open_session(args, changes, ReadMode::Watch).await
+    }
+
+    /// Such a session for one answer: it does not follow the changes of the cluster.
+    pub(super) async fn single_reading(&self, args: &QueryArgs) -> Result<HeadlessSession, UserError> {
+        self.open_session(args, false, ReadMode::Once).await
+    }
+
+    /// The limit of `--wait`, if it was given.
+    fn given_wait(&self) -> Option<Duration> {
+        self.extras.wait.map(Duration::from_secs)
+    }
+
+    async fn open_session(
+        &self,
+        args: &QueryArgs,
+        changes: bool,
+        mode: ReadMode,
+    ) -> Result<HeadlessSession, UserError> {
+        let SelectedCluster { mut app, selection, clock, .. } = self.cluster_or_scenario(args.demo.as_deref()).await?;
+        // `plan --from` changes a copy of a file, and the transport of a file starts nothing else.
+        let is_on_file = changes && app.live().is_recorded();
+        if is_on_file {
+            app = app.read_only(self.options.read_only);
+        }
         if changes && app.is_read_only() {
             let hint = "remove --read-only, or `read-only` from clusters.toml";
             return Err(UserError::usage("actions are disabled: the cluster is read-only", hint));
         }
         // A command that changes nothing needs no journal.
-        let state = if changes { self.state(args.demo.is_some())? } else { StateDir::nowhere() };
-        let mut session = HeadlessSession::start(app, selection.nodes, clock, state);
+        let state = if changes { self.state(args.demo.is_some() || is_on_file)? } else { StateDir::nowhere() };
+        app.limit_queries(self.given_wait());
+        let mut session = HeadlessSession::start_with(app, selection.nodes, clock, state, mode);
         session.gather(Duration::from_secs(args.wait)).await;
         Ok(session)
     }
@@ -265,8 +296,8 @@ impl Context {
 
 impl SelectedCluster {
     /// Starts a session without a screen that can change nothing.
-    fn watch(self, state: StateDir) -> HeadlessSession {
-        HeadlessSession::start(self.app.read_only(true), self.selection.nodes, self.clock, state)
+    fn read(self, state: StateDir, mode: ReadMode) -> HeadlessSession {
+        HeadlessSession::start_with(self.app.read_only(true), self.selection.nodes, self.clock, state, mode)
     }
 
     fn new(source: ClusterKind, selection: Selection, clock: Clock, demo: Option<SimulatedCluster>) -> Self {

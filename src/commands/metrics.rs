@@ -9,6 +9,7 @@ use crate::cli::MetricsArgs;
 use crate::error::UserError;
 use crate::report::metrics::{self, FIRST_LINE};
 use crate::runtime::headless::{self, HeadlessSession, StepResult};
+use crate::runtime::reader::ReadMode;
 use crate::runtime::user_file;
 
 pub(super) async fn metrics(context: &Context, args: &MetricsArgs) -> Result<ExitCode, UserError> {
@@ -18,7 +19,8 @@ pub(super) async fn metrics(context: &Context, args: &MetricsArgs) -> Result<Exi
     // Without a state directory, only the downtimes of earlier sessions are missing.
     let state = context.state(args.common.demo.is_some()).unwrap_or_default();
     let timeout = Duration::from_secs(args.common.timeout);
-    let mut session = headless::read_within(timeout, context.monitoring(&args.common, state)).await?;
+    let mode = if args.file.is_some() && !args.once { ReadMode::Watch } else { ReadMode::Once };
+    let mut session = headless::read_within(timeout, context.monitoring(&args.common, state, mode)).await?;
     ignore::note_mistyped_subjects(session.app.situation());
     // The label must not depend on data of the nodes, which is missing when the alerts are needed.
     let given = session.app.given_title().map(ToString::to_string).or_else(|| first_host(context));

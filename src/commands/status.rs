@@ -13,9 +13,19 @@ use crate::report::{self, TextOptions};
 
 /// Prints the status as text, as JSON or, with `line`, as one line. The verdict determines the exit code.
 pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<ExitCode, UserError> {
-    let mut session = context.session(args, false).await?;
+    let mut session = context.single_reading(args).await?;
     session.settle().await;
     session.check(CheckScope::Failover).await;
+    if context.extras.validate {
+        if session.app.is_read_only() {
+            session.stop().await;
+            let message = "--validate refused: read-only, and an agent's check can create files";
+            return Err(UserError::usage(message, "leave out --validate, or --read-only and --from"));
+        }
+        let effects = session.app.validate_standbys();
+        session.perform(effects);
+        session.check(CheckScope::Failover).await;
+    }
     let (app, cluster) = (&session.app, session.app.live());
     let title = app.title().map(Text::as_str);
     let simulated = args.demo.is_some();

@@ -62,11 +62,16 @@ pub fn watch_argv(feed: Feed, nonce: &Nonce, options: FeedOptions) -> Argv {
         Feed::Drbd => watcher!("watch/drbd.sh"),
         Feed::Corosync => watcher!("watch/corosync.sh"),
     };
+    feed_program(script, feed.word(), nonce, options)
+}
+
+/// The command for a text that begins with `start.sh`.
+pub(super) fn feed_program(script: &'static str, feed: &str, nonce: &Nonce, options: FeedOptions) -> Argv {
     let sudo = if options.sudo { "sudo" } else { "-" };
     let mode = if options.headers_only { "header" } else { "document" };
     let intervals = format!("20,{},{}", options.limit_s.unwrap_or(15), options.slow_s.unwrap_or(10));
     let rest = (script.len() - START.len()).to_string();
-    let args = [nonce.as_str(), feed.word(), sudo, mode, &intervals, &rest];
+    let args = [nonce.as_str(), feed, sudo, mode, &intervals, &rest];
     program(tool_path("sh"), "hatui-watch", START.len(), script).args(args)
 }
 
@@ -98,9 +103,13 @@ pub fn tool_argv(tool: &Argv, sudo: bool) -> Argv {
     let arguments = tool.arguments().iter().cloned();
     if sudo {
         let folder = if ["systemctl", "env", "mv", "sed", "sh"].contains(&tool.program()) { "" } else { "/usr/sbin/" };
-        return tool_path("sudo").arg("-n").arg(format!("{folder}{}", tool.program())).args(arguments);
+        return tool_path("sudo")
+            .arg("-n")
+            .arg(format!("{folder}{}", tool.program()))
+            .args(arguments)
+            .with_payload(tool.payload());
     }
-    tool_path(tool.program()).args(arguments)
+    tool_path(tool.program()).args(arguments).with_payload(tool.payload())
 }
 
 /// The keepalive for a watcher, and its interval.

@@ -4,7 +4,8 @@ use core::time::Duration;
 use std::io::Write as _;
 
 use tokio::sync::mpsc;
-use tokio::time::{Interval, MissedTickBehavior, interval, timeout, timeout_at};
+use tokio::task::{JoinHandle, spawn_blocking};
+use tokio::time::{Interval, MissedTickBehavior, interval, sleep_until, timeout, timeout_at};
 
 use super::clock::{Clock, instant};
 use super::effects::perform;
@@ -12,9 +13,12 @@ use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::node_task::MonitoredNode;
 use super::once;
+use super::reader::ReadMode;
 use super::state::StateDir;
+use crate::action::editing::{LocalAnswer, LocalQuestion};
 use crate::app::{App, CheckScope, Effect, Event};
 use crate::error::UserError;
+use crate::transport::Transport;
 
 /// The timeout for reading the journal and the times from disk.
 const STATE_READ_TIMEOUT: Duration = Duration::from_secs(2);
@@ -22,7 +26,13 @@ const STATE_READ_TIMEOUT: Duration = Duration::from_secs(2);
 /// The longest wait for findings. Most need 3 s or less.
 const SETTLE_TIMEOUT: Duration = Duration::from_millis(3500);
 
-/// The longest wait for the check of fencing and failover.
+/// How often nodes without watchers are read again while another node is late.
+const REREAD_WAITING: Duration = Duration::from_secs(3);
+
+/// How often they are read again while a problem may still pass.
+const REREAD_SETTLING: Duration = Duration::from_millis(500);
+
+/// The longest wait for the next answer in the check of fencing and failover.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The part of a time limit that is kept for closing the connections.
@@ -58,7 +68,23 @@ pub(crate) enum StepResult {
 impl HeadlessSession {
     /// Starts to connect.
     pub(crate) fn start(app: App, nodes: Vec<MonitoredNode>, clock: Clock, state: StateDir) -> Self {
-        let (pool, _, events) = NodePool::start(nodes, clock);
+        Self::start_with(app, nodes, clock, state, ReadMode::Watch)
+    }
+
+    /// Starts to connect. Simulated and recorded nodes always have watchers, which cost nothing there.
+    pub(crate) fn start_with(
+        mut app: App,
+        nodes: Vec<MonitoredNode>,
+        clock: Clock,
+        state: StateDir,
+        mode: ReadMode,
+    ) -> Self {
+        let is_real = nodes.iter().all(|node| matches!(node.transport, Transport::Ssh(_) | Transport::Local));
+        let mode = if is_real { mode } else { ReadMode::Watch };
+        if mode == ReadMode::Once {
+            app.check_with_readers();
+        }
+        let (pool, _, events) = NodePool::start_with(nodes, clock, mode);
         let mut tick = interval(Duration::from_millis(500));
         tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
         Self { app, pool, events, clock, state, interrupts: None, tick, quit: false }
@@ -72,29 +98,60 @@ impl HeadlessSession {
                 let _ = writeln!(std::io::stderr(), "hatui: {warning}");
             }
         }
+        self.wait_for_data(wait).await;
+    }
+
+    async fn wait_for_data(&mut self, wait: Duration) {
         let Self { app, pool, events, clock, state, .. } = self;
-        once::gather(app, events, *clock, wait, |effect| perform(effect, pool, state).ok().flatten()).await;
+        let end = instant() + wait;
+        loop {
+            let slice = REREAD_WAITING.min(end - instant());
+            once::gather(app, events, *clock, slice, |effect| perform(effect, pool, state).ok().flatten()).await;
+            if once::is_complete(app) || instant() >= end {
+                break;
+            }
+            pool.read_again();
+        }
         self.send(Event::Tick);
     }
 
     /// Waits until each problem is a finding or has passed, at most [`SETTLE_TIMEOUT`]: the state may be read only once.
     pub(crate) async fn settle(&mut self) {
-        self.wait_while(SETTLE_TIMEOUT, |app| app.live().is_settling()).await;
+        let end = instant() + SETTLE_TIMEOUT;
+        while self.app.live().is_settling() && instant() < end {
+            self.pool.read_again();
+            self.wait_while(REREAD_SETTLING.min(end - instant()), |app| app.live().is_settling()).await;
+        }
     }
 
-    /// Checks this once, for at most [`CHECK_TIMEOUT`].
+    /// Checks this once: within the limit of `--wait`, or else for as long as answers arrive.
     pub(crate) async fn check(&mut self, scope: CheckScope) {
         let effects = self.app.check(scope);
         self.perform(effects);
-        self.wait_while(CHECK_TIMEOUT, App::is_checking).await;
+        let given = self.app.query_limit();
+        let limit = given.unwrap_or(CHECK_TIMEOUT);
+        while self.app.is_checking() {
+            let open = self.app.open_checks();
+            self.wait_while(limit, |app| app.is_checking() && (given.is_some() || app.open_checks() >= open)).await;
+            if given.is_some() || self.app.open_checks() >= open {
+                return self.time_out_check(limit);
+            }
+        }
     }
 
-    pub(super) async fn wait_while(&mut self, limit: Duration, is_open: impl Fn(&App) -> bool) {
+    fn time_out_check(&mut self, limit: Duration) {
+        let effects = self.app.time_out_check(limit);
+        self.perform(effects);
+    }
+
+    pub(crate) async fn wait_while(&mut self, limit: Duration, is_open: impl Fn(&App) -> bool) {
         let end = instant() + limit;
         while is_open(&self.app) && instant() < end {
             let event = tokio::select! {
                 event = self.events.recv() => event,
-                _ = self.tick.tick() => Some(Event::Tick),
+                // Each tick rebuilds the state, so their cost during a simulation would grow with the square of the cluster.
+                _ = self.tick.tick(), if self.app.open_checks() == 0 => Some(Event::Tick),
+                () = sleep_until(end) => Some(Event::Tick),
             };
             let Some(event) = event else { return };
             self.send(event);
@@ -120,6 +177,12 @@ impl HeadlessSession {
         let Some(event) = event else { return StepResult::Ended };
         self.send(event);
         StepResult::Handled
+    }
+
+    /// Reads what a change of the configuration needs from this machine.
+    pub(crate) fn read_for_edit(&self, question: LocalQuestion) -> JoinHandle<LocalAnswer> {
+        let state = self.state.clone();
+        spawn_blocking(move || super::edit_input::answer(&question, &state))
     }
 
     /// Passes an event to the app and performs the effects.
@@ -164,15 +227,18 @@ pub(crate) async fn read_within(
             "name the nodes with --node",
         )
     })??;
-    // A dead node can use up the whole time: the others are checked meanwhile.
-    let effects = session.app.check(CheckScope::Failover);
-    session.perform(effects);
     let reading = async {
-        session.gather(limit).await;
+        // A dead node can use up the whole time, so the check of the others waits only for a part of it.
+        session.gather(limit / 4).await;
+        let effects = session.app.check(CheckScope::Failover);
+        session.perform(effects);
+        session.wait_for_data(limit).await;
         session.settle().await;
-        session.check(CheckScope::Failover).await;
+        session.wait_while(limit, App::is_checking).await;
     };
-    let _ = timeout_at(end, reading).await;
+    if timeout_at(end, reading).await.is_err() {
+        session.time_out_check(limit);
+    }
     session.send(Event::Tick);
     Ok(session)
 }
@@ -188,7 +254,33 @@ async fn next_interrupt(interrupts: &mut Option<Interrupts>) -> Interrupt {
 mod tests {
     use super::*;
     use crate::app::ClusterKind;
-    use crate::wire::Stamp;
+    use crate::observe::FeedOptions;
+    use crate::sim::{Scenario, Sim};
+    use crate::transport::SimulatedCluster;
+    use crate::wire::{NodeKey, Stamp};
+
+    #[tokio::test(start_paused = true)]
+    async fn check_obeys_the_given_limit_and_says_that_it_timed_out() {
+        let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
+        let scenario = Scenario::named("two-nodes").unwrap();
+        let demo = SimulatedCluster::new(Sim::new(&scenario, 7, clock.now()), move || clock.now());
+        let keys = ["ha-node-1", "ha-node-2"].map(NodeKey::new);
+        let mut app = App::new(ClusterKind::Real, None, &keys, clock.now());
+        let limit = Duration::from_millis(20);
+        app.limit_queries(Some(limit));
+        let nodes = keys.map(|key| MonitoredNode {
+            transport: Transport::Simulated(demo.clone(), key.clone()),
+            key,
+            options: FeedOptions::default(),
+        });
+        let mut session = HeadlessSession::start(app, nodes.into(), clock, StateDir::nowhere());
+        session.gather(Duration::from_secs(10)).await;
+        let began = instant();
+        session.check(CheckScope::Failover).await;
+        assert!(instant() - began < 2 * limit);
+        let report = crate::report::json(session.app.live(), None, true, session.app.now());
+        assert!(report.contains("no simulation: timed out"), "{report}");
+    }
 
     #[tokio::test(start_paused = true)]
     async fn session_ends_when_app_quits() {

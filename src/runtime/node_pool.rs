@@ -19,7 +19,6 @@ use crate::action::preview::PROGRAM;
 use crate::app::{Event, NodeJob};
 use crate::observe::{
     FeedOptions, copies_argv, errors_without_secrets, files_argv, logs_argv, preview_argv_within, stored, tool_argv,
-   
 };
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
@@ -161,12 +160,15 @@ impl NodePool {
         let (argv, lane, nonce) = match job {
             NodeJob::Ask(program) if !program.input().is_empty() => (program, query_lane, None),
             NodeJob::Ask(steps) if steps.program() == NodeJob::PREVIEW => {
-                let argv = preview_argv_within(limit, PROGRAM, &new_nonce, sudo, steps.arguments()).with_payload(steps.payload());
+                let argv = preview_argv_within(limit, PROGRAM, &new_nonce, sudo, steps.arguments())
+                    .with_payload(steps.payload());
                 (argv, query_lane, Some(new_nonce))
             }
             NodeJob::Ask(argv) => (tool_argv(&argv, sudo), query_lane, None),
             NodeJob::Change(argv) => (tool_argv(&argv, sudo), Lane::Action, None),
-            NodeJob::Preview(args) => (preview_argv_within(limit, PROGRAM, &new_nonce, sudo, &args), query_lane, Some(new_nonce)),
+            NodeJob::Preview(args) => {
+                (preview_argv_within(limit, PROGRAM, &new_nonce, sudo, &args), query_lane, Some(new_nonce))
+            }
             NodeJob::Logs => (logs_argv(&new_nonce), query_lane, Some(new_nonce)),
             NodeJob::Copies(name) => (copies_argv(&new_nonce, sudo, &name), query_lane, Some(new_nonce)),
             NodeJob::Stored { with_peers } => (stored::argv(&new_nonce, sudo, with_peers), query_lane, Some(new_nonce)),

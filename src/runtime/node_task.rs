@@ -12,11 +12,12 @@ use std::collections::BTreeMap;
 use std::hash::{BuildHasher, Hasher};
 use std::sync::Arc;
 
-use tokio::sync::{Semaphore, mpsc, watch};
+use tokio::sync::{Notify, Semaphore, mpsc, watch};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::backoff::{REFUSED_PAUSE, pause};
 use super::clock::{Clock, instant};
+use super::reader::NodeReader;
 use super::runs::RunRequest;
 use crate::app::{CommandLine, Event};
 use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text};
@@ -28,6 +29,9 @@ pub use crate::compat::runtime_node_task::*;
 
 /// The timeout of a connection attempt.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// The timeout for opening the channel of a watcher.
+pub(super) const START_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The most connections that are opened at the same time: sshd and jump hosts refuse more.
 pub const CONNECTING: usize = 5;
@@ -80,18 +84,38 @@ pub type EventSender = mpsc::Sender<Event>;
 pub async fn node_task(
     watched: MonitoredNode,
     events: EventSender,
-    mut orders: mpsc::Receiver<NodeOrder>,
-    mut stop: watch::Receiver<bool>,
+    orders: mpsc::Receiver<NodeOrder>,
+    stop: watch::Receiver<bool>,
     connecting: Arc<Semaphore>,
     clock: Clock,
 ) {
+    run_node(watched, events, orders, stop, TaskSetup { connecting, clock, read_again: None }).await;
+}
+
+/// What the tasks of all nodes share.
+#[derive(Debug, Clone)]
+pub(super) struct TaskSetup {
+    pub(super) connecting: Arc<Semaphore>,
+    pub(super) clock: Clock,
+    /// The signal for the readers; `None`: the nodes run watchers.
+    pub(super) read_again: Option<Arc<Notify>>,
+}
+
+pub(super) async fn run_node(
+    watched: MonitoredNode,
+    events: EventSender,
+    mut orders: mpsc::Receiver<NodeOrder>,
+    mut stop: watch::Receiver<bool>,
+    setup: TaskSetup,
+) {
+    let clock = setup.clock;
     let mut failures = 0;
     // Sent only once: during later attempts the cause of the failure stays visible.
     if events.send(Event::Contact(watched.key.clone(), Contact::Connecting)).await.is_err() {
         return;
     }
     loop {
-        let outcome = attempt(&watched, &events, &mut orders, &mut stop, &connecting, &mut failures, clock).await;
+        let outcome = attempt(&watched, &events, &mut orders, &mut stop, &setup, &mut failures).await;
         let (contact, wait) = match outcome {
             Disconnect::Closed => return,
             Disconnect::Failed(error) => {
@@ -123,11 +147,18 @@ async fn refuse_all(orders: &mut mpsc::Receiver<NodeOrder>) {
     core::future::pending::<()>().await;
 }
 
-enum Disconnect {
+pub(super) enum Disconnect {
     /// The app has ended, or the node task was stopped.
     Closed,
     /// The connection failed or was lost.
     Failed(ConnectionError),
+}
+
+impl Disconnect {
+    pub(super) fn silent(node: &NodeKey) -> Self {
+        let message = format!("closed after {} s without data", STREAM_DEADLINE.as_secs());
+        Self::Failed(connection_error(node.as_str(), &message))
+    }
 }
 
 /// Opens one connection and uses it until it ends.
@@ -136,13 +167,12 @@ async fn attempt(
     events: &EventSender,
     orders: &mut mpsc::Receiver<NodeOrder>,
     stop: &mut watch::Receiver<bool>,
-    connecting: &Semaphore,
+    setup: &TaskSetup,
     failures: &mut u32,
-    clock: Clock,
 ) -> Disconnect {
     let key = &watched.key;
     let connect = async {
-        let _turn = connecting.acquire().await;
+        let _turn = setup.connecting.acquire().await;
         watched.transport.connect(CONNECT_TIMEOUT).await
     };
     let connected = tokio::select! {
@@ -163,12 +193,12 @@ async fn attempt(
         running: BTreeMap::new(),
         last_data: instant(),
         failures,
-        clock,
+        clock: setup.clock,
     };
     let ended = tokio::select! {
         biased;
         _ = stop.wait_for(|stop| *stop) => Disconnect::Closed,
-        ended = feeds.run(orders) => ended,
+        ended = feeds.run(orders, setup.read_again.as_deref()) => ended,
     };
     drop(feeds);
     // Stops the ssh master and ends all running commands. The timeout keeps a dead connection from delaying the next one.
@@ -196,8 +226,14 @@ struct Watchers<'a> {
 }
 
 impl Watchers<'_> {
-    async fn run(&mut self, orders: &mut mpsc::Receiver<NodeOrder>) -> Disconnect {
+    async fn run(&mut self, orders: &mut mpsc::Receiver<NodeOrder>, read_again: Option<&Notify>) -> Disconnect {
         if let Err(ended) = self.send(Event::Contact(self.watched.key.clone(), Contact::Connected)).await {
+            return ended;
+        }
+        // The watchers take over from a reader that fails.
+        if let Some(again) = read_again
+            && let Err(ended) = NodeReader::new(self.watched, self.connection, self.events).run(orders, again).await
+        {
             return ended;
         }
         let now = instant();
@@ -228,8 +264,7 @@ impl Watchers<'_> {
                 }
                 () = sleep_until(next.min(silent)) => {
                     if instant() >= silent && self.running.values().any(|running| running.process.is_some()) {
-                        let message = format!("closed after {} s without data", STREAM_DEADLINE.as_secs());
-                        return Disconnect::Failed(connection_error(self.watched.key.as_str(), &message));
+                        return Disconnect::silent(&self.watched.key);
                     }
                 }
             }
@@ -257,7 +292,7 @@ impl Watchers<'_> {
         self.send(Event::FeedStarted { node: node.clone(), feed, nonce }).await?;
         let command = Text::from(format!("sh -c '…' hatui-watch {feed}"));
         self.send(Event::Logged(CommandLine { node, words: command, ended: None })).await?;
-        let started = timeout(Duration::from_secs(10), self.connection.start(&argv, Lane::Stream)).await;
+        let started = timeout(START_TIMEOUT, self.connection.start(&argv, Lane::Stream)).await;
         let now = instant();
         match started {
             Ok(Ok(process)) => {

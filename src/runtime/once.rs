@@ -8,7 +8,7 @@ use tokio::time::timeout_at;
 use super::clock::{Clock, instant};
 use super::effects::dispatch;
 use crate::app::{App, Effect, Event};
-use crate::model::{Contact, View};
+use crate::model::Contact;
 
 /// Processes events until the data is complete or `wait` is over. `perform` runs the effects.
 pub async fn gather(
@@ -20,11 +20,17 @@ pub async fn gather(
 ) {
     app.require_complete_data();
     let deadline = instant() + wait;
-    let is_connecting = |view: &View| view.contact.value == Contact::Connecting;
-    while app.live().views().values().any(is_connecting) || !app.live().incomplete_nodes().is_empty() {
+    while !is_complete(app) {
         let Ok(Some(event)) = timeout_at(deadline, events.recv()).await else { break };
         dispatch(app, event, clock, &mut perform);
     }
+}
+
+/// Whether each node has sent its data, or cannot be reached.
+pub(super) fn is_complete(app: &App) -> bool {
+    let cluster = app.live();
+    cluster.views().values().all(|view| view.contact.value != Contact::Connecting)
+        && cluster.incomplete_nodes().is_empty()
 }
 
 #[cfg(test)]

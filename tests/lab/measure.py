@@ -212,15 +212,17 @@ def measure_start(rounds):
 
 
 def measure_status(rounds: int) -> None:
-    """`hatui status` on all nodes, in turn with `crm_mon -1` over ssh and with the parts that it cannot do without."""
+    """`status`, `check` and `metrics` on all nodes, in turn with `crm_mon -1` over ssh and with the parts that they cannot do without."""
     ssh = ["ssh", "-F", CONFIG]
     # Each node sends its status, and simulates the loss of the next one.
     least = "crm_mon -1 --output-as=xml && crm_simulate -LS --output-as=xml --node-fail"
+    floor = "a login, crm_mon and crm_simulate on each node"
     at_once = {
         "ssh node crm_mon -1": [[*ssh, NODES[0], "crm_mon", "-1"]],
-        "a login, crm_mon and crm_simulate on each node": [[*ssh, node, least, NODES[at - 1]] for at, node in enumerate(NODES)],
-        "hatui status": [[HATUI, "--ssh-config", CONFIG, "status", *(word for node in NODES for word in ("-n", node))]],
+        floor: [[*ssh, node, least, NODES[at - 1]] for at, node in enumerate(NODES)],
     }
+    for name in ("status", "check", "metrics"):
+        at_once[f"hatui {name}"] = [[HATUI, "--ssh-config", CONFIG, name, "-n", ",".join(NODES)]]
     times: dict[str, list[float]] = {name: [] for name in at_once}
     for _ in range(rounds):
         for name, commands in at_once.items():
@@ -229,8 +231,8 @@ def measure_status(rounds: int) -> None:
             if any([process.wait() for process in started]):
                 raise SystemExit(f"{name} failed")
             times[name].append(time.time() - began)
-            time.sleep(0.5)
-    base = statistics.median(times["ssh node crm_mon -1"])
+            time.sleep(0.2)
+    base = statistics.median(times[floor])
     for name, values in times.items():
         tell(f"{name}: {statistics.median(values) / base:.2f}", values)
 

@@ -6,3 +6,4 @@ mod corosync;
 mod drbd;
 mod lifetime;
 mod pacemaker;
+mod reader;

@@ -10,11 +10,13 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::{ModelChange, NodeQuery};
 use crate::action::whatif::{self, AnswerReason};
 use crate::action::{Situation, native};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, Effect, NodeJob};
+use crate::model::equipment::Inspection;
 use crate::model::{
     CibVersion, Configuration, Failovers, FencePair, NodeName, NodeState, PacemakerStatus, PreviewOutput, Text,
     placements_of,
@@ -37,6 +39,9 @@ const RETRY: Duration = Duration::from_mins(1);
 /// The timeout of `stonith_admin --list`, which may log in to a device.
 const LIST_TIMEOUT: Duration = Duration::from_secs(20);
 
+/// How many simulations of a recorded state run at once.
+const RECORDED_AT_ONCE: usize = 2;
+
 const NOT_PERMITTED: &str = "no permission to read the whole configuration: see hatui sudoers --preview";
 
 /// What a session checks by itself.
@@ -55,7 +60,9 @@ pub enum CheckScope {
 /// The state of the check.
 #[derive(Debug, Default)]
 pub(super) struct FailoverCheck {
-    pub(super) scope: CheckScope,
+    /// Whether the session gives one answer. A node then gets all its lists at once, because its reader queues them, and the
+    /// scheduler only plans, which takes half the time.
+    has_readers: bool,
     running: Option<CheckRound>,
     /// The last complete round, and when it ended.
     last: Option<(CheckRound, Stamp)>,
@@ -87,6 +94,7 @@ struct RoundBasis {
 struct LiveInputs {
     reasons: Vec<AnswerReason>,
     configuration: Option<Arc<Configuration>>,
+    inspection: Arc<Inspection>,
 }
 
 /// The queries for one state of the cluster. A node gets one of each kind at a time.
@@ -94,6 +102,7 @@ struct LiveInputs {
 struct CheckRound {
     basis: RoundBasis,
     began: Stamp,
+    has_readers: bool,
     /// The latest status in which nodes and resources are as they were simulated.
     status: Arc<PacemakerStatus>,
     waiting_lists: Vec<FencePair>,
@@ -137,7 +146,7 @@ impl RoundBasis {
 impl CheckRound {
     fn start_queries(&mut self, denied: &DeniedQueries, context: &mut AppContext) {
         for pair in core::mem::take(&mut self.waiting_lists) {
-            if self.running_lists.values().any(|running| running.user == pair.user) {
+            if !self.has_readers && self.running_lists.values().any(|running| running.user == pair.user) {
                 self.waiting_lists.push(pair);
             } else if let Some(key) = context.situation().key_of(&pair.user) {
                 let job = NodeJob::Ask(native::fence_devices(&pair.target));
@@ -149,7 +158,10 @@ impl CheckRound {
         while let Some((key, on)) = self.free_node(denied, context)
             && let Some(lost) = self.waiting_losses.pop()
         {
-            let arguments = self.basis.losses.get(&lost).cloned().unwrap_or_default();
+            let mut arguments = self.basis.losses.get(&lost).cloned().unwrap_or_default();
+            if self.has_readers {
+                arguments.insert(0, "brief".to_owned());
+            }
             let is_on_helper = whatif::command_node(context.situation()).is_some_and(|(best, _)| best != key);
             self.running_losses.insert(context.run_preview(key, arguments), RunningLoss { lost, on, is_on_helper });
         }
@@ -162,18 +174,26 @@ impl CheckRound {
             let header = context.cluster.views().get(key).and_then(|view| view.cib.as_ref());
             header.map(|header| header.value.version) == context.cib()
         };
-        if busy.is_empty() {
+        // A recorded state has only one node, which is this host and serves no cluster.
+        if busy.is_empty() || (context.cluster.is_recorded() && busy.len() < RECORDED_AT_ONCE) {
             return whatif::command_node(context.situation());
         }
         let excluded: Vec<&NodeName> = busy.into_iter().chain(&denied.helpers).collect();
         context.situation().command_node(&excluded).filter(|(key, _)| has_same_cib(key))
     }
 
-    fn is_complete(&self) -> bool {
-        self.waiting_lists.is_empty()
-            && self.running_lists.is_empty()
-            && self.waiting_losses.is_empty()
-            && self.running_losses.is_empty()
+    fn open_queries(&self) -> usize {
+        self.waiting_lists.len() + self.running_lists.len() + self.waiting_losses.len() + self.running_losses.len()
+    }
+
+    fn time_out(&mut self, limit: Duration) {
+        let why = Text::from(format!("timed out: no answer within {} s", limit.as_secs()));
+        let running = core::mem::take(&mut self.running_losses).into_values().map(|running| running.lost);
+        for node in running.chain(self.waiting_losses.drain(..)) {
+            self.simulations.insert(node, PreviewOutput { failed: Some(why.clone()), ..PreviewOutput::default() });
+        }
+        self.waiting_lists.clear();
+        self.running_lists.clear();
     }
 
     /// Whether nodes and resources are still as they were simulated.
@@ -192,31 +212,6 @@ impl CheckRound {
 }
 
 impl FailoverCheck {
-    /// Starts what is due, and updates the answers. Returns whether they changed.
-    pub(super) fn poll(&mut self, context: &mut AppContext) -> bool {
-        if self.scope == CheckScope::Nothing {
-            return false;
-        }
-        if self.cib.map(|(version, _)| version) != context.cib() {
-            self.cib = context.cib().map(|version| (version, context.now));
-        }
-        let situation = context.situation();
-        if !situation.is_cluster_idle() || whatif::command_node(situation).is_none() {
-            self.running = None;
-        } else if self.running.is_none() && self.is_due(context) {
-            self.running = self.new_round(context);
-        }
-        if let Some(round) = &mut self.running {
-            round.start_queries(&self.denied, context);
-        }
-        if let Some(round) = self.running.take_if(|round| round.is_complete()) {
-            (self.last, self.derived_from) = (Some((round, context.now)), None);
-        }
-        let Some(failovers) = self.new_answers(context) else { return false };
-        let old = core::mem::replace(&mut context.cluster.readiness_mut().failovers, failovers);
-        old != context.cluster.readiness().failovers
-    }
-
     fn is_due(&self, context: &AppContext) -> bool {
         let Some((round, ended)) = &self.last else { return true };
         let age = context.now.since(*ended);
@@ -246,10 +241,11 @@ impl FailoverCheck {
                 .filter(move |user| *user != target)
                 .map(|user| FencePair { user: user.clone(), target: target.clone() })
         });
-        let simulates = self.scope == CheckScope::Failover && !self.denied.simulations;
+        let simulates = context.check_scope == CheckScope::Failover && !self.denied.simulations;
         let (waiting_lists, waiting_losses) = (pairs.collect(), nodes().rev().filter(|_| simulates).cloned().collect());
         Some(CheckRound {
             began: context.now,
+            has_readers: self.has_readers,
             status: context.cluster.state().status.clone()?,
             waiting_lists,
             running_lists: BTreeMap::new(),
@@ -262,7 +258,7 @@ impl FailoverCheck {
 
     /// The answers; `None`: they are as before.
     fn new_answers(&mut self, context: &AppContext) -> Option<Failovers> {
-        if self.scope != CheckScope::Failover {
+        if context.check_scope != CheckScope::Failover {
             return None;
         }
         if self.denied.simulations {
@@ -279,42 +275,13 @@ impl FailoverCheck {
         let inputs = LiveInputs {
             reasons: round.simulations.keys().flat_map(|node| whatif::live_reasons(situation, node)).collect(),
             configuration: context.cluster.readiness().configuration.clone(),
+            inspection: Arc::clone(&context.cluster.readiness().inspection),
         };
         if self.derived_from.as_ref() == Some(&inputs) {
             return None;
         }
         self.derived_from = Some(inputs);
         Some(derive(situation, &round.simulations))
-    }
-
-    /// Handles the end of a command. Returns whether it belonged to the check.
-    pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
-        let Some(round) = &mut self.running else { return false };
-        if let Some(pair) = round.running_lists.remove(&run) {
-            let listed = &mut context.cluster.readiness_mut().listed;
-            if ended.exit.success() {
-                listed.insert(pair, read_fence_devices(&ended.stdout));
-            } else {
-                listed.remove(&pair);
-                self.denied.lists |= is_denied(&ended.stderr);
-            }
-            round.waiting_lists.retain(|_| !self.denied.lists);
-            return true;
-        }
-        let Some(RunningLoss { lost: node, on, is_on_helper }) = round.running_losses.remove(&run) else {
-            return false;
-        };
-        let output = ended.preview_output();
-        let is_refused = output.failed.as_ref().is_some_and(|why| is_denied(why.as_bytes()));
-        if is_refused && is_on_helper {
-            self.denied.helpers.push(on);
-            round.waiting_losses.extend((!self.denied.simulations).then_some(node));
-            return true;
-        }
-        self.denied.simulations |= is_refused;
-        round.waiting_losses.retain(|_| !self.denied.simulations);
-        round.simulations.insert(node, output);
-        true
     }
 }
 
@@ -327,12 +294,89 @@ fn derive(situation: Situation<'_>, simulations: &BTreeMap<NodeName, PreviewOutp
     Failovers::Checked(simulations.iter().map(of_node).collect())
 }
 
+impl NodeQuery for FailoverCheck {
+    fn poll(&mut self, context: &mut AppContext) -> ModelChange {
+        if context.check_scope == CheckScope::Nothing {
+            return ModelChange::None;
+        }
+        if self.cib.map(|(version, _)| version) != context.cib() {
+            self.cib = context.cib().map(|version| (version, context.now));
+        }
+        let situation = context.situation();
+        if !situation.is_cluster_idle() || whatif::command_node(situation).is_none() {
+            self.running = None;
+        } else if self.running.is_none() && self.is_due(context) {
+            self.running = self.new_round(context);
+        }
+        if let Some(round) = &mut self.running {
+            round.start_queries(&self.denied, context);
+        }
+        if let Some(round) = self.running.take_if(|round| round.open_queries() == 0) {
+            (self.last, self.derived_from) = (Some((round, context.now)), None);
+        }
+        let Some(failovers) = self.new_answers(context) else { return ModelChange::None };
+        let old = core::mem::replace(&mut context.cluster.readiness_mut().failovers, failovers);
+        ModelChange::when(old != context.cluster.readiness().failovers)
+    }
+
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
+        let Some(round) = &mut self.running else { return ModelChange::None };
+        if let Some(pair) = round.running_lists.remove(&run) {
+            let listed = &mut context.cluster.readiness_mut().listed;
+            if ended.exit.success() {
+                listed.insert(pair, read_fence_devices(&ended.stdout));
+            } else {
+                listed.remove(&pair);
+                self.denied.lists |= is_denied(&ended.stderr);
+            }
+            round.waiting_lists.retain(|_| !self.denied.lists);
+            return ModelChange::Changed;
+        }
+        let Some(RunningLoss { lost: node, on, is_on_helper }) = round.running_losses.remove(&run) else {
+            return ModelChange::None;
+        };
+        let output = ended.preview_output();
+        let is_refused = output.failed.as_ref().is_some_and(|why| is_denied(why.as_bytes()));
+        if is_refused && is_on_helper {
+            self.denied.helpers.push(on);
+            round.waiting_losses.extend((!self.denied.simulations).then_some(node));
+            return ModelChange::Changed;
+        }
+        self.denied.simulations |= is_refused;
+        round.waiting_losses.retain(|_| !self.denied.simulations);
+        round.simulations.insert(node, output);
+        ModelChange::Changed
+    }
+
+    fn is_checking(&self) -> bool {
+        self.running.is_some()
+    }
+}
+
 impl App {
     /// Lets the session check this by itself from now on.
     #[doc(hidden)]
     pub fn check(&mut self, scope: CheckScope) -> Vec<Effect> {
-        self.queries.failover.scope = scope;
+        self.context.check_scope = scope;
         self.refresh();
+        self.take_effects()
+    }
+
+    pub(crate) fn check_with_readers(&mut self) {
+        self.queries.failover.has_readers = true;
+    }
+
+    /// The number of lists and simulations that the check still waits for.
+    pub(crate) fn open_checks(&self) -> usize {
+        self.queries.failover.running.as_ref().map_or(0, CheckRound::open_queries)
+    }
+
+    /// Ends the running round, if there is one, with the answers that it has.
+    pub(crate) fn time_out_check(&mut self, limit: Duration) -> Vec<Effect> {
+        if let Some(round) = &mut self.queries.failover.running {
+            round.time_out(limit);
+            self.refresh();
+        }
         self.take_effects()
     }
 
@@ -340,12 +384,7 @@ impl App {
     #[doc(hidden)]
     #[must_use]
     pub fn checking(mut self, scope: CheckScope) -> Self {
-        self.queries.failover.scope = scope;
+        self.context.check_scope = scope;
         self
-    }
-
-    /// Whether a query of the check runs.
-    pub(crate) fn is_checking(&self) -> bool {
-        self.queries.failover.running.is_some() || self.queries.fencing.is_reading()
     }
 }

@@ -162,14 +162,30 @@ handle() {
 }
 # For a line of the trigger.
 woken() { wake=1; }
-# The main loop. `step` does what is due. It is called again at $due, which it can set to an earlier time.
-watch() {
-  [ "$asked" = "$feed" ] || refuse feed
+make_folder() {
   for folder in /dev/shm /tmp ''; do
     [ -n "$folder" ] || refuse 'no folder for what tools print'
     folder=$folder/hatui-watch.$nonce
     ! mkdir -m 700 "$folder" 2>/dev/null || break
   done
+}
+greet() {
+  wake= fresh= key= root= most=$limit limit=3
+  clock; beat_at=$((now + 1000))
+  # One watcher of a node is enough to ask for its name.
+  out= rc=0 cut= kind=hello tool=crm_node
+  [ $feed != pacemaker ] || run_root hello crm_node -n
+  limit=$most node=${out%%"$nl"*}
+  case $node in *[!A-Za-z0-9._-]*) node= ;; esac
+  [ $rc = 0 ] || node=
+  read -r host </proc/sys/kernel/hostname
+  say "hello v=1 feed=$feed uid=$UID host=$host node=$node pid=$$"
+  report_cut
+}
+# The main loop. `step` does what is due. It is called again at $due, which it can set to an earlier time.
+watch() {
+  [ "$asked" = "$feed" ] || refuse feed
+  make_folder
   exec 3<&0 5>&1 </dev/null >/dev/null 2>&1
   trap end PIPE
   trap 'leave signal' TERM INT
@@ -182,17 +198,7 @@ watch() {
   heart >&6 5>&- 7>&- 8>&- &
   heart=$!
   exec 3<&-
-  wake= fresh= key= root= most=$limit limit=3
-  clock; beat_at=$((now + 1000))
-  # One watcher of a node is enough to ask for its name.
-  out= rc=0 cut= kind=hello tool=crm_node
-  [ $feed != pacemaker ] || run_root hello crm_node -n
-  limit=$most node=${out%%"$nl"*}
-  case $node in *[!A-Za-z0-9._-]*) node= ;; esac
-  [ $rc = 0 ] || node=
-  read -r host </proc/sys/kernel/hostname
-  say "hello v=1 feed=$feed uid=$UID host=$host node=$node pid=$$"
-  report_cut
+  greet
   beat_at=$((now + 180))
   start
   while :; do

@@ -28,11 +28,12 @@ units() {
   esac
   # Other users have no permission, and each attempt would add a line to a log.
   if [ "$UID" = 0 ]; then
-    run_optional units corosync-cmapctl -g runtime.config.totem.token
-    [ -z "$out" ] || text+="token ${out##*= }$nl"
-    run_optional units corosync-cmapctl nodelist.node.
+    run_optional units corosync-cmapctl runtime.config.totem.token nodelist.node.
     while IFS= read -r line; do
-      case $line in nodelist.node.*.nodeid\ *|nodelist.node.*_addr\ *) text+=$line$nl ;; esac
+      case $line in
+        runtime.config.totem.token\ *) text+="token ${line##*= }$nl" ;;
+        nodelist.node.*.nodeid\ *|nodelist.node.*_addr\ *) text+=$line$nl ;;
+      esac
     done </proc/self/fd/8
   fi
   units_at=$((now + slow * 6000))
@@ -81,11 +82,14 @@ links() {
     well= links_at=$((now + 200))
   fi
 }
-quorum() {
+votes() {
   run_root quorum corosync-quorumtool -s
   date=${out#*"${nl}Date:"}
   [ "$date" = "$out" ] || key="${out%%"${nl}Date:"*}$nl${date#*"$nl"}"
   give
+}
+quorum() {
+  votes
   run_root reach corosync-cfgtool -n
   give
   quorum_at=$((now + seldom))

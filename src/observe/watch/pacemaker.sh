@@ -72,6 +72,10 @@ rest() { resting=$((now + slow * 600)) dirty=1; }
 look() {
   dirty= sure=
   usage
+  ask_status
+  told $took
+}
+ask_status() {
   # shellcheck disable=SC2086
   run_root document crm_mon $mon
   case "$mon $rc $err" in
@@ -81,7 +85,6 @@ look() {
   esac
   lead=$took
   [ $rc = 0 ] || last_cib
-  told $took
 }
 # Reports whether the last CIB has the mark of `cluster stop`. A user who may not read the file gets what this watcher saw last.
 last_cib() {

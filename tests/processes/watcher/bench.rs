@@ -41,6 +41,7 @@ const COMMON: &str = include_str!("../../../src/observe/watch/common.sh");
 /// The standard input of the shell that `START` starts.
 fn script(feed: &str) -> String {
     let own = match feed {
+        "once" => &hatui::observe::reader::PROGRAM[START.len() + COMMON.len()..],
         "pacemaker" => include_str!("../../../src/observe/watch/pacemaker.sh"),
         "corosync" => include_str!("../../../src/observe/watch/corosync.sh"),
         _ => include_str!("../../../src/observe/watch/drbd.sh"),

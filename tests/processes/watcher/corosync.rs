@@ -29,7 +29,10 @@ fn healthy(node: &Node) {
 fn each_source_is_sent_on_change() {
     under_each_shell(|node| {
         healthy(node);
-        node.put("corosync-cmapctl.-g_runtime.config.totem.token.out", "runtime.config.totem.token (u32) = 1650\n");
+        node.put(
+            "corosync-cmapctl.runtime.config.totem.token_nodelist.node..out",
+            "runtime.config.totem.token (u32) = 1650\n",
+        );
         let watcher = node.watch("corosync");
         let units = watcher.nth("units", 1).text();
         assert!(units.starts_with("corosync Corosync Cluster Engine, version '3.1.7'\npacemakerd Pacemaker 2.1.5\n"));
