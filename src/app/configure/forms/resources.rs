@@ -204,9 +204,17 @@ fn update_members(group: &ConfigEntry, sheet: &mut FormSheet<'_>) {
     let wanted = ask_members(&present, sheet);
     let mut kept: Vec<String> = present.into_iter().map(str::to_owned).collect();
     let removed: Vec<String> = kept.extract_if(.., |member| !wanted.contains(member)).collect();
-    // Each member that is added goes to the end. Members are removed last, because a group vanishes with its last one.
-    let in_place = kept.iter().zip(&wanted).take_while(|(kept, wanted)| kept == wanted).count();
-    sheet.write_changes(&["resource", "group", "add", &group.key.id], wanted.into_iter().skip(in_place).collect());
+    let add = ["resource", "group", "add", group.key.id.as_str()];
+    if let Some(appended) = wanted.strip_prefix(kept.as_slice()) {
+        sheet.write_changes(&add, appended.to_vec());
+    } else if let Some((first, others)) = wanted.split_first() {
+        // pcs moves a member only beside another one.
+        if !kept.contains(first) {
+            sheet.write(&add, vec![first.clone()]);
+        }
+        sheet.write(&add, others.iter().cloned().chain(["--after".to_owned(), first.clone()]).collect());
+    }
+    // Members are removed last, because a group vanishes with its last one.
     sheet.write_changes(&["resource", "group", "remove", &group.key.id], removed);
 }
 
