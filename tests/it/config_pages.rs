@@ -187,6 +187,12 @@ async fn denied_sections_are_named() {
     expect(session, "E", "cannot read the configuration").await;
 }
 
+#[tokio::test(start_paused = true)]
+async fn a_search_can_be_typed_before_the_configuration_has_arrived() {
+    let session = &mut Session::start("two-nodes").await;
+    expect(session, "o/quorum\n", "no-quorum-policy = stop").await;
+}
+
 #[test]
 fn a_difference_names_only_what_is_written_differently() {
     let old = read_cib(EACH_ELEMENT.as_bytes()).unwrap();

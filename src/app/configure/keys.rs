@@ -13,11 +13,17 @@ impl App {
     pub(in crate::app) fn press_config(&mut self, key: Key) -> bool {
         self.config.waiting = None;
         self.config.is_submitted = false;
+        // A search can be typed before the configuration has arrived.
+        if let Some(ConfigPage::List(list)) = self.config.pages.last_mut()
+            && list.input.is_some()
+        {
+            list.type_search(key, self.config.listing.as_ref());
+            return true;
+        }
         let Some(listing) = self.config.listing.as_ref().filter(|_| !matches!(key, Key::Ctrl('l' | 'z'))) else {
             return false;
         };
         match self.config.pages.last_mut() {
-            Some(ConfigPage::List(list)) if list.input.is_some() => list.type_search(key, listing),
             Some(ConfigPage::List(_)) if key == Key::Delete => self.run_config_command(ConfigCommand::Delete),
             Some(ConfigPage::List(_)) | None => return false,
             Some(ConfigPage::Menu(menu)) => match menu.press(key, &self.context.cluster.agents) {

@@ -86,13 +86,15 @@ impl ListPage {
     }
 
     /// Handles a key of the search, which applies while it is typed.
-    pub(super) fn type_search(&mut self, key: Key, listing: &ConfigListing) {
+    pub(super) fn type_search(&mut self, key: Key, listing: Option<&ConfigListing>) {
         let Some(line) = &mut self.input else { return };
         line.press(key);
         let search = if key == Key::Esc { "" } else { line.text().trim() };
         if search != self.selection.search {
             search.clone_into(&mut self.selection.search);
-            self.fill(listing);
+            if let Some(listing) = listing {
+                self.fill(listing);
+            }
             self.cursor = self.best_match().unwrap_or(self.cursor);
         }
         match key {
