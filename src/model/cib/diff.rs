@@ -74,6 +74,6 @@ fn compare_children<'c>(old: CibElement<'c>, new: CibElement<'c>, found: &mut Ve
     found.extend(removed.into_iter().map(CibChange::Removed));
 }
 
-fn identity(element: CibElement<'_>) -> [&str; 2] {
-    [element.name(), element.attribute("id").unwrap_or_else(|| element.get("id-ref"))]
+fn identity(element: CibElement<'_>) -> [&str; 3] {
+    [element.name(), element.id(), element.get("id-ref")]
 }
