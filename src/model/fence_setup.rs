@@ -1,6 +1,6 @@
 //! How fencing is configured: which devices can fence a node, in which order, and who wins a race.
 
-use super::{NodeName, ResourceId, Text, argv};
+use super::{Fix, FixReader, NodeName, ResourceId, Text, argv};
 
 /// Whether a number or a time in Pacemaker's configuration is not zero.
 pub fn is_nonzero(value: &str) -> bool {
@@ -31,7 +31,7 @@ pub struct FenceDevice {
     pub agent: Text,
     /// The nodes that it can fence; `None`: unknown, because Pacemaker asks the device.
     pub targets: Option<Vec<NodeName>>,
-    /// The nodes that must not use it, by constraints without rules.
+    /// The nodes that must not use it, as far as the configuration decides that.
     pub banned: Vec<NodeName>,
     /// Whether its target role is Stopped: then no node uses it.
     pub is_disabled: bool,
@@ -106,9 +106,14 @@ impl FenceSetup {
 
     /// The command that gives two nodes a [`Self::race_guard`]; `None`: they have one, or `one` has no device.
     pub fn race_fix(&self, [one, other]: [&NodeName; 2]) -> Option<String> {
+        Some(self.race_repair([one, other])?.with_tools_only().render(FixReader::Shell))
+    }
+
+    pub(crate) fn race_repair(&self, [one, other]: [&NodeName; 2]) -> Option<Fix> {
         let methods = self.fence_methods(one);
         let device = methods.first()?.1.first().filter(|_| self.race_guard([one, other]).is_none())?;
-        Some(argv!["crm_resource", "-r", device.id, "-p", "pcmk_delay_max", "-v", "15s"].to_string())
+        let command = argv!["crm_resource", "-r", device.id, "-p", "pcmk_delay_max", "-v", "15s"];
+        Some(Fix::edit(argv!["stonith", "update", device.id, "pcmk_delay_max=15s"], command))
     }
 
     /// Whether `user` is configured to fence `target` with devices.

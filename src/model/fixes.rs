@@ -79,6 +79,18 @@ impl Fix {
         Self::of(FixPart::Either { own, command })
     }
 
+    /// A change of the configuration in the syntax of pcs, and the command of the cluster's tools that does the same.
+    pub(crate) fn edit(change: Argv, command: Argv) -> Self {
+        Self::either(Remedy::Edit(change), command)
+    }
+
+    pub(super) fn edit_command(&self) -> Option<&Argv> {
+        self.parts.iter().find_map(|part| match part {
+            FixPart::Own(Remedy::Edit(change)) | FixPart::Either { own: Remedy::Edit(change), .. } => Some(change),
+            _ => None,
+        })
+    }
+
     pub(crate) fn and(mut self, next: impl Into<Self>) -> Self {
         let next = next.into();
         self.parts.extend(next.parts);
@@ -147,7 +159,7 @@ pub(crate) fn shell_line(command: &Argv) -> String {
 }
 
 /// Single quotes within an argument are easier to read between double quotes, which are safe if a shell expands nothing there.
-fn quoted(argument: &str) -> String {
+pub(crate) fn quoted(argument: &str) -> String {
     if argument.contains('\'') && !argument.contains(['"', '$', '`', '\\', '!']) {
         format!("\"{argument}\"")
     } else {

@@ -23,10 +23,9 @@ pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 ("`cluster stop` is stopping the services", Fix::from(Remedy::StartCluster))
             }
             Some(_) => ("services stopped by `cluster stop`", Fix::from(Remedy::StartCluster)),
-            None => (
-                "stop-all-resources=true: the cluster stops all resources",
-                Fix::from("crm_attribute -n stop-all-resources -D"),
-            ),
+            None => {
+                ("stop-all-resources=true: the cluster stops all resources", Fix::unset_option("stop-all-resources"))
+            }
         };
         let finding = critical(Rule::StopAllResources, Topic::Cluster, title).help(fix);
         results.push(raise(context.with_status_evidence(finding, "stop-all-resources=true")));
@@ -56,7 +55,7 @@ pub(super) fn quorum_ignored() -> Problem {
     let title = "no-quorum-policy=ignore: a cluster split runs resources twice";
     warning(Rule::QuorumIgnored, Topic::Cluster, title)
         .meaning("Both sides of a split run all resources; with DRBD this causes a split brain")
-        .help("with two nodes set two_node: 1 in corosync.conf; then: crm_attribute -n no-quorum-policy -D")
+        .help(fix!["with two nodes set two_node: 1 in corosync.conf; then: ", Fix::unset_option("no-quorum-policy")])
 }
 
 /// Constraints that a move, a ban or a DRBD handler left over.
@@ -97,7 +96,7 @@ fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeK
     // The creation time of a constraint by hatui follows from its expiry.
     let since = location.lease_began().map_or(context.now, |began| began.min(context.now));
     let is_obsolete =
-        if kind == LeftoverKind::DrbdHandler { drbd_in_sync(context) } else { location.is_over(context.now) };
+        if kind == LeftoverKind::DrbdHandler { drbd_in_sync(context) } else { location.has_ended(context.now) };
     let finding = left_over_constraint(location, kind, is_obsolete).since(since).evidence(
         key,
         at,
@@ -116,6 +115,11 @@ pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_o
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!("; {expires} {ends}"));
     let pinned = format!("{resource}{role} pinned to {node} by constraint {id}");
     let (severity, title, meaning) = match kind {
+        LeftoverKind::Ban | LeftoverKind::Prefer if is_obsolete => (
+            Severity::Info,
+            format!("{resource}{role}: expired constraint {id} left over"),
+            "Left over from a move or ban: it has no effect any more",
+        ),
         LeftoverKind::Ban => (
             Severity::Warning,
             format!("{resource}{role} banned from {node} by constraint {id}"),

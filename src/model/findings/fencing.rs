@@ -1,10 +1,10 @@
 //! Fencing: configuration, devices and history.
 
 use super::context::{RuleContext, in_maintenance};
-use super::{RuleOutcome, Severity, critical, info, raise, raise_after, unknown, warning};
+use super::{RuleOutcome, Severity, UNFENCE, Unfencing, critical, info, raise, raise_after, unknown, warning};
 use crate::model::{
-    FenceStatus, Fix, Member, NodeName, PacemakerStatus, Primitive, Problem, Remedy, Role, Rule, Score, Topic, argv,
-    fix, is_nonzero,
+    FenceStatus, Fix, Member, NodeName, PacemakerStatus, Primitive, Problem, Remedy, Restriction, Role, Rule, Score,
+    Topic, argv, fix, is_nonzero,
 };
 
 pub(crate) const ADD_FENCE_DEVICE: &str =
@@ -55,7 +55,7 @@ impl UnfencedCluster {
         let first = if devices == 0 { "configure a fence device for each node, then: " } else { "" };
         self.problem(Rule::FencingDisabled, title)
             .meaning("Only fencing ensures that the resources of a lost node have stopped")
-            .help(fix![first, argv!["crm_attribute", "-n", option, "-v", "true"]])
+            .help(fix![first, Fix::set_option(option, "true")])
     }
 
     /// Two nodes have a rule of their own, because both keep the quorum in a split.
@@ -98,7 +98,11 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     for device in context.fence_devices() {
         let id = &device.id;
         let has_failed = device.failed == Some(true);
-        let stopped = device.role == Role::Stopped || device.on.is_empty();
+        // Of a cloned device, one running instance is enough.
+        let stopped = context
+            .primitives()
+            .filter(|part| part.id == *id)
+            .all(|part| part.role == Role::Stopped || part.on.is_empty());
         let failure = context.failures().iter().find(|failure| failure.resource == device.id);
         let (finding, evidence) = if has_failed || (failure.is_some() && stopped) {
             let what = failure.map_or_else(String::new, |failure| format!(": {}", failure.summary()));
@@ -115,7 +119,7 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             let title = format!("fence device {id} disabled (target-role=Stopped)");
             let finding = warning(Rule::FenceDeviceStopped, id, title)
                 .meaning("A disabled device is never used for fencing")
-                .help(argv!["crm_resource", "-r", id, "--meta", "-d", "target-role"]);
+                .help(Fix::either(Remedy::Start(id.clone()), context.cluster.lifting_of(id, Restriction::Stopped)));
             (finding, "Stopped, target-role Stopped".to_owned())
         } else if stopped {
             let title = format!("fence device {id} stopped: not monitored");
@@ -130,7 +134,7 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             && !in_maintenance(context, &device.on)
         {
             let title = format!("fence device {id} unmanaged: not restarted after a failure");
-            let help = fix![argv!["crm_resource", "-r", id, "--meta", "-d", "is-managed"]];
+            let help = Fix::either(Remedy::Manage(id.clone()), context.cluster.lifting_of(id, Restriction::Unmanaged));
             (warning(Rule::FenceDeviceUnwatched, id, title).help(help), "unmanaged".to_owned())
         } else {
             continue;
@@ -179,7 +183,14 @@ pub(super) fn history(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<RuleOutcome> {
     let failed = status.failed_fencing(target);
     let mut events = status.fencing.iter().flatten();
-    if let Some(event) = events.find(|event| event.target == *target && event.status == FenceStatus::Pending) {
+    let pending = events.find(|event| event.target == *target && event.status == FenceStatus::Pending);
+    if let Some(event) = pending.or(failed).filter(|event| event.action == UNFENCE)
+        && context.node_state(target).is_up()
+    {
+        let finding = Unfencing::of(context.cluster, target).problem();
+        return Some(raise(context.with_status_evidence(finding, event.description().as_str())));
+    }
+    if let Some(event) = pending {
         let (severity, details) = match (failed, &event.origin) {
             (Some(failed), _) => (Severity::Critical, format!("); last attempt {}", failed.outcome())),
             (None, Some(origin)) => (Severity::Warning, format!(", requested by {origin})")),

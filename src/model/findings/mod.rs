@@ -10,6 +10,7 @@ use super::state_macros::states;
 use super::{ClusterState, ReplicaSet, Text};
 use crate::wire::Stamp;
 
+mod causes;
 mod config;
 mod context;
 mod copies;
@@ -18,29 +19,38 @@ mod feeds;
 mod fencing;
 mod hosts;
 mod ignored;
+mod inspection;
+mod instances;
 mod links;
+mod needs;
 mod nodes;
 mod operations;
+mod outline;
 mod problem;
 mod published;
 mod quorum;
 mod readiness;
+mod remote_nodes;
 mod replication;
 mod resources;
 mod rule;
 mod rules;
 pub(crate) mod setup;
 mod survival;
+mod tickets;
 mod topic;
+mod unfencing;
 
 pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
 pub(crate) use ignored::{FindingPattern, PatternError};
 pub(crate) use nodes::SHOW_HEALTH;
+pub(crate) use outline::{FindingGroup, FindingOutline, GroupRelation};
 pub(crate) use problem::Problem;
 pub use published::{Evidence, Finding, FindingKey, RuleResult};
 pub(crate) use rule::Rule;
 pub use rules::names as rule_names;
 pub(crate) use topic::Topic;
+pub(crate) use unfencing::{UNFENCE, Unfencing};
 
 pub use crate::compat::model_findings::*;
 pub(super) use rules::run_rules;
@@ -178,21 +188,26 @@ impl Verdict {
     pub fn of(state: &ClusterState, findings: &[Finding]) -> Self {
         let worst = findings.iter().map(|finding| finding.severity).max();
         let rules: Vec<_> = findings.iter().filter_map(|finding| rules::named(finding.key.rule)).collect();
-        Self::with_worst(state, &rules, worst, state.replicas.iter().find(|replica| !replica.is_in_sync()))
+        Self::with_worst(
+            state,
+            |rule| rules.contains(&rule),
+            worst,
+            state.replicas.iter().find(|replica| !replica.is_in_sync()),
+        )
     }
 
     /// The verdict for a cluster state, if only this severity and this DRBD resource count.
     pub(super) fn with_worst(
         state: &ClusterState,
-        rules: &[Rule],
+        is_found: impl Fn(Rule) -> bool,
         worst: Option<Severity>,
         out_of_sync: Option<&ReplicaSet>,
     ) -> Self {
         let fresh = state.has_fresh_status();
-        if rules.contains(&Rule::ClusterDown) {
+        if is_found(Rule::ClusterDown) {
             return Self::Critical;
         }
-        if !fresh && !rules.contains(&Rule::WithoutPacemaker) {
+        if !fresh && !is_found(Rule::WithoutPacemaker) {
             return Self::Unknown;
         }
         match worst {

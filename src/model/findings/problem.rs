@@ -2,7 +2,7 @@
 
 use super::{Evidence, Finding, FindingKey, Rule, Severity, Topic};
 use crate::model::{Fix, FixReader, Text};
-use crate::wire::{NodeKey, Stamp};
+use crate::wire::{Argv, NodeKey, Stamp};
 
 /// A problem of the cluster, or information about it. Its rule and its subject identify it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -69,6 +69,11 @@ impl Problem {
     /// The constraint, if the problem is that it was left over.
     pub(crate) fn left_over(&self) -> Option<&Text> {
         self.subject.constraint().filter(|_| self.rule == Rule::LeftOver)
+    }
+
+    /// The change of the configuration that ends it, in the syntax of pcs.
+    pub(crate) fn edit(&self) -> Option<&Argv> {
+        self.steps.iter().find_map(Fix::edit_command)
     }
 
     pub(crate) fn key(&self) -> FindingKey {

@@ -26,6 +26,7 @@ rules! {
     WithoutPacemaker = "without-pacemaker",
     Blind = "blind",
     LinkOnLoopback = "link-on-loopback",
+    CorosyncConfDiffers = "corosync-conf-differs",
     SplitCluster = "split-cluster",
     WaitsForAll = "waits-for-all",
     NoQuorum = "no-quorum",
@@ -42,6 +43,7 @@ rules! {
     NodeMaintenance = "node-maintenance",
     FencingFailed = "fencing-failed",
     FencingPending = "fencing-pending",
+    Unfencing = "unfencing",
     TwoWithoutFencing = "two-without-fencing",
     FencingDisabled = "fencing-disabled",
     NoFenceDevice = "no-fence-device",
@@ -81,6 +83,7 @@ rules! {
     LinkDown = "link-down",
     LinkDisputed = "link-disputed",
     LinkSlow = "link-slow",
+    QdeviceNoVote = "qdevice-no-vote",
     QuorumFragile = "quorum-fragile",
     QuorumDisputed = "quorum-disputed",
     FenceDeviceFailed = "fence-device-failed",
@@ -116,8 +119,8 @@ rules! {
     Unreadable = "unreadable",
     Nameless = "nameless",
     NotMonitored = "not-monitored",
+    TicketMissing = "ticket-missing",
     ResourceDisabled = "resource-disabled",
-    // The monitor does not check these: see `setup`.
     SbdStopped = "sbd-stopped",
     FenceLevelBroken = "fence-level-broken",
     FenceAddressShared = "fence-address-shared",
@@ -125,29 +128,56 @@ rules! {
     FenceAgentMissing = "fence-agent-missing",
     FenceRace = "fence-race",
     WatchdogTwoVotes = "watchdog-two-votes",
-    QdeviceNoVote = "qdevice-no-vote",
     NodeStray = "node-stray",
-    CorosyncConfDiffers = "corosync-conf-differs",
     UnitEnabled = "unit-enabled",
     UnitMissing = "unit-missing",
     PacemakerNotAtBoot = "pacemaker-not-at-boot",
-    DrbdFileMissing = "drbd-file-missing",
     DrbdFileDiffers = "drbd-file-differs",
     DrbdQuorumOfTwo = "drbd-quorum-of-two",
     DrbdWrongHandler = "drbd-wrong-handler",
     DrbdNoUnfence = "drbd-no-unfence",
     DrbdAsynchronous = "drbd-asynchronous",
     DrbdDiscards = "drbd-discards",
-    DrbdNotReady = "drbd-not-ready",
     DrbdDiskName = "drbd-disk-name",
     MountInFstab = "mount-in-fstab",
     CopyBanned = "copy-banned",
     NoColocation = "no-colocation",
     NoOrder = "no-order",
     ConstraintOptional = "constraint-optional",
+    StandbyDiffers = "standby-differs",
+    // Only in the plan of an adopted cluster. The monitor has the state of each copy, and lists a missing file as not checked.
+    DrbdFileMissing = "drbd-file-missing",
+    DrbdNotReady = "drbd-not-ready",
 }
 
 impl Rule {
+    /// The rules that the monitor takes from `setup`, because the cluster status does not show their faults.
+    pub(crate) const OF_SETUP: &[Self] = &[
+        Self::SbdStopped,
+        Self::FenceLevelBroken,
+        Self::FenceAddressShared,
+        Self::FenceCutsDisksOnly,
+        Self::FenceAgentMissing,
+        Self::FenceRace,
+        Self::WatchdogTwoVotes,
+        Self::NodeStray,
+        Self::CorosyncConfDiffers,
+        Self::UnitEnabled,
+        Self::PacemakerNotAtBoot,
+        Self::DrbdFileDiffers,
+        Self::DrbdQuorumOfTwo,
+        Self::DrbdWrongHandler,
+        Self::DrbdNoUnfence,
+        Self::DrbdAsynchronous,
+        Self::DrbdDiscards,
+        Self::DrbdDiskName,
+        Self::MountInFstab,
+        Self::CopyBanned,
+        Self::NoColocation,
+        Self::NoOrder,
+        Self::ConstraintOptional,
+    ];
+
     /// Whether it is about data that hatui does not get, and not about the cluster.
     pub(crate) fn is_missing_data(self) -> bool {
         matches!(
@@ -174,6 +204,11 @@ impl Rule {
                 | Self::NodeShutdown
                 | Self::NoPacemaker
         )
+    }
+
+    /// Whether it reports that a service, or a part of it, does not run.
+    pub(crate) fn is_stop(self) -> bool {
+        matches!(self, Self::ResourceDown | Self::ResourceStopped)
     }
 
     pub(crate) fn is_node_lost(self) -> bool {

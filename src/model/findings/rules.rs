@@ -2,8 +2,8 @@
 
 use super::context::RuleContext;
 use super::{
-    RuleOutcome, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, readiness, replication,
-    resources, survival, unknown,
+    RuleOutcome, config, failover, feeds, fencing, hosts, inspection, links, nodes, operations, quorum, readiness,
+    replication, resources, survival, tickets, unknown,
 };
 use crate::model::{Cluster, DrbdMode, Feed, Rule, Topic};
 use crate::wire::Stamp;
@@ -56,7 +56,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
         STATUS,
         nodes::states,
     ),
-    (&[Rule::FencingFailed, Rule::FencingPending], STATUS, fencing::history),
+    (&[Rule::FencingFailed, Rule::FencingPending, Rule::Unfencing], STATUS, fencing::history),
     (&[Rule::TwoWithoutFencing, Rule::FencingDisabled, Rule::NoFenceDevice], STATUS, fencing::available),
     (&[Rule::Unfenceable], STATUS, readiness::unfenceable),
     (&[Rule::FailoverHangs, Rule::DrbdUnfenced], STATUS, failover::drbd_fencing),
@@ -93,6 +93,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::LinksDown, Rule::LinkDown], LINKS, links::down),
     (&[Rule::LinkDisputed], LINKS, links::disputed),
     (&[Rule::LinkSlow], LINKS, links::slow),
+    (&[Rule::QdeviceNoVote], QUORUM, quorum::silent_qdevice),
     (&[Rule::QuorumFragile], QUORUM, quorum::fragile),
     (&[Rule::QuorumDisputed], QUORUM, config::quorum_disputed),
     (&[Rule::FenceDeviceFailed, Rule::FenceDeviceStopped, Rule::FenceDeviceUnwatched], STATUS, fencing::devices),
@@ -116,7 +117,10 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::NotPermitted, Rule::ToolMissing, Rule::ServiceDown, Rule::ToolFailed], NOTHING, feeds::tools),
     (&[Rule::Unreadable], NOTHING, feeds::unreadable),
     (&[Rule::Nameless, Rule::NotMonitored], NOTHING, feeds::unknown_nodes),
+    (&[Rule::TicketMissing], STATUS, tickets::missing),
     (&[Rule::ResourceDisabled], STATUS, resources::disabled),
+    (Rule::OF_SETUP, STATUS, inspection::setup),
+    (&[Rule::UnitMissing, Rule::StandbyDiffers], STATUS, inspection::standbys),
 ];
 
 /// The names of all possible findings, causes first.
@@ -148,7 +152,7 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
         results.retain_mut(|result| {
             let RuleOutcome::Found(finding, wait) = result else { return true };
             *wait = core::time::Duration::ZERO;
-            !matches!(finding.rule, Rule::NotMonitored | Rule::DataStale | Rule::OwnClock)
+            !matches!(finding.rule, Rule::NotMonitored | Rule::DataStale | Rule::OwnClock | Rule::OperationSlow)
         });
     }
     results

@@ -1,7 +1,8 @@
 //! Checks of how a cluster is set up: what will break its next failover.
 //!
-//! They read the files, units and packages of the nodes, which provisioning collects. Where the monitor can see the same
-//! fault, both create the problem with the same function, so that it has one id, one severity and one fix.
+//! They read the configuration, and the files and units of the nodes. The monitor, the preview of an edit and the plan of an adopted
+//! cluster all run them. Where the cluster status shows the same fault, its rule creates the problem with the same function, so that
+//! a fault has one id, one severity and one fix.
 
 mod fencing;
 mod manual;
@@ -13,8 +14,8 @@ use super::{Problem, Rule, Severity, config, critical, quorum, warning};
 use crate::model::{FenceSetup, Fix, NodeName, Remedy, ResourceId, Topic, argv, fix};
 
 pub(crate) use manual::ManualChange;
-pub(crate) use nodes::{BootState, NodeFault, NodeSetup};
-pub(crate) use placement::{MountConstraint, MountSetup, VolumePlacement};
+pub(crate) use nodes::{BootState, CorosyncDifference, NodeFault, NodeSetup, missing_unit};
+pub(crate) use placement::{MountConstraint, MountSetup, VolumePlacement, confined};
 pub(crate) use volumes::{CopyReadiness, CopySetup, VolumeFile, VolumeSetup};
 
 /// The facts that the checks read.
@@ -36,9 +37,23 @@ pub(crate) enum Voting {
     Majority,
     TwoNode,
     Qdevice,
+    Unknown,
 }
 
-impl ClusterSetup<'_> {
+impl<'a> ClusterSetup<'a> {
+    /// The set-up of a cluster whose configuration may not be read.
+    pub(crate) fn of_nodes<'n>(fencing: &'a FenceSetup, nodes: impl Iterator<Item = &'n NodeName>) -> Self {
+        Self {
+            fencing,
+            fencing_option: "stonith-enabled",
+            watchdog_option: "stonith-watchdog-timeout",
+            ignores_quorum: false,
+            voting: Voting::Unknown,
+            nodes: nodes.cloned().map(NodeSetup::named).collect(),
+            volumes: Vec::new(),
+        }
+    }
+
     /// The problems: first those that lose data, then those that keep a service down.
     pub(crate) fn problems(&self) -> Vec<Problem> {
         let mut problems = fencing::check(self);
@@ -46,7 +61,8 @@ impl ClusterSetup<'_> {
         problems.extend(self.ignores_quorum.then(config::quorum_ignored));
         problems.extend(self.two_votes());
         problems.extend(self.nodes.iter().flat_map(nodes::check));
-        problems
+        nodes::merge_boot_policy(&mut problems, &self.nodes);
+        problems.into_iter().map(behind_node).collect()
     }
 
     /// Whether a problem that has not stopped a service yet will do so, or will lose data, when a node fails.
@@ -66,6 +82,17 @@ impl ClusterSetup<'_> {
                     | Rule::NodeOffline
                     | Rule::LeftOver
                     | Rule::HandlerConstraint
+                    | Rule::FenceLevelBroken
+                    | Rule::FenceAgentMissing
+                    | Rule::QdeviceNoVote
+                    | Rule::UnitMissing
+                    | Rule::DrbdQuorumOfTwo
+                    | Rule::DrbdWrongHandler
+                    | Rule::DrbdNoUnfence
+                    | Rule::CopyBanned
+                    | Rule::NoColocation
+                    | Rule::NoOrder
+                    | Rule::ConstraintOptional
             ),
         }
     }
@@ -81,18 +108,25 @@ impl ClusterSetup<'_> {
         let mut problems = Vec::new();
         if self.voting == Voting::Majority && !self.ignores_quorum {
             problems.push(quorum::without_two_node());
-        } else if let Some(fix) = self.fencing.race_fix(pair).filter(|_| self.fencing.is_enabled) {
+        } else if let Some(fix) = self.fencing.race_repair(pair).filter(|_| self.fencing.is_enabled) {
             let title = "no fencing delay: after a lost link, both nodes can fence each other";
             problems.push(warning(Rule::FenceRace, Topic::Cluster, title).help(fix));
         }
-        if self.fencing.has_watchdog {
+        if self.fencing.has_watchdog && self.voting != Voting::Unknown {
             let title = "diskless SBD with two votes: a node that is cut off keeps its quorum, but counts as reset";
-            let delete = argv!["crm_attribute", "-n", self.watchdog_option, "-D"];
-            let fix = fix!["add a qdevice; or add fence devices, then: ", delete];
+            let fix = fix!["add a qdevice; or add fence devices, then: ", Fix::unset_option(self.watchdog_option)];
             problems.push(critical(Rule::WatchdogTwoVotes, Topic::Cluster, title).help(fix));
         }
         problems
     }
+}
+
+/// Begins the title with the node that the problem is about.
+fn behind_node(mut problem: Problem) -> Problem {
+    if let Some(node) = problem.subject.host().filter(|node| !problem.title.starts_with(&format!("{node}: "))) {
+        problem.title = format!("{node}: {}", problem.title).into();
+    }
+    problem
 }
 
 /// A resource whose start has failed everywhere. Pacemaker is idle then, as after a successful start.
@@ -107,7 +141,9 @@ pub(crate) fn failed_start(id: &ResourceId) -> Problem {
 
 /// A node that was removed from Corosync only.
 pub(crate) fn stray_node(node: &NodeName) -> Problem {
-    let title = "in Pacemaker, but not in corosync.conf: after a cluster restart, all resources wait for its fencing";
+    let title = format!(
+        "{node}: in Pacemaker, but not in corosync.conf: after a cluster restart, all resources wait for its fencing"
+    );
     let remove = argv!["crm_node", "--force", "--remove", node];
     critical(Rule::NodeStray, node, title).help(fix![remove, "; repeat it while crm_node --list shows the node"])
 }

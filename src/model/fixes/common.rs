@@ -36,6 +36,18 @@ impl Fix {
         Self::either(Remedy::EndClusterMaintenance, command).without_keys()
     }
 
+    pub(crate) fn set_option(name: &str, value: &str) -> Self {
+        Self::edit(argv!["property", "set", format!("{name}={value}")], argv!["crm_attribute", "-n", name, "-v", value])
+    }
+
+    pub(crate) fn unset_option(name: &str) -> Self {
+        Self::edit(argv!["property", "unset", name], argv!["crm_attribute", "-n", name, "-D"])
+    }
+
+    pub(crate) fn repair_qdevice() -> Self {
+        "start corosync-qnetd on its host, and corosync-qdevice on each node; state: corosync-qdevice-tool -s".into()
+    }
+
     pub(crate) fn ask_why(resource: &ResourceId) -> Self {
         fix!["find the cause: ", Remedy::Why(resource.clone())]
     }

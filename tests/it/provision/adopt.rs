@@ -266,7 +266,10 @@ fn a_warning_that_breaks_the_next_failover_keeps_the_exit_code() {
 #[test]
 fn a_fix_names_the_option_that_is_in_force() {
     let plan = plan(&adopted(), &running(r#""stonith-enabled" value="true""#, r#""fencing-enabled" value="false""#));
-    assert_eq!(plan.checks[0].fix, "`hatui property set fencing-enabled=true`, or: crm_attribute -n fencing-enabled -v true");
+    assert_eq!(
+        plan.checks[0].fix,
+        "`hatui property set fencing-enabled=true`, or: crm_attribute -n fencing-enabled -v true"
+    );
 }
 
 #[test]

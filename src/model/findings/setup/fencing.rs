@@ -2,8 +2,8 @@
 
 use super::super::fencing::{UnfencedCluster, failed_earlier, failed_now};
 use super::super::readiness::cannot_be_fenced;
-use super::{ClusterSetup, NodeFault, NodeSetup, critical};
-use crate::model::{FenceDevice, FenceSetup, NodeName, Problem, Rule, argv, fix};
+use super::{ClusterSetup, NodeFault, NodeSetup, critical, warning};
+use crate::model::{FenceDevice, FenceSetup, Fix, NodeName, Problem, Rule, argv, fix};
 
 pub(super) fn check(setup: &ClusterSetup<'_>) -> Vec<Problem> {
     let fencing = setup.fencing;
@@ -33,8 +33,10 @@ fn methods(setup: &ClusterSetup<'_>, target: &NodeName) -> Vec<Problem> {
 
 fn broken_level(target: &NodeName, index: u8) -> Problem {
     let level = format!("//fencing-level[@target='{target}'][@index='{index}']");
-    critical(Rule::FenceLevelBroken, target, format!("fencing level {index} names a device that cannot fence it"))
-        .help(fix!["correct it, or: ", argv!["cibadmin", "--delete", "--xpath", level]])
+    let deletion =
+        Fix::edit(argv!["stonith", "level", "remove", index, target], argv!["cibadmin", "--delete", "--xpath", level]);
+    warning(Rule::FenceLevelBroken, target, format!("fencing level {index} names a device that cannot fence it"))
+        .help(fix!["correct it, or delete it: ", deletion])
 }
 
 fn devices(fencing: &FenceSetup, node: &NodeSetup) -> Vec<Problem> {
@@ -43,7 +45,9 @@ fn devices(fencing: &FenceSetup, node: &NodeSetup) -> Vec<Problem> {
     let needs_sbd = fencing.has_watchdog || fencing.devices.iter().any(|device| device.agent == "fence_sbd");
     if needs_sbd && node.has(NodeFault::NoSbd) {
         let title = "SBD does not run: the node would count as fenced, and run on";
-        problems.push(critical(Rule::SbdStopped, name, title).help("systemctl enable sbd; then reboot it"));
+        problems.push(
+            critical(Rule::SbdStopped, name, title).help(format!("on {name}: systemctl enable sbd; then reboot it")),
+        );
     }
     // A device that Pacemaker asks for its nodes has one address for all of them.
     if fencing.devices.iter().all(|device| device.targets.is_some()) {
@@ -65,8 +69,7 @@ fn devices(fencing: &FenceSetup, node: &NodeSetup) -> Vec<Problem> {
     }
     for agent in &node.missing_fence_agents {
         let title = format!("{agent} is missing: this node cannot fence with it");
-        problems
-            .push(critical(Rule::FenceAgentMissing, name, title).help("install the same fence agents on all nodes"));
+        problems.push(warning(Rule::FenceAgentMissing, name, title).help("install the same fence agents on all nodes"));
     }
     problems
 }

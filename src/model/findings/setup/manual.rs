@@ -20,9 +20,7 @@ impl ManualChange {
             Self::NodeMaintenance(node) => nodes::in_maintenance(node),
             Self::Constraint { location, kind } => config::left_over_constraint(location, *kind, false),
             Self::Restriction { origin, restriction } => {
-                let (RestrictionOrigin::Resource(resource)
-                | RestrictionOrigin::Defaults(resource)
-                | RestrictionOrigin::OverDefault(resource)) = origin;
+                let resource = origin.resource();
                 let value = match restriction {
                     Restriction::Stopped => "Stopped",
                     Restriction::Unpromoted => "Unpromoted",

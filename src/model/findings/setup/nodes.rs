@@ -2,20 +2,26 @@
 
 use std::collections::BTreeMap;
 
-use super::super::{critical, hosts, warning};
-use crate::model::{Fix, KernelMismatch, NodeName, Problem, Rule, Text, argv};
+use super::super::{hosts, info, quorum, warning};
+use crate::model::{Fix, KernelMismatch, NodeName, Problem, Rule, Text, Topic, argv, fix};
 
 pub(crate) struct NodeSetup {
     pub(crate) name: NodeName,
     pub(crate) has_drbd: bool,
     pub(crate) faults: Vec<NodeFault>,
-    /// A node with another corosync.conf or authkey.
-    pub(crate) differs_from: Option<NodeName>,
+    pub(crate) differs_from: Option<CorosyncDifference>,
     pub(crate) kernel_mismatch: Option<KernelMismatch>,
     pub(crate) shares_fence_address_with: Vec<NodeName>,
     pub(crate) missing_fence_agents: Vec<Text>,
     /// The systemd units that Pacemaker may start on this node.
     pub(crate) service_units: BTreeMap<Text, BootState>,
+}
+
+/// A node with another corosync.conf or authkey.
+pub(crate) struct CorosyncDifference {
+    pub(crate) node: NodeName,
+    /// The file, with the keys that differ.
+    pub(crate) part: Text,
 }
 
 /// A state that a node is known to be in.
@@ -39,6 +45,20 @@ pub(crate) enum BootState {
 }
 
 impl NodeSetup {
+    /// A node without a known fault.
+    pub(crate) fn named(name: NodeName) -> Self {
+        Self {
+            name,
+            has_drbd: false,
+            faults: Vec::new(),
+            differs_from: None,
+            kernel_mismatch: None,
+            shares_fence_address_with: Vec::new(),
+            missing_fence_agents: Vec::new(),
+            service_units: BTreeMap::new(),
+        }
+    }
+
     pub(super) fn has(&self, fault: NodeFault) -> bool {
         self.faults.contains(&fault)
     }
@@ -47,9 +67,11 @@ impl NodeSetup {
 pub(super) fn check(node: &NodeSetup) -> Vec<Problem> {
     let name = &node.name;
     let mut problems: Vec<_> = node.faults.iter().filter_map(|fault| of_fault(name, *fault)).collect();
-    if let Some(other) = &node.differs_from {
-        let title = format!("corosync.conf or authkey differs from that of {other}: the node may not join again");
-        problems.push(warning(Rule::CorosyncConfDiffers, name, title).help("copy the right file to all nodes"));
+    if let Some(CorosyncDifference { node: other, part }) = &node.differs_from {
+        let problem = warning(Rule::CorosyncConfDiffers, name, format!("{part} differs from that of {other}"))
+            .meaning("The nodes may not find each other, at the latest after a restart of Corosync")
+            .help(quorum::COPY_COROSYNC_FILES);
+        problems.push(problem);
     }
     problems.extend(node.kernel_mismatch.iter().map(|mismatch| hosts::kernel_mismatch(name, mismatch)));
     problems.extend(node.service_units.iter().filter_map(|(unit, state)| of_unit(name, unit, *state)));
@@ -60,30 +82,38 @@ fn of_fault(name: &NodeName, fault: NodeFault) -> Option<Problem> {
     Some(match fault {
         NodeFault::Offline => warning(Rule::NodeOffline, name, "not online in Pacemaker: it takes over nothing")
             .help(Fix::start_node(name, "corosync pacemaker")),
-        NodeFault::NoQdeviceVote => {
-            critical(Rule::QdeviceNoVote, name, "no vote from the qdevice: the loss of a node can cost the quorum")
-                .help("systemctl enable --now corosync-qdevice; corosync-qdevice-tool -s")
-        }
+        NodeFault::NoQdeviceVote => quorum::without_qdevice_vote(name.into()),
         NodeFault::DrbdAtBoot => hosts::drbd_service_enabled(name),
-        NodeFault::NoPacemakerAtBoot => warning(
-            Rule::PacemakerNotAtBoot,
-            name,
-            "Pacemaker does not start at boot: after a fencing the node stays out",
-        )
-        .help("systemctl enable corosync pacemaker"),
+        NodeFault::NoPacemakerAtBoot => not_at_boot(name.into(), name),
         // Whether these matter depends on the configuration of the fencing.
         NodeFault::FencingFailed | NodeFault::NoSbd => return None,
     })
+}
+
+/// Only information: many operators choose that, so that they can examine a fenced node first.
+fn not_at_boot(subject: Topic, place: &str) -> Problem {
+    info(Rule::PacemakerNotAtBoot, subject, "Pacemaker does not start at boot: after a fencing the node stays out")
+        .help(format!("on {place}: systemctl enable corosync pacemaker"))
+}
+
+/// Leaves one finding if Pacemaker starts at boot on no node.
+pub(super) fn merge_boot_policy(problems: &mut Vec<Problem>, nodes: &[NodeSetup]) {
+    if nodes.len() > 1 && nodes.iter().all(|node| node.has(NodeFault::NoPacemakerAtBoot)) {
+        problems.retain(|problem| problem.rule != Rule::PacemakerNotAtBoot);
+        problems.push(not_at_boot(Topic::Cluster, "each node"));
+    }
 }
 
 fn of_unit(name: &NodeName, unit: &str, state: BootState) -> Option<Problem> {
     Some(match state {
         BootState::Disabled => return None,
         BootState::Enabled => warning(Rule::UnitEnabled, name, format!("{unit} starts at boot, outside Pacemaker"))
-            .help(argv!["systemctl", "disable", unit]),
-        BootState::Missing => {
-            critical(Rule::UnitMissing, name, format!("{unit} does not exist: the service cannot start here"))
-                .help("install its package, and disable the unit")
-        }
+            .help(fix![format!("on {name}: "), argv!["systemctl", "disable", unit]]),
+        BootState::Missing => missing_unit(name, unit),
     })
+}
+
+pub(crate) fn missing_unit(name: &NodeName, unit: &str) -> Problem {
+    warning(Rule::UnitMissing, name, format!("{name}: {unit} does not exist: the service cannot start here"))
+        .help(format!("on {name}: install its package, and disable the unit"))
 }

@@ -1,8 +1,11 @@
 //! Whether a file system follows the promoted DRBD copy, and may run on each node that has a copy.
 
 use super::super::config::left_over_constraint;
-use super::{CopyReadiness, CopySetup, critical};
-use crate::model::{Fix, LeftoverKind, Location, Problem, ResourceId, Rule, Score, Text, Topic, argv};
+use super::super::{info, warning};
+use super::{CopyReadiness, CopySetup};
+use crate::model::{
+    Fix, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score, Text, Topic, argv,
+};
 use crate::wire::Argv;
 
 /// The constraints of the clone that manages a DRBD resource.
@@ -37,14 +40,16 @@ pub(super) fn check(placement: &VolumePlacement, copies: &[CopySetup]) -> Vec<Pr
             r#"<rsc_colocation id="{service}-with-{clone}" rsc="{service}" with-rsc="{clone}" with-rsc-role="Promoted" score="INFINITY"/>"#
         );
         let title = format!("{service} can start where {clone} is not promoted: no colocation");
-        problems.push(critical(Rule::NoColocation, service, title).help(creation(&xml)));
+        let edit = argv!["constraint", "colocation", "add", service, "with", "Promoted", clone, "INFINITY"];
+        problems.push(warning(Rule::NoColocation, service, title).help(Fix::edit(edit, creation(&xml))));
     }
     if !orders.iter().any(|order| order.follows_promotion) {
         let xml = format!(
             r#"<rsc_order id="{service}-after-{clone}" first="{clone}" first-action="promote" then="{service}" then-action="start"/>"#
         );
         let title = format!("{service} can start before {clone} is promoted: no order");
-        problems.push(critical(Rule::NoOrder, service, title).help(creation(&xml)));
+        let edit = argv!["constraint", "order", "promote", clone, "then", "start", service];
+        problems.push(warning(Rule::NoOrder, service, title).help(Fix::edit(edit, creation(&xml))));
     }
     for (element, all) in [("rsc_colocation", colocations), ("rsc_order", orders)] {
         let Some(first) = all.first().filter(|_| all.iter().all(|constraint| constraint.is_optional)) else { continue };
@@ -53,9 +58,16 @@ pub(super) fn check(placement: &VolumePlacement, copies: &[CopySetup]) -> Vec<Pr
         let mandatory = if first.has_score { r#"score="INFINITY""# } else { r#"kind="Mandatory""# };
         let fix = argv!["cibadmin", "--modify", "--xml-text", format!(r#"<{element} id="{id}" {mandatory}/>"#)];
         let title = format!("{id} is not mandatory: {service} can start without {clone}");
-        problems.push(critical(Rule::ConstraintOptional, Topic::Constraint(id.clone()), title).help(fix));
+        problems.push(warning(Rule::ConstraintOptional, Topic::Constraint(id.clone()), title).help(fix));
     }
     problems
+}
+
+/// A service that its locations allow on this node only, or on none.
+pub(crate) fn confined(service: &ResourceId, node: Option<&NodeName>) -> Problem {
+    let place = node.map_or_else(|| "on no node".to_owned(), |node| format!("only on {node}"));
+    warning(Rule::NoFailover, service, format!("no failover for {service}: allowed {place}"))
+        .help("to prefer a node and keep the failover, use a finite score")
 }
 
 fn creation(xml: &str) -> Argv {
@@ -80,7 +92,9 @@ fn ban(location: &Location, copies: &[CopySetup]) -> Option<Problem> {
     let resource = location.resource.as_ref()?;
     let title = format!("{resource} cannot fail over to this node: banned by {}", location.id);
     Some(
-        critical(Rule::CopyBanned, Topic::from(resource).on(node), title)
-            .help(Fix::deletion("rsc_location", &location.id)),
+        info(Rule::CopyBanned, Topic::from(resource).on(node), title).help(
+            Fix::either(Remedy::RemoveConstraint(location.id.clone()), Fix::deletion("rsc_location", &location.id))
+                .without_keys(),
+        ),
     )
 }

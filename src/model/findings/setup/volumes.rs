@@ -4,6 +4,7 @@ use super::super::failover::{
     FenceHandlers, edit_resource_file, fence_handler, handler_hangs, hanging_handler, outside_pacemaker,
     without_drbd_fencing,
 };
+use super::super::info;
 use super::{VolumePlacement, critical, placement, warning};
 use crate::model::{DrbdName, DrbdPolicies, NodeName, Problem, Rule, Text, Topic, argv, fix};
 
@@ -12,8 +13,11 @@ pub(crate) enum VolumeSetup {
     Managed {
         file: Box<VolumeFile>,
         copies: Vec<CopySetup>,
-        placement: VolumePlacement,
+        /// `None`: the configuration may not be read.
+        placement: Option<VolumePlacement>,
     },
+    /// Pacemaker manages it, and its files were not read.
+    Configured(VolumePlacement),
     /// Pacemaker manages it, but its file was not found.
     WithoutFile(DrbdName),
     OutsidePacemaker(DrbdName),
@@ -56,6 +60,7 @@ pub(crate) enum CopyReadiness {
 
 pub(super) fn check(volume: &VolumeSetup) -> Vec<Problem> {
     match volume {
+        VolumeSetup::Configured(placement) => placement::check(placement, &[]),
         VolumeSetup::OutsidePacemaker(name) => vec![outside_pacemaker(name, None)],
         VolumeSetup::WithoutFile(name) => {
             let title = format!("{name} is not checked: no readable file in /etc/drbd.d has it");
@@ -65,7 +70,7 @@ pub(super) fn check(volume: &VolumeSetup) -> Vec<Problem> {
             let mut problems = policies(file);
             problems.extend(handlers(file));
             problems.extend(copies.iter().flat_map(|copy| of_copy(file, copy)));
-            problems.extend(placement::check(placement, copies));
+            problems.extend(placement.iter().flat_map(|placement| placement::check(placement, copies)));
             problems
         }
     }
@@ -80,18 +85,18 @@ fn policies(file: &VolumeFile) -> Vec<Problem> {
     let mut problems = Vec::new();
     if has_quorum(file) && file.hosts < 3 {
         let title = format!("DRBD {name}: quorum with two nodes: a Secondary that is left alone cannot be promoted");
-        problems.push(critical(Rule::DrbdQuorumOfTwo, name, title).help(edit_resource_file(name, "quorum off")));
+        problems.push(warning(Rule::DrbdQuorumOfTwo, name, title).help(edit_resource_file(name, "quorum off")));
     }
     if let Some(protocol) = file.protocol.as_ref().filter(|protocol| !protocol.eq_ignore_ascii_case("c")) {
         let title = format!("DRBD {name}: protocol {protocol}: a failover can lose the last writes");
-        problems.push(warning(Rule::DrbdAsynchronous, name, title).help(edit_resource_file(name, "protocol C")));
+        problems.push(info(Rule::DrbdAsynchronous, name, title).help(edit_resource_file(name, "protocol C")));
     }
     for (primaries, policy) in file.policies.after_split.iter().enumerate() {
         let policy = policy.as_deref().unwrap_or("disconnect");
         if !matches!(policy, "disconnect" | "discard-zero-changes" | "consensus") {
             let title = format!("DRBD {name}: after-sb-{primaries}pri {policy} discards data after a split brain");
             let fix = edit_resource_file(name, &format!("after-sb-{primaries}pri disconnect"));
-            problems.push(warning(Rule::DrbdDiscards, name, title).help(fix));
+            problems.push(info(Rule::DrbdDiscards, name, title).help(fix));
         }
     }
     problems
@@ -107,13 +112,15 @@ fn handlers(file: &VolumeFile) -> Option<Problem> {
     let fix = edit_resource_file(name, &expected.lines());
     if handler.contains("crm-fence-peer") && !handler.contains(&format!("peer{}", expected.suffix)) {
         let title = format!("DRBD {name}: its fence-peer handler is not for DRBD {module}");
-        return Some(critical(Rule::DrbdWrongHandler, name, title).help(fix));
+        return Some(warning(Rule::DrbdWrongHandler, name, title).help(fix));
     }
     if handler_hangs(handler, file.pacemaker_version.as_ref(), file.utils_version.as_ref()) == Some(true) {
         return Some(hanging_handler(name, handler));
     }
     let title = format!("DRBD {name}: no handler removes the fence constraint: the second failover fails");
-    (!file.has_unfence_handler).then(|| critical(Rule::DrbdNoUnfence, name, title).help(fix))
+    // Another handler may power the peer off, and set no constraint.
+    (handler.contains("crm-fence-peer") && !file.has_unfence_handler)
+        .then(|| warning(Rule::DrbdNoUnfence, name, title).help(fix))
 }
 
 fn of_copy(file: &VolumeFile, copy: &CopySetup) -> Vec<Problem> {
@@ -141,8 +148,7 @@ fn of_copy(file: &VolumeFile, copy: &CopySetup) -> Vec<Problem> {
         && let Some(stable) = &copy.stable_name
     {
         let title = format!("DRBD {name} is on {disk}, a name that can change at a reboot");
-        problems
-            .push(warning(Rule::DrbdDiskName, &subject, title).help(format!("in its resource file: disk {stable};")));
+        problems.push(info(Rule::DrbdDiskName, &subject, title).help(format!("in its resource file: disk {stable};")));
     }
     if let Some(folder) = &copy.mounted_at_boot {
         let title = format!("{folder} is in /etc/fstab: the next boot tries to mount it");

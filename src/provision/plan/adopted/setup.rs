@@ -2,46 +2,35 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::cib::{CibElement, is_true};
+use crate::model::cib::CibElement;
 use crate::model::findings::setup::{
-    BootState, ClusterSetup, CopyReadiness, CopySetup, ManualChange, MountConstraint, MountSetup, NodeFault, NodeSetup,
-    VolumeFile, VolumePlacement, VolumeSetup, Voting,
+    BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, ManualChange, NodeFault, NodeSetup,
+    VolumeFile, VolumeSetup,
 };
-use crate::model::{
-    DrbdPolicies, FenceSetup, KernelMismatch, LeftoverKind, MetaAttributes, NodeName, Restriction, Text,
-};
-use crate::observe::locations;
+use crate::model::{FenceSetup, KernelMismatch, NodeName, Text};
+use crate::observe::setup::{self, configured_setup, mount_of, volume_placement, with_agent};
 use crate::provision::Machine;
-use crate::provision::adopt::describe::{constraints_between, mount_of, with_agent};
 use crate::provision::inventory::{ConfiguredResource, CorosyncConf};
 use crate::provision::plan::Planner;
 
 pub(super) fn cluster<'a>(planner: &Planner<'_>, cib: CibElement<'_>, fencing: &'a FenceSetup) -> ClusterSetup<'a> {
+    let configured = configured_setup(cib, fencing);
     ClusterSetup {
-        fencing,
-        fencing_option: planner.cib().option_name("stonith-enabled"),
-        watchdog_option: planner.cib().option_name("stonith-watchdog-timeout"),
-        ignores_quorum: cib.option("no-quorum-policy") == Some("ignore"),
-        voting: voting(&planner.machines.iter().find_map(CorosyncConf::on).unwrap_or_default()),
-        nodes: (0..planner.spec.nodes.len()).map(|index| node(planner, index)).collect(),
+        voting: planner.machines.iter().find_map(CorosyncConf::on).unwrap_or_default().voting(),
+        nodes: (0..planner.spec.nodes.len()).map(|index| node(planner, index, &configured.nodes)).collect(),
         volumes: volumes(planner, cib),
+        ..configured
     }
 }
 
-fn voting(file: &CorosyncConf) -> Voting {
-    match (file.option("model"), file.option("two_node")) {
-        ("", "1") => Voting::TwoNode,
-        ("", _) => Voting::Majority,
-        _ => Voting::Qdevice,
-    }
-}
-
-fn node(planner: &Planner<'_>, index: usize) -> NodeSetup {
+fn node(planner: &Planner<'_>, index: usize, configured: &[NodeSetup]) -> NodeSetup {
     let spec = planner.spec;
     let name = &spec.nodes[index].name;
     let machine = &planner.machines[index];
     let first = &planner.machines[0];
-    let is_like_first = CorosyncConf::on(machine) == CorosyncConf::on(first) && authkey(machine) == authkey(first);
+    let [file, first_file] = [machine, first].map(|machine| CorosyncConf::on(machine).unwrap_or_default());
+    let difference = file.difference(&first_file, authkey(machine) == authkey(first));
+    let configured = configured.iter().filter(|node| node.name.as_str() == name);
     let report = planner.facts.nodes[index].read();
     let missing = spec.agents().filter(|agent| !report.is_some_and(|report| report.agents.contains_key(&agent.name)));
     let units = spec.volumes_on(index).flat_map(|volume| &volume.service.units);
@@ -49,12 +38,9 @@ fn node(planner: &Planner<'_>, index: usize) -> NodeSetup {
         name: NodeName::new(name),
         has_drbd: !machine.drbd.replicas.is_empty(),
         faults: faults(planner, index),
-        differs_from: (!is_like_first).then(|| NodeName::new(&first.name)),
+        differs_from: difference.map(|part| CorosyncDifference { node: NodeName::new(&first.name), part: part.into() }),
         kernel_mismatch: kernel_mismatch(machine),
-        shares_fence_address_with: spec
-            .agents()
-            .filter_map(|agent| Some(NodeName::new(agent.shared_with(name)?)))
-            .collect(),
+        shares_fence_address_with: configured.flat_map(|node| node.shares_fence_address_with.clone()).collect(),
         missing_fence_agents: missing.map(|agent| Text::new(&agent.name)).collect(),
         service_units: units.filter_map(|unit| Some((Text::new(unit), boot_state(machine, unit)?))).collect(),
     }
@@ -119,7 +105,7 @@ fn volumes(planner: &Planner<'_>, cib: CibElement<'_>) -> Vec<VolumeSetup> {
         volumes.push(VolumeSetup::Managed {
             file: Box::new(volume_file(source, file)),
             copies: members.map(|machine| copy(machine, file, folder)).collect(),
-            placement: placement(cib, agent.top_resource(), mount.map(CibElement::top_resource)),
+            placement: Some(volume_placement(cib, agent, mount)),
         });
     }
     volumes.extend(unmanaged.into_iter().map(|name| VolumeSetup::OutsidePacemaker(name.into())));
@@ -128,21 +114,9 @@ fn volumes(planner: &Planner<'_>, cib: CibElement<'_>) -> Vec<VolumeSetup> {
 
 fn volume_file(source: &Machine, file: &ConfiguredResource) -> VolumeFile {
     VolumeFile {
-        name: file.name.as_str().into(),
-        source: NodeName::new(&source.name),
-        hosts: file.hosts().count(),
-        policies: DrbdPolicies {
-            fencing: file.option("fencing").map(Text::new),
-            fence_peer: file.option("fence-peer").map(Text::new),
-            quorum: file.option("quorum").map(Text::new),
-            after_split: ["after-sb-0pri", "after-sb-1pri", "after-sb-2pri"].map(|key| file.option(key).map(Text::new)),
-            minimum_redundancy: file.option("quorum-minimum-redundancy").map(Text::new),
-        },
-        has_unfence_handler: file.option("unfence-peer").or(file.option("after-resync-target")).is_some(),
-        protocol: file.option("protocol").map(Text::new),
-        module_version: Text::new(&source.drbd.module),
         utils_version: source.packages.get("drbd-utils").map(|version| Text::new(version)),
         pacemaker_version: source.packages.get("pacemaker").map(|version| Text::new(version)),
+        ..file.checked_file(&NodeName::new(&source.name), &source.drbd.module)
     }
 }
 
@@ -152,7 +126,7 @@ fn copy(machine: &Machine, file: &ConfiguredResource, folder: Option<&str>) -> C
     let in_fstab = folder.filter(|folder| machine.fstab_line(folder).is_some_and(|line| !line.contains("noauto")));
     CopySetup {
         node: NodeName::new(&machine.name),
-        has_same_file: ConfiguredResource::on(machine, &file.name).as_ref() == Some(file),
+        has_same_file: ConfiguredResource::on(machine, &file.name).is_some_and(|own| own.has_settings_of(file)),
         disk: disk.map(Text::new),
         stable_name: unstable.filter(|found| !found.link.is_empty()).map(|found| Text::new(&found.link)),
         readiness: if disk.is_some() { readiness(machine, file) } else { CopyReadiness::Unknown },
@@ -178,46 +152,6 @@ fn readiness(machine: &Machine, file: &ConfiguredResource) -> CopyReadiness {
     }
 }
 
-fn placement<'a>(cib: CibElement<'a>, clone: CibElement<'a>, service: Option<CibElement<'a>>) -> VolumePlacement {
-    let resources = [clone].into_iter().chain(service);
-    let constraints = resources.flat_map(|resource| constraints_between(cib, "rsc_location", &[resource]));
-    let ids: BTreeSet<_> = constraints.map(CibElement::id).collect();
-    VolumePlacement {
-        clone: clone.id().into(),
-        locations: locations(cib).into_iter().filter(|location| ids.contains(location.id.as_str())).collect(),
-        mount: service.map(|service| MountSetup {
-            service: service.id().into(),
-            colocations: constraints_between(cib, "rsc_colocation", &[clone, service])
-                .into_iter()
-                .map(mount_constraint)
-                .collect(),
-            orders: constraints_between(cib, "rsc_order", &[clone, service])
-                .into_iter()
-                .map(mount_constraint)
-                .collect(),
-        }),
-    }
-}
-
-fn mount_constraint(constraint: CibElement<'_>) -> MountConstraint {
-    let score = constraint.get("score");
-    let is_order = constraint.name() == "rsc_order";
-    let promotion: &[&str] = if is_order { &["promote"] } else { &["Promoted", "Master"] };
-    MountConstraint {
-        id: Text::new(constraint.id()),
-        follows_promotion: constraint
-            .tree()
-            .flat_map(CibElement::attributes)
-            .any(|(_, value)| promotion.contains(&value)),
-        is_optional: if is_order {
-            matches!(constraint.get("kind"), "Optional" | "Serialize") || score == "0"
-        } else {
-            score.parse::<i32>().is_ok_and(|score| score < 1_000_000)
-        },
-        has_score: !score.is_empty(),
-    }
-}
-
 /// The members in the CIB that neither corosync.conf nor the cluster file names.
 pub(super) fn stray_nodes(planner: &Planner<'_>, cib: CibElement<'_>) -> Vec<NodeName> {
     let spec = planner.spec;
@@ -234,32 +168,6 @@ pub(super) fn stray_nodes(planner: &Planner<'_>, cib: CibElement<'_>) -> Vec<Nod
 }
 
 pub(super) fn manual_changes(planner: &Planner<'_>, cib: CibElement<'_>) -> Vec<ManualChange> {
-    let mut changes = Vec::new();
-    if is_true(cib.option("maintenance-mode")) {
-        changes.push(ManualChange::MaintenanceMode);
-    }
-    for node in cib.all("node") {
-        let name = node.get("uname");
-        // A standby that lasts until the next reboot is only in the status.
-        let mut in_standby = planner.machines.iter().flat_map(|machine| &machine.standby);
-        if is_true(node.parameter("standby")) || in_standby.any(|other| other == name) {
-            changes.push(ManualChange::Standby(name.into()));
-        }
-        if is_true(node.parameter("maintenance")) {
-            changes.push(ManualChange::NodeMaintenance(name.into()));
-        }
-    }
-    let meta = MetaAttributes::of(cib);
-    let primitives = cib.all("primitive");
-    for restriction in Restriction::ALL {
-        let origins: BTreeSet<_> =
-            primitives.iter().filter_map(|primitive| meta.origin(&primitive.id().into(), restriction)).collect();
-        changes.extend(origins.into_iter().map(|origin| ManualChange::Restriction { origin, restriction }));
-    }
-    for location in locations(cib) {
-        if let Some(kind @ (LeftoverKind::Ban | LeftoverKind::Prefer)) = location.left_by_move() {
-            changes.push(ManualChange::Constraint { location, kind });
-        }
-    }
-    changes
+    let in_standby: Vec<_> = planner.machines.iter().flat_map(|machine| &machine.standby).map(String::as_str).collect();
+    setup::manual_changes(cib, &in_standby)
 }

@@ -1,0 +1,78 @@
+//! Reads `corosync.conf`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::model::findings::setup::Voting;
+use crate::model::units::list;
+
+/// The beginnings of the keys for which each node may have a value of its own.
+const LOCAL_KEYS: [&str; 9] =
+    ["bindnetaddr", "nodeid", "to_", "logfile", "syslog_", "debug", "timestamp", "fileline", "subsys"];
+
+/// The values in the file.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct CorosyncConf {
+    /// The values outside the node list, of all sections.
+    pub(crate) options: BTreeMap<String, String>,
+    /// The values of each node.
+    pub(crate) nodes: Vec<BTreeMap<String, String>>,
+}
+
+impl CorosyncConf {
+    /// Reads the file.
+    pub(crate) fn read(text: &str) -> Self {
+        let mut found = Self::default();
+        let mut is_node = false;
+        for line in text.lines().map(str::trim).filter(|line| !line.starts_with('#')) {
+            if let Some(section) = line.strip_suffix('{') {
+                is_node = section.trim_end() == "node";
+                found.nodes.extend(is_node.then(BTreeMap::new));
+            } else if line == "}" {
+                is_node = false;
+            } else if let Some((key, value)) = line.split_once(':') {
+                let values = found.nodes.last_mut().filter(|_| is_node).unwrap_or(&mut found.options);
+                values.insert(key.trim_end().to_owned(), value.trim_start().to_owned());
+            }
+        }
+        found
+    }
+
+    /// A value outside the node list; empty if it is missing.
+    pub(crate) fn option(&self, key: &str) -> &str {
+        self.options.get(key).map_or("", String::as_str)
+    }
+
+    pub(crate) fn voting(&self) -> Voting {
+        match (self.option("model"), self.option("two_node")) {
+            ("", "1") => Voting::TwoNode,
+            ("", _) => Voting::Majority,
+            _ => Voting::Qdevice,
+        }
+    }
+
+    /// What differs between two nodes: `corosync.conf (mcastport)`; `None`: nothing that matters to the cluster.
+    pub(crate) fn difference(&self, other: &Self, has_same_authkey: bool) -> Option<String> {
+        let keys: BTreeSet<_> = self.options.keys().chain(other.options.keys()).map(String::as_str).collect();
+        let shared = keys.into_iter().filter(|key| !LOCAL_KEYS.iter().any(|local| key.starts_with(local)));
+        let mut differing: Vec<_> = shared.filter(|key| self.option(key) != other.option(key)).collect();
+        if self.nodes.iter().collect::<BTreeSet<_>>() != other.nodes.iter().collect::<BTreeSet<_>>() {
+            differing.push("nodelist");
+        }
+        if !differing.is_empty() {
+            return Some(format!("corosync.conf ({})", list(&differing)));
+        }
+        let uses_key = self.option("crypto_hash") != "none" && self.option("secauth") != "off";
+        (uses_key && !has_same_authkey).then(|| "authkey".to_owned())
+    }
+
+    /// The names of the nodes.
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+        self.nodes.iter().filter_map(|node| node.get("name")).map(String::as_str)
+    }
+
+    /// A value of the node with this name.
+    pub(crate) fn of_node(&self, name: &str, key: &str) -> Option<&str> {
+        let node = self.nodes.iter().find(|node| node.get("name").is_some_and(|own| own == name))?;
+        node.get(key).map(String::as_str)
+    }
+}

@@ -1,0 +1,119 @@
+//! Reads the files with DRBD resources.
+
+use hatui_parsers::drbd_config::Block;
+
+use crate::model::findings::setup::VolumeFile;
+use crate::model::{DrbdPolicies, NodeName, Text};
+
+/// A resource as the files of one machine configure it.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct ConfiguredResource {
+    pub(crate) name: String,
+    /// Whether hatui wrote its file.
+    pub(crate) is_own: bool,
+    block: Block,
+    common: Vec<Block>,
+}
+
+fn blocks_of_kind<'a>(block: &'a Block, kind: &'static str) -> impl Iterator<Item = &'a Block> {
+    block.blocks.iter().filter(move |inner| inner.head.first().is_some_and(|word| word == kind))
+}
+
+/// The last word of an option: `7` of `device /dev/drbd7 minor 7`.
+fn value<'a>(block: &'a Block, key: &str) -> Option<&'a str> {
+    block.options.iter().find(|option| option[0] == key)?.last().map(String::as_str)
+}
+
+/// Each option with the blocks around it, sorted, because their order has no meaning.
+fn flat_options(block: &Block) -> Vec<String> {
+    let options = block.options.iter().map(|option| option.join(" ")).chain(block.blocks.iter().flat_map(flat_options));
+    let mut all: Vec<_> = options.map(|option| format!("{} {option}", block.head.join(" "))).collect();
+    all.sort_unstable();
+    all
+}
+
+impl ConfiguredResource {
+    /// All resources in the files of a node. Each file comes with whether hatui wrote it.
+    pub(crate) fn in_files(files: &[(Block, bool)]) -> Vec<Self> {
+        let common: Vec<_> = files.iter().flat_map(|(file, _)| blocks_of_kind(file, "common")).cloned().collect();
+        let blocks =
+            files.iter().flat_map(|(file, is_own)| blocks_of_kind(file, "resource").map(move |block| (block, *is_own)));
+        let to_resource = |(block, is_own): (&Block, _)| {
+            Some(Self { name: block.head.get(1)?.clone(), is_own, block: block.clone(), common: common.clone() })
+        };
+        blocks.filter_map(to_resource).collect()
+    }
+
+    pub(crate) fn has_settings_of(&self, other: &Self) -> bool {
+        flat_options(&self.block) == flat_options(&other.block)
+            && self.common.iter().flat_map(flat_options).eq(other.common.iter().flat_map(flat_options))
+    }
+
+    /// What the checks read, without the versions of the packages.
+    pub(crate) fn checked_file(&self, source: &NodeName, module_version: &str) -> VolumeFile {
+        VolumeFile {
+            name: self.name.as_str().into(),
+            source: source.clone(),
+            hosts: self.hosts().count() + self.floating_hosts(),
+            policies: DrbdPolicies {
+                fencing: self.option("fencing").map(Text::new),
+                fence_peer: self.option("fence-peer").map(Text::new),
+                quorum: self.option("quorum").map(Text::new),
+                after_split: ["after-sb-0pri", "after-sb-1pri", "after-sb-2pri"]
+                    .map(|key| self.option(key).map(Text::new)),
+                minimum_redundancy: self.option("quorum-minimum-redundancy").map(Text::new),
+            },
+            has_unfence_handler: self.option("unfence-peer").or(self.option("after-resync-target")).is_some(),
+            protocol: self.option("protocol").map(Text::new),
+            module_version: Text::new(module_version),
+            utils_version: None,
+            pacemaker_version: None,
+        }
+    }
+
+    /// The number of nodes that it knows only by their addresses.
+    fn floating_hosts(&self) -> usize {
+        let plain = self.block.options.iter().filter(|option| option[0] == "floating");
+        plain.count() + blocks_of_kind(&self.block, "floating").count()
+    }
+
+    /// The names of its nodes.
+    pub(crate) fn hosts(&self) -> impl Iterator<Item = &str> {
+        blocks_of_kind(&self.block, "on").flat_map(|host| &host.head[1..]).map(String::as_str)
+    }
+
+    /// Whether it has more than one DRBD volume.
+    pub(crate) fn has_several_volumes(&self) -> bool {
+        blocks_of_kind(&self.block, "on").chain([&self.block]).any(|block| blocks_of_kind(block, "volume").count() > 1)
+    }
+
+    /// What is set for one of its nodes, or for all.
+    fn setting(&self, node: &str, key: &str) -> Option<&str> {
+        let host = blocks_of_kind(&self.block, "on").find(|host| host.head[1..].iter().any(|name| name == node))?;
+        [host, &self.block]
+            .into_iter()
+            .flat_map(|block| blocks_of_kind(block, "volume").chain([block]))
+            .find_map(|block| value(block, key))
+    }
+
+    /// The disk of a node; `None`: it has no copy.
+    pub(crate) fn disk(&self, node: &str) -> Option<&str> {
+        self.setting(node, "disk").filter(|disk| *disk != "none")
+    }
+
+    /// The number at the end of a setting of a node: its minor for `device`, its port for `address`, its `node-id`.
+    pub(crate) fn number(&self, node: &str, key: &str) -> Option<u32> {
+        self.setting(node, key)?.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+    }
+
+    /// The IP address of a node.
+    pub(crate) fn address(&self, node: &str) -> Option<core::net::IpAddr> {
+        Some(self.setting(node, "address")?.parse::<core::net::SocketAddr>().ok()?.ip())
+    }
+
+    /// An option in any section, or in `common`.
+    pub(crate) fn option(&self, key: &str) -> Option<&str> {
+        let tops = core::iter::once(&self.block).chain(&self.common);
+        tops.flat_map(|top| top.blocks.iter().chain([top])).find_map(|block| value(block, key))
+    }
+}

@@ -1,0 +1,173 @@
+//! The checks of the set-up for the monitor: the configuration, with the files that the user may read on the nodes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{ConfiguredResource, CorosyncConf, configured_setup, members, mount_of, volume_placement, with_agent};
+use crate::model::cib::CibElement;
+use crate::model::equipment::{Asset, AssetKind, AssetState, Inspection};
+use crate::model::findings::setup::{
+    BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, NodeSetup, VolumeSetup, Voting, stray_node,
+};
+use crate::model::{Cluster, FenceSetup, Item, NodeName, PacemakerStatus, Problem, Rule, Text};
+use crate::observe::{EquipmentReport, fence_setup};
+
+const AUTHKEY: &str = "/etc/corosync/authkey";
+
+/// The report of each node that was asked, or why there is none.
+pub(crate) type EquipmentReports = BTreeMap<NodeName, Result<EquipmentReport, Text>>;
+
+struct Inspector<'a> {
+    cib: Option<CibElement<'a>>,
+    status: Option<&'a PacemakerStatus>,
+    reports: BTreeMap<&'a NodeName, &'a EquipmentReport>,
+    unchecked: Vec<(Rule, Text)>,
+}
+
+/// The problems that no rule on the cluster status finds. The comparisons of the standbys are left to the caller.
+pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports) -> Inspection {
+    let cib = cluster.whole_cib().map(|document| document.configuration());
+    let mut inspector =
+        Inspector { cib, status: cluster.state().status.as_deref(), reports: BTreeMap::new(), unchecked: Vec::new() };
+    for (node, report) in reports {
+        match report {
+            Ok(report) => inspector.reports.extend([(node, report)]),
+            Err(why) => inspector.skip(Rule::CorosyncConfDiffers, format!("files of {node} not read: {why}")),
+        }
+    }
+    let fencing = cib.map(fence_setup).unwrap_or_default();
+    let setup = inspector.setup(&fencing);
+    let mut problems = setup.problems();
+    problems.extend(inspector.stray_nodes());
+    problems.retain(|problem| Rule::OF_SETUP.contains(&problem.rule));
+    // With a quorum device, only one side of a split can fence.
+    problems.retain(|problem| problem.rule != Rule::FenceRace || setup.voting != Voting::Unknown);
+    if let Some(Err(_)) = cluster.current_cib() {
+        for rule in [Rule::FenceRace, Rule::NoColocation, Rule::NoOrder, Rule::SbdStopped, Rule::FenceLevelBroken] {
+            inspector.skip(rule, "whole configuration not read".to_owned());
+        }
+    }
+    let has_qdevice = setup.voting == Voting::Qdevice;
+    Inspection { problems, unchecked: inspector.unchecked, standbys: Vec::new(), has_qdevice }
+}
+
+impl<'a> Inspector<'a> {
+    fn skip(&mut self, rule: Rule, why: String) {
+        self.unchecked.push((rule, why.into()));
+    }
+
+    fn corosync_files(&self) -> impl Iterator<Item = &'a CorosyncConf> {
+        self.reports.values().filter_map(|report| report.corosync.as_ref())
+    }
+
+    fn setup<'f>(&mut self, fencing: &'f FenceSetup) -> ClusterSetup<'f> {
+        let mut setup = match self.cib {
+            Some(cib) => configured_setup(cib, fencing),
+            None => ClusterSetup::of_nodes(fencing, self.reports.keys().copied()),
+        };
+        setup.voting = self.corosync_files().next().map_or(Voting::Unknown, CorosyncConf::voting);
+        for node in &mut setup.nodes {
+            self.add_files(node, fencing);
+        }
+        if let Some(cib) = self.cib {
+            for (volume, agent) in setup.volumes.iter_mut().zip(with_agent(cib, "drbd")) {
+                let name = agent.parameter("drbd_resource").unwrap_or_default();
+                if let Some(with_file) = self.volume(name, Some(agent)) {
+                    *volume = with_file;
+                }
+            }
+        } else if self.status.is_some_and(|status| status.primitives().any(crate::model::Primitive::is_drbd)) {
+            let files = self.reports.values().flat_map(|report| report.drbd_files.iter().flatten());
+            let names: BTreeSet<_> = files.map(|file| file.name.as_str()).collect();
+            setup.volumes = names.into_iter().filter_map(|name| self.volume(name, None)).collect();
+        }
+        setup
+    }
+
+    fn add_files(&mut self, node: &mut NodeSetup, fencing: &FenceSetup) {
+        let name = &node.name;
+        let Some(report) = self.reports.get(name).copied() else { return };
+        let equipment = &report.equipment;
+        if report.corosync.is_none() {
+            self.skip(Rule::CorosyncConfDiffers, format!("corosync.conf of {name} not readable"));
+        } else if equipment.state(&AssetKind::File.named(AUTHKEY)) == Some(AssetState::Hidden) {
+            self.skip(Rule::CorosyncConfDiffers, format!("{AUTHKEY} not compared: no permission"));
+        }
+        if report.drbd_files.is_none() {
+            self.skip(Rule::DrbdFileDiffers, format!("files in /etc/drbd.d of {name} not readable"));
+        }
+        node.faults.clone_from(&report.faults);
+        node.differs_from = self.corosync_difference(report);
+        let agents = fencing.devices.iter().filter(|device| device.serves(name)).map(|device| &device.agent);
+        let missing =
+            agents.filter(|agent| equipment.state(&AssetKind::Agent.named(agent)) == Some(AssetState::Missing));
+        node.missing_fence_agents = missing.cloned().collect();
+        // A clone runs on each node anyway.
+        let services = self.status.iter().flat_map(|status| &status.resources);
+        let parts =
+            services.filter(|item| !matches!(item, Item::Clone(_) | Item::Bundle(_))).flat_map(Item::primitives);
+        let units = parts.filter_map(|part| Asset::of_agent(&part.agent));
+        let enabled = units.filter(|unit| equipment.state(unit) == Some(AssetState::Enabled));
+        node.service_units = enabled.map(|unit| (unit.name, BootState::Enabled)).collect();
+    }
+
+    /// Compares a node with the first one of those that most others agree with.
+    fn corosync_difference(&self, report: &EquipmentReport) -> Option<CorosyncDifference> {
+        let readable = self.reports.iter().filter(|(_, one)| one.corosync.is_some());
+        let (node, usual) = readable.min_by_key(|(_, one)| {
+            self.reports.values().filter(|other| differing_part(one, other).is_some()).count()
+        })?;
+        Some(CorosyncDifference { node: (*node).clone(), part: differing_part(report, usual)?.into() })
+    }
+
+    fn volume(&mut self, name: &str, agent: Option<CibElement<'a>>) -> Option<VolumeSetup> {
+        let with_file = self.reports.iter().find_map(|(node, report)| Some((*node, *report, drbd_file(report, name)?)));
+        let Some((source, report, file)) = with_file else {
+            if self.reports.values().any(|report| report.drbd_version.is_some() && report.drbd_files.is_some()) {
+                self.skip(Rule::DrbdFileDiffers, format!("no file in /etc/drbd.d has {name}"));
+            }
+            return None;
+        };
+        let mount = self.cib.and_then(|cib| mount_of(cib, file));
+        let folder = mount.and_then(|mount| mount.parameter("directory")).map(|folder| folder.trim_end_matches('/'));
+        let hosts = self.reports.iter().filter(|(node, _)| file.hosts().any(|host| host == node.as_str()));
+        Some(VolumeSetup::Managed {
+            file: Box::new(file.checked_file(source, report.drbd_version.as_ref()?)),
+            copies: hosts.map(|(node, report)| copy(node, report, file, folder)).collect(),
+            placement: self.cib.zip(agent).map(|(cib, agent)| volume_placement(cib, agent, mount)),
+        })
+    }
+
+    /// The offline members that no corosync.conf has. A file without names may mean any of them.
+    fn stray_nodes(&self) -> Vec<Problem> {
+        let files: Vec<_> = self.corosync_files().collect();
+        if files.is_empty() || files.iter().any(|file| file.names().count() < file.nodes.len().max(1)) {
+            return Vec::new();
+        }
+        let mut nodes: Vec<_> = self.cib.into_iter().flat_map(members).collect();
+        nodes.retain(|node| files.iter().all(|file| file.of_node(node, "name").is_none()));
+        nodes.retain(|node| self.status.and_then(|status| status.member(node)).is_some_and(|one| !one.state().is_up()));
+        nodes.iter().map(stray_node).collect()
+    }
+}
+
+fn differing_part(one: &EquipmentReport, other: &EquipmentReport) -> Option<String> {
+    let keys = one.equipment.checksums.get(AUTHKEY).zip(other.equipment.checksums.get(AUTHKEY));
+    one.corosync.as_ref()?.difference(other.corosync.as_ref()?, keys.is_none_or(|(own, theirs)| own == theirs))
+}
+
+fn drbd_file<'r>(report: &'r EquipmentReport, name: &str) -> Option<&'r ConfiguredResource> {
+    report.drbd_files.as_ref()?.iter().find(|file| file.name == name)
+}
+
+fn copy(node: &NodeName, report: &EquipmentReport, file: &ConfiguredResource, folder: Option<&str>) -> CopySetup {
+    let disk = file.disk(node);
+    let is_read = report.drbd_version.is_some() && report.drbd_files.is_some();
+    CopySetup {
+        node: node.clone(),
+        has_same_file: !is_read || drbd_file(report, &file.name).is_some_and(|own| own.has_settings_of(file)),
+        disk: disk.map(Text::new),
+        stable_name: disk.and_then(|disk| report.stable_names.get(disk)).cloned(),
+        readiness: CopyReadiness::Unknown,
+        mounted_at_boot: folder.and_then(|folder| report.mounted_at_boot.get(folder)).cloned(),
+    }
+}

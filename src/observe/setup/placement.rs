@@ -1,0 +1,148 @@
+//! The constraints that decide whether a service can follow its storage to another node.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::ConfiguredResource;
+use crate::model::cib::{CibElement, parse_bool};
+use crate::model::findings::setup::{MountConstraint, MountSetup, VolumePlacement, confined};
+use crate::model::{Location, NodeName, Problem, Score, Text};
+use crate::observe::locations;
+
+/// The primitives with an agent.
+pub(crate) fn with_agent<'c>(entry: CibElement<'c>, agent: &str) -> Vec<CibElement<'c>> {
+    entry.all("primitive").into_iter().filter(|one| one.agent() == agent).collect()
+}
+
+/// The resource that mounts a DRBD resource.
+pub(crate) fn mount_of<'c>(cib: CibElement<'c>, file: &ConfiguredResource) -> Option<CibElement<'c>> {
+    let device = format!("/dev/drbd{}", file.hosts().find_map(|host| file.number(host, "device"))?);
+    let mut mounts = with_agent(cib, "Filesystem").into_iter();
+    mounts.find(|mount| mount.parameter("device") == Some(&device) || mounted_name(*mount) == Some(&file.name))
+}
+
+fn mounted_name(mount: CibElement<'_>) -> Option<&str> {
+    mount.parameter("device")?.strip_prefix("/dev/drbd/by-res/")?.split('/').next()
+}
+
+/// The resource that mounts the volume of a DRBD agent, as far as the CIB shows it. Only DRBD's files have the minor numbers.
+pub(super) fn likely_mount<'c>(cib: CibElement<'c>, agent: CibElement<'c>) -> Option<CibElement<'c>> {
+    let mut mounts = with_agent(cib, "Filesystem");
+    mounts.retain(|mount| mount.parameter("device").is_some_and(|device| device.starts_with("/dev/drbd")));
+    let is_only_pair = mounts.len() == 1 && with_agent(cib, "drbd").len() == 1;
+    let constraints =
+        ["rsc_colocation", "rsc_order"].map(|kind| constraints_between(cib, kind, &[agent.top_resource()]));
+    mounts.into_iter().find(|mount| match mounted_name(*mount) {
+        Some(name) => agent.parameter("drbd_resource") == Some(name),
+        None => is_only_pair || constraints.iter().flatten().any(|one| refers_to(*one, mount.top_resource())),
+    })
+}
+
+/// The constraints of a kind that name each of these resources, or a part of it.
+pub(crate) fn constraints_between<'c>(
+    cib: CibElement<'c>,
+    kind: &'static str,
+    resources: &[CibElement<'_>],
+) -> Vec<CibElement<'c>> {
+    let constraints = cib.in_section("constraints", kind);
+    constraints.filter(|constraint| resources.iter().all(|resource| refers_to(*constraint, *resource))).collect()
+}
+
+fn named_ids(constraint: CibElement<'_>) -> impl Iterator<Item = &str> {
+    let members = constraint.all("resource_ref").into_iter().map(CibElement::id);
+    let ids = ["rsc", "with-rsc", "first", "then"].into_iter().filter_map(move |key| constraint.attribute(key));
+    ids.chain(members).flat_map(move |id| constraint.resources_named(id))
+}
+
+fn refers_to(constraint: CibElement<'_>, resource: CibElement<'_>) -> bool {
+    named_ids(constraint).any(|id| resource.find(id).is_some())
+}
+
+/// The constraints of the clone around a DRBD agent, and of the service that mounts its volume.
+pub(crate) fn volume_placement<'c>(
+    cib: CibElement<'c>,
+    agent: CibElement<'c>,
+    mount: Option<CibElement<'c>>,
+) -> VolumePlacement {
+    let clone = agent.top_resource();
+    let service = mount.map(CibElement::top_resource);
+    let resources = [clone].into_iter().chain(service);
+    let constraints = resources.flat_map(|resource| constraints_between(cib, "rsc_location", &[resource]));
+    let ids: BTreeSet<_> = constraints.map(CibElement::id).collect();
+    VolumePlacement {
+        clone: clone.id().into(),
+        locations: locations(cib).into_iter().filter(|location| ids.contains(location.id.as_str())).collect(),
+        // Otherwise DRBD 9 promotes a copy by itself when it is mounted.
+        mount: service.filter(|_| clone.is_promotable()).map(|service| MountSetup {
+            service: service.id().into(),
+            colocations: ties(cib, "rsc_colocation", clone, service),
+            orders: ties(cib, "rsc_order", clone, service),
+        }),
+    }
+}
+
+/// The constraints of a kind that tie a service to a clone: directly, or else through other resources.
+fn ties<'c>(
+    cib: CibElement<'c>,
+    kind: &'static str,
+    clone: CibElement<'c>,
+    service: CibElement<'c>,
+) -> Vec<MountConstraint> {
+    let mut seen = BTreeSet::from([clone.id(), service.id()]);
+    let mut waiting = vec![service];
+    let mut ties = Vec::new();
+    while let Some(resource) = waiting.pop() {
+        for constraint in constraints_between(cib, kind, &[resource]) {
+            ties.extend(refers_to(constraint, clone).then(|| mount_constraint(constraint)));
+            let others = named_ids(constraint).filter_map(|id| cib.section("resources")?.find(id));
+            waiting.extend(others.map(CibElement::top_resource).filter(|other| seen.insert(other.id())));
+        }
+        if ties.iter().any(|tie| tie.follows_promotion) {
+            break;
+        }
+    }
+    ties
+}
+
+fn mount_constraint(constraint: CibElement<'_>) -> MountConstraint {
+    let score = constraint.get("score");
+    let is_order = constraint.name() == "rsc_order";
+    let promotion: &[&str] = if is_order { &["promote", "demote"] } else { &["Promoted", "Master"] };
+    let mut attributes = constraint.tree().flat_map(CibElement::attributes);
+    MountConstraint {
+        id: Text::new(constraint.id()),
+        follows_promotion: attributes.any(|(_, value)| promotion.contains(&value)),
+        is_optional: if is_order {
+            matches!(constraint.get("kind"), "Optional" | "Serialize") || score == "0"
+        } else {
+            score.parse::<i32>().is_ok_and(|score| score < 1_000_000)
+        },
+        has_score: !score.is_empty(),
+    }
+}
+
+/// The services that their locations allow on one node at most. The monitor takes that as intended, so only a change reports it.
+pub(super) fn confined_services(cib: CibElement<'_>) -> Vec<Problem> {
+    let nodes: Vec<_> = cib.in_section("nodes", "node").map(|node| NodeName::new(node.get("uname"))).collect();
+    let Some(resources) = cib.section("resources").filter(|_| nodes.len() > 1) else { return Vec::new() };
+    let is_opt_in = cib.option("symmetric-cluster").and_then(parse_bool) == Some(false);
+    let mut by_service: BTreeMap<&str, Vec<Location>> = BTreeMap::new();
+    for location in locations(cib) {
+        if let Some(resource) = location.resource.as_ref().and_then(|id| resources.find(id)) {
+            by_service.entry(resource.top_resource().id()).or_default().push(location);
+        }
+    }
+    let services = resources.children().filter(|service| !service.resources().any(CibElement::is_fence_device));
+    let problems = services.filter_map(|service| {
+        let own = by_service.get(service.id())?;
+        let allowed: Vec<_> = nodes.iter().filter(|node| allows(own, node, is_opt_in)).collect();
+        (allowed.len() < 2).then(|| confined(&service.id().into(), allowed.first().copied()))
+    });
+    problems.collect()
+}
+
+fn allows(locations: &[Location], node: &NodeName, is_opt_in: bool) -> bool {
+    let mut of_node = locations.iter().filter(|location| location.node.as_ref() == Some(node)).peekable();
+    // A rule may select any node.
+    let is_enabled = !is_opt_in || of_node.peek().is_some() || locations.iter().any(|location| location.node.is_none());
+    is_enabled && of_node.all(|location| location.score != Some(Score::MinusInfinity))
+}
