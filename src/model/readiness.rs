@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use super::equipment::Inspection;
 use super::{FenceSetup, Item, NodeName, PlacementRules, ResourceId, Text};
 
 /// The results of the queries about the next failover.
@@ -16,6 +17,7 @@ pub(crate) struct Readiness {
     pub(crate) listed: BTreeMap<FencePair, BTreeSet<ResourceId>>,
     /// The devices and nodes for which hatui's last check has failed.
     pub(crate) failed_checks: BTreeSet<(ResourceId, NodeName)>,
+    pub(crate) inspection: Arc<Inspection>,
     pub(crate) failovers: Failovers,
 }
 
@@ -67,6 +69,8 @@ pub(crate) struct FailoverObstacle {
     pub(crate) kind: ObstacleKind,
     pub(crate) description: Text,
     pub(crate) fix: Option<Text>,
+    /// The resource, if the obstacle is that it is disabled.
+    pub(crate) disabled: Option<ResourceId>,
 }
 
 /// The part of the cluster that prevents a failover.
@@ -85,6 +89,8 @@ pub(crate) enum ObstacleKind {
     Nodes,
     /// The scheduler allows no other node.
     Placement,
+    /// The next node lacks something that the service needs.
+    Equipment,
 }
 
 impl Takeover {
@@ -113,8 +119,12 @@ impl Failovers {
 
     /// The answer for a service if the one node on which it runs is lost.
     pub(crate) fn of_service(&self, service: &Item) -> Option<&Takeover> {
+        self.after_loss(service.only_node()?, service.id())
+    }
+
+    pub(crate) fn after_loss(&self, node: &NodeName, service: &ResourceId) -> Option<&Takeover> {
         let Self::Checked(by_node) = self else { return None };
-        by_node.get(service.only_node()?)?.get(service.id())
+        by_node.get(node)?.get(service)
     }
 
     /// Why some answers are missing for longer than a moment.

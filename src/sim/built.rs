@@ -132,7 +132,7 @@ impl BuiltCluster<'_> {
 impl BuiltNode {
     fn spec(&self) -> NodeSpec {
         let replication = self.addresses.last().cloned().unwrap_or_default();
-        NodeSpec { name: self.name.clone(), addresses: self.addresses.clone(), replication }
+        NodeSpec { name: self.name.clone(), addresses: self.addresses.clone(), replication, lacks: Vec::new() }
     }
 
     fn fence_device(&self) -> FenceSpec {

@@ -78,6 +78,9 @@ pub(super) struct NodeSpec {
     pub(super) addresses: Vec<String>,
     /// The address that DRBD uses.
     pub(super) replication: String,
+    /// The programs, files and units that it does not have.
+    #[serde(default)]
+    pub(super) lacks: Vec<String>,
 }
 
 /// A fence device and the node that it can fence.
@@ -165,7 +168,7 @@ impl core::error::Error for ScenarioError {}
 impl Scenario {
     /// The names of the scenarios that come with hatui.
     pub const fn names() -> &'static [&'static str] {
-        &["two-nodes", "three-nodes", "split-brain", "last-night", "outage"]
+        &["two-nodes", "three-nodes", "split-brain", "last-night", "outage", "not-ready"]
     }
 
     /// A scenario that comes with hatui; `None`: unknown name.
@@ -179,6 +182,13 @@ impl Scenario {
                     .to_owned();
                 let split_kib = Some([48 * 1024, 12 * 1024]);
                 return Self::from_toml(TWO_NODES).ok().map(|scenario| Self { about, split_kib, ..scenario });
+            }
+            "not-ready" => {
+                let mut scenario = Self::from_toml(TWO_NODES).ok()?;
+                "Two nodes; the second lacks the web server's program, Pacemaker shows no problem"
+                    .clone_into(&mut scenario.about);
+                scenario.node.last_mut()?.lacks.push("/usr/sbin/nginx".to_owned());
+                return Some(scenario);
             }
             "last-night" => {
                 let about = "Two nodes after a night with a crash and a power loss: H tells what happened".to_owned();

@@ -53,8 +53,15 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
         ObstacleKind::Handler => problem.rule == Rule::FailoverHangs,
         ObstacleKind::Copies => problem.subject.drbd().is_some(),
         ObstacleKind::Nodes => problem.rule.is_node_unavailable(),
+        ObstacleKind::Equipment => problem.rule == Rule::UnitMissing && lacks_only_units(context, obstacle),
         ObstacleKind::Placement => false,
     })
+}
+
+fn lacks_only_units(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bool {
+    let comparisons = context.cluster.readiness().inspection.standbys.iter();
+    let mut of_units = comparisons.filter(|one| one.lacks.iter().all(|lack| lack.unit().is_some()));
+    of_units.any(|one| one.obstacle(context.cluster).as_ref() == Some(obstacle))
 }
 
 fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -> Option<RuleOutcome> {

@@ -13,7 +13,7 @@ fn names_handler(disk: &SimDrbd) -> bool {
 }
 
 fn handler_line(disk: &SimDrbd) -> String {
-    let version = if disk.is_84 && !disk.is_lenient() { "" } else { ".9" };
+    let version = if disk.is_84 { "" } else { ".9" };
     format!("fence-peer       /usr/lib/drbd/crm-fence-peer{version}.sh;\n")
 }
 
@@ -137,7 +137,12 @@ resource {name} {{
     }
     text.push_str("        cram-hmac-alg    sha1;\n        shared-secret    \"known to the nodes only\";\n    }\n");
     if names_handler(disk) {
-        let _ = writeln!(text, "    handlers {{\n        {}    }}", handler_line(disk));
+        let unfence = if disk.is_84 {
+            "after-resync-target /usr/lib/drbd/crm-unfence-peer.sh;"
+        } else {
+            "unfence-peer     /usr/lib/drbd/crm-unfence-peer.9.sh;"
+        };
+        let _ = writeln!(text, "    handlers {{\n        {}        {unfence}\n    }}", handler_line(disk));
     }
     text + "}\n\n"
 }

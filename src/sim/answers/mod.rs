@@ -1,11 +1,13 @@
 //! The output of the tools on a node, in the exact format of Pacemaker 2.1.5, Corosync 3.1.7, DRBD 9.2 with utils 9.22.
 
+mod agents;
 pub(super) mod cib;
 mod copies;
 mod corosync;
 mod crm_mon;
 pub(super) mod drbd;
 pub(super) mod drbd_config;
+mod equipment;
 pub(super) mod logs;
 mod stored;
 mod time;
@@ -95,6 +97,8 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("drbdsetup", ["events2", ..]) => ToolOutput::text(drbd::dump(&drbd::objects(world, node)), 4),
         ("drbdsetup", ["show", ..]) => ToolOutput::text(drbd_config::in_force(world, node), 4),
         ("drbdadm", ["dump"]) => ToolOutput::text(drbd_config::file(world, node), 12),
+        ("crm_resource", ["--validate", ..]) => equipment::validate(world, node, args),
+        ("bash", [_, _, _, "hatui-equipment", needs @ ..]) => equipment::report(world, node, needs),
         ("crm_resource", _) if args.contains(&"--why") => why::answer(world, node, args),
         ("bash", [.., "hatui-history", nonce, _, _, _, _, _]) => world.print_records(node, nonce),
         ("timeout", [.., "hatui-logs", nonce]) => logs::logs(world, node, nonce),
@@ -102,6 +106,10 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("bash", [.., "hatui-stored", nonce] | [.., "hatui-stored", nonce, "peers"]) => {
             stored::stored(world, node, nonce)
         }
+        ("bash", ["--norc", "-c", _, "hatui-power", devices @ ..]) => stored::power(world, node, devices),
+        ("bash", [.., "hatui-agents", "metadata", name]) => agents::metadata(world, node, name),
+        ("bash", [.., "hatui-agents", "installed"]) => agents::installed(world, node),
+        ("bash", [.., "hatui-agents", "options"]) => agents::options(),
         ("sh", [.., "hatui-files", nonce, volume]) => copies::files(world, node, nonce, volume),
         ("crm_node", ["-n"]) if pacemaker(world, node).is_some() => {
             ToolOutput::text(format!("{}\n", world.name(node)), 20)

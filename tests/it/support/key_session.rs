@@ -54,7 +54,8 @@ impl Session {
         let app = App::new(source, Some("test"), &demo.nodes(), clock.now());
         let (pool, _, events) = NodePool::start(watched.collect(), clock);
         let past = state.read();
-        let mut session = Self { app, demo, pool, events, clock, state, quit: false, own_answer: Box::new(|_, _| None) };
+        let mut session =
+            Self { app, demo, pool, events, clock, state, quit: false, own_answer: Box::new(|_, _| None) };
         if let Some(past) = past {
             session.handle(past);
         }

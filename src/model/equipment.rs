@@ -1,0 +1,168 @@
+//! Whether a node has what a service needs: its agent, programs, files, accounts and network.
+//!
+//! `needs` derives the questions from the configuration, each node answers them with its [`Equipment`], and `comparison` compares
+//! the other nodes with the one that runs the service. A guess about a parameter can be wrong, so a thing counts as missing
+//! only if that node has it.
+
+mod comparison;
+mod needs;
+
+use core::fmt;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{NodeName, Problem, Rule, Text};
+
+pub(crate) use comparison::{Lack, StandbyComparison, compare, have_same_accounts};
+pub(crate) use needs::ServiceNeeds;
+
+/// One thing that a node can have.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Asset {
+    pub(crate) kind: AssetKind,
+    pub(crate) name: Text,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum AssetKind {
+    Agent,
+    Unit,
+    Program,
+    /// A file whose content is compared too.
+    File,
+    Path,
+    User,
+    Group,
+    Card,
+    /// A route without a gateway to this address.
+    Network,
+    MountPoint,
+    /// The owners of the files below this mount point.
+    Owners,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct AssetNeed {
+    pub(crate) asset: Asset,
+    /// Whether the start fails without it.
+    pub(crate) is_required: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AssetState {
+    Present,
+    /// A unit that also starts at boot.
+    Enabled,
+    Missing,
+    /// A masked unit, a program that is not executable, or a file in the place of a mount point.
+    Unusable,
+    /// The user may not read it.
+    Hidden,
+}
+
+/// What one node has.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct Equipment {
+    pub(crate) states: BTreeMap<Asset, AssetState>,
+    /// Where the symbolic links in a missing path lead.
+    pub(crate) link_targets: BTreeMap<Text, Text>,
+    pub(crate) checksums: BTreeMap<Text, Text>,
+    /// What each unit needs, by its files on this node.
+    pub(crate) unit_needs: BTreeMap<Text, BTreeSet<AssetNeed>>,
+    /// The ids of users and groups.
+    pub(crate) accounts: BTreeMap<Asset, u32>,
+    /// The users and groups that own files, by mount point.
+    pub(crate) owners: BTreeMap<Text, BTreeSet<Asset>>,
+}
+
+/// The equipment of each node that was asked, or why it is unknown.
+pub(crate) type Equipments<'a> = BTreeMap<&'a NodeName, Result<&'a Equipment, &'a Text>>;
+
+/// What follows from the configuration and from the files of the nodes.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct Inspection {
+    pub(crate) problems: Vec<Problem>,
+    /// The checks that lack their data, each with what is missing.
+    pub(crate) unchecked: Vec<(Rule, Text)>,
+    /// Only those with something to report.
+    pub(crate) standbys: Vec<StandbyComparison>,
+    pub(crate) has_qdevice: bool,
+}
+
+impl AssetKind {
+    const ALL: [Self; 11] = [
+        Self::Agent,
+        Self::Unit,
+        Self::Program,
+        Self::File,
+        Self::Path,
+        Self::User,
+        Self::Group,
+        Self::Card,
+        Self::Network,
+        Self::MountPoint,
+        Self::Owners,
+    ];
+
+    /// Its name for the program on the nodes.
+    pub(crate) fn keyword(self) -> &'static str {
+        match self {
+            Self::Agent => "agent",
+            Self::Unit => "unit",
+            Self::Program => "program",
+            Self::File => "file",
+            Self::Path => "path",
+            Self::User => "user",
+            Self::Group => "group",
+            Self::Card => "card",
+            Self::Network => "network",
+            Self::MountPoint => "mount",
+            Self::Owners => "owners",
+        }
+    }
+
+    pub(crate) fn from_keyword(keyword: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|kind| kind.keyword() == keyword)
+    }
+
+    pub(crate) fn named(self, name: &str) -> Asset {
+        Asset { kind: self, name: Text::new(name) }
+    }
+}
+
+impl Asset {
+    /// The agent or unit behind a name such as `ocf:heartbeat:nginx`; `None`: its class has no file to look for.
+    pub(crate) fn of_agent(agent: &str) -> Option<Self> {
+        const UNIT_TYPES: [&str; 6] = ["service", "socket", "mount", "timer", "path", "target"];
+        let (class, name) = agent.split_once(':')?;
+        let has_type = name.rsplit_once('.').is_some_and(|(_, end)| UNIT_TYPES.contains(&end));
+        Some(match class {
+            // Before Pacemaker 2.1, the status has two colons after the class.
+            "ocf" | "lsb" => AssetKind::Agent.named(&agent.replace("::", ":")),
+            // The plugins of cluster-glue are no programs, and the fencer itself stands in for the watchdog's agent.
+            "stonith" if name.starts_with("fence_") && name != "fence_watchdog" => AssetKind::Agent.named(name),
+            "systemd" | "service" if has_type => AssetKind::Unit.named(name),
+            "systemd" | "service" => AssetKind::Unit.named(&format!("{name}.service")),
+            _ => return None,
+        })
+    }
+}
+
+impl fmt::Display for Asset {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let name = &self.name;
+        match self.kind {
+            AssetKind::Program | AssetKind::File | AssetKind::Path if name.starts_with('/') => f.write_str(name),
+            AssetKind::Card => write!(f, "network card {name}"),
+            AssetKind::Network => write!(f, "a network for {name}"),
+            AssetKind::MountPoint => write!(f, "mount point {name}"),
+            AssetKind::Owners => write!(f, "the owners of the files in {name}"),
+            kind => write!(f, "{} {name}", kind.keyword()),
+        }
+    }
+}
+
+impl Equipment {
+    pub(crate) fn state(&self, asset: &Asset) -> Option<AssetState> {
+        self.states.get(asset).copied()
+    }
+}

@@ -1,0 +1,267 @@
+//! Compares each other node with the one that runs a service.
+
+use std::collections::BTreeSet;
+
+use super::{Asset, AssetKind, AssetNeed, AssetState, Equipment, Equipments, ServiceNeeds};
+use crate::model::units::list;
+use crate::model::{
+    Cluster, FailoverObstacle, Fix, Item, NodeKind, NodeName, ObstacleKind, PacemakerStatus, ResourceId, Takeover,
+    Text, argv, fix,
+};
+
+/// How a node differs from the one that runs a service.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct StandbyComparison {
+    /// The top-level resource.
+    pub(crate) service: ResourceId,
+    pub(crate) active: NodeName,
+    pub(crate) standby: NodeName,
+    pub(crate) lacks: BTreeSet<Lack>,
+    pub(crate) differences: BTreeSet<Text>,
+    /// What was not compared, each with the reason.
+    pub(crate) omissions: BTreeSet<Text>,
+}
+
+/// Why a service would not start on a node.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Lack {
+    Missing(Asset),
+    Unusable(Asset),
+    /// The service runs as this user, who would not own its files there.
+    OtherId {
+        user: Text,
+        id: u32,
+        volume: Text,
+    },
+    /// The agent's `validate-all` has failed.
+    Invalid {
+        resource: ResourceId,
+        reason: Text,
+    },
+}
+
+struct Comparer<'a> {
+    needs: &'a ServiceNeeds,
+    active: &'a Equipment,
+    standby: &'a Equipment,
+    result: &'a mut StandbyComparison,
+}
+
+/// The comparisons that have something to report, for each service that runs on one node.
+pub(crate) fn compare(status: &PacemakerStatus, needs: &ServiceNeeds, all: &Equipments<'_>) -> Vec<StandbyComparison> {
+    let machines = status.members.iter().filter(|member| !matches!(member.kind, NodeKind::Guest(_)));
+    let nodes: Vec<_> = machines.filter(|member| member.state().is_up()).map(|member| &member.name).collect();
+    let mut comparisons = Vec::new();
+    for service in &status.resources {
+        let Some(active) = service.only_node() else { continue };
+        // An instance that runs on a node already has all that it needs.
+        for standby in nodes.iter().filter(|node| !service.primitives().any(|part| part.on.contains(node))) {
+            let mut result = StandbyComparison::new(service.id(), active, standby);
+            match [active, *standby].map(|node| equipment_of(node, all)) {
+                [Ok(active), Ok(standby)] => Comparer { needs, active, standby, result: &mut result }.service(service),
+                [Err(why), _] | [_, Err(why)] => result.omissions.extend([why]),
+            }
+            if !(result.lacks.is_empty() && result.differences.is_empty() && result.omissions.is_empty()) {
+                comparisons.push(result);
+            }
+        }
+    }
+    comparisons
+}
+
+fn equipment_of<'a>(node: &NodeName, all: &Equipments<'a>) -> Result<&'a Equipment, Text> {
+    let why = match all.get(node) {
+        Some(Ok(equipment)) => return Ok(equipment),
+        Some(Err(why)) => why.as_str(),
+        None => "no data from it",
+    };
+    Err(Text::from(format!("programs and files of {node} not compared: {why}")))
+}
+
+/// Whether each file has the same owner on all nodes, whatever its ids are.
+pub(crate) fn have_same_accounts(all: &Equipments<'_>) -> bool {
+    let known: Vec<_> = all.values().flatten().collect();
+    known.windows(2).all(|pair| pair[0].accounts == pair[1].accounts)
+}
+
+impl Comparer<'_> {
+    fn service(&mut self, service: &Item) {
+        for part in service.primitives().filter(|part| !part.on.is_empty()) {
+            for need in self.needs.by_resource.get(&part.id).into_iter().flatten() {
+                self.need(need);
+            }
+            for name in self.needs.conditional.get(&part.id).into_iter().flatten() {
+                self.result.omissions.insert(format!("{name} of {} not compared: a rule sets it", part.id).into());
+            }
+        }
+    }
+
+    fn need(&mut self, need: &AssetNeed) {
+        let asset = &need.asset;
+        let leads_to_volume =
+            self.standby.link_targets.get(&asset.name).is_some_and(|target| self.needs.is_transient(target));
+        match (self.active.state(asset), self.standby.state(asset)) {
+            _ if leads_to_volume => {}
+            // The service runs without it.
+            (Some(AssetState::Missing | AssetState::Unusable), _) | (_, None) => {}
+            (Some(AssetState::Hidden), _) | (_, Some(AssetState::Hidden)) => self.not_permitted(asset),
+            (_, Some(AssetState::Missing | AssetState::Unusable)) if !need.is_required => {
+                self.differs(format!("{asset} is missing"));
+            }
+            (_, Some(AssetState::Missing)) => self.result.lacks.extend([Lack::Missing(asset.clone())]),
+            (_, Some(AssetState::Unusable)) => self.result.lacks.extend([Lack::Unusable(asset.clone())]),
+            (_, Some(AssetState::Present | AssetState::Enabled)) => match asset.kind {
+                AssetKind::File => self.content(&asset.name),
+                AssetKind::Unit => self.unit(asset),
+                AssetKind::User => self.own_files(asset),
+                AssetKind::MountPoint => self.owners(&asset.name),
+                _ => {}
+            },
+        }
+    }
+
+    fn content(&mut self, path: &Text) {
+        let sums = self.active.checksums.get(path).zip(self.standby.checksums.get(path));
+        if sums.is_some_and(|(one, other)| one != other) {
+            self.differs(format!("{path} has other content"));
+        }
+    }
+
+    /// The files of the unit on the standby decide what it needs there.
+    fn unit(&mut self, unit: &Asset) {
+        let needs = self.standby.unit_needs.get(&unit.name);
+        if needs != self.active.unit_needs.get(&unit.name) {
+            self.differs(format!("{unit} has other files or settings"));
+        }
+        for need in needs.into_iter().flatten() {
+            if need.asset.kind != AssetKind::Unit && !self.needs.is_transient(&need.asset.name) {
+                self.need(need);
+            }
+        }
+    }
+
+    fn own_files(&mut self, user: &Asset) {
+        let Some(id) = self.changed_id(user) else { return };
+        if let Some((volume, _)) = self.active.owners.iter().find(|(_, owners)| owners.contains(user)) {
+            self.result.lacks.insert(Lack::OtherId { user: user.name.clone(), id, volume: volume.clone() });
+        }
+    }
+
+    fn owners(&mut self, volume: &Text) {
+        let question = AssetKind::Owners.named(volume);
+        if self.active.state(&question) == Some(AssetState::Hidden) {
+            self.not_permitted(&question);
+        }
+        for owner in self.active.owners.get(volume).into_iter().flatten() {
+            let Some(id) = self.changed_id(owner) else { continue };
+            let state = match self.standby.accounts.get(owner) {
+                Some(other) => format!("has id {other}, not {id}"),
+                None => "is missing".to_owned(),
+            };
+            self.differs(format!("{owner}, an owner of files in {volume}, {state}"));
+        }
+    }
+
+    /// The id of an account on the active node, unless the standby has the same.
+    fn changed_id(&self, account: &Asset) -> Option<u32> {
+        self.active.accounts.get(account).filter(|id| self.standby.accounts.get(account) != Some(*id)).copied()
+    }
+
+    fn differs(&mut self, difference: String) {
+        self.result.differences.insert(difference.into());
+    }
+
+    fn not_permitted(&mut self, asset: &Asset) {
+        self.result.omissions.insert(format!("{asset} not compared: no permission").into());
+    }
+}
+
+impl StandbyComparison {
+    pub(crate) fn new(service: &ResourceId, active: &NodeName, standby: &NodeName) -> Self {
+        Self {
+            service: service.clone(),
+            active: active.clone(),
+            standby: standby.clone(),
+            lacks: BTreeSet::new(),
+            differences: BTreeSet::new(),
+            omissions: BTreeSet::new(),
+        }
+    }
+
+    /// Why the service would not start on the standby; `None`: nothing is missing.
+    pub(crate) fn obstacle(&self, cluster: &Cluster) -> Option<FailoverObstacle> {
+        let fixes = self.lacks.iter().take(3).map(|lack| lack.fix(&self.active));
+        let fix = fix![format!("on {}: ", self.standby), fixes.reduce(|all, next| fix![all, "; ", next])?];
+        let lacks: Vec<_> = self.lacks.iter().map(Lack::description).collect();
+        Some(FailoverObstacle {
+            disabled: None,
+            kind: ObstacleKind::Equipment,
+            description: format!("{} lacks {}", self.standby, list(&lacks)).into(),
+            fix: Some(cluster.render(&fix).into()),
+        })
+    }
+
+    /// Whether the scheduler would choose this standby. Another node may never be meant to run the service.
+    pub(crate) fn is_next(&self, cluster: &Cluster) -> bool {
+        match cluster.readiness().failovers.after_loss(&self.active, &self.service) {
+            Some(Takeover::On(nodes)) => nodes.contains(&self.standby),
+            Some(Takeover::Impossible(obstacle)) => self.obstacle(cluster).as_ref() == Some(obstacle),
+            Some(Takeover::Confined | Takeover::NotChecked(_)) | None => false,
+        }
+    }
+}
+
+impl Cluster {
+    /// What a node lacks to start a top-level resource.
+    pub(crate) fn lack_on(&self, node: &NodeName, service: &ResourceId) -> Option<FailoverObstacle> {
+        let mut comparisons = self.readiness().inspection.standbys.iter();
+        comparisons.find(|one| one.standby == *node && one.service == *service)?.obstacle(self)
+    }
+}
+
+impl Lack {
+    /// The unit, if this is the lack of its file.
+    pub(crate) fn unit(&self) -> Option<&Text> {
+        if let Self::Missing(Asset { kind: AssetKind::Unit, name }) = self { Some(name) } else { None }
+    }
+
+    /// The object of "lacks".
+    fn description(&self) -> String {
+        match self {
+            Self::Missing(asset) => asset.to_string(),
+            Self::Unusable(asset) => match asset.kind {
+                AssetKind::Unit => format!("{asset} (masked)"),
+                AssetKind::MountPoint => format!("{asset} (no directory)"),
+                _ => format!("{asset} (not executable)"),
+            },
+            Self::OtherId { user, id, volume } => format!("id {id} for user {user}, who owns files in {volume}"),
+            Self::Invalid { resource, reason } => format!("what the agent of {resource} requires ({reason})"),
+        }
+    }
+
+    fn fix(&self, active: &NodeName) -> Fix {
+        match self {
+            Self::Missing(asset) => Fix::from(match asset.kind {
+                AssetKind::Unit => format!("install {asset} as on {active}, and disable it"),
+                AssetKind::Agent | AssetKind::Program => format!("install {asset} as on {active}"),
+                AssetKind::User | AssetKind::Group => format!("create {asset} with the same id as on {active}"),
+                AssetKind::Card | AssetKind::Network => format!("set up {asset} as on {active}"),
+                _ => format!("copy {asset} from {active}"),
+            }),
+            Self::Unusable(asset) => match asset.kind {
+                AssetKind::Unit => argv!["systemctl", "unmask", asset.name].into(),
+                AssetKind::Program => argv!["chmod", "+x", asset.name].into(),
+                AssetKind::MountPoint => {
+                    fix!["move away what is in its place, then: ", argv!["mkdir", "-p", asset.name]]
+                }
+                _ => format!("make {asset} executable").into(),
+            },
+            Self::OtherId { user, id, .. } => {
+                fix!["change its id, and then the owner of its local files: ", argv!["usermod", "-u", id, user]]
+            }
+            Self::Invalid { resource, .. } => {
+                fix!["repair the cause, shown by: ", argv!["crm_resource", "--validate", "-r", resource]]
+            }
+        }
+    }
+}

@@ -1,0 +1,117 @@
+//! What a node has installed: the program that reads it there, and its output → the model's types.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::node_program;
+use super::setup::{ConfiguredResource, CorosyncConf};
+use crate::model::Text;
+use crate::model::equipment::{Asset, AssetKind, AssetNeed, AssetState, Equipment};
+use crate::model::findings::setup::NodeFault;
+use crate::wire::Argv;
+
+/// The most bytes of arguments. ssh passes a command as one argument of a shell, which Linux limits to 128 KiB.
+const MOST_BYTES: usize = 100_000;
+
+/// The most lines of a report.
+const MOST_LINES: usize = 50_000;
+
+/// The answer of one node.
+#[derive(Debug, Default)]
+pub(crate) struct EquipmentReport {
+    pub(crate) equipment: Equipment,
+    pub(crate) is_by_root: bool,
+    pub(super) faults: Vec<NodeFault>,
+    /// `None`: unreadable.
+    pub(super) corosync: Option<CorosyncConf>,
+    /// `None`: a file is unreadable.
+    pub(super) drbd_files: Option<Vec<ConfiguredResource>>,
+    /// `None`: the module is not loaded, and the files were not read.
+    pub(super) drbd_version: Option<Text>,
+    pub(super) mounted_at_boot: BTreeSet<Text>,
+    /// For each disk with a name that can change at a reboot, one that does not.
+    pub(super) stable_names: BTreeMap<Text, Text>,
+}
+
+/// The command that examines these assets, and the files of Corosync and DRBD.
+pub(crate) fn equipment_argv(assets: &BTreeSet<Asset>) -> Result<Argv, Text> {
+    let arguments: Vec<_> = assets.iter().map(|asset| format!("{}:{}", asset.kind.keyword(), asset.name)).collect();
+    if arguments.iter().map(|argument| argument.len() + 3).sum::<usize>() > MOST_BYTES {
+        return Err(Text::new("too many paths for one command"));
+    }
+    Ok(node_program("hatui-equipment", include_str!("equipment.sh")).args(arguments))
+}
+
+pub(crate) fn read_equipment(output: &[u8]) -> Result<EquipmentReport, Text> {
+    let output = String::from_utf8_lossy(output);
+    let lines: Vec<_> = output.lines().take(MOST_LINES).collect();
+    if !lines.contains(&"end") {
+        return Err(Text::new("the report is incomplete"));
+    }
+    let drbd = file_text(&lines, "drbd").and_then(|text| hatui_parsers::drbd_config::parse(text.as_bytes()).ok());
+    let mut report = EquipmentReport {
+        corosync: file_text(&lines, "corosync").as_deref().map(CorosyncConf::read),
+        drbd_files: drbd.map(|file| ConfiguredResource::in_files(&[(file, false)])),
+        ..EquipmentReport::default()
+    };
+    for line in lines {
+        let fields: Vec<_> = line.split('\t').collect();
+        report.add(&fields).ok_or("the report is unreadable")?;
+    }
+    Ok(report)
+}
+
+/// The files of one program as one text; `None`: one of them is unreadable.
+fn file_text(lines: &[&str], program: &str) -> Option<String> {
+    let prefix = format!("text\t{program}\t");
+    let text: Vec<_> = lines.iter().filter_map(|line| line.strip_prefix(&prefix)).collect();
+    lines.iter().all(|line| line.strip_prefix("unread\t") != Some(program)).then(|| text.join("\n"))
+}
+
+impl EquipmentReport {
+    fn add(&mut self, fields: &[&str]) -> Option<()> {
+        let equipment = &mut self.equipment;
+        match *fields {
+            ["has", kind, state, name, ref target @ ..] => {
+                equipment.states.insert(asset(kind, name)?, asset_state(state)?);
+                let target = target.first().filter(|target| !target.is_empty());
+                equipment.link_targets.extend(target.map(|target| (Text::new(name), Text::new(target))));
+            }
+            ["uses", level, kind, name, unit] => {
+                let need = AssetNeed { asset: asset(kind, name)?, is_required: level == "required" };
+                equipment.unit_needs.entry(Text::new(unit)).or_default().insert(need);
+            }
+            ["sum", sum, path] => equipment.checksums.extend([(Text::new(path), Text::new(sum))]),
+            // The lines for NIS have no id.
+            ["account", kind, id, name] => equipment.accounts.extend(asset(kind, name).zip(id.parse().ok())),
+            ["owner", kind, id, volume] => {
+                let kind = AssetKind::from_keyword(kind)?;
+                let id: u32 = id.parse().ok()?;
+                let owner = equipment.accounts.iter().find(|(account, own)| account.kind == kind && **own == id);
+                equipment.owners.entry(Text::new(volume)).or_default().extend(owner.map(|(owner, _)| owner.clone()));
+            }
+            ["fstab", folder] => self.mounted_at_boot.extend([Text::new(folder)]),
+            ["alias", disk, link] => self.stable_names.extend([(Text::new(disk), Text::new(link))]),
+            ["node", "uid", id] => self.is_by_root = id == "0",
+            ["node", "drbd", version] => self.drbd_version = Some(Text::new(version)),
+            ["node", "pacemaker", "disabled"] => self.faults.push(NodeFault::NoPacemakerAtBoot),
+            ["node", "sbd", "stopped"] => self.faults.push(NodeFault::NoSbd),
+            _ => {}
+        }
+        Some(())
+    }
+}
+
+fn asset(kind: &str, name: &str) -> Option<Asset> {
+    Some(AssetKind::from_keyword(kind)?.named(name))
+}
+
+fn asset_state(keyword: &str) -> Option<AssetState> {
+    Some(match keyword {
+        "present" => AssetState::Present,
+        "enabled" => AssetState::Enabled,
+        "missing" => AssetState::Missing,
+        "unusable" => AssetState::Unusable,
+        "hidden" => AssetState::Hidden,
+        _ => return None,
+    })
+}

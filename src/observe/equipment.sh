@@ -1,0 +1,248 @@
+# shellcheck shell=bash
+# Prints what a node has of that which the services need: hatui-equipment KIND:NAME... Changes nothing, and needs no privileges.
+# A process costs an emulated node a tenth of a second, so a sound node starts only one, for the checksums.
+#
+# Each line has fields between tabs:
+#   has KIND STATE NAME [TARGET]       TARGET: where the symbolic links in a missing path lead
+#   uses required|optional KIND NAME UNIT
+#   sum CHECKSUM PATH
+#   account user|group ID NAME
+#   owner user|group ID DIRECTORY
+#   fstab DIRECTORY
+#   alias DISK STABLE-NAME
+#   node NAME VALUE
+#   text corosync|drbd LINE            `unread corosync|drbd` if a file may not be read
+#   end
+exec </dev/null 2>/dev/null
+shopt -s nullglob
+volumes=() summed=()
+declare -A ids=() settings=()
+unit_folders=({/etc,/run}/systemd/system /run/systemd/generator {/usr/local/lib,/usr/lib,/lib}/systemd/system /run/systemd/generator.late)
+
+row() { local IFS=$'\t'; printf '%s\n' "$*"; }
+
+# An access to a volume can hang, and keeps it from being unmounted.
+is_on_volume() {
+  local volume
+  for volume in "${volumes[@]}"; do [[ $1/ != "$volume"/* ]] || return 0; done
+  return 1
+}
+
+# Sets `state` and `target` for a path that cannot be reached, and `parent` to the part of it that exists.
+examine_absent() {
+  parent=$1 state=missing
+  while [[ $parent == /* && ! -e $parent ]]; do
+    [[ ! -L $parent ]] || target=$(realpath -m -- "$1")
+    parent=${parent%/*}
+  done
+  parent=${parent:-/}
+  [[ ! -d $parent || -x $parent ]] || state=hidden
+  # A link can also lead into a folder that this user may not search.
+  [[ -z $target || $EUID = 0 ]] || state=hidden
+}
+
+path() { # KIND PATH
+  local state=present target=''
+  ! is_on_volume "$2" || return
+  if [[ ! -e $2 ]]; then
+    examine_absent "$2"
+  elif [[ $1 = program && -f $2 && ! -x $2 ]]; then
+    if ((EUID == 0)); then state=unusable; else state=hidden; fi
+  elif [[ $1 = file && -f $2 ]]; then
+    if [[ -r $2 ]]; then summed+=("$2"); else state=hidden; fi
+  fi
+  row has "$1" "$state" "$2" "$target"
+}
+
+program() { # KIND NAME
+  if [[ $2 == /* ]]; then path "$@"; elif type -P -- "$2" >/dev/null; then row has "$1" present "$2"; else row has "$1" missing "$2"; fi
+}
+
+agent() {
+  local name=${1#*:} file state=present
+  case $1 in
+    ocf:*) file=/usr/lib/ocf/resource.d/${name/://} ;;
+    lsb:/*) file=$name ;;
+    lsb:*) file=/etc/init.d/$name ;;
+    *) program agent "$1"; return ;;
+  esac
+  if [[ ! -e $file ]]; then state=missing; elif [[ ! -x $file ]]; then state=unusable; fi
+  [[ $state != unusable || $EUID = 0 ]] || state=hidden
+  row has agent "$state" "$1"
+}
+
+mount_point() {
+  local state=present target='' device folder options
+  while read -r device folder _ options _; do
+    [[ $device == \#* || ${folder%/} != "$1" || $options == *noauto* ]] || row fstab "$1"
+  done </etc/fstab
+  if ! is_on_volume "${1%/*}" && [[ $mounts != *" $1 "* && ! -d $1 ]]; then
+    examine_absent "$1"
+    # The agent creates the directory, unless something else is in its way.
+    if [[ $state = hidden ]]; then :; elif [[ -d $parent && -z $target ]]; then state=present; else state=unusable; fi
+  fi
+  row has mount "$state" "$1" "$target"
+}
+
+card() {
+  local name state=missing
+  while IFS=' :' read -r name _; do [[ $name != "$1" ]] || state=present; done </proc/net/dev
+  row has card "$state" "$1"
+}
+
+network() { # IPV4-ADDRESS
+  local state=missing destination gateway mask address
+  [[ $1 =~ ^([0-9]+)\.([0-9]+)\.([0-9]+)\.([0-9]+)$ ]] || return
+  address=$((BASH_REMATCH[1] | BASH_REMATCH[2] << 8 | BASH_REMATCH[3] << 16 | BASH_REMATCH[4] << 24))
+  while read -r _ destination gateway _ _ _ _ mask _; do
+    if [[ $gateway = 00000000 && $mask != 00000000 ]] && (((address & 16#$mask) == 16#$destination)); then state=present; fi
+  done </proc/net/route
+  row has network "$state" "$1"
+}
+
+# Without a third argument it lists nothing: the accounts matter only for the files on a volume.
+read_accounts() { # KIND FILE [LIST]
+  local name id
+  while IFS=: read -r name _ id _; do
+    ids[$1:$name]=$id
+    [[ -z ${3:-} ]] || row account "$1" "$id" "$name"
+  done <"$2"
+}
+
+account() { # user|group NAME
+  local key=$1:$2 id
+  [[ $2 == *[!0-9]* ]] || return
+  id=${ids[$key]:-}
+  [[ $id ]] || IFS=: read -r _ _ id _ < <(getent "${1/user/passwd}" -- "$2")
+  if [[ $id ]]; then row has "$1" present "$2"; row account "$1" "$id" "$2"; else row has "$1" missing "$2"; fi
+}
+
+owners() {
+  local kind id
+  [[ $mounts == *" $1 "* ]] || return
+  [[ -r $1 && -x $1 ]] || { row has owners hidden "$1"; return; }
+  timeout 2 find "$1" -xdev -maxdepth 3 -printf 'user %U\ngroup %G\n' | head -n 20000 | sort -u |
+    while read -r kind id; do row owner "$kind" "$id" "$1"; done
+  row has owners present "$1"
+}
+
+starts_at_boot() {
+  local link
+  for link in /etc/systemd/system/*.target.{wants,requires}; do [[ ! -L $link/$1 ]] || return 0; done
+  return 1
+}
+
+# Keeps only the first word of each value, because the arguments of a program can be secret.
+read_unit_file() {
+  local key value
+  while IFS=$'= \t' read -r key value _ || [[ $key ]]; do
+    case $key in
+      User | Group | DynamicUser) settings[$key]=$value ;;
+      ExecStart | ExecStartPre | EnvironmentFile) if [[ $value ]]; then settings[$key]+=" $value"; else settings[$key]=; fi ;;
+    esac
+  done <"$1"
+}
+
+unit_setting() { # UNIT KIND SETTING
+  local values value level instance=${1#*@}
+  read -ra values <<<"${settings[$3]:-}"
+  for value in "${values[@]}"; do
+    value=${value//\"/} level=required
+    while [[ $value == [-@+:\!]* ]]; do
+      [[ $value != -* ]] || level=optional
+      value=${value:1}
+    done
+    value=${value//%i/${instance%.*}}
+    [[ $value && $value != *[%\$*\\]* ]] || continue
+    row uses "$level" "$2" "$value" "$1"
+    examine "$2" "$value"
+  done
+}
+
+unit() {
+  local template=${1/@*./@.} name folder file='' index files=() state=present
+  for name in "$1" "$template"; do
+    for folder in "${unit_folders[@]}"; do [[ $file || ! -e $folder/$name ]] || file=$folder/$name; done
+  done
+  [[ $file ]] || { row has unit missing "$1"; return; }
+  [[ -s $file ]] || { row has unit unusable "$1"; return; }
+  ! starts_at_boot "$1" || state=enabled
+  row has unit "$state" "$1"
+  files=("$file") settings=()
+  for ((index = ${#unit_folders[@]} - 1; index >= 0; index--)); do
+    folder=${unit_folders[index]}
+    # Pacemaker puts a file into /run while the unit runs.
+    [[ $folder != /run/* && ! ($folder == /lib/* && -L /lib) ]] || continue
+    [[ $template = "$1" ]] || files+=("$folder/$template".d/*.conf)
+    files+=("$folder/$1".d/*.conf)
+  done
+  for file in "${files[@]}"; do
+    read_unit_file "$file"
+    row uses optional file "$file" "$1"
+    path file "$file"
+  done
+  unit_setting "$1" program ExecStart
+  unit_setting "$1" program ExecStartPre
+  unit_setting "$1" file EnvironmentFile
+  [[ ${settings[DynamicUser]:-no} =~ ^(no|false|off|0)$ ]] || return
+  unit_setting "$1" user User
+  unit_setting "$1" group Group
+}
+
+examine() { # KIND NAME
+  case $1 in
+    agent | card | network | owners | unit) "$1" "$2" ;;
+    file | path) path "$@" ;;
+    program) program "$@" ;;
+    user | group) account "$@" ;;
+    mount) mount_point "$2" ;;
+  esac
+}
+
+# Prints a file of the cluster stack without its secrets, and leaves it in `text`.
+stack_file() { # corosync|drbd FILE
+  local secret=$'shared-secret[[:space:]]+("([^"\\]|\\\\.)*"|[^;[:space:]]*)|key[[:blank:]]*:[^\n]*'
+  text=
+  [[ -f $2 && -r $2 ]] || { row unread "$1"; return; }
+  IFS= read -r -d '' -n 262144 text <"$2"
+  while [[ $text =~ $secret ]]; do text=${text/"${BASH_REMATCH[0]}"/}; done
+  row text "$1" "${text//$'\n'/$'\ntext\t'$1$'\t'}"
+}
+
+stable_names() {
+  local rest=$1 disk link
+  while [[ $rest =~ /dev/(sd|vd|xvd|nvme)[a-z0-9]+ ]]; do
+    disk=${BASH_REMATCH[0]}
+    rest=${rest#*"$disk"}
+    for link in /dev/disk/by-id/*; do [[ ! $link -ef $disk ]] || row alias "$disk" "$link"; done
+  done
+}
+
+stack() {
+  local file version
+  row node uid "$EUID"
+  stack_file corosync /etc/corosync/corosync.conf
+  path file /etc/corosync/authkey
+  if read -r _ version _ </proc/drbd; then
+    row node drbd "$version"
+    [[ -r /etc/drbd.d || ! -e /etc/drbd.d ]] || row unread drbd
+    for file in /etc/drbd.con[f] /etc/drbd.d/{global_common.con[f],*.res}; do
+      stack_file drbd "$file"
+      stable_names "$text"
+    done
+  fi
+  [[ -d /run/systemd/system ]] || return
+  starts_at_boot pacemaker.service || row node pacemaker disabled
+  [[ -L /run/systemd/units/invocation:sbd.service || -e /run/sbd.pid ]] || row node sbd stopped
+}
+
+for need; do [[ $need != mount:* ]] || volumes+=("${need#*:}"); done
+IFS= read -r -d '' mounts </proc/mounts
+read_accounts user /etc/passwd "${volumes[0]:-}"
+read_accounts group /etc/group "${volumes[0]:-}"
+stack
+for need; do examine "${need%%:*}" "${need#*:}"; done
+if ((${#summed[@]})); then
+  while read -r sum file; do row sum "$sum" "$file"; done < <(exec sha256sum -- "${summed[@]}")
+fi
+row end

@@ -1,0 +1,81 @@
+//! What a node has installed: the report of `hatui-equipment`, and the agents' `validate-all`.
+
+use core::fmt::Write as _;
+
+use super::super::status::Ix;
+use super::super::world::World;
+use super::{ToolOutput, document, drbd_config, quoted};
+
+/// The program that a simulated unit runs.
+fn program_of(unit: &str) -> String {
+    format!("/usr/sbin/{}", unit.trim_end_matches(".service"))
+}
+
+impl World {
+    fn lacks(&self, node: Ix, name: &str) -> bool {
+        self.scenario.node[node].lacks.iter().any(|lacking| lacking == name)
+    }
+
+    /// Why a resource cannot start on a node.
+    pub(in crate::sim) fn missing_program(&self, node: Ix, rsc: &str) -> Option<String> {
+        let (_, primitive) = self.scenario.configuration.primitive(rsc)?;
+        let program = program_of(primitive.agent().strip_prefix("systemd:")?);
+        self.lacks(node, &program).then(|| format!("Failed to locate executable {program}"))
+    }
+}
+
+pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
+    let mut text = "node\tuid\t0\n".to_owned();
+    for line in corosync_conf(world).lines() {
+        let _ = writeln!(text, "text\tcorosync\t{line}");
+    }
+    if world.disks.iter().any(|disk| disk.end(node).is_some()) {
+        let _ = writeln!(text, "node\tdrbd\t{}", if world.scenario.drbd_84 { "8.4.11" } else { "9.2.12" });
+        for line in drbd_config::file(world, node).lines().filter(|line| !line.contains("shared-secret")) {
+            let _ = writeln!(text, "text\tdrbd\t{line}");
+        }
+    }
+    if !world.scenario.starts_at_boot {
+        text.push_str("node\tpacemaker\tdisabled\n");
+    }
+    if !world.scenario.sbd {
+        text.push_str("node\tsbd\tstopped\n");
+    }
+    for (kind, name) in needs.iter().filter_map(|need| need.split_once(':')) {
+        text.push_str(&state_line(world, node, kind, name));
+        if kind == "unit" && !world.lacks(node, name) {
+            let program = program_of(name);
+            let _ = writeln!(text, "uses\trequired\tprogram\t{program}\t{name}");
+            text.push_str(&state_line(world, node, "program", &program));
+        }
+    }
+    ToolOutput::text(text + "end\n", 15)
+}
+
+fn state_line(world: &World, node: Ix, kind: &str, name: &str) -> String {
+    format!("has\t{kind}\t{}\t{name}\n", if world.lacks(node, name) { "missing" } else { "present" })
+}
+
+fn corosync_conf(world: &World) -> String {
+    let scenario = &world.scenario;
+    let device = if scenario.qdevice { "device {\nmodel: net\n}\n" } else { "" };
+    let mut text = format!("quorum {{\ntwo_node: {}\n{device}}}\nnodelist {{\n", u8::from(scenario.two_node));
+    for node in &scenario.node {
+        let _ = writeln!(text, "node {{\nname: {}\n}}", node.name);
+    }
+    text + "}\n"
+}
+
+/// `crm_resource --validate`. The simulated agents check addresses, and the paths that the node lacks.
+pub(super) fn validate(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
+    let mistake = args.iter().filter_map(|argument| argument.split_once('=')).find_map(|(name, value)| {
+        if name == "ip" && value.parse::<core::net::IpAddr>().is_err() {
+            return Some((6, format!("IP address [{value}] not valid")));
+        }
+        world.lacks(node, value).then(|| (5, format!("{value} not found")))
+    });
+    let (code, reason) = mistake.unwrap_or_default();
+    let status = format!("<agent-status code='{code}' execution_code='0' reason='{}'/>", quoted(&reason));
+    let body = format!("<resource-agent-action action='validate'>{status}</resource-agent-action>");
+    ToolOutput { code, ..ToolOutput::text(document("crm_resource --validate", &body), 60) }
+}

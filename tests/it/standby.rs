@@ -1,0 +1,138 @@
+//! Whether the other node is ready, and the checks of the set-up in the monitor. The cluster is simulated, but the real program
+//! reads the files of each node, in a mount namespace.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use hatui::app::{App, CheckScope, Key};
+use hatui::runtime::Clock;
+use hatui::runtime::state::StateDir;
+use hatui::sim::{Scenario, Sim};
+use hatui::transport::SimulatedCluster;
+use hatui::wire::{Argv, NodeKey, Stamp};
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::failover::{checked, status};
+use crate::node_programs::output_after;
+use crate::support::key_session::Session;
+
+const TWO_NODES: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
+
+#[derive(Deserialize)]
+struct Cases {
+    /// The script that sets up each node.
+    sound: String,
+    case: Vec<Case>,
+}
+
+#[derive(Clone, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct Case {
+    name: String,
+    /// Replacements in the scenario.
+    configuration: BTreeMap<String, String>,
+    /// Further parameters for a member of `web`.
+    parameters: BTreeMap<String, String>,
+    /// Scripts for the nodes.
+    both: String,
+    active: String,
+    standby: String,
+    without_root: bool,
+    /// Why `web` would stay down; `None`: it recovers.
+    cause: Option<String>,
+    /// The ids of all findings.
+    findings: Vec<String>,
+    /// Parts of the JSON.
+    shows: Vec<String>,
+}
+
+fn cases() -> Cases {
+    toml::from_str(include_str!("standby/cases.toml")).unwrap()
+}
+
+/// The ids of the findings that these cases show.
+pub(crate) fn shown_rules() -> impl Iterator<Item = String> {
+    cases().case.into_iter().flat_map(|case| case.findings)
+}
+
+impl Case {
+    fn scenario(&self) -> Scenario {
+        let set = r#"<instance_attributes id="web-ip-instance_attributes">"#;
+        let mut text = TWO_NODES.to_owned();
+        for (name, value) in &self.parameters {
+            text = text.replace(set, &format!(r#"{set}<nvpair id="own-{name}" name="{name}" value="{value}"/>"#));
+        }
+        for (old, new) in &self.configuration {
+            assert!(text.contains(old), "{}: no {old}", self.name);
+            text = text.replace(old, new);
+        }
+        Scenario::from_toml(&text).unwrap()
+    }
+
+    fn report(&self, sound: &str, node: &NodeKey, argv: &Argv) -> Option<String> {
+        argv.arguments().iter().find(|argument| *argument == "hatui-equipment")?;
+        let own = if node.as_str() == "ha-node-1" { &self.active } else { &self.standby };
+        let user =
+            if self.without_root { r#"set -- setpriv --reuid 65534 --regid 65534 --clear-groups "$@""# } else { "" };
+        let report = output_after(&[sound, &self.both, own, user].join("\n"), argv)?;
+        assert!(!report.contains("hunter2") && !argv.to_string().contains("hunter2"), "{argv}\n{report}");
+        Some(report)
+    }
+
+    async fn status(self, sound: String) -> Value {
+        let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
+        let demo = SimulatedCluster::new(Sim::new(&self.scenario(), 7, clock.now()), move || clock.now());
+        let mut session = Session::on(demo, clock, StateDir::nowhere());
+        session.own_answer = Box::new(move |node, argv| self.report(&sound, node, argv));
+        session.until_live().await;
+        for effect in session.app.check(CheckScope::Failover) {
+            session.perform(effect);
+        }
+        let start = session.app.now();
+        let is_over = |app: &App| app.now().since(start) > Duration::from_secs(3);
+        session.until("the answers", Duration::from_mins(1), is_over).await;
+        status(&session.app)
+    }
+}
+
+fn answer_for_web(status: &Value) -> &Value {
+    status["failover"].as_array().unwrap().iter().find(|answer| answer["service"] == "web").unwrap()
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_case_has_its_answer_and_its_findings() {
+    let Cases { sound, case: all } = cases();
+    if output_after("", &Argv::new("true")).is_none() {
+        return;
+    }
+    let mut failures = Vec::new();
+    for case in all {
+        let status = case.clone().status(sound.clone()).await;
+        let cause = answer_for_web(&status)["cause"].as_str();
+        let findings = status["findings"].as_array().unwrap();
+        let mut rules: Vec<_> = findings.iter().map(|finding| finding["rule"].as_str().unwrap()).collect();
+        rules.sort_unstable();
+        rules.dedup();
+        let json = status.to_string();
+        let missing: Vec<_> = case.shows.iter().filter(|text| !json.contains(*text)).collect();
+        if cause != case.cause.as_deref() || rules != case.findings || !missing.is_empty() {
+            failures
+                .push(format!("{}\n  cause: {cause:?}\n  findings: {rules:?}\n  not shown: {missing:?}", case.name));
+        }
+    }
+    assert!(failures.is_empty(), "\n{}", failures.join("\n"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn answer_and_preview_of_the_demo_come_true() {
+    let mut session = checked("not-ready").await;
+    assert_eq!(answer_for_web(&status(&session.app))["cause"], "ha-node-2 lacks /usr/sbin/nginx");
+    let keys: Vec<_> = ":node standby ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect();
+    session.press(&keys);
+    let warns = |app: &App| format!("{:?}", app.actions().current()).contains("web would not start: ha-node-2 lacks");
+    session.until("the warning", Duration::from_mins(1), warns).await;
+    session.run_on_first_node(Argv::new("crm_standby").args(["-N", "ha-node-1", "-v", "on"]));
+    let has_failed = |app: &App| app.live().findings().iter().any(|finding| finding.key.rule == "resource-failed");
+    session.until("the failed start", Duration::from_mins(1), has_failed).await;
+}
