@@ -119,6 +119,16 @@ impl<'a> RuleContext<'a> {
         self.state.nodes.iter().find(|row| row.key.as_ref() == Some(key))
     }
 
+    /// Whether corosync.conf or the authkey differs between the nodes.
+    pub(super) fn has_other_corosync_files(&self) -> bool {
+        self.cluster
+            .readiness()
+            .inspection
+            .problems
+            .iter()
+            .any(|problem| problem.rule == super::Rule::CorosyncConfDiffers)
+    }
+
     /// Whether any node must be fenced.
     pub(super) fn any_unclean(&self) -> bool {
         self.state.nodes.iter().any(|row| row.state.is_unclean())

@@ -14,6 +14,20 @@ use crate::wire::NodeKey;
 /// Seconds that a node or feed has for its first data.
 const FIRST_DATA_GRACE_S: u64 = 10;
 
+const GIVE_ROLE: &str = "ACLs are enabled, and the user has no role; with that login for USER, as root: \
+    cibadmin --modify -o configuration --xml-text \"<configuration><acls><acl_role id='read-all'>\
+    <acl_permission id='read-all-cib' kind='read' xpath='/cib'/></acl_role>\
+    <acl_target id='USER'><role id='read-all'/></acl_target></acls></configuration>\"";
+
+/// Whether ACLs hide the whole CIB from the user. `crm_mon` then succeeds without a status, and only `cibadmin` names the cause.
+fn lacks_acl_role(view: &View) -> bool {
+    view.no_status() == Some(ConnectionErrorKind::Failed)
+        && view
+            .failing
+            .iter()
+            .any(|((feed, _), error)| *feed == Feed::Pacemaker && error.value.kind == ConnectionErrorKind::Denied)
+}
+
 /// No node sends a current Pacemaker status.
 pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     if context.cluster.views().is_empty() || context.status_is_fresh() {
@@ -33,7 +47,9 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         };
         let denied = |view: &View| view.no_status() == Some(ConnectionErrorKind::Denied);
         let lacks_tools = |view: &View| view.no_status() == Some(ConnectionErrorKind::Missing);
-        let help = if context.cluster.views().values().any(denied) {
+        let help = if context.cluster.views().values().any(lacks_acl_role) {
+            GIVE_ROLE
+        } else if context.cluster.views().values().any(denied) {
             PERMIT
         } else if context.cluster.views().values().any(lacks_tools) {
             "install Pacemaker with its command line tools, or check that these are the cluster's nodes"
@@ -142,8 +158,9 @@ fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Optio
         return Some(format!("{name}: {}", error.kind.word()));
     }
     let error = view.pacemaker.as_ref()?.value.as_ref().err()?;
+    let kind = if lacks_acl_role(view) { ConnectionErrorKind::Denied } else { error.kind };
     // The cause first: narrow screens cut the end.
-    Some(format!("{} (Pacemaker on {name})", error.kind.word()))
+    Some(format!("{} (Pacemaker on {name})", kind.word()))
 }
 
 /// Nodes and feeds without current data.
@@ -270,6 +287,7 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         let known = failing.iter().any(|(feed, tool, _)| *feed == Feed::Pacemaker && *tool == "crm_mon");
         if let Some(Err(error)) = view.pacemaker.as_ref().map(|stamped| &stamped.value).filter(|_| !known)
             && error.kind != ConnectionErrorKind::Starting
+            && !lacks_acl_role(view)
         {
             failing.push((Feed::Pacemaker, "crm_mon", error));
         }
@@ -325,6 +343,9 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
     };
     let help = if hint.is_empty() || *kind == ConnectionErrorKind::Denied { help } else { hint.to_string() };
     let mut finding = warning(rule, Topic::of_node(name), title);
+    if rule == Rule::NotPermitted && context.cluster.views().get(key).is_some_and(lacks_acl_role) {
+        finding = finding.help(GIVE_ROLE);
+    }
     if !help.is_empty() {
         finding = finding.help(help);
     }

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list};
 use super::fencing::manual_fencing_steps;
-use super::{RuleOutcome, critical, info, raise, raise_after, unknown, warning};
+use super::{RuleOutcome, critical, info, raise, raise_after, remote_nodes, unknown, warning};
 use crate::model::{
     ConnectionErrorKind, Feed, FenceStatus, Fix, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName,
-    NodeState, Problem, ResourceId, Role, Rule, Topic, argv, fix,
+    NodeState, Primitive, Problem, Remedy, ResourceId, Rule, Topic, argv, fix,
 };
 use crate::wire::NodeKey;
 
@@ -33,8 +33,14 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
             return Some(unknown(Rule::NodeOffline, name, "node state missing in the cluster status"));
         }
         NodeState::UncleanOnline | NodeState::UncleanPending | NodeState::UncleanOffline => unclean(context, member),
+        offline if offline.is_gone() && matches!(member.kind, NodeKind::Remote | NodeKind::Guest(_)) => {
+            remote_nodes::offline(context, member, fenced(context, name).filter(|_| fencing_is_enabled(context)))?
+        }
         NodeState::Offline | NodeState::OfflineStandby | NodeState::OfflineMaintenance => {
             let cause = match member.expected_up {
+                _ if fencing_is_enabled(context) && context.cluster.is_recorded() => {
+                    fenced(context, name).unwrap_or_else(|| "stopped or fenced (fence history not recorded)".to_owned())
+                }
                 _ if fencing_is_enabled(context) => {
                     fenced(context, name).unwrap_or_else(|| "stopped cleanly".to_owned())
                 }
@@ -43,12 +49,11 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
                 Some(false) => "stopped cleanly".to_owned(),
                 None => "stopped, or lost and not fenced".to_owned(),
             };
-            let kind = if member.kind == NodeKind::Remote { "remote node " } else { "" };
             match stack_state(context, name) {
                 Some((state, help)) => warning(Rule::NodeOffline, name, format!("{name} up, {state}"))
                     .meaning(format!("{word}: {cause}. It runs resources only after it has joined the cluster"))
                     .help(help),
-                None => warning(Rule::NodeOffline, name, format!("{kind}{name} {word}: {cause}"))
+                None => warning(Rule::NodeOffline, name, format!("{name} {word}: {cause}"))
                     .help(how_to_start(context, member)),
             }
         }
@@ -82,25 +87,11 @@ pub(super) fn in_maintenance(name: &NodeName) -> Problem {
 /// The fix for an offline node.
 fn how_to_start(context: &RuleContext<'_>, member: &Member) -> Fix {
     let name = &member.name;
-    match &member.kind {
-        NodeKind::Remote
-            if context
-                .primitives()
-                .any(|part| part.id.as_str() == name.as_str() && part.target == Some(Role::Stopped)) =>
-        {
-            Fix::ask_why(&ResourceId::new(name)).without_keys()
-        }
-        NodeKind::Remote => format!("once it is up, on {name}: systemctl start pacemaker_remote").into(),
-        NodeKind::Guest(resource) => Fix::ask_why(resource).without_keys(),
-        // Its state is unknown: it may be up with a stopped cluster stack.
-        NodeKind::Member | NodeKind::Other(_)
-            if context.state.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored) =>
-        {
-            fix!["once it is up: ", Fix::start_node(name, "corosync pacemaker")]
-        }
-        NodeKind::Member | NodeKind::Other(_) => {
-            "it joins again by itself after its boot; if it stays off, power it on".into()
-        }
+    // Its state is unknown: it may be up with a stopped cluster stack.
+    if context.state.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored) {
+        fix!["once it is up: ", Fix::start_node(name, "corosync pacemaker")]
+    } else {
+        "it joins again by itself after its boot; if it stays off, power it on".into()
     }
 }
 
@@ -109,6 +100,9 @@ fn fencing_is_enabled(context: &RuleContext<'_>) -> bool {
 }
 
 fn unclean(context: &RuleContext<'_>, member: &Member) -> Problem {
+    if let NodeKind::Guest(resource) = &member.kind {
+        return remote_nodes::unclean_guest(member, resource);
+    }
     let name = &member.name;
     let word = member.state().word();
     let fencing = fencing_is_enabled(context);
@@ -198,6 +192,15 @@ fn stack_state(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static s
     if let Some(address) = super::links::loopback_address(view) {
         return Some(("not a member", format!("on {name}: bind Corosync to another address than {address}").into()));
     }
+    // It runs Pacemaker in a membership of its own. The last ring of a node that has just left still contains the others.
+    let shown = context.state.quorum.as_ref().map(|quorum| quorum.members.as_slice()).unwrap_or_default();
+    let own = view.quorum.as_ref().map(|quorum| quorum.value.members.as_slice());
+    let is_apart = own.is_some_and(|own| own.iter().all(|voter| shown.iter().all(|other| other.id != voter.id)));
+    if context.state.is_partitioned() && view.no_status().is_none() && is_apart {
+        let network = "repair the network to it, shown by: corosync-cfgtool -s";
+        let fix = if context.has_other_corosync_files() { super::quorum::COPY_COROSYNC_FILES } else { network };
+        return Some(("not a member", fix.into()));
+    }
     match view.no_status()? {
         ConnectionErrorKind::Starting => {
             Some(("Pacemaker starting", format!("wait; log on {name}: journalctl -u pacemaker").into()))
@@ -260,10 +263,39 @@ pub(super) fn health(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 pub(super) fn shutdown(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let leaving = |member: &&Member| member.shutdown == Some(true) && member.online == Some(true);
     let results = context.members().iter().filter(leaving).map(|member| {
-        let finding = info(Rule::NodeShutdown, &member.name, format!("{} shutting down", member.name));
+        let name = &member.name;
+        let finding = match shutdown_blocker(context, name) {
+            Some(id) => warning(Rule::NodeShutdown, name, format!("shutdown of {name} blocked: {id} is unmanaged"))
+                .meaning(format!("The resources that {id} needs stop only after it, and the cluster does not stop it"))
+                .help(fix!["let the cluster stop it: ", Remedy::Manage(id.clone())].without_keys()),
+            None => info(Rule::NodeShutdown, name, format!("{name} shutting down")),
+        };
         raise(context.with_status_evidence(finding, "shutdown=true"))
     });
     results.collect()
+}
+
+/// An unmanaged resource on a node, for whose stop a managed one there waits.
+fn shutdown_blocker<'a>(context: &RuleContext<'a>, node: &NodeName) -> Option<&'a ResourceId> {
+    let services = &context.status()?.resources;
+    let relations = context.configured(|view| view.relations.as_ref());
+    let of_sets =
+        context.cluster.readiness().rules().into_iter().flat_map(|rules| rules.of_sets.orders.iter().flatten());
+    let orders: Vec<_> = relations.into_iter().flat_map(|(_, stamped)| &stamped.value.orders).chain(of_sets).collect();
+    services.iter().find_map(|service| {
+        let mut unmanaged = service.primitives().filter(|part| part.on.contains(node) && part.managed == Some(false));
+        let blocker = unmanaged.find(|part| {
+            let own_orders = orders.iter().filter(|order| order.then == part.id || order.then == *service.id());
+            let ordered = own_orders.flat_map(|order| parts_named(services, &order.first));
+            let mut earlier = service.primitives().take_while(|other| other.id != part.id).chain(ordered);
+            earlier.any(|other| other.on.contains(node) && other.managed != Some(false))
+        });
+        blocker.map(|part| &part.id)
+    })
+}
+
+fn parts_named<'a>(services: &'a [Item], id: &'a ResourceId) -> impl Iterator<Item = &'a Primitive> {
+    services.iter().flat_map(move |item| item.primitives().filter(move |part| item.id() == id || part.id == *id))
 }
 
 /// Components with different versions on the nodes.

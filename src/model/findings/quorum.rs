@@ -9,11 +9,14 @@ use std::collections::BTreeSet;
 use super::context::{RuleContext, count, list};
 use super::{RuleOutcome, critical, raise, raise_after, warning};
 use crate::model::{
-    Dc, Feed, Fix, Freshness, NodeName, Partition, Problem, QuorumStatus, Remedy, RingId, Rule, Stamped, Topic, fix,
+    Cluster, Dc, Feed, Fix, Freshness, NodeKind, NodeName, Partition, Problem, QuorumStatus, Remedy, RingId, Rule,
+    Stamped, Topic, fix,
 };
 use crate::wire::NodeKey;
 
 const SET_TWO_NODE: &str = "set two_node: 1 in corosync.conf on both nodes, then: corosync-cfgtool -R";
+
+pub(super) const COPY_COROSYNC_FILES: &str = "copy the right corosync.conf and authkey to /etc/corosync of all nodes; restart Corosync where it runs with other ones";
 
 /// A cluster split: nodes in different memberships.
 pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -38,6 +41,8 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     };
     let repair = if context.fresh(Feed::Corosync).any(|(_, view)| super::links::loopback_address(view).is_some()) {
         "bind Corosync to an address of the network, shown by: corosync-cfgtool -s"
+    } else if context.has_other_corosync_files() {
+        COPY_COROSYNC_FILES
     } else {
         "repair the network between the sides, shown by: corosync-cfgtool -s"
     };
@@ -145,7 +150,11 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             .since(stamped.since)
             .evidence(key, stamped.since, "Quorate: No, Flags: WaitForAll")
             .meaning("After a full stop the cluster starts no resources until every node has joined once")
-            .help(fix!["start the missing nodes: ", Remedy::StartCluster])
+            .help(if context.has_other_corosync_files() {
+                COPY_COROSYNC_FILES.into()
+            } else {
+                fix!["start the missing nodes: ", Remedy::StartCluster]
+            })
             .help(fix!["only if they are dead: ", Remedy::Survive]);
         return vec![raise(finding)];
     }
@@ -158,7 +167,7 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         critical(Rule::NoQuorum, Topic::Cluster, format!("no quorum{votes}: {effect}"))
             .since(stamped.since)
             .evidence(key, stamped.since, blocked)
-            .help(Fix::start_missing_nodes()),
+            .help(regain_votes(context)),
     )]
 }
 
@@ -184,11 +193,11 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     }
     let missing = expected.saturating_sub(total) > 0;
     let votes = if missing { format!("{total} of {expected} votes") } else { format!("{total} votes") };
-    let any = if missing { "one more node" } else { "any node" };
+    let any = if missing && !context.cluster.lacks_only_qdevice() { "one more node" } else { "any node" };
     let which = if fatal.len() < quorum.members.len() { fatal.join(" or ") } else { any.to_owned() };
     let title = format!("quorum at risk: lost if {which} fails ({votes}, {needed} needed)");
     let help = if missing {
-        Fix::start_missing_nodes()
+        regain_votes(context)
     } else if expected == 2 {
         SET_TWO_NODE.into()
     } else {
@@ -200,6 +209,45 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             .evidence(key, stamped.since, format!("Total votes: {total}, Quorum: {needed}"))
             .help(help),
     )]
+}
+
+/// The fix for missing votes, by their cause.
+fn regain_votes(context: &RuleContext<'_>) -> Fix {
+    if context.cluster.lacks_only_qdevice() {
+        Fix::repair_qdevice()
+    } else if context.state.is_partitioned() && context.has_other_corosync_files() {
+        COPY_COROSYNC_FILES.into()
+    } else {
+        Fix::start_missing_nodes()
+    }
+}
+
+impl Cluster {
+    /// Whether a quorum device is configured, and gives no vote. Corosync may not list one whose daemon has never run.
+    fn lacks_qdevice_vote(&self) -> bool {
+        let Some(quorum) = &self.state().quorum else { return false };
+        quorum.total_votes < quorum.expected_votes
+            && quorum.qdevice_votes.map_or(self.readiness().inspection.has_qdevice, |votes| votes == 0)
+    }
+
+    /// Whether all nodes vote, and the quorum device does not.
+    pub(crate) fn lacks_only_qdevice(&self) -> bool {
+        let members = self.state().status.iter().flat_map(|status| &status.members);
+        let nodes = members.filter(|member| member.kind == NodeKind::Member).count();
+        self.lacks_qdevice_vote() && self.state().quorum.as_ref().is_some_and(|quorum| quorum.members.len() >= nodes)
+    }
+}
+
+/// A quorum device that gives no vote. In a split it rightly gives none to the losing side.
+pub(super) fn silent_qdevice(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let is_current = context.cluster.has_current_quorum(context.now) && !context.state.is_partitioned();
+    let is_silent = is_current && context.cluster.lacks_qdevice_vote();
+    is_silent.then(|| raise(without_qdevice_vote(Topic::Cluster))).into_iter().collect()
+}
+
+pub(super) fn without_qdevice_vote(subject: Topic) -> Problem {
+    warning(Rule::QdeviceNoVote, subject, "no vote from the quorum device: the loss of a node can cost the quorum")
+        .help(Fix::repair_qdevice())
 }
 
 /// The fragile quorum of two nodes, as their corosync.conf shows it.

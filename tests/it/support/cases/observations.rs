@@ -289,6 +289,7 @@ pub(crate) fn corosync(data: &mut NodeData, step: &Step, numbers: &[(u32, &str)]
         quorum.quorum = change.needed.or(quorum.quorum);
         quorum.quorate = change.quorate.or(quorum.quorate);
         quorum.blocked = change.blocked;
+        quorum.qdevice_votes = change.qdevice.or(quorum.qdevice_votes);
         if let Some(flags) = &change.flags {
             quorum.flags = flags.iter().map(|flag| text(flag)).collect();
         }
@@ -327,6 +328,7 @@ pub(crate) fn connection_error(kind: &str) -> ConnectionError {
         "HostKey" => ConnectionErrorKind::HostKey,
         "Login" => ConnectionErrorKind::Login,
         "Unreachable" => ConnectionErrorKind::Unreachable,
+        "Failed" => ConnectionErrorKind::Failed,
         "Broken" => ConnectionErrorKind::Broken,
         "OtherCluster" => ConnectionErrorKind::OtherCluster,
         "Denied" => ConnectionErrorKind::Denied,

@@ -194,6 +194,7 @@ pub(crate) struct Quorum {
     pub(crate) votes: BTreeMap<String, u32>,
     pub(crate) expected: Option<u32>,
     pub(crate) needed: Option<u32>,
+    pub(crate) qdevice: Option<u32>,
     pub(crate) quorate: Option<bool>,
     pub(crate) flags: Option<Vec<String>>,
     pub(crate) blocked: bool,
