@@ -1,5 +1,8 @@
 //! Suggestions for mistyped names.
 
+/// The start of the message for an unknown name. The exit code of a refusal depends on it.
+pub(crate) const NO_SUCH: &str = "no such ";
+
 /// The known name that was probably meant. `None`: none is similar, or several are equally so. A guess among them could make
 /// the operator act on the wrong node.
 pub(crate) fn closest<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
@@ -25,7 +28,7 @@ fn mistakes(typed: &str, name: &str) -> Option<usize> {
 
 /// The message for an unknown name: `no such resource: wbe; did you mean web?`.
 pub(crate) fn no_such<'a>(kind: &str, typed: &str, known: impl IntoIterator<Item = &'a str>) -> String {
-    format!("no such {kind}: {typed}{}", suggestion(typed, known))
+    format!("{NO_SUCH}{kind}: {typed}{}", suggestion(typed, known))
 }
 
 /// The end of such a message; empty if the name is known, or no other one is similar.

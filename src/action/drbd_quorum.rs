@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use super::intent::list;
 use super::remark::{Remark, RemarkLevel};
 use super::situation::{Situation, is_drbd};
+use crate::model::fixes::quoted;
 use crate::model::stored::threshold;
 use crate::model::{
     CopyPair, DiskState, Item, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId, Role, VolumeCopy,
@@ -174,7 +175,7 @@ impl LeavingCopies<'_> {
         let promoted = agents(self.situation, replica).find(|agent| agent.role == Role::Promoted);
         match promoted.and_then(|agent| self.situation.find(&agent.id)) {
             Some(clone) => format!("{keep}, or stop the service first: resource demote {}", clone.root.id()),
-            None => format!("{keep}, or unmount it, then on {primary}: drbdadm secondary {}", replica.name),
+            None => format!("{keep}, or unmount it, then on {primary}: drbdadm secondary {}", quoted(&replica.name)),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use core::fmt;
 
-use crate::model::states;
+use crate::model::{Cluster, Problem, Severity, states};
 
 states! {
     /// The level of a remark.
@@ -18,6 +18,16 @@ states! {
     }
 }
 
+impl RemarkLevel {
+    fn of(severity: Severity) -> Self {
+        match severity {
+            Severity::Info => Self::Note,
+            Severity::Warning => Self::Warn,
+            Severity::Critical => Self::Raise,
+        }
+    }
+}
+
 /// A remark to read before an action is confirmed, or about an answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Remark<L = RemarkLevel> {
@@ -29,15 +39,50 @@ pub struct Remark<L = RemarkLevel> {
     pub helps: Option<String>,
 }
 
-/// The start of a refusal because the target state is already reached.
-const NEEDLESS: &str = "nothing to do: ";
-/// The start of a refusal because of a name that does not exist.
-const NO_SUCH: &str = "no such ";
+/// What a refusal means for a script.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum RefusalKind {
+    /// The target state is already reached.
+    Needless,
+    UnknownName,
+}
+
+impl RefusalKind {
+    /// The start of its message. [`Remark`] and [`Refusal`] are released, and can gain no field for the kind.
+    const fn label(self) -> &'static str {
+        match self {
+            Self::Needless => "nothing to do: ",
+            Self::UnknownName => crate::spelling::NO_SUCH,
+        }
+    }
+}
 
 impl Remark {
+    /// A finding that an action would bring.
+    pub(crate) fn of_problem(problem: &Problem, cluster: &Cluster) -> Self {
+        Self::new(RemarkLevel::of(problem.severity), problem.title.as_str()).citing(problem, cluster)
+    }
+
+    /// Adds the id and the fix of the finding about the same fault. The level says what the fault means for this action, so a
+    /// finding that is worse than that is named with its severity.
+    pub(super) fn citing(self, problem: &Problem, cluster: &Cluster) -> Self {
+        let is_worse = RemarkLevel::of(problem.severity) > self.level;
+        let severity = if is_worse { format!(" ({})", problem.severity.word()) } else { String::new() };
+        let fix = problem.steps.first().map(|step| cluster.render(&step.clone().without_keys()));
+        Self {
+            level: self.level,
+            words: format!("{}{severity} [{}]", self.words, problem.rule),
+            helps: fix.or(self.helps),
+        }
+    }
+
     /// The refusal of an action without effect: its target state is already reached.
     pub(super) fn needless(message: &str) -> Self {
-        Self::new(RemarkLevel::Refuse, format!("{NEEDLESS}{message}"))
+        Self::new(RemarkLevel::Refuse, format!("{}{message}", RefusalKind::Needless.label()))
+    }
+
+    fn is(&self, kind: RefusalKind) -> bool {
+        self.words.starts_with(kind.label())
     }
 }
 
@@ -72,12 +117,12 @@ impl Refusal {
 
     /// Whether the target state is already reached, and nothing is wrong.
     pub fn is_needless(&self) -> bool {
-        self.reasons.iter().all(|reason| reason.words.starts_with(NEEDLESS))
+        self.reasons.iter().all(|reason| reason.is(RefusalKind::Needless))
     }
 
     /// The refusal of a name that does not exist, with the existing ones; `None`: all names exist.
     pub fn no_such_name(&self) -> Option<&Remark> {
-        self.reasons.iter().find(|reason| reason.words.starts_with(NO_SUCH))
+        self.reasons.iter().find(|reason| reason.is(RefusalKind::UnknownName))
     }
 }
 

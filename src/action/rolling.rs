@@ -254,7 +254,7 @@ impl Rolling {
         match self.phase {
             RollingPhase::Checking | RollingPhase::Held(_) | RollingPhase::Ready(_) => {
                 let reason = if let RollingPhase::Held(answer) = &self.phase { answer.reasons.first() } else { None };
-                let why = reason.map_or_else(|| "by key n".to_owned(), |reason| reason.words.clone());
+                let why = reason.map_or_else(|| "by the operator".to_owned(), |reason| reason.words.clone());
                 self.mark(RollingNodeState::Skipped, why);
                 self.next_stop();
                 self.poll(situation, false)
@@ -270,7 +270,7 @@ impl Rolling {
             return RollingRequest::Nothing;
         }
         if acting && matches!(self.phase, RollingPhase::Leaving | RollingPhase::Returning) {
-            return RollingRequest::Refuse("an action is still running: stop it first (a)".to_owned());
+            return RollingRequest::Refuse("an action is still running: stop it first".to_owned());
         }
         let left = self.in_standby(situation).cloned();
         self.mark(RollingNodeState::Skipped, "rolling maintenance stopped".to_owned());

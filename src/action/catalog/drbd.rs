@@ -10,6 +10,7 @@ use super::{
 };
 use crate::model::{
     ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, Fix, Remedy, ReplicaSet, ReplicaVolume, Rule, VolumeCopy,
+    argv, fix,
 };
 use crate::steps::NEWS;
 use crate::wire::Argv;
@@ -341,7 +342,7 @@ fn attach(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
         draft.refuse_needless(&format!("the disk of {name} is already attached on {node}"));
     }
     draft.note(format!("{name}: changes since the disk was detached are resynced"));
-    Undo::Words(format!("on {node}: drbdadm detach {name}"))
+    Undo::Words(format!("on {node}: {}", argv!["drbdadm", "detach", name]))
 }
 
 fn resize(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
@@ -361,7 +362,10 @@ fn resize(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
 fn first_sync(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     let name = &replica.name;
     if !replica.volumes.iter().all(ReplicaVolume::is_new) {
-        draft.refuse(format!("{name} is not new: its copies have data"), "see its state: press 3");
+        draft.refuse(
+            format!("{name} is not new: its copies have data"),
+            fix!["see its state: ", Remedy::Pane("replication")],
+        );
     }
     if let Some(manager) = draft.situation.manager_of(name) {
         let message = format!("{name} is Primary for a moment: Pacemaker may count that as a failure of {manager}");

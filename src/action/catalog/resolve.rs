@@ -17,9 +17,11 @@ use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, NodeName, PlanDraft, PreviewRequest,
     PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, node_obstacle, root_id, unmanaged_reason,
 };
+use crate::model::fixes::quoted;
 use crate::model::generations::Relation;
 use crate::model::{
-    DiskState, DrbdName, DrbdRole, FactKey, LeftoverKind, Location, Loss, Remedy, ReplicaSet, fix, proposal, units,
+    DiskState, DrbdName, DrbdRole, FactKey, LeftoverKind, Location, Loss, Remedy, ReplicaSet, argv, fix, proposal,
+    units,
 };
 
 /// How long a report about the copies is valid.
@@ -75,8 +77,10 @@ pub(super) fn plan(
     draft.finish(match kept.as_slice() {
         [] => Undo::No(format!("the changes on {discard} are discarded")),
         kept => {
-            let remove =
-                format!("it slows down writes, and is lost when it is full; to remove it: lvremove {}", kept.join(" "));
+            let remove = format!(
+                "it slows down writes, and is lost when it is full; to remove it: {}",
+                argv!["lvremove"].args(kept)
+            );
             Undo::Words(format!("a snapshot on {discard} keeps the discarded data; {remove}"))
         }
     })
@@ -104,7 +108,9 @@ fn node_to_discard<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep:
                 "keep one of them: drbd resolve {name} --keep NODE; or, to lose their changes, on {}: \
                  drbdadm disconnect {name}:{keep} && drbdadm connect --discard-my-data {name}:{keep}; \
                  after the resync, on each node: drbdadm adjust {name}",
-                list(several)
+                list(several),
+                name = quoted(name),
+                keep = quoted(keep),
             );
             draft.refuse(message, fix);
             return None;
@@ -122,7 +128,7 @@ fn node_to_discard<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep:
     };
     if let Some((older, disk)) = replica.older_end(end.tie) {
         let message = format!("no split brain: the copy on {older} is {}, DRBD resyncs it by itself", disk.word());
-        draft.refuse(message, format!("drbd connect {name}"));
+        draft.refuse(message, argv!["drbd", "connect", name]);
     } else if end.report.is_some() && end.peer_report.is_some() {
         draft.refuse(format!("no split brain: {name} is connecting"), "check the network between the nodes");
     } else {
@@ -130,7 +136,10 @@ fn node_to_discard<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep:
         let mut reports =
             draft.situation.cluster.connected().filter(|(own, _)| *own == node).flat_map(|(_, view)| &view.drbd);
         if reports.any(|report| !report.value.resources.contains_key(name)) {
-            draft.refuse(format!("{name} is down on {node}"), format!("on {node}: drbdadm up {name}"));
+            draft.refuse(
+                format!("{name} is down on {node}"),
+                fix![format!("on {node}: "), argv!["drbdadm", "up", name]],
+            );
         } else {
             draft.refuse(format!("state of the connection unknown on {node}"), fix!["see ", Remedy::Pane("nodes")]);
         }
@@ -154,8 +163,10 @@ fn check_policies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard
         if let Some((primaries, policy)) = set.find(|(_, policy)| **policy != "disconnect") {
             let message =
                 format!("after-sb-{primaries}pri is {policy} on {node}: DRBD could discard the data of {keep}");
-            let fix =
-                format!("on both nodes: remove this policy from the DRBD configuration, then: drbdadm adjust {name}");
+            let fix = fix![
+                "on both nodes: remove this policy from the DRBD configuration, then: ",
+                argv!["drbdadm", "adjust", name]
+            ];
             draft.refuse(message, fix);
         }
     }
@@ -195,17 +206,18 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
         (Loss::Nothing, _) => draft.note(format!("keeping {keep} {}", choice.loses())),
         (Loss::NoCopy(volume), _) => draft.refuse(
             format!("volume {volume} on {keep} is not UpToDate: the best copies are on different nodes"),
-            format!("restore this volume first; state: drbdadm status {name}"),
+            fix!["restore this volume first; state: ", argv!["drbdadm", "status", name]],
         ),
         (Loss::Unrelated, _) => draft.refuse(
             "the copies never had the same data: DRBD refuses to connect them",
             format!(
                 "to lose its data, on {discard}: drbdadm down {name} && drbdadm create-md {name} && drbdadm up {name}; \
-                 then on each node: drbdadm adjust {name}"
+                 then on each node: drbdadm adjust {name}",
+                name = quoted(name)
             ),
         ),
         (_, Some(better)) => {
-            let fix = format!("keep the other copy: drbd resolve {name} --keep {}", better.keep);
+            let fix = fix!["keep the other copy: ", argv!["drbd", "resolve", name, "--keep", better.keep]];
             draft.remark(
                 RemarkLevel::Raise,
                 format!("keeping {keep} {}; keeping {} loses nothing", choice.loses(), better.keep),

@@ -20,6 +20,7 @@ use crate::action::intent::{DrbdTask, Intent};
 use crate::action::plan::ActionPlan;
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::action::situation::{Situation, is_drbd, progress_suffix};
+use crate::model::fixes::quoted;
 use crate::model::{Change, ChangeKind, ConnectionState, DiskState, DrbdName, NodeName, PromotionRisk, ReplicaSet};
 
 /// The level of a remark against a promotion.
@@ -152,7 +153,7 @@ fn copy_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) 
     let (message, fix) = match doubt {
         PromotionRisk::New => (
             format!("{name} was never synchronized: no copy has valid data"),
-            format!("on the node with the right data: drbdadm primary --force {name}"),
+            format!("on the node with the right data: drbdadm primary --force {}", quoted(name)),
         ),
         PromotionRisk::NoData => (
             format!("{name} on {node}: diskless, not connected to an UpToDate copy"),

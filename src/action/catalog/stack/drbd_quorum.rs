@@ -5,6 +5,7 @@
 
 use super::volume::StartingVolume;
 use super::{Hindrance, PlanDraft};
+use crate::model::fixes::quoted;
 use crate::model::survival::SUSPENDED_MARK;
 use crate::model::{DrbdName, NodeName};
 use crate::wire::Argv;
@@ -59,7 +60,8 @@ impl<'a> StartingVolume<'a> {
         let cause = format!("{name} needs DRBD's quorum, and hatui cannot edit that option on {node}");
         let fix = format!(
             "set `quorum off;` for {name} there, run `drbdadm adjust {name}`, and then this action again; \
-             restore the option after the resync"
+             restore the option after the resync",
+            name = quoted(name)
         );
         Some(Hindrance::new(cause, fix))
     }

@@ -4,6 +4,7 @@
 
 use super::{ConnectedMember, PlanDraft, Situation};
 use crate::action::stack_state::primaries;
+use crate::model::fixes::quoted;
 use crate::model::{DrbdName, NodeName, Role};
 use crate::wire::Argv;
 
@@ -25,7 +26,7 @@ fn is_promoted(situation: Situation<'_>, node: &NodeName, member: ConnectedMembe
 
 pub(super) fn refuse(draft: &mut PlanDraft<'_>, name: &DrbdName, node: &NodeName) {
     let message = format!("{name} is Primary on {node} outside Pacemaker");
-    draft.refuse(message, format!("end that work and unmount it; then on {node}: drbdadm secondary {name}"));
+    draft.refuse(message, format!("end that work and unmount it; then on {node}: drbdadm secondary {}", quoted(name)));
 }
 
 /// Refuses a volume that Pacemaker has promoted, if it has more mounts than `Filesystem` resources run for it.

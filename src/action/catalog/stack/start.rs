@@ -10,6 +10,7 @@ use super::{
     Answered, ConnectedMember, Members, PlanDraft, RemarkLevel, StackState, joined, list, primaries, reunion, winner,
 };
 use crate::model::NodeName;
+use crate::model::fixes::quoted;
 
 pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &[NodeName]) -> Answered<()> {
     let nodes = nodes_to_start(draft, members, named);
@@ -135,7 +136,11 @@ fn decide(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolum
     let name = volume.name;
     if let Some(split) = volume.split_brain() {
         let Some(user) = volume.user else { return Decision::Hold };
-        draft.remark(RemarkLevel::Raise, split, format!("afterwards: drbd resolve {name} --keep {user}"));
+        draft.remark(
+            RemarkLevel::Raise,
+            split,
+            format!("afterwards: drbd resolve {} --keep {}", quoted(name), quoted(user)),
+        );
         let is_exposed = volume.parted.iter().any(|node| volume.managed.allows(node));
         let has_joiner = volume.hosts.values().any(|member| !member.runs_pacemaker());
         return if is_exposed && has_joiner { Decision::Shield } else { Decision::Leave };

@@ -8,6 +8,7 @@ use super::{
     ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, joined, list, names, primaries,
 };
 use crate::action::full_stop::{self, StopStep};
+use crate::model::fixes::quoted;
 use crate::model::stored::{STOP_OPTION, StoredCib};
 use crate::model::{NodeName, NodeState, ReplicaSet};
 
@@ -129,7 +130,11 @@ fn check_leftovers(draft: &mut PlanDraft<'_>, node: &NodeName, member: Connected
     let is_in_standby = runs_pacemaker && draft.situation.state(node) == Some(NodeState::Standby);
     if is_in_standby && configured.is_some_and(|configured| !configured.is_in_standby) {
         let message = format!("the standby of {node} ends with the stop: it is set until the next reboot only");
-        draft.remark(RemarkLevel::Warn, message, format!("to keep it, first: crm_standby -N {node} -l forever -v on"));
+        draft.remark(
+            RemarkLevel::Warn,
+            message,
+            format!("to keep it, first: crm_standby -N {} -l forever -v on", quoted(node)),
+        );
     }
 }
 

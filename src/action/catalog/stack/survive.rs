@@ -16,6 +16,7 @@ use super::{
 };
 use crate::action::intent::{DrbdTask, FenceAction};
 use crate::action::stack_state::sign_of_life;
+use crate::model::fixes::quoted;
 use crate::model::survival::{CopyAge, SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, DrbdRole, NodeName, NodeState};
 use crate::wire::Argv;
@@ -90,7 +91,7 @@ pub(super) fn next_steps(situation: Situation<'_>) -> Vec<String> {
         // The DRBD feed can lag behind the status that has ended the plan.
         let node = replica.primaries().next().map_or("NODE", NodeName::as_str);
         steps.push(
-            format!("a returning copy of {name} is resynced from {node}; if both have changed, by default they stay apart until: drbd resolve {name} --keep {node}"));
+            format!("a returning copy of {name} is resynced from {node}; if both have changed, by default they stay apart until: drbd resolve {} --keep {}", quoted(name), quoted(node)));
     }
     steps
 }
@@ -228,8 +229,9 @@ fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a
             (FenceAction::Off, format!("let the fence device confirm that {node} is off"))
         } else if has_fencing && !is_fenced && sbd_can_fence(lineup, node) {
             let fix = format!(
-                "if that fails, and you have seen it off, on {}: stonith_admin --confirm {node}",
-                lineup.leader.node
+                "if that fails, and you have seen it off, on {}: stonith_admin --confirm {}",
+                lineup.leader.node,
+                quoted(node)
             );
             draft.remark(RemarkLevel::Note, format!("the cluster will fence {node} by SBD"), fix);
             (FenceAction::Off, format!("fence {node} by SBD"))

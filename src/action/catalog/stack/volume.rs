@@ -11,6 +11,7 @@ use super::{
     primaries,
 };
 use crate::action::intent::DrbdTask;
+use crate::model::fixes::quoted;
 use crate::model::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
 use crate::model::{DiskState, DrbdName, DrbdRole, NodeName, ResourceId};
 use crate::wire::Argv;
@@ -235,7 +236,8 @@ impl<'a> StartingVolume<'a> {
                 return Some(Hindrance::new(split, fix));
             }
             let fix = format!(
-                "on each node: drbdadm adjust {name}; then: drbd resolve {name} --keep NODE; then: cluster start"
+                "on each node: drbdadm adjust {name}; then: drbd resolve {name} --keep NODE; then: cluster start",
+                name = quoted(name)
             );
             return Some(match self.automatic_discard() {
                 Some(discard) => {

@@ -3,6 +3,7 @@
 use super::super::lineup::{Lineup, Outset};
 use super::super::volume::{Decision, StartingVolume};
 use super::super::{Hindrance, list, native, winner};
+use crate::model::fixes::quoted;
 use crate::model::stored::STOP_OPTION;
 use crate::model::{Item, NodeName, Text};
 use crate::wire::Argv;
@@ -15,7 +16,7 @@ pub(super) fn of_service(service: &Item, lineup: &Lineup<'_>, volumes: &[Startin
     let cause = lack.or_else(|| of_cluster(lineup)).or_else(|| needed.find_map(|volume| of_volume(volume, lineup)));
     cause.or_else(|| of_configuration(service, lineup)).unwrap_or_else(|| {
         let cause = format!("a constraint, a failure or a stopped resource keeps it from {}", lineup.names());
-        Hindrance::new(cause, with_pacemaker(lineup, &format!("hatui why {id}")))
+        Hindrance::new(cause, with_pacemaker(lineup, &format!("hatui why {}", quoted(id))))
     })
 }
 
@@ -100,7 +101,8 @@ pub(super) fn of_volume(volume: &StartingVolume<'_>, lineup: &Lineup<'_>) -> Opt
         format!("if no newer copy is left, {}", edit(lineup, volume.remove_constraint()))
     } else {
         format!(
-            "if no newer copy is left, afterwards on {keeper}: drbdadm primary --force {name} && drbdadm secondary {name}"
+            "if no newer copy is left, afterwards on {keeper}: drbdadm primary --force {name} && drbdadm secondary {name}",
+            name = quoted(name)
         )
     };
     Some(Hindrance::new(cause, fix))
