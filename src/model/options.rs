@@ -3,7 +3,10 @@
 use super::{Cluster, ClusterOption, Text, is_nonzero};
 
 /// The options that Pacemaker 3.0.2 renamed: old name, new name.
-const RENAMED: [(&str, &str); 3] = [
+const RENAMED: [(&str, &str); 6] = [
+    ("fence-reaction", "fencing-reaction"),
+    ("stonith-action", "fencing-action"),
+    ("stonith-max-attempts", "fencing-max-attempts"),
     ("stonith-enabled", "fencing-enabled"),
     ("stonith-timeout", "fencing-timeout"),
     ("stonith-watchdog-timeout", "fencing-watchdog-timeout"),
@@ -13,6 +16,11 @@ const RENAMED: [(&str, &str); 3] = [
 pub(crate) fn option_names(name: &str) -> impl Iterator<Item = &str> {
     let renamed = RENAMED.into_iter().find(|(old, _)| *old == name);
     renamed.map(|(_, new)| new).into_iter().chain([name])
+}
+
+/// The old name of an option that was renamed, or else its only name.
+pub(crate) fn old_option_name(name: &str) -> &str {
+    RENAMED.into_iter().find(|(_, new)| *new == name).map_or(name, |(old, _)| old)
 }
 
 /// The name under which the option with this old name takes effect: Pacemaker ignores the old name once the new one is set.
