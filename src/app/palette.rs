@@ -4,7 +4,10 @@
 use std::collections::BTreeSet;
 
 use super::navigate::delta;
-use super::{App, COMMANDS, CONFIG_KEYS, Command, ConfigCommand, shown_by, Effect, HelpGroup, LineEdit, Overlay, Pane, Row, Subject};
+use super::{
+    App, COMMANDS, CONFIG_KEYS, Command, ConfigCommand, Effect, HelpGroup, LineEdit, Overlay, Pane, Row, Subject,
+    shown_by,
+};
 use crate::action;
 use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::wire::NodeKey;
@@ -80,7 +83,11 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
     offers.extend(aliases);
     if !app.is_read_only() {
         let mut actions = action::completions(&typed.to_lowercase(), app.situation());
-        actions.extend(action::edit_completions(typed, app.document_with_collected().as_deref(), &app.context.cluster.agents));
+        actions.extend(action::edit_completions(
+            typed,
+            app.document_with_collected().as_deref(),
+            &app.context.cluster.agents,
+        ));
         offers.extend(actions.into_iter().map(|(text, doc)| offer(text, doc)));
     }
     offers.extend(app.unmonitored().map(|name| offer(format!("watch {name}"), &format!("monitor node {name}"))));
@@ -159,7 +166,8 @@ impl App {
     pub(super) fn open_palette(&mut self, line: LineEdit) {
         if !self.is_read_only() && action::is_edit(line.text()) {
             self.context.want_cib();
-            if let Some(question) = action::completion_question(line.text(), self.document_with_collected().as_deref()) {
+            if let Some(question) = action::completion_question(line.text(), self.document_with_collected().as_deref())
+            {
                 self.context.want_agent(question);
             }
         }

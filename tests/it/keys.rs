@@ -96,11 +96,9 @@ const TABLE: &[(&str, &str, Expected)] = &[
     (LOST, "6F", Shows("reboot ha-node-1")),
     (LOST, "6<enter>F", Shows("power off ha-node-1")),
     (HEALTHY, "2wt", Shows("restart web")),
-    (
-        HEALTHY,
-        ":pcs resource update web-ip ip=10.0.0.9<enter>",
-        Shows("does not edit the configuration; it runs resource move,"),
-    ),
+    (HEALTHY, ":pcs resource bundle create web<enter>", Shows("`resource bundle` is not supported")),
+    (HEALTHY, ":property set no-quo<tab>fr", Shows("property set no-quorum-policy=freeze")),
+    (HEALTHY, ":resource meta Web is-m<tab>", Shows("resource meta Web is-managed=false")),
     // Navigation.
     (HEALTHY, "2", Shows(">2 Resources")),
     (HEALTHY, "3", Shows(">3 Replication")),
@@ -176,7 +174,7 @@ const TABLE: &[(&str, &str, Expected)] = &[
     (HEALTHY, ":resource mo<tab>w<tab>", Shows(": resource move web")),
     (HEALTHY, ":fen<enter>", Shows("unknown command `fen`; nearest: fence-node, fence")),
     (HEALTHY, ":fen<enter>", Hides("reboot ha-node-1")),
-    (HEALTHY, ":pcs config<enter>", Shows("unknown command `pcs config`")),
+    (HEALTHY, ":pcs config<enter>", Shows("reading the configuration")),
     (HEALTHY, ":move<enter>", Shows("unknown command `move`; nearest: resource move")),
     (HEALTHY, ":pcs resourc move web ha-node-2<enter>", Shows("nearest: pcs resource move")),
     (HEALTHY, ":replication stor", Shows("unknown command")),

@@ -63,8 +63,8 @@ const CRATES: &[&str] = &[
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
     "intent", "command", "full_stop", "lease", "situation", "dependencies", "stack_state", "expect", "change", "basis", "danger",
-    "remark", "headline", "journal", "plan", "drbd_quorum", "downtime", "evidence", "preview", "why", "whatif", "rolling",
-    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "options", "names", "syntax",
+    "remark", "edits", "headline", "journal", "plan", "drbd_quorum", "downtime", "evidence", "preview", "why", "whatif", "rolling",
+    "validation", "editing", "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "options", "names", "syntax",
 ];
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {

@@ -1,8 +1,15 @@
 //! Typed commands → intents: those of crmsh and pcs, and a few shorter ones.
 
+mod edit;
+mod request;
 mod to_command;
 mod verbs;
 
+pub use edit::parse_edit_file;
+pub(crate) use edit::{
+    LiteralSecrets, completion_question, edit_completions, join_command, parse_edit, refused_edit, split_command,
+};
+pub(crate) use request::parse_request;
 pub use to_command::to_command;
 
 use super::intent::{ActionTarget, FenceAction, Intent, StackTask, Switch};
@@ -96,6 +103,14 @@ pub fn usages() -> Vec<ActionUsage> {
             all.push(ActionUsage { usage: usage(name, args).replace('…', "..."), description });
         }
     }
+    for verb in edit::edit_verbs() {
+        if all.iter().all(|known| known.description != verb.grammar.description) {
+            all.push(ActionUsage { usage: verb.usage(), description: verb.grammar.description });
+        }
+    }
+    all.extend(
+        request::OWN_VERBS.map(|verb| ActionUsage { usage: verb.usage.to_owned(), description: verb.description }),
+    );
     all.sort_by(|one, other| one.usage.cmp(&other.usage));
     all
 }
@@ -114,17 +129,19 @@ fn verb<'a>(tokens: &'a [&'a str]) -> Option<(&'static VerbEntry, &'a [&'a str])
 /// The usage of the command closest to a misspelled one; `None`: none is close.
 pub fn nearest(command: &str) -> Option<String> {
     let typed = without_tool(command);
-    let near = VERBS.iter().filter_map(|(name, _, args, _)| {
+    let near = VERBS.iter().map(|(name, _, args, _)| (*name, usage(name, args)));
+    let near = near.chain(edit::edit_verbs().map(|verb| (verb.name, verb.usage()))).filter_map(|(name, usage)| {
         let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
         let distance = strsim::levenshtein(&own, name);
-        (distance <= 2).then(|| (distance, usage(name, args)))
+        (distance <= 2).then_some((distance, usage))
     });
     near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage).or_else(|| usage_with(typed.first()?))
 }
 
 /// Each spelling of each action, without its arguments.
 pub(crate) fn action_names() -> impl Iterator<Item = &'static str> {
-    VERBS.iter().map(|(name, ..)| *name)
+    let edits = edit::edit_verbs().map(|verb| verb.name).filter(|name| !is_verb(name));
+    VERBS.iter().map(|(name, ..)| *name).chain(edits).chain(request::OWN_VERBS.map(|verb| verb.name))
 }
 
 /// Whether this is a command of pcs or crmsh that only shows the state, such as `cluster status`.
@@ -142,7 +159,7 @@ pub(crate) fn begins_action(word: &str) -> bool {
 
 /// Whether the words name an action, whatever its arguments are.
 pub(crate) fn names_action(command: &str) -> bool {
-    verb(&without_tool(command)).is_some()
+    verb(&without_tool(command)).is_some() || is_edit(command) || request::has_own_verb(command)
 }
 
 /// The words after a leading `crm` or `pcs`.
@@ -153,7 +170,9 @@ fn without_tool(command: &str) -> Vec<&str> {
 /// The verbs of the group that the words begin with: `cluster stop|start`; `None`: they begin with no group.
 pub(crate) fn group_usage(command: &str) -> Option<String> {
     let group = *without_tool(command).first()?;
-    let verbs: Vec<&str> = VERBS.iter().filter_map(|(name, ..)| name.strip_prefix(group)?.strip_prefix(' ')).collect();
+    let mut seen = std::collections::BTreeSet::new();
+    let verbs = action_names().filter_map(|name| name.strip_prefix(group)?.strip_prefix(' ')?.split(' ').next());
+    let verbs: Vec<&str> = verbs.filter(|verb| seen.insert(*verb)).collect();
     (!verbs.is_empty()).then(|| format!("{group} {}", verbs.join("|")))
 }
 
@@ -163,41 +182,27 @@ pub(crate) fn usage_with(word: &str) -> Option<String> {
     Some(usage(name, args))
 }
 
-/// The verbs of pcs and crmsh that edit the configuration.
-const EDITS: [&str; 15] = [
-    "add",
-    "clone",
-    "colocation",
-    "configure",
-    "create",
-    "defaults",
-    "delete",
-    "edit",
-    "group",
-    "location",
-    "meta",
-    "op",
-    "order",
-    "set",
-    "update",
-];
+/// Whether these words are those of an action with steps of its own.
+fn is_verb(name: &str) -> bool {
+    VERBS.iter().any(|(own, ..)| *own == name)
+}
 
-/// The answer to a command of pcs or crmsh that edits the configuration; `None`: it is no such command.
-pub(crate) fn refused_edit(command: &str) -> Option<String> {
-    let typed: Vec<&str> =
-        command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).take(2).collect();
-    let subject =
-        typed.first().filter(|word| ["configure", "constraint", "property", "resource", "stonith"].contains(*word))?;
-    typed.iter().find(|word| EDITS.contains(*word))?;
-    let verbs = VERBS.iter().filter_map(|(name, ..)| name.strip_prefix(*subject)?.split_whitespace().next());
-    let mut verbs: Vec<&str> = verbs.collect();
-    verbs.dedup();
-    let known = if verbs.is_empty() {
-        "resource, node, stonith and drbd actions".to_owned()
-    } else {
-        format!("{subject} {}", verbs.join(", "))
-    };
-    Some(format!("hatui does not edit the configuration; it runs {known}"))
+/// Whether a command changes the configuration with a patch. `property set maintenance-mode=true` alone is another action.
+pub(crate) fn is_edit(command: &str) -> bool {
+    let tokens = without_tool(command);
+    edit::verb_of(command).is_some()
+        && verb(&tokens).is_none_or(|((_, _, args, _), rest)| {
+            args.is_empty() && rest.iter().any(|word| word.contains('=') && !word.starts_with("--"))
+        })
+}
+
+/// The same, but it includes the deletion of a constraint that is no location constraint.
+fn is_edit_in(command: &str, situation: Situation<'_>) -> bool {
+    let tokens = without_tool(command);
+    let Some(((_, Verb::Remove, ..), ids)) = verb(&tokens) else { return is_edit(command) };
+    let Some(locations) = situation.locations() else { return false };
+    let mut ids = ids.iter().filter(|id| !id.starts_with("--") && **id != "force");
+    ids.any(|id| locations.iter().all(|location| location.id != *id))
 }
 
 /// Parses a typed command.

@@ -14,6 +14,7 @@ const REFERENCES: &[&str] = &[
     "docs/keys.md",
     "docs/provision-files.md",
     "docs/screen.md",
+    "docs/syntax.md",
     "docs/systems.md",
     "docs/testing.md",
     "docs/upgrading.md",
