@@ -7,10 +7,14 @@
 )]
 
 mod action_screens;
+mod agents;
+mod changes;
 mod cib_model;
 mod command_syntax;
+mod config_pages;
 mod docs;
 mod drbd_quorum;
+mod edit_syntax;
 mod executions;
 mod failover;
 mod feed_throttling;
@@ -18,6 +22,7 @@ mod feeds;
 mod fencing;
 mod findings;
 mod first_line;
+mod folding;
 mod keys;
 mod layers;
 mod leftovers;
@@ -32,6 +37,7 @@ mod plans;
 mod previews;
 mod provision;
 mod provision_properties;
+mod queries;
 mod read_only;
 mod report;
 mod screens;
@@ -39,6 +45,7 @@ mod session;
 mod split_brain;
 mod stack;
 mod stage;
+mod standby;
 mod steps;
 mod support;
 mod times;

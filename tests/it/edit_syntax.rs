@@ -1,0 +1,98 @@
+//! Commands that change the configuration, without a cluster. `tests/processes/oracles.rs` compares them with pcs and crmsh.
+
+mod laws;
+
+use hatui::action::{Remark, parse_edit_file};
+use hatui::model::cib::{CibChange, CibDocument, CibElement, CibXml, changes};
+use hatui::observe::read_cib;
+use hatui_test_harness::random_cib::Rng;
+
+fn cases() -> impl Iterator<Item = &'static str> {
+    include_str!("edit_syntax/cases.txt").lines().filter(|line| !line.starts_with('#'))
+}
+
+fn remark(remark: &Remark) -> String {
+    let fix = remark.helps.as_ref().map(|fix| format!(" (fix: {fix})")).unwrap_or_default();
+    format!("{}: {}{fix}", remark.level, remark.words)
+}
+
+fn xml(element: CibElement<'_>) -> String {
+    CibXml::copy_of(element).unwrap().into_text().trim_end().replace('\n', "\n    ")
+}
+
+fn change(change: CibChange<'_>) -> String {
+    match change {
+        CibChange::Added(new) => format!("+ {}", xml(new)),
+        CibChange::Removed(old) => format!("- {old:?}").trim_end().to_owned(),
+        CibChange::Modified { new, .. } => format!("~ {}", xml(new)),
+        CibChange::Moved(new) => format!("moved {new:?}"),
+    }
+}
+
+fn result(case: &str) -> Vec<String> {
+    let (schema, file) = case.split_once(' ').filter(|(first, _)| first.contains('.')).unwrap_or(("3.9", case));
+    let old = read_cib(laws::CIB.replace("pacemaker-3.9", &format!("pacemaker-{schema}")).as_bytes()).unwrap();
+    let commands = parse_edit_file(&file.replace('⏎', "\n"));
+    assert!(!format!("{commands:?}").contains("hunter2"), "{case}");
+    match commands.map(|commands| laws::apply(&commands, &old)) {
+        Err(error) => vec![error],
+        Ok(Err(reasons)) => reasons.iter().map(remark).collect(),
+        Ok(Ok(edited)) => {
+            let changes = changes(old.root(), edited.document.root()).into_iter().map(change);
+            let stops = edited.deleted.iter().map(|id| format!("stops {id}"));
+            changes.chain(stops).chain(edited.notes.iter().map(remark)).collect()
+        }
+    }
+}
+
+#[test]
+fn each_case_has_its_change_or_its_refusal() {
+    let all: Vec<_> = cases().map(|case| format!("{case}\n  {}\n", result(case).join("\n  "))).collect();
+    insta::with_settings!({ snapshot_path => "../../snapshots/edit_syntax", prepend_module_to_snapshot => false, omit_expression => true }, {
+        insta::assert_snapshot!("cases", all.concat());
+    });
+}
+
+fn port<'c>(document: &'c CibDocument, id: &str) -> Option<&'c str> {
+    document.root().find(id)?.parameter("port")
+}
+
+#[test]
+fn a_change_of_one_resource_leaves_the_values_of_the_others() {
+    let old = read_cib(laws::CIB.as_bytes()).unwrap();
+    let ids: Vec<_> = old.root().all("primitive").into_iter().map(CibElement::id).collect();
+    for id in &ids {
+        for command in [
+            format!("resource update {id} port=7"),
+            format!("resource update {id} port="),
+            format!("resource delete {id}"),
+        ] {
+            let Ok(edited) = laws::apply(&laws::parse(&command), &old) else { continue };
+            assert_eq!(port(&edited.document, id), command.ends_with('7').then_some("7"), "{command}");
+            for other in ids.iter().filter(|other| *other != id) {
+                assert_eq!(port(&edited.document, other), port(&old, other), "{command}: {other}");
+            }
+        }
+    }
+}
+
+/// `HATUI_SEEDS` sets the number of texts.
+#[test]
+fn garbled_commands_keep_the_laws() {
+    let lines: Vec<_> = cases().chain(include_str!("../processes/oracles/commands.txt").lines()).collect();
+    let odd = ["''", "=", "(", "]", "--", "é", "\u{1b}", "\\", "a:", "x=\u{ffff}"];
+    let all: Vec<_> = lines.iter().flat_map(|line| line.split(' ')).collect();
+    for seed in 0..std::env::var("HATUI_SEEDS").map_or(800, |count| count.parse().unwrap()) {
+        let mut rng = Rng::new(seed);
+        let mut tokens: Vec<_> = lines[rng.below(lines.len())].split(' ').collect();
+        for _ in 0..rng.below(3) {
+            let at = rng.below(tokens.len());
+            let new = if rng.once_in(4) { odd[rng.below(odd.len())] } else { all[rng.below(all.len())] };
+            tokens.splice(at..(at + rng.below(2)).min(tokens.len()), (!rng.once_in(3)).then_some(new));
+        }
+        if rng.once_in(3) {
+            tokens.extend(["⏎", lines[rng.below(lines.len())]]);
+        }
+        laws::parse_and_apply(&tokens.join(" ").replace('⏎', "\n"));
+    }
+}

@@ -1,0 +1,229 @@
+//! Changes of the configuration, compared with those that pcs and crmsh make in a file.
+//!
+//! A sample always runs, and the rest with `--ignored`. `HATUI_SEEDS` sets the number of random sequences.
+
+mod meaning;
+
+use std::collections::BTreeMap;
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::path::Path;
+use std::process::{Child, Command, Stdio};
+use std::sync::Arc;
+
+use hatui::action::edits::apply_with_agents;
+use hatui::action::parse_edit_file;
+use hatui::model::agents::AgentMetadata;
+use hatui::model::cib::CibXml;
+use hatui::observe::{read_agent_metadata, read_cib_piece};
+use hatui_test_harness::random_cib::Rng;
+use hatui_test_harness::require_command;
+use serde_json::{Value, json};
+
+use super::scripts::Home;
+use meaning::meaning;
+
+const CIB: &str = include_str!("oracles/hand-made-cib.xml");
+
+const AGENTS: [&str; 12] = [
+    "ocf:heartbeat:IPaddr2",
+    "ocf:heartbeat:Filesystem",
+    "ocf:heartbeat:apache",
+    "ocf:heartbeat:pgsql",
+    "ocf:linbit:drbd",
+    "ocf:pacemaker:Dummy",
+    "ocf:pacemaker:Stateful",
+    "ocf:pacemaker:controld",
+    "ocf:pacemaker:ping",
+    "stonith:fence_ipmilan",
+    "stonith:fence_scsi",
+    "stonith:fence_virsh",
+];
+
+/// The new CIB, or why the command was refused.
+type Answer = Result<String, String>;
+
+struct Oracles {
+    server: Child,
+    agents: BTreeMap<String, Arc<AgentMetadata>>,
+    faults: Vec<String>,
+    _home: Home,
+}
+
+/// The lines of a file beside this one, without its comments.
+fn lines(name: &str) -> Vec<String> {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/processes/oracles").join(name);
+    std::fs::read_to_string(path).unwrap().lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect()
+}
+
+fn metadata(agent: &str) -> Arc<AgentMetadata> {
+    let output = Command::new("crm_resource").args(["--show-metadata", agent]).output().unwrap();
+    Arc::new(read_agent_metadata(&output.stdout).unwrap())
+}
+
+impl Oracles {
+    fn start(name: &str, agents: &[&str]) -> Option<Self> {
+        require_command(&["/usr/bin/python3", "-c", "import pcs, crmsh"]).then_some(())?;
+        let home = Home::new(name);
+        let mut python = Command::new("/usr/bin/python3");
+        python.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/processes/oracles/oracle.py")).arg(&home.0);
+        let server = python.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+        let agents = agents.iter().map(|agent| ((*agent).to_owned(), metadata(agent))).collect();
+        Some(Self { server, agents, faults: Vec::new(), _home: home })
+    }
+
+    fn tool(&mut self, command: &str, cib: &str) -> Answer {
+        writeln!(self.server.stdin.as_mut().unwrap(), "{}", json!({ "command": command, "cib": cib })).unwrap();
+        let mut line = String::new();
+        BufReader::new(self.server.stdout.as_mut().unwrap()).read_line(&mut line).unwrap();
+        let answer: Value = serde_json::from_str(&line).unwrap();
+        answer["cib"].as_str().map(str::to_owned).ok_or_else(|| answer["error"].to_string())
+    }
+
+    fn hatui(&mut self, file: &str, cib: &str) -> Answer {
+        let old = read_cib_piece(cib.as_bytes(), &["cib"]).unwrap();
+        let edited =
+            apply_with_agents(&parse_edit_file(file)?, &old, &self.agents).map_err(|reasons| format!("{reasons:?}"))?;
+        let new = CibXml::copy_of(edited.document.root()).unwrap().into_text();
+        if let Err(error) = self.tool("validate", &new) {
+            self.faults.push(format!("{file}: the schema refuses the result: {error}"));
+        }
+        Ok(new)
+    }
+
+    fn compare(&mut self, command: &str, own: &Answer, theirs: &Answer) {
+        let (Ok(own), Ok(theirs)) = (own, theirs) else {
+            let fault = format!("{command}\n  hatui: {:?}\n  tool: {:?}", own.as_ref().err(), theirs.as_ref().err());
+            return self.faults.push(fault);
+        };
+        let mut own = meaning(own);
+        let theirs = meaning(theirs);
+        if command.starts_with("crm configure primitive") {
+            // crmsh 4.4 does not add the advised operations.
+            own.retain(|line| !line.contains("/op#") || theirs.contains(line));
+        }
+        if own != theirs {
+            let only_own: Vec<_> = own.iter().filter(|line| !theirs.contains(line)).collect();
+            let only_theirs: Vec<_> = theirs.iter().filter(|line| !own.contains(line)).collect();
+            self.faults.push(format!("{command}\n  only hatui: {only_own:#?}\n  only the tool: {only_theirs:#?}"));
+        }
+    }
+
+    fn check(&mut self, line: &str) {
+        let command = line.trim_start_matches("! ");
+        // crmsh only creates a whole topology.
+        let cib =
+            if command.contains("fencing_topology") { &self.hatui("stonith level clear", CIB).unwrap() } else { CIB };
+        let own = self.hatui(command, cib);
+        let theirs = self.tool(command, cib);
+        if command == line {
+            self.compare(command, &own, &theirs);
+        } else if own.is_ok() || theirs.is_ok() {
+            self.faults.push(format!(
+                "{command}\n  accepted by hatui: {}; by the tool: {}",
+                own.is_ok(),
+                theirs.is_ok()
+            ));
+        }
+    }
+
+    fn finish(mut self) {
+        self.server.wait().unwrap();
+        assert!(self.faults.is_empty(), "{} differences:\n{}", self.faults.len(), self.faults.join("\n"));
+    }
+}
+
+#[test]
+fn a_sample_of_commands_means_the_same_as_in_its_tool() {
+    let Some(mut oracles) = Oracles::start("oracle-sample", &AGENTS[..1]) else { return };
+    oracles.check(
+        "pcs resource create x ocf:heartbeat:IPaddr2 ip=192.0.2.2 op monitor interval=30s --group g --before g2",
+    );
+    oracles.check("pcs resource clone ip");
+    oracles.check("crm configure order o Mandatory: [ a b ] c d");
+    oracles.finish();
+}
+
+#[test]
+#[ignore = "takes minutes: .ci/run --long oracles"]
+fn all_commands_mean_the_same_as_in_their_tool() {
+    let Some(mut oracles) = Oracles::start("oracle-commands", &AGENTS) else { return };
+    for line in lines("commands.txt") {
+        oracles.check(&line);
+    }
+    oracles.finish();
+}
+
+#[test]
+#[ignore = "takes minutes: .ci/run --long oracles"]
+fn the_guide_gives_the_configuration_that_pcs_gives() {
+    let Some(mut oracles) = Oracles::start("oracle-guide", &AGENTS) else { return };
+    let empty = include_str!("oracles/hand-made-empty-cib.xml");
+    let guide = lines("guide.txt").join("\n");
+    let copy = regex::Regex::new(r"-f \w+ ").unwrap();
+    let mut cib = empty.to_owned();
+    for line in guide.replace("\\\n", "").lines().filter(|line| !line.starts_with("pcs cluster cib")) {
+        let command = copy.replace(line, "");
+        let theirs = oracles.tool(&command.replace("fencing-enabled", "stonith-enabled"), &cib);
+        if theirs.as_ref() != Ok(&cib) {
+            let own = oracles.hatui(&command, &cib);
+            oracles.compare(&command, &own, &theirs);
+            cib = theirs.unwrap();
+        }
+    }
+    let at_once = oracles.hatui(&guide, empty);
+    oracles.compare("the whole guide as one file", &at_once, &Ok(cib));
+    oracles.finish();
+}
+
+/// pcs leaves a cloned resource in the sets of constraints, where Pacemaker no longer finds it.
+fn with_clone_in_sets(cib: String, command: &str) -> String {
+    let Some(id) = command.strip_prefix("pcs resource clone ").and_then(|rest| rest.split(' ').next()) else {
+        return cib;
+    };
+    cib.replace(&format!("<resource_ref id=\"{id}\""), &format!("<resource_ref id=\"{id}-clone\""))
+}
+
+fn random_command(rng: &mut Rng, templates: &[String], cib: &str) -> String {
+    let document = roxmltree::Document::parse(cib).unwrap();
+    let resources =
+        document.descendants().filter(|node| matches!(node.tag_name().name(), "primitive" | "group" | "clone"));
+    let ids: Vec<_> = resources.filter_map(|node| node.attribute("id")).filter(|id| !id.starts_with('f')).collect();
+    let mut command = templates[rng.below(templates.len())].clone();
+    while command.contains("RESOURCE") {
+        command = command.replacen("RESOURCE", ids[rng.below(ids.len())], 1);
+    }
+    command
+        .replace("NEW", &format!("new{}", rng.below(1000)))
+        .replace("GROUP", ["g", "h", "k"][rng.below(3)])
+        .replace("NODE", ["n1", "n2", "n3"][rng.below(3)])
+        .replace("NUMBER", &(20 + rng.below(80)).to_string())
+}
+
+#[test]
+#[ignore = "takes minutes: .ci/run --long oracles"]
+fn random_sequences_mean_the_same_as_in_the_tools() {
+    let Some(mut oracles) = Oracles::start("oracle-sequences", &AGENTS) else { return };
+    let templates = lines("sequences.txt");
+    let stricter = lines("stricter.txt");
+    for seed in 0..std::env::var("HATUI_SEEDS").map_or(10, |count| count.parse().unwrap()) {
+        let mut rng = Rng::new(seed);
+        let mut cib = CIB.to_owned();
+        let mut accepted = Vec::new();
+        while accepted.len() < 15 {
+            let command = random_command(&mut rng, &templates, &cib);
+            let own = oracles.hatui(&command, &cib);
+            if own.as_ref().is_err_and(|reasons| stricter.iter().any(|reason| reasons.contains(reason))) {
+                continue;
+            }
+            let theirs = oracles.tool(&command, &cib).map(|new| with_clone_in_sets(new, &command));
+            if own.is_ok() || theirs.is_ok() {
+                oracles.compare(&format!("seed {seed}: {command}"), &own, &theirs);
+                accepted.push(command);
+                cib = theirs.unwrap_or(cib);
+            }
+        }
+        let at_once = oracles.hatui(&accepted.join("\n"), CIB);
+        oracles.compare(&format!("seed {seed} as one file: {}", accepted.join("; ")), &at_once, &Ok(cib));
+    }
+    oracles.finish();
+}
