@@ -46,7 +46,8 @@ pub(crate) use history::{HistoryState, ReportFormat};
 pub use line::LineEdit;
 pub(crate) use pages::history as history_page;
 pub(crate) use pages::{
-    CommandLayout, PageBuilder, PageContext, cut, cut_middle, list_lines, padded, page_with_layout, result_lines, source_note,
+    CommandLayout, PageBuilder, PageContext, cut, cut_middle, list_lines, padded, page_with_layout, result_lines,
+    source_note,
 };
 pub use pages::{Line, Page, Tone, action_to_copy, page};
 pub use palette::{Completion, MAX_COMPLETIONS, completions};

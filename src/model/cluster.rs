@@ -5,10 +5,12 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
+use super::agents::Agents;
+use super::cib::CibStore;
 use super::cluster_identity::cluster_name;
 use super::cluster_state::host_names;
 use super::facts::differing;
-use super::findings::{self, Finding, FindingKey, FindingPattern, Verdict};
+use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern, Verdict};
 use super::history;
 use super::planned_stop::{Audience, LastCib, PlannedStop};
 use super::readiness::Readiness;
@@ -47,6 +49,7 @@ pub struct Cluster {
     problems: Vec<Problem>,
     /// The text of each problem, in the same order.
     findings: Vec<Finding>,
+    outline: FindingOutline,
     unknown: Vec<(FindingKey, Text)>,
     /// The latest DC changes, oldest first.
     dc_changes: VecDeque<(Stamp, NodeName)>,
@@ -69,6 +72,8 @@ pub struct Cluster {
     pub(crate) stored: BTreeMap<NodeName, StoredReport>,
     /// The scheduler's answers for the start that is being planned.
     pub(crate) forecasts: Forecasts,
+    pub(crate) cib_store: CibStore,
+    pub(crate) agents: Agents,
 }
 
 impl Cluster {
@@ -124,6 +129,16 @@ impl Cluster {
     /// The findings with their types, in the same order.
     pub(crate) fn problems(&self) -> &[Problem] {
         &self.problems
+    }
+
+    /// The findings by their causes.
+    pub(crate) fn outline(&self) -> &FindingOutline {
+        &self.outline
+    }
+
+    /// The findings in the order of the outline: each cause before what follows from it.
+    pub(crate) fn findings_by_cause(&self) -> impl Iterator<Item = &Finding> {
+        self.outline.groups.iter().flat_map(findings::FindingGroup::positions).filter_map(|at| self.findings.get(at))
     }
 
     pub(crate) fn counted_problems(&self) -> impl Iterator<Item = &Problem> {
@@ -233,8 +248,8 @@ impl Cluster {
     /// The verdict.
     pub fn verdict(&self) -> Verdict {
         let worst = self.counted_findings().map(|finding| finding.severity).max();
-        let rules: Vec<_> = self.problems.iter().map(|problem| problem.rule).collect();
-        match Verdict::with_worst(&self.state, &rules, worst, self.out_of_sync()) {
+        let is_found = |rule| self.problems.iter().any(|problem| problem.rule == rule);
+        match Verdict::with_worst(&self.state, is_found, worst, self.out_of_sync()) {
             Verdict::Healthy if self.incomplete_data().is_some() => Verdict::Unknown,
             verdict => verdict,
         }
@@ -264,6 +279,12 @@ impl Cluster {
         if let Some(view) = self.views.get_mut(key) {
             view.set_headers_only(headers_only);
             self.facts.remove(key);
+        }
+    }
+
+    pub(crate) fn set_tickets(&mut self, key: &NodeKey, tickets: Option<super::TicketStates>) {
+        if let Some(view) = self.views.get_mut(key) {
+            view.tickets = tickets;
         }
     }
 
@@ -336,11 +357,14 @@ impl Cluster {
         self.problems.sort_by_key(|problem| problem.is_ignored);
         self.unknown = settled.unknown;
         self.render_findings();
+        self.outline = FindingOutline::of(self, now);
     }
 
     pub(crate) fn set_reader(&mut self, reader: FixReader) {
-        self.audience.reader = reader;
-        self.render_findings();
+        if self.audience.reader != reader {
+            self.audience.reader = reader;
+            self.render_findings();
+        }
     }
 
     fn render_findings(&mut self) {
@@ -367,6 +391,11 @@ impl Cluster {
         let to_local_time = |node: &NodeName, second: u64| self.by_clock_of(node, second).min(now);
         let history = history::read(status, source, to_local_time);
         self.log.prepend(history);
+        // These are in the log now, with their own times, and must not count as changes.
+        for failure in status.failures.iter().filter(|failure| failure.epoch().is_some()) {
+            let reported = Reported { fact: Fact::Word(failure.description().into()), source: source.clone() };
+            self.current_facts.insert(FactKey::Failure(failure.resource.clone(), failure.node.clone()), reported);
+        }
         self.history_loaded = true;
     }
 

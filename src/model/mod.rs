@@ -3,6 +3,9 @@
 //! No I/O, no clock, no colour. The data of each node is kept apart ([`View`]). The cluster that is shown ([`ClusterState`])
 //! combines the views and keeps the source of each fact. Differences between the views are facts too.
 
+#[doc(hidden)]
+pub mod agents;
+mod attention;
 pub mod bounds;
 #[doc(hidden)]
 pub mod cib;
@@ -13,6 +16,7 @@ mod config;
 mod connection;
 mod corosync;
 mod drbd_options;
+pub(crate) mod equipment;
 mod facts;
 mod fence_setup;
 mod fenceability;
@@ -20,9 +24,13 @@ pub mod findings;
 mod first_round;
 pub(crate) mod fixes;
 pub mod generations;
+mod guests;
 mod headline;
 mod history;
 mod ids;
+#[doc(hidden)]
+pub mod listing;
+pub(crate) mod locations;
 mod log;
 mod logs;
 mod member;
@@ -35,6 +43,7 @@ mod readiness;
 mod replication;
 mod replication_history;
 mod resource;
+mod resource_index;
 mod restrictions;
 mod simulation;
 mod split;
@@ -43,7 +52,9 @@ mod status_refresh;
 pub(crate) mod stored;
 pub(crate) mod survival;
 mod text;
+mod tickets;
 mod traffic;
+mod transition;
 pub mod units;
 mod version;
 mod view;
@@ -75,16 +86,21 @@ pub use traffic::Traffic;
 pub use view::{Stamped, ToolFailure, View};
 
 pub use crate::compat::model::*;
+pub(crate) use attention::Attention;
 pub(crate) use fenceability::{FenceObstacle, Fenceability};
+pub(crate) use findings::{FindingGroup, GroupRelation};
 pub(crate) use findings::{Problem, Rule, Topic};
 pub(crate) use fixes::{Fix, FixReader, Remedy, argv, fix};
-pub(crate) use options::{option_name_in_force, option_names};
+pub(crate) use options::{old_option_name, option_name_in_force, option_names};
 pub(crate) use pacemaker::exit_code_label;
 pub(crate) use placement_rules::{
-    AttributeColocation, Dependencies, ExclusiveLocation, LocationRule, PlacementRules, TicketRule, Utilization,
+    AttributeColocation, Dependencies, LocationRule, PlacementRules, TicketRule, Utilization,
 };
 pub(crate) use planned_stop::LastCib;
 pub(crate) use readiness::{Configuration, FailoverObstacle, Failovers, FencePair, ObstacleKind, Takeover, Takeovers};
+pub(crate) use resource_index::{Prerequisites, ResourceIndex};
 pub(crate) use restrictions::{MetaAttributes, Restriction, RestrictionOrigin};
 pub(crate) use state_macros::states;
+pub(crate) use tickets::{TicketState, TicketStates};
+pub(crate) use transition::{PlannedAction, TransitionGraph};
 pub(crate) use version::Version;

@@ -2,20 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::dependencies::{self, is_promoted};
+use super::dependencies;
 use super::fence_setup::fence_setup;
-use super::read_cib;
-use crate::model::cib::{CibElement, SetKind};
+use super::location_index::location_index;
+use crate::model::cib::{CibDocument, CibElement, SetKind};
 use crate::model::{
-    Configuration, DrbdName, ExclusiveLocation, LocationRule, MetaAttributes, NodeName, PlacementRules, ResourceId,
-    Text, TicketRule, Utilization,
+    Configuration, DrbdName, LocationRule, MetaAttributes, NodeName, PlacementRules, ResourceId, Text, Utilization,
 };
 
-/// Reads the output of `cibadmin -Q`.
-pub(crate) fn read_configuration(output: &[u8]) -> Result<Configuration, Text> {
-    let document = read_cib(output).map_err(|error| Text::from(error.to_string()))?;
+pub(crate) fn configuration_of(document: &CibDocument) -> Configuration {
     let cib = document.configuration();
-    Ok(Configuration { fencing: fence_setup(cib), rules: placement_rules(cib) })
+    Configuration { fencing: fence_setup(cib), rules: placement_rules(cib) }
 }
 
 fn placement_rules(cib: CibElement<'_>) -> PlacementRules {
@@ -26,7 +23,8 @@ fn placement_rules(cib: CibElement<'_>) -> PlacementRules {
     let drbd = |primitive: &CibElement<'_>| Some((id(primitive), DrbdName::new(primitive.parameter("drbd_resource")?)));
     PlacementRules {
         locations: locations(cib),
-        tickets: cib.all("rsc_ticket").into_iter().map(ticket).collect(),
+        located: location_index(cib),
+        tickets: super::tickets::rules(cib),
         needs: needs.collect(),
         capacities: cib
             .all("node")
@@ -37,7 +35,6 @@ fn placement_rules(cib: CibElement<'_>) -> PlacementRules {
         meta: MetaAttributes::of(cib),
         on_fail: primitives.iter().map(|primitive| (id(primitive), on_fail(*primitive))).collect(),
         default_on_fail: cib.operation_default("on-fail").map(Text::new),
-        exclusive: cib.all("rsc_location").into_iter().filter_map(exclusive).collect(),
         of_sets: dependencies::of_sets(cib),
         of_promotions: dependencies::of_promotions(cib),
         by_attribute: dependencies::by_attribute(cib),
@@ -46,17 +43,12 @@ fn placement_rules(cib: CibElement<'_>) -> PlacementRules {
 
 fn on_fail(primitive: CibElement<'_>) -> BTreeMap<Text, Text> {
     let policies = primitive.operations().into_iter().filter_map(|operation| {
-        Some((Text::new(operation.get("name")), Text::new(operation.operation_property("on-fail")?)))
+        Some((
+            Text::new(operation.get("name")),
+            Text::new(operation.operation_property("on-fail").or_else(|| operation.operation_default("on-fail"))?),
+        ))
     });
     policies.collect()
-}
-
-fn exclusive(location: CibElement<'_>) -> Option<ExclusiveLocation> {
-    (location.get("resource-discovery") == "exclusive").then(|| ExclusiveLocation {
-        constraint: Text::new(location.id()),
-        resource: ResourceId::new(location.get("rsc")),
-        node: location.attribute("node").map(NodeName::new),
-    })
 }
 
 /// The expressions of a rule, or the rules of a constraint, as crmsh writes them.
@@ -105,15 +97,6 @@ fn locations(cib: CibElement<'_>) -> BTreeMap<Text, LocationRule> {
         }
     }
     locations
-}
-
-pub(super) fn ticket(constraint: CibElement<'_>) -> TicketRule {
-    TicketRule {
-        constraint: Text::new(constraint.id()),
-        ticket: Text::new(constraint.get("ticket")),
-        promoted: constraint.tree().any(|part| is_promoted(part.get("rsc-role")) || is_promoted(part.get("role"))),
-        resources: dependencies::named_resources(constraint),
-    }
 }
 
 fn utilization(owner: CibElement<'_>) -> Utilization {

@@ -10,7 +10,7 @@ use super::{corosync, dependencies, drbd, drbd_json, errors::tool_error, pacemak
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::{
     CibVersion, ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, LastCib,
-    NodeId, NodeName, Observation, Observed, Text,
+    NodeId, NodeName, Observation, Observed, Text, TicketStates,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -60,6 +60,7 @@ pub struct FeedDecoder {
     /// The command that prints these lines.
     stream_command: &'static str,
     last_cib: Option<LastCib>,
+    tickets: Option<TicketStates>,
 }
 
 /// The amount of a tool's output to keep for the raw view, in bytes.
@@ -97,6 +98,7 @@ impl FeedDecoder {
             lines: Vec::new(),
             line_count: 0,
             last_cib: None,
+            tickets: None,
             stream_command: "drbdsetup events2 --full --poll",
         })
     }
@@ -117,6 +119,11 @@ impl FeedDecoder {
     /// What the last frame `stopped` has reported. It is no observation, because the released [`Observed`] cannot gain a variant.
     pub(crate) fn last_cib(&self) -> Option<LastCib> {
         self.last_cib
+    }
+
+    /// The tickets in the last status. The released observations have no place for them.
+    pub(crate) fn tickets(&self) -> Option<TicketStates> {
+        self.tickets.clone()
     }
 
     /// Ends the stream, and reports an incomplete frame.
@@ -188,6 +195,7 @@ impl FeedDecoder {
                 // This comes before the parser, whose errors quote the document.
                 let payload = &cleaned_status(payload);
                 emit(self.raw("crm_mon -1 --output-as=xml", payload, at));
+                self.tickets = super::tickets::states(payload).filter(|_| code == Some(0)).or(self.tickets.take());
                 emit(self.document(payload, code, at));
             }
             // A failed tool without output: the frame `fail` has the reason.
@@ -221,8 +229,8 @@ impl FeedDecoder {
     fn facts(&mut self, kind: &str, payload: &[u8]) -> Result<Vec<Observed>, ParseError> {
         Ok(match kind {
             "cib" => {
-                let header = cib::parse(payload)?.header;
-                header.as_ref().and_then(pacemaker::cib_header).map(Observed::Cib).into_iter().collect()
+                let header = cib::parse_header(payload)?;
+                pacemaker::cib_header(&header).map(Observed::Cib).into_iter().collect()
             }
             "constraints" => {
                 let document = sections::read(payload)?;
@@ -233,6 +241,18 @@ impl FeedDecoder {
             }
             "options" => vec![Observed::Options(sections::cluster_options(sections::read(payload)?.root()))],
             "attributes" => vec![Observed::NodeAttributes(sections::node_attributes(sections::read(payload)?.root()))],
+            "configuration" => {
+                let document = super::read_cib(payload)?;
+                let configuration = document.configuration();
+                let mut facts = self.facts("cib", payload)?;
+                facts.extend([
+                    Observed::Locations(sections::locations(configuration)),
+                    Observed::Relations(dependencies::relations(configuration)),
+                    Observed::Options(sections::cluster_options(configuration)),
+                    Observed::NodeAttributes(sections::node_attributes(configuration)),
+                ]);
+                facts
+            }
             "quorum" => {
                 let status = quorumtool::status(payload)?;
                 self.local = Some(NodeId(status.node));

@@ -2,6 +2,7 @@
 //!
 //! Pure: bytes and times in, [`Observation`]s out. Unreadable data becomes an observation too.
 
+pub(crate) mod agents;
 mod answers;
 mod cib;
 mod configuration;
@@ -12,21 +13,32 @@ mod dependencies;
 mod drbd;
 mod drbd_json;
 mod drbd_options;
+mod equipment;
 mod errors;
+mod fail_counts;
 mod fence_setup;
 mod files;
+mod location_index;
 mod logs;
 mod migration;
+mod needs;
 mod pacemaker;
 mod policies;
 mod preview;
+#[doc(hidden)]
+pub mod reader;
 mod redact;
+mod secrecy;
 mod sections;
+pub(crate) mod setup;
 mod skeleton;
 mod sources;
 pub(crate) mod stored;
 pub(crate) mod survival;
+mod tickets;
 
+#[doc(hidden)]
+pub use agents::read_agent_metadata;
 pub use answers::{read_parameters, read_revision, read_why};
 #[doc(hidden)]
 pub use cib::{read_cib, read_cib_piece};
@@ -41,15 +53,25 @@ pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
 pub use redact::without_secrets;
 pub(crate) use sources::root_program;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
+#[doc(hidden)]
+pub use stored::power_command;
 
-pub(crate) use answers::read_fence_devices;
-pub(crate) use cib::public_value;
-pub(crate) use configuration::read_configuration;
+pub(crate) use answers::{parameters_of, read_fence_devices};
+pub(crate) use cib::read_cib_sections;
+pub(crate) use configuration::configuration_of;
+pub(crate) use equipment::{EquipmentReport, equipment_argv, read_equipment};
 pub(crate) use errors::is_denied;
+pub(crate) use fail_counts::read_fail_counts;
 pub(crate) use fence_setup::fence_setup;
 pub(crate) use hatui_parsers::skeleton::milliseconds as read_milliseconds;
-pub(crate) use redact::{cleaned_text, errors_without_secrets, quotes_secret};
+pub(crate) use location_index::location_index;
+pub(crate) use needs::resource_needs;
+pub(crate) use preview::graph::read_graph;
+pub(crate) use preview::preview_argv_within;
+pub(crate) use redact::{cleaned_text, errors_without_secrets};
+pub(crate) use secrecy::public_value;
 pub(crate) use sections::locations;
+pub(crate) use setup::new_problems;
 
 pub use crate::model::Observation;
 

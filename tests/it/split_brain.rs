@@ -386,7 +386,11 @@ fn the_program_reads_the_copies_and_prints_no_secrets() {
     }
     let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap());
     let program = concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/observe/copies.sh"));
-    let output = Command::new("sh").args(["-c", program, "hatui-copies", NONCE, "-", "store"]).env("PATH", path).output().unwrap();
+    let output = Command::new("sh")
+        .args(["-c", program, "hatui-copies", NONCE, "-", "store"])
+        .env("PATH", path)
+        .output()
+        .unwrap();
     std::fs::remove_dir_all(&folder).unwrap();
     let text = String::from_utf8(output.stdout).unwrap();
     assert!(output.status.success() && !text.contains("hunter2"), "{text}");

@@ -49,11 +49,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switc
                 draft.keys.extend(situation.keys(&[&root]));
                 let description =
                     if enable { format!("start maintenance of {root}") } else { format!("end maintenance of {root}") };
-                let value = if enable {
-                    Some("true")
-                } else {
-                    draft.value_against(&root, Restriction::Maintenance)
-                };
+                let value = if enable { Some("true") } else { draft.value_against(&root, Restriction::Maintenance) };
                 let change = ConfigChange::meta(&root, "maintenance", value);
                 (Expect::ResourceMaintenance(root, enable), description, change)
             }
@@ -135,8 +131,7 @@ pub(super) fn manage(mut draft: PlanDraft<'_>, resource: &ResourceId, on: Switch
         draft.remark(RemarkLevel::Warn, format!("{root} has failed: the cluster reacts at once"), Fix::cleanup(&root));
     }
     let description = format!("{} {root}", if enable { "manage" } else { "unmanage" });
-    let value =
-        if enable { draft.value_against(&root, Restriction::Unmanaged) } else { Some("false") };
+    let value = if enable { draft.value_against(&root, Restriction::Unmanaged) } else { Some("false") };
     draft.change(description, ConfigChange::meta(&root, "is-managed", value), vec![expect.clone()]);
     draft.wait("until the status shows it", vec![expect.clone()], format!("{root} stays {state}"));
     draft.expected.push(expect);

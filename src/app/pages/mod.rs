@@ -9,6 +9,7 @@ use crate::model::{Cluster, NodeName, NodeState, Primitive};
 use crate::wire::{NodeKey, Stamp};
 
 mod action;
+mod action_edit;
 mod builder;
 mod clusters;
 mod commands;
@@ -28,7 +29,7 @@ mod times;
 mod why;
 
 pub(crate) use action::result_lines;
-pub(crate) use builder::{CommandLayout, PageBuilder, cut, padded};
+pub(crate) use builder::{CommandLayout, PageBuilder, cut, cut_middle, padded};
 pub(crate) use events::source_note;
 pub(crate) use list::list_lines;
 
@@ -187,7 +188,8 @@ fn filtered_page(app: &App, overlay: &Overlay, width: usize, filter: &str, layou
         Overlay::Help { .. } => Some(help::page(app, &context, width)),
         Overlay::Details { subject, .. } => {
             let drbd = subject.replica().and_then(|name| app.drbd_settings(name));
-            let mut page = details::page(&context, subject, app.parameters(), drbd, width);
+            let mut page = details::page(&context, subject, app.live().cib(), drbd, width);
+            page.keys = app.config_keys_of(subject);
             if let super::Subject::Finding(key) = subject {
                 page.lines.extend(action::clear_preview(app, key, width));
             }
