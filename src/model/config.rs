@@ -51,6 +51,11 @@ impl Location {
         self.lease_ends().is_some_and(|ends| ends <= now)
     }
 
+    /// Whether its time is over, whoever has created it.
+    pub(super) fn has_ended(&self, now: Stamp) -> bool {
+        self.ends.as_deref().and_then(super::cib::printed_time).is_some_and(|end| end <= now.secs())
+    }
+
     /// Whether it is a temporary constraint whose move may still be running.
     pub fn is_under_way(&self, now: Stamp) -> bool {
         self.lease_began().is_some_and(|began| now.since(began) < MOVE_WINDOW)

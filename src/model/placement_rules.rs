@@ -12,6 +12,7 @@ pub(crate) type Utilization = BTreeMap<Text, u64>;
 pub(crate) struct PlacementRules {
     /// The location constraints, by their own ids and by those of their rules: the status names a ban by either.
     pub(crate) locations: BTreeMap<Text, LocationRule>,
+    pub(crate) located: super::locations::LocationIndex,
     pub(crate) tickets: Vec<TicketRule>,
     /// What each primitive needs; empty unless `placement-strategy` considers it.
     pub(crate) needs: BTreeMap<ResourceId, Utilization>,
@@ -23,7 +24,6 @@ pub(crate) struct PlacementRules {
     pub(crate) on_fail: BTreeMap<ResourceId, BTreeMap<Text, Text>>,
     /// The `on-fail` of `op_defaults`.
     pub(crate) default_on_fail: Option<Text>,
-    pub(crate) exclusive: Vec<ExclusiveLocation>,
     /// What the resource sets say about starts.
     pub(crate) of_sets: Dependencies,
     /// What must hold for a promotion.
@@ -46,15 +46,6 @@ pub(crate) struct Dependencies {
 pub(crate) struct AttributeColocation {
     pub(crate) rule: Colocation,
     pub(crate) attribute: Text,
-}
-
-/// A location constraint with `resource-discovery=exclusive`: its resource runs only on nodes that have one.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ExclusiveLocation {
-    pub(crate) constraint: Text,
-    pub(crate) resource: ResourceId,
-    /// `None`: a rule selects the nodes.
-    pub(crate) node: Option<NodeName>,
 }
 
 impl Dependencies {

@@ -1,4 +1,4 @@
-//! The constraints between resources, as pairs of resources: also those with resource sets, promotions and node attributes.
+//! The constraints between resources, as pairs of resources: also those with resource sets, tags, templates, promotions and node attributes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +31,17 @@ fn all_colocations(cib: CibElement<'_>) -> impl Iterator<Item = CibElement<'_>> 
 pub(super) fn named_resources(constraint: CibElement<'_>) -> Vec<ResourceId> {
     let direct = ["rsc", "with-rsc", "first", "then"].into_iter().filter_map(|name| constraint.attribute(name));
     let in_sets = ResourceSet::all_in(constraint).into_iter().flat_map(|set| set.members);
-    direct.map(ResourceId::new).chain(in_sets).collect()
+    direct.flat_map(|id| expanded(constraint, id)).chain(in_sets).collect()
+}
+
+fn expanded(cib: CibElement<'_>, id: &str) -> Vec<ResourceId> {
+    cib.resources_named(id).into_iter().map(ResourceId::new).collect()
+}
+
+/// Whether a constraint of two sides has a tag or a template on one of them.
+fn names_several(constraint: CibElement<'_>) -> bool {
+    let mut sides = ["rsc", "with-rsc", "first", "then"].into_iter().filter_map(|name| constraint.attribute(name));
+    sides.any(|id| constraint.resources_named(id) != [id])
 }
 
 /// The score of a colocation, or of one of its sets.
@@ -49,7 +59,7 @@ impl<'e> ResourceSet<'e> {
     fn all_in(constraint: CibElement<'e>) -> Vec<Self> {
         let read = |entry: CibElement<'e>| Self {
             entry,
-            members: entry.children().map(|member| ResourceId::new(member.id())).collect(),
+            members: entry.children().flat_map(|member| expanded(entry, member.id())).collect(),
             is_sequential: parse_bool(entry.get("sequential")) != Some(false),
         };
         constraint.each("resource_set").filter_map(CibElement::referenced).map(read).collect()
@@ -85,9 +95,7 @@ pub(super) fn relations(cib: CibElement<'_>) -> Relations {
     let mut relations = Relations { orders, ..Relations::default() };
     let mut others = Vec::new();
     for rule in all_colocations(cib) {
-        // With another role than Started, it affects only the promotion of the dependent resource, not where its instances run.
-        let is_plain = node_attribute(rule).is_none() && matches!(rule.attribute("rsc-role"), None | Some("Started"));
-        match pair(rule).filter(|_| is_plain) {
+        match pair(rule).filter(|_| is_plain(rule)) {
             Some(colocation) => relations.colocations.push(colocation),
             None => others.push(rule),
         }
@@ -96,6 +104,11 @@ pub(super) fn relations(cib: CibElement<'_>) -> Relations {
     others.extend(cib.in_section("constraints", "rsc_ticket"));
     relations.others = others.into_iter().map(|rule| (Text::new(rule.id()), named_resources(rule))).collect();
     relations
+}
+
+/// With another role than Started, a colocation affects only the promotion of its resource, not where the instances run.
+fn is_plain(colocation: CibElement<'_>) -> bool {
+    node_attribute(colocation).is_none() && matches!(colocation.attribute("rsc-role"), None | Some("Started"))
 }
 
 /// For each resource, those that a mandatory constraint ties to it.
@@ -118,11 +131,13 @@ pub(super) fn followers(cib: CibElement<'_>) -> Followers {
     followers
 }
 
-/// What the resource sets say about starts.
+/// What the resource sets, tags and templates say about starts.
 pub(super) fn of_sets(cib: CibElement<'_>) -> Dependencies {
+    let colocations = all_colocations(cib).filter(|rule| is_plain(*rule) && names_several(*rule)).flat_map(pairs);
+    let orders = mandatory_orders(cib).filter(|rule| names_several(*rule)).flat_map(|rule| order_pairs(rule, "start"));
     Dependencies::new(
-        all_colocations(cib).flat_map(|rule| set_colocations(rule, false)).collect(),
-        mandatory_orders(cib).flat_map(|rule| set_orders(rule, "start")).collect(),
+        all_colocations(cib).flat_map(|rule| set_colocations(rule, false)).chain(colocations).collect(),
+        mandatory_orders(cib).flat_map(|rule| set_orders(rule, "start")).chain(orders).collect(),
     )
 }
 
@@ -131,21 +146,25 @@ pub(super) fn of_promotions(cib: CibElement<'_>) -> Dependencies {
     let (mut colocations, mut orders) = (Vec::new(), Vec::new());
     for rule in all_colocations(cib) {
         colocations.extend(set_colocations(rule, true));
-        colocations.extend(pair(rule).filter(|_| is_promoted(rule.get("rsc-role")) && node_attribute(rule).is_none()));
+        colocations.extend(
+            pairs(rule).into_iter().filter(|_| is_promoted(rule.get("rsc-role")) && node_attribute(rule).is_none()),
+        );
     }
     for rule in mandatory_orders(cib) {
         orders.extend(set_orders(rule, "promote"));
-        orders.extend(order_pair(rule, "promote").map(|order| vec![order]));
+        orders.extend(order_pairs(rule, "promote"));
     }
     Dependencies::new(colocations, orders)
 }
 
 pub(super) fn by_attribute(cib: CibElement<'_>) -> Vec<AttributeColocation> {
-    let read = |entry: CibElement<'_>| {
-        let rule = pair(entry).filter(|rule| rule.score == Score::Infinity && !is_promoted(entry.get("rsc-role")))?;
-        Some(AttributeColocation { rule, attribute: Text::new(node_attribute(entry)?) })
-    };
-    all_colocations(cib).filter_map(read).collect()
+    let mut all = Vec::new();
+    for entry in all_colocations(cib).filter(|entry| !is_promoted(entry.get("rsc-role"))) {
+        let Some(attribute) = node_attribute(entry) else { continue };
+        let mandatory = pairs(entry).into_iter().filter(|rule| rule.score == Score::Infinity);
+        all.extend(mandatory.map(|rule| AttributeColocation { rule, attribute: Text::new(attribute) }));
+    }
+    all
 }
 
 fn node_attribute(colocation: CibElement<'_>) -> Option<&str> {
@@ -160,6 +179,28 @@ fn pair(colocation: CibElement<'_>) -> Option<Colocation> {
         with_role: colocation.attribute("with-rsc-role").map(Role::from),
         score: colocation.attribute("score").map_or(Some(Score::Infinity), Score::parse)?,
     })
+}
+
+/// The colocation for each resource of a tag or template.
+fn pairs(colocation: CibElement<'_>) -> Vec<Colocation> {
+    let Some(written) = pair(colocation) else { return Vec::new() };
+    let mut all = Vec::new();
+    for with in expanded(colocation, &written.with) {
+        let resources = expanded(colocation, &written.resource).into_iter();
+        all.extend(resources.map(|resource| Colocation { resource, with: with.clone(), ..written.clone() }));
+    }
+    all
+}
+
+/// The order for each resource of a tag or template. Each is a list of its own, because all must hold.
+fn order_pairs(order: CibElement<'_>, action: &str) -> Vec<Vec<StartOrder>> {
+    let Some(written) = order_pair(order, action) else { return Vec::new() };
+    let mut all = Vec::new();
+    for first in expanded(order, &written.first) {
+        let followers = expanded(order, &written.then).into_iter();
+        all.extend(followers.map(|then| vec![StartOrder { first: first.clone(), then, ..written.clone() }]));
+    }
+    all
 }
 
 /// An order of two resources in which `action` of the second one waits for a start or a promotion.
@@ -192,6 +233,8 @@ fn set_colocations(constraint: CibElement<'_>, for_promotion: bool) -> Vec<Coloc
             for (before, member) in set.members.iter().enumerate() {
                 set.members.iter().take(before).for_each(|earlier| add(member, earlier, set, own));
             }
+        } else if set.entry.get("ordering") == "listed" {
+            set.neighbours().for_each(|(member, earlier)| add(earlier, member, set, own));
         } else {
             set.neighbours().for_each(|(member, earlier)| add(member, earlier, set, own));
         }

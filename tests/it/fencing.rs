@@ -75,7 +75,7 @@ fn levels_bans_and_delays_decide_who_can_fence_and_who_wins() {
     };
     let (both, stopped) = ("<fencing-level target='a' index='1' devices='bmc,pdu'/>", ("target-role", "Stopped"));
     assert!(setup(stopped, "").can_fence(&b, &a) && !setup(stopped, both).can_fence(&b, &a));
-    let ban = "<constraints><rsc_location rsc='pdu' node='b' score='-INFINITY'/></constraints>";
+    let ban = "<constraints><rsc_location id='ban' rsc='pdu' node='b' score='-INFINITY'/></constraints>";
     assert!(!setup(stopped, ban).can_fence(&b, &a));
     assert!(!setup(("", ""), &both.replace("pdu", "gone")).can_fence(&b, &a));
     let fixes = [("delay", "0"), ("delay", "9")].map(|pair| setup(pair, "").race_fix([&a, &b]));
