@@ -1,4 +1,4 @@
-//! Events from before the start of hatui: the fence history, and the last operations on each resource.
+//! Events from before the start of hatui: the fence history, the failures, and the last operations on each resource.
 
 use super::{FenceStatus, LogEvent, NodeName, PacemakerStatus, Severity, Text};
 use crate::wire::{NodeKey, Stamp};
@@ -28,6 +28,11 @@ pub(super) fn read(
         let severity = if fencing.status == FenceStatus::Failed { Severity::Critical } else { Severity::Warning };
         let description = format!("fencing: {}", fencing.description());
         events.push(event(to_local_time(by, completed), fencing.target.as_str(), description, severity));
+    }
+    for failure in &status.failures {
+        let Some(second) = failure.epoch() else { continue };
+        let description = format!("failed on {}: {}", failure.node, failure.description());
+        events.push(event(to_local_time(&failure.node, second), &failure.resource, description, Severity::Warning));
     }
     for operation in &status.operations {
         let description = format!("{} {}", operation.task.result_label(), operation.node);

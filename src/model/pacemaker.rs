@@ -183,6 +183,11 @@ impl Failure {
         self.resource == *id || self.resource.split_once(':').is_some_and(|(base, _)| base == id.as_str())
     }
 
+    /// When it happened, in seconds since 1970, by the clock of the node.
+    pub(super) fn epoch(&self) -> Option<u64> {
+        super::cib::printed_time(self.last_change.as_ref()?).filter(|seconds| *seconds > 0)
+    }
+
     /// The operation, its node and its exit code: `start on ha-node-2, rc 1 (error)`.
     pub fn summary(&self) -> String {
         let task = self.task.as_deref().unwrap_or("operation");

@@ -15,22 +15,49 @@ use crate::wire::{Argv, Exit, NodeKey};
 #[derive(Debug, Clone)]
 pub struct RecordedCib {
     node: NodeKey,
-    file: Arc<File>,
+    file: MemoryFile,
+    /// The CIB for the tools that judge by the clock of this host.
+    at_present: MemoryFile,
+    /// The output of `crm_mon`, which the watcher sends.
+    status: MemoryFile,
+}
+
+#[derive(Debug, Clone)]
+struct MemoryFile(Arc<File>);
+
+impl MemoryFile {
+    fn new(text: &str) -> io::Result<Self> {
+        let mut file = File::from(memfd_create("cib", MemfdFlags::CLOEXEC)?);
+        file.write_all(text.as_bytes())?;
+        Ok(Self(Arc::new(file)))
+    }
+
+    fn path(&self) -> String {
+        format!("/proc/{}/fd/{}", std::process::id(), self.0.as_raw_fd())
+    }
 }
 
 impl RecordedCib {
+    /// The arguments of `crm_mon` for the status.
+    pub(crate) const STATUS_OPTIONS: [&str; 5] = ["-1", "--output-as=xml", "-r", "-R", "--fence-history=0"];
+
     pub(crate) fn new(node: &NodeKey, text: &str) -> io::Result<Self> {
-        let mut file = File::from(memfd_create("cib", MemfdFlags::CLOEXEC)?);
-        file.write_all(text.as_bytes())?;
-        Ok(Self { node: node.clone(), file: Arc::new(file) })
+        let file = MemoryFile::new(text)?;
+        Ok(Self { node: node.clone(), at_present: file.clone(), file, status: MemoryFile::new("")? })
+    }
+
+    /// Adds the CIB and its status with the times of the record.
+    pub(crate) fn with_record(self, cib: &str, status: &str) -> io::Result<Self> {
+        Ok(Self { file: MemoryFile::new(cib)?, status: MemoryFile::new(status)?, ..self })
     }
 
     /// What runs on this host in place of a command for a node.
     pub(super) fn command(&self, argv: &Argv) -> Result<Argv, Exit> {
         let words: Vec<&str> = argv.arguments().iter().map(String::as_str).collect();
         let (variables, command) = words.split_at(words.iter().take_while(|word| word.contains('=')).count());
-        let file = format!("CIB_file=/proc/{}/fd/{}", std::process::id(), self.file.as_raw_fd());
-        let start = Argv::new("env").args(["-i", &file]).args(variables.iter().copied());
+        let uses_clock = matches!(command, ["crm_mon" | "crm_resource", ..]);
+        let file = format!("CIB_file={}", if uses_clock { self.at_present.path() } else { self.file.path() });
+        let start = Argv::new("env").args(["-i", &file, "HATUI_RECORDED=1"]).args(variables.iter().copied());
         let stays_with_file = match command {
             ["sh", "-c", _, "hatui-watch", nonce, feed, ..] => {
                 return Ok(start.args([
@@ -41,13 +68,18 @@ impl RecordedCib {
                     self.node.as_str(),
                     nonce,
                     feed,
+                    &self.status.path(),
                 ]));
             }
-            ["crm_mon", "-1"] | ["cibadmin", "--empty"] | ["cibadmin", "-Q" | "--query", ..] => true,
+            // The tool would validate the whole CIB once more, only to print it.
+            ["cibadmin", "-Q"] => return Ok(start.arg("cat").arg(self.file.path())),
+            ["crm_mon", options @ ..] => *options == ["-1"] || *options == Self::STATUS_OPTIONS,
+            ["cibadmin", "--empty"] | ["cibadmin", "-Q" | "--query", ..] => true,
+            ["bash", "--norc", "-c", _, "hatui-agents", ..] => !argv.input().is_empty(),
             ["crm_resource", options @ ..] => options.contains(&"--why"),
             _ => !argv.input().is_empty() && command.contains(&"hatui-preview"),
         };
-        let local = start.args(command.iter().copied()).with_input(argv.input());
+        let local = start.args(command.iter().copied()).with_input(argv.input()).with_payload(argv.payload());
         if stays_with_file { Ok(local) } else { Err(Exit::NotStarted("not in the recorded state".to_owned())) }
     }
 }

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# The watcher for a CIB in a file: NODE NONCE FEED. It sends each document once, then beats until its input is closed.
-node=$1 nonce=$2 feed=$3
+# The watcher for a CIB in a file: NODE NONCE FEED STATUS_FILE. It sends each document once, then beats until its input is closed.
+node=$1 nonce=$2 feed=$3 status_file=$4
 frame() {
   kind=$1
   shift
@@ -9,10 +9,7 @@ frame() {
 }
 printf '@hatui %s hello v=1 feed=%s uid=0 host=%s node=%s pid=%d\n' "$nonce" "$feed" "$node" "$node" $$
 if [ "$feed" = pacemaker ]; then
-  frame cib cibadmin -Q -n
-  frame options cibadmin -Q -o crm_config
-  frame attributes cibadmin -Q -o nodes
-  frame constraints cibadmin -Q -o constraints
-  frame 'document ms=0' crm_mon -1 --output-as=xml -r -R --fence-history=0
+  frame configuration sed -E '/<\/configuration>/{s,(</configuration>).*,\1</cib>,;q;}' "${CIB_file:?}"
+  frame 'document ms=0' cat "$status_file"
 fi
 while timeout 2 cat >/dev/null; [ $? = 124 ]; do printf '@hatui %s beat\n' "$nonce"; done

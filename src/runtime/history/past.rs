@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::app::{App, ClusterKind};
 use crate::error::UserError;
-use crate::history::{FeatureSet, History};
+use crate::history::{FeatureSet, History, TimeShift};
 use crate::model::Text;
 use crate::observe::{FeedOptions, errors_without_secrets, tool_path};
 use crate::runtime::Clock;
@@ -27,6 +27,7 @@ impl PastCluster {
         history: &Arc<History>,
         position: usize,
         demo: Option<&SimulatedCluster>,
+        wait: Option<Duration>,
     ) -> Result<Self, UserError> {
         let missing =
             || UserError::unknown("no recorded state", "the records have no scheduler input", "choose another time");
@@ -46,16 +47,17 @@ impl PastCluster {
             (ClusterKind::Simulated("demo".to_owned()), Transport::Simulated(past, key.clone()))
         } else {
             let tools = feature_set_of_tools(&key).await;
-            let cib = RecordedCib::new(&key, &history.document(state, tools.as_ref())).map_err(|why| {
-                UserError::outside(
-                    "cannot hand the CIB to Pacemaker's tools",
-                    why.to_string(),
-                    "check that /proc is mounted",
-                )
-            })?;
-            let transport = Transport::Recorded(cib);
-            check_tools(&transport, &state.source.file).await?;
-            (ClusterKind::Real, transport)
+            let shift = TimeShift { recorded: at, present: Clock::start().now() };
+            let text = shift.dated(&history.document(state, tools.as_ref()));
+            let cib = RecordedCib::new(&key, &shift.to_present(&text)).map_err(|why| no_memory_file(&why))?;
+            let status = shift.to_past(
+                &read_status(&Transport::Recorded(cib.clone()), &state.source.file, wait.unwrap_or(TOOL_TIMEOUT))
+                    .await?,
+            );
+            (
+                ClusterKind::Real,
+                Transport::Recorded(cib.with_record(&text, &status).map_err(|why| no_memory_file(&why))?),
+            )
         };
         let mut app =
             App::new(kind, None, core::slice::from_ref(&key), at).read_only(true).utc_offset(history.utc_offset_s(at));
@@ -64,7 +66,7 @@ impl PastCluster {
     }
 }
 
-/// The tools write their own feature set into a new CIB. If they cannot run, [`check_tools`] says why.
+/// The tools write their own feature set into a new CIB. If they cannot run, [`read_status`] says why.
 async fn feature_set_of_tools(key: &NodeKey) -> Option<FeatureSet> {
     let transport = Transport::Recorded(RecordedCib::new(key, "").ok()?);
     let connection = transport.connect(TOOL_TIMEOUT).await.ok()?;
@@ -72,7 +74,11 @@ async fn feature_set_of_tools(key: &NodeKey) -> Option<FeatureSet> {
     FeatureSet::of(&String::from_utf8_lossy(&finished.stdout))
 }
 
-async fn check_tools(transport: &Transport, file: &str) -> Result<(), UserError> {
+fn no_memory_file(why: &std::io::Error) -> UserError {
+    UserError::outside("cannot hand the CIB to Pacemaker's tools", why.to_string(), "check that /proc is mounted")
+}
+
+async fn read_status(transport: &Transport, file: &str, limit: Duration) -> Result<String, UserError> {
     let unreadable = |cause: String| {
         UserError::outside(
             format!("crm_mon of this host cannot read {file}"),
@@ -81,9 +87,19 @@ async fn check_tools(transport: &Transport, file: &str) -> Result<(), UserError>
         )
     };
     let connection = transport.connect(TOOL_TIMEOUT).await.map_err(|error| unreadable(error.0))?;
-    let finished = connection.run(&tool_path("crm_mon").arg("-1"), Lane::Command, TOOL_TIMEOUT).await;
+    let command = tool_path("crm_mon").args(RecordedCib::STATUS_OPTIONS);
+    let mut finished = connection.run_attended(&command, Lane::Command, limit).await;
+    if matches!(finished.exit, Exit::Code(1..)) {
+        // With XML as its output, the tool puts the error there.
+        finished.stderr = connection.run(&tool_path("crm_mon").arg("-1"), Lane::Command, TOOL_TIMEOUT).await.stderr;
+    }
     match finished.exit {
-        Exit::Code(0) => Ok(()),
+        Exit::Code(0) => Ok(String::from_utf8_lossy(&finished.stdout).into_owned()),
+        Exit::TimedOut => Err(UserError::unknown(
+            format!("crm_mon timed out on {file}"),
+            format!("no answer within {} s", limit.as_secs()),
+            "give it more time with --wait",
+        )),
         Exit::Code(127) => Err(UserError::outside(
             "a recorded state needs Pacemaker's tools on this host",
             "crm_mon is not installed",
