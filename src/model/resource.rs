@@ -36,6 +36,13 @@ impl Role {
     }
 }
 
+impl ResourceId {
+    /// The id in the configuration: `db` for the numbered instance `db:0`.
+    pub(crate) fn without_instance(&self) -> &str {
+        self.split_once(':').map_or(self.as_str(), |(configured, _)| configured)
+    }
+}
+
 /// A resource, or a set of resources.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Item {
@@ -72,6 +79,13 @@ impl Item {
     /// Whether it is a clone whose instances can be promoted.
     pub(crate) fn is_promotable(&self) -> bool {
         matches!(self, Self::Clone(set) if set.promotable)
+    }
+
+    /// Whether it is a promotable clone or bundle. The status shows that of a bundle only by the roles of its instances.
+    pub(crate) fn has_roles(&self) -> bool {
+        let roles = [Role::Promoted, Role::Unpromoted, Role::Promoting, Role::Demoting];
+        self.is_promotable()
+            || (matches!(self, Self::Bundle(_)) && self.primitives().any(|part| roles.contains(&part.role)))
     }
 
     /// The node of a service that runs on exactly one. Of a clone only the promoted instance counts.
@@ -147,7 +161,12 @@ impl Primitive {
 
     /// Whether it is active on more than one node; during a live migration, on more than its source and its target.
     pub(crate) fn is_on_too_many_nodes(&self) -> bool {
-        self.on.len() > if self.role == Role::Migrating { 2 } else { 1 }
+        self.on.len() > if self.role == Role::Migrating || self.is_arriving() { 2 } else { 1 }
+    }
+
+    /// Whether it is between the two halves of a live migration, where its role is Started on both nodes.
+    pub(crate) fn is_arriving(&self) -> bool {
+        self.role == Role::Started && self.pending.as_deref() == Some(Role::Migrating.word())
     }
 
     /// A stopped resource with only an id and an agent.

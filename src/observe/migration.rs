@@ -10,7 +10,7 @@ use crate::model::{Item, NodeName, Primitive, Role};
 /// The exit code of an operation that has no result yet.
 const PENDING: i32 = 193;
 
-/// Gives the role `Migrating` to the primitives of an item that are in such a stage.
+/// Marks the primitives of an item that are in such a stage as `Migrating`. The role Started is true, and stays.
 pub(super) fn with_migrations(mut item: Item, histories: &[ResourceHistory<'_>]) -> Item {
     let primitives = match &mut item {
         Item::Primitive(primitive) => core::slice::from_mut(primitive),
@@ -23,7 +23,10 @@ pub(super) fn with_migrations(mut item: Item, histories: &[ResourceHistory<'_>])
             primitive.on = vec![source];
             primitive.role = Role::Migrating;
         } else if is_migrating(primitive, histories) {
-            primitive.role = Role::Migrating;
+            primitive.pending = Some(Role::Migrating.word().into());
+            if primitive.role != Role::Started {
+                primitive.role = Role::Migrating;
+            }
         }
     }
     item

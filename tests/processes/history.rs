@@ -117,7 +117,7 @@ fn status_why_and_what_if_read_a_file() {
     for (command, file, code, text) in [
         ("status", file("pengine/pe-warn-0.bz2"), 2, "UNCLEAN"),
         ("status", fixture("3.0.tar.xz"), 0, "HEALTHY: hatui-lab: 3 nodes"),
-        ("what-if|node-down|ha-node-3", fixture("3.0.tar.xz"), 3, "move web-app from ha-node-3"),
+        ("what-if|node-down|ha-node-3", fixture("3.0.tar.xz"), 0, "move web-app from ha-node-3"),
         ("why|web", fixture("2.1.tar.bz2"), 0, "ha-node-"),
         ("what-if|resource-fail|web-app", file("cib.xml.live"), 0, "recover web-app"),
         ("status", file("cib.xml"), 3, "has no status"),

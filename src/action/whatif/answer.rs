@@ -8,6 +8,7 @@ use super::super::intent::list;
 use super::super::preview::{Preview, promotions};
 use super::super::remark::{Remark, RemarkLevel};
 use super::super::situation::Situation;
+use super::guests::{on_hosts, with_guests};
 use super::outcome::{outcome, placements_after, serving};
 use super::reasons::{
     already_down, blocked, devices_down, fencing, fewer_instances, unchecked_fencing, unhandled_failure,
@@ -121,7 +122,7 @@ impl Answer {
         let untouched = reasons.iter().all(|reason| reason.level < Outlook::Degraded);
         let outcome = if untouched { ResourceOutcome::Unchanged } else { ResourceOutcome::Unknown };
         let roots = situation.status().into_iter().flat_map(|status| &status.resources);
-        let now = situation.placements();
+        let now = on_hosts(situation, situation.placements());
         let services = roots.map(|root| ServiceOutcome { fate: outcome.clone(), ..service(root, &now) }).collect();
         let answer = Self {
             question,
@@ -254,8 +255,9 @@ impl Assessment {
             return Self { answer: answer.with(takeover::reasons(&takeovers)), takeovers };
         };
         let lost: &[NodeName] = if let Question::NodesDown(nodes) = &question { nodes } else { &[] };
-        let now = situation.placements();
-        let after = placements_after(simulation, &now, lost);
+        let placed = situation.placements();
+        let after = on_hosts(situation, placements_after(simulation, &placed, lost));
+        let now = on_hosts(situation, placed);
         let changes = preview.changes().to_vec();
         let roots = situation.status().into_iter().flat_map(|status| &status.resources);
         let mut services: Vec<ServiceOutcome> = roots
@@ -279,7 +281,7 @@ impl Assessment {
         let undecided = services.iter().filter(|service| service.fate == ResourceOutcome::Unknown);
         reasons.extend(undecided.filter_map(|service| takeover::undecided(takeovers.get(&service.id)?)));
         reasons.extend(fewer_instances(&services, &now, &after, &question, situation));
-        reasons.extend(blocked(&changes, lost));
+        reasons.extend(blocked(&changes, &with_guests(situation, lost)));
         reasons.extend(promotion_reasons);
         if let Question::ResourceFails(id, node) = &question {
             reasons.extend(unhandled_failure(id, node, simulation));

@@ -5,6 +5,7 @@
 
 mod answer;
 pub(super) mod data;
+mod guests;
 mod links;
 mod matrix;
 mod outcome;
@@ -157,7 +158,11 @@ fn monitor_interval(
     let Some(here) = here else {
         return Err(AnswerReason::new(Outlook::Unknown, format!("{resource} does not run on {node}")));
     };
-    let Some(configured) = skeleton.resources.get(resource) else {
+    let Some(configured) = skeleton.resources.get(&ResourceId::new(resource.without_instance())) else {
+        // Pacemaker makes the address, the container and the connection of a replica itself, with these monitors.
+        if situation.find(resource).is_some_and(|found| matches!(found.root, Resource::Bundle(_))) {
+            return Ok(if here.is_remote_connection() { 30_000 } else { 60_000 });
+        }
         let message = format!("monitor of {resource} unknown");
         return Err(AnswerReason::new(Outlook::Unknown, message));
     };
@@ -211,19 +216,21 @@ pub fn everything(situation: Situation<'_>) -> Vec<Question> {
     }
     let roots = situation.status().into_iter().flat_map(|status| &status.resources);
     for root in roots {
-        questions.extend(failures_of(root, &|_| true, None));
+        questions.extend(failures_of(root, &|primitive| is_payload(root, primitive), None));
     }
     questions
+}
+
+/// The other parts of a bundle are asked about only by their own ids.
+fn is_payload(root: &Resource, primitive: &Primitive) -> bool {
+    let Resource::Bundle(bundle) = root else { return true };
+    bundle.payloads().any(|payload| payload.id == primitive.id)
 }
 
 /// The failure of each wanted primitive of a top-level resource, on each of its nodes or on one.
 fn failures_of(root: &Resource, wanted: &dyn Fn(&Primitive) -> bool, on: Option<&NodeName>) -> Vec<Question> {
     let mut found = BTreeSet::new();
     let mut questions = Vec::new();
-    // The parts of a bundle are not configured as separate resources.
-    if matches!(root, Resource::Bundle(_)) {
-        return questions;
-    }
     root.each_primitive(&mut |primitive| {
         let watched = primitive.orphaned != Some(true) && wanted(primitive);
         for node in primitive.on.iter().filter(|node| watched && on.is_none_or(|on| on == *node)) {
@@ -246,7 +253,11 @@ pub fn failures(situation: Situation<'_>, id: &ResourceId, on: Option<&NodeName>
         return Err(situation.no_such_node(node));
     }
     let is_part = found.member.is_some() && found.root.id() != id;
-    let questions = failures_of(found.root, &|primitive| !is_part || primitive.id == *id, on);
+    let questions = failures_of(
+        found.root,
+        &|primitive| if is_part { primitive.id == *id } else { is_payload(found.root, primitive) },
+        on,
+    );
     if questions.is_empty() {
         let place = on.map_or_else(|| "anywhere".to_owned(), |node| format!("on {node}"));
         return Err(format!("{id} does not run {place}"));
@@ -254,18 +265,26 @@ pub fn failures(situation: Situation<'_>, id: &ResourceId, on: Option<&NodeName>
     Ok(questions)
 }
 
-/// The question for the loss of nodes.
+/// The question for the loss of nodes. For the cluster, the loss of a guest node is a failure of its resource.
 ///
 /// # Errors
 ///
-/// One of them is not active, or is a guest node.
+/// One of them is not active, or is a guest node beside other nodes.
 pub fn nodes_down(situation: Situation<'_>, nodes: &[NodeName]) -> Result<Question, String> {
+    if let ([guest], Some(status)) = (nodes, situation.status())
+        && let Some((resource, host)) = status.resource_of_guest(guest).zip(status.host_of(guest))
+    {
+        return Ok(Question::ResourceFails(resource.clone(), host.clone()));
+    }
     let known = machines(situation);
     let mut lost: Vec<NodeName> = Vec::new();
     for node in nodes {
         if !known.contains(node) {
             return Err(match situation.state(node) {
                 None => situation.no_such_node(node),
+                Some(state) if state.is_up() => {
+                    format!("{node} is a guest node: ask about it alone, or about its host")
+                }
                 Some(state) => format!("{node} is not an active cluster member: {}", state.word()),
             });
         }

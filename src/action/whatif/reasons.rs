@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::super::intent::list;
 use super::super::preview::phrase;
 use super::super::situation::Situation;
+use super::guests::with_guests;
 use super::outcome::active;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
 use crate::model::{
@@ -20,8 +21,9 @@ pub(super) fn fencing(
 ) -> Vec<AnswerReason> {
     let mut reasons = Vec::new();
     let lost: &[NodeName] = if let Question::NodesDown(nodes) = question { nodes } else { &[] };
+    let expected = with_guests(situation, lost);
     for (node, task, why) in &simulation.nodes {
-        if !lost.contains(node) {
+        if !expected.contains(node) {
             let why = why.as_ref().map_or_else(String::new, |why| format!(": {why}"));
             reasons.push(AnswerReason::new(Outlook::Degraded, format!("side effect on {node}: {task}{why}")));
         }
@@ -56,7 +58,8 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
     if let Some(obstacle) = takeover::fence_obstacle(question, situation) {
         reasons.push(takeover::as_reason(&obstacle, Outlook::Degraded));
     } else if let Some(what) = unchecked_fencing(question, situation).filter(|_| !votes.stops_recovery()) {
-        let devices = situation.primitives().filter(|primitive| primitive.is_fence_device() && is_broken(primitive));
+        let devices =
+            situation.primitives().filter(|primitive| primitive.is_fence_device() && is_broken(primitive, situation));
         let broken: Vec<_> = devices.map(|device| &device.id).collect::<BTreeSet<_>>().into_iter().collect();
         if !broken.is_empty() {
             let message = format!("{} not working: if fencing fails, nothing is recovered", list(&broken));
@@ -83,8 +86,10 @@ pub(super) fn unmonitored_remote(question: &Question, skeleton: &Skeleton, situa
     Some(format!("the connection to {node} has no monitor: its loss may not be detected"))
 }
 
-fn is_broken(device: &Primitive) -> bool {
-    device.failed == Some(true) || (device.on.is_empty() && device.is_enabled())
+/// Of a cloned device, one running instance is enough.
+fn is_broken(device: &Primitive, situation: Situation<'_>) -> bool {
+    let mut instances = situation.primitives().filter(|part| part.id == device.id);
+    device.failed == Some(true) || (device.is_enabled() && instances.all(|instance| instance.on.is_empty()))
 }
 
 /// The reason about services that are down with or without the loss.
@@ -156,7 +161,7 @@ pub(super) fn blocked(changes: &[Change], lost: &[NodeName]) -> Vec<AnswerReason
 
 /// The reason if the cluster would not react to the failure of a primitive.
 pub(super) fn unhandled_failure(id: &ResourceId, node: &NodeName, simulation: &Simulation) -> Option<AnswerReason> {
-    let touched = simulation.changes.iter().flatten().any(|change| change.resource == *id);
+    let touched = simulation.changes.iter().flatten().any(|change| change.resource.as_str() == id.without_instance());
     let fenced = simulation.nodes.iter().any(|(fenced, ..)| fenced == node);
     if touched || fenced {
         return None;

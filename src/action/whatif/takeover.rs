@@ -11,7 +11,9 @@ use super::super::drbd_quorum::LeavingCopies;
 use super::super::preview::promotions;
 use super::super::remark::RemarkLevel;
 use super::super::situation::Situation;
-use super::super::why::{Cause, Exclusions, Reason};
+use super::super::why::Exclusions;
+use super::super::why::cause::{Cause, Reason};
+use super::outcome::is_being_stopped;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
@@ -31,7 +33,7 @@ pub(super) struct Loss<'a> {
 type Blocked = BTreeMap<ResourceId, FailoverObstacle>;
 
 fn obstacle(kind: ObstacleKind, description: impl Into<Text>, fix: Option<String>) -> FailoverObstacle {
-    FailoverObstacle { kind, description: description.into(), fix: fix.map(Text::from) }
+    FailoverObstacle { kind, description: description.into(), fix: fix.map(Text::from), disabled: None }
 }
 
 /// Why one of the nodes of a question could not be fenced. A reboot needs no fencing, and without another node nothing is
@@ -82,7 +84,8 @@ impl Loss<'_> {
         if self.question.lost().is_empty() {
             return Takeovers::new();
         }
-        let mut blocked = Blocked::new();
+        let mut blocked: Blocked =
+            services.iter().filter_map(|service| Some((service.id.clone(), self.lack(service)?))).collect();
         for root in self.situation.status().into_iter().flat_map(|status| &status.resources) {
             blocked.extend(self.storage_obstacle(root).map(|obstacle| (root.id().clone(), obstacle)));
         }
@@ -101,6 +104,7 @@ impl Loss<'_> {
                 (ResourceOutcome::Unchanged | ResourceOutcome::Fewer(..), _) if !lacks_copies => continue,
                 // It does not run now either.
                 _ if service.now.is_empty() => continue,
+                _ if self.situation.find(&service.id).is_some_and(|found| is_being_stopped(found.root)) => continue,
                 (ResourceOutcome::Unknown, _) if !self.is_hit(service) => continue,
                 (ResourceOutcome::Down, obstacle) => {
                     let takeover = self.cause(&service.id, &exclusions, obstacle);
@@ -123,18 +127,35 @@ impl Loss<'_> {
         takeovers
     }
 
+    /// What the next node of a service lacks. The scheduler learns that only when the start fails.
+    fn lack(&self, service: &ServiceOutcome) -> Option<FailoverObstacle> {
+        let (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes)) = &service.fate else { return None };
+        nodes.iter().find_map(|node| self.situation.cluster.lack_on(node, &service.id))
+    }
+
     /// Whether a service runs only on lost nodes.
     fn is_hit(&self, service: &ServiceOutcome) -> bool {
-        !service.now.is_empty() && service.now.iter().all(|node| self.question.lost().contains(node))
+        !service.now.is_empty() && service.now.iter().all(|node| self.is_lost(node))
+    }
+
+    fn is_lost(&self, node: &NodeName) -> bool {
+        let host = self.situation.status().and_then(|status| status.host_of(node));
+        self.question.lost().contains(host.unwrap_or(node))
     }
 
     /// Whether the cluster waits for the fencing before it recovers a resource.
     fn needs_fencing(&self, root: &ResourceId) -> bool {
-        let requires = |id: &ResourceId| self.previewed.skeleton.own_meta(id, "requires");
         let parts = self.situation.find(root).map(|found| found.primitives()).unwrap_or_default();
-        parts.iter().any(|part| {
-            !requires(&part.id).or(requires(root)).is_some_and(|what| matches!(what.as_str(), "quorum" | "nothing"))
-        })
+        parts
+            .iter()
+            .any(|part| !matches!(self.requires(&part.id).or_else(|| self.requires(root)), Some("quorum" | "nothing")))
+    }
+
+    fn requires(&self, id: &ResourceId) -> Option<&str> {
+        match self.situation.cluster.configured_resource(id) {
+            Some(resource) => resource.meta("requires"),
+            None => self.previewed.skeleton.own_meta(id, "requires").map(Text::as_str),
+        }
     }
 
     /// Why DRBD would not carry out a promotion of this resource, or would not go on.
@@ -203,11 +224,11 @@ impl Loss<'_> {
                     _ if is_node_state(&reason) => ObstacleKind::Nodes,
                     _ => ObstacleKind::Placement,
                 };
-                obstacle(
-                    kind,
-                    format!("{node}: {}", reason.description()),
-                    reason.fix_in_hatui(node).map(|fix| self.situation.cluster.render(&fix)),
-                )
+                let fix = reason.fix_in_hatui(node).map(|fix| self.situation.cluster.render(&fix));
+                FailoverObstacle {
+                    disabled: (reason.cause == Cause::Stopped).then(|| reason.resource.clone()),
+                    ..obstacle(kind, format!("{node}: {}", reason.description()), fix)
+                }
             }
             None => known.unwrap_or_else(|| {
                 obstacle(

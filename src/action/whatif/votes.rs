@@ -3,7 +3,7 @@
 use super::super::intent::list;
 use super::super::situation::Situation;
 use super::{AnswerReason, Outlook};
-use crate::model::NodeName;
+use crate::model::{Fix, FixReader, NodeName};
 
 /// The votes without some nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,16 +18,22 @@ pub(in crate::action) struct Votes {
     pub(in crate::action) why: String,
     /// Whether the cluster goes on without quorum.
     is_ignored: bool,
+    /// Whether all nodes vote, and the quorum device does not.
+    lacks_qdevice: bool,
 }
 
 impl Votes {
     fn unknown(why: impl Into<String>) -> Self {
-        Self { left: None, needed: None, kept: None, why: why.into(), is_ignored: false }
+        Self { left: None, needed: None, kept: None, why: why.into(), is_ignored: false, lacks_qdevice: false }
     }
 
     /// The votes of the shown partition without these nodes.
     pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Self {
-        Self { is_ignored: situation.cluster.ignores_quorum(), ..Self::count(situation, lost) }
+        Self {
+            is_ignored: situation.cluster.ignores_quorum(),
+            lacks_qdevice: situation.cluster.lacks_only_qdevice(),
+            ..Self::count(situation, lost)
+        }
     }
 
     /// Whether the remaining nodes would certainly recover nothing.
@@ -38,6 +44,9 @@ impl Votes {
     fn count(situation: Situation<'_>, lost: &[NodeName]) -> Self {
         if situation.has_quorum() == Some(false) {
             return Self { kept: Some(false), ..Self::unknown("no quorum even now") };
+        }
+        if situation.cluster.is_recorded() {
+            return Self::of_record(situation, lost);
         }
         let state = situation.cluster.state();
         let Some(quorum) = state.quorum.as_ref().filter(|_| !state.partitions.is_empty()) else {
@@ -78,6 +87,23 @@ impl Votes {
         votes
     }
 
+    /// A CIB has no votes. A majority of the nodes counts as quorum; for fewer, the options of Corosync decide.
+    fn of_record(situation: Situation<'_>, lost: &[NodeName]) -> Self {
+        let all = situation.nodes().into_iter().filter(|node| situation.is_member(node)).count();
+        let active = super::members(situation);
+        let left = active.iter().filter(|node| !lost.contains(node)).count();
+        if left == active.len() {
+            Self { kept: situation.has_quorum(), ..Self::unknown("no vote is lost") }
+        } else if left > all / 2 {
+            Self {
+                kept: Some(true),
+                ..Self::unknown(format!("{left} of {all} nodes left, with one vote assumed for each"))
+            }
+        } else {
+            Self::unknown(format!("{left} of {all} nodes left; two_node and the quorum device are not recorded"))
+        }
+    }
+
     /// Whether the loss of this node would certainly lose quorum.
     pub(in crate::action) fn loses_quorum_without(situation: Situation<'_>, node: &NodeName) -> bool {
         Self::without(situation, core::slice::from_ref(node)).kept == Some(false)
@@ -103,8 +129,15 @@ impl Votes {
             Some(false) if self.is_ignored => {
                 AnswerReason::new(Outlook::Fine, format!("quorum lost{count}, but no-quorum-policy is ignore"))
             }
+            Some(false) if self.lacks_qdevice && self.why.is_empty() => {
+                AnswerReason::new(Outlook::Down, format!("quorum lost{count}: no vote from the quorum device"))
+                    .help(Fix::repair_qdevice().render(FixReader::Shell))
+            }
             Some(false) => AnswerReason::new(Outlook::Down, format!("quorum lost{count}{besides}"))
                 .help("bring more nodes online first"),
+            None if self.is_ignored => {
+                AnswerReason::new(Outlook::Fine, "quorum not needed: no-quorum-policy is ignore")
+            }
             None => {
                 let reason = AnswerReason::new(Outlook::Unknown, format!("quorum unknown{count}{besides}"));
                 if self.left.is_none() {

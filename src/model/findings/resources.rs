@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, count, in_maintenance, list, on};
 use super::fencing::ADD_FENCE_DEVICE;
+use super::instances::{bundle_stopped, clone_stopped, is_kept_unpromoted};
+use super::needs::waits_for;
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
-    Bundle, CloneSet, Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, Restriction,
+    Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
     RestrictionOrigin, Role, Rule, Topic, argv, fix,
 };
 
@@ -37,7 +39,7 @@ fn active_nodes<'a>(context: &RuleContext<'_>, instances: &[&'a Primitive]) -> V
 }
 
 /// Whether a resource has a finding about a failure.
-fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
+pub(super) fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
     is_set(part.failed) || is_set(part.blocked) || context.failures().iter().any(|failure| failure.is_of(&part.id))
 }
 
@@ -70,14 +72,17 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         let ignored = instances.iter().all(|instance| is_set(instance.failure_ignored) || !is_set(instance.failed));
         let (finding, evidence) = if let Some(blocked) = blocked {
             let on = if what.is_empty() { on(&blocked.on) } else { what };
-            let meaning =
-                "A stop failed and the node was not fenced: the cluster leaves the resource alone until a cleanup";
+            let meaning = format!(
+                "{}: the cluster leaves the resource alone until a cleanup",
+                block_cause(blocked, &own_failures)
+            );
             (critical(Rule::ResourceBlocked, id, format!("{id} blocked{on}")).meaning(meaning), "blocked")
         } else if failed && ignored {
             (info(Rule::ResourceFailed, id, format!("{id} failed{what}, failure ignored")), "failure ignored")
         } else if failed {
             let elsewhere = instances.iter().any(|instance| !is_set(instance.failed) && instance.role != Role::Stopped);
             let severity = if elsewhere { Severity::Warning } else { Severity::Critical };
+            let what = if what.is_empty() { failed_without_operation(context, &instances) } else { what };
             (Problem::new(Rule::ResourceFailed, id, severity, format!("{id} FAILED{what}")), "failed")
         } else if own_failures.is_empty() {
             continue;
@@ -85,6 +90,9 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             && running.iter().flat_map(|instance| &instance.on).any(|node| context.node_state(node).is_unclean())
         {
             let title = format!("{id} on a lost node; failed earlier{what}");
+            (warning(Rule::ResourceFailed, id, title), "failure not cleaned up")
+        } else if nodes.is_empty() && !instances.iter().any(|instance| should_run(instance)) {
+            let title = format!("{id} stopped on purpose; failed earlier{what}");
             (warning(Rule::ResourceFailed, id, title), "failure not cleaned up")
         } else if nodes.is_empty() {
             let title = format!("{id} down: failed{what}");
@@ -103,11 +111,32 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
+/// Where a resource has failed. That of a guest node fails with the node.
+fn failed_without_operation(context: &RuleContext<'_>, instances: &[&Primitive]) -> String {
+    let failed = instances.iter().filter(|instance| is_set(instance.failed));
+    let nodes: Vec<_> = failed.flat_map(|instance| &instance.on).collect();
+    let lost = nodes.iter().find(|node| context.node_state(node).is_gone());
+    let guest = lost.and_then(|node| context.status()?.resource_of_guest(node));
+    on(&nodes) + &guest.map_or_else(String::new, |resource| format!(": lost with {resource}"))
+}
+
+fn block_cause(blocked: &Primitive, failures: &[&Failure]) -> &'static str {
+    if failures.iter().any(|failure| failure.task.as_deref() == Some("stop")) {
+        "A stop failed and the node was not fenced"
+    } else if blocked.on.len() > 1 {
+        "It is active on several nodes, and multiple-active is block"
+    } else if failures.is_empty() {
+        "A resource that it belongs to is blocked"
+    } else {
+        "An operation with on-fail=block failed"
+    }
+}
+
 /// Seconds that a service may be down before it is a finding: a move takes a moment.
 ///
 /// No pause after a critical finding, such as a lost node: the cluster stays critical until the service runs. No pause
 /// at the first status either: it may be the only one.
-fn down_delay(context: &RuleContext<'_>) -> u64 {
+pub(super) fn down_delay(context: &RuleContext<'_>) -> u64 {
     const MOVE: u64 = 3;
     // The findings of the previous refresh.
     let critical = context.cluster.findings().iter().any(|finding| finding.severity == Severity::Critical);
@@ -119,11 +148,14 @@ fn down_delay(context: &RuleContext<'_>) -> u64 {
 pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(options) = context.status_options() else { return Vec::new() };
     // The findings about these causes are enough.
-    if options.stop_all_resources == Some(true) || context.has_quorum() == Some(false) {
+    let lacks_quorum = context.has_quorum() == Some(false) && !context.cluster.ignores_quorum();
+    if options.stop_all_resources == Some(true) || lacks_quorum {
         return Vec::new();
     }
     let items = context.status().into_iter().flat_map(|status| &status.resources);
-    let stopped: Vec<RuleOutcome> = items.filter_map(|item| item_stopped(context, item)).collect();
+    let is_all_up = context.primitives().all(|part| has_started(part) || !should_run(part));
+    let index = if is_all_up { ResourceIndex::default() } else { ResourceIndex::of(context.cluster) };
+    let stopped: Vec<RuleOutcome> = items.filter_map(|item| item_stopped(context, &index, item)).collect();
     // One finding if no node can run resources.
     let nowhere = !context.state.nodes.iter().any(|row| matches!(row.state, NodeState::Online | NodeState::Unknown));
     if nowhere && stopped.len() > 1 {
@@ -139,11 +171,15 @@ pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     stopped
 }
 
-fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleOutcome> {
+fn item_stopped(context: &RuleContext<'_>, index: &ResourceIndex<'_>, item: &Item) -> Option<RuleOutcome> {
     let finding = match item {
         Item::Primitive(primitive) if primitive.is_fence_device() => return None,
+        // The guest node has the finding.
+        Item::Primitive(part) if part.is_remote_connection() && context.status()?.creator_of(&part.id).is_some() => {
+            return None;
+        }
         Item::Primitive(primitive) => (should_run(primitive) && is_down(context, primitive))
-            .then(|| down_finding(context, &primitive.id, primitive))?,
+            .then(|| down_finding(context, index, &primitive.id, primitive))?,
         Item::Group(group) if is_set(group.disabled) => return None,
         Item::Group(group) => {
             // Later members wait for the first stopped one. If that one failed, its failure is the finding.
@@ -151,51 +187,21 @@ fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleOutcome> {
             if !is_down(context, member) {
                 return None;
             }
-            down_finding(context, &group.id, member)
+            down_finding(context, index, &group.id, member)
         }
-        Item::Clone(clone) => return clone_stopped(context, clone),
-        Item::Bundle(bundle) => bundle_unpromoted(context, item).or_else(|| replicas_stopped(context, bundle))?,
+        Item::Clone(clone) => return clone_stopped(context, item, clone),
+        Item::Bundle(bundle) => bundle_stopped(context, item, bundle)?,
     };
     Some(raise_after(finding, down_delay(context)))
 }
 
-/// The status does not say whether a bundle is promotable, but only then do its instances have these roles.
-fn bundle_unpromoted(context: &RuleContext<'_>, bundle: &Item) -> Option<Problem> {
-    let instance =
-        bundle.primitives().find(|part| matches!(part.role, Role::Unpromoted | Role::Promoting | Role::Demoting))?;
-    let is_promoted = bundle.primitives().any(|part| part.role == Role::Promoted);
-    if is_promoted || !should_run(instance) || is_kept_unpromoted(bundle) {
-        return None;
-    }
-    let id = bundle.id();
-    let finding = critical(Rule::ResourceStopped, id, format!("{id}: no instance promoted")).help(Fix::ask_why(id));
-    Some(context.with_status_evidence(finding, "0 promoted"))
-}
-
-/// Whether the `target-role` of a clone or bundle forbids its promotion.
-fn is_kept_unpromoted(item: &Item) -> bool {
-    match item {
-        Item::Clone(set) => set.target == Some(Role::Unpromoted),
-        Item::Bundle(_) => item.primitives().any(|part| part.target == Some(Role::Unpromoted)),
-        Item::Primitive(_) | Item::Group(_) => false,
-    }
-}
-
-fn replicas_stopped(context: &RuleContext<'_>, bundle: &Bundle) -> Option<Problem> {
-    let stopped: Vec<_> = bundle
-        .replicas
-        .iter()
-        .filter(|replica| replica.members.iter().any(|member| should_run(member) && is_down(context, member)))
-        .collect();
-    let first = stopped.first()?.members.iter().find(|member| is_down(context, member))?;
-    let title = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
-    let severity = if stopped.len() == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
-    let finding = Problem::new(Rule::ResourceStopped, &bundle.id, severity, title).help(Fix::ask_why(&first.id));
-    Some(context.with_status_evidence(finding, "Stopped"))
-}
-
 /// A service that is down, with the state of its first stopped resource.
-fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Primitive) -> Problem {
+fn down_finding(
+    context: &RuleContext<'_>,
+    index: &ResourceIndex<'_>,
+    service: &ResourceId,
+    primitive: &Primitive,
+) -> Problem {
     let id = &primitive.id;
     let part = if service == id { String::new() } else { format!("{id} ") };
     let starting = primitive.role == Role::Starting || primitive.pending.as_deref() == Some("Starting");
@@ -209,7 +215,7 @@ fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Pri
             critical(Rule::ResourceDown, service, format!("{service} DOWN: nothing starts without a fence device"));
         return context.with_status_evidence(finding.help(ADD_FENCE_DEVICE), state);
     }
-    let title = match waits_for(context, service, id).filter(|_| !starting) {
+    let title = match waits_for(index, service).filter(|_| !starting) {
         Some(first) => format!("{service} DOWN: waits for {first}"),
         None => format!("{service} DOWN: {part}{state}"),
     };
@@ -217,104 +223,46 @@ fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Pri
     context.with_status_evidence(finding, state)
 }
 
-/// The resource that must be started or promoted before a stopped service, with its state: `store (Promoting on a)`.
-fn waits_for(context: &RuleContext<'_>, service: &ResourceId, member: &ResourceId) -> Option<String> {
-    let (_, relations) = context.configured(|view| view.relations.as_ref())?;
-    let mut orders = relations.value.orders.iter().filter(|order| order.then == *service || order.then == *member);
-    orders.find_map(|order| {
-        let items = context.status().into_iter().flat_map(|status| &status.resources);
-        let is_first = |item: &Item, part: &Primitive| *item.id() == order.first || part.id == order.first;
-        let first: Vec<&Primitive> =
-            items.flat_map(|item| item.primitives().filter(move |part| is_first(item, part))).collect();
-        let is_done = |part: &&Primitive| {
-            if order.promoted { part.role == Role::Promoted } else { has_started(part) }
-        };
-        if first.iter().any(is_done) {
-            return None;
-        }
-        let part = first.into_iter().max_by_key(|part| (part.role.is_moving(), !part.on.is_empty()))?;
-        Some(format!("{} ({}{})", part.id, part.role, on(&part.on)))
-    })
-}
-
-fn has_started(primitive: &Primitive) -> bool {
+pub(super) fn has_started(primitive: &Primitive) -> bool {
     !matches!(primitive.role, Role::Stopped | Role::Starting)
 }
 
-fn should_run(primitive: &Primitive) -> bool {
+pub(super) fn should_run(primitive: &Primitive) -> bool {
     primitive.is_enabled() && !is_set(primitive.orphaned)
 }
 
 /// Whether an instance is stopped without another finding about it.
-fn is_down(context: &RuleContext<'_>, primitive: &Primitive) -> bool {
+pub(super) fn is_down(context: &RuleContext<'_>, primitive: &Primitive) -> bool {
     // The shutdown lock has a finding of its own.
     !has_started(primitive) && primitive.locked_to.is_none() && !has_failure(context, primitive)
 }
 
-fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleOutcome> {
-    if is_set(clone.disabled) || clone.target == Some(Role::Stopped) {
-        return None;
+/// Disabled resources, and disabled members of others.
+pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let mut results = Vec::new();
+    for item in context.status().into_iter().flat_map(|status| &status.resources) {
+        let is_whole =
+            !matches!(item, Item::Primitive(_)) && item.primitives().map(Primitive::is_enabled).max() == Some(false);
+        // The status also shows a clone as disabled if only its promotion is.
+        if is_kept_unpromoted(item) {
+            results.push(restricted(context, item, Restriction::Unpromoted));
+        } else if is_whole || item.is_disabled() {
+            results.push(restricted(context, item, Restriction::Stopped));
+        } else {
+            let parts = item.primitives().filter(|part| !part.is_enabled() && !part.is_fence_device());
+            results.extend(parts.map(|part| restricted(context, &Item::Primitive(part.clone()), Restriction::Stopped)));
+        }
     }
-    let instances: Vec<Vec<&Primitive>> = clone.instances.iter().map(|item| item.primitives().collect()).collect();
-    let parts = || instances.iter().flatten();
-    if instances.is_empty() || parts().any(|part| !should_run(part) || part.target == Some(Role::Unpromoted)) {
-        return None;
-    }
-    let (id, all) = (&clone.id, instances.len());
-    let runs = |parts: &&Vec<&Primitive>| !parts.is_empty() && parts.iter().all(|part| part.role != Role::Stopped);
-    let running = instances.iter().filter(runs).count();
-    let promoted = instances.iter().filter(|parts| parts.iter().any(|part| part.role == Role::Promoted)).count();
-    let up = context.state.nodes.iter().filter(|row| row.state == NodeState::Online).count();
-    let is_part = |resource: &ResourceId| resource == id || parts().any(|part| part.id == *resource);
-    let mut bans = context.status().into_iter().flat_map(|status| &status.bans);
-    let banned = bans.any(|ban| !ban.promoted_only && is_part(&ban.resource));
-    let has_finding = parts().any(|part| has_failure(context, part));
-    let (severity, title) = if running == 0 && !has_finding {
-        (Severity::Critical, format!("{id}: 0 of {all} instances running"))
-    } else if clone.promotable && promoted == 0 && running > 0 && clone.target != Some(Role::Unpromoted) {
-        (Severity::Critical, format!("{id}: no instance promoted"))
-    } else if running < all.min(up) && !banned && !has_finding {
-        let mut probes = context.status().into_iter().flat_map(|status| &status.failed_probes);
-        let probe = probes.find(|probe| parts().any(|part| probe.is_of(&part.id)));
-        let cause = probe.map_or_else(String::new, |probe| format!("; {}", probe.summary()));
-        (Severity::Warning, format!("{id}: {running} of {all} instances running{cause}"))
-    } else {
-        return None;
-    };
-    let finding = Problem::new(Rule::ResourceStopped, id, severity, title).help(Fix::ask_why(id));
-    let delay = if severity == Severity::Critical { down_delay(context) } else { context.delay(&finding, 3) };
-    Some(raise_after(
-        context.with_status_evidence(finding, format!("{running} of {all} running, {promoted} promoted")),
-        delay,
-    ))
+    results
 }
 
-/// Disabled resources.
-pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
-    let stopped = |part: &Primitive| part.target == Some(Role::Stopped);
-    let items = context.status().into_iter().flat_map(|status| &status.resources);
-    let disabled_items = items.filter(|item| match item {
-        Item::Primitive(primitive) => !primitive.is_fence_device() && stopped(primitive),
-        Item::Group(group) => is_set(group.disabled) || group.members.iter().all(stopped),
-        Item::Clone(_) | Item::Bundle(_) => {
-            item.is_disabled() || is_kept_unpromoted(item) || item.primitives().map(stopped).min() == Some(true)
-        }
-    });
-    let results = disabled_items.map(|item| {
-        let id = item.id();
-        // The status also shows a clone as disabled if only its promotion is.
-        let (restriction, state, role) = if is_kept_unpromoted(item) {
-            (Restriction::Unpromoted, "not promoted", Role::Unpromoted)
-        } else {
-            (Restriction::Stopped, "disabled", Role::Stopped)
-        };
-        let finding = info(Rule::ResourceDisabled, id, format!("{id} {state} (target-role={role})"));
-        raise(context.with_status_evidence(
-            finding.steps(context.cluster.lifting(item, restriction)),
-            format!("target-role {role}"),
-        ))
-    });
-    results.collect()
+fn restricted(context: &RuleContext<'_>, item: &Item, restriction: Restriction) -> RuleOutcome {
+    let id = item.id();
+    let role = if restriction == Restriction::Stopped { Role::Stopped } else { Role::Unpromoted };
+    let state = if role == Role::Stopped { "disabled" } else { "not promoted" };
+    let finding = info(Rule::ResourceDisabled, id, format!("{id} {state} (target-role={role})"))
+        .steps(context.cluster.lifting(item, restriction));
+    raise(context.with_status_evidence(finding, format!("target-role {role}")))
 }
 
 /// Resources that are orphaned, unmanaged, or active on several nodes.
@@ -329,15 +277,7 @@ pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     }
     let all_unmanaged = context.status_options().and_then(|options| options.maintenance_mode) == Some(true);
     for (id, instances) in instances(context) {
-        let nodes = active_nodes(context, &instances);
-        if instances.iter().any(|instance| is_set(instance.orphaned)) {
-            let title = format!("{id} orphaned{}: no longer configured", on(&nodes));
-            let finding = warning(Rule::ResourceOrphaned, id, title).help(fix![
-                format!("stop it by hand{}, then: ", on(&nodes)),
-                argv!["crm_resource", "--refresh", "-r", id]
-            ]);
-            results.push(raise(context.with_status_evidence(finding, "orphaned")));
-        }
+        results.extend(orphaned(context, id, &instances).map(raise));
         let unmanaged = instances.iter().any(|instance| {
             instance.managed == Some(false)
                 && !is_set(instance.orphaned)
@@ -352,7 +292,24 @@ pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
+/// Pacemaker also calls an instance orphaned that runs beyond the number of its clone.
+fn orphaned(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Option<Problem> {
+    let orphans: Vec<_> = instances.iter().copied().filter(|instance| is_set(instance.orphaned)).collect();
+    let place = on(&active_nodes(context, &orphans));
+    let finding = if orphans.is_empty() {
+        return None;
+    } else if orphans.len() < instances.len() || context.cluster.configured_resource(id).is_some() {
+        warning(Rule::ResourceOrphaned, id, format!("{id} orphaned{place}: more instances than configured"))
+            .help("wait until the cluster has stopped it, or raise clone-max")
+    } else {
+        warning(Rule::ResourceOrphaned, id, format!("{id} orphaned{place}: no longer configured"))
+            .help(fix![format!("stop it by hand{place}, then: "), argv!["crm_resource", "--refresh", "-r", id]])
+    };
+    Some(context.with_status_evidence(finding, "orphaned"))
+}
+
 fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Problem {
+    let id = context.status().and_then(|status| status.creator_of(id)).unwrap_or(id);
     let kinds = [Restriction::Maintenance, Restriction::Unmanaged];
     let configured = kinds.into_iter().find_map(|kind| Some((kind, context.cluster.meta()?.origin(id, kind)?)));
     // Before 2.1.6 the status does not contain the maintenance of resources.
@@ -362,9 +319,7 @@ fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&P
         let owner = RestrictionOrigin::Resource(unmanaged_group(context, id).unwrap_or(id).clone());
         (if in_maintenance { Restriction::Maintenance } else { Restriction::Unmanaged }, owner)
     });
-    let (RestrictionOrigin::Resource(owner)
-    | RestrictionOrigin::Defaults(owner)
-    | RestrictionOrigin::OverDefault(owner)) = &origin;
+    let owner = origin.resource();
     let state = if restriction == Restriction::Maintenance { "in maintenance" } else { "unmanaged" };
     let title = format!("{owner} {state}: the cluster does not start, stop or recover it");
     let other = (!is_certain).then(|| fix!["if it stays unmanaged: ", Restriction::Maintenance.fix(&origin)]);

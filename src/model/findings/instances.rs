@@ -1,0 +1,145 @@
+//! Clones and bundles that lack instances, or that are promoted nowhere.
+
+use super::context::RuleContext;
+use super::resources::{down_delay, has_failure, is_down, should_run};
+use super::{RuleOutcome, Severity, critical, raise_after, warning};
+use crate::model::{
+    Bundle, CloneSet, Colocation, Fix, Item, Member, NodeKind, NodeName, NodeState, PacemakerStatus, Primitive,
+    Problem, ResourceId, Role, Rule, Score,
+};
+
+/// A clone, with what decides about its nodes.
+struct CloneScope<'c, 'a> {
+    context: &'c RuleContext<'a>,
+    status: &'a PacemakerStatus,
+    clone: &'c CloneSet,
+    /// The primitives of one instance that should run.
+    parts: &'c [&'c Primitive],
+}
+
+/// How many instances a clone should have.
+struct InstanceCount {
+    with_all_nodes: usize,
+    with_online_nodes: usize,
+}
+
+pub(super) fn bundle_stopped(context: &RuleContext<'_>, item: &Item, bundle: &Bundle) -> Option<Problem> {
+    let id = &bundle.id;
+    let lacks_promoted = item.has_roles() && bundle.payloads().all(|part| part.role != Role::Promoted);
+    if lacks_promoted && bundle.payloads().any(should_run) && !is_kept_unpromoted(item) {
+        let finding = critical(Rule::ResourceStopped, id, format!("{id}: no instance promoted")).help(Fix::ask_why(id));
+        return Some(context.with_status_evidence(finding, "0 promoted"));
+    }
+    let enabled = bundle.replicas.iter().filter(|replica| replica.container().is_some_and(should_run));
+    let stopped =
+        enabled.filter(|replica| replica.members.iter().any(|part| should_run(part) && is_down(context, part))).count();
+    let title = format!("{id}: {stopped} of {} replicas stopped", bundle.replicas.len());
+    let severity = if stopped == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
+    let finding = Problem::new(Rule::ResourceStopped, id, severity, title).help(Fix::ask_why(id));
+    (stopped > 0).then(|| context.with_status_evidence(finding, "Stopped"))
+}
+
+/// Whether the `target-role` of a clone or bundle forbids its promotion.
+pub(super) fn is_kept_unpromoted(item: &Item) -> bool {
+    matches!(item, Item::Clone(set) if set.target == Some(Role::Unpromoted))
+        || (item.has_roles() && item.primitives().any(|part| part.target == Some(Role::Unpromoted)))
+}
+
+pub(super) fn clone_stopped(context: &RuleContext<'_>, item: &Item, clone: &CloneSet) -> Option<RuleOutcome> {
+    // The status also shows a clone as disabled if only its promotion is.
+    if item.is_disabled() && !is_kept_unpromoted(item) {
+        return None;
+    }
+    let enabled = clone.instances.iter().map(|instance| instance.primitives().filter(|part| should_run(part)));
+    let instances: Vec<Vec<_>> = enabled.map(Vec::from_iter).filter(|parts| !parts.is_empty()).collect();
+    let scope = CloneScope { context, status: context.status()?, clone, parts: instances.first()? };
+    let running = instances.iter().filter(|parts| parts.iter().all(|part| part.role != Role::Stopped)).count();
+    let promoted = instances.iter().filter(|parts| parts.iter().any(|part| part.role == Role::Promoted)).count();
+    let lacks_promoted = clone.promotable && promoted == 0 && !is_kept_unpromoted(item) && scope.may_promote();
+    if running == instances.len() && !lacks_promoted {
+        return None;
+    }
+    let id = &clone.id;
+    let wanted = scope.wanted(instances.len());
+    let all = wanted.with_all_nodes.max(running);
+    let has_finding = item.primitives().any(|part| has_failure(context, part) || part.is_fence_device());
+    let finding = if running == 0 && !has_finding {
+        critical(Rule::ResourceStopped, id, format!("{id}: 0 of {all} instances running"))
+    } else if lacks_promoted && running > 0 {
+        critical(Rule::ResourceStopped, id, format!("{id}: no instance promoted"))
+    } else if running < wanted.with_online_nodes && !has_finding {
+        let probe = scope.status.failed_probes.iter().find(|probe| scope.contains(&probe.resource));
+        let cause = probe.map_or_else(String::new, |probe| format!("; {}", probe.summary()));
+        warning(Rule::ResourceStopped, id, format!("{id}: {running} of {all} instances running{cause}"))
+    } else {
+        return None;
+    };
+    let delay = if finding.severity == Severity::Critical { down_delay(context) } else { context.delay(&finding, 3) };
+    let evidence = format!("{running} of {all} running, {promoted} promoted");
+    Some(raise_after(context.with_status_evidence(finding.help(Fix::ask_why(id)), evidence), delay))
+}
+
+impl CloneScope<'_, '_> {
+    fn number(&self, name: &str) -> Option<usize> {
+        self.context.cluster.configured_resource(&self.clone.id)?.meta(name)?.parse().ok()
+    }
+
+    fn may_promote(&self) -> bool {
+        self.number("promoted-max").or_else(|| self.number("master-max")) != Some(0)
+    }
+
+    fn contains(&self, id: &ResourceId) -> bool {
+        *id == self.clone.id || self.parts.iter().any(|part| part.id.without_instance() == id.without_instance())
+    }
+
+    /// Without `clone-max`, the status lists an instance for each node, also for those that may not run the clone.
+    fn wanted(&self, listed: usize) -> InstanceCount {
+        let is_numbered = self.parts.iter().any(|part| part.id.contains(':'));
+        let per_node = self.number("clone-node-max").filter(|_| is_numbered).unwrap_or(1);
+        let nodes: Vec<_> = self.status.members.iter().filter(|member| self.is_meant_for(member)).collect();
+        let online = nodes.iter().filter(|member| member.state() == NodeState::Online && member.shutdown != Some(true));
+        let usable = online.filter(|member| !self.is_kept_off(&member.name)).count();
+        InstanceCount {
+            with_all_nodes: if nodes.is_empty() { listed } else { listed.min(nodes.len().saturating_mul(per_node)) },
+            with_online_nodes: listed.min(usable.saturating_mul(per_node)),
+        }
+    }
+
+    fn is_meant_for(&self, member: &Member) -> bool {
+        let node = &member.name;
+        if matches!(member.kind, NodeKind::Guest(_)) && self.status.bundle_of(node).is_some() {
+            return false;
+        }
+        self.parts.iter().all(|part| {
+            let allowed = self.context.cluster.locations_allow(&part.id, node, self.context.now);
+            allowed.unwrap_or_else(|| !self.is_banned(node))
+        })
+    }
+
+    fn is_banned(&self, node: &NodeName) -> bool {
+        self.status.bans.iter().any(|ban| !ban.promoted_only && ban.node == *node && self.contains(&ban.resource))
+    }
+
+    /// Whether a colocation keeps the clone off a node. If the other resource is missing there, that one has the finding.
+    fn is_kept_off(&self, node: &NodeName) -> bool {
+        let pairs = self.context.configured(|view| Some(&view.relations.as_ref()?.value.colocations));
+        let of_sets = self.context.cluster.readiness().rules().map(|rules| &rules.of_sets.colocations);
+        let all = pairs.map(|(_, pairs)| pairs).into_iter().chain(of_sets).flatten();
+        all.filter(|rule| self.contains(&rule.resource)).any(|rule| match rule.score {
+            Score::Infinity => self.has_partner(rule, node) == Some(false),
+            Score::MinusInfinity => self.has_partner(rule, node) == Some(true),
+            Score::Of(_) => false,
+        })
+    }
+
+    /// `None`: the partner is no resource, but a tag or a template.
+    fn has_partner(&self, rule: &Colocation, node: &NodeName) -> Option<bool> {
+        let parts = self
+            .status
+            .resources
+            .iter()
+            .flat_map(|item| item.primitives().filter(move |part| *item.id() == rule.with || part.id == rule.with));
+        let needs_promoted = rule.with_role == Some(Role::Promoted);
+        parts.map(|part| part.on.contains(node) && (!needs_promoted || part.role == Role::Promoted)).max()
+    }
+}

@@ -1,0 +1,112 @@
+//! One small cluster for each kind of element.
+
+use std::time::{Duration, SystemTime};
+
+use serde_json::json;
+
+use super::{DUMMY, RECORDED, Record, Sections, bundle, clone, findings, items, location, primitive, service};
+
+fn sections(resources: String, constraints: String) -> Sections {
+    Sections { resources, constraints, ..Sections::default() }
+}
+
+fn only_on_a(resource: &str) -> String {
+    location(resource, "a", "0").replace("/>", r#" resource-discovery="exclusive"/>"#)
+}
+
+#[test]
+fn a_clone_is_complete_on_the_nodes_that_it_is_meant_for() {
+    let resources = clone("confined", "") + &clone("follower", "") + &clone("short", "");
+    let together = r#"<rsc_colocation id="with" rsc="follower" with-rsc="confined" score="INFINITY"/>"#;
+    let bans = location("short", "b", "-INFINITY") + &location("short", "c", "-INFINITY");
+    let Some(record) = Record::running("clones", &sections(resources, only_on_a("confined") + together + &bans)) else {
+        return;
+    };
+    record.replace(r#"<rsc_location id="short-on-b".*"#, "");
+    let status = record.ask("status");
+    assert!(findings(&status, "confined").is_empty() && findings(&status, "follower").is_empty(), "{status}");
+    assert_eq!(findings(&status, "short"), ["short: 1 of 2 instances running"]);
+}
+
+#[test]
+fn a_bundle_is_promoted_on_another_host_and_its_service_can_fail() {
+    let Some(record) = Record::running("bundle", &sections(bundle("box", 3, 1), String::new())) else { return };
+    let answer = record.ask("what-if|node-down|a");
+    let outcome = service(&answer, "box");
+    assert_eq!(json!([outcome["now"], outcome["fate"], outcome["then"]]), json!([["a"], "recovered", ["b"]]));
+    assert_eq!(answer["outlook"], "fine", "{answer}");
+    let failure = record.ask("what-if|node-down|box-0");
+    assert_eq!(failure["answers"][0]["question"]["resource"], "box-podman-0");
+    assert_ne!(failure["outlook"], "unknown", "{failure}");
+}
+
+#[test]
+fn a_service_in_a_guest_is_lost_with_the_only_host() {
+    let resources = primitive("vm", "remote-node=guest") + &primitive("app", "");
+    let constraints = only_on_a("vm") + &only_on_a("app").replace(r#""a""#, r#""guest""#);
+    let Some(record) = Record::running("guest", &sections(resources, constraints)) else { return };
+    assert_eq!(service(&record.ask("what-if|node-down|a"), "app")["fate"], "down");
+}
+
+#[test]
+fn an_offline_node_is_explained_by_its_resource_or_by_what_is_not_recorded() {
+    let remote = primitive("far", "target-role=Stopped").replace("Dummy", "remote");
+    let resources = primitive("vm", "remote-node=guest target-role=Stopped") + &remote;
+    let Some(record) = Record::new("offline", &sections(resources, String::new())) else { return };
+    record.advance(&["--node-fail", "c"]);
+    let status = record.ask("status");
+    assert_eq!(findings(&status, "guest"), ["guest node guest OFFLINE: vm disabled"]);
+    assert_eq!(findings(&status, "far")[0], "remote node far OFFLINE: connection disabled");
+    assert_eq!(findings(&status, "c"), ["c OFFLINE: stopped or fenced (fence history not recorded)"]);
+}
+
+#[test]
+fn a_rule_bans_a_fence_device_and_a_disabled_service_needs_no_failover() {
+    let ban = r#"<rsc_location id="ban" rsc-pattern="^fen"><rule id="rule" score="-INFINITY">
+<expression id="test" attribute="&#35;uname" operation="ne" value="c"/></rule></rsc_location>"#;
+    let cluster = sections(primitive("app", "target-role=Started"), location("app", "a", "5") + ban);
+    let Some(record) = Record::running("device", &cluster) else { return };
+    record.replace(r#"value="Started""#, r#"value="Stopped""#);
+    let status = record.ask("status");
+    assert_eq!(findings(&status, "c"), ["c cannot be fenced: fence device fence banned from the other nodes"]);
+    assert!(findings(&status, "a").is_empty(), "{status}");
+}
+
+#[test]
+fn an_order_between_a_tag_and_a_template_holds_for_their_resources() {
+    let derived = format!(r#"<template id="base" {DUMMY}/><primitive id="app" template="base"/>"#);
+    let order = r#"<rsc_order id="order" first="storage" then="base"/>"#.to_owned();
+    let others = r#"<tags><tag id="storage"><obj_ref id="disk"/></tag></tags>"#.to_owned();
+    let cluster = Sections { others, ..sections(derived + &primitive("disk", "target-role=Stopped"), order) };
+    let Some(record) = Record::new("tags", &cluster) else { return };
+    let status = record.ask("status");
+    assert!(findings(&status, "app")[0].contains("waits for disk"), "{status}");
+}
+
+#[test]
+fn a_failure_expires_by_the_time_of_the_record() {
+    let resources = primitive("recent", "failure-timeout=600") + &primitive("old", "failure-timeout=30");
+    let Some(record) = Record::running("failures", &sections(resources, only_on_a("recent") + &only_on_a("old")))
+    else {
+        return;
+    };
+    let failures = ["--op-inject=recent_monitor_10000@a=7", "--op-inject=old_monitor_10000@a=7"];
+    record.simulate(&[&failures[..], &["--save-input", record.file.to_str().unwrap()]].concat());
+    record.replace(r#"(last-rc-change|value)="\d{10}""#, &format!(r#"$1="{}""#, RECORDED - 60));
+    let status = record.ask("status");
+    let failed: Vec<_> = items(&status["failures"]).iter().map(|failure| &failure["resource"]).collect();
+    assert_eq!(failed, ["recent"], "{status}");
+    assert!(status.to_string().contains("22:12:20"), "{status}");
+}
+
+#[test]
+fn a_dated_ban_holds_at_the_time_of_a_plain_file() {
+    let ban = r#"<rsc_location id="ban" rsc="app"><rule id="rule" score="-INFINITY">
+<expression id="test" attribute="site" operation="ne" value="west"/>
+<date_expression id="until" operation="lt" end="2023-11-15"/></rule></rsc_location>"#;
+    let Some(record) = Record::running("dated", &sections(primitive("app", ""), ban.to_owned())) else { return };
+    record.replace(r#"execution-date="\d+""#, "");
+    let file = std::fs::File::open(&record.file).unwrap();
+    file.set_modified(SystemTime::UNIX_EPOCH + Duration::from_secs(RECORDED)).unwrap();
+    assert_eq!(service(&record.ask("what-if|node-down|a"), "app")["fate"], "down");
+}
