@@ -1,5 +1,6 @@
 //! The options and commands of the command line. Their doc comments are the text of `--help` and of the manual.
 
+mod config;
 mod history;
 mod monitoring;
 mod scope;
@@ -12,6 +13,7 @@ use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand, ValueEnum};
 
 pub use crate::compat::cli::*;
+pub(crate) use config::ConfigArgs;
 pub use history::HistoryArgs;
 pub use monitoring::{CheckArgs, MetricsArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
@@ -32,6 +34,7 @@ pub(crate) const VERSION: &str = env!("HATUI_VERSION");
     max_term_width = 100,
     subcommand_help_heading = "Commands",
     disable_help_subcommand = false,
+    subcommands = [ConfigArgs::command()],
     arg = Extras::file()
 )]
 pub struct Cli {
@@ -79,6 +82,7 @@ impl Cli {
 
 /// The options that no public type has a field for.
 #[derive(Debug, Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "flags of a command line are bools")]
 pub(crate) struct Extras {
     /// `--from`.
     pub(crate) from: Option<PathBuf>,
@@ -86,8 +90,16 @@ pub(crate) struct Extras {
     pub(crate) details: bool,
     /// `status --all`.
     pub(crate) all: bool,
+    /// `status --validate`.
+    pub(crate) validate: bool,
+    /// `--wait`, if it was given. Its default does not limit simulations.
+    pub(crate) wait: Option<u64>,
+    /// `hatui config`.
+    pub(crate) config: Option<ConfigArgs>,
     /// `sudoers --for`.
     pub(crate) dialect: SudoDialect,
+    /// `sudoers --edit`.
+    pub(crate) edit: bool,
 }
 
 impl Extras {
@@ -98,9 +110,18 @@ impl Extras {
         Self {
             from: matches.get_one("from").cloned(),
             all,
+            config: matches.subcommand_matches(ConfigArgs::NAME).and_then(|own| ConfigArgs::from_arg_matches(own).ok()),
+            validate: matches.subcommand_matches("status").is_some_and(|status| status.get_flag("validate")),
+            wait: matches.subcommand().and_then(|(_, command)| Self::given_wait(command)),
             details: plan.is_some_and(|plan| plan.get_flag("details")),
             dialect: dialect.unwrap_or_default(),
+            edit: matches.subcommand_matches("sudoers").is_some_and(|sudoers| sudoers.get_flag("edit")),
         }
+    }
+
+    fn given_wait(command: &clap::ArgMatches) -> Option<u64> {
+        let seconds = *command.try_get_one("wait").ok()??;
+        (command.value_source("wait") == Some(clap::parser::ValueSource::CommandLine)).then_some(seconds)
     }
 
     fn file() -> clap::Arg {
@@ -121,9 +142,20 @@ impl Extras {
         clap::Arg::new("for").long("for").value_name("SUDO").value_parser(values).default_value("sudo").help(help)
     }
 
+    fn edit() -> clap::Arg {
+        let help =
+            "Include the rules for actions and for changes of the configuration. They are equal to root on every node";
+        clap::Arg::new("edit").long("edit").action(clap::ArgAction::SetTrue).help(help)
+    }
+
     fn all() -> clap::Arg {
         let help = "Print a line for each cluster of clusters.toml, worst first. Exit code: that of the worst";
         clap::Arg::new("all").long("all").action(clap::ArgAction::SetTrue).help(help).conflicts_with("line")
+    }
+
+    fn validate() -> clap::Arg {
+        let help = "Also run the agents' own check, validate-all, on the next node of each service";
+        clap::Arg::new("validate").long("validate").action(clap::ArgAction::SetTrue).help(help).conflicts_with("all")
     }
 
     fn details() -> clap::Arg {
@@ -211,7 +243,7 @@ pub struct QueryArgs {
     /// Use a simulated cluster; `hatui demo --list` lists the scenarios.
     #[arg(long, value_name = "SCENARIO", conflicts_with_all = ["node", "cluster"])]
     pub demo: Option<String>,
-    /// Longest time to wait for data from the nodes, 1 to 600 seconds: 30, 30s, 2min.
+    /// Longest time to wait for data from the nodes, 1 to 600 seconds: 30, 30s, 2min. If given, also for a simulation.
     #[arg(long, default_value_t = 10, value_name = "SECONDS", value_parser = seconds::within(1..=600))]
     pub wait: u64,
 }
@@ -232,7 +264,7 @@ pub struct ActionArgs {
     /// Only the promoted role, with `resource ban`.
     #[arg(long, alias = "master")]
     promoted: bool,
-    /// An option of pcs and crmsh. It has no effect: nothing overrides a refusal.
+    /// An option of pcs and crmsh. It only lets a change use names and values that hatui does not know.
     #[arg(long, hide = true)]
     force: bool,
     /// Leave the node off, with `stonith fence`.
@@ -434,7 +466,7 @@ pub enum CliCommand {
         list: bool,
     },
     /// Print the cluster status once. Exit code: 0 healthy, 1 degraded, 2 critical, 3 unknown.
-    #[command(arg = Extras::all())]
+    #[command(arg = Extras::all(), arg = Extras::validate())]
     Status {
         /// Print one line of at most 200 characters, for a ticket.
         #[arg(long, conflicts_with = "json")]
@@ -543,7 +575,7 @@ pub enum CliCommand {
         nodes: Vec<String>,
     },
     /// Print the sudo rules for a user who is not root.
-    #[command(arg = Extras::dialect())]
+    #[command(arg = Extras::edit(), arg = Extras::dialect())]
     Sudoers {
         /// User name.
         #[arg(long, default_value = "operator")]

@@ -16,8 +16,8 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, print_edit_rules, print_rules};
 use super::watch::run_monitor;
 use super::{
-    Context, check, config, connect, events, history, logs, man, metrics, plan, print, run, scenarios, status, test_panic,
-    what_if, why,
+    Context, check, config, connect, events, history, logs, man, metrics, plan, print, run, scenarios, status,
+    test_panic, what_if, why,
 };
 use crate::cli::{Cli, CliCommand, Extras};
 use crate::error::UserError;
@@ -90,7 +90,9 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::History(args)) => history::history(context, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
         Some(CliCommand::Connect { nodes }) => connect(context, &nodes).await?,
-        Some(CliCommand::Sudoers { user, .. }) if context.extras.edit => print_edit_rules(&user, context.extras.dialect)?,
+        Some(CliCommand::Sudoers { user, .. }) if context.extras.edit => {
+            print_edit_rules(&user, context.extras.dialect)?
+        }
         Some(CliCommand::Sudoers { user, act: true, .. }) => print_rules(&user, Allow::Act, context.extras.dialect)?,
         Some(CliCommand::Sudoers { user, preview: true, .. }) => {
             print_rules(&user, Allow::Preview, context.extras.dialect)?

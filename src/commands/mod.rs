@@ -3,11 +3,14 @@
 mod action_help;
 mod arguments;
 mod check;
+mod config;
 mod confirmation;
 mod connect;
 mod context;
 mod demo;
 mod dispatch;
+mod edit_input;
+mod edit_words;
 mod events;
 mod history;
 mod ignore;
