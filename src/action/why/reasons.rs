@@ -76,10 +76,10 @@ impl WhyContext<'_> {
             NodeKind::Guest(container) => Some(container.clone()),
             NodeKind::Member | NodeKind::Other(_) => None,
         };
-        if let Some(provider) = provider.filter(|_| !state.is_unclean()) {
+        if let Some(provider) = provider {
             let connection = Some(ResourceId::new(node)).filter(|id| self.index.get(id).is_some());
             match core::iter::once(provider).chain(connection).find(|id| self.is_nowhere(id)) {
-                Some(stopped) if state.is_gone() => return Some(Cause::NoConnection(stopped)),
+                Some(stopped) if state.is_gone() && !state.is_unclean() => return Some(Cause::NoConnection(stopped)),
                 Some(stopping) => return Some(Cause::LosesConnection(stopping)),
                 None => {}
             }
