@@ -5,13 +5,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Effect;
 use super::context::AppContext;
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Observation, Observed, Text, View, cluster_mismatch,
+    ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Item, Observation, Observed, Text, View,
+    cluster_mismatch,
 };
 use crate::observe::{Decoded, FeedDecoder, RawOutput};
 use crate::wire::{Exit, NodeKey};
 
 /// From this many resource instances on, one node per partition sends documents and the others send headers.
 const LARGE_CLUSTER: usize = 100;
+
+impl AppContext {
+    pub(super) fn is_large_cluster(&self) -> bool {
+        let resources = self.cluster.state().status.iter().flat_map(|status| &status.resources);
+        resources.flat_map(Item::primitives).count() >= LARGE_CLUSTER
+    }
+}
 
 /// The feeds of all nodes.
 #[derive(Debug, Default)]
@@ -68,6 +76,7 @@ impl Feeds {
             decoder.push(bytes, context.now, |item| decoded.push(item));
             if let (node, Feed::Pacemaker) = feed {
                 context.cluster.set_last_cib(node, decoder.last_cib());
+                context.cluster.set_tickets(node, decoder.tickets());
             }
         }
         self.apply(decoded, context);
@@ -141,11 +150,7 @@ impl Feeds {
     /// documents.
     pub(super) fn throttle(&mut self, context: &mut AppContext) {
         let state = context.cluster.state();
-        let mut instances = 0_usize;
-        for item in state.status.iter().flat_map(|status| &status.resources) {
-            item.each_primitive(&mut |_| instances += 1);
-        }
-        let large = instances >= LARGE_CLUSTER;
+        let large = context.is_large_cluster();
         if !large && self.headers_only.values().all(|headers| !headers) {
             return;
         }

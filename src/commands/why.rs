@@ -4,6 +4,7 @@ use std::process::ExitCode;
 
 use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
+use crate::action::why::answer::can_explain;
 use crate::app::{CheckScope, CommandLayout};
 use crate::cli::QueryArgs;
 use crate::error::UserError;
@@ -26,7 +27,7 @@ async fn print_explanation(
     args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
     let known = require_status(session).and_then(|()| {
-        if session.app.situation().has_resource(resource) {
+        if can_explain(session.app.situation(), resource) {
             return Ok(());
         }
         Err(UserError::usage(session.app.situation().no_such_resource(resource), "`hatui status` lists the resources"))

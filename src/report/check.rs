@@ -37,7 +37,7 @@ pub(crate) fn result(app: &App, options: &CheckOptions) -> CheckResult {
     };
     let simulated = if app.is_simulated() { "SIMULATED: " } else { "" };
     let mut text = vec![format!("HATUI {}: {simulated}{}", state(verdict), cut(&headline, FIRST_LINE))];
-    for Finding { key, severity, words, help, .. } in cluster.findings().iter().take(LISTED) {
+    for Finding { key, severity, words, help, .. } in cluster.findings_by_cause().take(LISTED) {
         text.push(format!("{severity}: {words} [{}:{}]", key.rule, key.subject));
         text.extend(help.iter().filter(|_| options.with_fixes).map(|fix| {
             // Without its pipe, it would be another command.

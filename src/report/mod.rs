@@ -10,13 +10,13 @@ mod events;
 mod exit;
 mod failover;
 mod failover_test;
+mod findings;
 pub(crate) mod fleet;
+mod folded;
 pub(crate) mod history;
 mod json;
 mod json_error;
 mod line;
-mod findings;
-mod folded;
 mod lines;
 mod logs;
 #[doc(hidden)]

@@ -82,9 +82,11 @@ fn every_rule_fires_in_some_case() {
         .into_iter()
         .flat_map(|(_, case)| case.findings)
         .filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()))
+        .chain(crate::standby::shown_rules())
         .collect();
-    // These need other data than the cases have: see `failover` and `ordinary_states`.
-    let elsewhere = ["unfenceable", "no-failover", "without-pacemaker", "link-on-loopback"];
+    // These need other data than the cases have: see `causes`, `hidden_causes`, `failover` and `ordinary_states`.
+    let elsewhere =
+        ["ticket-missing", "unfenceable", "node-stray", "no-failover", "without-pacemaker", "link-on-loopback"];
     let rules = hatui::model::findings::rule_names().filter(|rule| !elsewhere.contains(rule));
     let silent: Vec<&str> = rules.filter(|rule| !fired.contains(*rule)).collect();
     assert!(silent.is_empty(), "no case shows: {silent:?}");

@@ -24,6 +24,7 @@ pub(crate) enum Topic {
         node: NodeName,
     },
     Constraint(Text),
+    Ticket(Text),
     /// A DRBD resource, narrowed to a volume or to the copy on a node.
     Drbd {
         name: DrbdName,
@@ -132,7 +133,7 @@ impl fmt::Display for Topic {
         match self {
             Self::Cluster => f.write_str("cluster"),
             Self::Hatui => f.write_str("hatui"),
-            Self::Component(name) | Self::Constraint(name) => f.write_str(name),
+            Self::Component(name) | Self::Constraint(name) | Self::Ticket(name) => f.write_str(name),
             Self::Node(node) => f.write_str(node),
             Self::Watcher { node, feed } => write!(f, "{node} {feed}"),
             Self::Resource(resource) => f.write_str(resource),
