@@ -107,7 +107,10 @@ impl Loss<'_> {
                 _ if self.situation.find(&service.id).is_some_and(|found| is_being_stopped(found.root)) => continue,
                 (ResourceOutcome::Unknown, _) if !self.is_hit(service) => continue,
                 (ResourceOutcome::Down, obstacle) => {
-                    let takeover = self.cause(&service.id, &exclusions, obstacle);
+                    let takeover = match (self.cause(&service.id, &exclusions, obstacle), self.machine_of(service)) {
+                        (Takeover::Confined, Some(machine)) => self.cause(machine, &exclusions, None),
+                        (takeover, _) => takeover,
+                    };
                     if let Takeover::NotChecked(_) = takeover {
                         service.fate = ResourceOutcome::Unknown;
                     }
@@ -136,6 +139,11 @@ impl Loss<'_> {
     /// Whether a service runs only on lost nodes.
     fn is_hit(&self, service: &ServiceOutcome) -> bool {
         !service.now.is_empty() && service.now.iter().all(|node| self.is_lost(node))
+    }
+
+    /// The virtual machine in which a service runs. A service that may run only there goes where that machine goes.
+    fn machine_of(&self, service: &ServiceOutcome) -> Option<&ResourceId> {
+        self.situation.status()?.resource_of_guest(service.now.first()?)
     }
 
     fn is_lost(&self, node: &NodeName) -> bool {

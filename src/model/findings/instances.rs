@@ -98,7 +98,7 @@ impl CloneScope<'_, '_> {
         let per_node = self.number("clone-node-max").filter(|_| is_numbered).unwrap_or(1);
         let nodes: Vec<_> = self.status.members.iter().filter(|member| self.is_meant_for(member)).collect();
         let online = nodes.iter().filter(|member| member.state() == NodeState::Online && member.shutdown != Some(true));
-        let usable = online.filter(|member| !self.is_kept_off(&member.name)).count();
+        let usable = online.filter(|member| !self.is_kept_off(&member.name) && !self.is_cut_off(member)).count();
         InstanceCount {
             with_all_nodes: if nodes.is_empty() { listed } else { listed.min(nodes.len().saturating_mul(per_node)) },
             with_online_nodes: listed.min(usable.saturating_mul(per_node)),
@@ -114,6 +114,13 @@ impl CloneScope<'_, '_> {
             let allowed = self.context.cluster.locations_allow(&part.id, node, self.context.now);
             allowed.unwrap_or_else(|| !self.is_banned(node))
         })
+    }
+
+    /// A Remote node counts as online while its connection is on a lost node, but nothing can start there.
+    fn is_cut_off(&self, member: &Member) -> bool {
+        let connections = self.status.primitives().filter(|part| part.id.as_str() == member.name.as_str());
+        member.kind == NodeKind::Remote
+            && connections.flat_map(|part| &part.on).any(|host| self.context.node_state(host).is_unclean())
     }
 
     fn is_banned(&self, node: &NodeName) -> bool {

@@ -82,7 +82,11 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         } else if failed {
             let elsewhere = instances.iter().any(|instance| !is_set(instance.failed) && instance.role != Role::Stopped);
             let severity = if elsewhere { Severity::Warning } else { Severity::Critical };
-            let what = if what.is_empty() { failed_without_operation(context, &instances) } else { what };
+            let what = if what.is_empty() || instances.len() > 1 {
+                failed_place(context, &instances, &own_failures)
+            } else {
+                what
+            };
             (Problem::new(Rule::ResourceFailed, id, severity, format!("{id} FAILED{what}")), "failed")
         } else if own_failures.is_empty() {
             continue;
@@ -111,13 +115,16 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
-/// Where a resource has failed. That of a guest node fails with the node.
-fn failed_without_operation(context: &RuleContext<'_>, instances: &[&Primitive]) -> String {
+/// Where instances are failed now: another one can have an older failure. Those on a guest node fail with the node.
+fn failed_place(context: &RuleContext<'_>, instances: &[&Primitive], failures: &[&Failure]) -> String {
     let failed = instances.iter().filter(|instance| is_set(instance.failed));
-    let nodes: Vec<_> = failed.flat_map(|instance| &instance.on).collect();
-    let lost = nodes.iter().find(|node| context.node_state(node).is_gone());
-    let guest = lost.and_then(|node| context.status()?.resource_of_guest(node));
-    on(&nodes) + &guest.map_or_else(String::new, |resource| format!(": lost with {resource}"))
+    let nodes: Vec<&NodeName> = failed.flat_map(|instance| &instance.on).collect();
+    if let Some(failure) = failures.iter().find(|failure| nodes.is_empty() || nodes.contains(&&failure.node)) {
+        return format!(" on {} ({})", failure.node, failure.description());
+    }
+    let lost = nodes.iter().filter(|node| context.node_state(node).is_gone());
+    let guests: Vec<&ResourceId> = lost.filter_map(|node| context.status()?.resource_of_guest(node)).collect();
+    if guests.is_empty() { on(&nodes) } else { format!("{}: lost with {}", on(&nodes), list(&guests)) }
 }
 
 fn block_cause(blocked: &Primitive, failures: &[&Failure]) -> &'static str {
