@@ -15,6 +15,10 @@ FENCE_DEVICE = {"class": "stonith", "type": "fence_xvm"}
 NOT_RUNNING = 7
 
 
+def host_list(nodes: int) -> str:
+    return " ".join(f"node-{node}" for node in range(1, nodes + 1))
+
+
 def add_set(parent: Element, kind: str, name: str, value: str) -> None:
     SubElement(SubElement(parent, kind, id=f"{name}-set"), "nvpair", id=name, name=name, value=value)
 
@@ -26,7 +30,8 @@ def add_configuration(cib: Element, resources: int, nodes: int) -> None:
     for node in range(1, nodes + 1):
         SubElement(section, "node", id=str(node), uname=f"node-{node}")
     section = SubElement(configuration, "resources")
-    SubElement(section, "primitive", FENCE_DEVICE, id="fence")
+    device = SubElement(section, "primitive", FENCE_DEVICE, id="fence")
+    add_set(device, "instance_attributes", "pcmk_host_list", host_list(nodes))
     for number in range(resources):
         if number % GROUP_SIZE == 0:
             SubElement(section, "group", id=f"group-{number // GROUP_SIZE}")
@@ -36,11 +41,11 @@ def add_configuration(cib: Element, resources: int, nodes: int) -> None:
     add_set(SubElement(configuration, "rsc_defaults"), "meta_attributes", "resource-stickiness", "100")
 
 
-def add_result(history: Element, task: str, code: int = 0, interval_ms: int = 0) -> None:
+def add_result(history: Element, task: str, code: int = 0, interval_ms: int = 0, parameters: str = "") -> None:
     resource = history.attrib["id"]
     key = f"1:1:{code}:00000000-0000-0000-0000-000000000000"
     # With another digest, the scheduler would restart the resource.
-    parameters = b'<parameters CRM_meta_timeout="20000"/>' if interval_ms else b"<parameters/>"
+    digest = hashlib.md5(f" <parameters{parameters}/>\n".encode(), usedforsecurity=False)
     attributes = {
         "id": f"{resource}_{task if interval_ms else 'last'}_{interval_ms}",
         "operation_key": f"{resource}_{task}_{interval_ms}",
@@ -57,7 +62,7 @@ def add_result(history: Element, task: str, code: int = 0, interval_ms: int = 0)
         "last-rc-change": "1700000000",
         "exec-time": "10",
         "queue-time": "0",
-        "op-digest": hashlib.md5(b" " + parameters + b"\n", usedforsecurity=False).hexdigest(),
+        "op-digest": digest.hexdigest(),
     }
     SubElement(history, "lrm_rsc_op", attributes)
 
@@ -68,14 +73,14 @@ def add_node_state(status: Element, node: int, resources: int, nodes: int) -> No
     histories = SubElement(SubElement(state, "lrm", id=str(node)), "lrm_resources")
     device = SubElement(histories, "lrm_resource", FENCE_DEVICE, id="fence")
     if node == nodes:
-        add_result(device, "start")
+        add_result(device, "start", parameters=f' pcmk_host_list="{host_list(nodes)}"')
     else:
         add_result(device, "monitor", NOT_RUNNING)
     for number in range(resources):
         history = SubElement(histories, "lrm_resource", SERVICE, id=f"service-{number}")
         if number // GROUP_SIZE % nodes + 1 == node:
             add_result(history, "start")
-            add_result(history, "monitor", interval_ms=10_000)
+            add_result(history, "monitor", interval_ms=10_000, parameters=' CRM_meta_timeout="20000"')
         else:
             add_result(history, "monitor", NOT_RUNNING)
 
