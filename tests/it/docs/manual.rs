@@ -29,7 +29,8 @@ pub(crate) fn page() -> std::io::Result<String> {
         let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{} (palette: {})", keys.join(", "), roff(entry.doc), roff(entry.word));
     }
     for row in CONFIG_KEYS {
-        let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{} (palette: {})", roff(&row.key.to_string()), roff(row.doc), row.word);
+        let _ =
+            writeln!(text, ".TP\n\\fB{}\\fR\n{} (palette: {})", roff(&row.key.to_string()), roff(row.doc), row.word);
     }
     text.push_str(TAIL);
     Ok(text)
