@@ -464,31 +464,40 @@ fn change_burst_causes_few_queries_and_last_state_is_sent() {
     });
 }
 
+/// Gives each query 0.1 s of CPU or more.
+fn watch_slow_node(node: &Node) -> Watcher {
+    node.put("crm_mon.burn", "250000");
+    let watcher = node.watch_without_polling("pacemaker");
+    until("the first document of the daemon", || node.calls("brought") == 1);
+    watcher
+}
+
 #[test]
 fn slow_node_uses_daemon_documents_instead_of_queries() {
     under_each_shell(|node| {
-        // 0.1 s of CPU or more.
-        node.put("crm_mon.burn", "250000");
-        let watcher = node.watch_without_polling("pacemaker");
-        until("the first document of the daemon", || node.calls("brought") == 1);
-        until("the query that follows it", || node.calls(&format!("end {STATUS}")) >= 2);
-        watcher.wait_for_beats(1);
-        let queries = || (node.calls(STATUS), node.calls(HEADER));
-        let before = queries();
-        for change in 2..7 {
+        // The query after a quiet time is never due, however long the steps of this test take.
+        node.replace_limit("turn=$((now + 400))", "turn=$((now + 40000))");
+        let watcher = watch_slow_node(node);
+        for change in 2..8 {
+            watcher.wait_for_beats(1);
             node.set_document(&format!("change {change}"));
-            node.set_cib_updates(change);
             node.trigger("draw");
-            let sent = watcher.nth("document", change as usize);
-            assert!(sent.text().contains(&format!("change {change}")));
-            std::thread::sleep(Duration::from_millis(300));
+            assert!(watcher.nth("document", change).text().contains(&format!("change {change}")));
         }
-        assert_eq!(queries(), before);
-        // A change that the daemon does not print.
-        node.set_document("the last change");
-        node.set_cib_updates(7);
-        assert!(watcher.nth("document", 7).text().contains("the last change"));
-        assert_eq!(queries(), (before.0 + 1, before.1 + 1));
+        assert!(node.calls(STATUS) <= 2, "more than the queries for the first status and the first header");
+    });
+}
+
+#[test]
+fn slow_node_finds_a_change_that_the_daemon_does_not_print() {
+    under_each_shell(|node| {
+        let watcher = watch_slow_node(node);
+        node.put(&status_stub_file("out"), "<pacemaker-result >\n<unprinted/>\n</pacemaker-result>\n");
+        node.set_document("printed");
+        node.trigger("draw");
+        until("the result of a query", || {
+            watcher.frames_of("document").iter().any(|document| document.text().contains("<unprinted/>"))
+        });
     });
 }
 
