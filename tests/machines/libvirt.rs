@@ -254,6 +254,10 @@ fn cluster_is_built_tested_and_destroyed() {
     host.build();
     host.assert_independent_of_image();
     host.test_failover(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);
+    // Emulated, a stop in order takes minutes. The long tests destroy running clusters.
+    for (name, _) in &NODES[..2] {
+        host.run(&["virsh", "destroy", name]);
+    }
     assert_success(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
     host.assert_clean();
 }
