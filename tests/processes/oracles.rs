@@ -62,6 +62,7 @@ fn metadata(agent: &str) -> Arc<AgentMetadata> {
 
 impl Oracles {
     fn start(name: &str, agents: &[&str]) -> Option<Self> {
+        require_command(&["crm_resource", "--version"]).then_some(())?;
         require_command(&["/usr/bin/python3", "-c", "import pcs, crmsh"]).then_some(())?;
         let home = Home::new(name);
         let mut python = Command::new("/usr/bin/python3");
