@@ -104,6 +104,27 @@ stub fence_stub 'case $(cat) in *=list) printf "own,\nother,\nstranger,\n" ;; "p
 }
 
 #[test]
+fn running_node_is_not_off_by_a_stored_or_empty_plug() {
+    let setup = r"
+mkdir -p /var/lib/pacemaker/lrm/secrets/stored
+echo 7 >/var/lib/pacemaker/lrm/secrets/stored/port
+stub fence_stub 'case $(cat) in *plug=7* | *plug=other*) ;; *) exit 2 ;; esac'
+";
+    let devices = [["stored", "lrm://"], ["lost", "lrm://"], ["empty", ""]].map(|[id, port]| {
+        format!(
+            "<primitive id='{id}' class='stonith' type='fence_stub'><instance_attributes id='{id}-set'>\
+             <nvpair name='port' value='{port}'/><nvpair name='pcmk_host_list' value='other'/></instance_attributes></primitive>"
+        )
+    });
+    let cib = format!("<configuration><resources>{}</resources></configuration>", devices.concat());
+    let argv = power_command(read_cib(cib.as_bytes()).unwrap().root(), "own").unwrap();
+    let Some(output) = output_after(setup, &argv) else { return };
+    let mut lines: Vec<_> = output.lines().collect();
+    lines.sort_unstable();
+    assert_eq!(lines, ["other empty 0", "other lost 1", "other stored 0"]);
+}
+
+#[test]
 fn only_agents_are_asked_for_their_metadata() {
     let setup = r#"
 stub crm_resource 'echo asked'

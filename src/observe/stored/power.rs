@@ -52,7 +52,7 @@ fn parameter(setting: CibSetting<'_>) -> Option<String> {
 }
 
 fn questions(device: CibElement<'_>, asking: &str) -> Vec<String> {
-    let own_plugs = device.parameter("plug").or_else(|| device.parameter("port"));
+    let own_plugs = ["plug", "port"].into_iter().filter_map(|name| device.parameter(name)).find(|one| !one.is_empty());
     let mut entries = entries_of(device.parameter("pcmk_host_map"), &[' ', '\t', ';']);
     if entries.is_empty() {
         entries = entries_of(device.parameter("pcmk_host_list"), &[' ', '\t', ';', ',']);

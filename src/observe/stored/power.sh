@@ -9,9 +9,14 @@
 #   end
 set -f
 exec 2>/dev/null
+secrets=/var/lib/pacemaker/lrm/secrets
 
 ask() { # NODE PLUG
-  printf '%splug=%s\nport=%s\naction=status\n' "$parameters" "$2" "$2" | timeout -k 1 25 "$agent" >/dev/null
+  local plug=$2
+  # cibsecret can keep the plug too. With `missing_as_off`, an agent would report its placeholder as off.
+  [ "$plug" != lrm:// ] || plug=$(cat "$secrets/$device/plug" || cat "$secrets/$device/port")
+  [ -n "$plug" ] &&
+    printf '%splug=%s\nport=%s\naction=status\n' "$parameters" "$plug" "$plug" | timeout -k 1 25 "$agent" >/dev/null
   echo "$1 $device $?"
 }
 
@@ -30,7 +35,7 @@ for device; do
     case ${line%% *} in
       agent) agent=$rest ;;
       set) parameters+=$rest$'\n' ;;
-      stored) parameters+=$rest=$(cat "/var/lib/pacemaker/lrm/secrets/$device/$rest")$'\n' ;;
+      stored) parameters+=$rest=$(cat "$secrets/$device/$rest")$'\n' ;;
       ask) ask "${rest%% *}" "${rest#* }" & ;;
       find) ask_listed "$rest" & ;;
     esac
