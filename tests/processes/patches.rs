@@ -74,6 +74,16 @@ fn edit_and_its_inverse_restore_random_cibs() {
     }
 }
 
+#[test]
+fn password_in_a_deleted_comment_is_not_stored() {
+    let old = b"<configuration><resources><primitive id='a'><!--kept--><!-- Password was hunter2 -->\
+        <!-- <nvpair name='token' value='hunter2'/> --></primitive></resources></configuration>";
+    let new = b"<configuration><resources/></configuration>";
+    let edit = CibEdit::between(&read_cib(old).unwrap(), &read_cib(new).unwrap());
+    let stored = serde_json::to_string(&edit).unwrap();
+    assert!(stored.contains("\"kept\"") && !stored.contains("hunter2"), "{stored}");
+}
+
 fn patch_exit(home: &Home, edit: &CibEdit, epoch: u64) -> Option<i32> {
     let patch = edit.patch(CibVersion { admin_epoch: 0, epoch, num_updates: 0 }).unwrap();
     let mut command = Command::new("cibadmin");

@@ -1,6 +1,6 @@
 //! A piece of a configuration outside of its document, in the form in which it is stored.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use crate::model::cib::{CibAttribute, CibContent, CibDocument, CibElement, CibPart, CibValue};
 
@@ -17,8 +17,14 @@ pub(crate) struct CibBranch {
 #[serde(rename_all = "lowercase")]
 pub(super) enum BranchContent {
     Element(CibBranch),
-    Comment(String),
+    Comment(#[serde(serialize_with = "store_comment")] String),
     Text(String),
+}
+
+/// A comment can have a secret, such as an earlier password. One with a setting, a label or a URL keeps only its place.
+fn store_comment<S: Serializer>(text: &str, serializer: S) -> Result<S::Ok, S::Error> {
+    let can_have_secret = text.contains(['=', ':']) || text.to_ascii_lowercase().contains("pass");
+    serializer.serialize_str(if can_have_secret { " comment not restored by hatui undo " } else { text })
 }
 
 /// A secret is stored without its value, and is withheld when it is read again.
