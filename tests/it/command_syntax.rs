@@ -178,6 +178,8 @@ fn errors_include_the_usage() {
     let error = |command: &str| parse(command, world.situation()).expect_err(command).to_string();
     assert_eq!(error("make coffee"), "unknown command");
     assert_eq!(error(""), "unknown command");
+    let usage = hatui::action::nearest("constraint colocation web with store").unwrap();
+    assert!(usage.starts_with("constraint colocation add "), "{usage}");
     assert_eq!(error("resource move"), "missing argument: RESOURCE; usage: resource move RESOURCE [NODE]");
     assert_eq!(
         error("resource move web"),

@@ -211,8 +211,9 @@ impl Editor<'_> {
         let timeout = timeout.unwrap_or(DEFAULT_TIMEOUT);
         let advised = advised_timeout(self.answer(&resource.agent_name())?.ok(), name, operation.attribute("role"));
         if let Some(advised) = advised.filter(|advised| read_milliseconds(timeout) < read_milliseconds(advised)) {
-            let message = format!("{name} of {id} times out after {timeout}; the agent advises {advised}");
-            self.warn(message, format!("give the operation timeout={advised}"));
+            let unit = if advised.bytes().all(|byte| byte.is_ascii_digit()) { "s" } else { "" };
+            let message = format!("{name} of {id} times out after {timeout}; the agent advises {advised}{unit}");
+            self.warn(message, format!("give the operation timeout={advised}{unit}"));
         }
         Ok(())
     }

@@ -58,6 +58,8 @@ impl Editor<'_> {
                 no_such(&format!("parameter of {agent}"), name, own.chain(FENCING.names().filter(|_| is_device)));
             if META.kind(name).is_some() {
                 self.object(message, &format!("write `meta` before {name}"));
+            } else if matches!(name, "timeout" | "interval" | "on-fail") {
+                self.object(message, &format!("write its operation before {name}, such as `op monitor`"));
             } else {
                 self.object(message, &format!("see `crm_resource --show-metadata {agent}`"));
             }

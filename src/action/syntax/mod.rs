@@ -129,13 +129,18 @@ fn verb<'a>(tokens: &'a [&'a str]) -> Option<(&'static VerbEntry, &'a [&'a str])
 /// The usage of the command closest to a misspelled one; `None`: none is close.
 pub fn nearest(command: &str) -> Option<String> {
     let typed = without_tool(command);
+    // A correct beginning is no misspelling: `constraint colocation` lacks `add`, and does not mean `constraint location`.
+    let beginning = format!("{} ", typed.get(..2).unwrap_or_default().join(" "));
+    let completed = edit::edit_verbs().find(|verb| verb.name.starts_with(&beginning)).map(|verb| verb.usage());
     let near = VERBS.iter().map(|(name, _, args, _)| (*name, usage(name, args)));
     let near = near.chain(edit::edit_verbs().map(|verb| (verb.name, verb.usage()))).filter_map(|(name, usage)| {
         let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
         let distance = strsim::levenshtein(&own, name);
-        (distance <= 2).then_some((distance, usage))
+        let limit = if completed.is_none() || name.starts_with(&beginning) { 2 } else { 0 };
+        (distance <= limit).then_some((distance, usage))
     });
-    near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage).or_else(|| usage_with(typed.first()?))
+    let closest = near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage);
+    closest.or(completed).or_else(|| usage_with(typed.first()?))
 }
 
 /// Each spelling of each action, without its arguments.
