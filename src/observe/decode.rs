@@ -196,7 +196,7 @@ impl FeedDecoder {
                 let payload = &cleaned_status(payload);
                 emit(self.raw("crm_mon -1 --output-as=xml", payload, at));
                 self.tickets = super::tickets::states(payload).filter(|_| code == Some(0)).or(self.tickets.take());
-                emit(self.document(payload, code, at));
+                emit(self.document(payload, code, frame.number("recorded").is_some(), at));
             }
             // A failed tool without output: the frame `fail` has the reason.
             "cib" | "constraints" | "options" | "attributes" if payload.trim_ascii().is_empty() => {}
@@ -325,7 +325,8 @@ impl FeedDecoder {
         }
     }
 
-    fn document(&self, payload: &[u8], code: Option<i64>, at: Stamp) -> Decoded {
+    /// A recorded status is shown also without a DC and an active node, because no later one will follow.
+    fn document(&self, payload: &[u8], code: Option<i64>, is_recorded: bool, at: Stamp) -> Decoded {
         let document = match crm_mon::parse(payload) {
             Ok(document) => document,
             // A tool without standard output has failed. The frame `fail` has its error output.
@@ -337,7 +338,7 @@ impl FeedDecoder {
         };
         if let Some(status) = document.cluster() {
             let status = pacemaker::status(status);
-            let observed = match pacemaker::starting(&status) {
+            let observed = match pacemaker::starting(&status).filter(|_| !is_recorded) {
                 Some(failure) => Observed::NoPacemaker(failure),
                 None => Observed::Pacemaker(Arc::new(status)),
             };

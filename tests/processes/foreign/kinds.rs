@@ -110,3 +110,14 @@ fn a_dated_ban_holds_at_the_time_of_a_plain_file() {
     file.set_modified(SystemTime::UNIX_EPOCH + Duration::from_secs(RECORDED)).unwrap();
     assert_eq!(service(&record.ask("what-if|node-down|a"), "app")["fate"], "down");
 }
+
+#[test]
+fn a_record_opens_although_a_lost_ticket_has_all_nodes_fenced() {
+    let ticket = r#"<rsc_ticket id="needs" ticket="site" rsc="app" loss-policy="fence"/>"#.to_owned();
+    let Some(record) = Record::new("ticket", &sections(clone("app", ""), ticket)) else { return };
+    record.advance(&["--ticket-grant", "site"]);
+    record.replace(r#"granted="true""#, r#"granted="false""#);
+    record.replace(r#"dc-uuid="1""#, "");
+    let status = record.ask("status");
+    assert_eq!(items(&status["nodes"]).len(), 3, "{status}");
+}
