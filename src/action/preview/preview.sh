@@ -19,6 +19,8 @@ trap 'exit 141' PIPE
 trap 'exit 143' TERM
 # The largest CIB, in bytes, for which the last plan is carried out. That takes a time of its size times its operations.
 largest_simulated=200000
+# The limit for its configuration alone: resources that were never probed have no status, but many operations.
+largest_configuration=50000
 CIB_shadow_dir=$d
 export CIB_shadow_dir
 # report HEAD: a frame with the start of the last error output. Lines of XML in it can have secrets.
@@ -54,7 +56,7 @@ change() {
   report "tried n=$n rc=$rc"
   [ $rc = 0 ] || leave failed
 }
-is_large() { [ "$(wc -c <"$d/cib.xml")" -gt $largest_simulated ]; }
+is_large() { [ ${#configuration} -gt $largest_configuration ] || [ "$(wc -c <"$d/cib.xml")" -gt $largest_simulated ]; }
 # before_status FILE END: prints a CIB up to the end of its configuration, and then END.
 before_status() { sed -E "/<\/configuration>/{s,(</configuration>).*,\1$2,;q;}" "$1"; }
 # without_status COMMAND…: for several calls of cibadmin, each of which would read and validate the status of a large copy.
@@ -200,7 +202,8 @@ if [ $rc != 0 ]; then
   report "cib rc=$rc"
   leave failed
 fi
-frame 'cib rc=0' "$(masked_configuration)"
+configuration=$(masked_configuration)
+frame 'cib rc=0' "$configuration"
 
 n=0 graph='' brief=''
 while [ $# -gt 0 ]; do
