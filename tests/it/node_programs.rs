@@ -125,6 +125,30 @@ stub fence_stub 'case $(cat) in *plug=7* | *plug=other*) ;; *) exit 2 ;; esac'
 }
 
 #[test]
+fn power_is_unknown_by_a_device_with_stored_nodes_or_a_rule() {
+    let devices = [
+        ["list", "<nvpair name='pcmk_host_list' value='lrm://'/>"],
+        ["map", "<nvpair name='pcmk_host_map' value='lrm://'/>"],
+        ["plain", "<rule id='a'/><nvpair name='pcmk_delay_base' value='5'/>"],
+        ["ruled", "<rule id='b'/><nvpair name='ip' value='x'/>"],
+    ]
+    .map(|[id, set]| {
+        format!("<primitive id='{id}' template='base'><instance_attributes>{set}</instance_attributes></primitive>")
+    });
+    let cib = format!(
+        "<configuration><nodes><node id='1' uname='own'/><node id='2' uname='other'/></nodes><resources>\
+         <template id='base' class='stonith' type='fence_stub'><instance_attributes>\
+         <nvpair name='pcmk_host_list' value='other'/></instance_attributes></template>{}</resources></configuration>",
+        devices.concat()
+    );
+    let argv = power_command(read_cib(cib.as_bytes()).unwrap().root(), "own").unwrap();
+    let Some(output) = output_after("\nstub fence_stub 'cat; exit 2'\n", &argv) else { return };
+    let mut lines: Vec<_> = output.lines().collect();
+    lines.sort_unstable();
+    assert_eq!(lines, ["other list 1", "other map 1", "other plain 2", "other ruled 1"]);
+}
+
+#[test]
 fn only_agents_are_asked_for_their_metadata() {
     let setup = r#"
 stub crm_resource 'echo asked'

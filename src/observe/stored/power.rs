@@ -57,19 +57,41 @@ fn questions(device: CibElement<'_>, asking: &str) -> Vec<String> {
     if entries.is_empty() {
         entries = entries_of(device.parameter("pcmk_host_list"), &[' ', '\t', ';', ',']);
     }
+    let settings = device.possible_settings(SetKind::Instance);
+    let has_rule = settings.iter().any(|setting| setting.rule.is_some() && parameter_selects_power(setting.name));
+    let others = device.in_section("nodes", "node").map(|node| node.get("uname")).filter(|node| *node != asking);
+    // Without a report of this device, the "off" of another one would decide alone.
+    if settings.iter().copied().any(hides_nodes) || (has_rule && entries.is_empty()) {
+        return others.map(|node| format!("unknown {node}")).collect();
+    }
     if entries.is_empty() && own_plugs.is_none() {
         // Like Pacemaker, ask a device that names no node for its list.
-        let nodes = device.in_section("nodes", "node").map(|node| node.get("uname"));
-        return vec![format!("find {}", nodes.filter(|node| *node != asking).collect::<Vec<_>>().join(" "))];
+        return vec![format!("find {}", others.collect::<Vec<_>>().join(" "))];
     }
     let mut all = Vec::new();
     for entry in entries {
         let (node, plugs) = entry.split_once([':', '=']).unwrap_or((entry, own_plugs.unwrap_or(entry)));
-        if node != asking {
+        if node == asking {
+            continue;
+        }
+        if has_rule {
+            all.push(format!("unknown {node}"));
+        } else {
             all.extend(plugs.split(',').filter(|plug| !plug.is_empty()).map(|plug| format!("ask {node} {plug}")));
         }
     }
     all
+}
+
+/// Delays and the options of the fencer do not change what an agent answers.
+fn parameter_selects_power(name: &str) -> bool {
+    !name.starts_with("pcmk_") && name != "delay"
+}
+
+/// Whether a setting leaves open which nodes its device can fence.
+fn hides_nodes(setting: CibSetting<'_>) -> bool {
+    matches!(setting.name, "pcmk_host_map" | "pcmk_host_list")
+        && (setting.rule.is_some() || setting.text().is_none_or(|text| text == "lrm://"))
 }
 
 fn entries_of<'c>(list: Option<&'c str>, separators: &[char]) -> Vec<&'c str> {

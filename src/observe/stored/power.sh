@@ -6,6 +6,7 @@
 #   stored NAME        a parameter that cibsecret keeps on this node
 #   ask NODE PLUG
 #   find NODE…         ask for those of these nodes that the device lists
+#   unknown NODE       report a failure without asking
 #   end
 set -f
 exec 2>/dev/null
@@ -37,6 +38,7 @@ for device; do
       set) parameters+=$rest$'\n' ;;
       stored) parameters+=$rest=$(cat "$secrets/$device/$rest")$'\n' ;;
       ask) ask "${rest%% *}" "${rest#* }" & ;;
+      unknown) echo "$rest $device 1" ;;
       find) ask_listed "$rest" & ;;
     esac
   done
