@@ -4,7 +4,7 @@ use core::iter::successors;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster_file::OverwrittenElement;
-use super::record::EditRecord;
+use super::record::{EditRecord, RecordedEpoch};
 use super::request::Unprepared;
 use crate::action::change::ConfigChange;
 use crate::action::command::native::TARGET_ROLE;
@@ -49,7 +49,7 @@ pub(in crate::action) struct DeletionStop {
 
 impl PreparedEdit {
     pub(super) fn new(
-        record: EditRecord,
+        mut record: EditRecord,
         old: &CibDocument,
         new: &CibDocument,
         agents: &Agents,
@@ -72,6 +72,7 @@ impl PreparedEdit {
             stopped = Some(edited);
             next.epoch = next.epoch.saturating_add(1);
         }
+        record.epoch = Some(RecordedEpoch::of(CibVersion { epoch: next.epoch.saturating_add(1), ..next }));
         let changes = changes(old.configuration(), new.configuration());
         Ok(Self {
             version,

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use crate::model::CibVersion;
 use crate::model::cib::{CibDocument, CibEdit};
 use crate::wire::{Exit, Stamp};
 
@@ -26,6 +27,20 @@ pub(crate) struct EditRecord {
     undoes: Option<u64>,
     pub(crate) result: PatchResult,
     pub(in crate::action) edit: CibEdit,
+    /// The epoch that its patch leads to.
+    pub(super) epoch: Option<RecordedEpoch>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct RecordedEpoch {
+    admin: u64,
+    number: u64,
+}
+
+impl RecordedEpoch {
+    pub(super) fn of(version: CibVersion) -> Self {
+        Self { admin: version.admin_epoch, number: version.epoch }
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -66,6 +81,7 @@ impl EditRecord {
             undoes,
             result: PatchResult::Unknown,
             edit: CibEdit::between(old, new),
+            epoch: None,
         }
     }
 

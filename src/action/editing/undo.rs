@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::prepared::PreparedEdit;
-use super::record::{EditRecord, EditRecords};
+use super::record::{EditRecord, EditRecords, RecordedEpoch};
 use super::request::{EditNeed, Unprepared};
 use crate::action::edits::{SecretSource, UnreadSecret};
 use crate::action::remark::{Remark, RemarkLevel};
@@ -27,6 +27,8 @@ pub(crate) struct UndoRequest {
 pub(crate) struct SelectedUndo {
     request: UndoRequest,
     undone: u64,
+    /// The epoch directly after the change.
+    epoch: Option<RecordedEpoch>,
     pub(super) title: String,
     pub(super) inverse: CibEdit,
     /// The title of the change before it.
@@ -53,6 +55,7 @@ impl SelectedUndo {
         Self {
             request: UndoRequest::default(),
             undone: record.at,
+            epoch: record.epoch,
             title: format!("undo {}", Text::new(&record.title)),
             inverse: record.edit.inverted(),
             older: None,
@@ -68,11 +71,22 @@ impl SelectedUndo {
             let label = format!("earlier {name} of {owner}");
             return Err(Unprepared::Needs(EditNeed::of_secret(UnreadSecret { label, source })));
         }
-        PreparedEdit::new(
-            EditRecord::new(self.title.clone(), Some(self.undone), cib, &restored),
-            cib,
-            &restored,
-            agents,
+        let record = EditRecord::new(self.title.clone(), Some(self.undone), cib, &restored);
+        let mut prepared = PreparedEdit::new(record, cib, &restored, agents)?;
+        if self.epoch != Some(RecordedEpoch::of(prepared.version)) {
+            prepared.notes.extend(self.uncompared_secret());
+        }
+        Ok(prepared)
+    }
+
+    /// A stored change lacks the secrets that it wrote, so a later change of one is no conflict.
+    fn uncompared_secret(&self) -> Option<Remark> {
+        let MissingSecret { owner, name } = self.inverse.inverted().missing_secret()?;
+        let message = format!(
+            "the configuration has changed since, and secrets cannot be compared: a newer {name} of {owner} would be lost"
+        );
+        Some(
+            Remark::new(RemarkLevel::Raise, message).help("check that nobody has set the secrets of this change again"),
         )
     }
 
@@ -90,5 +104,37 @@ impl SelectedUndo {
             last.helps = Some(format!("set the values that you want with a new change{}", older.unwrap_or_default()));
         }
         Unprepared::Refused(reasons)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::observe::read_cib;
+
+    fn cib(epoch: u64, password: &str) -> CibDocument {
+        let xml = format!(
+            "<cib admin_epoch='0' epoch='{epoch}' num_updates='0'><configuration><resources>\
+             <primitive id='bmc' class='stonith' type='fence_ipmilan'><instance_attributes id='set'>\
+             <nvpair id='pair' name='password' value='{password}'/></instance_attributes></primitive>\
+             </resources></configuration></cib>"
+        );
+        read_cib(xml.as_bytes()).unwrap()
+    }
+
+    #[test]
+    fn stored_undo_of_a_secret_is_a_danger_once_the_epoch_has_risen() {
+        let agents = Agents::default();
+        let old = cib(1, "hunter1");
+        let new = cib(1, "hunter2");
+        let record = EditRecord::new(String::new(), None, &old, &new);
+        let Ok(made) = PreparedEdit::new(record, &old, &new, &agents) else { panic!("the change is refused") };
+        let stored = serde_json::to_string(&made.record).unwrap();
+        let mut undo = SelectedUndo::of(&serde_json::from_str::<EditRecord>(&stored).unwrap());
+        undo.inverse.provide_secret("hunter1".to_owned());
+        for (present, level) in [(cib(2, "hunter2"), None), (cib(3, "hunter3"), Some(RemarkLevel::Raise))] {
+            let Ok(prepared) = undo.prepare(&present, &agents) else { panic!("the undo is refused") };
+            assert_eq!(prepared.notes.first().map(|note| note.level), level);
+        }
     }
 }
