@@ -102,6 +102,14 @@ async fn a_resource_and_its_constraint_are_applied_as_one_change() {
     assert!(!screen(session).contains("collected"));
 }
 
+#[tokio::test(start_paused = true)]
+async fn the_neighbour_of_a_deleted_entry_is_selected() {
+    let session = &mut on_config().await;
+    type_keys(session, "/web-ip\n-");
+    session.run_action("the deletion").await;
+    expect(session, "", "▸    web-app").await;
+}
+
 /// Each row has the entry to open, the keys that open a form, the keys in it, and the line of the page that results.
 #[tokio::test(start_paused = true)]
 async fn each_form_makes_its_change() {

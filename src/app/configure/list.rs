@@ -50,6 +50,21 @@ impl ListPage {
         self.move_by(0);
     }
 
+    /// Lists a changed configuration. If the last entry that a search found is deleted, the search ends at its neighbour.
+    pub(super) fn follow(&mut self, old: Option<&ConfigListing>, new: &ConfigListing) {
+        let deleted = self.target().map(|target| target.entry.clone()).filter(|entry| new.entry(entry).is_none());
+        self.fill(new);
+        if self.target().is_some() || self.input.is_some() || !self.selection.names.is_empty() {
+            return;
+        }
+        let Some(old) = old else { return };
+        let Some(place) = old.entries.iter().position(|entry| Some(&entry.key) == deleted.as_ref()) else { return };
+        let mut nearest = old.entries[place..].iter().chain(old.entries[..place].iter().rev());
+        if let Some(neighbour) = nearest.find(|entry| new.entry(&entry.key).is_some()) {
+            self.reveal(&neighbour.key, new);
+        }
+    }
+
     /// Selects an entry. If the page leaves it out, the page lists everything from now on.
     pub(super) fn reveal(&mut self, entry: &EntryKey, listing: &ConfigListing) {
         if self.first_row(|target| target.entry == *entry).is_none() {

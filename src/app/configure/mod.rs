@@ -74,7 +74,7 @@ impl ConfigScreen {
         let added = before.and_then(|before| listing.entries.iter().find(|entry| before.entry(&entry.key).is_none()));
         for page in &mut self.pages {
             if let ConfigPage::List(list) = page {
-                list.fill(&listing);
+                list.follow(self.listing.as_ref(), &listing);
             }
         }
         if let (Some(ConfigPage::List(list)), Some(entry)) = (self.pages.last_mut(), added) {
