@@ -112,9 +112,9 @@ fn is_plain(colocation: CibElement<'_>) -> bool {
 }
 
 /// For each resource, those that a mandatory constraint ties to it.
-pub(super) type Followers = BTreeMap<ResourceId, BTreeSet<ResourceId>>;
+pub(crate) type Followers = BTreeMap<ResourceId, BTreeSet<ResourceId>>;
 
-pub(super) fn followers(cib: CibElement<'_>) -> Followers {
+pub(crate) fn followers(cib: CibElement<'_>) -> Followers {
     let mut colocations: Vec<_> = all_colocations(cib).filter_map(pair).collect();
     let mut orders: Vec<_> = mandatory_orders(cib).filter_map(|order| order_pair(order, "start")).collect();
     for more in [of_sets(cib), of_promotions(cib)] {
@@ -129,6 +129,13 @@ pub(super) fn followers(cib: CibElement<'_>) -> Followers {
         followers.entry(order.first).or_default().insert(order.then);
     }
     followers
+}
+
+/// The orders that each `start` or `promote` must wait for. Those of which one among several is enough are left out.
+pub(crate) fn required_orders(cib: CibElement<'_>, action: &str) -> Vec<StartOrder> {
+    let all =
+        mandatory_orders(cib).flat_map(|rule| order_pairs(rule, action).into_iter().chain(set_orders(rule, action)));
+    all.filter(|choices| choices.len() == 1).flatten().collect()
 }
 
 /// What the resource sets, tags and templates say about starts.

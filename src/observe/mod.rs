@@ -59,6 +59,7 @@ pub use stored::power_command;
 pub(crate) use answers::{parameters_of, read_fence_devices};
 pub(crate) use cib::read_cib_sections;
 pub(crate) use configuration::configuration_of;
+pub(crate) use dependencies::{followers, required_orders};
 pub(crate) use equipment::{EquipmentReport, equipment_argv, read_equipment};
 pub(crate) use errors::is_denied;
 pub(crate) use fail_counts::read_fail_counts;

@@ -53,6 +53,29 @@ fn each_case_has_its_change_or_its_refusal() {
     });
 }
 
+#[test]
+fn only_a_new_cycle_of_mandatory_orders_is_refused() {
+    for [case, expected] in [
+        ["constraint order t1 then c-clone", "refusal"],
+        ["constraint order t1 then c-clone kind=Optional", ""],
+        ["constraint order t1 then c-clone --force ⏎ constraint order t1 then t2", "warning"],
+        ["constraint order set b t2 a", "refusal"],
+        ["constraint order t2 then g ⏎ resource group add g t2", "refusal"],
+        ["constraint order start t1 then promote c-clone --force", ""],
+        ["constraint order promote c-clone then start g --force ⏎ constraint order g then c-clone", "refusal"],
+    ] {
+        let lines = result(case);
+        let level = lines.iter().find(|line| line.contains("a cycle")).and_then(|line| line.split(':').next());
+        assert_eq!(level.unwrap_or_default(), expected, "{case}: {lines:?}");
+    }
+}
+
+#[test]
+fn a_new_group_with_a_similar_name_has_a_warning() {
+    let lines = result("resource group add shop t2 ⏎ resource create x server ip=192.0.2.1 --group sohp");
+    assert!(lines.concat().contains("warning: sohp is a new group; did you mean shop?"), "{lines:?}");
+}
+
 fn port<'c>(document: &'c CibDocument, id: &str) -> Option<&'c str> {
     document.root().find(id)?.parameter("port")
 }

@@ -46,9 +46,13 @@ impl<'a> Editor<'a> {
     /// Applies one command. A refusal has all reasons that were found in it.
     pub(super) fn run(&mut self, command: &EditCommand) -> Checked {
         self.is_forced = command.forced;
+        let before = self.document();
         match command.edits.iter().try_for_each(|edit| self.apply(edit)) {
             Err(EditError::Refused(reasons)) => self.remarks.extend(reasons),
             other => other?,
+        }
+        if command.edits.iter().any(|edit| matches!(edit, ConfigEdit::Constrain(_) | ConfigEdit::Group { .. })) {
+            self.check_order_cycles(&before);
         }
         let reasons = self.remarks.iter().filter(|remark| remark.level == RemarkLevel::Refuse);
         let reasons: Vec<_> = reasons.map(|reason| with_line(reason.clone(), command.line)).collect();

@@ -10,10 +10,12 @@
 //! | `agents`, `parameters` | the checks against the metadata |
 //! | `pairs` | where a value is written so that it is in force |
 //! | `references` | what goes with a removed element |
+//! | `dependencies` | cycles of orders, and services that lose what they need |
 //! | the others | one kind of change each |
 
 mod agents;
 mod constraints;
+mod dependencies;
 mod editor;
 pub(crate) mod known;
 mod levels;
@@ -74,6 +76,7 @@ pub(crate) fn apply(commands: &[EditCommand], old: &CibDocument, agents: &Agents
     let mut edited = editor.finish();
     edited.document.hide_private_parameters(agents);
     edited.deleted = old.root().section("resources").map(|all| vanished(all, &edited.document)).unwrap_or_default();
+    edited.notes.extend(dependencies::lost_needs(&edited.deleted, old, &edited.document));
     Ok(edited)
 }
 

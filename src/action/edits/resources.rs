@@ -6,7 +6,7 @@ use super::references::{RESOURCE_ATTRIBUTES, is_constraint};
 use super::values::{cib_value, element};
 use super::{Assignment, Checked, DeletionScope, GroupPosition, NewResource};
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
-use crate::spelling::no_such;
+use crate::spelling::{closest, no_such};
 
 fn members_of(outer: CibElement<'_>) -> Vec<CibElement<'_>> {
     outer.children().filter(|child| child.is_resource()).collect()
@@ -121,6 +121,10 @@ impl Editor<'_> {
             }
             GroupPosition::Last | GroupPosition::InNewGroup => {
                 let Some(first) = moved.first() else { return Ok(()) };
+                let groups = document.configuration().all("group").into_iter().map(CibElement::id);
+                if let Some(meant) = closest(id, groups).filter(|_| matches!(position, GroupPosition::Last)) {
+                    self.warn(format!("{id} is a new group; did you mean {meant}?"), SEE_CONFIG);
+                }
                 revision.append(top(*first), [element("group", &self.chosen_id(id)?, &[]).with_children(copies)])
             }
         };
