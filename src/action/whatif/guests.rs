@@ -3,7 +3,16 @@
 use std::collections::BTreeMap;
 
 use super::super::situation::Situation;
-use crate::model::{NodeKind, NodeName, Placement};
+use crate::model::{NodeKind, NodeName, Placement, ResourceId};
+
+/// The interval at which Pacemaker monitors the connection to a guest node, without any configuration.
+pub(super) const CONNECTION_MONITOR_MS: u128 = 30_000;
+
+/// Whether a resource is the machine or container of a guest node.
+pub(super) fn runs_guest(situation: Situation<'_>, resource: &ResourceId) -> bool {
+    let Some(status) = situation.status() else { return false };
+    status.members.iter().any(|member| status.resource_of_guest(&member.name) == Some(resource))
+}
 
 /// These nodes, and the guest nodes that run on them.
 pub(super) fn with_guests(situation: Situation<'_>, lost: &[NodeName]) -> Vec<NodeName> {

@@ -161,7 +161,7 @@ fn monitor_interval(
     let Some(configured) = skeleton.resources.get(&ResourceId::new(resource.without_instance())) else {
         // Pacemaker makes the address, the container and the connection of a replica itself, with these monitors.
         if situation.find(resource).is_some_and(|found| matches!(found.root, Resource::Bundle(_))) {
-            return Ok(if here.is_remote_connection() { 30_000 } else { 60_000 });
+            return Ok(if here.is_remote_connection() { guests::CONNECTION_MONITOR_MS } else { 60_000 });
         }
         let message = format!("monitor of {resource} unknown");
         return Err(AnswerReason::new(Outlook::Unknown, message));
@@ -172,6 +172,9 @@ fn monitor_interval(
     let any = || configured.monitors.iter().find(|(_, role)| role.is_none());
     if let Some((interval, _)) = of_role.or_else(any) {
         return Ok(interval.as_millis());
+    }
+    if guests::runs_guest(situation, resource) {
+        return Ok(guests::CONNECTION_MONITOR_MS);
     }
     let outlook = if here.is_fence_device() { Outlook::Degraded } else { Outlook::Down };
     let message = format!("failure not detected: no monitor for {resource} in role {}", here.role);

@@ -49,6 +49,15 @@ fn a_service_in_a_guest_is_lost_with_the_only_host() {
 }
 
 #[test]
+fn the_loss_of_a_guest_is_detected_without_a_monitor_of_its_machine() {
+    let machine = r#"<primitive id="vm" class="ocf" provider="pacemaker" type="Dummy">
+<meta_attributes id="vm-meta"><nvpair id="vm-node" name="remote-node" value="guest"/></meta_attributes></primitive>"#;
+    let cluster = sections(primitive("app", "") + machine, location("app", "guest", "100"));
+    let Some(record) = Record::running("unmonitored-guest", &cluster) else { return };
+    assert_ne!(service(&record.ask("what-if|node-down|guest"), "app")["fate"], "down");
+}
+
+#[test]
 fn an_offline_node_is_explained_by_its_resource_or_by_what_is_not_recorded() {
     let remote = primitive("far", "target-role=Stopped").replace("Dummy", "remote");
     let resources = primitive("vm", "remote-node=guest target-role=Stopped") + &remote;
