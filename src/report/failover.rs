@@ -29,6 +29,7 @@ pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
         .collect();
     let summary = match failovers {
         Failovers::Unchecked(why) => format!("not checked: {why}"),
+        Failovers::Pending if !cluster.state().has_fresh_status() => "not checked: no current status".to_owned(),
         Failovers::NotWanted | Failovers::Pending => "not checked: the cluster is not idle".to_owned(),
         Failovers::Checked(_) if rows.is_empty() => "no service depends on a single node".to_owned(),
         Failovers::Checked(_) if rows.len() > MANY_ROWS => return folded(failovers, page),
