@@ -131,16 +131,16 @@ pub fn nearest(command: &str) -> Option<String> {
     let typed = without_tool(command);
     // A correct beginning is no misspelling: `constraint colocation` lacks `add`, and does not mean `constraint location`.
     let beginning = format!("{} ", typed.get(..2).unwrap_or_default().join(" "));
-    let completed = edit::edit_verbs().find(|verb| verb.name.starts_with(&beginning)).map(|verb| verb.usage());
+    let completed = edit::edit_verbs().find(|verb| verb.name.starts_with(&beginning));
     let near = VERBS.iter().map(|(name, _, args, _)| (*name, usage(name, args)));
     let near = near.chain(edit::edit_verbs().map(|verb| (verb.name, verb.usage()))).filter_map(|(name, usage)| {
         let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
         let distance = strsim::levenshtein(&own, name);
-        let limit = if completed.is_none() || name.starts_with(&beginning) { 2 } else { 0 };
+        let limit = if completed.is_none() { 2 } else { usize::from(name.starts_with(&beginning)) };
         (distance <= limit).then_some((distance, usage))
     });
     let closest = near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage);
-    closest.or(completed).or_else(|| usage_with(typed.first()?))
+    closest.or_else(|| Some(completed?.usage())).or_else(|| usage_with(typed.first()?))
 }
 
 /// Each spelling of each action, without its arguments.
