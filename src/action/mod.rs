@@ -62,7 +62,7 @@ pub(crate) use syntax::parse_request;
 pub use syntax::{ActionUsage, parse_edit_file, to_command, usages};
 pub(crate) use syntax::{
     LiteralSecrets, action_names, asks_for_status, begins_action, completion_question, edit_completions, group_usage,
-    is_edit, join_command, names_action, parse_edit, refused_edit, split_command, usage_with,
+    is_edit, join_command, names_action, parse_edit, refused_edit, usage_with,
 };
 pub use syntax::{SyntaxError, completions, nearest, parse};
 pub use verdict::{ActionVerdict, Outcome};

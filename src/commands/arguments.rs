@@ -175,7 +175,7 @@ mod tests {
             ("hatui --demo=three-nodes", "hatui demo three-nodes"),
             ("hatui -c a pcs constraint --full --json", "hatui -c a config constraints --json"),
             ("hatui crm configure show web", "hatui config web"),
-            ("hatui resource defaults --yes priority=1", "hatui run resource defaults --yes priority=1"),
+            ("hatui resource defaults --yes priority=1", "hatui run --yes -- resource defaults priority=1"),
             ("hatui why version", "hatui why version"),
             ("hatui -n node", "hatui -n node"),
             ("hatui plan node standby a", "hatui plan node standby a"),

@@ -106,7 +106,7 @@ impl PartialReport {
                 state.copies.entry(resource).or_default().volumes.entry(number).or_default().push(volume);
             }
             "unread" => {
-                drop(state.unread.insert(resource, Text::from_bytes(&errors_without_secrets(payload.to_vec()))))
+                drop(state.unread.insert(resource, Text::from_bytes(&errors_without_secrets(payload.to_vec()))));
             }
             "mounted" => drop(state.copies.entry(resource).and_modify(|copy| copy.is_mounted = true)),
             "mount" => {

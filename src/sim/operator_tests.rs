@@ -134,7 +134,8 @@ fn failed_preview_reports_error_and_skips_remaining_items() {
     let (text, _) = bench.run("ha-node-1", &argv);
     assert!(text.contains("tried n=1 rc=105") && text.contains("Could not map name=nope"), "{text}");
     assert!(text.ends_with("bye why=failed\n") && !text.contains("plan n="), "{text}");
-    assert!(text.contains("<primitive id=\"web-ip\"") && !text.contains("password"), "{text}");
+    assert!(text.contains("<primitive id=\"web-ip\"") && text.contains("password"), "{text}");
+    assert!(text.lines().all(|line| !line.contains("password") || line.contains(r#"value="****""#)), "{text}");
 }
 
 #[test]

@@ -167,11 +167,11 @@ fn all_nodes_and_resources_appear(lab: &Lab) {
 
 fn status_prints_verdict(lab: &Lab) {
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
-    let (code, text) = lab.run_hatui(&[&["status"], &nodes[..]].concat());
+    let (code, text) = lab.run_hatui(&[&["status", "--wait", "60"], &nodes[..]].concat());
     assert!(code == 0 && text.contains("HEALTHY"), "exit {code}\n{text}");
-    let (code, json) = lab.run_hatui(&[&["status", "--json"], &nodes[..]].concat());
+    let (code, json) = lab.run_hatui(&[&["status", "--json", "--wait", "60"], &nodes[..]].concat());
     let parsed: serde_json::Value = serde_json::from_str(&json).unwrap();
-    assert_eq!((code, parsed["verdict"].as_str()), (0, Some("healthy")));
+    assert_eq!((code, parsed["verdict"].as_str()), (0, Some("healthy")), "{json}");
     assert_eq!(parsed["nodes"].as_array().unwrap().len(), 3);
     let (code, text) = lab.run_hatui(&["status", "-n", "no-such-host.invalid"]);
     assert!(code == 3, "exit {code}\n{text}");

@@ -94,7 +94,7 @@ fn refusals_follow_the_count_of_drbd() {
     inconsistent.apply("by = ['ha-node-3']\ndrbd.store = { disk = 'Inconsistent' }");
     let mut tiebreaker = three_copies(MAJORITY);
     tiebreaker.apply("by = ['ha-node-3']\ndrbd.store = { disk = 'Diskless', client = true }");
-    let table = [
+    let table = vec![
         (three_copies(REDUNDANCY), "node standby ha-node-2 ha-node-3", true),
         (three_copies(REDUNDANCY), "node standby ha-node-3 ha-node-2 ha-node-1", true),
         (three_copies(REDUNDANCY), "drbd disconnect store ha-node-1", true),

@@ -104,7 +104,7 @@ impl App {
         }
         match self.change_target() {
             target if command == ConfigCommand::Add => {
-                self.open_config_page(ConfigPage::Menu(MenuPage::to_add(target.as_ref())))
+                self.open_config_page(ConfigPage::Menu(MenuPage::to_add(target.as_ref())));
             }
             Some(target) if command == ConfigCommand::Edit => self.edit_row(target),
             Some(target) => self.delete_row(&target),

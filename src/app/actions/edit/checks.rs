@@ -100,7 +100,7 @@ impl NodeChecks {
         match self.running.remove(&run) {
             None => return false,
             Some(CheckSubject::ClusterFile) => {
-                self.of_cluster_file = cluster_file::warnings(&edit.overwritten, &ended.stdout)
+                self.of_cluster_file = cluster_file::warnings(&edit.overwritten, &ended.stdout);
             }
             Some(CheckSubject::Parameters { resource, node }) => {
                 let result =

@@ -207,7 +207,7 @@ impl<'s> FormSheet<'s> {
         match answer {
             None => self.is_waiting = true,
             Some(Err(AgentFailure::NotInstalled)) => {
-                "no metadata: not installed on the node".clone_into(&mut self.note)
+                "no metadata: not installed on the node".clone_into(&mut self.note);
             }
             Some(Err(AgentFailure::Unknown(why))) => self.note = format!("no metadata: {why}"),
             Some(Ok(_)) => {}
