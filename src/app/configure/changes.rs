@@ -37,7 +37,7 @@ impl App {
     /// The key that the footer of the overview offers before all others, with its label.
     pub(crate) fn likely_config_key(&self) -> Option<(ConfigCommand, String)> {
         match self.collected_edits().len() {
-            _ if self.is_read_only() || self.actions.is_running() => None,
+            _ if self.is_read_only() || self.actions.is_running() || self.paused_since().is_some() => None,
             0 => self.selected_fix().map(|_| (ConfigCommand::Edit, "fix".to_owned())),
             changes => Some((ConfigCommand::Send, format!("apply {}", count(changes, "change")))),
         }

@@ -54,6 +54,14 @@ fn no_offered_key_is_refused() {
 }
 
 #[test]
+fn a_paused_screen_offers_no_fix() {
+    for (keys, is_offered) in [("6j", true), ("6jP", false)] {
+        let hints = footer(&mut after_keys(scene("an UNCLEAN node with fencing disabled"), keys), 160);
+        assert_eq!(hints.iter().any(|hint| hint == "E fix"), is_offered, "{hints:?}");
+    }
+}
+
+#[test]
 fn the_likeliest_key_comes_first_at_each_width() {
     for (situation, pane, name, first) in [
         ("two nodes with DRBD 9, healthy", Pane::Nodes, "ha-node-1", "s standby ha-node-1"),
