@@ -10,13 +10,22 @@ shift 2
 umask 077
 # shellcheck disable=SC3045
 ulimit -c 0
-d=$(mktemp -d /dev/shm/hatui-preview.XXXXXXXXXX 2>/dev/null) || d=$(mktemp -d /tmp/hatui-preview.XXXXXXXXXX) || refuse 'no folder for the copy'
-# The copy may contain secrets: it is removed on any exit. The traps on signals run this one too.
-trap 'rm -rf "$d"' EXIT
-trap 'exit 129' HUP
-trap 'exit 130' INT
-trap 'exit 141' PIPE
-trap 'exit 143' TERM
+# The copy may contain secrets, so it is removed on any exit. A signal reaches the whole process group, and often twice: it must
+# end neither mktemp before the folder has a name, nor rm.
+new_folder() {
+  trap '' HUP INT PIPE TERM
+  mktemp -d /dev/shm/hatui-preview.XXXXXXXXXX 2>/dev/null || exec mktemp -d /tmp/hatui-preview.XXXXXXXXXX
+}
+remove_folder() {
+  trap '' HUP INT PIPE TERM
+  rm -rf "$d"
+}
+is_ended=
+trap 'is_ended=yes' HUP INT PIPE TERM
+d=$(new_folder) || refuse 'no folder for the copy'
+trap remove_folder EXIT
+trap 'remove_folder; exit 143' HUP INT PIPE TERM
+[ -z "$is_ended" ] || exit 143
 # The largest CIB, in bytes, for which the last plan is carried out. That takes a time of its size times its operations.
 largest_simulated=200000
 # The limit for its configuration alone: resources that were never probed have no status, but many operations.

@@ -1,5 +1,6 @@
 //! The commands of the preview program: none contacts the live daemons, and the copy changes as the cluster would.
 
+use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
@@ -54,7 +55,7 @@ fn run(folder: &Path, items: &[String]) -> Output {
     let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap_or_default());
     let mut program = Command::new("sh");
     program.args(["-c", PROGRAM, "hatui-preview", "0123456789abcdef", "-"]).args(items);
-    program.env("PATH", path).env_remove("CIB_file").output().unwrap()
+    program.env("PATH", path).env_remove("CIB_file").process_group(0).output().unwrap()
 }
 
 #[test]
@@ -102,6 +103,25 @@ fn a_preview_runs_nothing_that_could_reach_a_daemon() {
     let output = run(&folder, &["try", "4", "crm_standby", "-N", "ha-node-1", "-D"].map(ToOwned::to_owned));
     assert_eq!((output.status.code(), calls().as_str()), (Some(64), "cibadmin||-Q\n"));
     std::fs::remove_dir_all(&folder).unwrap();
+}
+
+#[test]
+fn no_signal_leaves_the_copy() {
+    // Each stub signals the process group of the preview at the worst moment.
+    for (tool, script) in [
+        ("mktemp", r#"mkdir "${0%/*}/copy"; kill 0; echo "${0%/*}/copy""#),
+        ("cibadmin", "kill 0"),
+        ("rm", r#"kill 0; exec /bin/rm "$@""#),
+    ] {
+        let folder = folder("signals");
+        executable(&folder.join("cibadmin"), STUB);
+        executable(&folder.join("mktemp"), "#!/bin/sh\nmkdir \"${0%/*}/copy\"; echo \"${0%/*}/copy\"\n");
+        executable(&folder.join(tool), &format!("#!/bin/sh\n: >\"$0.ran\"\n{script}\n"));
+        let output = run(&folder, &[]);
+        assert!(folder.join(format!("{tool}.ran")).exists(), "{tool}: {output:?}");
+        assert!(!folder.join("copy").exists(), "{tool}: {output:?}");
+        std::fs::remove_dir_all(&folder).unwrap();
+    }
 }
 
 #[test]
