@@ -23,6 +23,10 @@ def runs_on(service: str, node: str) -> bool:
         return False
 
 
+def runs(service: str) -> bool:
+    return any(runs_on(service, node) for node in lab.NODES)
+
+
 def node_of(service: str) -> str:
     for node in lab.NODES:
         if runs_on(service, node):
@@ -58,7 +62,7 @@ class Meter:
 
     def _sample(self) -> None:
         before = time.monotonic()
-        up = any(runs_on(self._service, node) for node in lab.NODES)
+        up = runs(self._service)
         self._samples.append(Sample(before, up, time.monotonic()))
 
     def _poll(self) -> None:

@@ -1,25 +1,28 @@
-"""The incidents. Each function prepares the cluster and returns the steps for its present state."""
+"""The basic incidents. Each function prepares the cluster and returns the steps for its present state."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from . import lab
 from .downtime import node_of, runs_on
 
-Step = tuple[str, ...]
+Step = tuple[str, ...] | Callable[[], None]
 DB = b"""<resources><primitive id="db" class="ocf" provider="lab" type="Faulty">
 <operations><op id="db-monitor-3s" name="monitor" interval="3s" timeout="20s"/></operations></primitive></resources>"""
 
 
 @dataclass(frozen=True)
 class Scenario:
-    """Steps are commands of `lab`. Without a repair, the cluster recovers fully by itself."""
+    """Steps are commands of `lab`, or functions that wait. Without a repair, the cluster recovers fully by itself."""
 
     cause: str
     subject: str | None
     service: str
     fault: Sequence[Step]
     repair: Sequence[Step] = ()
+    # What the cause or the story must contain.
+    mentions: Sequence[str] = ()
+    has_outage: bool = True
 
 
 def on(node: str, script: str) -> Step:
@@ -81,7 +84,7 @@ def failed_stop() -> Scenario:
 def cut_links() -> Scenario:
     node = node_of("web")
     majority = ",".join(other for other in lab.NODES if other != node)
-    return lose(node, "web", ("split", f"{majority}|{node}"), ("heal",))
+    return replace(lose(node, "web", ("split", f"{majority}|{node}"), ("heal",)), cause="cluster-split")
 
 
 def changed_parameter() -> Scenario:

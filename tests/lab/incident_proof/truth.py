@@ -1,6 +1,7 @@
 """The file `truth.json`: what was done to the cluster, and the measured downtime."""
 
 import json
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
@@ -17,6 +18,7 @@ class Truth:
     service: str
     down_least_s: float
     down_most_s: float
+    mentions: Sequence[str] = ()
 
 
 def save(out: Path, truths: list[Truth]) -> None:

@@ -8,7 +8,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from . import collect, lab, scenarios, truth
+from . import collect, lab, truth
 
 SECRET = "lab-fence-password"
 # Pacemaker records most times in whole seconds.
@@ -27,6 +27,8 @@ class Incident:
     began: float
     cause: str
     subject: str | None
+    certainty: str
+    text: str
     downtimes: dict[str, tuple[float, float]]
 
 
@@ -37,7 +39,9 @@ def parse_incident(fields: dict[str, Any]) -> Incident:
         most += math.inf if entry["most_ms"] is None else entry["most_ms"] / 1000
         downtimes[entry["service"]] = (least + entry["least_ms"] / 1000, most)
     began = datetime.fromisoformat(fields["began"]).timestamp()
-    return Incident(began, fields["cause"]["kind"], fields["cause"]["subject"], downtimes)
+    cause = fields["cause"]
+    text = "\n".join(part["text"] for part in [cause, *fields["story"]])
+    return Incident(began, cause["kind"], cause["subject"], cause["certainty"], text, downtimes)
 
 
 def read_history(command: list[str]) -> list[Incident]:
@@ -55,15 +59,30 @@ def read_history(command: list[str]) -> list[Incident]:
         raise SourceError(f"invalid report: {error!r}") from error
 
 
-def mismatch(expected: truth.Truth, incident: Incident | None) -> str | None:
-    if incident is None:
+def mismatch(expected: truth.Truth, incidents: list[Incident]) -> str | None:
+    """Judges the incidents that began in the period of `expected`."""
+    if not incidents:
         return "no incident"
+    if len(incidents) > 1:
+        return f"several incidents: {', '.join(each.cause for each in incidents)}"
+    return wrong_cause(expected, incidents[0]) or wrong_downtime(expected, incidents[0])
+
+
+def wrong_cause(expected: truth.Truth, incident: Incident) -> str | None:
     if incident.cause != expected.cause:
         return f"cause {incident.cause}, expected {expected.cause}"
     if expected.subject is not None and incident.subject != expected.subject:
         return f"subject {incident.subject}, expected {expected.subject}"
+    if incident.certainty != "certain":
+        return f"cause is {incident.certainty}"
+    return next((f"no mention of {term}" for term in expected.mentions if term not in incident.text), None)
+
+
+def wrong_downtime(expected: truth.Truth, incident: Incident) -> str | None:
     if expected.service not in incident.downtimes:
-        return f"no downtime of {expected.service}"
+        return f"no downtime of {expected.service}" if expected.down_most_s else None
+    if not expected.down_most_s:
+        return f"a downtime of {expected.service}, which kept running"
     least, most = incident.downtimes[expected.service]
     if max(least, expected.down_least_s) > min(most, expected.down_most_s):
         return "measured downtime outside the range"
@@ -75,7 +94,7 @@ def format_range(seconds: tuple[float, float] | None) -> str:
 
 
 def print_row(source: str, name: str, measured: str, reported: str, result: str) -> None:
-    print(f"{source:21} {name:18} {measured:17} {reported:17} {result}")
+    print(f"{source:21} {name:21} {measured:17} {reported:17} {result}")
 
 
 def count_matches(source: str, command: list[str], truths: list[truth.Truth]) -> int:
@@ -86,10 +105,10 @@ def count_matches(source: str, command: list[str], truths: list[truth.Truth]) ->
         return 0
     matches = 0
     for expected in truths:
-        incident = next((each for each in incidents if expected.began - EARLY_S <= each.began <= expected.ended), None)
-        reason = mismatch(expected, incident)
+        found = [each for each in incidents if expected.began - EARLY_S <= each.began <= expected.ended]
+        reason = mismatch(expected, found)
         measured = format_range((expected.down_least_s, expected.down_most_s))
-        reported = format_range(incident.downtimes.get(expected.service) if incident else None)
+        reported = format_range(found[0].downtimes.get(expected.service) if found else None)
         print_row(source, expected.name, measured, reported, f"MISS: {reason}" if reason else "ok")
         matches += reason is None
     return matches
@@ -98,7 +117,8 @@ def count_matches(source: str, command: list[str], truths: list[truth.Truth]) ->
 def verify(out: Path, hatui: str, *, live: bool) -> bool:
     truths = truth.load(out)
     archives = collect.archives_in(out)
-    if [each.name for each in truths] != list(scenarios.ALL) or not archives:
+    # The archives are made last.
+    if not archives:
         raise lab.LabError(f"incomplete run in {out}")
     history = [hatui, "history", "--json"]
     sources = {}
