@@ -10,6 +10,7 @@ import subprocess
 import sys
 import threading
 import time
+from collections.abc import Callable
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "lib"))
 from hatui_screen import FIRST_FRAME, HEALTHY, missing, of_hatui, running  # noqa: E402
@@ -235,6 +236,56 @@ def measure_status(rounds: int) -> None:
     base = statistics.median(times[floor])
     for name, values in times.items():
         tell(f"{name}: {statistics.median(values) / base:.2f}", values)
+
+
+# --- key → preview --------------------------------------------------------------------------------------------------
+
+def time_keys(program: Program, keys: str, is_shown: Callable[[str], bool]) -> float:
+    """The time from the keys to the screen that they lead to."""
+    began = time.time()
+    program.write(keys)
+    if not pump([program], 20, lambda program, _: is_shown(program.screen.text())):
+        raise SystemExit(f"unexpected screen after {keys!r}:\n{program.screen.text()}")
+    return time.time() - began
+
+
+def is_overview(screen: str) -> bool:
+    return not missing(screen, NODES)
+
+
+def is_complete_preview(screen: str) -> bool:
+    footer = screen.rstrip().rpartition("\n")[2]
+    return not is_overview(screen) and ("Enter run" in footer or "Enter cancel" in footer) and "[ Cancel ]" in screen
+
+
+def time_preview(program: Program, command: str) -> float:
+    time_keys(program, f":{command}", lambda screen: command in screen)
+    pump([program], 0.3)
+    seconds = time_keys(program, "\r", is_complete_preview)
+    time_keys(program, "\x1b", is_overview)
+    return seconds
+
+
+def measure_previews(rounds: int) -> None:
+    """From Enter in the palette to the complete preview, of a move and of a changed parameter in turn."""
+    os.environ["XDG_STATE_HOME"] = os.path.join(DIR, "state")
+    program = hatui()
+    try:
+        time_keys(program, "", is_overview)
+        # The monitor first checks the next failover.
+        pump([program], 3)
+        active = next(one.node for one in of_hatui(program.screen.text()).instances if one.resource == "web-ip")
+        move = f"resource move web {next(node for node in NODES if node != active)}"
+        times: dict[str, list[float]] = {move: [], "resource update web-ip ip=10.77.0.101": []}
+        for _ in range(rounds):
+            for command, values in times.items():
+                values.append(time_preview(program, command))
+    finally:
+        program.end()
+    for command, values in times.items():
+        tell(f"{command}: {statistics.median(values) / statistics.median(times[move]):.2f}", values)
+        # The first change also reads the metadata of its agent.
+        print(f"    the first one: {values[0] * 1000:.0f} ms")
 
 
 # --- event → screen -------------------------------------------------------------------------------------------------
@@ -565,4 +616,4 @@ def measure_load(count):
 
 if __name__ == "__main__":
     what, *numbers = sys.argv[1:]
-    {"start": measure_start, "status": measure_status, "events": measure_events, "quiet": measure_quiet, "payload": measure_payload, "load": measure_load}[what](*map(int, numbers))
+    {"start": measure_start, "status": measure_status, "previews": measure_previews, "events": measure_events, "quiet": measure_quiet, "payload": measure_payload, "load": measure_load}[what](*map(int, numbers))
