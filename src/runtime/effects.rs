@@ -43,7 +43,7 @@ pub fn perform(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<
             let record =
                 if let NodeJob::Change(argv) = &job { state.record_edit(argv, PatchResult::Unknown) } else { None };
             let first = record.or(first);
-            pool.run(run, &node, job, deadline, for_action, first);
+            pool.run_command(run, &node, pool.command(&node, job, deadline, for_action), first);
             None
         }
         Effect::Forget(entry) => report_failure(pool, state.write("the journal", move |state| state.forget(&entry))),

@@ -18,6 +18,7 @@ mod home;
 pub mod input;
 pub mod interrupts;
 pub mod log_file;
+mod node_command;
 mod node_pool;
 pub mod node_task;
 pub mod once;
@@ -31,6 +32,8 @@ pub mod terminal;
 pub(crate) mod user_file;
 
 pub use appearance::{Environment, appearance_for};
+#[doc(hidden)]
+pub use background::answer_history_from;
 pub use clock::Clock;
 pub(crate) use home::home_dir;
 pub use node_pool::NodePool;

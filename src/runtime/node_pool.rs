@@ -10,16 +10,14 @@ use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
 use super::clock::{Clock, instant};
-use super::node_task::{CONNECTING, MonitoredNode, NodeOrder, TaskSetup, nonce, run_node};
+use super::node_command::NodeCommand;
+use super::node_task::{CONNECTING, MonitoredNode, NodeOrder, TaskSetup, run_node};
 use super::reader::ReadMode;
 use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
-use crate::action::preview::PROGRAM;
 use crate::app::{Event, NodeJob};
-use crate::observe::{
-    FeedOptions, copies_argv, errors_without_secrets, files_argv, logs_argv, preview_argv_within, stored, tool_argv,
-};
+use crate::observe::{FeedOptions, errors_without_secrets, without_secrets};
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 
@@ -137,7 +135,7 @@ impl NodePool {
 
     /// Runs a job on a node, after `first` is written to the journal: without that line, a crash would leave a change that no
     /// session undoes. `for_action`: it does not wait for commands that only answer a question. The end is always sent to the
-    /// app as an event.
+    /// app as an event, without secrets.
     pub fn run(
         &self,
         run: RunId,
@@ -147,33 +145,20 @@ impl NodePool {
         for_action: bool,
         first: Option<PendingWrite>,
     ) {
+        let command = NodeCommand { clean: without_secrets, ..self.command(node, job, limit, for_action) };
+        self.run_command(run, node, command, first);
+    }
+
+    pub(super) fn command(&self, node: &NodeKey, job: NodeJob, limit: Duration, for_action: bool) -> NodeCommand {
+        let sudo = self.tasks.get(node).is_some_and(|node_task| node_task.options.sudo);
+        NodeCommand::of(job, limit, if for_action { Lane::Check } else { Lane::Command }, sudo)
+    }
+
+    pub(super) fn run_command(&self, run: RunId, node: &NodeKey, command: NodeCommand, first: Option<PendingWrite>) {
         let node_task = self.tasks.get(node);
-        let sudo = node_task.is_some_and(|node_task| node_task.options.sudo);
+        let NodeCommand { argv, lane, limit, nonce, clean } = command;
         // Without a result, a change may have run. A read-only command can simply be repeated.
-        let fallback = match &job {
-            NodeJob::Change(_) => Exit::Lost,
-            _ => Exit::NotStarted("not connected".to_owned()),
-        };
-        let query_lane = if for_action { Lane::Check } else { Lane::Command };
-        let clean = job.cleaner();
-        let new_nonce = nonce();
-        let (argv, lane, nonce) = match job {
-            NodeJob::Ask(program) if !program.input().is_empty() => (program, query_lane, None),
-            NodeJob::Ask(steps) if steps.program() == NodeJob::PREVIEW => {
-                let argv = preview_argv_within(limit, PROGRAM, &new_nonce, sudo, steps.arguments())
-                    .with_payload(steps.payload());
-                (argv, query_lane, Some(new_nonce))
-            }
-            NodeJob::Ask(argv) => (tool_argv(&argv, sudo), query_lane, None),
-            NodeJob::Change(argv) => (tool_argv(&argv, sudo), Lane::Action, None),
-            NodeJob::Preview(args) => {
-                (preview_argv_within(limit, PROGRAM, &new_nonce, sudo, &args), query_lane, Some(new_nonce))
-            }
-            NodeJob::Logs => (logs_argv(&new_nonce), query_lane, Some(new_nonce)),
-            NodeJob::Copies(name) => (copies_argv(&new_nonce, sudo, &name), query_lane, Some(new_nonce)),
-            NodeJob::Stored { with_peers } => (stored::argv(&new_nonce, sudo, with_peers), query_lane, Some(new_nonce)),
-            NodeJob::Files(volumes) => (files_argv(&new_nonce, &volumes), query_lane, Some(new_nonce)),
-        };
+        let fallback = if lane == Lane::Action { Exit::Lost } else { Exit::NotStarted("not connected".to_owned()) };
         let (answer, result) = oneshot::channel();
         let order = NodeOrder::Run(RunRequest { argv, lane, limit, asked: instant(), answer });
         let (orders, events) = (node_task.map(|node_task| node_task.orders.clone()), self.events.clone());

@@ -328,6 +328,24 @@ async fn command_output_has_secrets_masked() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_program_gets_the_whole_cib_without_secrets() {
+    let database = r#"<primitive id="shop" class="ocf" provider="heartbeat" type="Dummy"><instance_attributes id="shop-a">
+        <nvpair id="shop-p" name="password" value="hunter2"/></instance_attributes></primitive></resources>"#;
+    let scenario = include_str!("../../src/sim/scenarios/three-nodes.toml").replace("</resources>", database);
+    let mut session = Session::with_scenario("three-nodes", &Scenario::from_toml(&scenario).unwrap());
+    let node = nodes(&session.demo).remove(0);
+    while session.events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
+    let job = NodeJob::Ask(hatui::action::native::whole_cib());
+    session.pool.run(RunId(1), &node, job, Duration::from_secs(20), false, None);
+    let cib = loop {
+        if let Event::Ran { stdout, .. } = session.events.recv().await.unwrap() {
+            break String::from_utf8(stdout).unwrap();
+        }
+    };
+    assert!(cib.contains("shop-p") && !cib.contains("hunter2"), "{cib}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn one_shot_gather_emits_pace_effects() {
     let template = "<primitive id=\"many-N\" class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\"><operations>\
         <op name=\"monitor\" interval=\"10s\" id=\"many-N-monitor-10s\"/></operations></primitive>";

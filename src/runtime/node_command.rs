@@ -1,0 +1,42 @@
+//! The command that does a job on a node.
+
+use core::time::Duration;
+
+use super::node_task::nonce;
+use crate::action::preview::PROGRAM;
+use crate::app::NodeJob;
+use crate::observe::{copies_argv, files_argv, logs_argv, preview_argv_within, stored, tool_argv};
+use crate::transport::Lane;
+use crate::wire::Argv;
+
+pub(super) struct NodeCommand {
+    pub(super) argv: Argv,
+    pub(super) lane: Lane,
+    pub(super) limit: Duration,
+    /// What marks the frames of its output; `None`: it prints no frames.
+    pub(super) nonce: Option<String>,
+    /// What removes the secrets from its standard output.
+    pub(super) clean: fn(Vec<u8>) -> Vec<u8>,
+}
+
+impl NodeCommand {
+    pub(super) fn of(job: NodeJob, limit: Duration, query_lane: Lane, sudo: bool) -> Self {
+        let clean = job.cleaner();
+        let lane = if matches!(job, NodeJob::Change(_)) { Lane::Action } else { query_lane };
+        let mark = nonce();
+        let (argv, nonce) = match job {
+            NodeJob::Ask(program) if !program.input().is_empty() => (program, None),
+            NodeJob::Ask(steps) if steps.program() == NodeJob::PREVIEW => {
+                let argv = preview_argv_within(limit, PROGRAM, &mark, sudo, steps.arguments());
+                (argv.with_payload(steps.payload()), Some(mark))
+            }
+            NodeJob::Ask(argv) | NodeJob::Change(argv) => (tool_argv(&argv, sudo), None),
+            NodeJob::Preview(args) => (preview_argv_within(limit, PROGRAM, &mark, sudo, &args), Some(mark)),
+            NodeJob::Logs => (logs_argv(&mark), Some(mark)),
+            NodeJob::Copies(name) => (copies_argv(&mark, sudo, &name), Some(mark)),
+            NodeJob::Stored { with_peers } => (stored::argv(&mark, sudo, with_peers), Some(mark)),
+            NodeJob::Files(volumes) => (files_argv(&mark, &volumes), Some(mark)),
+        };
+        Self { argv, lane, limit, nonce, clean }
+    }
+}
