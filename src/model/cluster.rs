@@ -305,6 +305,7 @@ impl Cluster {
             .views
             .entry(observation.node.clone())
             .or_insert_with(|| View::new(Contact::Connecting, observation.at));
+        view.is_recorded = self.is_recorded;
         // Only a current status shows what ran a moment ago.
         let current = self.state.has_fresh_status();
         if let (Observed::Pacemaker(next), Some(shown)) = (&observation.seen, &self.state.status)

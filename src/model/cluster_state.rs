@@ -330,7 +330,7 @@ fn node_connection(view: &View, now: Stamp) -> NodeConnection {
             NodeConnection::Lost { trouble: error.clone(), last_update, retry_at: *retry_at }
         }
         Contact::Connecting | Contact::Connected => match last_update {
-            Some(last_update) => NodeConnection::Connected(Freshness::of(Some(last_update), now), last_update),
+            Some(last_update) => NodeConnection::Connected(view.freshness(now), last_update),
             None => NodeConnection::Connecting(view.contact.since),
         },
     }

@@ -62,6 +62,8 @@ pub struct View {
     /// The Pacemaker status that is held back while the cluster collects it again, and since when.
     held_status: Option<Stamped<Arc<PacemakerStatus>>>,
     latest: Latest,
+    /// A record does not get old, however long hatui takes to read it.
+    pub(super) is_recorded: bool,
     /// When the last Pacemaker status and the last votes arrived. The times stay when a stopped daemon invalidates the data.
     pub(super) last_state_at: BTreeMap<Feed, Stamp>,
     /// Its CIB while Pacemaker does not run.
@@ -135,12 +137,16 @@ impl View {
 
     /// The freshness of its data.
     pub fn freshness(&self, now: Stamp) -> Freshness {
-        Freshness::of(self.last_update(), now)
+        self.freshness_since(self.last_update(), now)
     }
 
     /// The freshness of the data of a feed.
     pub fn feed_freshness(&self, feed: Feed, now: Stamp) -> Freshness {
-        Freshness::of(self.updated.get(&feed).copied(), now)
+        self.freshness_since(self.updated.get(&feed).copied(), now)
+    }
+
+    fn freshness_since(&self, update: Option<Stamp>, now: Stamp) -> Freshness {
+        Freshness::of(update.map(|at| if self.is_recorded { now } else { at }), now)
     }
 
     /// Whether the data of a feed is current.
@@ -421,6 +427,16 @@ mod tests {
     fn tool_failed(feed: Feed, tool: &str, kind: &str, error_kind: ConnectionErrorKind) -> Observed {
         let error_kind = ConnectionError { kind: error_kind, cause: Text::new(tool), hint: Text::new("haclient") };
         Observed::ToolFailed(feed, Text::new(tool), Text::new(kind), error_kind)
+    }
+
+    #[test]
+    fn a_record_stays_fresh() {
+        for is_recorded in [false, true] {
+            let mut view = View { is_recorded, ..View::default() };
+            apply(&mut view, 1, Observed::Pacemaker(Arc::new(PacemakerStatus::default())));
+            assert_eq!(view.is_fresh(Feed::Pacemaker, Stamp::from_secs(600)), is_recorded);
+            assert!(!view.is_fresh(Feed::Drbd, Stamp::from_secs(1)));
+        }
     }
 
     #[test]

@@ -263,7 +263,10 @@ impl Watchers<'_> {
                     }
                 }
                 () = sleep_until(next.min(silent)) => {
-                    if instant() >= silent && self.running.values().any(|running| running.process.is_some()) {
+                    if matches!(self.watched.transport, Transport::Recorded(_)) {
+                        // A record has no connection to lose.
+                        self.last_data = instant();
+                    } else if instant() >= silent && self.running.values().any(|running| running.process.is_some()) {
                         return Disconnect::silent(&self.watched.key);
                     }
                 }
