@@ -86,6 +86,8 @@ impl FindingGroup {
         let services: Vec<_> = group.services(cluster).collect();
         group.title = match services.as_slice() {
             [] => title.clone(),
+            // The connection of a Remote node has the name of that node.
+            [one] if one.subject.to_string() == cluster.problems()[lead].subject.to_string() => title.clone(),
             [one] => format!("{title}; {} waits for it", one.subject).into(),
             many => format!("{title}; {} wait for it", count(many.len(), "service")).into(),
         };
