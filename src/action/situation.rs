@@ -170,6 +170,12 @@ impl<'a> Situation<'a> {
         })
     }
 
+    /// Whether the status of a node is a moment late. No command goes to that node, but its next beat changes that.
+    pub(crate) fn is_delayed(&self) -> bool {
+        let mut with_status = self.cluster.views().values().filter(|view| view.status().is_some());
+        with_status.any(|view| view.feed_freshness(Feed::Pacemaker, self.now) == Freshness::Late)
+    }
+
     /// The best node for commands: with current data, as far as known in the partition with quorum, and not in `excluded`.
     pub(crate) fn command_node(&self, excluded: &[&NodeName]) -> Option<(NodeKey, NodeName)> {
         // Only nodes of the shown partition: others would change another partition. If the ring of a node is unknown, its

@@ -36,8 +36,12 @@ pub(super) async fn complete_preview(session: &mut HeadlessSession) -> Result<()
 }
 
 fn is_incomplete(app: &App) -> bool {
-    let is_previewing =
-        app.actions().current().is_some_and(|current| matches!(current.stage, Stage::Previewing { .. }));
+    let is_previewing = app.actions().current().is_some_and(|current| match current.stage {
+        Stage::Previewing { .. } => true,
+        // The plan is made again when the late node is back.
+        Stage::Refused { .. } => app.situation().is_delayed() && app.situation().command_node(&[]).is_none(),
+        _ => false,
+    });
     is_previewing || app.edit_need().is_some() || app.is_checking_edit()
 }
 

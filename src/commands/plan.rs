@@ -121,6 +121,7 @@ impl ActionCall<'_> {
         };
         let request = request.map_err(|error| invalid_action_error(error, command, &line))?;
         require_status(self.session).inspect_err(|error| self.print_json_error(error))?;
+        self.session.catch_up().await;
         let effects = self.session.app.plan_edit(request);
         self.session.perform(effects);
         Ok(())
@@ -139,6 +140,7 @@ impl ActionCall<'_> {
         if matches!(intent, Intent::Fence(..)) {
             self.session.check(CheckScope::Fencing).await;
         }
+        self.session.catch_up().await;
         let effects = self.session.app.plan_action(&intent);
         self.session.perform(effects);
         Ok(())

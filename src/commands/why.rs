@@ -37,6 +37,7 @@ async fn print_explanation(
         return Err(error);
     }
     session.check(CheckScope::Fencing).await;
+    session.catch_up().await;
     let effects = session.app.query_why(resource);
     session.perform(effects);
     while session.app.explanation().is_some_and(|explanation| !explanation.is_over())

@@ -35,6 +35,9 @@ const REREAD_SETTLING: Duration = Duration::from_millis(500);
 /// The longest wait for the next answer in the check of fencing and failover.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// The longest wait for a node whose status is late.
+const DELAY_TIMEOUT: Duration = Duration::from_secs(5);
+
 /// The part of a time limit that is kept for closing the connections.
 const CLOSING: Duration = Duration::from_millis(500);
 
@@ -122,6 +125,11 @@ impl HeadlessSession {
             self.pool.read_again();
             self.wait_while(REREAD_SETTLING.min(end - instant()), |app| app.live().is_settling()).await;
         }
+    }
+
+    /// Waits for a late beat, so that a busy moment is no reason to refuse a command.
+    pub(crate) async fn catch_up(&mut self) {
+        self.wait_while(DELAY_TIMEOUT, |app| app.situation().is_delayed()).await;
     }
 
     /// Checks this once: within the limit of `--wait`, or else for as long as answers arrive.
@@ -259,15 +267,13 @@ mod tests {
     use crate::transport::SimulatedCluster;
     use crate::wire::{NodeKey, Stamp};
 
-    #[tokio::test(start_paused = true)]
-    async fn check_obeys_the_given_limit_and_says_that_it_timed_out() {
+    async fn gathered(limit: Option<Duration>) -> HeadlessSession {
         let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
         let scenario = Scenario::named("two-nodes").unwrap();
         let demo = SimulatedCluster::new(Sim::new(&scenario, 7, clock.now()), move || clock.now());
         let keys = ["ha-node-1", "ha-node-2"].map(NodeKey::new);
         let mut app = App::new(ClusterKind::Real, None, &keys, clock.now());
-        let limit = Duration::from_millis(20);
-        app.limit_queries(Some(limit));
+        app.limit_queries(limit);
         let nodes = keys.map(|key| MonitoredNode {
             transport: Transport::Simulated(demo.clone(), key.clone()),
             key,
@@ -275,6 +281,26 @@ mod tests {
         });
         let mut session = HeadlessSession::start(app, nodes.into(), clock, StateDir::nowhere());
         session.gather(Duration::from_secs(10)).await;
+        session
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_late_beat_delays_a_check_and_a_command_but_ends_neither() {
+        let mut session = gathered(None).await;
+        tokio::time::sleep(Duration::from_secs(4)).await;
+        session.send(Event::Tick);
+        assert!(session.app.situation().command_node(&[]).is_none());
+        let effects = session.app.check(CheckScope::Failover);
+        session.perform(effects);
+        assert!(session.app.open_checks() > 0);
+        session.catch_up().await;
+        assert!(session.app.situation().command_node(&[]).is_some());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn check_obeys_the_given_limit_and_says_that_it_timed_out() {
+        let limit = Duration::from_millis(20);
+        let mut session = gathered(Some(limit)).await;
         let began = instant();
         session.check(CheckScope::Failover).await;
         assert!(instant() - began < 2 * limit);

@@ -6,7 +6,7 @@ use super::quit::QuitState;
 use super::{Actions, CurrentAction, Stage};
 use crate::action::{
     ActionPlan, Danger, Execution, ExecutionOrder, Intent, JournalEntry, Outcome, Preview, PreviewRequest, RemarkLevel,
-    Situation, StepNode, native, whatif,
+    Situation, StepNode, native,
 };
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
@@ -250,7 +250,7 @@ impl Actions {
                         "preview refreshed: warnings changed".to_owned()
                     }
                     // A short delay of the data does not close the preview; the state is checked again on confirmation.
-                    Err(_) if whatif::command_node(situation).is_none() && !shown.intent.is_of_stack() => return,
+                    Err(_) if waits_for_node(shown, situation) && !shown.intent.is_of_stack() => return,
                     Err(refusal) => {
                         let intent = Box::new(shown.intent.clone());
                         return self.set_stage(Stage::Refused { intent, refusal }, context);
@@ -262,6 +262,11 @@ impl Actions {
         let typed = current.typed.clone();
         self.replan(&intent, Some(why.into()), typed, context);
     }
+}
+
+fn waits_for_node(plan: &ActionPlan, situation: Situation<'_>) -> bool {
+    let excluded: Vec<_> = plan.not_asked.iter().filter(|_| situation.is_delayed()).collect();
+    situation.command_node(&excluded).is_none()
 }
 
 /// Starts the preview; `None`: the plan has none.

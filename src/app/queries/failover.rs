@@ -303,7 +303,8 @@ impl NodeQuery for FailoverCheck {
             self.cib = context.cib().map(|version| (version, context.now));
         }
         let situation = context.situation();
-        if !situation.is_cluster_idle() || whatif::command_node(situation).is_none() {
+        let has_no_node = whatif::command_node(situation).is_none() && !situation.is_delayed();
+        if !situation.is_cluster_idle() || has_no_node {
             self.running = None;
         } else if self.running.is_none() && self.is_due(context) {
             self.running = self.new_round(context);
