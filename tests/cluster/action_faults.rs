@@ -182,11 +182,13 @@ pub(super) fn killed(lab: &Lab) {
     operator.select(2, "slow");
     operator.choose("f", &format!("move slow to {to}"));
     operator.wait_for_preview(&title);
+    install_slow_cibadmin(lab, false);
     operator.confirm();
-    wait_for_constraint(lab);
+    wait_for_slow_cibadmin(lab);
     let pid = operator.terminal.pid().to_string();
     assert!(Command::new("kill").args(["-KILL", &pid]).status().unwrap().success());
     operator.terminal.child.wait().unwrap();
+    restore_cibadmin(lab);
     assert_eq!(operator.state_lines("journal.jsonl").len(), 1, "no journal entry for the constraint");
     drop(operator);
     lab.run(&["settle", "60"]);

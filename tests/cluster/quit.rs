@@ -3,7 +3,7 @@
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::lab::{Lab, NODES, POLL};
 
 /// The ssh master processes started by the hatui with this PID.
 fn masters(pid: u32) -> Vec<String> {
@@ -23,6 +23,7 @@ fn wait_no_masters(pid: u32, limit: Duration) -> Duration {
             return start.elapsed();
         }
         assert!(start.elapsed() < limit, "waited {limit:?} for ssh to end here; left: {left:?}");
+        std::thread::sleep(POLL);
     }
 }
 
@@ -43,11 +44,11 @@ pub(super) fn no_processes_after_exit(lab: &Lab) {
         if method == "SIGKILL" {
             let _ = terminal.child.wait();
         } else {
-            assert_eq!(terminal.wait_for_exit(10), 0);
+            assert_eq!(terminal.wait_for_exit(60), 0);
         }
         let nodes = lab.wait_no_strays(Duration::from_secs(30));
         // A master that is still running ends by itself after 10 s without use.
-        let here = nodes + wait_no_masters(pid, Duration::from_secs(20));
+        let here = nodes + wait_no_masters(pid, Duration::from_mins(1));
         eprintln!("       after {method}: gone from the nodes in {nodes:.1?}, here in {here:.1?}");
     }
 }

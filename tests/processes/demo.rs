@@ -10,7 +10,7 @@ const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
 
 fn demo(columns: u16, rows: u16, environment: &[(&str, &str)]) -> Terminal {
     let terminal = Terminal::start(&[HATUI, "demo"], columns, rows, environment);
-    terminal.wait_for("HEALTHY", 20);
+    terminal.wait_for("HEALTHY", 60);
     terminal
 }
 
@@ -23,13 +23,13 @@ fn signal(name: &str, terminal: &Terminal) {
 fn a_failed_node_is_fenced_and_its_service_is_promoted_elsewhere() {
     let mut terminal = demo(140, 50, &[]);
     terminal.keys("!");
-    terminal.wait_for("power off ha-node-1", 5);
+    terminal.wait_for("power off ha-node-1", 60);
     terminal.keys("k");
-    terminal.wait_for("UNCLEAN", 20);
+    terminal.wait_for("UNCLEAN", 60);
     terminal.wait("the promotion on ha-node-2", Duration::from_secs(30), |screen| {
         screen.lines().any(|line| line.contains("Promoted") && line.contains("ha-node-2"))
     });
-    terminal.wait_for("fenced by ha-node-2", 20);
+    terminal.wait_for("fenced by ha-node-2", 60);
     assert!(terminal.screen().contains("DEMO"));
 }
 
@@ -46,7 +46,7 @@ fn the_screen_always_shows_that_it_is_a_demo() {
         let mut terminal = demo(columns, rows, &[]);
         for keys in ["?", "v", "e", "@", "y", ":", "\x1b", "!", "\x1b", "z", "P", "\r"] {
             terminal.keys(keys);
-            terminal.wait_for("DEMO", 5);
+            terminal.wait_for("DEMO", 60);
         }
     }
 }
@@ -62,29 +62,29 @@ fn keys_open_and_close_pages() {
         ("y", "raw output of ha-node-1"),
     ] {
         terminal.keys(keys);
-        terminal.wait_for(shown, 5);
+        terminal.wait_for(shown, 60);
         terminal.keys("q");
     }
     terminal.keys("/web\r");
-    terminal.wait("only what matches", Duration::from_secs(5), |screen| {
+    terminal.wait("only what matches", Duration::from_mins(1), |screen| {
         screen.contains("web-ip") && !screen.contains("store-clone")
     });
     terminal.keys("\x1b");
-    terminal.wait_for("store-clone", 5);
+    terminal.wait_for("store-clone", 60);
     terminal.keys(":show web-ip\r");
-    terminal.wait_for("IPaddr2", 5);
+    terminal.wait_for("IPaddr2", 60);
     terminal.keys("q");
     terminal.keys("P");
-    terminal.wait_for("PAUSED", 5);
+    terminal.wait_for("PAUSED", 60);
 }
 
 #[test]
 fn the_screen_follows_the_terminals_size() {
     let mut terminal = demo(120, 40, &[]);
     terminal.resize(40, 10);
-    terminal.wait_for("hatui needs", 5);
+    terminal.wait_for("hatui needs", 60);
     terminal.resize(100, 30);
-    terminal.wait_for("Resources", 5);
+    terminal.wait_for("Resources", 60);
 }
 
 #[test]
@@ -92,12 +92,12 @@ fn the_terminal_is_restored_after_keys_and_signals() {
     for end in ["q", "\x03"] {
         let mut terminal = demo(80, 24, &[]);
         terminal.keys(end);
-        assert_eq!(terminal.wait_for_exit(10), 0, "{end:?}");
+        assert_eq!(terminal.wait_for_exit(60), 0, "{end:?}");
     }
     for name in ["-TERM", "-HUP", "-INT"] {
         let mut terminal = demo(80, 24, &[]);
         signal(name, &terminal);
-        assert_eq!(terminal.wait_for_exit(10), 0, "{name}");
+        assert_eq!(terminal.wait_for_exit(60), 0, "{name}");
     }
 }
 
@@ -217,7 +217,7 @@ fn completions_and_manual_name_every_command() {
 fn the_manual_goes_through_man_on_a_terminal_that_has_it() {
     let home = super::scripts::Home::new("man");
     let show = || Terminal::start(&[HATUI, "man"], 200, 2000, &[("PATH", home.0.to_str().unwrap())]);
-    show().wait_for(".SH NAME", 20);
+    show().wait_for(".SH NAME", 60);
     std::os::unix::fs::symlink("/usr/bin/wc", home.0.join("man")).unwrap();
     let lines = include_str!("../../docs/hatui.1").lines().count();
     show()

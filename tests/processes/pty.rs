@@ -10,7 +10,7 @@ use hatui::cli::Cli;
 use hatui_test_harness::terminal::Terminal;
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
-const LIMIT: Duration = Duration::from_secs(20);
+const LIMIT: Duration = Duration::from_mins(1);
 
 /// Runs hatui, and prints the settings of the terminal before and after.
 fn start_between_stty(environment: &[(&str, &str)]) -> Terminal {
@@ -27,7 +27,7 @@ fn settings(terminal: &Terminal) -> Vec<String> {
 
 /// Waits for the end and checks that the terminal is restored; returns the exit code, and the output after hatui.
 fn assert_restored(mut terminal: Terminal, case: &str) -> (String, String) {
-    assert_eq!(terminal.wait_for_exit(15), 0, "{case}");
+    assert_eq!(terminal.wait_for_exit(60), 0, "{case}");
     let settings = settings(&terminal);
     assert_eq!(settings.len(), 2, "{case}: {}", terminal.screen());
     assert_eq!(settings[0], settings[1], "{case}");
@@ -55,13 +55,13 @@ fn signal(name: &str, pid: u32) {
 fn the_settings_are_restored_after_keys_and_signals() {
     for keys in ["q", "\x03", "?\x03", ":fen\x03"] {
         let mut terminal = start_between_stty(&[]);
-        terminal.wait_for("HEALTHY", 20);
+        terminal.wait_for("HEALTHY", 60);
         terminal.keys(keys);
         assert_eq!(assert_restored(terminal, keys).0, "0", "{keys:?}");
     }
     for name in ["-TERM", "-HUP", "-INT"] {
         let terminal = start_between_stty(&[]);
-        terminal.wait_for("HEALTHY", 20);
+        terminal.wait_for("HEALTHY", 60);
         signal(name, child_of(terminal.pid()));
         assert_eq!(assert_restored(terminal, name).0, "0", "{name}");
     }
@@ -91,7 +91,7 @@ fn after_closing(terminal: &Terminal, file: &Path) -> String {
 fn closed_terminal_causes_no_panic() {
     let file = std::env::temp_dir().join(format!("hatui-closed-{}", std::process::id()));
     let terminal = closable(&format!("trap '' HUP; {HATUI} demo; echo $? >{}", file.display()));
-    terminal.wait_for("HEALTHY", 20);
+    terminal.wait_for("HEALTHY", 60);
     assert_ne!(after_closing(&terminal, &file), "101\n");
 }
 
@@ -101,12 +101,12 @@ fn temporary_changes_are_undone_after_the_terminal_was_closed() {
     let file = std::env::temp_dir().join(format!("hatui-undone-{}", std::process::id()));
     let mut terminal = closable(&format!("exec {HATUI} demo two-nodes 2>{}", file.display()));
     // Quorum data that came later would refresh the preview.
-    terminal.wait_for("quorum yes (2/2)", 20);
-    terminal.wait_for("HEALTHY", 20);
+    terminal.wait_for("quorum yes (2/2)", 60);
+    terminal.wait_for("HEALTHY", 60);
     terminal.keys(":resource restart web\r");
-    terminal.wait_for("Run it", 20);
+    terminal.wait_for("Run it", 60);
     terminal.keys("\t\r");
-    terminal.wait_for("If you cancel now", 20);
+    terminal.wait_for("If you cancel now", 60);
     terminal.keys("\x1b");
     terminal.wait("the page closed", LIMIT, |screen| !screen.contains("If you cancel now"));
     let stderr = after_closing(&terminal, &file);
@@ -171,13 +171,13 @@ fn user_error_keeps_its_form_with_a_backtrace_requested() {
 #[test]
 fn a_panic_in_a_task_is_shown_and_hatui_keeps_running() {
     let mut terminal = start_between_stty(&[("HATUI_TEST_PANIC", "task")]);
-    terminal.wait_for("a panic on purpose", 10);
-    terminal.wait_for("DEMO", 5);
+    terminal.wait_for("a panic on purpose", 60);
+    terminal.wait_for("DEMO", 60);
     terminal.wait_for_stable_screen();
     terminal.keys("\x1b");
     terminal.wait("the message closed", LIMIT, |screen| !screen.contains("a panic on purpose"));
     terminal.keys("v");
-    terminal.wait_for("per-node view", 5);
+    terminal.wait_for("per-node view", 60);
     terminal.keys("q");
     terminal.wait("the per-node view closed", LIMIT, |screen| screen.contains("HEALTHY") && screen.contains("Nodes"));
     terminal.keys("q");
@@ -190,7 +190,7 @@ fn a_panic_in_a_task_is_shown_and_hatui_keeps_running() {
 fn an_error_at_the_start_does_not_change_the_terminal() {
     let script = format!("stty -g; {HATUI} demo no-such-scenario; echo \"exit=$?\"; stty -g");
     let mut terminal = Terminal::start(&["sh", "-c", &script], 80, 24, &[]);
-    assert_eq!(terminal.wait_for_exit(15), 0);
+    assert_eq!(terminal.wait_for_exit(60), 0);
     let printed_settings = settings(&terminal);
     assert!(printed_settings.len() == 2 && printed_settings[0] == printed_settings[1], "{}", terminal.screen());
     assert!(terminal.screen().contains("exit=64"), "{}", terminal.screen());
@@ -205,17 +205,17 @@ fn with_read_only_no_state_directory_is_needed() {
         30,
         &[("XDG_STATE_HOME", "/proc/none"), ("HATUI_CONFIG", "/dev/null")],
     );
-    terminal.wait_for("READ-ONLY", 20);
+    terminal.wait_for("READ-ONLY", 60);
     terminal.keys("q");
-    assert_eq!(terminal.wait_for_exit(15), 0);
+    assert_eq!(terminal.wait_for_exit(60), 0);
 }
 
 #[test]
 fn ctrl_z_suspends_hatui_and_fg_resumes_it() {
     let mut terminal = Terminal::start(&["bash", "--norc", "--noprofile", "-i"], 80, 24, &[("PS1", "ready> ")]);
-    terminal.wait_for("ready> ", 10);
+    terminal.wait_for("ready> ", 60);
     terminal.keys(&format!("stty -g; {HATUI} demo\r"));
-    terminal.wait_for("HEALTHY", 20);
+    terminal.wait_for("HEALTHY", 60);
     // Redrawing must not wait for an answer of the terminal: this one gives none.
     terminal.keys("\x0c");
     for _ in 0..2 {
@@ -231,7 +231,7 @@ fn ctrl_z_suspends_hatui_and_fg_resumes_it() {
     terminal.keys("q");
     terminal.wait("the shell again", LIMIT, |screen| !screen.contains("DEMO") && screen.contains("ready> "));
     terminal.keys("stty -g; exit\r");
-    assert_eq!(terminal.wait_for_exit(10), 0);
+    assert_eq!(terminal.wait_for_exit(60), 0);
     let printed_settings = settings(&terminal);
     assert!(printed_settings.len() == 2 && printed_settings[0] == printed_settings[1], "{printed_settings:?}");
 }

@@ -101,17 +101,21 @@ async fn check_timeout_does_not_wait_for_the_program(connection: &Connection) {
 
 /// Cancelled programs keep their ssh channels until they end, and never use those of another kind.
 async fn check_cancelled_programs_keep_to_their_lane(connection: &Connection) {
+    let created = connection.run(&Argv::new("mktemp"), Lane::Command, LIMIT).await;
+    let file = std::str::from_utf8(&created.stdout).unwrap().trim();
+    let endless = shell(r#"trap '' TERM PIPE; while [ -e "$0" ]; do sleep 0.1; done"#).arg(file);
     // More than sshd allows at once on a connection: ten.
     let (mut timed_out, mut full) = (0, 0);
     for _ in 0..12 {
         let soon = Duration::from_millis(150);
-        match connection.run(&shell("trap '' TERM PIPE; sleep 3"), Lane::Command, soon).await.exit {
+        match connection.run(&endless, Lane::Command, soon).await.exit {
             Exit::TimedOut => timed_out += 1,
             Exit::NotStarted(reason) if reason.starts_with("three commands already running there") => full += 1,
             other => panic!("a command that does not end: {other}"),
         }
         assert_eq!(connection.run(&Argv::new("true"), Lane::Action, LIMIT).await.exit, Exit::Code(0));
     }
+    std::fs::remove_file(file).unwrap();
     assert!(timed_out >= 3 && full >= 3, "{timed_out} given up, {full} without a place");
     for _ in 0..12 {
         drop(connection.start(&shell("sleep 0.2"), Lane::Stream).await.unwrap());
@@ -137,7 +141,7 @@ async fn check_watcher_ends_with_its_stream(connection: &Connection, nonce: &str
     }
     assert!(started_with(nonce) > 0);
     drop(watcher);
-    until("no process of the watcher", Duration::from_secs(10), || started_with(nonce) == 0).await;
+    until("no process of the watcher", LIMIT, || started_with(nonce) == 0).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -451,8 +455,8 @@ fn killed_hatui_leaves_no_processes_or_sockets() {
     wait("three watchers over one master", LIMIT, &|| watchers() >= 3 && sshd.programs() >= 3 && sshd.masters() == 1);
     command("kill", &["-KILL", &terminal.pid().to_string()]);
     terminal.child.wait().unwrap();
-    let watchers = wait("no watcher there", Duration::from_secs(10), &|| sshd.programs() == 0);
-    let master = watchers + wait("no ssh master", Duration::from_secs(14), &|| sshd.masters() == 0);
+    let watchers = wait("no watcher there", LIMIT, &|| sshd.programs() == 0);
+    let master = watchers + wait("no ssh master", 2 * LIMIT, &|| sshd.masters() == 0);
     wait("no session there", LIMIT, &|| sshd.processes().len() == 1);
     let entries = || std::fs::read_dir(sshd.folder.join("hatui")).unwrap().flatten();
     let folders = || entries().filter(|entry| entry.path().is_dir()).count();

@@ -9,6 +9,9 @@ use std::time::{Duration, Instant};
 use crate::screen::node_row;
 use crate::terminal::Terminal;
 
+/// The pause between two checks of a condition, which leaves the processor to the lab.
+pub const POLL: Duration = Duration::from_millis(100);
+
 pub const NODES: [&str; 3] = ["ha-node-1", "ha-node-2", "ha-node-3"];
 
 /// How many labs this process has started.
@@ -172,8 +175,14 @@ impl Lab {
     pub fn hatui_output(&self, config: &str, arguments: &[&str]) -> Output {
         let home = self.home();
         let (home, state) = (format!("HOME={}", home.display()), format!("XDG_STATE_HOME={}/state", home.display()));
-        let mut args = vec!["enter", "env", &home, &state, self.hatui, "--ssh-config", config];
+        // Linux shares the processor between sessions first. Without its own, hatui has one share together with all tests.
+        let mut args = vec!["enter", "setsid", "--wait", "env", &home, &state, self.hatui, "--ssh-config", config];
         args.extend(arguments);
+        // The usual 10 s are too short on a busy host.
+        let reads_once = matches!(arguments, ["status" | "why" | "what-if" | "plan" | "run" | "resource" | "undo", ..]);
+        if reads_once && !arguments.contains(&"--wait") {
+            args.extend(["--wait", "60"]);
+        }
         self.output(&args)
     }
 
@@ -186,6 +195,7 @@ impl Lab {
                 return start.elapsed();
             }
             assert!(start.elapsed() < limit, "waited {limit:?} for no process on the nodes; left:\n{strays}");
+            std::thread::sleep(POLL);
         }
     }
 

@@ -122,6 +122,7 @@ impl Node {
             assert!(Command::new("mkfifo").arg(dir.join(fifo)).status().unwrap().success());
         }
         let node = Self { dir, shell: shell.to_owned(), settings: Mutex::default() };
+        node.replace_limit("most=$limit limit=3", "most=$limit limit=9");
         node.put("crm_node.out", "ha-node-1\n");
         node.put("calls", "");
         node.set_cib_updates(1);

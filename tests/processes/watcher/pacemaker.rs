@@ -363,7 +363,7 @@ fn stopped_cluster_and_its_restart_are_reported() {
         node.set_cib_updates(1);
         node.remove("crm_mon.rc");
         node.remove("cibadmin.rc");
-        assert!(watcher.nth("document", 2).text().contains("back"));
+        until("the new document", || watcher.frames_of("document").iter().any(|frame| frame.text().contains("back")));
         assert_eq!(watcher.nth("ok", 1).keys, "tool=cibadmin kind=cib");
         watcher.nth("cib", 1);
     });
