@@ -53,7 +53,6 @@ const WATCHING: &[Scene] = &[
     ("a failed resource", Changed, faults::resource_dies),
     ("a disconnected link", AsBefore, faults::link_cut),
     ("a frozen sshd: data late, then missing; other nodes not affected", AsBefore, faults::frozen_sshd),
-    ("a clean stop of a node", Changed, faults::clean_stop),
     ("a node without power is fenced and recovered", Changed, faults::power_off),
     ("a split cluster, seen from both sides", Changed, faults::split),
     ("exit codes of hatui status, and a start while a node is off", Changed, missing_nodes::exit_codes_and_late_start),
@@ -67,15 +66,12 @@ const WATCHING: &[Scene] = &[
 
 const ACTING: &[Scene] = &[
     ("failover of a group", AsBefore, moves::group),
-    ("promotion on another node", AsBefore, moves::promoted_role),
     ("fencing needs the name of the node", Changed, nodes::fence),
     ("standby and online", AsBefore, nodes::standby),
-    ("cleanup after a failure", Changed, failures::cleanup),
     ("the configuration changes before the confirmation", AsBefore, action_faults::changed_before_confirmation),
     ("connection lost during a command", Changed, action_faults::connection_lost),
     ("hatui is killed during a move", AsBefore, action_faults::killed),
     ("a node is lost, with the result of the what-if matrix", Changed, what_if::node_lost),
-    ("read-only mode has no actions", AsBefore, program::read_only),
     ("exit codes, and plan changes nothing", AsBefore, program::exit_codes),
     ("a change is undone by a later session", AsBefore, edits::change_and_undo),
     ("adopt, and a drift", AsBefore, program::adopt),
@@ -86,6 +82,7 @@ const STOPPING: &[Scene] = &[("stack: stop and start, of one node and of all", A
 
 /// Part of `.ci/run --long lab`.
 const MORE_WATCHING: &[Scene] = &[
+    ("a clean stop of a node", Changed, faults::clean_stop),
     ("monitoring: all clusters, worst first", Changed, monitoring::all_clusters_are_listed_worst_first),
     ("monitoring: a power cut in Prometheus and Icinga", Changed, monitoring::power_cut_fires_an_alert),
     ("a frozen node: data late, missing, fenced, back", Changed, missing_nodes::frozen_node),
@@ -96,6 +93,9 @@ const MORE_WATCHING: &[Scene] = &[
 
 /// Part of `.ci/run --long lab`. Each `cargo test` plays these on the simulator, and checks the rules for actions with the real sudo.
 const MORE_ACTING: &[Scene] = &[
+    ("cleanup after a failure", Changed, failures::cleanup),
+    ("read-only mode has no actions", AsBefore, program::read_only),
+    ("promotion on another node", AsBefore, moves::promoted_role),
     ("maintenance of a node, a resource, the cluster", AsBefore, nodes::maintenance),
     ("a move blocked by a failed stop", AsBefore, failures::stop_fails),
     ("the target of a move fails", Changed, action_faults::target_dies),

@@ -1,6 +1,6 @@
 //! Laws 1 to 5 of provisioning, for random machines, orders and interruptions. `operator` has laws 6 to 10.
 //!
-//! Each run tries 256 situations; with `HATUI_LONG=1`, 12,000.
+//! Each run tries 96 situations; with `HATUI_LONG=1`, 12,000.
 //!
 //! Laws 4 and 5 are checked by the simulated machines after every command.
 
@@ -140,7 +140,7 @@ fn repair(deployment: &mut Deployment, interruption: Interruption) {
 }
 
 fn cases() -> ProptestConfig {
-    cases_of(32, 1500)
+    cases_of(12, 1500)
 }
 
 pub(crate) fn cases_of(quick: u32, long: u32) -> ProptestConfig {

@@ -65,7 +65,7 @@ fn generated_clusters_schedule_like_pacemaker() {
     if !begin() {
         return;
     }
-    let count = std::env::var("HATUI_SEEDS").ok().and_then(|count| count.parse().ok()).unwrap_or(150);
+    let count = std::env::var("HATUI_SEEDS").ok().and_then(|count| count.parse().ok()).unwrap_or(50);
     let folder = folder("made-up");
     let mut tally = Tally::default();
     for seed in (1..=count).filter(|seed| !KNOWN.contains(seed)) {

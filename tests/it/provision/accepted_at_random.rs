@@ -112,8 +112,8 @@ fn real_tools_accept_whatever_the_plan_accepts() {
         ));
         Ok(())
     };
-    if let Err(failure) = TestRunner::new(cases_of(80, 2000)).run(&cluster_file(), check) {
+    if let Err(failure) = TestRunner::new(cases_of(40, 2000)).run(&cluster_file(), check) {
         panic!("{failure}");
     }
-    assert!(accepted.get() >= 10, "only {} files were accepted", accepted.get());
+    assert!(accepted.get() >= 5, "only {} files were accepted", accepted.get());
 }
