@@ -73,6 +73,7 @@ pub(crate) use redact::{cleaned_text, errors_without_secrets};
 pub(crate) use secrecy::public_value;
 pub(crate) use sections::locations;
 pub(crate) use setup::new_problems;
+pub(crate) use skeleton::of as skeleton_of;
 
 pub use crate::model::Observation;
 

@@ -5,6 +5,7 @@ use super::super::situation::Situation;
 use super::reasons::pending_changes;
 use super::{Answer, AnswerMethod, Outlook, Question};
 use crate::model::{CibVersion, PreviewOutput, Skeleton, Text};
+use crate::observe::skeleton_of;
 
 /// A question and its answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -97,25 +98,37 @@ impl Matrix {
                 self.skeleton = Some(previewed.skeleton);
             }
             PendingQuestion::Row(at) => {
-                let skeleton = self.skeleton.clone().unwrap_or_default();
+                // The first question can be answered before the initial query.
+                let skeleton = self.skeleton.as_ref().unwrap_or(&previewed.skeleton);
                 if let Some(row) = self.rows.get_mut(at) {
-                    row.answer = Some(super::build_answer(&row.question, &previewed, &skeleton, situation));
+                    row.answer = Some(super::build_answer(&row.question, &previewed, skeleton, situation));
                 }
             }
         }
     }
 
-    /// The input for the first question while the initial query is pending, if it does not depend on that.
+    /// The input for the first question while the initial query is pending, by the configuration that the session has read.
     pub(crate) fn first_input(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
         let first = self.rows.first().filter(|_| self.pending == Some(PendingQuestion::Baseline))?;
-        match first.question.method(situation, &Skeleton::default()) {
+        let document = situation.cluster.current_cib().and_then(Result::ok);
+        let skeleton = document.map(|document| skeleton_of(document.configuration())).unwrap_or_default();
+        match first.question.method(situation, &skeleton) {
             AnswerMethod::Simulated(steps) => Some(steps),
             AnswerMethod::Known(_) => None,
         }
     }
 
-    /// Takes the answer to [`Self::first_input`].
-    pub(crate) fn first_answered(&mut self, previewed: PreviewOutput, situation: Situation<'_>) {
+    /// Takes the answer to [`Self::first_input`]. If the simulated configuration needs another input, the question stays open.
+    pub(crate) fn first_answered(
+        &mut self,
+        input: Vec<PreviewStep>,
+        previewed: PreviewOutput,
+        situation: Situation<'_>,
+    ) {
+        let needed = self.rows.first().map(|row| row.question.method(situation, &previewed.skeleton));
+        if previewed.failed.is_none() && needed != Some(AnswerMethod::Simulated(input)) {
+            return;
+        }
         let pending = self.pending.replace(PendingQuestion::Row(0));
         self.answered(previewed, situation);
         self.pending = pending;

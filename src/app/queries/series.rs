@@ -58,7 +58,14 @@ pub(in crate::app) struct SeriesQuery {
     /// The running simulation and its kind; `None`: its result is not needed any more.
     running: Option<(RunId, Option<QueryKind>)>,
     /// In a large cluster, the first question runs beside the initial query, which takes as long.
-    first: Option<(RunId, QueryKind)>,
+    first: Option<FirstQuestion>,
+}
+
+#[derive(Debug)]
+struct FirstQuestion {
+    run: RunId,
+    kind: QueryKind,
+    steps: Vec<PreviewStep>,
 }
 
 impl Queries {
@@ -81,7 +88,7 @@ impl SeriesQuery {
         {
             *running_kind = None;
         }
-        self.first.take_if(|(_, of)| *of == kind);
+        self.first.take_if(|first| first.kind == kind);
         let (matrix, findings) = (Matrix::new(questions), findings(context));
         self.all.insert(kind, Query { matrix, since: context.now, node: None, findings });
         self.start_next(context);
@@ -107,7 +114,7 @@ impl SeriesQuery {
                 && let Some(steps) = query.matrix.first_input(context.situation())
             {
                 let run = context.run_preview(key.clone(), steps.iter().flat_map(PreviewStep::args).collect());
-                self.first = Some((run, *kind));
+                self.first = Some(FirstQuestion { run, kind: *kind, steps });
             }
             let run = context.run_preview(key, items.iter().flat_map(PreviewStep::args).collect());
             self.running = Some((run, Some(*kind)));
@@ -123,10 +130,10 @@ impl NodeQuery for SeriesQuery {
     }
 
     fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
-        if let Some((_, kind)) = self.first.take_if(|(first, _)| *first == run)
+        if let Some(FirstQuestion { kind, steps, .. }) = self.first.take_if(|first| first.run == run)
             && let Some(query) = self.all.get_mut(&kind)
         {
-            query.matrix.first_answered(ended.preview_output(), context.situation());
+            query.matrix.first_answered(steps, ended.preview_output(), context.situation());
             self.start_next(context);
             return ModelChange::when(kind == QueryKind::Check);
         }
