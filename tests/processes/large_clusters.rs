@@ -3,7 +3,7 @@
 use std::process::Command;
 use std::time::Duration;
 
-use hatui::action::preview::PROGRAM;
+use hatui::action::preview::{PROGRAM, phrase};
 use hatui::model::{PreviewOutput, ResourceId};
 use hatui::observe::{preview_argv, read_preview};
 use hatui::transport::{Lane, Transport};
@@ -60,6 +60,20 @@ async fn plan_of_a_large_cib_is_not_carried_out_but_has_the_same_result() {
         assert!(carried_out.steps.is_some() && derived.steps.is_none(), "{items}");
         assert_eq!(derived.after.unwrap().placements(), carried_out.after.unwrap().placements(), "{items}");
     }
+}
+
+#[tokio::test]
+async fn changes_of_a_large_cib_keep_its_status_and_its_schema() {
+    if !require_command(&["crm_simulate", "--version"]) {
+        return;
+    }
+    let large = generated(2).replace("<status>", &format!("<status><!--{}-->", "x".repeat(200_000)));
+    let restart = "set resource service-1 target-role Stopped plan 0 unset resource service-1 target-role plan 0";
+    let stages = read(&preview(&large, restart, "").await).simulations;
+    let changes: Vec<_> = stages.iter().flat_map(|stage| stage.changes.iter().flatten()).map(phrase).collect();
+    assert_eq!(changes, ["stop service-1 on node-1", "start service-1 on node-1"]);
+    let invalid = "try 6 cibadmin --create --scope constraints --xml-text <unknown/> brief plan 0";
+    assert!(preview(&large, invalid, "").await.contains("bye why=failed"));
 }
 
 #[tokio::test]

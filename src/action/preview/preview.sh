@@ -60,21 +60,34 @@ counted() {
 named() { case $1 in ''|*[\'\"\<\>\&]*) refuse "$item" ;; esac; }
 # change COMMAND…: runs a command on the copy. A failure ends the preview.
 change() {
+  is_as_live=no
   (CIB_file=$d/cib.xml; export CIB_file; "$@") >"$d/err" 2>&1 3<&0 </dev/null
   rc=$?
   report "tried n=$n rc=$rc"
   [ $rc = 0 ] || leave failed
 }
-is_large() { [ ${#configuration} -gt $largest_configuration ] || [ "$(wc -c <"$d/cib.xml")" -gt $largest_simulated ]; }
-# before_status FILE END: prints a CIB up to the end of its configuration, and then END.
-before_status() { sed -E "/<\/configuration>/{s,(</configuration>).*,\1$2,;q;}" "$1"; }
-# without_status COMMAND…: for several calls of cibadmin, each of which would read and validate the status of a large copy.
-without_status() {
-  is_large || { "$@"; return; }
+is_large() { [ ${#configuration} -gt $largest_configuration ] || [ "$size" -gt $largest_simulated ]; }
+# before_status FILE END EDITS: prints a CIB up to the end of its configuration, changed by these commands of sed, and then END.
+before_status() { sed -E -e "$3" -e "/<\/configuration>/{s,(</configuration>).*,\1$2,;q;}" "$1"; }
+# on_configuration COMMAND…: runs cibadmin without the status and without the schema, which take most of its time. The schema
+# returns afterwards, so crm_simulate validates the result.
+on_configuration() (
   CIB_file=$d/configuration.xml
-  before_status "$d/cib.xml" '<status/></cib>' >"$CIB_file" && "$@" || return
-  { before_status "$CIB_file" '' && sed -n '/<\/configuration>/,$ {s,^.*</configuration>,,;p;}' "$d/cib.xml"; } >"$d/joined.xml" &&
-    mv "$d/joined.xml" "$d/cib.xml"
+  before_status "$d/cib.xml" '<status/></cib>' '/<cib /s/ validate-with=("pacemaker-[2-9])/ validate-with="none" schema=\1/' >"$CIB_file" &&
+    "$@" || exit
+  {
+    before_status "$CIB_file" '' '/<cib .* schema=/{s/ validate-with="none"//;s/ schema=/ validate-with=/;}' &&
+      sed -n '/<\/configuration>/,$ {s,^.*</configuration>,,;p;}' "$d/cib.xml"
+  } >"$d/joined.xml" && mv "$d/joined.xml" "$d/cib.xml"
+)
+# without_status COMMAND…: for a change of the configuration alone. If the short way fails, the whole copy decides.
+without_status() {
+  if is_large && on_configuration "$@" >/dev/null 2>&1; then return 0; fi
+  "$@"
+}
+# crm_simulate copies the status for each operation. These attributes are a quarter of it, and only its reports use them.
+trim_status() {
+  sed -i '/<lrm_rsc_op /{s/ crm-debug-origin="[^"]*"//;s/ exit-reason=""//;s/ exec-time="[0-9]*" queue-time="[0-9]*"//;}' "$d/cib.xml"
 }
 # apply_patch BYTES: the patch can have secrets, so it comes from the input of this program.
 apply_patch() {
@@ -96,9 +109,7 @@ attribute() {
   esac
   pair="$owner/$set//nvpair[@name='$3']"
   if [ $# = 3 ]; then
-    remove "$pair" || return
-    # crm_standby also removes the temporary standby until reboot.
-    [ "$1 $3" != 'node standby' ] || remove "//node_state[@uname='$2']/transient_attributes//nvpair[@name='standby']"
+    remove "$pair"
     return
   fi
   if known=$(address "$pair"); then
@@ -125,6 +136,12 @@ attribute() {
   cibadmin "$how" --scope "$scope" --xml-text \
     "<$element$with><$set id='$group'><nvpair id='$group-$3' name='$3' value='$4'/></$set></$element>"
 }
+# unset_attribute OF ID NAME
+unset_attribute() {
+  without_status attribute "$@" || return
+  # crm_standby also removes the temporary standby until reboot.
+  [ "$1 $3" != 'node standby' ] || remove "//node_state[@uname='$2']/transient_attributes//nvpair[@name='standby']"
+}
 # forget RESOURCE NODE: removes failures.
 forget() {
   of_rsc='' of_name="starts-with(@name,'fail-count-') or starts-with(@name,'last-failure-')" of_node=''
@@ -136,14 +153,35 @@ forget() {
   remove "//node_state$of_node//lrm_resource$of_rsc/lrm_rsc_op[contains(@id,'_last_failure_')]" || return
   remove "//node_state$of_node//transient_attributes//nvpair[$of_name]"
 }
+# In a small cluster, crm_simulate spends much of its time on compiling the schema. The cluster has already validated its own CIB,
+# so this writes a schema of that name which accepts all. It fails if ACLs can have hidden a part, or if the CIB needs an upgrade.
+write_open_schema() {
+  [ -z "${CIB_file-}" ] || return
+  # shellcheck disable=SC3067
+  [ "$sudo" = sudo ] || [ -O / ] || return
+  read -r header <"$d/cib.xml"
+  version=${header#* validate-with=\"pacemaker-}
+  version=${version%%\"*}
+  case $version in [3-9].[0-9]|[3-9].[0-9][0-9]) ;; *) return 1 ;; esac
+  installed=/usr/share/pacemaker/pacemaker
+  [ -e "$installed-$version.rng" ] && [ ! -e "$installed-$((${version%.*} + 1)).0.rng" ] || return
+  echo '<grammar xmlns="http://relaxng.org/ns/structure/1.0"><start><ref name="any"/></start><define name="any"><element><anyName/>
+    <zeroOrMore><attribute><anyName/></attribute></zeroOrMore><zeroOrMore><ref name="any"/></zeroOrMore>
+    </element></define></grammar>' >"$d/pacemaker-$version.rng"
+}
 # scheduler WORD...: runs crm_simulate in the mode $how. Versions before 2.1.0 print no XML.
 scheduler() {
   # The dates of rules are in the local time of the node.
   [ -n "${CIB_file-}" ] || unset TZ
   [ -z "$graph" ] || set -- "$@" --save-dotfile "$d/graph"
-  # A long first stage in a large cluster must leave time for `--run`, which still gives its plan.
-  # shellcheck disable=SC3045
-  if [ "$how,$is_last" = simulate,no ] && is_large; then ulimit -t 20; fi
+  if [ "$how,$is_last" = simulate,no ] && is_large; then
+    # A long first stage must leave time for `--run`, which still gives its plan.
+    # shellcheck disable=SC3045
+    ulimit -t 20
+    # It frees a copy of the CIB for each operation, which is faster without glibc's caches of small blocks.
+    export GLIBC_TUNABLES=glibc.malloc.mxfast=0:glibc.malloc.tcache_count=0
+  fi
+  [ "$how" != trusting ] || export PCMK_schema_directory="$d"
   case $how,$is_last in
     simulate,yes) exec crm_simulate --simulate --xml-file "$d/cib.xml" --output-as=xml "$@" ;;
     simulate,no) exec crm_simulate --simulate --xml-file "$d/cib.xml" --save-output "$d/next.xml" --output-as=xml "$@" ;;
@@ -160,12 +198,15 @@ plan() {
   if [ "$count" = $# ]; then
     is_last=yes
     if [ -n "$brief" ] || is_large; then modes='brief text'; fi
+    if [ "$brief,$is_as_live" = yes,yes ] && ! is_large && write_open_schema; then modes="trusting $modes"; fi
   fi
   for how in $modes; do
     output=$(run $((count + 1)) scheduler "$@" 2>"$d/err" </dev/null)
     rc=$?
     [ $rc != 0 ] || break
   done
+  [ "$how" != trusting ] || how=brief
+  is_as_live=no
   if [ $rc != 0 ]; then
     report "plan n=$n how=$how rc=$rc"
     leave failed
@@ -185,7 +226,7 @@ masked_configuration() {
 s/ (description|options|run-command)="[^"]*"//g'
   # A recorded CIB comes from hatui, and can have any layout.
   [ -z "${HATUI_RECORDED-}" ] || masks=
-  before_status "$d/cib.xml" '</cib>' | sed -E "$masks"
+  before_status "$d/cib.xml" '</cib>' "$masks"
 }
 
 read -r host </proc/sys/kernel/hostname
@@ -198,7 +239,9 @@ else
   cibadmin -Q >"$d/cib.xml" 2>"$d/err" </dev/null
 fi
 rc=$?
+is_as_live=yes
 if [ "${1-}" = stored ]; then
+  is_as_live=no
   shift
   if [ $rc != 0 ]; then
     as_root=
@@ -213,6 +256,8 @@ if [ $rc != 0 ]; then
 fi
 configuration=$(masked_configuration)
 frame 'cib rc=0' "$configuration"
+size=$(wc -c <"$d/cib.xml")
+! is_large || trim_status
 
 n=0 graph='' brief=''
 while [ $# -gt 0 ]; do
@@ -223,7 +268,7 @@ while [ $# -gt 0 ]; do
       counted "$@"
       # The only command that never touches the live cluster.
       [ "$2" = cibadmin ] || refuse try
-      change run "$@"
+      if [ "${4-} ${5-}" = '--scope constraints' ]; then change without_status run "$@"; else change run "$@"; fi
       shift "$(($1 + 1))"
       ;;
     set)
@@ -235,7 +280,7 @@ while [ $# -gt 0 ]; do
     unset)
       [ $# -ge 3 ] || refuse unset
       for word in "$1" "$2" "$3"; do named "$word"; done
-      change attribute "$1" "$2" "$3"
+      change unset_attribute "$1" "$2" "$3"
       shift 3
       ;;
     forget)
