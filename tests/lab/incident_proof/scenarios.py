@@ -7,8 +7,10 @@ from . import lab
 from .downtime import node_of, runs_on
 
 Step = tuple[str, ...] | Callable[[], None]
+# Without the delay, a move can fall between two samples of the meter.
 DB = b"""<resources><primitive id="db" class="ocf" provider="lab" type="Faulty">
-<operations><op id="db-monitor-3s" name="monitor" interval="3s" timeout="20s"/></operations></primitive></resources>"""
+<operations><op id="db-monitor-3s" name="monitor" interval="3s" timeout="20s"/>
+<op id="db-start" name="start" interval="0" timeout="20s" start-delay="500ms"/></operations></primitive></resources>"""
 
 
 @dataclass(frozen=True)
