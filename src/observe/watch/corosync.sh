@@ -94,8 +94,28 @@ quorum() {
   give
   quorum_at=$((now + seldom))
 }
+# Adds to link_keys the statistics that hatui reads of each link to a peer. It finds none in the format of older versions.
+name_link_keys() {
+  [[ ${last[links]} != *'transport udp'* ]] || return 0
+  IFS=$nl
+  for line in ${last[links]}; do
+    case $line in
+      'LINK ID '[0-7]*) link=${line:8:1} ;;
+      *nodeid:*localhost) ;;
+      *nodeid:*)
+        for name in connected down_count latency_ave latency_max latency_samples mtu; do
+          link_keys+=" stats.knet.node${line//[!0-9]}.link$link.$name"
+        done ;;
+    esac
+  done
+  unset IFS
+}
 latency() {
-  run_root latency corosync-cmapctl -m stats stats.knet.
+  # Corosync has about ten times as many keys. The rules of sudo allow only the query for all, and a watcher's links can be old.
+  link_keys=
+  [ "$asked $sudo" != 'once -' ] || name_link_keys
+  [ -z "$link_keys" ] || run latency corosync-cmapctl -m stats -g $link_keys
+  [ -n "$link_keys" ] && [[ $rc$err = 0 || $rc = 124 ]] || run_root latency corosync-cmapctl -m stats stats.knet.
   # Without knet there are no such keys: the tool prints nothing, and exits with 1.
   [ "$rc$out$err" != 1 ] || rc=0
   few=

@@ -29,6 +29,22 @@ fn each_tool_runs_once_and_again_only_on_request() {
 }
 
 #[test]
+fn latencies_are_asked_by_name_and_all_are_read_if_that_fails() {
+    under_each_shell(|node| {
+        node.put(
+            "corosync-cfgtool.-s.out",
+            "Local node ID 1\nLINK ID 1 udp\n\t\tnodeid:   1:\tlocalhost\n\t\tnodeid:   12:\tconnected\n",
+        );
+        let names = ["connected", "down_count", "latency_ave", "latency_max", "latency_samples", "mtu"];
+        let keys = names.map(|name| format!("stats.knet.node12.link1.{name}")).join("_");
+        node.put("corosync-cmapctl.rc", "1");
+        await_text(&node.watch("once"), "corosync", " clock s=");
+        assert_eq!(node.calls(&format!("corosync-cmapctl -m_stats_-g_{keys}")), 1);
+        assert_eq!(node.calls("corosync-cmapctl -m_stats_stats.knet."), 1);
+    });
+}
+
+#[test]
 fn hanging_tool_delays_no_other_feed_and_ends_with_the_input() {
     under_each_shell(|node| {
         node.put("crm_mon.hang", "");
