@@ -1,7 +1,7 @@
 //! The program that reads the records of a node, and its output. `collect.sh` describes the format.
 
 use hatui_parsers::cib::SECRET_WORDS;
-use hatui_parsers::history::{MESSAGE_PATTERN, secret_pattern};
+use hatui_parsers::history::{meaning, secret_pattern};
 use hatui_parsers::xml::MAX_DOCUMENT_BYTES;
 use jiff::tz::TimeZone;
 
@@ -19,7 +19,8 @@ pub(crate) fn argv(nonce: &str, sudo: bool, period: Period) -> Argv {
     let times = [period.first_record(), period.last_record()].map(|at| at.secs().to_string());
     let program =
         root_program("hatui-history", concat!(include_str!("../observe/prelude.sh"), include_str!("collect.sh")), sudo);
-    program.arg(nonce).args(times).arg(MESSAGE_PATTERN).arg(SECRET_WORDS.join("|")).arg(secret_pattern())
+    let filter = [meaning::phrases().join("\n"), meaning::programs().join("|")];
+    program.arg(nonce).args(times).args(filter).arg(SECRET_WORDS.join("|")).arg(secret_pattern())
 }
 
 /// Reads the output of one node as it arrives.

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Prints what a node has recorded: hatui-history NONCE SINCE UNTIL MESSAGES SECRETS WITHIN. Writes no files. Needs root.
-# SINCE and UNTIL are seconds since 1970. MESSAGES matches the wanted log lines, SECRETS the names of secrets,
-# WITHIN the start of a secret within a text.
+# Prints what a node has recorded: hatui-history NONCE SINCE UNTIL PHRASES PROGRAMS SECRETS WITHIN. Writes no files. Needs root.
+# SINCE and UNTIL are seconds since 1970. A wanted log line contains a line of PHRASES, and PROGRAMS matches its program.
+# SECRETS matches the names of secrets, WITHIN the start of a secret within a text.
 #   @hatui NONCE hello SECONDS ZONE    its clock, and its zone in the form of TZ
 #   @hatui NONCE node NAME
 #   @hatui NONCE cib NAME              a CIB. A line is `+TEXT`, or the number of an earlier such line, from 1
@@ -9,7 +9,7 @@
 #   @hatui NONCE fencings              the fence history
 #   @hatui NONCE gap TEXT
 #   @hatui NONCE bye
-nonce=$1 since=$2 until=$3 messages=$4 secrets=$5 within=$6
+nonce=$1 since=$2 until=$3 phrases=$4 programs=$5 secrets=$6 within=$7
 exec </dev/null
 renice 10 $$ >/dev/null 2>&1
 
@@ -67,11 +67,50 @@ say fencings
 timeout 15 stonith_admin --history '*' --verbose --output-as=xml 2>/dev/null | sed 's/ exit-reason="[^"]*"//'
 
 first_time() { grep -a -m 1 -oE '^([A-Z][a-z]{2} +[0-9]+ [0-9:.]+|[0-9-]+T[0-9:.+Z-]+)' | sed 's/$/ node log: begins/'; }
-# Lines with XML are changes of the CIB, with its secrets.
+# The lines that can have a meaning, each cut at its first secret.
 wanted() {
-  local result='Result of [^:]*: [^(]*'
-  grep -aE "$messages" | sed -E -e '/<[a-z_]+ |@value=/d; s/ \| .*//' \
-    -e :cut -e "s#($result\(.*)($within).*#\1****)#I" -e 't cut' -e "s#($result).*($within).*#\1(****)#I"
+  grep -aF -e "$phrases" | awk -v programs="$programs" -v secrets="$secrets" -v within="$within" '
+    # Cuts the line at the first secret after this many characters.
+    function cut_after(kept,    first) {
+      if (!match(tolower(substr($0, kept + 1)), within)) return
+      first = kept + RSTART
+      $0 = substr($0, 1, substr($0, first, 1) ~ /[ "(]/ ? first : first - 1) "****" ($0 ~ /\)$/ ? ")" : "")
+    }
+    # Whether the name-value pair is secret whose value follows the last match.
+    function has_secret_value() {
+      return tolower($0) ~ secret_pair || tolower(" " substr($0, RSTART + RLENGTH)) ~ within
+    }
+    # Of a flood, each minute has its first 50 lines, and then one line for each 100.
+    function is_surplus(    minute, shape) {
+      minute = substr($0, 1, index($0, ":") + 2)
+      if (minute != last_minute) split("", counts)
+      last_minute = minute
+      shape = $0
+      gsub(/[0-9]+|Retransmit List.*/, "", shape)
+      if (++counts[shape] <= 50) return 0
+      mark = " [100 such lines]"
+      return (counts[shape] - 50) % 100
+    }
+    BEGIN {
+      head = "^([A-Z][a-z][a-z] +[0-9]+ )?[^ ]+ (\\[[0-9]+\\] )?[^ ]* +(" programs "|[^ (]+\\([^ ]+\\))[ :[]"
+      secret_pair = "(setting|doing [a-z]+) ([^ =[]*(" secrets ")[^ =[]*|pin)[=[]"
+    }
+    $0 !~ head { next }
+    { sub(/ ?\| .*/, ""); mark = "" }
+    !/Result of |Requesting local |ransition|Setting |Actions: |\* |state is now|membership| fence|Operation |drbd.*->/ && is_surplus() { next }
+    # XML is a part of the CIB, with its secrets.
+    { sub(/(<[a-z_]+ [^>]*=|@value=|value=").*/, "****") }
+    # The first branches spare the names of nodes and resources, which can look like those of secrets: `on keystone: ok`.
+    {
+      if (match($0, /Result of [a-z_-]+ operation for [^ ]+ on [^ ]+|Operation [^:]* for [^ ]+@[^ ]+/)) cut_after(RSTART + RLENGTH - 1)
+      else if (match($0, /Setting [^ ]+\][^:]*: /)) {
+        if (has_secret_value()) $0 = substr($0, 1, RSTART + RLENGTH - 1) "**** -> ****"
+      } else if (match($0, / aborted by [^ ]+ doing [^=]*=/)) {
+        pair = substr($0, 1, RSTART + RLENGTH - 1)
+        if (has_secret_value()) $0 = pair "****" (match($0, /: [A-Za-z -]+ change$/) ? substr($0, RSTART) : "")
+      } else if (!/ aborted by operation |notice: ([A-Za-z]+:)?[ \t]*(Actions:|\*) |Initiating [a-z]+ operation |kernel: .*drbd/) cut_after(0)
+      print $0 mark
+    }'
 }
 journal() { journalctl -q --no-pager -o short-iso-precise "$@" 2>/dev/null; }
 unpacked() {
@@ -86,14 +125,20 @@ unpacked() {
 
 say 'log journal'
 journal --system | first_time
-journal --since "@$since" --until "@$until" -t kernel -t corosync -t pacemakerd -t pacemaker-controld -t pacemaker-fenced \
-  -t pacemaker-schedulerd | wanted
+IFS='|' read -ra identifiers <<<"$programs"
+journal --since "@$since" --until "@$until" "${identifiers[@]/#/SYSLOG_IDENTIFIER=}" | wanted
+# Resource agents have no fixed identifier, and the level of a line of Corosync is only in its priority.
+say 'log journal (warnings)'
+journal --since "@$since" --until "@$until" -p warning |
+  sed -nE '/^[^ ]+ [^ ]+ [^ ]+\)(\[|:)/p; s/^[^ ]+ [^ ]+ (corosync|booth)[^ ]*: /&warning: /p' | wanted
 if [ -z "$(journal -k -n 1)" ]; then
   say 'log dmesg'
   dmesg --time-format iso 2>/dev/null | sed -E 's/,/./; s/ / node kernel: /' | wanted
 fi
 named=$(sed -nE 's/^[[:space:]]*(logfile:|PCMK_logfile=)[[:space:]"]*(\/[^"[:space:]]*).*/\2/p' /etc/corosync/corosync.conf \
   /etc/default/pacemaker /etc/sysconfig/pacemaker 2>/dev/null)
+# Without a journal on disk, only this file has the last lines of SBD and systemd before a reboot.
+[ -d /var/log/journal ] || named+=$'\n/var/log/syslog'
 printf '%s\n' "$named" /var/log/{pacemaker/pacemaker.log,corosync/corosync.log,cluster/corosync.log,kern.log,messages} |
   sort -u | while read -r log; do
   [ -n "$log" ] || continue

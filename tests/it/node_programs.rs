@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use hatui::observe::{files_argv, logs_argv, node_program, power_command, read_cib, read_files};
 use hatui::wire::Argv;
 use hatui_parsers::cib::SECRET_WORDS;
-use hatui_parsers::history::{MESSAGE_PATTERN, secret_pattern};
+use hatui_parsers::history::{meaning, secret_pattern};
 
 const NONCE: &str = "0123456789abcdef";
 const STORED: &str = concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/observe/stored.sh"));
@@ -238,6 +238,12 @@ stub drbdsetup 'echo 0123456789ABCDEF:$3'"#;
     assert!(!output.contains("file resource=inline") && !output.contains("peer=client"), "{output}");
 }
 
+pub(crate) fn records_after(setup: &str) -> Option<String> {
+    let filter =
+        [meaning::phrases().join("\n"), meaning::programs().join("|"), SECRET_WORDS.join("|"), secret_pattern()];
+    output_after(setup, &node_program("hatui-history", HISTORY).args([NONCE, "1000", "2000"]).args(filter))
+}
+
 #[test]
 fn records_are_those_of_the_period_without_secrets() {
     let setup = r#"
@@ -268,9 +274,7 @@ for reason in 'mkdir -p /srv/y failed' 'refused: token=hunter2 -phunter2' -phunt
 done >pacemaker.log
 for tool in cibadmin stonith_admin journalctl dmesg; do stub $tool 'exit 1'; done
 stub crm_node 'echo one'"#;
-    let program = node_program("hatui-history", HISTORY);
-    let argv = program.args([NONCE, "1000", "2000", MESSAGE_PATTERN, &SECRET_WORDS.join("|"), &secret_pattern()]);
-    let Some(output) = output_after(setup, &argv) else { return };
+    let Some(output) = records_after(setup) else { return };
     let output = output.replace(&format!("@hatui {NONCE} "), "");
     assert!(regex::Regex::new(r"^hello \d+\.\d+ \S+\nnode one\n").unwrap().is_match(&output), "{output}");
     let inputs: Vec<_> = output.lines().filter_map(|line| line.strip_prefix("cib pe-input-")).collect();

@@ -9,7 +9,11 @@ fuzz_target!(|bytes: &[u8]| {
         assert!(!error.to_string().contains("<nvpair"));
     }
     let _ = fencings(bytes);
+    for line in String::from_utf8_lossy(bytes).lines().filter_map(hatui_parsers::history::log_line) {
+        let _ = message(&line.entry());
+    }
     for entry in hatui_parsers::log::file(&String::from_utf8_lossy(bytes)) {
         let _ = message(&entry);
+        let _ = hatui_parsers::history::meaning::meaning(&entry);
     }
 });

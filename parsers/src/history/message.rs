@@ -1,12 +1,14 @@
-//! The messages of Pacemaker (from 1.1.15), Corosync and DRBD that tell what happened.
+//! The released form of [`meaning`], which cannot gain a variant. hatui does not use it.
 
+use super::meaning::{Meaning, meaning};
 use crate::drbd_log::{DrbdLine, drbd_line};
 use crate::log::Entry;
 
 /// An extended regular expression that matches each line in which [`message`] finds something.
 pub const MESSAGE_PATTERN: &str = "Result of [a-z_]+ operation|Requesting local execution|state is now|Quorum lost|\
     Shutting down Pacemaker|Starting Pacemaker [0-9]|will be fenced|wants to fence|Operation '[a-z]+' |saving inputs in|\
-    A processor failed|A new membership|conn[(] Connected|Resync done|Split-Brain detected|Local IO failed";
+    A processor failed|A new membership|conn[(] Connected|Resync done|Split-Brain detected|Local IO failed|\
+    Operation [a-z]+ of |assumed complete|is now (lost|member)|Calculated Transition|PEngine Input stored|Stable membership";
 
 /// The meaning of a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,83 +54,35 @@ pub enum Message<'a> {
 
 /// The meaning of a log entry; `None`: it tells nothing of this kind.
 pub fn message<'a>(entry: &Entry<'a>) -> Option<Message<'a>> {
-    let text = entry.text.split(" | ").next()?.trim_end();
-    match entry.program {
-        "pacemaker-controld" | "crmd" => controller(text),
-        "pacemaker-fenced" | "stonith-ng" => fencer(text),
-        "pacemaker-schedulerd" | "pengine" => scheduler(text),
-        "pacemakerd" if text == "Shutting down Pacemaker" => Some(Message::Shutdown),
-        "pacemakerd" => {
-            text.strip_prefix("Starting Pacemaker ")?.starts_with(char::is_numeric).then_some(Message::Start)
+    if entry.program == "kernel" {
+        return kernel(entry.text);
+    }
+    Some(match meaning(entry)? {
+        Meaning::Requested { task, resource, node } => Message::Requested { task, resource, node },
+        Meaning::Result { task, resource, node, result } => Message::Result { task, resource, node, result },
+        Meaning::Lost(node) => Message::Lost(node),
+        Meaning::Member(node) => Message::Member(node),
+        Meaning::QuorumLost => Message::QuorumLost,
+        Meaning::Shutdown => Message::Shutdown,
+        Meaning::Start => Message::Start,
+        Meaning::WillBeFenced { target, reason } => Message::WillBeFenced { target, reason },
+        Meaning::FenceAsked { target, client } => Message::FenceAsked { target, client },
+        Meaning::FenceAgent { target, device, failure } => {
+            Message::FenceAgent { target, device, is_done: failure.is_none() }
         }
-        "corosync" => corosync(text),
-        "kernel" => kernel(text),
-        _ => None,
-    }
-}
-
-/// The word after a mark, without quotes and punctuation.
-fn after<'a>(text: &'a str, mark: &str) -> Option<&'a str> {
-    Some(text.split_once(mark)?.1.split(' ').next()?.trim_matches(['\'', ':', '(', ')', ',']))
-}
-
-fn controller(text: &str) -> Option<Message<'_>> {
-    if text == "Quorum lost" {
-        return Some(Message::QuorumLost);
-    }
-    if let Some((node, state)) = text.strip_prefix("Node ").and_then(|rest| rest.split_once(" state is now ")) {
-        return match state {
-            "lost" => Some(Message::Lost(node)),
-            "member" => Some(Message::Member(node)),
-            _ => None,
-        };
-    }
-    let (resource, node) = (after(text, " operation for ")?, after(text, " on ")?);
-    if let Some(task) = after(text, "Requesting local execution of ") {
-        return Some(Message::Requested { task, resource, node });
-    }
-    let result = text.split_once(": ")?.1;
-    // Up to 2.0.0: `7 (not running)`.
-    let numbered = result.split_once(" (").filter(|(rc, _)| rc.parse::<u8>().is_ok());
-    let result = numbered.map_or(result, |(_, words)| words.trim_end_matches(')'));
-    Some(Message::Result { task: after(text, "Result of ")?, resource, node, result })
-}
-
-fn fencer(text: &str) -> Option<Message<'_>> {
-    if let Some(action) = after(text, " wants to fence ") {
-        return (action != "on")
-            .then_some(Message::FenceAsked { target: after(text, ") ")?, client: after(text, "Client ")? });
-    }
-    after(text, "Operation ").filter(|action| matches!(*action, "reboot" | "off"))?;
-    let target = after(text, " targeting ").or_else(|| after(text, " for host "))?;
-    if let Some(device) = after(text, " using ").or_else(|| after(text, " with device ")) {
-        let rc = after(text, " returned ").or_else(|| after(text, " returned: "));
-        return Some(Message::FenceAgent { target, device, is_done: rc == Some("0") });
-    }
-    let (request, result) = text.split_once(": ")?;
-    let delegate = after(request, " by ").or_else(|| after(request, " on ")).filter(|node| !node.starts_with('<'));
-    Some(Message::Fenced { target, delegate, client: after(request, " for ")?, is_done: result.starts_with("OK") })
-}
-
-fn scheduler(text: &str) -> Option<Message<'_>> {
-    if let Some(path) = after(text, "saving inputs in ") {
-        return path.rsplit('/').next().map(Message::Saved);
-    }
-    let (subject, reason) = text.split_once(" will be fenced")?;
-    Some(Message::WillBeFenced { target: subject.rsplit(' ').next()?, reason: reason.trim_start_matches([':', ' ']) })
-}
-
-fn corosync(text: &str) -> Option<Message<'_>> {
-    if text.contains("A processor failed") {
-        let timeout_ms = after(text, "token timed out ").and_then(|word| word.strip_suffix("ms")?.parse().ok());
-        return Some(Message::TokenLost { timeout_ms });
-    }
-    after(text, "A new membership ").map(Message::Membership)
+        Meaning::Fenced { target, delegate, client, failure } => {
+            Message::Fenced { target, delegate, client, is_done: failure.is_none() }
+        }
+        Meaning::Saved { file, .. } => Message::Saved(file),
+        Meaning::TokenLost { timeout_ms } => Message::TokenLost { timeout_ms },
+        Meaning::Membership { id, .. } => Message::Membership(id),
+        _ => return None,
+    })
 }
 
 fn kernel(text: &str) -> Option<Message<'_>> {
     let line = drbd_line(text)?;
-    let DrbdLine { name, rest } = line;
+    let DrbdLine { name, rest, .. } = line;
     let next_state = line.change("conn").filter(|change| change.from == "Connected").map(|change| change.to);
     if matches!(next_state, Some("NetworkFailure" | "BrokenPipe" | "Timeout" | "ProtocolError")) {
         Some(Message::ReplicationLost(name))

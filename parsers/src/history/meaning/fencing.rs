@@ -1,0 +1,58 @@
+//! The messages of the fencer and of SBD.
+
+use super::Meaning;
+use super::TroubleTopic::{Disk, Watchdog};
+use super::wording::{Parts, Wording, means, notable, resets, routine, trouble};
+
+pub(super) const FENCER: &[Wording] = &[
+    means("Client % wants to fence (%) %", |[client, action, target, ..]| {
+        takes_node_down(action).then_some(Meaning::FenceAsked { target: target.trim_matches('\''), client })
+    }),
+    notable("Operation ~: Result arrived too late"),
+    means("Operation '%' ~targeting % using % ~", agent_ended),
+    // Up to 2.0.5.
+    means("Operation '%' ~for host '%' with device '%' ~", agent_ended),
+    means("Operation '%' targeting % ~for ~: ~", fencing_ended),
+    // Early versions of 2.0, and those of 1.1 from the same time.
+    means("Operation % of % ~for ~: ~", fencing_ended),
+    means("Self-fencing (%) by % for ~ assumed complete", |[_, target, ..]| {
+        Some(Meaning::FenceAgent { target, device: "watchdog", failure: None })
+    }),
+    notable("Couldn't find anyone to fence "),
+    notable("Peer's ~ timed out"),
+];
+
+pub(super) const SBD: &[Wording] = &[
+    resets("~Received command reset from "),
+    resets("~Received command off from "),
+    resets("~Received command crashdump from "),
+    resets("~Rebooting system: "),
+    routine("% requested a "),
+    // The first node of two waits for the other at each start.
+    routine("~Connected to corosync but requires both nodes present"),
+    trouble(Watchdog, "~Latency: No liveness for "),
+    trouble(Watchdog, "~Servant % is outdated"),
+    trouble(Disk, "~Majority of devices lost"),
+];
+
+/// Unfencing and the monitors of devices have the same messages.
+fn takes_node_down(action: &str) -> bool {
+    matches!(action, "reboot" | "off" | "poweroff")
+}
+
+/// The result is `returned 0`, `returned (merged): -201 (Generic Pacemaker error)` or `could not be executed: …`.
+fn agent_ended([action, _, target, device, result]: Parts<'_>) -> Option<Meaning<'_>> {
+    let status = result.strip_prefix("returned").and_then(|rest| rest.split(' ').find_map(|word| word.parse().ok()));
+    let failure = (status != Some(0_i32)).then_some(result);
+    takes_node_down(action).then_some(Meaning::FenceAgent { target, device, failure })
+}
+
+/// The delegate is `by NODE `, `on NODE ` or missing. For `stonith_admin --confirm` it is "a human".
+fn fencing_ended([action, target, delegate, client, result]: Parts<'_>) -> Option<Meaning<'_>> {
+    let delegate = delegate.trim_end().split_once(' ').map(|(_, node)| node);
+    let delegate = delegate.filter(|node| *node == "a human" || !node.contains(['<', ' ']));
+    // Early versions of 1.1 print `NODE[ID]`, and no program.
+    let client = if client.ends_with(']') { "stonith-ng" } else { client.split(' ').next()? };
+    let failure = (!result.starts_with("OK")).then_some(result);
+    takes_node_down(action).then_some(Meaning::Fenced { target, delegate, client, failure })
+}
