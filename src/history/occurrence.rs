@@ -3,6 +3,10 @@
 use core::fmt;
 use core::time::Duration;
 
+pub(super) use hatui_parsers::history::meaning::{AbortTrigger, PlannedVerb};
+
+use super::changes::InputChange;
+use super::replication::DrbdRecord;
 use crate::model::{NodeName, Text};
 use crate::observe::cleaned_text;
 use crate::wire::Stamp;
@@ -28,13 +32,13 @@ pub(super) struct Occurrence {
 pub(super) enum OccurrenceKind {
     Operation(AgentCall),
     Node(NodeName, NodeNews),
-    Drbd(Text, DrbdNews),
+    Drbd(Box<DrbdRecord>),
+    Scheduling(SchedulingNews),
+    /// The attribute manager has changed a value. Fail counts and `shutdown` are left out.
+    AttributeSet(Box<AttributeWrite>),
     /// Corosync has waited this long for the token.
     TokenLost(Option<Duration>),
-    /// A change of the configuration, in words.
-    Configured(Text),
-    /// A change of a transient attribute, in words.
-    Attribute(Text),
+    Changed(InputChange),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,8 +48,27 @@ pub(super) enum NodeNews {
     Apart,
     Joined,
     QuorumLost,
+    QuorumGained,
+    /// Pacemaker was asked to stop, as the node or a peer tells. Not the shutdown that follows a fatal failure.
     Shutdown,
+    /// It has left Corosync's membership without any sign of a failure. Comes just before `Lost`.
+    LeftCleanly,
     Started,
+    /// Its kernel has started.
+    Booted,
+    /// Someone has asked the operating system to reboot or to power off.
+    RebootAsked {
+        detail: Text,
+    },
+    /// A daemon of the cluster has ended without a request.
+    DaemonFailed {
+        daemon: Text,
+        reason: Text,
+    },
+    /// SBD or Pacemaker resets the node on which it runs.
+    ResetsItself {
+        reason: Text,
+    },
     WillBeFenced {
         reason: Text,
     },
@@ -63,12 +86,63 @@ pub(super) enum NodeNews {
     },
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum DrbdNews {
-    Disconnected,
-    SplitBrain,
-    DiskFailed,
-    Resynced,
+/// Why the scheduler ran, and what it decided. The DC logs a trigger, then the findings and the plan, then `Saved`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum SchedulingNews {
+    /// The controller wants a new transition. `change` is `ID doing create NAME=VALUE` or `deletion of ELEMENT`.
+    Aborted {
+        trigger: AbortTrigger,
+        reason: Text,
+        change: Option<Text>,
+    },
+    /// The recheck timer has woken the scheduler, so nothing but the time has changed.
+    RecheckTimer,
+    FailureExpired {
+        resource: Text,
+        node: NodeName,
+    },
+    /// A cleanup or a refresh has erased the history of a resource.
+    FailureCleared {
+        resource: Text,
+        node: NodeName,
+    },
+    /// The fail count has reached `migration-threshold`. Reported once, although each later run logs it again.
+    ThresholdReached {
+        resource: Text,
+        node: NodeName,
+    },
+    ActiveTwice {
+        resource: Text,
+    },
+    Planned(Box<PlannedAction>),
+    Saved {
+        transition: Option<u32>,
+        file: Text,
+    },
+}
+
+/// `* Move web ( a -> b ) due to node availability`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct PlannedAction {
+    pub(super) verb: PlannedVerb,
+    pub(super) resource: Text,
+    /// Where the resource runs; `None` for a start.
+    pub(super) from: Option<NodeName>,
+    /// Where it is to run; `None` for a stop.
+    pub(super) to: Option<NodeName>,
+    /// The text after "due to".
+    pub(super) reason: Option<Text>,
+    pub(super) is_blocked: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct AttributeWrite {
+    pub(super) node: NodeName,
+    pub(super) name: Text,
+    /// `None`: it was not set.
+    pub(super) from: Option<Text>,
+    /// `None`: it is deleted.
+    pub(super) to: Option<Text>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

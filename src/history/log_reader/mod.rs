@@ -1,0 +1,172 @@
+//! The lines of one log as occurrences and warnings.
+//!
+//! Many lines mean something only together with their neighbours: Pacemaker logs the same "Shutting down" after a
+//! request and after a fatal failure, and the same "lost" for a crash and for a clean stop.
+
+mod daemons;
+mod delegated;
+mod membership;
+mod operations;
+mod scheduling;
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use hatui_parsers::history::meaning::{LogWarning, Meaning, TroubleTopic, WarningKind};
+
+use super::clocks::DatedLogs;
+use super::logs::DatedLine;
+use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, RecordName, end_of_second};
+use super::replication::DrbdRecord;
+use super::warnings::LoggedWarning;
+use crate::model::NodeName;
+use crate::wire::Stamp;
+
+/// The most lines that are searched on each side of a line. An archive could have a million in one second.
+const MOST_NEIGHBOURS: usize = 300;
+
+/// Drivers report their links as down while a node boots.
+const LINKS_COME_UP: Duration = Duration::from_secs(30);
+
+#[derive(Default)]
+pub(super) struct LogContent {
+    pub(super) occurrences: Vec<Occurrence>,
+    pub(super) warnings: Vec<LoggedWarning>,
+}
+
+/// What all records together have. A log stands in with its vaguer lines only for what they lack.
+#[derive(Default)]
+pub(super) struct OtherRecords {
+    has_inputs: bool,
+    has_named_members: bool,
+    nodes_with_results: BTreeSet<String>,
+}
+
+impl OtherRecords {
+    pub(super) fn of(dated: &DatedLogs<'_>, has_inputs: bool) -> Self {
+        let mut others = Self { has_inputs, ..Self::default() };
+        for line in dated.logs.iter().flat_map(|log| &log.lines).filter_map(|line| line.message) {
+            match line {
+                Meaning::Lost(_) | Meaning::Member(_) | Meaning::WillBeFenced { .. } | Meaning::Fenced { .. } => {
+                    others.has_named_members = true;
+                }
+                Meaning::Result { node, .. } => {
+                    others.nodes_with_results.insert(node.to_owned());
+                }
+                _ => {}
+            }
+        }
+        others
+    }
+}
+
+struct LogReader<'a> {
+    lines: &'a [DatedLine<'a, Stamp>],
+    source: &'a RecordName,
+    others: &'a OtherRecords,
+    has_fractions: bool,
+    /// The position and the time of the current line.
+    position: usize,
+    at: Stamp,
+    /// When each running operation began, by task, resource and node.
+    requests: BTreeMap<[&'a str; 3], Stamp>,
+    daemons: daemons::DaemonTimes,
+    peers: membership::LoggedPeers<'a>,
+    delegated: delegated::DelegatedCalls<'a>,
+    findings: scheduling::SchedulerFindings<'a>,
+    content: LogContent,
+}
+
+pub(super) fn read(lines: &[DatedLine<'_, Stamp>], source: &RecordName, others: &OtherRecords) -> LogContent {
+    let mut reader = LogReader {
+        lines,
+        source,
+        others,
+        has_fractions: lines.iter().any(|line| line.at.micros() % 1_000_000 != 0),
+        position: 0,
+        at: Stamp::from_secs(0),
+        requests: BTreeMap::new(),
+        daemons: daemons::DaemonTimes::default(),
+        peers: membership::LoggedPeers::default(),
+        delegated: delegated::DelegatedCalls::default(),
+        findings: scheduling::SchedulerFindings::default(),
+        content: LogContent::default(),
+    };
+    for (position, line) in lines.iter().enumerate() {
+        let Some(meaning) = line.message else { continue };
+        reader.position = position;
+        reader.at = line.at;
+        reader.read_line(meaning);
+    }
+    reader.content
+}
+
+impl<'a> LogReader<'a> {
+    fn read_line(&mut self, meaning: Meaning<'a>) {
+        match meaning {
+            Meaning::Drbd(line) => self.add(OccurrenceKind::Drbd(Box::new(DrbdRecord::of(line)))),
+            Meaning::Warning(LogWarning {
+                program: "kernel",
+                kind: WarningKind::Trouble(TroubleTopic::Network),
+                ..
+            }) if self.is_within(LINKS_COME_UP, self.daemons.booted) => {}
+            Meaning::Warning(warning) => self.add_warning(warning),
+            _ => {
+                self.read_operation(meaning);
+                self.read_delegated(meaning);
+                self.read_membership(meaning);
+                self.read_daemon(meaning);
+                self.read_scheduling(meaning);
+            }
+        }
+    }
+
+    fn own_node(&self) -> &'a str {
+        self.source.node.as_str()
+    }
+
+    /// When the current line was written at the latest.
+    fn latest(&self) -> Stamp {
+        if self.has_fractions { self.at } else { end_of_second(self.at) }
+    }
+
+    fn is_within(&self, span: Duration, earlier: Option<Stamp>) -> bool {
+        earlier.is_some_and(|earlier| self.at.since(earlier) <= span)
+    }
+
+    /// The lines of `span` before the current one, the nearest first.
+    fn before(&self, span: Duration) -> impl Iterator<Item = Meaning<'a>> {
+        let lines = self.lines[..self.position].iter().rev().take(MOST_NEIGHBOURS);
+        lines.take_while(move |line| self.at.since(line.at) <= span).filter_map(|line| line.message)
+    }
+
+    fn after(&self, span: Duration) -> impl Iterator<Item = Meaning<'a>> {
+        let lines = self.lines[self.position..].iter().skip(1).take(MOST_NEIGHBOURS);
+        lines.take_while(move |line| line.at.since(self.at) <= span).filter_map(|line| line.message)
+    }
+
+    fn around(&self, span: Duration) -> impl Iterator<Item = Meaning<'a>> {
+        self.before(span).chain(self.after(span))
+    }
+
+    fn add(&mut self, what: OccurrenceKind) {
+        self.add_since(Some(self.at), what);
+    }
+
+    fn add_since(&mut self, earliest: Option<Stamp>, what: OccurrenceKind) {
+        self.content.occurrences.push(Occurrence { at: self.latest(), earliest, what, source: self.source.clone() });
+    }
+
+    fn add_news(&mut self, node: &str, news: NodeNews) {
+        self.add(OccurrenceKind::Node(NodeName::new(node), news));
+    }
+
+    fn add_warning(&mut self, warning: LogWarning<'_>) {
+        self.content.warnings.push(LoggedWarning::new(self.latest(), warning, self.source.clone()));
+    }
+
+    /// Keeps the part of an understood line for which a story has no place.
+    fn add_remark(&mut self, program: &str, kind: WarningKind, text: &str) {
+        self.add_warning(LogWarning { program, is_error: false, kind, text, count: 1 });
+    }
+}

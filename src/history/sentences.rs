@@ -1,0 +1,139 @@
+//! The sentence of each occurrence.
+
+use super::occurrence::{
+    AgentCall, AttributeWrite, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, PlannedAction, PlannedVerb,
+    SchedulingNews, is_daemon,
+};
+use super::story::Sentence;
+use crate::model::{NodeName, Text};
+
+impl Occurrence {
+    pub(super) fn sentence(&self) -> Sentence {
+        let reporter = &self.source.node;
+        self.saying(match &self.what {
+            OccurrenceKind::Operation(call) => call_text(call),
+            OccurrenceKind::Node(node, news) => node_text(node, news, reporter),
+            OccurrenceKind::Drbd(record) => record.text(reporter),
+            OccurrenceKind::Scheduling(news) => scheduling_text(news),
+            OccurrenceKind::AttributeSet(write) => attribute_text(write),
+            OccurrenceKind::TokenLost(_) => format!("Corosync on {reporter} noticed that a node does not answer"),
+            OccurrenceKind::Changed(change) => change.text.to_string(),
+        })
+    }
+
+    pub(super) fn saying(&self, text: String) -> Sentence {
+        Sentence { at: self.at, text: Text::from(text), source: self.source.clone() }
+    }
+}
+
+fn call_text(AgentCall { resource, node, task, result }: &AgentCall) -> String {
+    let verb = match (task, result) {
+        (CallTask::Probe, CallResult::NotRunning) => "was found stopped",
+        (_, CallResult::NotRunning) => {
+            return format!("the {} of {resource} failed on {node}: not running", task.word());
+        }
+        (_, CallResult::Failed(why)) => return format!("the {} of {resource} failed on {node}: {why}", task.word()),
+        (CallTask::Probe | CallTask::Monitor, _) => "was found running",
+        (CallTask::Migrate, _) => "arrived by live migration",
+        (CallTask::Demote, _) => "was demoted",
+        (CallTask::Stop, _) => "stopped",
+        (CallTask::Start, _) => "started",
+        (CallTask::Promote, _) => "was promoted",
+    };
+    format!("{resource} {verb} on {node}")
+}
+
+fn node_text(node: &NodeName, news: &NodeNews, reporter: &NodeName) -> String {
+    match news {
+        NodeNews::Lost => format!("{node} left the cluster"),
+        NodeNews::Apart => format!("{reporter} was running, and lost contact with {node}"),
+        NodeNews::Joined => format!("{node} joined the cluster"),
+        NodeNews::QuorumLost => format!("{node} lost quorum"),
+        NodeNews::Shutdown => format!("Pacemaker on {node} was asked to stop"),
+        NodeNews::Started => format!("Pacemaker started on {node}"),
+        NodeNews::QuorumGained => format!("{node} has quorum"),
+        NodeNews::LeftCleanly => format!("{node} left Corosync without a sign of a failure"),
+        NodeNews::Booted => format!("{node} booted"),
+        NodeNews::RebootAsked { detail } => {
+            let action = if detail.to_lowercase().contains("reboot") { "reboot" } else { "shut down" };
+            format!("{node} was asked to {action}: {detail}")
+        }
+        NodeNews::DaemonFailed { daemon, reason } => format!("{daemon} ended on {node}: {reason}"),
+        NodeNews::ResetsItself { reason } => format!("{node} reset itself ({reason})"),
+        NodeNews::WillBeFenced { reason } => format!("{reporter} decided to fence {node}: {reason}"),
+        NodeNews::FenceAsked { program } => format!("{program} on {reporter} asked to fence {node}"),
+        NodeNews::FenceAgent { device, is_done: true } => {
+            format!("{reporter} used the fence device {device} on {node}")
+        }
+        NodeNews::FenceAgent { device, .. } => format!("the fence device {device} failed on {reporter}"),
+        NodeNews::Fenced { is_done: false, .. } => format!("the fencing of {node} failed"),
+        NodeNews::Fenced { by, program, .. } => {
+            let client = if is_daemon(program) { String::new() } else { format!(" for {program}") };
+            match by.as_ref().map(NodeName::as_str) {
+                // Pacemaker names the delegate of `stonith_admin --confirm` "a human".
+                Some("a human") => format!("an operator confirmed that {node} is off"),
+                Some(by) => format!("{by} fenced {node}{client}"),
+                None => format!("{node} was fenced{client}"),
+            }
+        }
+    }
+}
+
+fn scheduling_text(news: &SchedulingNews) -> String {
+    match news {
+        SchedulingNews::Aborted { reason, change: Some(change), .. } => {
+            format!("{}: {}", reason.to_lowercase(), change_text(change))
+        }
+        SchedulingNews::Aborted { reason, .. } => format!("the transition was aborted: {reason}"),
+        SchedulingNews::RecheckTimer => "the recheck timer started the scheduler".to_owned(),
+        SchedulingNews::FailureExpired { resource, node } => {
+            format!("the failure of {resource} on {node} expired (failure-timeout)")
+        }
+        SchedulingNews::FailureCleared { resource, node } => format!("{resource} was cleaned up on {node}"),
+        SchedulingNews::ThresholdReached { resource, node } => {
+            format!("{resource} reached its migration-threshold on {node}")
+        }
+        SchedulingNews::ActiveTwice { resource } => format!("{resource} was active on more than one node"),
+        SchedulingNews::Planned(action) => plan_text(action),
+        SchedulingNews::Saved { transition: Some(number), file } => {
+            format!("the scheduler calculated transition {number} from {file}")
+        }
+        SchedulingNews::Saved { file, .. } => format!("the scheduler calculated a transition from {file}"),
+    }
+}
+
+/// `ID doing modify NAME=VALUE` becomes `NAME=VALUE (ID)`.
+fn change_text(change: &str) -> String {
+    let pair = change.split_once(" doing ").and_then(|(id, rest)| Some(format!("{} ({id})", rest.split_once(' ')?.1)));
+    pair.unwrap_or_else(|| change.to_owned())
+}
+
+fn plan_text(action: &PlannedAction) -> String {
+    let verb = match action.verb {
+        PlannedVerb::Start => "start",
+        PlannedVerb::Stop => "stop",
+        PlannedVerb::Move => "move",
+        PlannedVerb::Migrate => "migrate",
+        PlannedVerb::Recover => "recover",
+        PlannedVerb::Restart => "restart",
+        PlannedVerb::Reload => "reload",
+        PlannedVerb::Promote => "promote",
+        PlannedVerb::Demote => "demote",
+    };
+    let place = match (&action.from, &action.to) {
+        (Some(from), Some(to)) if from != to => format!(" from {from} to {to}"),
+        (Some(node), _) | (_, Some(node)) => format!(" on {node}"),
+        (None, None) => String::new(),
+    };
+    let decision = if action.is_blocked { "could not" } else { "decided to" };
+    let reason = action.reason.as_ref().map(|reason| format!(", due to {reason}")).unwrap_or_default();
+    format!("the scheduler {decision} {verb} {}{place}{reason}", action.resource)
+}
+
+fn attribute_text(AttributeWrite { node, name, from, to }: &AttributeWrite) -> String {
+    match (from, to) {
+        (Some(from), Some(to)) => format!("the attribute {name} of {node} changed from {from} to {to}"),
+        (None, Some(to)) => format!("the attribute {name} of {node} was set to {to}"),
+        (_, None) => format!("the attribute {name} of {node} was deleted"),
+    }
+}

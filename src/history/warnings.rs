@@ -1,0 +1,294 @@
+//! The warnings and errors that are no step of a story: each with its incident or by itself, folded and counted.
+
+use core::cmp::Reverse;
+use core::fmt::Write as _;
+use core::ops::RangeInclusive;
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use hatui_parsers::history::meaning::{LogWarning, TroubleTopic, WarningKind};
+
+use super::occurrence::RecordName;
+use super::story::{Incident, IncidentKind, Sentence};
+use crate::model::{NodeName, Text};
+use crate::observe::cleaned_text;
+use crate::wire::Stamp;
+
+/// A warning belongs to an incident if it is this near to a line of the story.
+const NEAR: Duration = Duration::from_mins(1);
+
+/// How long before an incident a trouble of a node belongs to it.
+const LEAD_UP: Duration = Duration::from_mins(10);
+
+/// The most troubles that open a story.
+const MOST_TROUBLES: usize = 4;
+
+/// The most different messages in one list. The others are only counted.
+const MOST_MESSAGES: usize = 200;
+
+/// The most characters of a message that are searched for secrets, and that are shown.
+const MOST_READ: usize = 1000;
+const MOST_SHOWN: usize = 240;
+
+/// One line. It has no `Debug`, because the search for secrets is too slow to run before the lines are folded.
+pub(super) struct LoggedWarning {
+    pub(super) at: Stamp,
+    source: RecordName,
+    program: Text,
+    level: WarningLevel,
+    kind: WarningKind,
+    text: String,
+    count: usize,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum WarningLevel {
+    Warning,
+    Error,
+}
+
+/// The lines of one program that differ only in their numbers.
+#[derive(Debug, Clone)]
+pub(crate) struct FoldedWarning {
+    pub(crate) first: Stamp,
+    pub(crate) last: Stamp,
+    pub(crate) count: usize,
+    pub(crate) nodes: Vec<NodeName>,
+    pub(crate) program: Text,
+    pub(crate) level: WarningLevel,
+    /// What a trouble below the cluster is about; `None`: any other warning.
+    pub(crate) topic: Option<&'static str>,
+    /// The first of the lines, without secrets, and its log.
+    pub(crate) text: Text,
+    pub(crate) source: RecordName,
+}
+
+impl LoggedWarning {
+    pub(super) fn new(at: Stamp, warning: LogWarning<'_>, source: RecordName) -> Self {
+        Self {
+            at,
+            source,
+            program: Text::new(warning.program),
+            level: if warning.is_error { WarningLevel::Error } else { WarningLevel::Warning },
+            kind: warning.kind,
+            text: first_characters(warning.text, MOST_READ).to_owned(),
+            count: warning.count as usize,
+        }
+    }
+
+    fn topic(&self) -> Option<&'static str> {
+        let WarningKind::Trouble(topic) = self.kind else { return None };
+        Some(match topic {
+            TroubleTopic::Memory => "memory",
+            TroubleTopic::Disk => "disk",
+            TroubleTopic::Network => "network",
+            TroubleTopic::Stall => "stall",
+            TroubleTopic::Load => "load",
+            TroubleTopic::Hardware => "hardware",
+            TroubleTopic::Crash => "crash",
+            TroubleTopic::Clock => "clock",
+            TroubleTopic::Watchdog => "watchdog",
+        })
+    }
+
+    fn shape(&self) -> String {
+        shape(&self.program, &self.text)
+    }
+
+    /// Pacemaker notes a high load on healthy nodes too, so that counts only before a fault.
+    fn is_load(&self) -> bool {
+        self.kind == WarningKind::Trouble(TroubleTopic::Load)
+    }
+
+    /// Whether it is a trouble that the node of a fault had before that fault.
+    fn precedes(&self, incident: &Incident) -> bool {
+        let node = &self.source.node;
+        let is_affected = match incident.cause.kind {
+            IncidentKind::AllNodesLost | IncidentKind::ClusterSplit => true,
+            IncidentKind::OperationFailed | IncidentKind::DiskFailed => {
+                incident.story.first().is_some_and(|first| first.source.node == *node)
+            }
+            IncidentKind::NodeLost | IncidentKind::DaemonFailed | IncidentKind::Fenced => {
+                incident.cause.subject.as_deref() == Some(node.as_str())
+            }
+            _ => false,
+        };
+        is_affected && self.topic().is_some() && self.at <= incident.began
+    }
+}
+
+impl FoldedWarning {
+    /// `corosync on a, b: network: link 0 is down (3 times)`.
+    pub(crate) fn line(&self) -> String {
+        let label = self.topic.unwrap_or(if self.level == WarningLevel::Error { "error" } else { "warning" });
+        let nodes = match self.nodes.len() {
+            ..=3 => self.nodes.iter().map(NodeName::as_str).collect::<Vec<_>>().join(", "),
+            count => format!("{count} nodes"),
+        };
+        let mut line = format!("{} on {nodes}: {label}: {}", self.program, self.text);
+        if self.count > 1 {
+            let _ = write!(line, " ({} times)", self.count);
+        }
+        line
+    }
+
+    fn of(lines: &[&LoggedWarning]) -> Option<Self> {
+        let first = lines.iter().min_by_key(|line| line.at)?;
+        let nodes: BTreeSet<_> = lines.iter().map(|line| &line.source.node).collect();
+        Some(Self {
+            first: first.at,
+            last: lines.iter().map(|line| line.at).max()?,
+            count: count_once(lines),
+            nodes: nodes.into_iter().cloned().collect(),
+            program: first.program.clone(),
+            level: lines.iter().map(|line| line.level).max()?,
+            topic: first.topic(),
+            text: public_message(&first.text),
+            source: first.source.clone(),
+        })
+    }
+}
+
+/// Gives each incident its warnings, and returns the other warnings of the period.
+pub(super) fn distribute(
+    warnings: &[LoggedWarning],
+    incidents: &mut [Incident],
+    period: &RangeInclusive<Stamp>,
+) -> Vec<FoldedWarning> {
+    let times = StoryTimes::of(incidents);
+    let mut lists = vec![Vec::new(); incidents.len()];
+    let mut others = Vec::new();
+    let mut explained = BTreeSet::new();
+    for warning in warnings {
+        match times.incident_of(warning, incidents) {
+            Some(_) if warning.kind == WarningKind::Echo => {
+                explained.insert(warning.shape());
+            }
+            owner if warning.is_load() && !owner.is_some_and(|position| warning.precedes(&incidents[position])) => {}
+            Some(position) => lists[position].push(warning),
+            None if period.contains(&Stamp::from_secs(warning.at.secs())) || period.contains(&warning.at) => {
+                others.push(warning);
+            }
+            None => {}
+        }
+    }
+    for (incident, list) in incidents.iter_mut().zip(lists) {
+        add_to_incident(incident, list);
+    }
+    // The scheduler logs a failure again in each run, until the cleanup.
+    others.retain(|warning| warning.kind != WarningKind::Echo || !explained.contains(&warning.shape()));
+    fold(others)
+}
+
+/// The positions of the incidents, by their times.
+struct StoryTimes {
+    beginnings: BTreeMap<Stamp, usize>,
+    sentences: BTreeMap<Stamp, usize>,
+}
+
+impl StoryTimes {
+    fn of(incidents: &[Incident]) -> Self {
+        let mut times = Self { beginnings: BTreeMap::new(), sentences: BTreeMap::new() };
+        for (position, incident) in incidents.iter().enumerate() {
+            times.beginnings.insert(incident.began, position);
+            times.sentences.extend(incident.story.iter().map(|sentence| (sentence.at, position)));
+        }
+        times
+    }
+
+    fn incident_of(&self, warning: &LoggedWarning, incidents: &[Incident]) -> Option<usize> {
+        let at = warning.at;
+        let earlier = self.sentences.range(at.before(NEAR)..=at).next_back();
+        let later = self.sentences.range(at..=at + NEAR).next();
+        let nearest = earlier.into_iter().chain(later).min_by_key(|(time, _)| time.micros().abs_diff(at.micros()));
+        let next = self.beginnings.range(at..=at + LEAD_UP).next();
+        let next = next.filter(|(_, position)| warning.precedes(&incidents[**position]));
+        nearest.or(next).map(|(_, position)| *position)
+    }
+}
+
+fn add_to_incident(incident: &mut Incident, mut warnings: Vec<&LoggedWarning>) {
+    let mut troubles =
+        fold(warnings.extract_if(.., |warning| warning.precedes(incident) && !warning.is_load()).collect());
+    incident.warnings = troubles.split_off(troubles.len().min(MOST_TROUBLES));
+    incident.warnings.extend(fold(warnings));
+    let sentences = troubles.into_iter().map(|trouble| Sentence {
+        at: trouble.first,
+        text: Text::from(trouble.line()),
+        source: trouble.source,
+    });
+    incident.story.splice(..0, sentences);
+    incident.story.sort_by_key(|sentence| sentence.at);
+}
+
+/// Troubles come first, then errors, then warnings, each in the order of time.
+fn fold(warnings: Vec<&LoggedWarning>) -> Vec<FoldedWarning> {
+    let mut by_shape = BTreeMap::<_, Vec<_>>::new();
+    for warning in warnings {
+        by_shape.entry(warning.shape()).or_default().push(warning);
+    }
+    let mut groups: Vec<_> = by_shape.into_values().collect();
+    groups.sort_by_cached_key(|lines| {
+        let gravity = lines.iter().map(|line| (line.topic().is_some(), line.level)).max();
+        (Reverse(gravity), lines.iter().map(|line| line.at).min())
+    });
+    let surplus = groups.split_off(groups.len().min(MOST_MESSAGES));
+    let rest = FoldedWarning::of(&surplus.concat()).map(|folded| FoldedWarning {
+        program: Text::new("logs"),
+        topic: None,
+        text: Text::from(format!("{} other messages; choose a shorter period to see them", surplus.len())),
+        ..folded
+    });
+    groups.iter().filter_map(|lines| FoldedWarning::of(lines)).chain(rest).collect()
+}
+
+/// A node writes a line to several logs. For each of its minutes, the log with the most lines counts.
+fn count_once(lines: &[&LoggedWarning]) -> usize {
+    let mut minutes = BTreeMap::<_, BTreeMap<&Text, usize>>::new();
+    for line in lines {
+        let logs = minutes.entry((&line.source.node, line.at.secs() / 60)).or_default();
+        *logs.entry(&line.source.file).or_default() += line.count;
+    }
+    minutes.values().filter_map(|logs| logs.values().max()).sum()
+}
+
+/// What is equal in the repetitions of a message: all but times, sizes, sequence numbers and process ids.
+pub(super) fn shape(program: &str, text: &str) -> String {
+    // The numbers of this list are hexadecimal, so they can look like names.
+    let text = text.split_inclusive("Retransmit List").next().unwrap_or_default();
+    let terms = text.split(|letter: char| !letter.is_alphanumeric() && !matches!(letter, '-' | '_'));
+    let mut shape = program.to_owned();
+    let mut previous = "";
+    for term in terms.filter(|term| !term.is_empty()) {
+        if !is_number(term) || matches!(previous, "host" | "link" | "node" | "ring" | "ringid") {
+            shape.extend([" ", term]);
+        }
+        previous = term;
+    }
+    shape
+}
+
+/// A number with or without a unit, or an id such as `1f3a9c2e`. A name such as `db1` is none.
+fn is_number(term: &str) -> bool {
+    let digits = term.trim_start_matches('-').trim_start_matches("0x");
+    let is_hex = digits.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
+    let unit = digits.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let has_value = unit.len() < digits.len();
+    (has_value && (is_hex || unit.len() <= 3)) || (is_hex && digits.len() >= 8) || term.starts_with("qb-")
+}
+
+fn first_characters(text: &str, most: usize) -> &str {
+    text.char_indices().nth(most).and_then(|(end, _)| text.get(..end)).unwrap_or(text)
+}
+
+/// A message of any wording, without secrets. Pacemaker quotes the CIB in errors, so the message ends where XML begins.
+pub(super) fn public_message(message: &str) -> Text {
+    let message = first_characters(message, MOST_READ);
+    let first_value = message.find("=\"").filter(|value| message.find('<').is_some_and(|tag| tag < *value));
+    let end = [first_value, message.find("value=\""), message.find("@value=")].into_iter().flatten().min();
+    let prose = end.and_then(|end| message.get(..end)).unwrap_or(message);
+    let cleaned = cleaned_text(&prose.split_whitespace().collect::<Vec<_>>().join(" "));
+    let shown = first_characters(&cleaned, MOST_SHOWN);
+    if end.is_some() || shown.len() < cleaned.len() { Text::from(format!("{shown}…")) } else { cleaned }
+}
