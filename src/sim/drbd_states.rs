@@ -106,6 +106,7 @@ impl World {
         if !self.disks[index].is_lenient() {
             self.settle_copies(index);
         }
+        self.write_drbd_log(index);
         self.wake_drbd_watchers(index);
         let Some(agent) = self.disks[index].agent.clone() else { return };
         for end in self.disks[index].ends() {

@@ -47,6 +47,11 @@ impl World {
         let targets: Vec<Ix> = unclean.filter(|target| !waiting(target) && !is_pending(target)).collect();
         for target in targets {
             let pid = 1099 + 13 * dc as u64 + 211 * self.machines[dc].boot;
+            if self.partitions.get(&id).is_some_and(|partition| !partition.members.contains(&target)) {
+                let reason = "peer is no longer part of the cluster";
+                let text = format!("warning: Cluster node {} will be fenced: {reason}", self.name(target));
+                self.write_line(dc, "pacemaker-schedulerd", text);
+            }
             self.begin_fencing(id, dc, target, ("reboot", format!("pacemaker-controld.{pid}")));
         }
     }
@@ -60,6 +65,9 @@ impl World {
         (action, client): (&'static str, String),
     ) -> u64 {
         let event = self.next_id();
+        let request =
+            format!("notice: Client {client} wants to fence ({action}) {} using any device", self.name(target));
+        self.write_line(origin, "pacemaker-fenced", request);
         let device = self.scenario.fence.iter().find(|device| device.target == self.name(target));
         let Some(partition) = self.partitions.get(&id) else { return event };
         let delegate = device.and_then(|device| {

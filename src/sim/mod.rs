@@ -11,6 +11,7 @@ mod config;
 mod data;
 mod drbd_agent;
 mod drbd_links;
+mod drbd_log;
 mod drbd_quorum;
 mod drbd_roles;
 mod drbd_states;

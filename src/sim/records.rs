@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::answers::logs::{self, SimLogLine};
 use super::answers::{ToolOutput, cib};
+use super::drbd_log::LoggedCopy;
 use super::status::Ix;
 use super::world::{SimNode, SimPartition, World};
 use super::{Scenario, Sim};
@@ -17,6 +18,10 @@ const MOST_INPUTS: usize = 1000;
 /// The longest time from a change to the next event, after which it is logged.
 const LOG_DELAY: Duration = Duration::from_secs(5);
 
+/// Why the web server crashes in the night.
+const OUT_OF_MEMORY: &str = "Out of memory: Killed process 2817 (nginx) total-vm:1893204kB, anon-rss:1642880kB, \
+    file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:3412kB oom_score_adj:0";
+
 #[derive(Debug, Default)]
 pub(super) struct SimRecords {
     logs: BTreeMap<Ix, BTreeSet<SimLogLine>>,
@@ -24,7 +29,8 @@ pub(super) struct SimRecords {
     /// The members that each node has last seen.
     members: BTreeMap<Ix, BTreeSet<Ix>>,
     leaving: BTreeSet<Ix>,
-    resyncing: BTreeSet<usize>,
+    /// By disk and end.
+    copies: BTreeMap<(usize, usize), LoggedCopy>,
 }
 
 #[derive(Debug, Clone)]
@@ -54,19 +60,56 @@ impl World {
         let Some((records, input)) = self.records.as_mut().zip(input) else { return };
         let version = |input: &SimInput| (input.id, input.partition.epoch, input.partition.updates);
         let last = records.inputs.last_key_value();
-        if last.is_none_or(|(_, last)| version(last) != version(&input)) {
-            records.inputs.insert(last.map_or(0, |(number, _)| number + 1), input);
+        if last.is_some_and(|(_, last)| version(last) == version(&input)) {
+            return;
         }
+        let number = last.map_or(0, |(number, _)| number + 1);
+        let dc = input.partition.dc;
+        records.inputs.insert(number, input);
         if records.inputs.len() > MOST_INPUTS {
             records.inputs.pop_first();
+        }
+        if let Some(dc) = dc {
+            let path = format!("/var/lib/pacemaker/pengine/{}", input_name(number));
+            let text = format!("notice: Calculated transition {number}, saving inputs in {path}");
+            self.write_line(dc, "pacemaker-schedulerd", text);
+        }
+    }
+
+    /// Appends a line to the journal of a node, after the other lines of this moment.
+    pub(super) fn write_line(&mut self, node: Ix, program: &'static str, text: String) {
+        let Some(log) = self.records.as_mut().and_then(|records| records.logs.get_mut(&node)) else { return };
+        let at = log.last().map_or(self.now, |last| self.now.max(last.at + Duration::from_micros(1)));
+        log.insert(SimLogLine { at, program, level: 5, text });
+    }
+
+    /// Logs how the copies of a disk have changed since the last call.
+    pub(super) fn write_drbd_log(&mut self, index: usize) {
+        for end in self.disks[index].ends() {
+            let Some(mut records) = self.records.take() else { return };
+            let disk = &self.disks[index];
+            let node = disk.copies[end].node;
+            let logged = records.copies.entry((index, end)).or_insert_with(|| LoggedCopy::down(disk));
+            let mut lines = Vec::new();
+            if self.machines[node].runs() {
+                lines = logged.catch_up(self, disk, end);
+            } else if !self.machines[node].frozen {
+                *logged = LoggedCopy::down(disk);
+            }
+            self.records = Some(records);
+            for text in lines {
+                self.write_line(node, "kernel", text);
+            }
         }
     }
 
     /// Logs what has changed since the last call.
     pub(super) fn write_logs(&mut self) {
+        // At the first call no node has a journal yet, so the state in which a scenario begins is not logged.
+        for index in 0..self.disks.len() {
+            self.write_drbd_log(index);
+        }
         let Some(mut records) = self.records.take() else { return };
-        let resyncs = |disk: &usize| self.disks[*disk].resyncs.iter().any(|resync| !resync.verify);
-        let before = core::mem::replace(&mut records.resyncing, (0..self.disks.len()).filter(resyncs).collect());
         for node in 0..self.machines.len() {
             let members = self
                 .partition_of(node)
@@ -81,9 +124,8 @@ impl World {
             let log = records.logs.entry(node).or_default();
             // A node logs nothing about the time in which it was off.
             let is_first = log.is_empty();
-            log.extend(
-                logs::entries(self, node).into_iter().filter(|line| is_first || self.now.since(line.at) < LOG_DELAY),
-            );
+            let of_pacemaker = logs::entries(self, node).into_iter().filter(|line| line.program != "kernel");
+            log.extend(of_pacemaker.filter(|line| is_first || self.now.since(line.at) < LOG_DELAY));
             let mut write = |at, program, text: String| log.insert(SimLogLine { at, program, level: 5, text });
             let seen = records.members.insert(node, members.clone()).unwrap_or_else(|| {
                 if is_first {
@@ -115,17 +157,6 @@ impl World {
                 write(self.now, "pacemakerd", "notice: Shutting down Pacemaker".to_owned());
             } else if self.machines[node].pacemaker && !self.machines[node].leaving {
                 records.leaving.remove(&node);
-            }
-            for disk in before.difference(&records.resyncing).map(|disk| &self.disks[*disk]) {
-                if disk.end(node).is_some()
-                    && disk.copies.iter().all(|copy| copy.data == super::replication::SimDiskState::UpToDate)
-                {
-                    write(
-                        self.now,
-                        "kernel",
-                        format!("drbd {}/0 drbd{}: Resync done", disk.spec.name, disk.spec.minor),
-                    );
-                }
             }
         }
         self.records = Some(records);
@@ -169,7 +200,8 @@ impl Sim {
     const NIGHT: Duration = Duration::from_hours(12);
 
     /// Like [`Self::new`], with logs and scheduler inputs, and after the past of the scenario.
-    pub(crate) fn with_records(scenario: &Scenario, seed: u64, start: Stamp) -> Self {
+    #[doc(hidden)]
+    pub fn with_records(scenario: &Scenario, seed: u64, start: Stamp) -> Self {
         let mut sim =
             Self::new(scenario, seed, if scenario.has_past_night { start.before(Self::NIGHT) } else { start });
         sim.keep_records();
@@ -198,6 +230,7 @@ impl Sim {
                 self.inject(&offer.fault);
             }
         }
+        self.world.write_line(self.world.machines.len().saturating_sub(1), "kernel", OUT_OF_MEMORY.to_owned());
         let Some(node) = self.nodes().pop() else { return };
         for (seconds, value) in [(21_080, "on"), (21_500, "off")] {
             self.advance(after(seconds));

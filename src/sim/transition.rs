@@ -114,6 +114,9 @@ impl World {
         }
         machine.lrm.entry(rsc.clone()).or_default().pending = Some(task);
         let boot = machine.boot;
+        let request =
+            format!("notice: Requesting local execution of {} operation for {rsc} on {}", step.task, step.node);
+        self.write_line(node, "pacemaker-controld", request);
         self.publish(node, &rsc);
         if task == AgentTask::Start {
             self.begin_drbd_start(node, &rsc);

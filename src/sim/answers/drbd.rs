@@ -76,7 +76,7 @@ fn connection_key(disk: &SimDrbd, peer: usize) -> String {
 }
 
 /// The replication state on one end.
-fn replication(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
+pub(in super::super) fn replication(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
     let Some(resync) = disk.resync(end, peer) else {
         return if disk.connected(end, peer) { "Established" } else { "Off" };
     };
@@ -121,11 +121,11 @@ fn out_of_sync(disk: &SimDrbd, end: usize, peer: usize) -> u64 {
     }
 }
 
-fn peer_role(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
+pub(in super::super) fn peer_role(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
     if disk.sees(end, peer) { role(disk.copies[peer].primary) } else { "Unknown" }
 }
 
-fn peer_disk(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
+pub(in super::super) fn peer_disk(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
     if disk.sees(end, peer) {
         disk.copies[peer].data.name()
     } else if disk.copies[end].peers[peer].is_outdated && !disk.is_lenient() {
@@ -139,7 +139,7 @@ pub(super) const fn yes(flag: bool) -> &'static str {
     if flag { "yes" } else { "no" }
 }
 
-const fn role(primary: bool) -> &'static str {
+pub(in super::super) const fn role(primary: bool) -> &'static str {
     if primary { "Primary" } else { "Secondary" }
 }
 

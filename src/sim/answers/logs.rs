@@ -27,8 +27,14 @@ pub(in super::super) fn entries(world: &World, node: Ix) -> Vec<SimLogLine> {
             let (level, severity) = if matches!(finished.rc, 0 | 8) { (5, "notice") } else { (4, "warning") };
             let (task, result) = (finished.task.name(), rc_text(finished.rc));
             let text = format!("{severity}: Result of {task} operation for {rsc} on {node_name}: {result}{reason}");
-            let took = Duration::from_millis(if finished.interval_ms == 0 { finished.exec_ms.into() } else { 0 });
-            entries.push(SimLogLine { at: finished.at + took, program: "pacemaker-controld", level, text });
+            let ended = finished.at + Duration::from_millis(finished.exec_ms.into());
+            // A scenario begins with starts and monitors of the same time, but a monitor is logged after its start.
+            let at = match &instance.monitor {
+                _ if finished.interval_ms > 0 => finished.at + Duration::from_micros(1),
+                Some(monitor) if monitor.at >= finished.at => ended.min(monitor.at),
+                _ => ended,
+            };
+            entries.push(SimLogLine { at, program: "pacemaker-controld", level, text });
         }
     }
     for event in world.partition_of(node).into_iter().flat_map(|partition| &partition.fences) {
