@@ -29,7 +29,7 @@ mod times;
 mod why;
 
 pub(crate) use action::result_lines;
-pub(crate) use builder::{CommandLayout, PageBuilder, cut, cut_middle, padded};
+pub(crate) use builder::{CommandLayout, PageBuilder, columns, cut, cut_middle, padded};
 pub(crate) use events::source_note;
 pub(crate) use list::list_lines;
 
@@ -208,7 +208,7 @@ fn filtered_page(app: &App, overlay: &Overlay, width: usize, filter: &str, layou
         Overlay::Why { .. } => Some(why::page(app, &context, width, layout)),
         Overlay::Logs { .. } => Some(logs::page(app, &context, width)),
         Overlay::Copies { name, keep, .. } => Some(copies::page(app, &context, name, keep.as_ref(), width)),
-        Overlay::History { .. } => Some(history::list_page(app, width)),
+        Overlay::History { .. } => Some(history::list_page(app, filter, width)),
         Overlay::Incident { .. } => history::incident_page(app, width),
         Overlay::Clusters { .. } => Some(clusters::page(app, &context, width)),
         Overlay::Rolling { .. } => Some(rolling::page(app, width)),
