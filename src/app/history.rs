@@ -1,10 +1,23 @@
-//! The history in the monitor: the list of incidents, the story of one, and the recorded states.
+//! The history in the monitor: its page with timeline, incidents and story, and the recorded states.
+
+mod axis;
+mod keys;
+mod lanes;
+mod layout;
+mod list;
+mod mouse;
+mod story;
+mod timeline;
+mod view;
 
 use std::sync::Arc;
 
+use lanes::TimeLane;
+pub(crate) use view::PanelView;
+pub(super) use view::listed;
+
 use super::background::BackgroundJob;
-use super::pages::history::sentence_row;
-use super::{App, Command, Key, Overlay};
+use super::{App, Command, Overlay};
 use crate::history::{History, Incident, Period, SavedCib};
 
 /// The periods that the list offers, in days.
@@ -25,13 +38,35 @@ pub(crate) enum HistoryState {
     Read(Arc<History>),
 }
 
+/// A row of the list.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) enum HistoryEntry {
+    /// The totals, and what the records lack.
+    #[default]
+    Period,
+    Incident(usize),
+}
+
+impl HistoryEntry {
+    pub(super) fn incident(self, history: &History) -> Option<&Incident> {
+        if let Self::Incident(index) = self { history.incidents.get(index) } else { None }
+    }
+}
+
 #[derive(Debug, Default)]
 pub(super) struct HistoryBrowser {
     pub(super) state: Option<HistoryState>,
     /// The position in [`DAYS`].
     period: usize,
-    pub(super) incident: usize,
-    pub(super) sentence: usize,
+    lanes: Vec<TimeLane>,
+    pub(super) selected: HistoryEntry,
+    story_row: usize,
+    /// How far each panel is scrolled.
+    first_lane: usize,
+    first_entry: usize,
+    first_story_row: usize,
+    is_on_timeline: bool,
+    is_zoomed: bool,
     /// The recorded state that this app shows.
     shown: Option<usize>,
     /// The one that the user has asked for.
@@ -45,9 +80,15 @@ impl HistoryBrowser {
         if let Some(HistoryState::Read(history)) = &self.state { Some(history) } else { None }
     }
 
-    pub(super) fn selected(&self) -> Option<(&History, &Incident)> {
-        let history = self.history()?;
-        Some((history, history.incidents.get(self.incident)?))
+    fn select(&mut self, entry: HistoryEntry) {
+        self.selected = entry;
+        self.first_lane = 0;
+        self.rewind_story();
+    }
+
+    fn rewind_story(&mut self) {
+        self.story_row = 0;
+        self.first_story_row = 0;
     }
 }
 
@@ -55,15 +96,22 @@ impl App {
     /// Makes this the app of a recorded state.
     pub(crate) fn show_recorded(&mut self, history: Arc<History>, position: usize) {
         let second = history.states.get(position).and_then(|state| state.at).map(crate::wire::Stamp::secs);
-        let incident =
-            history.incidents.iter().rposition(|incident| Some(incident.began.secs()) <= second).unwrap_or(0);
+        let incident = history
+            .incidents
+            .iter()
+            .rposition(|incident| second.is_none_or(|second| incident.began.secs() <= second))
+            .unwrap_or(0);
         self.past = HistoryBrowser {
+            lanes: TimeLane::all(&history),
             state: Some(HistoryState::Read(history)),
             shown: Some(position),
-            incident,
+            selected: HistoryEntry::Incident(incident),
             ..HistoryBrowser::default()
         };
         self.context.cluster.mark_recorded();
+        if self.has_only_logs() {
+            self.open_history();
+        }
     }
 
     pub(crate) fn set_nested(&mut self) {
@@ -101,7 +149,12 @@ impl App {
             .map(|(history, state)| state.at.map_or_else(|| "time unknown".to_owned(), |at| history.moment(at)))
     }
 
-    /// Its file.
+    /// Whether the records are logs without any state of the cluster.
+    pub(crate) fn has_only_logs(&self) -> bool {
+        self.past.shown.is_some() && self.recorded().is_none()
+    }
+
+    /// The file of the recorded state.
     pub(crate) fn recorded_file(&self) -> Option<String> {
         self.recorded().map(|(_, state)| state.source.file.to_string())
     }
@@ -128,93 +181,26 @@ impl App {
     pub(super) fn open_history(&mut self) {
         self.context.screen.overlays.retain(|overlay| !matches!(overlay, Overlay::Incident { .. }));
         self.context.screen.open(Overlay::History { scroll: 0 });
-        if self.past.shown.is_some() {
-            self.scroll_to_row(self.past.incident);
-        } else if !matches!(self.past.state, Some(HistoryState::Reading(_))) {
+        self.past.is_on_timeline = false;
+        self.past.is_zoomed = false;
+        if self.past.shown.is_none() && !matches!(self.past.state, Some(HistoryState::Reading(_))) {
             self.past.state = Some(HistoryState::Reading(0));
             self.jobs.push(BackgroundJob::ReadHistory(Period::days_before(self.now(), DAYS[self.past.period])));
         }
     }
 
-    pub(super) fn set_history(&mut self, state: HistoryState) {
+    pub(super) fn set_history(&mut self, mut state: HistoryState) {
+        if let HistoryState::Read(history) = &mut state
+            && let Some(history) = Arc::get_mut(history)
+        {
+            history.use_measurements(&self.measurements());
+        }
         if matches!(self.past.state, Some(HistoryState::Reading(_))) {
             self.past.state = Some(state);
-            self.past.incident = self.past.history().map_or(0, |history| history.incidents.len().saturating_sub(1));
-            if matches!(self.context.screen.overlays.last(), Some(Overlay::History { .. })) {
-                self.scroll_to_row(self.past.incident);
-            }
+            self.past.lanes = self.past.history().map(|history| TimeLane::all(history)).unwrap_or_default();
+            let newest = self.past.history().and_then(|history| history.incidents.len().checked_sub(1));
+            self.past.select(newest.map_or(HistoryEntry::Period, HistoryEntry::Incident));
+            self.past.first_entry = 0;
         }
-    }
-
-    /// Handles a key on the list; `false`: it has its usual meaning.
-    pub(super) fn press_history(&mut self, key: Key) -> bool {
-        if matches!(self.past.state, Some(HistoryState::Reading(_))) {
-            if matches!(key, Key::Esc | Key::Char('q')) {
-                self.past.state = None;
-                self.jobs.push(BackgroundJob::CancelHistory);
-            }
-            return matches!(key, Key::Enter | Key::Char('r' | '+' | 's' | 't' | 'J'));
-        }
-        let count = self.past.history().map_or(0, |history| history.incidents.len());
-        // The gaps follow the last row.
-        if self.past.incident + 1 >= count && matches!(key, Key::Down | Key::Char('j') | Key::PageDown) {
-            return false;
-        }
-        if let Some(row) = self.move_in_list(key, self.past.incident, count) {
-            self.past.incident = row;
-            return true;
-        }
-        match key {
-            Key::Enter if count > 0 => {
-                self.past.sentence = 0;
-                self.context.screen.overlays.push(Overlay::Incident { scroll: 0 });
-            }
-            Key::Enter => {}
-            Key::Char('r' | '+') => {
-                self.past.period = (self.past.period + usize::from(key == Key::Char('+'))) % DAYS.len();
-                self.open_history();
-            }
-            _ => return self.save_report(key, None),
-        }
-        true
-    }
-
-    /// Handles a key on the page of one incident; `false`: the key has no meaning there.
-    pub(super) fn press_incident(&mut self, key: Key) -> bool {
-        let Some((history, incident)) = self.past.selected() else { return false };
-        match key {
-            Key::Char(bracket @ ('[' | ']')) => {
-                let next = self.past.sentence.saturating_add_signed(if bracket == '[' { -1 } else { 1 });
-                self.past.sentence = next.min(incident.story.len().saturating_sub(1));
-                self.scroll_to_row(sentence_row(self, usize::from(self.screen().size.0.saturating_sub(4))));
-            }
-            Key::Enter if self.actions.is_running() => {
-                self.context.notify("not opened: action still running (press a)");
-            }
-            Key::Enter => {
-                self.past.wanted =
-                    incident.story.get(self.past.sentence).and_then(|sentence| history.state_at(sentence.at));
-                if self.past.wanted.is_none() {
-                    self.context.notify("the records have no scheduler input");
-                }
-            }
-            _ => return self.save_report(key, Some(self.past.incident)),
-        }
-        true
-    }
-
-    fn save_report(&mut self, key: Key, incident: Option<usize>) -> bool {
-        let format = match key {
-            Key::Char('s') => ReportFormat::Markdown,
-            Key::Char('t') => ReportFormat::Text,
-            Key::Char('J') => ReportFormat::Json,
-            _ => return false,
-        };
-        self.jobs.extend(self.past.history().map(|history| BackgroundJob::SaveReport {
-            history: Arc::clone(history),
-            incident,
-            format,
-        }));
-        true
     }
 }

@@ -36,8 +36,7 @@ impl App {
             Some(Overlay::Fencing { .. }) => self.press_fencing(key),
             Some(Overlay::Rolling { .. }) => self.press_rolling(key),
             Some(Overlay::Clusters { .. }) => self.press_clusters(key),
-            Some(Overlay::History { .. }) => self.press_history(key),
-            Some(Overlay::Incident { .. }) => self.press_incident(key),
+            Some(Overlay::History { .. } | Overlay::Incident { .. }) => self.press_history(key),
             Some(Overlay::Raw { .. }) => self.press_raw(key),
             Some(Overlay::Copies { .. }) => self.press_copies(key),
             Some(Overlay::Stage) => Self::moves_hidden_selection(key),
@@ -276,8 +275,10 @@ impl App {
             screen.filter.clear();
         } else if !screen.marked.is_empty() {
             screen.marked.clear();
-        } else {
+        } else if screen.zoomed {
             screen.zoomed = false;
+        } else if self.is_nested() {
+            self.request_quit();
         }
     }
 

@@ -42,7 +42,7 @@ pub use configure::{CONFIG_KEYS, ConfigKey};
 pub(crate) use configure::{ConfigCommand, ConfigListing, DETAIL_OPTIONS, RowSelection, shown_by};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Key, Mouse, NodeJob};
 pub(crate) use footer::FooterKey;
-pub(crate) use history::{HistoryState, ReportFormat};
+pub(crate) use history::{HistoryState, PanelView, ReportFormat};
 pub use line::LineEdit;
 pub(crate) use pages::history as history_page;
 pub(crate) use pages::{

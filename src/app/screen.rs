@@ -282,6 +282,7 @@ impl Overlay {
                 | Self::PerNode { .. }
                 | Self::Raw { .. }
                 | Self::Logs { .. }
+                | Self::History { .. }
         )
     }
 

@@ -1,17 +1,19 @@
 //! Runs the background jobs of the monitor. They end with its session.
 
 use core::time::Duration;
+use std::path::PathBuf;
 use std::sync::Arc;
 
+use jiff::tz::TimeZone;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 
 use super::fleet::Fleet;
-use super::history::{read_history, save};
+use super::history::{files, read_history, save};
 use super::state::StateDir;
 use super::{Clock, NodePool, edit_input};
-use crate::app::{BackgroundJob, BackgroundResult, HistoryState, ReportFormat};
-use crate::history::History;
+use crate::app::{App, BackgroundJob, BackgroundResult, HistoryState, ReportFormat};
+use crate::history::{History, Period};
 use crate::report::history::report;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -80,4 +82,14 @@ fn save_report(history: &History, incident: Option<usize>, format: ReportFormat)
         ReportFormat::Json => "json",
     };
     save(&stem, extension, &report(history, incidents, format, false))
+}
+
+/// Gives an app that waits for its history the records in a file or folder, in UTC: for tests of the page.
+#[doc(hidden)]
+pub fn answer_history_from(app: &mut App, path: PathBuf) {
+    let state = match files::read(&[path], app.now(), &mut |_| {}) {
+        Ok(records) => HistoryState::Read(Arc::new(History::of(records, Period::default(), TimeZone::UTC))),
+        Err(error) => HistoryState::Failed(error.in_one_line()),
+    };
+    app.add_result(BackgroundResult::History(state));
 }

@@ -63,6 +63,8 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let banners = banners(scene, short);
     let (tone, sign, word, text) = if let Some(text) = scene.app.planned_downtime() {
         (Tone::Warn, symbols::WARN, "PLANNED", text)
+    } else if scene.app.has_only_logs() {
+        (Tone::Dim, symbols::UNKNOWN, "UNKNOWN", "no cluster status in these records; H shows their history".to_owned())
     } else {
         let (tone, sign) = symbols::verdict(scene.cluster.verdict());
         (tone, sign, verdict_word(scene.cluster), scene.app.headline())

@@ -17,6 +17,9 @@ pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
     if let Some(FooterCommand::Monitor(command)) = footer::command_at(&regions, &scene, at) {
         return Hit::Footer(command);
     }
+    if let Some(hit) = app.history_hit(column.into(), row.into()) {
+        return hit;
+    }
     match app.screen().overlays.last() {
         None | Some(Overlay::FilterInput { .. }) if app.shows_config() => Hit::Overlay,
         None | Some(Overlay::FilterInput { .. }) => on_panes(app, &regions, &scene, at),

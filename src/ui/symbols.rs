@@ -86,8 +86,8 @@ pub(super) const PAUSED_FOCUS: border::Set<'static> = border::Set {
 };
 
 /// The signs and the parts of frames; [`ASCII_SIGNS`] has the ASCII replacement of each, at the same place.
-const SIGNS: &str = "●▲✗·↻○◐▾▸◆◈⇒⇔…▓░▁▂▃▄▅▆▇█╭╮╰╯┌┐└┘─│┏┓┗┛━┃╌╎╍╏";
-const ASCII_SIGNS: &str = "*!X-%o:v>+#>=~#.__..--=^++++++++-|####=#.:::";
+const SIGNS: &str = "●▲✗·↻○◐▾▸◆◈⇒⇔…▓░▁▂▃▄▅▆▇█╭╮╰╯┌┐└┘─│┏┓┗┛━┃╌╎╍╏┬┿▼▒■";
+const ASCII_SIGNS: &str = "*!X-%o:v>+#>=~#.__..--=^++++++++-|####=#.:::'|V%#";
 
 /// The ASCII replacement of a character. Signs in texts are replaced like the signs themselves, so that the help stays correct.
 fn ascii_sign(c: char) -> char {

@@ -50,7 +50,7 @@ impl App {
 
     /// The keys of hatui itself, which end each footer.
     pub(crate) fn program_keys(&self) -> Vec<FooterKey> {
-        let quit = if self.is_nested() { FooterKey::page(Command::Quit, "back") } else { FooterKey::of(Command::Quit) };
+        let quit = if self.is_nested() { FooterKey::page(Command::Back, "back") } else { FooterKey::of(Command::Quit) };
         let others = [Command::Faults, Command::Palette, Command::Help].into_iter();
         others.filter(|command| self.has_command(*command)).map(FooterKey::of).chain([quit]).collect()
     }

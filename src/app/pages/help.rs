@@ -55,6 +55,21 @@ const CONFIG_PAGE_KEYS: &[(&str, &str)] = &[
     ("Ctrl-U", "form: clear a field, which removes its setting"),
 ];
 
+/// The keys on the page of the history.
+const HISTORY_KEYS: &[(&str, &str)] = &[
+    ("Up Down", "select an incident or a line of its story; scroll the lanes"),
+    ("Left Right", "go to the earlier or the later incident"),
+    ("Enter", "go to the story; there: open the cluster as it was at that line"),
+    ("Tab", "go to the next panel (Shift-Tab: previous)"),
+    ("z", "show the focused panel on the whole screen, or back"),
+    ("/", "search for incidents whose story contains each word"),
+    ("+", "read a week, a month or a day"),
+    ("r", "read the records again"),
+    ("s t J", "save as Markdown, text or JSON: the focused story, or else all"),
+    ("Y", "copy the list, or the focused story"),
+    ("Esc", "leave the past state, the story, the search or the page"),
+];
+
 /// What the mouse does.
 const MOUSE: &[(&str, &str)] = &[
     ("click", "focus a pane, select a row, press a key of the footer"),
@@ -182,6 +197,10 @@ fn current_keys(app: &App, width: usize) -> HelpSection {
     if *overlay == Overlay::Stage || (matches!(overlay, Overlay::Action { .. }) && app.is_action_on_stage()) {
         let rows = rows_of(Tone::Key, &app.stage_keys(!app.is_read_only()));
         return HelpSection { heading: "This page: stage".to_owned(), rows, has_short_rows: true };
+    }
+    if matches!(overlay, Overlay::History { .. } | Overlay::Incident { .. }) {
+        let rows = rows_of(Tone::Key, HISTORY_KEYS);
+        return HelpSection { heading: "This page: history".to_owned(), rows, has_short_rows: false };
     }
     let page = super::filtered_page(app, overlay, width, "", super::CommandLayout::Folded).unwrap_or_default();
     let mut commands = match overlay {

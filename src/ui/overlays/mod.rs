@@ -3,6 +3,7 @@
 mod boxes;
 mod config;
 mod filter;
+mod history;
 mod page;
 mod palette;
 pub(super) mod too_small;
@@ -48,6 +49,10 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
             }
             Overlay::Action { .. } if scene.app.is_action_on_stage() => {
                 keys = Some(super::stage::draw(buffer, place, scene));
+                None
+            }
+            Overlay::History { .. } | Overlay::Incident { .. } => {
+                keys = history::draw(buffer, place, scene).or_else(|| Some(page::draw(buffer, place, overlay, scene)));
                 None
             }
             other => {

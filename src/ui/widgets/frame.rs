@@ -18,9 +18,13 @@ pub(in crate::ui) fn frame(
     (left, right): (&Line, &Line),
     theme: impl Into<Theme>,
 ) {
-    let theme = theme.into();
     let borders = if boxed { Borders::ALL } else { Borders::TOP };
     Block::new().borders(borders).border_set(set).border_style(style).render(area, buffer);
+    put_on_frame(buffer, area, left, right, theme.into());
+}
+
+/// Writes two texts over the frame in the first row of `area`.
+pub(in crate::ui) fn put_on_frame(buffer: &mut Buffer, area: Rect, left: &Line, right: &Line, theme: Theme) {
     let row = Rect { x: area.x + 1, width: area.width.saturating_sub(2), height: area.height.min(1), ..area };
     let left_width = columns(left).min(row.width);
     // The title must not inherit the dim style of the frame.

@@ -81,6 +81,7 @@ fn keys_are_those_of_the_help() {
         ("keys", sections.join("\n")),
         ("config keys", table(&["key", "name", "effect"], of_config)),
         ("config page keys", help_table("CONFIG_PAGE_KEYS", &["keys", "effect"])),
+        ("history keys", help_table("HISTORY_KEYS", &["keys", "effect"])),
         ("page keys", help_table("PAGE_KEYS", &["keys", "effect"])),
         ("mouse", help_table("MOUSE", &["mouse", "effect"])),
     ];
