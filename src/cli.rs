@@ -1,6 +1,7 @@
 //! The options and commands of the command line. Their doc comments are the text of `--help` and of the manual.
 
 mod config;
+mod from;
 mod history;
 mod monitoring;
 mod scope;
@@ -14,6 +15,7 @@ use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand, V
 
 pub use crate::compat::cli::*;
 pub(crate) use config::ConfigArgs;
+pub(crate) use from::RecordsNeed;
 pub use history::HistoryArgs;
 pub use monitoring::{CheckArgs, MetricsArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
@@ -35,7 +37,7 @@ pub(crate) const VERSION: &str = env!("HATUI_VERSION");
     subcommand_help_heading = "Commands",
     disable_help_subcommand = false,
     subcommands = [ConfigArgs::command()],
-    arg = Extras::file()
+    arg = from::option()
 )]
 pub struct Cli {
     /// The options that every command takes.
@@ -75,7 +77,7 @@ impl Cli {
         let matches = command.try_get_matches_from_mut(words)?;
         match scope::misuse(&matches) {
             Some(misuse) => Err(command.error(ErrorKind::ArgumentConflict, misuse)),
-            None => Ok((Self::from_arg_matches(&matches)?, Extras::of(&matches))),
+            None => Ok((Self::from_arg_matches(&matches)?, Extras::of(&matches, words))),
         }
     }
 }
@@ -85,7 +87,9 @@ impl Cli {
 #[expect(clippy::struct_excessive_bools, reason = "flags of a command line are bools")]
 pub(crate) struct Extras {
     /// `--from`.
-    pub(crate) from: Option<PathBuf>,
+    pub(crate) from: Vec<PathBuf>,
+    /// What the command needs of these files.
+    pub(crate) need: RecordsNeed,
     /// `provision plan --details`.
     pub(crate) details: bool,
     /// `status --all`.
@@ -103,12 +107,13 @@ pub(crate) struct Extras {
 }
 
 impl Extras {
-    fn of(matches: &clap::ArgMatches) -> Self {
+    fn of(matches: &clap::ArgMatches, arguments: &[OsString]) -> Self {
         let plan = matches.subcommand_matches("provision").and_then(|provision| provision.subcommand_matches("plan"));
         let dialect = matches.subcommand_matches("sudoers").and_then(|sudoers| sudoers.get_one("for").copied());
         let all = matches.subcommand_matches("status").is_some_and(|status| status.get_flag("all"));
         Self {
-            from: matches.get_one("from").cloned(),
+            from: if matches.contains_id("from") { from::paths(arguments) } else { Vec::new() },
+            need: RecordsNeed::of(matches.subcommand_name()),
             all,
             config: matches.subcommand_matches(ConfigArgs::NAME).and_then(|own| ConfigArgs::from_arg_matches(own).ok()),
             validate: matches.subcommand_matches("status").is_some_and(|status| status.get_flag("validate")),
@@ -122,17 +127,6 @@ impl Extras {
     fn given_wait(command: &clap::ArgMatches) -> Option<u64> {
         let seconds = *command.try_get_one("wait").ok()??;
         (command.value_source("wait") == Some(clap::parser::ValueSource::CommandLine)).then_some(seconds)
-    }
-
-    fn file() -> clap::Arg {
-        let help =
-            "Read a file in place of a cluster: a CIB, a scheduler input, or a report of crm_report, pcs or crmsh";
-        clap::Arg::new("from")
-            .long("from")
-            .value_name("FILE")
-            .value_parser(clap::value_parser!(PathBuf))
-            .global(true)
-            .help(help)
     }
 
     fn dialect() -> clap::Arg {

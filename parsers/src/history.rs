@@ -1,10 +1,16 @@
 //! What a cluster records about its past: the scheduler's inputs, the fence history, and messages in the logs.
 
+mod head;
 mod input;
+#[doc(hidden)]
+pub mod meaning;
 mod message;
+mod time;
 
-pub use input::{Input, NodeState, Operation, TransientAttribute, input};
+pub use head::{LogLine, log_line};
+pub use input::{Input, input};
 pub use message::{MESSAGE_PATTERN, Message, message};
+pub use time::{CalendarTime, WrittenTime, month_number, take_time, zone_offset};
 
 use crate::ParseError;
 use crate::xml::{self, Text};

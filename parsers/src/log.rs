@@ -145,7 +145,7 @@ fn split_level(text: &str) -> (Option<u8>, &str) {
 }
 
 /// The syslog number of a level, as spelled by Pacemaker, Corosync and resource agents.
-fn level_number(word: &str) -> Option<u8> {
+pub(crate) fn level_number(word: &str) -> Option<u8> {
     const LEVELS: [&str; 9] = ["emerg", "alert", "crit", "error", "warning", "notice", "info", "debug", "trace"];
     let at = LEVELS.iter().position(|known| word.eq_ignore_ascii_case(known))?;
     u8::try_from(at.min(7)).ok()

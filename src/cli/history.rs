@@ -1,5 +1,7 @@
 //! The options of `hatui history`.
 
+use std::path::PathBuf;
+
 use clap::Args;
 
 use super::QueryArgs;
@@ -7,16 +9,19 @@ use super::QueryArgs;
 /// The options of `hatui history`.
 #[derive(Debug, Clone, Args)]
 pub struct HistoryArgs {
-    /// Start of the period: 12h, 3d, 22:00, "yesterday 18:00", "2026-10-25 02:30". Default: 24 hours before its end; with
-    /// --from, the first scheduler input.
-    #[arg(long, value_name = "TIME")]
+    /// Start of the period: 12h, 3d, 22:00, "yesterday 18:00", or as a log has it. Default: 24 hours before its end; with
+    /// --from, the first record.
+    #[arg(long, value_name = "TIME", allow_hyphen_values = true)]
     pub(crate) since: Option<String>,
     /// End of the period. Default: now; with --from, the last record.
-    #[arg(long, value_name = "TIME")]
+    #[arg(long, value_name = "TIME", allow_hyphen_values = true)]
     pub(crate) until: Option<String>,
     /// Print Markdown, for a ticket.
     #[arg(long, conflicts_with = "json")]
     pub(crate) markdown: bool,
+    /// The other files that a shell makes of `--from *.log`.
+    #[arg(hide = true, requires = "from")]
+    pub(crate) more_files: Vec<PathBuf>,
     #[command(flatten)]
     pub(crate) query: QueryArgs,
 }

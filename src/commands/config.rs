@@ -4,40 +4,80 @@ use core::time::Duration;
 use std::process::ExitCode;
 use std::sync::Arc;
 
+use super::from_files::RecordedState;
 use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::app::ConfigListing;
+use crate::app::{App, ConfigListing};
 use crate::cli::ConfigArgs;
 use crate::error::UserError;
+use crate::history::CibVersions;
 use crate::model::cib::CibReading;
+use crate::observe::read_cib;
 use crate::report::config::{config_json, config_lines};
 use crate::runtime::headless::HeadlessSession;
+use crate::runtime::history::PastCluster;
+use crate::runtime::reader::ReadMode;
+use crate::runtime::state::StateDir;
+
+const UNKNOWN: &str = "cannot read the configuration";
 
 /// In a pipe each row is one line, for `grep`.
 const UNFOLDED: usize = 1 << 16;
 
 pub(super) async fn config(context: &Context, args: &ConfigArgs) -> Result<ExitCode, UserError> {
-    let mut session = context.session(&args.query, false).await?;
-    let outcome = match read(&mut session, args).await {
-        Ok(listing) => {
-            let text = if args.query.json {
-                config_json(&session.app, Ok(&listing), &args.names)
-            } else {
-                context.render(config_lines(&listing, &args.names, terminal_width().unwrap_or(UNFOLDED)))
-            };
-            print(&text).map(|_| ExitCode::from(if listing.denied.is_some() { 3 } else { 0 }))
-        }
-        Err(error) => {
-            print_json_error(&args.query, &error, |failed| config_json(&session.app, Err(failed), &args.names));
-            Err(error)
-        }
-    };
+    if !context.extras.from.is_empty() {
+        return Box::pin(from_files(context, args)).await;
+    }
+    from_session(context, args, context.session(&args.query, false).await?).await
+}
+
+async fn from_session(
+    context: &Context,
+    args: &ConfigArgs,
+    mut session: HeadlessSession,
+) -> Result<ExitCode, UserError> {
+    let listing = read(&mut session, args).await;
+    let outcome = print_listing(context, args, &session.app, listing);
     session.stop().await;
     outcome
 }
 
+/// The status only adds the results of rules, so a file is also listed without it, and without Pacemaker's tools.
+async fn from_files(context: &Context, args: &ConfigArgs) -> Result<ExitCode, UserError> {
+    let recorded = RecordedState::read(context)?;
+    if let Ok(past) = recorded.open(context.given_wait()).await {
+        let mut session =
+            HeadlessSession::start_with(past.app, vec![past.node], past.clock, StateDir::nowhere(), ReadMode::Watch);
+        session.gather(Duration::from_secs(args.query.wait)).await;
+        return from_session(context, args, session).await;
+    }
+    let history = &recorded.history;
+    let text = history.states.get(recorded.position).map(|state| history.document(state, &CibVersions::default()));
+    let app = PastCluster::without_state(history)?.app;
+    let listing = read_cib(text.unwrap_or_default().as_bytes())
+        .map(|document| ConfigListing::new(Arc::new(document), app.live(), app.now()))
+        .map_err(|error| UserError::unknown(UNKNOWN, format!("invalid XML in line {}", error.line), "check the file"));
+    print_listing(context, args, &app, listing.and_then(|listing| with_known_names(listing, args)))
+}
+
+fn print_listing(
+    context: &Context,
+    args: &ConfigArgs,
+    app: &App,
+    listing: Result<ConfigListing, UserError>,
+) -> Result<ExitCode, UserError> {
+    let listing = listing.inspect_err(|error| {
+        print_json_error(&args.query, error, |failed| config_json(app, Err(failed), &args.names));
+    })?;
+    let text = if args.query.json {
+        config_json(app, Ok(&listing), &args.names)
+    } else {
+        context.render(config_lines(&listing, &args.names, terminal_width().unwrap_or(UNFOLDED)))
+    };
+    print(&text).map(|_| ExitCode::from(if listing.denied.is_some() { 3 } else { 0 }))
+}
+
 async fn read(session: &mut HeadlessSession, args: &ConfigArgs) -> Result<ConfigListing, UserError> {
-    const UNKNOWN: &str = "cannot read the configuration";
     require_status(session)?;
     let effects = session.app.read_cib();
     session.perform(effects);
@@ -52,7 +92,10 @@ async fn read(session: &mut HeadlessSession, args: &ConfigArgs) -> Result<Config
             return Err(UserError::unknown(UNKNOWN, format!("timeout {} s", args.query.wait), "raise --wait"));
         }
     };
-    let listing = ConfigListing::new(document, cluster, session.app.now());
+    with_known_names(ConfigListing::new(document, cluster, session.app.now()), args)
+}
+
+fn with_known_names(listing: ConfigListing, args: &ConfigArgs) -> Result<ConfigListing, UserError> {
     match args.names.iter().find_map(|name| listing.unknown(name)) {
         Some(error) if listing.denied.is_none() => Err(UserError::usage(error, "`hatui config` lists all ids")),
         _ => Ok(listing),

@@ -2,17 +2,17 @@
 #![expect(clippy::disallowed_methods, reason = "the environment is read here, once")]
 
 use core::time::Duration;
-use std::io::{IsTerminal as _, Write as _};
+use std::io::IsTerminal as _;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use super::{history, ignore};
+use super::from_files::RecordedState;
+use super::ignore;
 use crate::app::{App, ClusterKind};
 use crate::cli::{Extras, MonitoringArgs, Options, QueryArgs};
 use crate::config::Config;
 use crate::error::UserError;
-use crate::history::Period;
 use crate::observe::FeedOptions;
 use crate::runtime::fleet::Fleet;
 use crate::runtime::headless::HeadlessSession;
@@ -140,15 +140,10 @@ impl Context {
 
     /// The cluster that the options select.
     pub(super) async fn cluster(&self) -> Result<SelectedCluster, UserError> {
-        let Some(path) = &self.extras.from else { return self.cluster_in(&self.config()?).await };
-        let history = Arc::new(history::from_file(self, path, Period::default())?);
-        let PastCluster { app, node, clock } =
-            PastCluster::open(&history, history.states.len().saturating_sub(1), None, self.given_wait()).await?;
-        let state =
-            app.recorded_file().zip(app.recorded_moment()).map(|(file, at)| format!("recorded state: {file}, {at}"));
-        for note in history.unread.iter().map(ToString::to_string).chain(state) {
-            let _ = writeln!(std::io::stderr(), "hatui: {note}");
+        if self.extras.from.is_empty() {
+            return self.cluster_in(&self.config()?).await;
         }
+        let PastCluster { app, node, clock } = RecordedState::read(self)?.open(self.given_wait()).await?;
         let selection = Selection { title: None, nodes: vec![node], read_only: true, ssh: None, host: None };
         Ok(SelectedCluster { app, selection, clock, demo: None })
     }
@@ -246,7 +241,7 @@ impl Context {
     }
 
     /// The limit of `--wait`, if it was given.
-    fn given_wait(&self) -> Option<Duration> {
+    pub(super) fn given_wait(&self) -> Option<Duration> {
         self.extras.wait.map(Duration::from_secs)
     }
 

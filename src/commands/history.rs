@@ -1,29 +1,26 @@
-//! `hatui history`: the incidents of a period. Also the file of `--from`, for each command that takes one.
+//! `hatui history`: the incidents of a period.
 
 use core::time::Duration;
-use std::path::Path;
 use std::process::ExitCode;
 
-use jiff::tz::TimeZone;
-
+use super::context::state_folder;
 use super::output::prose_width;
-use super::{Context, print};
-use crate::app::ReportFormat;
+use super::period::AskedPeriod;
+use super::{Context, from_files, print};
+use crate::app::{DurationRecord, ReportFormat};
 use crate::cli::HistoryArgs;
 use crate::error::UserError;
-use crate::history::{History, Period, parse_time};
+use crate::history::{History, Period};
 use crate::report;
 use crate::runtime::Clock;
-use crate::runtime::history::{archive, read_history};
+use crate::runtime::history::read_history;
 use crate::runtime::interrupts::Interrupts;
 use crate::runtime::provision::ProgressLines;
-use crate::wire::Stamp;
+use crate::runtime::state::stored_times;
 
 pub(super) async fn history(context: &Context, args: &HistoryArgs) -> Result<ExitCode, UserError> {
-    let history = match &context.extras.from {
-        Some(path) => from_file(context, path, period(args, Clock::start().now())?)?,
-        None => from_nodes(context, args).await?,
-    };
+    let history =
+        if context.extras.from.is_empty() { from_nodes(context, args).await? } else { from_paths(context, args)? };
     let format = match (args.query.json, args.markdown) {
         (true, _) => ReportFormat::Json,
         (_, true) => ReportFormat::Markdown,
@@ -34,25 +31,6 @@ pub(super) async fn history(context: &Context, args: &HistoryArgs) -> Result<Exi
         _ => report::history::report(&history, &history.incidents, format, context.is_ascii()),
     })?;
     Ok(ExitCode::SUCCESS)
-}
-
-fn period(args: &HistoryArgs, now: Stamp) -> Result<Period, UserError> {
-    let time = |option: &str, text: &Option<String>| {
-        let fix = "write it like 12h, 3d, 22:00, \"yesterday 18:00\" or \"2026-10-25 02:30\"";
-        let parse = |text| {
-            parse_time(text, now, &TimeZone::system())
-                .ok_or_else(|| UserError::usage(format!("invalid time for {option}: {text}"), fix))
-        };
-        text.as_deref().map(parse).transpose()
-    };
-    let period = Period {
-        since: time("--since", &args.since)?,
-        until: time("--until", &args.until)?.map(|until| until.min(now)),
-    };
-    if period.since >= Some(period.until.unwrap_or(now)) {
-        return Err(UserError::usage("the period is empty", "give a --since in the past, and before --until"));
-    }
-    Ok(period)
 }
 
 /// Shows the number of scheduler inputs that are read, in steps.
@@ -66,18 +44,17 @@ fn show_count(progress: &mut ProgressLines) -> impl FnMut(usize) {
     }
 }
 
-pub(super) fn from_file(context: &Context, path: &Path, period: Period) -> Result<History, UserError> {
-    let mut progress = context.progress_lines();
-    let records = archive::read(path, &mut show_count(&mut progress));
-    let history = records.map(|records| History::of(records, period, TimeZone::system()));
-    progress.refresh(&[]);
-    history
+fn from_paths(context: &Context, args: &HistoryArgs) -> Result<History, UserError> {
+    let asked = AskedPeriod::parse(args, Clock::start().now())?;
+    let mut records = from_files::read(context, &[&context.extras.from[..], &args.more_files].concat())?;
+    let period = asked.within(&mut records)?;
+    Ok(from_files::evaluate(context, records, period))
 }
 
 async fn from_nodes(context: &Context, args: &HistoryArgs) -> Result<History, UserError> {
     let cluster = context.cluster_or_scenario(args.query.demo.as_deref()).await?;
     let now = cluster.clock.now();
-    let asked = period(args, now)?;
+    let asked = AskedPeriod::parse(args, now)?.near(now)?;
     let day = Period::days_before(asked.until.unwrap_or(now), 1);
     let period = Period { since: asked.since.or(day.since), ..day };
     let (mut progress, mut interrupts) = (context.progress_lines(), Interrupts::listen()?);
@@ -87,5 +64,15 @@ async fn from_nodes(context: &Context, args: &HistoryArgs) -> Result<History, Us
         _ = interrupts.next() => Err(UserError::unknown("interrupted", "", "a shorter period is read faster: --since 2h")),
     };
     progress.refresh(&[]);
+    history.map(|history| with_stored_times(history, cluster.selection.title.as_deref()))
+}
+
+/// Uses the downtimes that earlier sessions have measured. They are stored under the name of the cluster, or under its
+/// `title` in `clusters.toml`.
+pub(super) fn with_stored_times(mut history: History, title: Option<&str>) -> History {
+    let Some(folder) = state_folder().filter(|_| !history.is_simulated) else { return history };
+    let mut times = stored_times(&folder);
+    times.retain(|time| [title, history.cluster.as_deref()].contains(&Some(&time.cluster)));
+    history.use_measurements(&times.iter().filter_map(DurationRecord::measurement).collect::<Vec<_>>());
     history
 }

@@ -1,17 +1,16 @@
 //! Puts the lines of all logs on one clock. Most have neither year nor zone, and the clocks of the nodes can differ.
 
-use core::time::Duration;
+use core::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use hatui_parsers::history::Message;
-use hatui_parsers::log::When;
-use jiff::SignedDuration;
-use jiff::civil::{Date, DateTime};
-use jiff::tz::{Offset, TimeZone};
+use hatui_parsers::history::meaning::Meaning;
+use jiff::civil::DateTime;
+use jiff::tz::TimeZone;
 
+use super::calendar::{Anchors, DAY, add_anchor, approximate, exact, local_time};
 use super::logs::{DatedLine, RecordedLog};
 use super::occurrence::RecordName;
-use super::period::{stamp, timestamp};
+use super::period::{Period, moment, stamp, timestamp};
 use super::records::{NodeRecords, Records};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
@@ -21,7 +20,11 @@ const SECOND: i64 = 1_000_000;
 /// Each zone is a multiple of this away from UTC.
 const QUARTER_HOUR: i64 = 900 * SECOND;
 
-const DAY: Duration = Duration::from_hours(24);
+/// How many days a line can be newer than the next one, as in rotated files that were joined in the wrong order.
+const MOST_DISORDER: u32 = 90;
+
+/// The most lines of files that are turned into stories. Each can need 5 KB in a report.
+const MOST_EVALUATED: usize = 60_000;
 
 pub(super) struct DatedLog<'a> {
     pub(super) source: RecordName,
@@ -37,9 +40,6 @@ pub(super) struct DatedLogs<'a> {
     pub(super) gaps: Vec<Text>,
 }
 
-/// Local times whose offset from UTC is known: the scheduler logs the name of an input, which has the exact time.
-type Anchors = BTreeMap<DateTime, Offset>;
-
 pub(super) fn difference(one: Stamp, other: Stamp) -> i64 {
     one.micros().cast_signed() - other.micros().cast_signed()
 }
@@ -52,32 +52,85 @@ fn whole_quarters(micros: i64) -> i64 {
     (micros + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR) * QUARTER_HOUR
 }
 
-/// A time without a year, in the last year in which it is not after `bound`.
-fn local_time(when: When, bound: Stamp) -> Option<DateTime> {
-    let When::Wall { month, day, micros } = when else { return None };
-    let bound = Offset::UTC.to_datetime(timestamp(bound));
-    let in_year = |year| {
-        let midnight = DateTime::from(Date::new(year, month.cast_signed(), day.cast_signed()).ok()?);
-        midnight.checked_add(SignedDuration::from_micros(micros.cast_signed())).ok()
-    };
-    (bound.year() - 4..=bound.year()).rev().filter_map(in_year).find(|local| *local <= bound)
+fn has_local_times(node: &NodeRecords) -> bool {
+    node.logs.values().flat_map(|log| &log.lines).any(|line| exact(line.time).is_none())
 }
 
+/// What other records have too: the name of an input, or the id of a membership.
+fn landmark(message: Option<Meaning<'_>>) -> Option<&str> {
+    match message? {
+        Meaning::Saved { file, .. } => Some(file.trim_end_matches(".bz2")),
+        Meaning::Membership { id, .. } => Some(id),
+        _ => None,
+    }
+}
+
+/// The offsets of a node, from the best evidence that it has: the exact time of a landmark, a time in a message, or the offsets
+/// of its other logs.
 fn anchors(records: &Records, name: &NodeName, node: &NodeRecords) -> Anchors {
+    let lines: Vec<_> = node.logs.values().flat_map(|log| log.entries_with(&["/pe-", "new membership"])).collect();
+    let mut known: BTreeMap<_, _> =
+        lines.iter().rev().filter_map(|line| landmark(line.message).zip(exact(line.at))).collect();
     let own = records.cibs.iter().filter(|cib| cib.is_input && cib.source.node == *name);
-    let mut saved: BTreeMap<&str, Stamp> = own.filter_map(|cib| Some((cib.source.file.as_str(), cib.at?))).collect();
-    let anchor = |line: DatedLine<'_, When>| {
-        let Message::Saved(file) = line.message? else { return None };
-        let at = *saved.get(file)?;
-        let local = local_time(line.at, at + DAY)?;
-        let ahead = difference(stamp(Offset::UTC.to_timestamp(local).ok()?)?, at);
-        let offset = whole_quarters(ahead);
-        ((ahead - offset).abs() < 10 * SECOND && offset.abs() <= 56 * QUARTER_HOUR).then_some(())?;
-        // An idle scheduler names the same file again, by default every 15 minutes.
-        saved.remove(file);
-        Some((local, Offset::from_seconds((offset / SECOND) as i32).ok()?))
-    };
-    node.logs.values().flat_map(RecordedLog::entries).filter_map(anchor).collect()
+    known.extend(own.filter_map(|cib| Some((cib.source.file.as_str().trim_end_matches(".bz2"), cib.at?))));
+    let mut anchors = Anchors::new();
+    for line in lines.iter().filter(|line| exact(line.at).is_none()) {
+        if let Some(mark) = landmark(line.message)
+            && known.get(mark).and_then(|at| add_anchor(&mut anchors, line.at, *at)).is_some()
+        {
+            // An idle scheduler names the same file again, by default every 15 minutes.
+            known.remove(mark);
+        }
+    }
+    if anchors.is_empty() {
+        anchors.clone_from(&node.offsets);
+    }
+    if anchors.is_empty() {
+        for line in node.logs.values().flat_map(|log| &log.lines) {
+            exact(line.time).and_then(|at| add_anchor(&mut anchors, line.time, at));
+        }
+    }
+    anchors
+}
+
+/// Reads the times of one node.
+struct NodeCalendar<'a> {
+    zone: &'a TimeZone,
+    anchors: &'a Anchors,
+    /// The times of all inputs, sorted.
+    inputs: &'a [Stamp],
+    /// No line without a year is later.
+    bound: Stamp,
+}
+
+impl NodeCalendar<'_> {
+    /// Whatever a log tells makes the scheduler run.
+    fn distance_to_input(&self, at: Stamp) -> Option<i64> {
+        let around =
+            self.inputs.iter().skip(self.inputs.partition_point(|input| *input < at).saturating_sub(1)).take(2);
+        around.map(|input| difference(*input, at).abs()).min()
+    }
+
+    /// Oldest first. The year of each line follows from that of the next.
+    fn dated<'l>(&self, log: &'l RecordedLog) -> Vec<DatedLine<'l, Stamp>> {
+        let mut later: Option<Stamp> = None;
+        let backwards = log.entries().rev().filter_map(|line| {
+            let at = exact(line.at).or_else(|| {
+                let local =
+                    local_time(line.at, later.map_or(self.bound, |at| self.bound.min(at + DAY * MOST_DISORDER)))?;
+                let readings = readings(local, self.zone, self.anchors).into_iter();
+                readings.min_by_key(|at| {
+                    (self.distance_to_input(*at), later.is_some_and(|later| *at > later), Reverse(*at))
+                })
+            })?;
+            later = Some(at);
+            Some(DatedLine { at, message: line.message })
+        });
+        let mut lines: Vec<_> = backwards.collect();
+        lines.reverse();
+        lines.sort_by_key(|line| line.at.secs());
+        lines
+    }
 }
 
 /// What a local time can mean: two times near a change of summer time.
@@ -94,45 +147,33 @@ fn readings(local: DateTime, zone: &TimeZone, anchors: &Anchors) -> Vec<Stamp> {
 
 impl<'a> DatedLogs<'a> {
     pub(super) fn of(records: &'a Records, own_zone: &TimeZone) -> Self {
-        let inputs: Vec<Stamp> = records.cibs.iter().filter(|cib| cib.is_input).filter_map(|cib| cib.at).collect();
-        // Whatever a log tells makes the scheduler run.
-        let to_next_input = |at: &Stamp| {
-            let around = inputs.iter().skip(inputs.partition_point(|input| input < at).saturating_sub(1)).take(2);
-            around.map(|input| difference(*input, *at).abs()).min()
-        };
+        let mut inputs: Vec<Stamp> = records.cibs.iter().filter(|cib| cib.is_input).filter_map(|cib| cib.at).collect();
+        inputs.sort_unstable();
         let without_zone = records.nodes.iter().filter(|(_, node)| node.zone.is_none());
         let own_anchors: BTreeMap<_, _> =
             without_zone.map(|(name, node)| (name, anchors(records, name, node))).collect();
-        let all_anchors: Anchors = own_anchors.values().flat_map(Clone::clone).collect();
-        let (no_anchors, mut dated, mut guessed) = (Anchors::new(), Self::default(), Vec::new());
+        let mut all_anchors: Anchors = own_anchors.values().flat_map(Clone::clone).collect();
+        if all_anchors.is_empty() {
+            all_anchors.clone_from(&records.dates.offsets);
+        }
+        let no_anchors = Anchors::new();
+        let mut dated = Self::default();
+        let mut guessed = Vec::new();
         for (name, node) in &records.nodes {
             let anchors =
                 own_anchors.get(name).map_or(&no_anchors, |own| if own.is_empty() { &all_anchors } else { own });
-            let has_local_times =
-                node.logs.values().flat_map(RecordedLog::entries).any(|line| matches!(line.at, When::Wall { .. }));
-            if has_local_times && own_anchors.get(name).is_some_and(Anchors::is_empty) {
+            if has_local_times(node) && own_anchors.get(name).is_some_and(Anchors::is_empty) {
                 guessed.push(name);
             }
-            let newest = node.now.or_else(|| Some(records.cibs.iter().filter_map(|cib| cib.at).max()? + DAY * 90));
-            for (file, log) in &node.logs {
-                let mut later = newest;
-                let backwards = log.entries().rev().filter_map(|line| {
-                    let at = if let When::Epoch(micros) = line.at {
-                        Stamp::from_micros(micros)
-                    } else {
-                        let local = local_time(line.at, later? + DAY * 2)?;
-                        readings(local, node.zone.as_ref().unwrap_or(own_zone), anchors)
-                            .into_iter()
-                            .min_by_key(to_next_input)?
-                    };
-                    later = Some(at);
-                    Some(DatedLine { at, message: line.message })
-                });
-                let mut lines: Vec<_> = backwards.collect();
-                lines.reverse();
-                dated.logs.push(DatedLog { source: RecordName { node: name.clone(), file: Text::new(file) }, lines });
+            let bound = node.now.or_else(|| records.dates.bound()).unwrap_or(Stamp::from_secs(0)) + DAY * 2;
+            let calendar =
+                NodeCalendar { zone: node.zone.as_ref().unwrap_or(own_zone), anchors, inputs: &inputs, bound };
+            for (key, log) in &node.logs {
+                let source = RecordName { node: name.clone(), file: Text::new(&key.file) };
+                dated.logs.push(DatedLog { source, lines: calendar.dated(log) });
             }
         }
+        dated.name_guessed_year(records);
         if !guessed.is_empty() && all_anchors.is_empty() {
             dated
                 .gaps
@@ -142,11 +183,48 @@ impl<'a> DatedLogs<'a> {
         dated
     }
 
+    /// Without the oldest lines, if files have too many in the period.
+    pub(super) fn within_limit(records: &'a Records, period: Period, zone: &TimeZone) -> Self {
+        let mut dated = Self::of(records, zone);
+        let lines = dated.logs.iter().flat_map(|log| &log.lines);
+        let told =
+            lines.filter(|line| !matches!(line.message, None | Some(Meaning::Warning(_) | Meaning::Requested { .. })));
+        let mut times: Vec<_> =
+            told.map(|line| line.at).filter(|at| (period.first_record()..=period.last_record()).contains(at)).collect();
+        times.sort_unstable();
+        let is_of_files = records.nodes.values().all(|node| node.now.is_none());
+        if let Some(last) = times.into_iter().nth_back(MOST_EVALUATED).filter(|_| is_of_files) {
+            for log in &mut dated.logs {
+                log.lines.retain(|line| line.at > last);
+                log.lines.shrink_to_fit();
+            }
+            let last = moment(last, zone);
+            dated
+                .gaps
+                .push(format!("too many log lines: the older ones are left out; --until \"{last}\" shows them").into());
+        }
+        dated
+    }
+
+    fn name_guessed_year(&mut self, records: &Records) {
+        let of_files = records.nodes.values().filter(|node| node.now.is_none()).flat_map(|node| node.logs.values());
+        if records.dates.is_year_guessed()
+            && of_files.flat_map(|log| &log.lines).any(|line| approximate(line.time).is_none())
+            && let Some(last) = self.logs.iter().filter_map(|log| Some(log.lines.last()?.at)).max()
+        {
+            let year = timestamp(last).strftime("%Y");
+            self.gaps
+                .push(format!("the logs have no year: {year} is assumed; a date in --since sets another one").into());
+        }
+    }
+
     /// All members log a new membership at the same moment.
     fn memberships(&self, node: &NodeName) -> BTreeMap<&'a str, Stamp> {
         let lines = self.logs.iter().filter(|log| log.source.node == *node).flat_map(|log| &log.lines);
         lines
-            .filter_map(|line| if let Message::Membership(id) = line.message? { Some((id, line.at)) } else { None })
+            .filter_map(
+                |line| if let Meaning::Membership { id, .. } = line.message? { Some((id, line.at)) } else { None },
+            )
             .collect()
     }
 

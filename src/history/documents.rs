@@ -12,11 +12,11 @@ pub(super) struct Documents {
 }
 
 /// The numbers of the lines of one document.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) struct PackedDocument(Box<[u32]>);
 
 /// What a line costs besides its text.
-const LINE_OVERHEAD: usize = 80;
+const LINE_OVERHEAD: usize = 128;
 
 impl Documents {
     pub(super) fn add(&mut self, text: &str) -> PackedDocument {

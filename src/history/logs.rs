@@ -1,119 +1,145 @@
 //! The lines of a log that tell something.
 
-use core::time::Duration;
 use std::collections::BTreeMap;
 
-use hatui_parsers::history::{Message, message};
-use hatui_parsers::log::{self, When};
+use hatui_parsers::history::meaning::{Meaning, meaning};
+use hatui_parsers::history::{LogLine, WrittenTime};
 
-use super::occurrence::{
-    AgentCall, CallResult, DrbdNews, NodeNews, Occurrence, OccurrenceKind, RecordName, end_of_second, program_of,
-};
-use crate::model::{NodeName, Text};
-use crate::observe::cleaned_text;
-use crate::wire::Stamp;
+use super::calendar::rough_seconds;
+use super::warnings::shape;
 
+/// About the memory that a line needs beside its text.
+const LINE_OVERHEAD: usize = 352;
+
+/// A longer message is cut.
+const LONGEST_TEXT: usize = 4096;
+
+/// The seconds without a line from which the times before and after are kept.
+const SILENCE: u64 = 3600;
+
+/// The warnings of one minute from which a repetition is only counted.
+const FLOOD: usize = 10;
+
+/// A file has several parts if the host in its lines changes, as from `localhost`.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct LogName {
+    pub(super) file: String,
+    pub(super) part: usize,
+}
+
+/// The lines with a meaning, and the times that tell what the log covers: its ends, and those of each silence and boot.
 #[derive(Debug, Default)]
 pub(super) struct RecordedLog {
-    /// The first line, which tells how far back the log goes, and those with a meaning.
-    pub(super) lines: Vec<String>,
+    pub(super) lines: Vec<KeptLine>,
+    /// The time of the last line, if that is not kept.
+    end: Option<WrittenTime>,
+    warnings: MinuteOfWarnings,
+}
+
+#[derive(Debug, Default)]
+struct MinuteOfWarnings {
+    minute: u64,
+    count: usize,
+    /// The position of the line that counts the warnings of each shape.
+    positions: BTreeMap<String, usize>,
+}
+
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(super) struct KeptLine {
+    pub(super) time: WrittenTime,
+    /// Empty if only the time is kept.
+    pub(super) program: Box<str>,
+    level: Option<u8>,
+    text: Box<str>,
+    /// How many later warnings of a flood this line stands for.
+    repeats: u32,
 }
 
 /// A line with its time.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct DatedLine<'a, Time> {
     pub(super) at: Time,
-    pub(super) message: Option<Message<'a>>,
+    pub(super) message: Option<Meaning<'a>>,
+}
+
+impl KeptLine {
+    fn only_time(time: WrittenTime) -> Self {
+        Self { time, program: Box::default(), level: None, text: Box::default(), repeats: 0 }
+    }
+
+    pub(super) fn has_meaning(&self) -> bool {
+        !self.program.is_empty()
+    }
+
+    fn dated(&self) -> DatedLine<'_, WrittenTime> {
+        let line = LogLine { time: self.time, host: None, program: &self.program, level: self.level, text: &self.text };
+        let mut message = meaning(&line.entry());
+        if let Some(Meaning::Warning(warning)) = &mut message {
+            warning.count = warning.count.saturating_add(self.repeats);
+        }
+        DatedLine { at: self.time, message }
+    }
 }
 
 impl RecordedLog {
-    /// Returns whether the line is kept.
-    pub(super) fn add(&mut self, line: &str) -> bool {
-        let is_kept = log::file(line).first().is_some_and(|entry| self.lines.is_empty() || message(entry).is_some());
-        if is_kept {
-            self.lines.push(line.to_owned());
+    /// Returns the bytes that the line costs.
+    pub(super) fn add(&mut self, line: LogLine<'_>) -> usize {
+        let line = LogLine { text: &line.text[..line.text.floor_char_boundary(LONGEST_TEXT)], ..line };
+        let count_before = self.lines.len();
+        let previous = self.end.or_else(|| Some(self.lines.last()?.time));
+        let is_beginning = previous.is_none_or(|time| rough_seconds(time).abs_diff(rough_seconds(line.time)) > SILENCE)
+            || (line.program == "kernel" && line.text.starts_with("Linux version"));
+        self.lines.extend(self.end.take().filter(|_| is_beginning).map(KeptLine::only_time));
+        if meaning(&line.entry()).is_some_and(|meaning| !self.count_repetition(line.time, meaning)) {
+            self.lines.push(KeptLine {
+                time: line.time,
+                program: line.program.into(),
+                level: line.level,
+                text: line.text.into(),
+                repeats: 0,
+            });
+        } else if is_beginning {
+            self.lines.push(KeptLine::only_time(line.time));
+        } else {
+            self.end = Some(line.time);
         }
-        is_kept
+        self.lines[count_before..].iter().map(|kept| LINE_OVERHEAD + (kept.program.len() + kept.text.len()) * 2).sum()
     }
 
-    pub(super) fn entries(&self) -> impl DoubleEndedIterator<Item = DatedLine<'_, When>> {
-        self.lines.iter().filter_map(|line| {
-            let entry = log::file(line).pop()?;
-            let exact = line.split(' ').next()?.parse().ok().and_then(super::period::stamp);
-            Some(DatedLine { at: exact.map_or(entry.when, |at| When::Epoch(at.micros())), message: message(&entry) })
-        })
+    /// Returns whether an earlier line now stands for this one. A failing disk or link can log millions of lines.
+    fn count_repetition(&mut self, time: WrittenTime, meaning: Meaning<'_>) -> bool {
+        let Meaning::Warning(warning) = meaning else { return false };
+        let minute = rough_seconds(time) / 60;
+        if minute != self.warnings.minute {
+            self.warnings = MinuteOfWarnings { minute, ..MinuteOfWarnings::default() };
+        }
+        self.warnings.count += 1;
+        if self.warnings.count <= FLOOD {
+            return false;
+        }
+        let position = self.warnings.positions.entry(shape(warning.program, warning.text)).or_insert(self.lines.len());
+        let Some(earlier) = self.lines.get_mut(*position) else { return false };
+        earlier.repeats = earlier.repeats.saturating_add(warning.count);
+        true
     }
-}
 
-/// What the lines of one log tell.
-pub(super) fn occurrences(lines: &[DatedLine<'_, Stamp>], source: &RecordName) -> Vec<Occurrence> {
-    let has_fractions = lines.iter().any(|line| line.at.micros() % 1_000_000 != 0);
-    let mut requests = BTreeMap::new();
-    let occurrences = lines.iter().filter_map(|line| {
-        let earliest = match line.message? {
-            Message::Requested { task, resource, node } => {
-                requests.insert([task, resource, node], line.at);
-                return None;
-            }
-            // A monitor finds what has failed at some time before.
-            Message::Result { task, resource, node, .. } => {
-                requests.remove(&[task, resource, node]).filter(|_| task != "monitor")
-            }
-            _ => Some(line.at),
-        };
-        let at = if has_fractions { line.at } else { end_of_second(line.at) };
-        Some(Occurrence { at, earliest, what: kind_of(line.message?, &source.node)?, source: source.clone() })
-    });
-    occurrences.collect()
-}
+    /// After the last line of a file. `journalctl -r` prints the newest line first.
+    pub(super) fn finish(&mut self) {
+        self.warnings = MinuteOfWarnings::default();
+        self.lines.extend(self.end.take().map(KeptLine::only_time));
+        let steps =
+            self.lines.windows(2).map(|pair| rough_seconds(pair[1].time).cmp(&rough_seconds(pair[0].time)) as i64);
+        if steps.sum::<i64>() < 0 {
+            self.lines.reverse();
+        }
+    }
 
-fn kind_of(message: Message<'_>, reporter: &NodeName) -> Option<OccurrenceKind> {
-    let about = |node: &str, news| OccurrenceKind::Node(NodeName::new(node), news);
-    let own = reporter.as_str();
-    Some(match message {
-        Message::Result { task, resource, node, result } => {
-            OccurrenceKind::Operation(AgentCall::new(task, resource, node, call_result(result)?)?)
-        }
-        Message::Lost(node) if node != own => about(node, NodeNews::Lost),
-        Message::Member(node) if node != own => about(node, NodeNews::Joined),
-        Message::QuorumLost => about(own, NodeNews::QuorumLost),
-        Message::Shutdown => about(own, NodeNews::Shutdown),
-        Message::Start => about(own, NodeNews::Started),
-        Message::WillBeFenced { target, reason } => {
-            about(target, NodeNews::WillBeFenced { reason: cleaned_text(reason) })
-        }
-        Message::FenceAsked { target, client } => about(target, NodeNews::FenceAsked { program: program_of(client) }),
-        Message::FenceAgent { target, device, is_done } => {
-            about(target, NodeNews::FenceAgent { device: Text::new(device), is_done })
-        }
-        Message::Fenced { target, delegate, client, is_done } => {
-            OccurrenceKind::fenced(target, delegate, client, is_done)
-        }
-        Message::TokenLost { timeout_ms } => {
-            OccurrenceKind::TokenLost(timeout_ms.map(|ms| Duration::from_millis(ms.into())))
-        }
-        Message::ReplicationLost(name) => OccurrenceKind::Drbd(Text::new(name), DrbdNews::Disconnected),
-        Message::SplitBrain(name) => OccurrenceKind::Drbd(Text::new(name), DrbdNews::SplitBrain),
-        Message::DiskFailed(name) => OccurrenceKind::Drbd(Text::new(name), DrbdNews::DiskFailed),
-        Message::Resynced(name) => OccurrenceKind::Drbd(Text::new(name), DrbdNews::Resynced),
-        Message::Requested { .. }
-        | Message::Saved(_)
-        | Message::Membership(_)
-        | Message::Lost(_)
-        | Message::Member(_) => return None,
-    })
-}
+    pub(super) fn entries(&self) -> impl DoubleEndedIterator<Item = DatedLine<'_, WrittenTime>> {
+        self.lines.iter().map(KeptLine::dated).chain(self.end.map(|at| DatedLine { at, message: None }))
+    }
 
-/// `None`: it was cancelled, or the resource runs with a warning.
-fn call_result(text: &str) -> Option<CallResult> {
-    let lower = text.to_lowercase();
-    Some(match lower.split(" (").next()? {
-        "ok" => CallResult::Ok,
-        "promoted" | "master" if !lower.contains("(failed)") => CallResult::Promoted,
-        "not running" => CallResult::NotRunning,
-        status if ["cancelled", "pending", "degraded", "likely to fail"].iter().any(|word| status.contains(word)) => {
-            return None;
-        }
-        _ => CallResult::failed(text),
-    })
+    /// The entries of the lines that contain one of some texts. The others are not parsed.
+    pub(super) fn entries_with(&self, texts: &[&str]) -> impl Iterator<Item = DatedLine<'_, WrittenTime>> {
+        self.lines.iter().filter(|line| texts.iter().any(|text| line.text.contains(text))).map(KeptLine::dated)
+    }
 }

@@ -4,36 +4,50 @@ use core::ops::Range;
 
 use crate::model::units::joined;
 
-/// The `crm_feature_set` of a CIB, or the newest one that a tool supports.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct FeatureSet(Vec<u32>);
+const FEATURE_SET: &str = "crm_feature_set=";
+const SCHEMA: &str = "validate-with=";
 
-impl FeatureSet {
-    pub(crate) fn of(cib: &str) -> Option<Self> {
-        let numbers = cib.get(feature_set_position(cib)?)?.split('.');
-        numbers.map(|number| number.parse().ok()).collect::<Option<_>>().map(Self)
+/// The versions of a CIB, or the newest ones that the tools support. The default is unknown.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct CibVersions {
+    feature_set: Option<Vec<u32>>,
+    schema: Option<Vec<u32>>,
+}
+
+impl CibVersions {
+    pub(crate) fn of(cib: &str) -> Self {
+        Self { feature_set: version(cib, FEATURE_SET), schema: version(cib, SCHEMA) }
     }
 }
 
-/// Where the element `cib` has the value. Each operation has an attribute of the same name.
-fn feature_set_position(cib: &str) -> Option<Range<usize>> {
-    const NAME: &str = "crm_feature_set=";
+fn version(cib: &str, attribute: &str) -> Option<Vec<u32>> {
+    cib.get(version_position(cib, attribute)?)?.split('.').map(|number| number.parse().ok()).collect()
+}
+
+/// Where the element `cib` has the numbers. Each operation has a feature set too.
+fn version_position(cib: &str, attribute: &str) -> Option<Range<usize>> {
     let tag_start = cib.find("<cib")?;
     let tag = cib.get(tag_start..)?.split('>').next()?;
-    let start = tag_start + tag.find(NAME)? + NAME.len() + 1;
-    Some(start..start + cib.get(start..)?.find(['"', '\''])?)
+    let rest = cib.get(tag_start + tag.find(attribute)? + attribute.len() + 1..)?.trim_start_matches("pacemaker-");
+    let start = cib.len() - rest.len();
+    Some(start..start + rest.find(['"', '\''])?)
 }
 
-/// The tools refuse a CIB with a newer feature set than their own, so it is lowered. It is never removed or raised, because it
-/// decides under which names the scheduler looks for fail counts.
-pub(super) fn adapt(cib: &str, tools: Option<&FeatureSet>) -> String {
-    let mut cib: String = cib.split_inclusive('>').map(with_membership_as_words).collect();
-    if let Some(tools) = tools
-        && FeatureSet::of(&cib).is_some_and(|recorded| recorded > *tools)
-        && let Some(position) = feature_set_position(&cib)
+fn lower(cib: &mut String, attribute: &str, newest: Option<&Vec<u32>>) {
+    if let Some(newest) = newest
+        && version(cib, attribute).is_some_and(|recorded| recorded > *newest)
+        && let Some(position) = version_position(cib, attribute)
     {
-        cib.replace_range(position, &joined(tools.0.iter().map(u32::to_string), "."));
+        cib.replace_range(position, &joined(newest, "."));
     }
+}
+
+/// The tools refuse a CIB with a newer schema or feature set than their own, so both are lowered. The feature set is never removed
+/// or raised, because it decides under which names the scheduler looks for fail counts.
+pub(super) fn adapt(cib: &str, tools: &CibVersions) -> String {
+    let mut cib: String = cib.split_inclusive('>').map(with_membership_as_words).collect();
+    lower(&mut cib, FEATURE_SET, tools.feature_set.as_ref());
+    lower(&mut cib, SCHEMA, tools.schema.as_ref());
     cib
 }
 
@@ -55,9 +69,9 @@ mod tests {
 
     #[test]
     fn only_a_newer_feature_set_is_changed() {
-        let tools = FeatureSet::of("<cib crm_feature_set='3.16.1'/>");
+        let tools = CibVersions::of("<cib crm_feature_set='3.16.1'/>");
         for (recorded, adapted) in [("3.0.9", "3.0.9"), ("3.2.0", "3.2.0"), ("3.20.0", "3.16.1"), ("x", "x")] {
-            let cib = adapt(&format!("<cib crm_feature_set='{recorded}'/>"), tools.as_ref());
+            let cib = adapt(&format!("<cib crm_feature_set='{recorded}'/>"), &tools);
             assert_eq!(cib, format!("<cib crm_feature_set='{adapted}'/>"));
         }
     }

@@ -1,10 +1,9 @@
-//! The time that a history covers, as people write it.
+//! The time that a history covers.
 
 use core::time::Duration;
 
-use jiff::civil::{DateTime, Time};
+use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use jiff::{Span, Timestamp};
 
 use crate::wire::Stamp;
 
@@ -43,32 +42,7 @@ pub(super) fn stamp(at: Timestamp) -> Option<Stamp> {
     u64::try_from(at.as_microsecond()).ok().map(Stamp::from_micros)
 }
 
-/// Reads `12h`, `2 days ago`, `yesterday`, `22:00` (the last one), `2026-10-25 02:30`, the same with an offset, and `@SECONDS`.
-pub(crate) fn parse_time(text: &str, now: Stamp, zone: &TimeZone) -> Option<Stamp> {
-    let text = text.trim();
-    let now = timestamp(now).to_zoned(zone.clone());
-    let local = |wall: DateTime| stamp(zone.to_timestamp(wall).ok()?);
-    let time_of_day =
-        |text: &str| text.split_once(':').and_then(|(hour, rest)| format!("{hour:0>2}:{rest}").parse::<Time>().ok());
-    for (word, day) in [("today", now.date()), ("yesterday", now.date().yesterday().ok()?)] {
-        match text.strip_prefix(word).map(str::trim) {
-            Some("") => return local(day.into()),
-            Some(time) => return local(day.to_datetime(time_of_day(time)?)),
-            None => {}
-        }
-    }
-    if text == "now" {
-        stamp(now.timestamp())
-    } else if let Some(seconds) = text.strip_prefix('@') {
-        seconds.parse::<u32>().ok().map(|seconds| Stamp::from_secs(seconds.into()))
-    } else if let Ok(exact) = text.parse::<Timestamp>() {
-        stamp(exact)
-    } else if let Ok(wall) = text.parse() {
-        local(wall)
-    } else if text.contains(':') {
-        let time = time_of_day(text)?;
-        local(if time > now.time() { now.date().yesterday().ok()? } else { now.date() }.to_datetime(time))
-    } else {
-        stamp(now.checked_sub(text.parse::<Span>().ok()?.abs()).ok()?.timestamp())
-    }
+/// `2026-10-25 02:30:00 CEST`.
+pub(crate) fn moment(at: Stamp, zone: &TimeZone) -> String {
+    timestamp(at).to_zoned(zone.clone()).strftime("%Y-%m-%d %H:%M:%S %Z").to_string()
 }

@@ -2,18 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use hatui_parsers::ParseError;
 use hatui_parsers::history as parsed;
 use jiff::tz::TimeZone;
 
-use super::Period;
+use super::calendar::{Anchors, DateEvidence};
+use super::clocks::DatedLogs;
 use super::documents::{Documents, PackedDocument};
-use super::logs::RecordedLog;
+use super::intake::{FileIntake, namesake};
+use super::logs::{LogName, RecordedLog};
 use super::occurrence::{Occurrence, OccurrenceKind, RecordName};
+use super::{Period, TimeSpan};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
 /// The most memory for records, in bytes.
-const MOST_BYTES: usize = 512 << 20;
+const MOST_BYTES: usize = 256 << 20;
 
 #[derive(Debug, Default)]
 pub(crate) struct Records {
@@ -24,14 +28,18 @@ pub(crate) struct Records {
     /// The nodes that any CIB names.
     pub(super) members: BTreeSet<NodeName>,
     pub(super) gaps: Vec<Text>,
-    log_bytes: usize,
+    pub(super) log_bytes: usize,
+    pub(super) dates: DateEvidence,
+    pub(super) files: FileIntake,
 }
 
 #[derive(Debug, Default)]
 pub(super) struct NodeRecords {
-    pub(super) logs: BTreeMap<String, RecordedLog>,
+    pub(super) logs: BTreeMap<LogName, RecordedLog>,
     /// `None`: an archive does not tell it.
     pub(super) zone: Option<TimeZone>,
+    /// What its messages tell about its zone.
+    pub(super) offsets: Anchors,
     /// Its clock when it was read.
     pub(super) now: Option<Stamp>,
     /// How far that was ahead of this host's, in microseconds.
@@ -45,14 +53,43 @@ pub(crate) struct SavedCib {
     /// `None`: the file does not tell it.
     pub(crate) at: Option<Stamp>,
     pub(crate) has_status: bool,
+    /// The XML of `crm_mon` has none.
+    pub(crate) has_configuration: bool,
     pub(super) is_input: bool,
-    version: [u64; 3],
+    pub(super) version: [u64; 3],
     pub(super) document: PackedDocument,
 }
 
 impl Records {
     pub(crate) fn is_empty(&self) -> bool {
         self.cibs.is_empty() && self.nodes.values().all(|node| node.logs.values().all(|log| log.lines.is_empty()))
+    }
+
+    /// Whether anything tells what has happened.
+    pub(crate) fn has_past(&self) -> bool {
+        self.cibs.iter().any(|cib| cib.has_status || cib.is_input)
+            || self.nodes.values().any(|node| !node.logs.is_empty())
+    }
+
+    /// A question about one state needs no logs.
+    pub(crate) fn drop_logs(&mut self) {
+        self.nodes.values_mut().for_each(|node| node.logs.clear());
+    }
+
+    /// From the first input or line to the last.
+    pub(crate) fn span(&self, zone: &TimeZone) -> Option<TimeSpan> {
+        let dated = DatedLogs::of(self, zone);
+        let lines = dated.logs.iter().flat_map(|log| &log.lines).map(|line| line.at);
+        let times = self.cibs.iter().filter(|cib| cib.is_input).filter_map(|cib| cib.at).chain(lines);
+        Some(TimeSpan { from: times.clone().min()?, to: times.max()? })
+    }
+
+    /// The XML of `crm_mon` counts only where no CIB has a status.
+    pub(super) fn into_states(mut self) -> Vec<SavedCib> {
+        if !self.cibs.iter().any(|cib| cib.has_status) {
+            self.cibs.extend(self.files.status);
+        }
+        self.cibs
     }
 
     pub(crate) fn cib_count(&self) -> usize {
@@ -75,14 +112,29 @@ impl Records {
 
     /// Adds a CIB of a node, or else of its DC. `read_at` is the time of one that is no scheduler input.
     pub(crate) fn add_cib(&mut self, node: Option<&NodeName>, name: &str, text: &str, read_at: Option<Stamp>) {
-        let input = match parsed::input(text.as_bytes()) {
-            Ok(input) => input,
+        match parsed::input(text.as_bytes()) {
+            Ok(input) => self.add_parsed_cib(node, name, text, &input, read_at),
             Err(error) => {
-                let place = node.map(|node| format!(" of {node}")).unwrap_or_default();
-                return self.add_gap(&format!("{name}{place} is damaged: {error}"));
+                self.add_invalid_xml(&node.map_or_else(|| name.to_owned(), |node| format!("{name} of {node}")), &error);
             }
-        };
+        }
+    }
+
+    /// Without the excerpt of the error, which could be a secret.
+    pub(super) fn add_invalid_xml(&mut self, name: &str, error: &ParseError) {
+        self.add_gap(&format!("{name} has invalid XML: expected {} in line {} of the XML", error.expected, error.line));
+    }
+
+    pub(super) fn add_parsed_cib(
+        &mut self,
+        node: Option<&NodeName>,
+        name: &str,
+        text: &str,
+        input: &parsed::Input<'_>,
+        read_at: Option<Stamp>,
+    ) {
         let executed = input.executed.filter(|seconds| u32::try_from(*seconds).is_ok());
+        self.dates.add(executed.map(Stamp::from_secs));
         let dc = input.dc.as_deref().map(NodeName::new);
         // Only the DC saves inputs, whatever the directory is called.
         let node = if executed.is_some() { dc.or(node.cloned()) } else { node.cloned().or(dc) };
@@ -93,6 +145,7 @@ impl Records {
             source: RecordName { node, file: Text::new(name) },
             at: executed.map(Stamp::from_secs).or(read_at),
             has_status: !input.nodes.is_empty(),
+            has_configuration: true,
             is_input: executed.is_some(),
             version: input.version,
             document: self.documents.add(text),
@@ -101,9 +154,8 @@ impl Records {
 
     pub(crate) fn add_log_line(&mut self, node: &NodeName, log: &str, line: &str) {
         let logs = &mut self.nodes.entry(node.clone()).or_default().logs;
-        if logs.entry(log.to_owned()).or_default().add(line) {
-            self.log_bytes += line.len() + 256;
-        }
+        let log = logs.entry(LogName { file: log.to_owned(), part: 0 }).or_default();
+        self.log_bytes += parsed::log_line(line).map_or(0, |line| log.add(line));
     }
 
     pub(super) fn add_fence_history(&mut self, node: &NodeName, text: &str) {
@@ -132,14 +184,13 @@ impl Records {
         self.cibs = inputs.into_iter().take(end + 1).skip(first).chain(newest).collect();
     }
 
-    /// Archives know a node by its host name, with or without the domain, and have directories that are no node.
+    /// A node whose Pacemaker is stopped tells its host name, with or without the domain.
     fn rename_hosts(&mut self) {
-        let short = |name: &NodeName| name.as_str().split('.').next().map(str::to_lowercase);
         let others: Vec<_> = self.nodes.keys().filter(|name| !self.members.contains(*name)).cloned().collect();
         for host in others.iter().filter(|_| !self.members.is_empty()) {
             let Some(records) = self.nodes.remove(host) else { continue };
-            let member = self.members.iter().find(|member| short(member) == short(host));
-            if let Some(name) = member.or(records.now.map(|_| host)) {
+            let member = namesake(host.as_str(), &self.members);
+            if let Some(name) = member.or((records.now.is_some() || !records.logs.is_empty()).then_some(host)) {
                 self.nodes.insert(name.clone(), records);
             }
             for cib in self.cibs.iter_mut().filter(|cib| cib.source.node == *host) {

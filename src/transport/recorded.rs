@@ -71,10 +71,13 @@ impl RecordedCib {
                     &self.status.path(),
                 ]));
             }
+            ["cibadmin", "--empty"] => true,
+            // The XML of `crm_mon` comes without a CIB.
+            _ if self.file.0.metadata().is_ok_and(|about| about.len() == 0) => false,
             // The tool would validate the whole CIB once more, only to print it.
             ["cibadmin", "-Q"] => return Ok(start.arg("cat").arg(self.file.path())),
             ["crm_mon", options @ ..] => *options == ["-1"] || *options == Self::STATUS_OPTIONS,
-            ["cibadmin", "--empty"] | ["cibadmin", "-Q" | "--query", ..] => true,
+            ["cibadmin", "-Q" | "--query", ..] => true,
             ["bash", "--norc", "-c", _, "hatui-agents", ..] => !argv.input().is_empty(),
             ["crm_resource", options @ ..] => options.contains(&"--why"),
             _ => !argv.input().is_empty() && command.contains(&"hatui-preview"),

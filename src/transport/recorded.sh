@@ -9,7 +9,7 @@ frame() {
 }
 printf '@hatui %s hello v=1 feed=%s uid=0 host=%s node=%s pid=%d\n' "$nonce" "$feed" "$node" "$node" $$
 if [ "$feed" = pacemaker ]; then
-  frame configuration sed -E '/<\/configuration>/{s,(</configuration>).*,\1</cib>,;q;}' "${CIB_file:?}"
+  [ ! -s "${CIB_file:?}" ] || frame configuration sed -E '/<\/configuration>/{s,(</configuration>).*,\1</cib>,;q;}' "${CIB_file:?}"
   frame 'document ms=0 recorded=1' cat "$status_file"
 fi
 while timeout 2 cat >/dev/null; [ $? = 124 ]; do printf '@hatui %s beat\n' "$nonce"; done

@@ -1,6 +1,6 @@
 //! Reads the records of a cluster, from its nodes or from a file, and opens its past states.
 
-pub(crate) mod archive;
+pub(crate) mod files;
 mod nodes;
 mod past;
 

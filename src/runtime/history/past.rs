@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::app::{App, ClusterKind};
 use crate::error::UserError;
-use crate::history::{FeatureSet, History, TimeShift};
+use crate::history::{CibVersions, History, TimeShift};
 use crate::model::Text;
 use crate::observe::{FeedOptions, errors_without_secrets, tool_path};
 use crate::runtime::Clock;
@@ -31,24 +31,19 @@ impl PastCluster {
     ) -> Result<Self, UserError> {
         let missing =
             || UserError::unknown("no recorded state", "the records have no scheduler input", "choose another time");
-        let state = history.states.get(position).ok_or_else(missing)?;
-        if !state.has_status {
-            let fix = "use the output of `cibadmin -Q`, or a file from /var/lib/pacemaker/pengine";
-            return Err(UserError::unknown(
-                format!("{} has no status", state.source.file),
-                "it is only the configuration",
-                fix,
-            ));
-        }
+        let state = history.states.get(position).filter(|state| state.has_status).ok_or_else(missing)?;
         let at = state.at.unwrap_or(history.until);
         let (key, clock) = (NodeKey::new(state.source.node.as_str()), Clock::starting_at(at));
         let (kind, transport) = if let Some(demo) = demo {
             let past = demo.at_input(&state.source.file, move || clock.now()).ok_or_else(missing)?;
             (ClusterKind::Simulated("demo".to_owned()), Transport::Simulated(past, key.clone()))
+        } else if !state.has_configuration {
+            let status = history.document(state, &CibVersions::default());
+            (ClusterKind::Real, without_cib(&key, &status)?)
         } else {
-            let tools = feature_set_of_tools(&key).await;
+            let tools = versions_of_tools(&key).await.unwrap_or_default();
             let shift = TimeShift { recorded: at, present: Clock::start().now() };
-            let text = shift.dated(&history.document(state, tools.as_ref()));
+            let text = shift.dated(&history.document(state, &tools));
             let cib = RecordedCib::new(&key, &shift.to_present(&text)).map_err(|why| no_memory_file(&why))?;
             let status = shift.to_past(
                 &read_status(&Transport::Recorded(cib.clone()), &state.source.file, wait.unwrap_or(TOOL_TIMEOUT))
@@ -64,14 +59,31 @@ impl PastCluster {
         app.show_recorded(Arc::clone(history), position);
         Ok(Self { app, node: MonitoredNode { transport, key, options: FeedOptions::default() }, clock })
     }
+
+    /// For the pages of a history that has only logs.
+    pub(crate) fn without_state(history: &Arc<History>) -> Result<Self, UserError> {
+        let key = NodeKey::new("records");
+        let at = history.until;
+        let mut app = App::new(ClusterKind::Real, None, core::slice::from_ref(&key), at)
+            .read_only(true)
+            .utc_offset(history.utc_offset_s(at));
+        app.show_recorded(Arc::clone(history), history.states.len());
+        let node = MonitoredNode { transport: without_cib(&key, "")?, key, options: FeedOptions::default() };
+        Ok(Self { app, node, clock: Clock::starting_at(at) })
+    }
 }
 
-/// The tools write their own feature set into a new CIB. If they cannot run, [`read_status`] says why.
-async fn feature_set_of_tools(key: &NodeKey) -> Option<FeatureSet> {
+fn without_cib(key: &NodeKey, status: &str) -> Result<Transport, UserError> {
+    let cib = RecordedCib::new(key, "").and_then(|cib| cib.with_record("", status));
+    cib.map(Transport::Recorded).map_err(|why| no_memory_file(&why))
+}
+
+/// The tools write their own versions into a new CIB. If they cannot run, [`read_status`] says why.
+async fn versions_of_tools(key: &NodeKey) -> Option<CibVersions> {
     let transport = Transport::Recorded(RecordedCib::new(key, "").ok()?);
     let connection = transport.connect(TOOL_TIMEOUT).await.ok()?;
     let finished = connection.run(&tool_path("cibadmin").arg("--empty"), Lane::Command, TOOL_TIMEOUT).await;
-    FeatureSet::of(&String::from_utf8_lossy(&finished.stdout))
+    Some(CibVersions::of(&String::from_utf8_lossy(&finished.stdout)))
 }
 
 fn no_memory_file(why: &std::io::Error) -> UserError {
@@ -89,6 +101,13 @@ async fn read_status(transport: &Transport, file: &str, limit: Duration) -> Resu
     let connection = transport.connect(TOOL_TIMEOUT).await.map_err(|error| unreadable(error.0))?;
     let command = tool_path("crm_mon").args(RecordedCib::STATUS_OPTIONS);
     let mut finished = connection.run_attended(&command, Lane::Command, limit).await;
+    // For a CIB that does not fit its schema, some versions print no status and still succeed.
+    if finished.exit == Exit::Code(0) && !String::from_utf8_lossy(&finished.stdout).contains("<summary") {
+        return Err(unreadable(
+            "the CIB does not fit the schemas of this Pacemaker; `hatui config` and `hatui history` need none"
+                .to_owned(),
+        ));
+    }
     if matches!(finished.exit, Exit::Code(1..)) {
         // With XML as its output, the tool puts the error there.
         finished.stderr = connection.run(&tool_path("crm_mon").arg("-1"), Lane::Command, TOOL_TIMEOUT).await.stderr;

@@ -1,0 +1,87 @@
+//! The lines of one file, by the host that has written them.
+
+use std::collections::BTreeMap;
+
+use hatui_parsers::history::LogLine;
+use hatui_parsers::history::meaning::{Meaning, meaning};
+
+use super::FileOrigin;
+use crate::history::calendar::{Anchors, add_anchor, time_within};
+use crate::history::logs::RecordedLog;
+use crate::wire::Stamp;
+
+/// How the programs of a cluster begin.
+const CLUSTER_PROGRAMS: [&str; 10] =
+    ["pacemaker", "corosync", "crmd", "pengine", "stonith", "lrmd", "attrd", "cib", "sbd", "booth"];
+
+/// What a host or an anchor costs, in bytes.
+const ENTRY_OVERHEAD: usize = 512;
+
+#[derive(Debug)]
+pub(crate) struct LogFile {
+    pub(super) origin: FileOrigin,
+    pub(super) hosts: BTreeMap<String, HostLog>,
+    /// Agents write lines without a host into the file of Pacemaker.
+    last_host: String,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct HostLog {
+    pub(super) log: RecordedLog,
+    pub(super) has_cluster_lines: bool,
+    pub(super) offsets: Anchors,
+    /// The last time in a message that agrees with the head of its line.
+    pub(super) dated: Option<Stamp>,
+}
+
+impl LogFile {
+    pub(crate) fn new(origin: FileOrigin) -> Self {
+        Self { origin, hosts: BTreeMap::new(), last_host: String::new() }
+    }
+
+    /// Returns the bytes that the line costs.
+    pub(super) fn add(&mut self, line: LogLine<'_>) -> usize {
+        let line = LogLine { program: program_of_unit(line).unwrap_or(line.program), ..line };
+        if let Some(host) = line.host.filter(|host| *host != self.last_host) {
+            self.last_host = format!("{host:.255}");
+        }
+        match self.hosts.get_mut(&self.last_host) {
+            Some(host) => host.add(line),
+            None => {
+                ENTRY_OVERHEAD
+                    + self.origin.path.len()
+                    + self.hosts.entry(self.last_host.clone()).or_default().add(line)
+            }
+        }
+    }
+}
+
+impl HostLog {
+    fn add(&mut self, line: LogLine<'_>) -> usize {
+        self.has_cluster_lines = self.has_cluster_lines
+            || CLUSTER_PROGRAMS.iter().any(|start| line.program.starts_with(start))
+            || (line.program == "kernel" && line.text.contains("drbd"));
+        let within = time_within(line.text).filter(|at| self.dated.is_none_or(|last| at.secs() > last.secs() + 600));
+        if within.and_then(|at| add_anchor(&mut self.offsets, line.time, at)).is_some() {
+            self.dated = within;
+            return ENTRY_OVERHEAD + self.log.add(line);
+        }
+        self.log.add(line)
+    }
+}
+
+/// `journalctl -o with-unit` has one name for all daemons of Pacemaker, so the message must tell which it is.
+fn program_of_unit(line: LogLine<'_>) -> Option<&str> {
+    const DAEMONS: [&str; 5] =
+        ["pacemaker-controld", "pacemaker-schedulerd", "pacemaker-fenced", "pacemakerd", "pacemaker-attrd"];
+    match line.program {
+        "init.scope" => Some("systemd"),
+        "pacemaker.service" => {
+            let daemon = DAEMONS.into_iter().find(|program| {
+                !matches!(meaning(&LogLine { program, ..line }.entry()), None | Some(Meaning::Warning(_)))
+            });
+            daemon.or(Some("pacemakerd"))
+        }
+        unit => unit.strip_suffix(".service"),
+    }
+}

@@ -1,0 +1,214 @@
+//! Records from files. A node that is read tells its name, its zone and its time; for a file, the content must tell them.
+
+mod hosts;
+mod log_file;
+mod states;
+mod summary;
+
+use core::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+
+use hatui_parsers::history::{LogLine, WrittenTime};
+
+pub(super) use hosts::namesake;
+pub(crate) use log_file::LogFile;
+pub(crate) use summary::{IntakeSummary, Unusable};
+
+use self::hosts::HostNames;
+use self::log_file::HostLog;
+use self::summary::FileNames;
+use super::calendar::{DAY, add_anchor, approximate, exact};
+use super::logs::{KeptLine, LogName};
+use super::{Records, SavedCib};
+use crate::model::units::count;
+use crate::model::{NodeName, Text};
+use crate::wire::Stamp;
+
+/// A file, in an archive or not.
+#[derive(Debug, Clone)]
+pub(crate) struct FileOrigin {
+    /// An archive counts as a folder.
+    pub(crate) path: String,
+    pub(crate) modified: Option<Stamp>,
+    /// Whether the user has named this file itself.
+    pub(crate) is_named: bool,
+}
+
+impl FileOrigin {
+    pub(crate) fn name(&self) -> &str {
+        self.path.rsplit('/').next().unwrap_or_default().trim_end_matches(".extract.txt")
+    }
+
+    /// The name with its folder.
+    pub(crate) fn short_path(&self) -> &str {
+        let start = self.path.rmatch_indices('/').nth(1).filter(|_| !self.is_named);
+        &self.path[start.map_or(0, |slash| slash.0 + 1)..]
+    }
+
+    /// From `messages-20220210` or `sosreport-a-2022-02-10-x`, or else its time.
+    fn likely_date(&self) -> Option<Stamp> {
+        let in_name = self.path.rmatch_indices("-20").find_map(|found| {
+            let digits =
+                self.path[found.0 + 1..].split(|c: char| !c.is_ascii_digit() && c != '-').next()?.replace('-', "");
+            Stamp::from_utc(&format!("{}-{}-{}T00:00:00Z", digits.get(..4)?, digits.get(4..6)?, digits.get(6..8)?))
+        });
+        in_name.map(|at| at + DAY * 30).or(self.modified.filter(|at| at.secs() > 1_000_000_000))
+    }
+}
+
+/// What is known of the files while they are read.
+#[derive(Debug, Default)]
+pub(super) struct FileIntake {
+    logs: Vec<LogFile>,
+    passed_over: BTreeMap<Unusable, FileNames>,
+    /// The newest CIB without status. Pacemaker keeps a hundred older ones.
+    configuration: Option<states::ConfigurationFile>,
+    /// The nodes of the CIBs that have several.
+    clustered: BTreeSet<NodeName>,
+    /// The newest XML of `crm_mon`.
+    pub(super) status: Option<SavedCib>,
+    pub(super) summary: IntakeSummary,
+}
+
+/// The lines of one host in one file.
+struct NodeLog {
+    name: String,
+    /// Files in different folders can have one name.
+    file_number: usize,
+    is_hostless: bool,
+    host: HostLog,
+}
+
+impl NodeLog {
+    fn lines(&self) -> impl Iterator<Item = &KeptLine> {
+        self.host.log.lines.iter().filter(|line| line.has_meaning())
+    }
+}
+
+impl Records {
+    pub(crate) fn of_files(now: Stamp) -> Self {
+        let mut records = Self::default();
+        records.dates.now = Some(now);
+        records
+    }
+
+    pub(crate) fn summary(&self) -> &IntakeSummary {
+        &self.files.summary
+    }
+
+    pub(crate) fn pass_over(&mut self, origin: &FileOrigin, kind: Unusable) {
+        self.files.passed_over.entry(kind).or_default().add(origin.name());
+    }
+
+    /// The time at which a report was collected.
+    pub(crate) fn add_report_date(&mut self, time: WrittenTime) {
+        self.dates.collected = self.dates.collected.max(approximate(time));
+        exact(time).and_then(|at| add_anchor(&mut self.dates.offsets, time, at));
+    }
+
+    /// A time that the user has written with its year. It counts for logs that have no other evidence.
+    pub(crate) fn add_asked_date(&mut self, at: Stamp) {
+        self.dates.asked = Some(at);
+    }
+
+    pub(crate) fn add_file_line(&mut self, file: &mut LogFile, line: LogLine<'_>) {
+        self.log_bytes += file.add(line);
+    }
+
+    /// Returns whether it has lines that matter.
+    pub(crate) fn add_log_file(&mut self, mut file: LogFile) -> bool {
+        file.hosts.retain(|_, host| host.has_cluster_lines || host.log.lines.iter().any(KeptLine::has_meaning));
+        if file.hosts.is_empty() {
+            return false;
+        }
+        for host in file.hosts.values_mut() {
+            host.log.finish();
+            self.dates.add(host.dated);
+            self.dates.add(host.log.lines.iter().rev().find_map(|line| approximate(line.time)));
+        }
+        self.dates.guessed = self.dates.guessed.max(file.origin.likely_date());
+        self.files.logs.push(file);
+        true
+    }
+
+    /// After the last file: gives each log to its node.
+    pub(crate) fn finish_files(&mut self) {
+        self.finish_states();
+        let files = core::mem::take(&mut self.files.logs);
+        let names = HostNames::of(&files, &self.members);
+        let mut by_node: BTreeMap<NodeName, Vec<NodeLog>> = BTreeMap::new();
+        for (file_number, file) in files.into_iter().enumerate() {
+            for (name, host) in file.hosts {
+                match names.node(&file.origin, &name, &host) {
+                    Some(node) => by_node.entry(node).or_default().push(NodeLog {
+                        name: file.origin.name().to_owned(),
+                        file_number,
+                        is_hostless: name.is_empty(),
+                        host,
+                    }),
+                    None => self
+                        .files
+                        .passed_over
+                        .entry(Unusable::OtherHost)
+                        .or_default()
+                        .add(format!("{name} in {}", file.origin.name()).trim_start()),
+                }
+            }
+        }
+        for (node, logs) in by_node {
+            self.add_logs_of(node, logs);
+        }
+        let passed_over = self.files.passed_over.iter().filter_map(|(kind, names)| names.line(kind.description()));
+        self.files.summary = IntakeSummary { found: self.found(), passed_over: passed_over.collect() };
+    }
+
+    fn add_logs_of(&mut self, node: NodeName, mut logs: Vec<NodeLog>) {
+        logs.sort_by_cached_key(|log| Reverse(log.lines().count()));
+        let repeated = repeated(&logs);
+        let node = self.nodes.entry(node).or_default();
+        let mut first_with_name = BTreeMap::new();
+        for (log, is_repeated) in logs.into_iter().zip(repeated) {
+            node.offsets.extend(log.host.offsets);
+            if is_repeated {
+                self.files.passed_over.entry(Unusable::Repeated).or_default().add(&log.name);
+                continue;
+            }
+            let part = node.logs.len();
+            let is_first = *first_with_name.entry(log.name.clone()).or_insert(log.file_number) == log.file_number;
+            let file = if is_first { log.name } else { format!("{} ({})", log.name, part + 1) };
+            node.logs.insert(LogName { file, part }, log.host.log);
+        }
+    }
+
+    fn found(&self) -> Vec<Text> {
+        let inputs: HashSet<_> = self.cibs.iter().filter(|cib| cib.is_input).map(|cib| &cib.document).collect();
+        let mut found =
+            Vec::from_iter((!inputs.is_empty()).then(|| Text::from(count(inputs.len(), "scheduler input"))));
+        for has_status in [true, false] {
+            let cibs = self.cibs.iter().filter(|cib| !cib.is_input && cib.has_status == has_status);
+            let label = if has_status { "CIB" } else { "CIB without status" };
+            found.extend(FileNames::of(cibs.map(|cib| cib.source.file.as_str())).line(label));
+        }
+        found.extend(self.files.status.iter().map(|status| format!("XML of crm_mon: {}", status.source.file).into()));
+        for (name, node) in &self.nodes {
+            let files: BTreeSet<_> = node.logs.keys().map(|log| log.file.as_str()).collect();
+            found.extend(FileNames::of(files.into_iter()).line(&format!("logs of {name}")));
+        }
+        found
+    }
+}
+
+/// For each log of a node, whether those before it have all its lines. Reports have copies and excerpts of their logs.
+fn repeated(logs: &[NodeLog]) -> Vec<bool> {
+    let has_kernel_log = logs.iter().any(|log| !log.is_hostless && log.lines().any(|line| &*line.program == "kernel"));
+    let mut known = HashSet::new();
+    let answers = logs.iter().map(|log| {
+        // The times of `dmesg` drift, so that its lines would count twice.
+        let is_dmesg = log.is_hostless && log.lines().all(|line| &*line.program == "kernel");
+        let before = known.len();
+        known.extend(log.lines());
+        let is_excerpt = before > 0 && matches!(log.name.as_str(), "events.txt" | "analysis.txt");
+        (is_excerpt || log.lines().next().is_some()) && (known.len() == before || (is_dmesg && has_kernel_log))
+    });
+    answers.collect()
+}

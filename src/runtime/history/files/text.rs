@@ -1,0 +1,188 @@
+//! Reads a text line by line, and takes from it what it has: log lines, XML, and the date of a report.
+
+use std::borrow::Cow;
+use std::io::{self, BufRead as _, BufReader, Read};
+
+use hatui_parsers::history::{LogLine, log_line, take_time};
+use hatui_parsers::xml::MAX_DOCUMENT_BYTES;
+
+use super::journal::JournalEntry;
+use super::meter::over_limit;
+use super::xml::EmbeddedXml;
+use crate::history::{FileOrigin, LogFile, Records, Unusable};
+
+/// A file in a folder or an archive is passed over if so many bytes at its start have nothing that hatui reads.
+const SEARCHED_BYTES: usize = 256 << 10;
+
+/// A supportconfig has many files and outputs in one text. The line after this mark names the next one.
+const SECTION_MARK: &str = "#==[";
+
+/// What the line before has announced.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Announced {
+    Nothing,
+    SectionName,
+    Date,
+}
+
+struct TextScanner<'a> {
+    records: &'a mut Records,
+    origin: &'a FileOrigin,
+    log: LogFile,
+    journal: JournalEntry,
+    xml: Option<EmbeddedXml>,
+    announced: Announced,
+    /// Whether it has lines or sections for which the rest is read too.
+    is_promising: bool,
+    is_used: bool,
+    /// What it is if nothing in it is used.
+    kind: Unusable,
+}
+
+pub(super) fn read(content: &mut dyn Read, origin: &FileOrigin, records: &mut Records) -> io::Result<()> {
+    let mut scanner = TextScanner {
+        records,
+        origin,
+        log: LogFile::new(origin.clone()),
+        journal: JournalEntry::default(),
+        xml: None,
+        announced: if origin.name() == "date" { Announced::Date } else { Announced::Nothing },
+        is_promising: origin.is_named,
+        is_used: false,
+        kind: Unusable::Other,
+    };
+    let result = scanner.read_lines(content);
+    scanner.end_section(origin.clone());
+    if !scanner.is_used && result.is_ok() {
+        scanner.records.pass_over(origin, scanner.kind);
+    }
+    result
+}
+
+/// Without what terminals and browsers add: colours, titles, byte order marks, and spaces that do not break.
+fn plain(line: &str) -> Cow<'_, str> {
+    if line.is_ascii() && !line.contains('\x1b') {
+        return Cow::Borrowed(line);
+    }
+    let mut plain = String::with_capacity(line.len());
+    let mut characters = line.chars();
+    while let Some(character) = characters.next() {
+        match character {
+            '\x1b' => {
+                let is_title = characters.next() == Some(']');
+                characters.find(|end| if is_title { matches!(end, '\x07' | '\\') } else { end.is_ascii_alphabetic() });
+            }
+            '\u{feff}' => {}
+            '\u{a0}' => plain.push(' '),
+            other => plain.push(other),
+        }
+    }
+    Cow::Owned(plain)
+}
+
+impl TextScanner<'_> {
+    fn read_lines(&mut self, content: &mut dyn Read) -> io::Result<()> {
+        let mut lines = BufReader::new(content);
+        let mut bytes = Vec::new();
+        let mut searched = 0;
+        // A whole CIB can be one line.
+        while lines.by_ref().take(MAX_DOCUMENT_BYTES as u64 + 1).read_until(b'\n', &mut bytes)? > 0 {
+            bytes.truncate(bytes.trim_ascii_end().len());
+            bytes.pop_if(|byte| *byte == 0);
+            // A power loss leaves a part of a line and NUL bytes before the next line.
+            let start = if bytes.contains(&0) { bytes.iter().rposition(|byte| *byte == 0) } else { None };
+            let rest = &bytes[start.map_or(0, |at| at + 1)..];
+            let text = str::from_utf8(rest).map_or_else(|_| String::from_utf8_lossy(rest), Cow::Borrowed);
+            for line in text.split('\r') {
+                self.records.check_room().map_err(over_limit)?;
+                self.read_line(&plain(line));
+            }
+            searched += rest.len();
+            if searched > SEARCHED_BYTES && !self.is_promising && self.xml.is_none() {
+                break;
+            }
+            bytes.clear();
+        }
+        Ok(())
+    }
+
+    fn read_line(&mut self, line: &str) {
+        let announced = core::mem::replace(&mut self.announced, Announced::Nothing);
+        if line.starts_with(SECTION_MARK) {
+            self.is_promising = true;
+            self.announced = Announced::SectionName;
+            return;
+        }
+        if let Some(name) = line.strip_prefix("# ").filter(|_| announced == Announced::SectionName) {
+            let name = name.split(' ').next().and_then(|path| path.rsplit('/').next()).unwrap_or_default();
+            self.end_section(FileOrigin { path: format!("{}:{name:.100}", self.origin.path), ..self.origin.clone() });
+        }
+        let is_in_xml = self.xml.is_some() && line.ends_with('>') && line.trim_ascii_start().starts_with('<');
+        if !is_in_xml && let Some(line) = log_line(line) {
+            return self.add_log_line(line);
+        }
+        if self.xml.as_ref().is_some_and(|xml| xml.is_replaced_by(line)) {
+            self.end_xml();
+        }
+        match &mut self.xml {
+            Some(xml) => xml.push(line),
+            None => self.read_other_line(line, announced),
+        }
+        if self.xml.as_ref().is_some_and(|xml| xml.is_closed) {
+            self.end_xml();
+        }
+    }
+
+    fn read_other_line(&mut self, line: &str, announced: Announced) {
+        if let Some(line) = self.journal.push(line).as_ref().and_then(JournalEntry::line) {
+            return self.add_log_line(line);
+        }
+        if line.contains('<') && !line.contains("MESSAGE") {
+            self.xml = EmbeddedXml::begin(line);
+        }
+        if ["/date", "# date", "$ date"].iter().any(|command| line.ends_with(command)) {
+            self.announced = Announced::Date;
+        }
+        if self.kind == Unusable::Other {
+            self.kind = Unusable::of_line(line);
+        }
+        self.read_date(line, announced);
+    }
+
+    /// The time of a report: from `date`, from the heading of `journalctl`, from `crm report` or from `crm_mon`.
+    fn read_date(&mut self, line: &str, announced: Announced) {
+        let date = match announced {
+            Announced::Date => Some(line),
+            _ if line.starts_with("-- Logs begin") || line.starts_with("-- Journal begins") => {
+                line.rsplit(" at ").next()
+            }
+            _ if line.starts_with("Date: ") && self.origin.name() == "description.txt" => line.strip_prefix("Date: "),
+            _ => line.trim_start_matches([' ', '*']).strip_prefix("Last updated: "),
+        };
+        if let Some(time) = date.and_then(|date| take_time(&mut date.trim_end_matches(['.', ' ', '-']))) {
+            self.records.add_report_date(time);
+            self.is_used |= announced == Announced::Date;
+        }
+    }
+
+    fn add_log_line(&mut self, line: LogLine<'_>) {
+        self.is_promising = true;
+        self.kind = Unusable::OtherLog;
+        self.records.add_file_line(&mut self.log, line);
+    }
+
+    fn end_xml(&mut self) {
+        if let Some(xml) = self.xml.take() {
+            self.is_used |= xml.add_to(self.records, self.origin);
+            self.is_promising |= self.is_used;
+        }
+    }
+
+    fn end_section(&mut self, next: FileOrigin) {
+        self.end_xml();
+        if let Some(line) = core::mem::take(&mut self.journal).line() {
+            self.add_log_line(line);
+        }
+        self.is_used |= self.records.add_log_file(core::mem::replace(&mut self.log, LogFile::new(next)));
+    }
+}
