@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::downtime::TimeRange;
 use super::situation::Situation;
-use crate::model::{DrbdRole, FenceStatus, NodeName, Primitive, ResourceId, Task};
+use crate::model::{DrbdRole, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task};
 use crate::wire::Stamp;
 
 /// The longest interval between two reports of a node: that of the heartbeats.
@@ -38,6 +38,30 @@ pub(super) fn loss_time(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at
         // hatui was not connected at that time.
         _ => TimeRange::between(earliest, at),
     }
+}
+
+/// When a service went down that has vanished from nodes which are silent, but not shown as lost; `None`: that is not the case.
+/// A fencing erases the operations of a node, and a new DC can show that before it shows the node as offline.
+pub(super) fn silence_time(
+    situation: Situation<'_>,
+    id: &ResourceId,
+    nodes: &BTreeSet<NodeName>,
+    at: Stamp,
+) -> Option<TimeRange> {
+    let report = nodes.iter().filter_map(|node| last_report(situation, node)).max()?;
+    let mut operations = situation.status()?.operations.iter();
+    let is_erased = !operations.any(|operation| operation.resource == *id && nodes.contains(&operation.node));
+    let is_silent = (Freshness::SILENT..DETECTION_DELAY).contains(&at.since(report));
+    (is_erased && is_silent).then(|| TimeRange::between(report, report + REPORT_INTERVAL))
+}
+
+/// Whether a service runs on these nodes by a start from before `at`. Then it has not stopped since.
+pub(super) fn has_run_since(situation: Situation<'_>, id: &ResourceId, nodes: &BTreeSet<NodeName>, at: Stamp) -> bool {
+    let operations = situation.status().into_iter().flat_map(|status| &status.operations);
+    let own = operations.filter(|operation| operation.resource == *id && nodes.contains(&operation.node));
+    let starts = own.filter(|operation| matches!(operation.task, Task::Start | Task::Promote));
+    let ends = starts.map(|start| situation.cluster.by_clock_of(&start.node, start.began_epoch) + start.took);
+    ends.max().is_some_and(|end| end + REPORT_INTERVAL < at)
 }
 
 /// The latest time at which a service started, if the status requested at `at` was the first to show it. A slow query also

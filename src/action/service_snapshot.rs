@@ -145,7 +145,7 @@ impl ServiceSnapshot {
             (Some(gap_start), _) => TimeRange::between(gap_start, at),
             _ if all_lost => evidence::loss_time(situation, &lost, at),
             (_, Some(window)) => TimeRange::between(at.before(window), at),
-            _ => TimeRange::at(at),
+            _ => evidence::silence_time(situation, id, on, at).unwrap_or(TimeRange::at(at)),
         };
         Some(DownService { id, from, back: None, lost })
     }

@@ -126,6 +126,26 @@ impl OutageTimeline {
         self.down.retain(|id, service| service.back.is_some() || snapshot.wanted.contains(id));
     }
 
+    /// Drops a service that only seemed down, and returns whether it did. While a new DC collects the status again, running
+    /// resources show as stopped.
+    fn drop_uninterrupted(&mut self, id: &ResourceId, snapshot: &ServiceSnapshot, situation: Situation<'_>) -> bool {
+        let Some((service, nodes)) = self.down.get(id).zip(snapshot.serving.get(id)) else { return false };
+        let is_unexplained = service.lost.is_empty() && !self.has(OutagePhase::Failed);
+        let is_first = service.back.is_none() && service.before == Downtime::default();
+        // Just after a real stop, a late report of another node also has the old start.
+        let is_settled = situation.now.since(service.from.earliest) > Freshness::LATE;
+        if !(is_unexplained
+            && is_first
+            && is_settled
+            && evidence::has_run_since(situation, id, nodes, service.from.earliest))
+        {
+            return false;
+        }
+        self.down.remove(id);
+        self.marks.retain(|mark| mark.of != id.as_str());
+        true
+    }
+
     /// Notes recoveries after the end of the outage; returns whether there was one.
     fn close(&mut self, snapshot: &ServiceSnapshot, at: Stamp) -> bool {
         let runs = |id: &ResourceId| snapshot.serving.get(id).is_some_and(|on| !on.is_empty());
@@ -441,8 +461,10 @@ impl Stopwatch {
             service.back = service.back.or(back);
         }
         let is_busy = outage.has(OutagePhase::Lost);
+        let mut has_dropped = false;
         // A move between two observations: the downtime is below the resolution.
         for id in back {
+            has_dropped |= outage.drop_uninterrupted(&id, snapshot, situation);
             if let Some(service) = outage.down.get_mut(&id) {
                 let (by, late) = if is_busy {
                     (evidence::started_by(situation, &id, at), TAKEOVER_DELAY)
@@ -453,6 +475,10 @@ impl Stopwatch {
             }
         }
         outage.note_health(snapshot, at);
+        let needless = self.running.take_if(|outage| has_dropped && outage.down.is_empty());
+        if let Some(outage) = needless.filter(|outage| outage.by_action) {
+            self.end(outage, at);
+        }
     }
 }
 

@@ -79,8 +79,12 @@ fn count_records(number: u64) -> String {
 }
 
 fn result(test: &PassedTest) -> String {
-    let down = test.down.map_or_else(|| "no downtime".to_owned(), |down| format!("down {down}"));
-    if test.pause < SHORT { down } else { format!("{down}, no write for {}", span(test.pause)) }
+    match (test.down, (test.pause >= SHORT).then(|| span(test.pause))) {
+        (None, None) => "no downtime".to_owned(),
+        (None, Some(pause)) => format!("no stop, but frozen: no write for {pause}"),
+        (Some(down), None) => format!("down {down}"),
+        (Some(down), Some(pause)) => format!("down {down}, no write for {pause}"),
+    }
 }
 
 fn headline(failover_test: &FailoverTest) -> String {

@@ -241,8 +241,8 @@ fn assert_passed(text: &str, tests: usize) {
     let lines = report.lines().skip_while(|line| !line.starts_with("  ") || line.contains("fence devices:"));
     let passed: Vec<_> = lines.take_while(|line| !line.contains("data:")).collect();
     assert!(passed.len() == tests && report.contains("no record lost"), "{text}");
-    assert!(!report.contains("(Primary): no downtime"), "{text}");
-    assert!(passed.iter().all(|line| !line.contains("cut the links") || line.contains("no downtime")), "{text}");
+    assert!(!report.contains("(Primary): no "), "{text}");
+    assert!(passed.iter().all(|line| !line.contains("cut the links") || !line.contains(": down ")), "{text}");
     eprintln!("{}", passed.join("\n"));
 }
 

@@ -197,6 +197,43 @@ fn a_lost_node_that_still_reports_may_run_services_until_it_is_fenced() {
 }
 
 #[test]
+fn a_service_that_returns_with_its_old_start_was_not_down() {
+    for (age, is_down) in [(600, false), (1, true)] {
+        let mut world = World::named("three nodes, healthy");
+        let mut stopwatch = Stopwatch::default();
+        advance(&mut stopwatch, &mut world, 1);
+        let began = world.now;
+        stopwatch.begin("fence ha-node-2", began);
+        world.apply("resources = { 'web/web-ip' = 'Stopped' }");
+        advance(&mut stopwatch, &mut world, 11);
+        world.apply("resources = { 'web/web-ip' = 'Started ha-node-1' }");
+        let start = CompletedOperation {
+            resource: ResourceId::new("web-ip"),
+            node: NodeName::new("ha-node-1"),
+            task: Task::Start,
+            began_epoch: world.now.secs() - age,
+            took: Duration::ZERO,
+        };
+        world.status(|status| status.operations.push(start.clone()));
+        advance(&mut stopwatch, &mut world, 1);
+        assert_eq!(stopwatch.down_since(began, world.now).is_some(), is_down);
+    }
+}
+
+#[test]
+fn a_service_that_vanishes_from_a_silent_node_counts_from_its_last_report() {
+    let mut world = World::named("two nodes with DRBD 9, healthy");
+    let mut stopwatch = Stopwatch::default();
+    advance(&mut stopwatch, &mut world, 1);
+    world.apply(SILENT);
+    advance(&mut stopwatch, &mut world, 18);
+    world.apply("by = ['ha-node-2']\ndc = 'ha-node-2'\nupdates = 31\nresources = { 'web/web-ip' = 'Stopped' }");
+    advance(&mut stopwatch, &mut world, 2);
+    let (_, downtime) = stopwatch.latest().and_then(|outage| outage.longest(world.now)).expect("a downtime");
+    assert_eq!(seconds(downtime), "18–20 s");
+}
+
+#[test]
 fn second_node_loss_starts_new_outage() {
     let (mut world, mut stopwatch) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
     advance(&mut stopwatch, &mut world, 1);
