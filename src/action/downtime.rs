@@ -63,6 +63,31 @@ impl Downtime {
         Duration::from_millis(self.most_ms)
     }
 
+    /// The likeliest value of a measurement.
+    pub(crate) fn middle(self) -> Duration {
+        Duration::from_millis(self.least_ms.midpoint(self.most_ms))
+    }
+
+    /// Both bounds, however close they are: `0.4–0.7 s`, `28–30 s`.
+    pub(crate) fn bounds_text(self) -> String {
+        if self.most_ms < 10_000 {
+            let least = self.least_ms / 100;
+            let most = self.most_ms.div_ceil(100);
+            return format!("{}.{}–{}.{} s", least / 10, least % 10, most / 10, most % 10);
+        }
+        let (unit, unit_name) = self.unit();
+        format!("{}–{} {unit_name}", self.least_ms / unit, self.most_ms.div_ceil(unit))
+    }
+
+    /// The unit that suits it, in milliseconds and by name.
+    fn unit(self) -> (u64, &'static str) {
+        match self.most_ms {
+            0..600_000 => (1000, "s"),
+            600_000..7_200_000 => (60_000, "min"),
+            _ => (3_600_000, "h"),
+        }
+    }
+
     /// An estimate for the next time: `about 7 s`.
     pub fn about(self) -> String {
         match self.exact_ms() {
@@ -96,11 +121,7 @@ impl fmt::Display for Downtime {
         if let Some(ms @ 0..120_000) = exact {
             return write!(f, "{}.{} s", ms / 1000, ms % 1000 / 100);
         }
-        let (unit, unit_name) = match self.most_ms {
-            0..600_000 => (1000, "s"),
-            600_000..7_200_000 => (60_000, "min"),
-            _ => (3_600_000, "h"),
-        };
+        let (unit, unit_name) = self.unit();
         let (from, to) = exact.map_or((self.least_ms / unit, self.most_ms.div_ceil(unit)), |ms| (ms / unit, ms / unit));
         if from == to { write!(f, "{from} {unit_name}") } else { write!(f, "{from}–{to} {unit_name}") }
     }

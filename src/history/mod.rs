@@ -3,34 +3,59 @@
 //! Nodes ([`collect`]) and archives fill [`Records`]. [`timeline`] turns inputs, logs and the fence history into one
 //! sequence of occurrences on one clock. [`incidents`] groups them by their causes, and [`uptime`] follows each service.
 
+mod asked_time;
+mod calendar;
+mod causes;
 mod changes;
 mod clocks;
 pub(crate) mod collect;
+mod coverage;
 mod documents;
+mod downtime;
 mod gaps;
 mod incidents;
 mod inputs;
+mod intake;
+mod log_reader;
 mod logs;
+mod measured;
+mod membership;
 mod occurrence;
 mod older_tools;
 mod period;
+mod presence;
 mod recorded_time;
 mod records;
+mod replication;
+mod runs;
+mod sentences;
 mod story;
 #[cfg(test)]
 mod tests;
 mod timeline;
+mod totals;
 mod uptime;
+mod warnings;
+
+use std::collections::BTreeMap;
 
 use jiff::tz::TimeZone;
 
-pub(crate) use older_tools::FeatureSet;
-pub(crate) use period::{Period, parse_time};
+pub(crate) use asked_time::{AskedTime, Nearest, TimeMistake};
+pub(crate) use coverage::Coverage;
+pub(crate) use downtime::{ServiceDowntime, TimeSpan, length_text};
+pub(crate) use intake::{FileOrigin, IntakeSummary, LogFile, Unusable};
+pub(crate) use measured::MeasuredDowntime;
+pub(crate) use older_tools::CibVersions;
+pub(crate) use period::{Period, moment};
+pub(crate) use presence::{AwayReason, TimeAway};
 pub(crate) use recorded_time::TimeShift;
 pub(crate) use records::{Records, SavedCib};
-pub(crate) use story::{Incident, Redundancy, Sentence, ServiceDowntime};
+pub(crate) use story::{CauseCertainty, Incident, Redundancy, Sentence};
+pub(crate) use totals::{LaneState, ServiceTotal};
+pub(crate) use warnings::FoldedWarning;
 
-use crate::model::Text;
+use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
 /// The incidents of a period, and the states that the cluster went through.
@@ -42,47 +67,80 @@ pub(crate) struct History {
     pub(crate) until: Stamp,
     /// Oldest first.
     pub(crate) incidents: Vec<Incident>,
+    /// The warnings and errors in the logs that belong to no incident.
+    pub(crate) warnings: Vec<FoldedWarning>,
+    /// Each node, with the times in which it was out of the cluster.
+    pub(crate) absences: BTreeMap<NodeName, Vec<TimeAway>>,
+    /// Each service of the period, by name.
+    pub(crate) services: Vec<ServiceTotal>,
+    pub(crate) coverage: Coverage,
     /// What the records lack.
     pub(crate) gaps: Vec<Text>,
     /// The part of that which could not be read.
     pub(crate) unread: Vec<Text>,
+    pub(crate) intake: IntakeSummary,
     /// Oldest first.
     pub(crate) states: Vec<SavedCib>,
     documents: documents::Documents,
+    ledger: totals::ServiceLedger,
     zone: TimeZone,
+}
+
+/// From the first scheduler input, or from what the logs tell before it, to the last record.
+fn recorded_span(timeline: &timeline::Timeline, incidents: &[Incident]) -> TimeSpan {
+    let occurred = timeline.occurrences.iter().map(|occurrence| occurrence.at);
+    let logged = timeline.logged.values().flatten().copied();
+    let first_line = logged.clone().min();
+    // An input also has results that are months older than all records.
+    let told =
+        incidents.iter().map(|incident| incident.began).filter(|at| first_line.is_some_and(|first| first <= *at));
+    let told = told.chain(timeline.warnings.iter().map(|warning| warning.at));
+    let first = timeline.transitions.first().copied().or(first_line).into_iter().chain(told).min();
+    let from = first.or_else(|| occurred.clone().min()).unwrap_or(Stamp::from_secs(0));
+    TimeSpan { from, to: occurred.chain(logged).chain(timeline.transitions.last().copied()).max().unwrap_or(from) }
 }
 
 impl History {
     /// Times are shown in `zone`.
     pub(crate) fn of(mut records: Records, period: Period, zone: TimeZone) -> Self {
         records.put_in_order(period);
-        let timeline = timeline::Timeline::of(&mut records, period, &zone);
-        let times = || timeline.occurrences.iter().map(|occurrence| occurrence.at);
-        let inputs = || records.cibs.iter().filter(|cib| cib.is_input).filter_map(|cib| cib.at);
-        let first = inputs().min().or_else(|| times().min()).unwrap_or(Stamp::from_secs(0));
-        let since = period.since.unwrap_or(first);
-        let until = period.until.or_else(|| times().chain(inputs()).max()).unwrap_or(since);
+        let mut timeline = timeline::Timeline::of(&mut records, period, &zone);
+        if timeline.services.is_empty() {
+            timeline.services.push((Stamp::from_secs(0), uptime::PastService::all_logged(&timeline.occurrences)));
+        }
         let mut incidents = incidents::find(&timeline);
-        incidents.retain(|incident| incident.ended() >= since && incident.began <= until);
+        let recorded = recorded_span(&timeline, &incidents);
+        let since = period.since.unwrap_or(recorded.from.min(period.until.unwrap_or(recorded.from)));
+        let until = period.until.unwrap_or(recorded.to.max(since));
+        coverage::doubt_unrecorded(&mut incidents, &records, &timeline);
+        let warnings = warnings::distribute(&timeline.warnings, &mut incidents, &(since..=until));
+        let outside = incidents.extract_if(.., |incident| incident.ended() < since || incident.began > until).collect();
         let mut history = Self {
             cluster: timeline.cluster.clone(),
             is_simulated: false,
             since,
             until,
             incidents,
+            warnings,
+            absences: presence::absences(&records, &timeline, until),
+            services: Vec::new(),
+            coverage: Coverage::of(&records, &timeline, TimeSpan { from: since, to: until }),
+            ledger: totals::ServiceLedger::of(&timeline, outside),
             gaps: Vec::new(),
             unread: gaps::unread(&records),
+            intake: records.summary().clone(),
             states: Vec::new(),
             documents: core::mem::take(&mut records.documents),
             zone,
         };
         history.gaps = gaps::find(&records, &timeline, &history);
-        history.states = records.cibs;
+        history.states = records.into_states();
+        history.add_up();
         history
     }
 
-    /// The text of a state, for tools with this feature set.
-    pub(crate) fn document(&self, state: &SavedCib, tools: Option<&FeatureSet>) -> String {
+    /// The text of a state, for tools with these versions.
+    pub(crate) fn document(&self, state: &SavedCib, tools: &CibVersions) -> String {
         older_tools::adapt(&self.documents.text(&state.document), tools)
     }
 
@@ -98,8 +156,7 @@ impl History {
 
     /// What an incident comes to, with a label for each line.
     pub(crate) fn results(&self, incident: &Incident) -> Vec<(&'static str, String)> {
-        let mut lines = vec![("Cause", incident.cause.text.to_string())];
-        lines.extend(incident.downtimes.iter().map(|down| ("Downtime", down.description())));
+        let mut lines: Vec<_> = incident.downtimes.iter().map(|down| ("Downtime", down.description())).collect();
         if incident.downtimes.is_empty() {
             lines.push(("Downtime", "none in the records".to_owned()));
         }
@@ -110,14 +167,14 @@ impl History {
                 format!("nodes back at {}; no resync in the records", self.time(at, incident.began)),
             )),
             Redundancy::Back(at) => lines.push(("Redundancy", format!("back at {}", self.time(at, incident.began)))),
-            Redundancy::Unknown => lines.push(("Redundancy", "its return is not in the records".to_owned())),
+            Redundancy::Unknown => lines.push(("Redundancy", "not restored within the records".to_owned())),
         }
         lines
     }
 
     /// `2026-10-25 02:30:00 CEST`.
     pub(crate) fn moment(&self, at: Stamp) -> String {
-        self.format(at, "%Y-%m-%d %H:%M:%S %Z")
+        moment(at, &self.zone)
     }
 
     /// The time of day; with date and zone where one of them is not that of `reference`.

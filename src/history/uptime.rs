@@ -1,57 +1,30 @@
 //! Follows where each service runs. It is down while one of its resources runs nowhere, or is promoted nowhere.
 
+mod loss_time;
+mod services;
+
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::ServiceDowntime;
-use super::occurrence::{AgentCall, CallResult, CallTask};
+pub(super) use loss_time::{longest_pause, silence_before};
+pub(super) use services::{PastService, ServiceKind};
+
+use super::downtime::{Interruption, LikelyTime, ServiceDowntime};
+use super::occurrence::{
+    AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, PlannedAction, PlannedVerb, SchedulingNews,
+    end_of_second,
+};
+use super::timeline::Timeline;
 use crate::action::TimeRange;
-use crate::model::cib::CibElement;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
 /// Added to both ends of a time, for clocks that count as equal.
 const CLOCK_MARGIN: Duration = Duration::from_millis(125);
 
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct PastService {
-    id: Text,
-    pub(super) kind: ServiceKind,
-    parts: Vec<Text>,
-}
-
-/// Where a service runs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum ServiceKind {
-    /// On one node: a primitive or a group.
-    Single,
-    /// On several nodes.
-    Clone,
-    /// On several nodes, with the role Promoted.
-    Promotable,
-    /// In containers.
-    Bundle,
-}
-
-impl PastService {
-    /// The top-level resources, without fence devices.
-    pub(super) fn all_in(cib: CibElement<'_>) -> Vec<Self> {
-        cib.section("resources").into_iter().flat_map(CibElement::children).filter_map(Self::of).collect()
-    }
-
-    fn of(top: CibElement<'_>) -> Option<Self> {
-        let id = Text::new(top.attribute("id")?);
-        let kind = match top.name() {
-            "bundle" => return Some(Self { id, kind: ServiceKind::Bundle, parts: Vec::new() }),
-            _ if top.is_promotable() => ServiceKind::Promotable,
-            "clone" => ServiceKind::Clone,
-            _ => ServiceKind::Single,
-        };
-        let primitives = top.all("primitive").into_iter().filter(|part| !part.is_fence_device());
-        let parts: Vec<_> = primitives.map(|part| Text::new(part.id())).collect();
-        (!parts.is_empty()).then_some(Self { id, kind, parts })
-    }
-}
+/// The interval and the timeout of a monitor, where the records do not have them.
+const USUAL_INTERVAL: Duration = Duration::from_secs(10);
+const USUAL_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Whether a resource is known to have stopped. One on a lost node can serve its clients until the fencing.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,76 +33,207 @@ pub(super) enum Stopped {
     Possibly,
 }
 
-#[derive(Default)]
+/// How a resource has stopped serving.
+#[derive(Clone, Copy)]
+struct Cessation {
+    time: LikelyTime,
+    stopped: Stopped,
+    is_orderly: bool,
+}
+
+struct OpenDowntime {
+    position: usize,
+    stopped: Stopped,
+    is_orderly: bool,
+}
+
 pub(super) struct Uptime<'a> {
+    timeline: &'a Timeline,
     pub(super) services: &'a [PastService],
+    /// The number of configurations that have come into force.
+    configurations: usize,
     /// Where a resource serves, and since when. One without an entry is unknown.
     serving: BTreeMap<Text, BTreeMap<NodeName, Stamp>>,
+    /// Where a resource that has not served yet was found stopped, or failed to start.
+    unstarted: BTreeMap<Text, BTreeSet<NodeName>>,
+    /// The services that have run with all their resources.
+    established: BTreeSet<Text>,
     /// Resources whose monitor has failed, and that were not stopped since.
     failed: BTreeSet<(Text, NodeName)>,
-    /// The downtimes without an end, by their positions.
-    open: BTreeMap<Text, (usize, Stopped)>,
+    /// The node of each replica of a bundle.
+    hosts: BTreeMap<NodeName, NodeName>,
+    lost: BTreeMap<NodeName, Cessation>,
+    /// Whether the records show when the present occurrence began.
+    has_beginning: bool,
+    open: BTreeMap<Text, OpenDowntime>,
     pub(super) downtimes: Vec<ServiceDowntime>,
 }
 
 impl<'a> Uptime<'a> {
+    pub(super) fn of(timeline: &'a Timeline) -> Self {
+        Self {
+            timeline,
+            services: &[],
+            configurations: 0,
+            serving: BTreeMap::new(),
+            unstarted: BTreeMap::new(),
+            established: BTreeSet::new(),
+            failed: BTreeSet::new(),
+            hosts: BTreeMap::new(),
+            lost: BTreeMap::new(),
+            has_beginning: false,
+            open: BTreeMap::new(),
+            downtimes: Vec::new(),
+        }
+    }
+
+    /// Goes on to the next occurrence.
+    pub(super) fn advance(&mut self, occurrence: &Occurrence) {
+        let configurations = &self.timeline.services;
+        while let Some((since, services)) =
+            configurations.get(self.configurations).filter(|(since, _)| *since <= occurrence.at)
+        {
+            self.configurations += 1;
+            self.services = services;
+            self.forget_deleted(*since);
+        }
+        self.has_beginning = occurrence.earliest.is_some();
+        match &occurrence.what {
+            OccurrenceKind::Node(node, NodeNews::Joined | NodeNews::Started) => drop(self.lost.remove(node)),
+            OccurrenceKind::Scheduling(SchedulingNews::Planned(action)) => self.read_plan(action),
+            _ => {}
+        }
+    }
+
+    /// What is deleted is not down, and a later resource with its name has a first start again.
+    fn forget_deleted(&mut self, at: Stamp) {
+        let parts: BTreeSet<_> = self.services.iter().flat_map(|service| &service.parts).collect();
+        let ids: BTreeSet<_> = self.services.iter().map(|service| &service.id).collect();
+        let down: BTreeSet<_> =
+            self.services.iter().filter(|service| self.is_down(service)).map(|service| &service.id).collect();
+        self.serving.retain(|resource, _| parts.contains(resource));
+        self.established.retain(|id| ids.contains(id));
+        for (_, open) in self.open.extract_if(.., |id, _| !down.contains(id)) {
+            let downtime = &mut self.downtimes[open.position];
+            let node = downtime.from_node.clone();
+            downtime.end(LikelyTime::middle(TimeRange::between(at, end_of_second(at))), &node);
+            downtime.interruption =
+                if open.is_orderly { Interruption::Retired } else { Interruption::DownUntilDeleted };
+        }
+    }
+
+    /// If a resource has started before the logs begin, only the scheduler's plan shows that it ran on a lost node.
+    fn read_plan(&mut self, action: &PlannedAction) {
+        let Some((node, loss)) = action.from.as_ref().and_then(|node| Some((node, *self.lost.get(node)?))) else {
+            return;
+        };
+        let Some(service) = self.service_of(&action.resource) else { return };
+        let has_served = service.kind == ServiceKind::Single || action.verb == PlannedVerb::Demote;
+        if has_served && !self.serving.contains_key(&action.resource) {
+            self.serving.insert(action.resource.clone(), BTreeMap::new());
+            self.unstarted.remove(&action.resource);
+            self.note_down(service, node, loss);
+        }
+    }
+
     pub(super) fn service_of(&self, resource: &Text) -> Option<&'a PastService> {
-        self.services.iter().find(|service| service.parts.contains(resource))
+        self.services.iter().find(|service| service.has(resource))
     }
 
     /// The position of the downtime in which the service of a resource is.
     pub(super) fn downtime_of(&self, resource: &Text) -> Option<usize> {
-        self.open.get(&self.service_of(resource)?.id).map(|(position, _)| *position)
+        self.open.get(&self.service_of(resource)?.id).map(|open| open.position)
     }
 
     pub(super) fn open_downtimes(&self) -> impl Iterator<Item = usize> {
-        self.open.values().map(|(position, _)| *position)
+        self.open.values().map(|open| open.position)
     }
 
     pub(super) fn serves_on(&self, node: &NodeName) -> bool {
-        self.serving.values().any(|nodes| nodes.contains_key(node))
+        self.serving.values().flat_map(BTreeMap::keys).any(|place| place == node || self.host_of(place) == node)
+    }
+
+    fn host_of<'n>(&'n self, place: &'n NodeName) -> &'n NodeName {
+        self.hosts.get(place).unwrap_or(place)
     }
 
     pub(super) fn serving_since(&self, call: &AgentCall) -> Option<Stamp> {
         self.serving.get(&call.resource)?.get(&call.node).copied()
     }
 
+    /// The services that can write to a DRBD resource on a node. The resource stands for those that are unknown.
+    pub(super) fn writers_of(&self, volume: &Text, node: &NodeName) -> Vec<Text> {
+        let Some(manager) = self.services.iter().find(|service| service.volumes.contains(volume)) else {
+            return vec![Text::from(format!("DRBD {volume}"))];
+        };
+        let mut promoted = manager.parts.iter().filter_map(|part| self.serving.get(part));
+        if promoted.any(|nodes| !nodes.is_empty() && !nodes.contains_key(node)) {
+            return Vec::new();
+        }
+        let others = self.services.iter().filter(|service| service.id != manager.id);
+        let writers = others.filter(|service| service.follows.iter().any(|followed| manager.has(followed)));
+        let writers: Vec<_> = writers.map(|service| service.id.clone()).collect();
+        if writers.is_empty() { vec![manager.id.clone()] } else { writers }
+    }
+
     /// Whether this is the good result of a monitor for the role Stopped.
     pub(super) fn is_rightly_stopped(&self, call: &AgentCall) -> bool {
-        let is_single = self.service_of(&call.resource).is_some_and(|service| service.kind == ServiceKind::Single);
-        let runs_elsewhere = self.serving.get(&call.resource).is_some_and(|nodes| !nodes.contains_key(&call.node));
-        (call.task, &call.result) == (CallTask::Monitor, &CallResult::NotRunning) && is_single && runs_elsewhere
+        (call.task, &call.result) == (CallTask::Monitor, &CallResult::NotRunning)
+            && self.service_of(&call.resource).is_some_and(|service| service.kind == ServiceKind::Single)
+            && self.serving.get(&call.resource).is_some_and(|nodes| !nodes.contains_key(&call.node))
     }
 
     /// `decided`: when the scheduler asked for it, at the earliest.
     pub(super) fn apply(&mut self, call: &AgentCall, time: TimeRange, decided: Stamp) {
         let Some(service) = self.service_of(&call.resource) else { return };
+        let Some(replica) = service.replica_in(&call.resource) else {
+            return self.apply_to(service, call, time, decided);
+        };
+        let is_running = call.result == CallResult::Ok && call.task != CallTask::Stop;
+        if is_running || call.task != CallTask::Probe && !self.hosts.contains_key(&replica) {
+            self.hosts.insert(replica.clone(), call.node.clone());
+        }
+        // The end of a container ends the resource in it. Its start is enough only if there is none.
+        if let Some(part) = service.parts.first().filter(|part| !is_running || **part == service.id)
+            && self.hosts.get(&replica) == Some(&call.node)
+        {
+            self.apply_to(service, &AgentCall { resource: part.clone(), node: replica, ..call.clone() }, time, decided);
+        }
+    }
+
+    fn apply_to(&mut self, service: &PastService, call: &AgentCall, time: TimeRange, decided: Stamp) {
         let is_promotable = service.kind == ServiceKind::Promotable;
-        let (begins, serves) =
-            if is_promotable { (CallTask::Promote, CallResult::Promoted) } else { (CallTask::Start, CallResult::Ok) };
+        let begins = if is_promotable { CallTask::Promote } else { CallTask::Start };
+        let serves = call.result == if is_promotable { CallResult::Promoted } else { CallResult::Ok };
         let instance = (call.resource.clone(), call.node.clone());
-        let since = self.serving_since(call);
+        let is_unknown = !self.serving.contains_key(&call.resource);
+        let is_failed_start = call.is_failure() && matches!(call.task, CallTask::Start | CallTask::Promote);
         match call.task {
-            CallTask::Probe if call.result == serves => self.add(service, call, time),
+            CallTask::Probe if serves => self.add(service, call, time),
+            task if is_unknown && (task == CallTask::Probe || is_failed_start) => {
+                self.unstarted.entry(call.resource.clone()).or_default().insert(call.node.clone());
+            }
             CallTask::Probe => {
-                if let Some(since) = since.filter(|_| call.result == CallResult::NotRunning) {
-                    self.remove(service, call, TimeRange::between(since, time.latest), Stopped::Surely);
+                if let Some(since) = self.serving_since(call).filter(|_| call.result == CallResult::NotRunning) {
+                    let time = self.unnoticed_stop(&call.node, TimeRange::between(since, time.latest));
+                    self.remove(service, call, Cessation { time, stopped: Stopped::Surely, is_orderly: false });
                 }
             }
             CallTask::Monitor if !call.is_failure() => {
-                let is_unknown = !self.serving.contains_key(&call.resource);
-                if call.result == serves && (self.failed.remove(&instance) || is_unknown) {
+                let is_news = serves && (self.failed.remove(&instance) || is_unknown);
+                if is_news {
                     self.add(service, call, time);
                 }
             }
             _ if call.is_failure() => {
                 self.failed.insert(instance);
                 let stopped = if call.result == CallResult::NotRunning { Stopped::Surely } else { Stopped::Possibly };
-                self.remove(service, call, time, stopped);
+                let time = self.failure_time(call, time);
+                self.remove(service, call, Cessation { time, stopped, is_orderly: false });
             }
             CallTask::Stop | CallTask::Demote => {
                 self.failed.remove(&instance);
-                self.remove(service, call, time, Stopped::Surely);
+                self.remove(service, call, orderly(time));
             }
             CallTask::Migrate => self.add(service, call, time),
             task if task == begins => {
@@ -141,8 +245,7 @@ impl<'a> Uptime<'a> {
                     self.remove(
                         service,
                         &AgentCall { node, ..call.clone() },
-                        TimeRange::between(decided, time.latest),
-                        Stopped::Surely,
+                        orderly(TimeRange::between(decided, time.latest)),
                     );
                 }
                 self.add(service, call, time);
@@ -151,20 +254,59 @@ impl<'a> Uptime<'a> {
         }
     }
 
+    /// A resource has failed after its last good monitor, and before the failed one began.
+    fn failure_time(&self, call: &AgentCall, mut range: TimeRange) -> LikelyTime {
+        if call.task != CallTask::Monitor {
+            return LikelyTime::middle(range);
+        }
+        // Pacemaker records no duration for a monitor that has timed out.
+        let timeout = expired_timeout(&call.result).unwrap_or_default();
+        range.earliest = range.earliest.before(timeout);
+        let began = range.latest.before(timeout);
+        let usual = began.before(USUAL_INTERVAL);
+        if !self.has_beginning && self.serving_since(call).is_none() {
+            range.earliest = range.earliest.min(usual);
+        }
+        let last_good = if self.has_beginning { range.earliest } else { range.earliest.max(usual) };
+        LikelyTime { range, ..LikelyTime::middle(TimeRange::between(last_good, began)) }
+    }
+
+    /// A resource that a probe finds stopped has most likely ended with the last shutdown of its node.
+    fn unnoticed_stop(&self, node: &NodeName, range: TimeRange) -> LikelyTime {
+        let shutdown = self.timeline.between(range.earliest, range.latest).iter().rfind(|occurrence| {
+            matches!(&occurrence.what, OccurrenceKind::Node(subject, NodeNews::Shutdown | NodeNews::Lost) if subject == node)
+        });
+        shutdown.map_or(LikelyTime::middle(range), |shutdown| LikelyTime { range, likeliest: shutdown.at })
+    }
+
     pub(super) fn lose_node(&mut self, node: &NodeName, time: TimeRange, stopped: Stopped) {
-        for nodes in self.serving.values_mut() {
-            nodes.remove(node);
+        let mut earliest = time.earliest;
+        for places in self.serving.values_mut() {
+            for (_, since) in places.extract_if(.., |place, _| place == node || self.hosts.get(place) == Some(node)) {
+                earliest = earliest.max(since);
+            }
         }
         self.failed.retain(|(_, failed)| failed != node);
+        let range = TimeRange::between(earliest, time.latest);
+        let loss = Cessation { time: loss_time::loss_time(self.timeline, node, range), stopped, is_orderly: false };
+        self.lost.insert(node.clone(), loss);
+        if loss_time::survival(self.timeline, node, range).is_some() {
+            for open in self.open.values().filter(|open| open.stopped == Stopped::Possibly) {
+                let downtime = &mut self.downtimes[open.position];
+                if downtime.from_node == *node && downtime.likely.from >= range.earliest {
+                    downtime.likely.from = loss.time.likeliest;
+                }
+            }
+        }
         for service in self.services {
-            self.note_down(service, node, time, stopped);
+            self.note_down(service, node, loss);
         }
     }
 
     /// A power loss takes the last records along: a service that seems down may have run again.
     pub(super) fn doubt_downtimes(&mut self) {
-        for (_, stopped) in self.open.values_mut() {
-            *stopped = Stopped::Possibly;
+        for open in self.open.values_mut() {
+            open.stopped = Stopped::Possibly;
         }
     }
 
@@ -172,56 +314,79 @@ impl<'a> Uptime<'a> {
         service.parts.iter().any(|part| self.serving.get(part).is_some_and(BTreeMap::is_empty))
     }
 
-    fn remove(&mut self, service: &PastService, call: &AgentCall, time: TimeRange, stopped: Stopped) {
+    fn awaits_first_start(&self, service: &PastService) -> bool {
+        !self.established.contains(&service.id) && service.parts.iter().any(|part| self.unstarted.contains_key(part))
+    }
+
+    fn remove(&mut self, service: &PastService, call: &AgentCall, cessation: Cessation) {
+        // Pacemaker also stops what has failed to start.
+        let is_unstarted = self.unstarted.get(&call.resource).is_some_and(|nodes| nodes.contains(&call.node));
         // Other instances of a clone may run without a record.
-        if service.kind == ServiceKind::Single
-            || call.task == CallTask::Demote
-            || self.serving.contains_key(&call.resource)
-        {
+        let was_only_one = service.kind == ServiceKind::Single || call.task == CallTask::Demote;
+        if self.serving.contains_key(&call.resource) || was_only_one && !is_unstarted {
+            self.unstarted.remove(&call.resource);
             self.serving.entry(call.resource.clone()).or_default().remove(&call.node);
-            self.note_down(service, &call.node, time, stopped);
+            self.note_down(service, &call.node, cessation);
         }
     }
 
-    fn note_down(&mut self, service: &PastService, node: &NodeName, time: TimeRange, stopped: Stopped) {
+    fn note_down(&mut self, service: &PastService, place: &NodeName, cessation: Cessation) {
+        let Cessation { time, stopped, is_orderly } = cessation;
         let time = widened(time);
-        if let Some((position, known)) = self.open.get_mut(&service.id) {
-            let downtime = &mut self.downtimes[*position];
-            if *known == Stopped::Possibly && downtime.from_node == *node {
-                (downtime.began.latest, *known) = (time.latest, stopped);
+        let node = self.host_of(place).clone();
+        if let Some(open) = self.open.get_mut(&service.id) {
+            let downtime = &mut self.downtimes[open.position];
+            if open.stopped == Stopped::Possibly && downtime.from_node == node {
+                downtime.began.latest = time.range.latest.max(downtime.likely.from);
+                open.stopped = stopped;
             }
-        } else if self.is_down(service) {
-            self.open.insert(service.id.clone(), (self.downtimes.len(), stopped));
-            self.downtimes.push(ServiceDowntime {
-                service: service.id.clone(),
-                kind: service.kind,
-                from_node: node.clone(),
-                began: time,
-                back: None,
-            });
+        } else if self.is_down(service) && !self.awaits_first_start(service) {
+            self.open.insert(service.id.clone(), OpenDowntime { position: self.downtimes.len(), stopped, is_orderly });
+            self.downtimes.push(ServiceDowntime::new(&service.id, service.kind, &node, time));
         }
     }
 
     fn add(&mut self, service: &PastService, call: &AgentCall, time: TimeRange) {
         self.serving.entry(call.resource.clone()).or_default().insert(call.node.clone(), time.earliest);
-        if !self.is_down(service)
-            && let Some((position, stopped)) = self.open.remove(&service.id)
-        {
-            let downtime = &mut self.downtimes[position];
-            // What is found running may have run all the time.
-            if stopped == Stopped::Possibly || matches!(call.task, CallTask::Probe | CallTask::Monitor) {
-                downtime.began.latest = time.latest;
-            }
-            downtime.back = Some((widened(time), call.node.clone()));
+        self.unstarted.remove(&call.resource);
+        if self.is_down(service) {
+            return;
         }
+        if service.parts.iter().all(|part| self.serving.contains_key(part)) {
+            self.established.insert(service.id.clone());
+        }
+        let Some(open) = self.open.remove(&service.id) else { return };
+        let node = self.host_of(&call.node).clone();
+        let downtime = &mut self.downtimes[open.position];
+        // What is found running may have run all the time.
+        if open.stopped == Stopped::Possibly || matches!(call.task, CallTask::Probe | CallTask::Monitor) {
+            downtime.began.latest = time.latest;
+        }
+        let rounding = if is_rough(time) { Duration::from_millis(500) } else { Duration::ZERO };
+        downtime.end(widened(LikelyTime { range: time, likeliest: time.latest.before(rounding) }), &node);
     }
 }
 
+/// The time in `Timed Out after 1m30s`; `None`: the operation has not timed out.
+fn expired_timeout(result: &CallResult) -> Option<Duration> {
+    let CallResult::Failed(text) = result else { return None };
+    let text = text.to_lowercase();
+    let stated = text.strip_prefix("timed out")?.strip_prefix(" after ");
+    let stated = stated.and_then(|rest| rest.split(' ').next()?.parse::<jiff::SignedDuration>().ok());
+    Some(stated.map_or(USUAL_TIMEOUT, jiff::SignedDuration::unsigned_abs))
+}
+
+fn orderly(time: TimeRange) -> Cessation {
+    Cessation { time: LikelyTime::middle(time), stopped: Stopped::Surely, is_orderly: true }
+}
+
+/// Whether the record has only whole seconds.
+fn is_rough(time: TimeRange) -> bool {
+    time.latest == end_of_second(time.latest)
+}
+
 /// The end of an operation that only a CIB tells can be in the next second.
-fn widened(time: TimeRange) -> TimeRange {
-    let is_rough = time.latest == super::occurrence::end_of_second(time.latest);
-    TimeRange::between(
-        time.earliest.before(CLOCK_MARGIN),
-        time.latest + CLOCK_MARGIN + Duration::from_secs(is_rough.into()),
-    )
+fn widened(time: LikelyTime) -> LikelyTime {
+    let latest = time.range.latest + CLOCK_MARGIN + Duration::from_secs(is_rough(time.range).into());
+    LikelyTime { range: TimeRange::between(time.range.earliest.before(CLOCK_MARGIN), latest), ..time }
 }

@@ -70,6 +70,19 @@ struct AuditLine<'a> {
     title: &'a str,
 }
 
+/// The failovers and actions of all clusters in a state directory, oldest first.
+pub(crate) fn stored_times(directory: &Path) -> Vec<DurationRecord> {
+    let mut times: Vec<DurationRecord> = Vec::new();
+    for time in TIMES.read::<DurationRecord>(directory) {
+        // A later line can replace an earlier one about the same interruption.
+        match times.iter_mut().rev().take(KEPT_TIMES).find(|earlier| earlier.is_same(&time)) {
+            Some(earlier) => *earlier = time,
+            None => times.push(time),
+        }
+    }
+    times
+}
+
 impl StateDir {
     /// A state that is not saved.
     pub fn nowhere() -> Self {
@@ -92,14 +105,7 @@ impl StateDir {
     /// are skipped.
     pub fn read(&self) -> Option<Event> {
         let directory = self.directory.as_ref()?;
-        let mut times: Vec<DurationRecord> = Vec::new();
-        for time in TIMES.read::<DurationRecord>(directory) {
-            // A later line can replace an earlier one about the same interruption.
-            match times.iter_mut().rev().take(KEPT_TIMES).find(|earlier| earlier.is_same(&time)) {
-                Some(earlier) => *earlier = time,
-                None => times.push(time),
-            }
-        }
+        let mut times = stored_times(directory);
         times.drain(..times.len().saturating_sub(KEPT_TIMES));
         let sessions = directory.join(SESSIONS);
         let is_running =

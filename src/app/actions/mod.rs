@@ -7,6 +7,7 @@ mod flow;
 mod headline;
 mod keys;
 mod leftovers;
+mod measured;
 mod offers;
 mod quit;
 mod stack_offers;

@@ -1,0 +1,52 @@
+//! Where hatui has measured a downtime itself, the history shows that figure.
+
+use core::time::Duration;
+
+use super::History;
+use super::downtime::{Interruption, ServiceDowntime, TimeSpan};
+use crate::action::Downtime;
+use crate::model::Text;
+
+/// How far the clocks of this host and of the nodes may differ. The least that gives a match counts.
+const CLOCK_MARGINS: [Duration; 2] = [Duration::ZERO, Duration::from_secs(3)];
+
+/// A measurement that is this much vaguer than the records was made while hatui had no data.
+const BLIND: Duration = Duration::from_secs(30);
+
+/// The downtime of one resource by the stopwatch.
+#[derive(Debug)]
+pub(crate) struct MeasuredDowntime {
+    pub(crate) resource: Text,
+    /// The outage in which it was measured.
+    pub(crate) outage: TimeSpan,
+    pub(crate) downtime: Downtime,
+}
+
+fn width(downtime: Downtime) -> Duration {
+    downtime.most().saturating_sub(downtime.least())
+}
+
+impl History {
+    /// As in the header of the monitor, the longest downtime of its resources is that of a service.
+    pub(crate) fn use_measurements(&mut self, measurements: &[MeasuredDowntime]) {
+        for measurement in measurements {
+            let figure = measurement.downtime;
+            let margin = CLOCK_MARGINS.into_iter().find(|margin| !self.downtimes_in(measurement, *margin).is_empty());
+            // The stopwatch adds up several stops within one outage, and that sum belongs to none of them.
+            if let [downtime] = &mut self.downtimes_in(measurement, margin.unwrap_or_default())[..]
+                && downtime.length().is_some_and(|recorded| width(figure) <= width(recorded) + BLIND)
+                && downtime.measured.is_none_or(|other| other.most() < figure.most())
+            {
+                downtime.measured = Some(figure);
+            }
+        }
+        self.add_up();
+    }
+
+    fn downtimes_in(&mut self, measurement: &MeasuredDowntime, margin: Duration) -> Vec<&mut ServiceDowntime> {
+        let outage = TimeSpan { from: measurement.outage.from.before(margin), to: measurement.outage.to + margin };
+        let all = self.incidents.iter_mut().flat_map(|incident| &mut incident.downtimes);
+        let within = all.filter(|down| down.interruption == Interruption::Down && down.likely.overlaps(outage));
+        within.filter(|down| self.ledger.is_part(&measurement.resource, &down.service)).collect()
+    }
+}

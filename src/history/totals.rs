@@ -1,0 +1,227 @@
+//! The course of each service through a period, with its total downtime and its availability.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use super::coverage::percent_without;
+use super::downtime::{Interruption, NEVER, ServiceDowntime, TimeSpan, length_text};
+use super::occurrence::{CallResult, CallTask, OccurrenceKind};
+use super::timeline::Timeline;
+use super::uptime::{PastService, ServiceKind};
+use super::{History, Incident};
+use crate::model::Text;
+use crate::wire::Stamp;
+
+/// Where two states claim the same time, the later one of these counts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum LaneState {
+    Up,
+    /// The records do not show it, or the service did not exist.
+    Unknown,
+    Frozen,
+    Down,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct LaneSpan {
+    pub(crate) span: TimeSpan,
+    pub(crate) state: LaneState,
+}
+
+#[derive(Debug)]
+pub(crate) struct ServiceTotal {
+    pub(crate) service: Text,
+    /// How often it was down or frozen. A freeze that ends in a downtime counts once.
+    pub(crate) outages: usize,
+    pub(crate) down: Duration,
+    pub(crate) frozen: Duration,
+    /// The percentage of the time with a known state in which it ran and could write; `None`: there is no such time,
+    /// or none of its outages has a known length.
+    pub(crate) availability: Option<f64>,
+    /// The whole period, oldest first.
+    pub(crate) lane: Vec<LaneSpan>,
+}
+
+/// What the totals need beside the incidents of the period.
+#[derive(Debug, Default)]
+pub(super) struct ServiceLedger {
+    lives: BTreeMap<Text, ServiceLife>,
+    /// Downtimes that reach into the period from incidents outside it.
+    carried: Vec<ServiceDowntime>,
+}
+
+#[derive(Debug)]
+struct ServiceLife {
+    service: PastService,
+    configured: Vec<TimeSpan>,
+    /// From when on the records show whether it runs.
+    known_since: Stamp,
+}
+
+impl ServiceLedger {
+    pub(super) fn of(timeline: &Timeline, outside: Vec<Incident>) -> Self {
+        let mut lives: BTreeMap<Text, ServiceLife> = BTreeMap::new();
+        let ends = timeline.services.iter().skip(1).map(|(since, _)| *since).chain([NEVER]);
+        for ((from, services), to) in timeline.services.iter().zip(ends) {
+            for service in services {
+                let mut configured = lives.remove(&service.id).map(|life| life.configured).unwrap_or_default();
+                let from = configured.pop_if(|last| last.to == *from).map_or(*from, |last| last.from);
+                configured.push(TimeSpan { from, to });
+                lives.insert(
+                    service.id.clone(),
+                    ServiceLife { service: service.clone(), configured, known_since: NEVER },
+                );
+            }
+        }
+        let runs = first_runs(timeline);
+        for life in lives.values_mut() {
+            let needs_promotion = life.service.kind == ServiceKind::Promotable;
+            let own =
+                runs.iter().filter(|(run, _)| run.is_promoted == needs_promotion && life.service.has(run.resource));
+            life.known_since = own.map(|(_, at)| *at).min().unwrap_or(NEVER);
+        }
+        Self { lives, carried: outside.into_iter().flat_map(|incident| incident.downtimes).collect() }
+    }
+
+    /// Whether a resource belongs to a service.
+    pub(super) fn is_part(&self, resource: &str, service: &Text) -> bool {
+        self.lives.get(service).is_some_and(|life| life.service.has(resource))
+    }
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct ResourceRun<'a> {
+    resource: &'a Text,
+    is_promoted: bool,
+}
+
+/// When each resource is first known to run, and to be promoted.
+fn first_runs(timeline: &Timeline) -> BTreeMap<ResourceRun<'_>, Stamp> {
+    let mut runs = BTreeMap::new();
+    for occurrence in &timeline.occurrences {
+        let OccurrenceKind::Operation(call) = &occurrence.what else { continue };
+        if matches!(call.result, CallResult::Ok | CallResult::Promoted)
+            && !matches!(call.task, CallTask::Stop | CallTask::Demote)
+        {
+            let is_promoted = call.task == CallTask::Promote || call.result == CallResult::Promoted;
+            runs.entry(ResourceRun { resource: &call.resource, is_promoted }).or_insert(occurrence.at);
+        }
+    }
+    runs
+}
+
+impl History {
+    /// Computes [`History::services`] from the downtimes.
+    pub(super) fn add_up(&mut self) {
+        let period = TimeSpan { from: self.since, to: self.until };
+        let lives = &self.ledger.lives;
+        let present = lives.iter().filter(|(_, life)| life.configured.iter().any(|span| span.overlaps(period)));
+        let mut downtimes: BTreeMap<_, Vec<_>> = present.map(|(id, _)| (id, Vec::new())).collect();
+        for downtime in self.incidents.iter().flat_map(|incident| &incident.downtimes).chain(&self.ledger.carried) {
+            if downtime.span().overlaps(period) || downtimes.contains_key(&downtime.service) {
+                downtimes.entry(&downtime.service).or_default().push(downtime);
+            }
+        }
+        let totals = downtimes.into_iter().map(|(service, downtimes)| {
+            let claims = claims(lives.get(service), &downtimes, &self.coverage.missing, period);
+            let counted = downtimes.iter().filter(|down| down.interruption != Interruption::FrozenUntilDown);
+            ServiceTotal::of(
+                service,
+                counted.filter(|down| down.span().overlaps(period)).count(),
+                lane(&claims, period),
+            )
+        });
+        self.services = totals.collect();
+    }
+}
+
+/// All that is known about the states of a service. The spans overlap.
+fn claims(
+    life: Option<&ServiceLife>,
+    downtimes: &[&ServiceDowntime],
+    missing: &[TimeSpan],
+    period: TimeSpan,
+) -> Vec<LaneSpan> {
+    let configured = life.map_or(core::slice::from_ref(&period), |life| &life.configured);
+    let mut claims: Vec<_> = configured.iter().map(|&span| LaneSpan { span, state: LaneState::Up }).collect();
+    let mut unknown = missing.to_vec();
+    // A service that goes down has run before.
+    if let Some(life) = life.filter(|life| downtimes.iter().all(|down| down.span().from > life.known_since)) {
+        unknown.push(TimeSpan { from: period.from, to: life.known_since });
+    }
+    let records_end = missing.last().filter(|last| last.to == period.to).map_or(NEVER, |last| last.from);
+    for downtime in downtimes {
+        let mut span = downtime.span();
+        if span.to == NEVER {
+            span.to = records_end;
+        }
+        let state = match downtime.interruption {
+            Interruption::Down | Interruption::DownUntilDeleted => LaneState::Down,
+            Interruption::Frozen | Interruption::FrozenUntilDown => LaneState::Frozen,
+            Interruption::Unrecorded | Interruption::Retired => LaneState::Unknown,
+        };
+        claims.push(LaneSpan { span, state });
+    }
+    claims.extend(unknown.into_iter().map(|span| LaneSpan { span, state: LaneState::Unknown }));
+    claims
+}
+
+/// The state that counts at each time of the period.
+fn lane(claims: &[LaneSpan], period: TimeSpan) -> Vec<LaneSpan> {
+    let mut changes: BTreeMap<Stamp, BTreeMap<LaneState, i64>> = BTreeMap::from([(period.to, BTreeMap::new())]);
+    for claim in claims {
+        let Some(span) = claim.span.within(period) else { continue };
+        *changes.entry(span.from).or_default().entry(claim.state).or_default() += 1;
+        *changes.entry(span.to).or_default().entry(claim.state).or_default() -= 1;
+    }
+    let mut lane: Vec<LaneSpan> = Vec::new();
+    let mut counts: BTreeMap<LaneState, i64> = BTreeMap::new();
+    for (to, change) in changes {
+        let state = counts.iter().rfind(|(_, count)| **count > 0).map_or(LaneState::Unknown, |(state, _)| *state);
+        lane.pop_if(|last| last.state == state);
+        let from = lane.last().map_or(period.from, |last| last.span.to);
+        if from < to {
+            lane.push(LaneSpan { span: TimeSpan { from, to }, state });
+        }
+        for (state, difference) in change {
+            *counts.entry(state).or_default() += difference;
+        }
+    }
+    lane
+}
+
+fn time_in(lane: &[LaneSpan], state: LaneState) -> Duration {
+    lane.iter().filter(|part| part.state == state).map(|part| part.span.length()).sum()
+}
+
+impl ServiceTotal {
+    fn of(service: &Text, outages: usize, lane: Vec<LaneSpan>) -> Self {
+        let down = time_in(&lane, LaneState::Down);
+        let frozen = time_in(&lane, LaneState::Frozen);
+        let availability = percent_without(down + frozen, down + frozen + time_in(&lane, LaneState::Up));
+        let availability = availability.filter(|_| outages == 0 || !(down + frozen).is_zero());
+        Self { service: service.clone(), outages, down, frozen, availability, lane }
+    }
+
+    /// `down 74 s, frozen 40 s`.
+    pub(crate) fn downtime_text(&self) -> String {
+        let down = (!self.down.is_zero()).then(|| format!("down {}", length_text(self.down)));
+        let frozen = (!self.frozen.is_zero()).then(|| format!("frozen {}", length_text(self.frozen)));
+        match (down, frozen) {
+            (Some(down), Some(frozen)) => format!("{down}, {frozen}"),
+            (Some(text), None) | (None, Some(text)) => text,
+            (None, None) if self.outages > 0 => "downtime unknown".to_owned(),
+            (None, None) if self.availability.is_none() => "not seen running".to_owned(),
+            (None, None) => "no downtime".to_owned(),
+        }
+    }
+
+    /// `99.982 %`. Only figures close to 100 need all their digits.
+    pub(crate) fn availability_text(&self) -> String {
+        match self.availability {
+            None => "unknown".to_owned(),
+            Some(percent) if percent < 99.0 => format!("{:.1} %", (percent * 10.0).floor() / 10.0),
+            Some(percent) => format!("{percent} %"),
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! The services of the past: from a configuration, or else from the operations in the logs.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, SchedulingNews};
+use crate::model::cib::CibElement;
+use crate::model::{NodeName, Text};
+
+const CONTAINER_ENGINES: [&str; 3] = ["docker", "podman", "rkt"];
+
+/// The most services that are taken from logs. An archive could name a million.
+const MOST_LOGGED: usize = 2000;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(in crate::history) struct PastService {
+    pub(in crate::history) id: Text,
+    pub(in crate::history) kind: ServiceKind,
+    /// The resources that must all run. A bundle without a primitive has its own id, which stands for its containers.
+    pub(in crate::history) parts: Vec<Text>,
+    is_bundle: bool,
+    /// The DRBD resources that it manages.
+    pub(super) volumes: Vec<Text>,
+    /// The resources that it is colocated with.
+    pub(super) follows: Vec<Text>,
+}
+
+/// Where a service runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::history) enum ServiceKind {
+    /// On one node: a primitive or a group.
+    Single,
+    /// On several nodes.
+    Clone,
+    /// On several nodes, with the role Promoted.
+    Promotable,
+}
+
+impl PastService {
+    /// The top-level resources, without fence devices.
+    pub(in crate::history) fn all_in(cib: CibElement<'_>) -> Vec<Self> {
+        let tops = cib.section("resources").into_iter().flat_map(CibElement::children);
+        let mut services: Vec<_> = tops.filter_map(Self::of).collect();
+        if services.iter().all(|service| service.volumes.is_empty()) {
+            return services;
+        }
+        let colocations = cib.in_section("constraints", "rsc_colocation");
+        for colocation in colocations.filter(|colocation| !colocation.get("score").starts_with('-')) {
+            let members: Vec<_> = colocation.all("resource_ref").into_iter().map(CibElement::id).collect();
+            for service in &mut services {
+                if service.has(colocation.get("rsc")) || members.iter().any(|member| service.has(member)) {
+                    service
+                        .follows
+                        .extend(members.iter().copied().chain(colocation.attribute("with-rsc")).map(Text::new));
+                }
+            }
+        }
+        services
+    }
+
+    fn named(id: Text, kind: ServiceKind) -> Self {
+        Self { parts: vec![id.clone()], id, kind, is_bundle: false, volumes: Vec::new(), follows: Vec::new() }
+    }
+
+    fn of(top: CibElement<'_>) -> Option<Self> {
+        let kind = match top.name() {
+            "bundle" => bundle_kind(top),
+            _ if top.is_promotable() => ServiceKind::Promotable,
+            "clone" => ServiceKind::Clone,
+            _ => ServiceKind::Single,
+        };
+        let service = Self { is_bundle: top.name() == "bundle", ..Self::named(Text::new(top.attribute("id")?), kind) };
+        let mut primitives = top.all("primitive");
+        primitives.retain(|part| !part.is_fence_device());
+        if primitives.is_empty() {
+            return service.is_bundle.then_some(service);
+        }
+        let managers = primitives.iter().filter(|part| part.agent() == "drbd");
+        let volumes = managers.filter_map(|part| part.parameter("drbd_resource")).map(Text::new).collect();
+        Some(Self { parts: primitives.iter().map(|part| Text::new(part.id())).collect(), volumes, ..service })
+    }
+
+    /// Whether a name means this service, one of its resources, or one of its containers.
+    pub(in crate::history) fn has(&self, resource: &str) -> bool {
+        self.id == resource || self.parts.iter().any(|part| *part == resource) || self.replica_in(resource).is_some()
+    }
+
+    /// The guest node `web-0` for the container `web-podman-0` of a bundle.
+    pub(super) fn replica_in(&self, container: &str) -> Option<NodeName> {
+        let suffix = self.is_bundle.then_some(container)?.strip_prefix(self.id.as_str())?;
+        let (engine, number) = suffix.strip_prefix('-')?.split_once('-')?;
+        CONTAINER_ENGINES.contains(&engine).then(|| NodeName::new(&format!("{}-{number}", self.id)))
+    }
+
+    /// Without a CIB, each resource is a service of its own, because logs do not name groups.
+    pub(in crate::history) fn all_logged(occurrences: &[Occurrence]) -> Vec<Self> {
+        let mut resources: BTreeMap<&Text, LoggedResource<'_>> = BTreeMap::new();
+        let mut devices = BTreeSet::new();
+        for occurrence in occurrences {
+            match &occurrence.what {
+                _ if resources.len() >= MOST_LOGGED => break,
+                OccurrenceKind::Operation(call) => resources.entry(&call.resource).or_default().apply(call),
+                OccurrenceKind::Scheduling(SchedulingNews::ActiveTwice { resource }) => {
+                    resources.entry(resource).or_default().is_single = true;
+                }
+                OccurrenceKind::Scheduling(SchedulingNews::Planned(action))
+                    if action.from.is_some() && action.to.is_some() && action.from != action.to =>
+                {
+                    resources.entry(&action.resource).or_default().is_single = true;
+                }
+                OccurrenceKind::Node(_, NodeNews::FenceAgent { device, .. }) => drop(devices.insert(device)),
+                OccurrenceKind::Node(node, NodeNews::Lost | NodeNews::Started | NodeNews::Fenced { .. }) => {
+                    for resource in resources.values_mut() {
+                        resource.running.remove(node);
+                    }
+                }
+                _ => {}
+            }
+        }
+        resources.retain(|id, _| !devices.contains(id) && !is_named_like_fence_device(id));
+        resources.into_iter().map(|(id, resource)| Self::named(id.clone(), resource.kind())).collect()
+    }
+}
+
+fn is_named_like_fence_device(id: &str) -> bool {
+    let id = id.to_lowercase();
+    ["fenc", "stonith", "sbd", "ipmi"].iter().any(|part| id.contains(part))
+}
+
+fn bundle_kind(bundle: CibElement<'_>) -> ServiceKind {
+    let container = CONTAINER_ENGINES.into_iter().find_map(|engine| bundle.child(engine));
+    let number = |name: &str| container?.attribute(name)?.parse::<u32>().ok();
+    if number("promoted-max").or(number("masters")) > Some(0) && bundle.child("primitive").is_some() {
+        ServiceKind::Promotable
+    } else if number("replicas") > Some(1) {
+        ServiceKind::Clone
+    } else {
+        ServiceKind::Single
+    }
+}
+
+/// What the operations of a resource show about its kind.
+#[derive(Default)]
+struct LoggedResource<'a> {
+    running: BTreeSet<&'a NodeName>,
+    /// The nodes on which it has stopped since its last start.
+    stopped: BTreeSet<&'a NodeName>,
+    has_run_twice: bool,
+    has_roles: bool,
+    /// The scheduler has moved it, or has objected to a second instance.
+    is_single: bool,
+}
+
+impl<'a> LoggedResource<'a> {
+    fn apply(&mut self, call: &'a AgentCall) {
+        self.has_roles |=
+            matches!(call.task, CallTask::Promote | CallTask::Demote) || call.result == CallResult::Promoted;
+        self.is_single |= call.task == CallTask::Migrate;
+        if call.task == CallTask::Start {
+            self.stopped.clear();
+        }
+        match (call.task, &call.result) {
+            (CallTask::Start | CallTask::Monitor, CallResult::Ok) => drop(self.running.insert(&call.node)),
+            (CallTask::Stop, CallResult::Ok) => {
+                self.running.remove(&call.node);
+                self.stopped.insert(&call.node);
+            }
+            _ => {}
+        }
+        self.has_run_twice |= self.running.len() > 1 || self.stopped.len() > 1;
+    }
+
+    fn kind(&self) -> ServiceKind {
+        if self.has_roles {
+            ServiceKind::Promotable
+        } else if self.has_run_twice && !self.is_single {
+            ServiceKind::Clone
+        } else {
+            ServiceKind::Single
+        }
+    }
+}

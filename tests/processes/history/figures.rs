@@ -1,0 +1,114 @@
+//! Downtimes, their totals, and the coverage of a period.
+
+use serde_json::json;
+
+use super::handmade::{HandmadeRecords, START, downtimes};
+use super::{Home, fixture, history};
+
+const BOTH: &[&str] = &["a", "b"];
+const DB: &str = "<primitive id='db' class='ocf' provider='heartbeat' type='Dummy'/>";
+
+/// Node b falls silent at 100, and is fenced at 110.
+const LOSS: &str = "
+    103 a corosync[1]: [TOTEM ] A processor failed, forming new configuration: token timed out (3000ms), waiting
+    107 a pacemaker-controld[1]: notice: Node b state is now lost
+    110 a pacemaker-fenced[1]: notice: Operation 'reboot' targeting b by a for pacemaker-controld.1@a: OK";
+
+/// The failover test measured: down 45.4 s, no write for 40 s, down 54–56 s, no write for 92 s, down 121–125 s, down 85–87 s. The third
+/// figure was too low: the node was off at 16:40:58, and the start of the address began at 16:42:02.
+#[test]
+fn a_real_night_has_its_downtimes_and_frozen_writes() {
+    let history = history(&Home::new("history-night-figures"), fixture("drbd9-night.tar.gz"));
+    let all = downtimes(&history);
+    let figures: Vec<_> = all.iter().filter_map(|down| down.strip_prefix("store-group ")).collect();
+    assert_eq!(
+        figures,
+        ["down 45", "frozen 40", "down 74", "frozen 92", "down 124", "down 86", "frozen 30", "down 298"]
+    );
+    let incidents = history["incidents"].as_array().unwrap();
+    assert!(incidents.iter().all(|incident| incident["downtimes"] != json!([])));
+    assert!(incidents[1..].iter().all(|incident| incident["redundancy"]["state"] == "back"));
+}
+
+#[test]
+fn bare_logs_give_downtime_availability_and_coverage() {
+    let lines = format!("0 b start db ok\n0 a start ping ok\n0 b start ping ok{LOSS}\n120 a start db ok");
+    let history = HandmadeRecords::new("history-totals", BOTH, &lines).history(2000);
+    assert_eq!(downtimes(&history), ["db down 20"]);
+    assert_eq!(history["coverage"]["percent"], 50.0);
+    assert_eq!(history["services"][0]["down_ms"], 20_000);
+    assert_eq!(history["services"][0]["availability_percent"], 98.0);
+    assert_eq!(history["services"][1]["availability_percent"], 100.0);
+}
+
+#[test]
+fn the_plan_shows_what_ran_on_a_lost_node() {
+    let lines =
+        format!("{LOSS}\n111 a pacemaker-schedulerd[1]: notice: Actions: Move db ( b -> a )\n120 a start db ok");
+    assert_eq!(downtimes(&HandmadeRecords::new("history-planned", &["a"], &lines).history(1000)), ["db down 20"]);
+}
+
+#[test]
+fn a_stop_on_the_only_recorded_node_adds_nothing_to_the_total() {
+    let history = HandmadeRecords::new("history-one-log", &["a"], "10 a stop db ok\n900 a start db ok").history(1000);
+    assert_eq!(downtimes(&history), ["db down open"]);
+    assert_eq!(history["services"][0]["down_ms"], 0);
+}
+
+#[test]
+fn a_service_can_run_elsewhere_while_the_only_recorded_node_restarts() {
+    let lines = "9 a pacemakerd[1]: notice: Shutting down Pacemaker\n10 a stop db ok
+        25 a pacemakerd[1]: notice: Starting Pacemaker 2.1.5\n130 a start db ok";
+    assert_eq!(downtimes(&HandmadeRecords::new("history-restart", &["a"], lines).history(1000)), ["db down open"]);
+}
+
+#[test]
+fn a_monitor_that_times_out_counts_from_before_its_start() {
+    let lines = "1 a start db ok\n500 a monitor db Timed Out after 1m30s\n501 a stop db ok\n502 a start db ok";
+    assert_eq!(downtimes(&HandmadeRecords::new("history-timeout", BOTH, lines).history(1000)), ["db down 97"]);
+}
+
+#[test]
+fn a_first_start_and_a_deletion_are_no_downtime() {
+    let lines = "10 a start db error\n11 a stop db ok\n20 b start db ok\n500 b stop db ok\n801 a start db ok";
+    let records =
+        HandmadeRecords::new("history-deletion", BOTH, lines).with_input(9, DB).with_input(510, "").with_input(800, DB);
+    let history = records.history(1000);
+    assert_eq!(downtimes(&history), [""; 0]);
+    assert_eq!(history["services"][0]["availability_percent"], 100.0);
+}
+
+#[test]
+fn a_bundle_goes_down_with_its_host() {
+    let bundles = format!(
+        "<bundle id='sql'><podman image='x'/>{DB}</bundle><bundle id='web'><docker image='x'/></bundle>\
+         <bundle id='pair'><podman image='x' replicas='2'/></bundle>"
+    );
+    let lines = format!(
+        "2 b start sql-podman-0 ok\n3 b start db@sql-0 ok\n3 b start web-docker-0 ok\n4 a probe web-docker-0 not running
+         5 a start pair-podman-0 ok\n5 b start pair-podman-1 ok{LOSS}
+         112 a start sql-podman-0 ok\n115 a start web-docker-0 ok\n120 a start db@sql-0 ok"
+    );
+    let history = HandmadeRecords::new("history-bundles", BOTH, &lines).with_input(1, &bundles).history(1000);
+    assert_eq!(downtimes(&history), ["sql down 20", "web down 15"]);
+    assert_eq!(history["incidents"][0]["downtimes"][0]["to"], "a");
+}
+
+#[test]
+fn a_stored_measurement_of_the_same_cluster_is_the_figure() {
+    let lines = format!("2 b start db ok{LOSS}\n120 a start db ok");
+    let records =
+        HandmadeRecords::new("history-measured", BOTH, &lines).with_input(1, &format!("<group id='sql'>{DB}</group>"));
+    let state = records.0.0.join("state/hatui");
+    std::fs::create_dir_all(&state).unwrap();
+    for (cluster, figure) in [("other", "sql down 20"), ("shop", "sql down 18")] {
+        let time = json!({
+            "cluster": cluster, "at": (START + 102) * 1_000_000, "title": "b lost", "kind": "", "took_ms": 19_000,
+            "service": "db", "down": { "least_ms": 17_000, "most_ms": 19_000 },
+        });
+        std::fs::write(state.join("times.jsonl"), format!("{time}\n")).unwrap();
+        let history = records.history(1000);
+        assert_eq!(downtimes(&history), [figure]);
+        assert_eq!(history["services"][0]["down_ms"], history["incidents"][0]["downtimes"][0]["likeliest_ms"]);
+    }
+}
