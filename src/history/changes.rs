@@ -2,20 +2,40 @@
 
 use std::collections::BTreeMap;
 
-use hatui_parsers::history::TransientAttribute;
-
-use crate::model::LeftoverKind;
+use super::story::IncidentKind;
 use crate::model::cib::{CibChange, CibElement, changes};
-use crate::model::stored::STOP_MARK;
-use crate::observe::public_value;
+use crate::model::stored::{FORCED_MARK, STOP_MARK};
+use crate::model::{LeftoverKind, Text};
 
 /// The most differences that a sentence names.
 const MOST_DIFFERENCES: usize = 5;
 
-/// Pairs and elements by their names in a sentence: `ip of web-ip`, `rsc_location cli-prefer-web`.
-pub(super) type SettingValues = BTreeMap<String, SettingValue>;
+pub(super) const HIDDEN_CHANGE: &str = "changed a secret, or an order";
 
-pub(super) struct SettingValue {
+/// The options that Pacemaker and its tools set for themselves.
+const BOOKKEEPING: [&str; 4] = ["dc-version", "cluster-infrastructure", "have-watchdog", "last-lrm-refresh"];
+
+/// A change of what the scheduler decides by, other than the membership and the result of an operation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct InputChange {
+    /// The kind of an incident that it causes.
+    pub(super) kind: IncidentKind,
+    pub(super) subject: Option<Text>,
+    pub(super) text: Text,
+    pub(super) origin: ChangeOrigin,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum ChangeOrigin {
+    Outside,
+    /// The cluster makes such changes while it reacts to something else. It is a cause only if there is no other.
+    Cluster,
+}
+
+/// Pairs and elements by their names in a sentence: `ip of web-ip`, `rsc_location cli-prefer-web`.
+type SettingValues = BTreeMap<String, SettingValue>;
+
+struct SettingValue {
     /// The value of a pair, or the attributes of an element; `None`: it is a secret.
     text: Option<String>,
     purpose: SettingPurpose,
@@ -26,26 +46,82 @@ enum SettingPurpose {
     ClusterStop,
     /// The constraint of a move, with what it asks for.
     Move(String),
-    /// An element within the constraint of a move by hatui.
+    /// An element within the constraint of a move or a ban.
     PartOfMove,
 }
 
-pub(super) fn values<'a>(attributes: impl Iterator<Item = &'a TransientAttribute>) -> SettingValues {
-    let values = attributes.map(|attribute| {
-        let text = attribute.value.as_deref().and_then(|value| public_value(&attribute.name, value));
-        (attribute.name.clone(), SettingValue { text, purpose: SettingPurpose::Ordinary })
-    });
-    values.collect()
+impl InputChange {
+    pub(super) fn new(kind: IncidentKind, subject: Option<&str>, text: String) -> Self {
+        Self { kind, subject: subject.map(Text::new), text: Text::from(text), origin: ChangeOrigin::Outside }
+    }
+
+    pub(super) fn by_cluster(self) -> Self {
+        Self { origin: ChangeOrigin::Cluster, ..self }
+    }
+
+    pub(super) fn of_configuration(text: String) -> Self {
+        Self::new(IncidentKind::ConfigurationChanged, None, text)
+    }
+}
+
+/// What differs between two configurations.
+#[derive(Default)]
+pub(super) struct ConfigurationNews {
+    pub(super) is_identical: bool,
+    /// The changes by operators, as one sentence.
+    pub(super) edits: Option<String>,
+    /// One sentence for each constraint of DRBD's fence-peer handler.
+    pub(super) promotion_limits: Vec<String>,
+}
+
+impl ConfigurationNews {
+    pub(super) fn between(old: CibElement<'_>, new: CibElement<'_>) -> Self {
+        let mut news = Self::default();
+        let mut edits = Vec::new();
+        let found = changes(old, new);
+        for change in &found {
+            if let Some(constraint) = handler_constraint(change.element()) {
+                news.promotion_limits.push(promotion_limit(constraint, new));
+            } else if !BOOKKEEPING.contains(&change.element().get("name")) {
+                edits.push(*change);
+            }
+        }
+        news.promotion_limits.dedup();
+        news.is_identical = found.is_empty();
+        news.edits = (!edits.is_empty()).then(|| sentence(&edits).unwrap_or_else(|| HIDDEN_CHANGE.to_owned()));
+        news
+    }
+}
+
+/// The constraint of DRBD's fence-peer handler that this element is, or is in.
+fn handler_constraint(element: CibElement<'_>) -> Option<CibElement<'_>> {
+    let mut around = core::iter::successors(Some(element), |inner| inner.parent());
+    around
+        .find(|outer| outer.name() == "rsc_location" && LeftoverKind::of(outer.id()) == Some(LeftoverKind::DrbdHandler))
+}
+
+fn promotion_limit(constraint: CibElement<'_>, new: CibElement<'_>) -> String {
+    let resource = constraint.get("rsc");
+    let Some(present) = new.lookup("rsc_location", constraint.id()) else {
+        return format!("DRBD allowed the promotion of {resource} on all nodes again");
+    };
+    let nodes: Vec<_> = present.all("expression").into_iter().map(|expression| expression.get("value")).collect();
+    let is_forced = present.each("rule").any(|rule| rule.id().ends_with(FORCED_MARK));
+    let author = if is_forced { "`cluster survive`" } else { "DRBD" };
+    format!("{author} allowed the promotion of {resource} only on {}", nodes.join(", "))
 }
 
 /// `None`: nothing differs but secrets, or the places of elements.
-pub(super) fn configuration_changes(old: CibElement<'_>, new: CibElement<'_>) -> Option<String> {
+fn sentence(edits: &[CibChange<'_>]) -> Option<String> {
     let mut before = SettingValues::new();
     let mut after = SettingValues::new();
-    for change in changes(old, new) {
-        match change {
-            CibChange::Added(element) => after.extend(element.tree().filter_map(described)),
-            CibChange::Removed(element) => before.extend(element.tree().filter_map(described)),
+    for edit in edits {
+        match *edit {
+            CibChange::Added(element) => describe_tree(element, &mut after),
+            CibChange::Removed(element) if element.name().starts_with("rsc_") && !element.id().is_empty() => {
+                before.extend(described(element))
+            }
+            CibChange::Removed(element) => describe_tree(element, &mut before),
             CibChange::Modified { old, new } => {
                 before.extend(described(old));
                 after.extend(described(new));
@@ -54,6 +130,11 @@ pub(super) fn configuration_changes(old: CibElement<'_>, new: CibElement<'_>) ->
         }
     }
     differences(&before, &after)
+}
+
+/// The parameters and operations of a whole resource are left out, because they would hide its name.
+fn describe_tree(top: CibElement<'_>, values: &mut SettingValues) {
+    values.extend(top.tree().filter(|inner| inner.is_resource() || !top.is_resource()).filter_map(described));
 }
 
 /// `None`: it only holds other elements.
@@ -86,23 +167,27 @@ fn owner(element: CibElement<'_>) -> Option<&str> {
 
 fn purpose(element: CibElement<'_>) -> SettingPurpose {
     match (element.name(), LeftoverKind::of(element.id())) {
-        ("rsc_location", Some(LeftoverKind::Lease | LeftoverKind::Prefer)) => {
+        ("rsc_location", Some(LeftoverKind::Lease | LeftoverKind::Prefer | LeftoverKind::Ban)) => {
             requested_move(element).map_or(SettingPurpose::Ordinary, SettingPurpose::Move)
         }
-        ("rule" | "expression" | "date_expression", Some(LeftoverKind::Lease)) => SettingPurpose::PartOfMove,
+        ("rule" | "expression" | "date_expression", Some(_)) => SettingPurpose::PartOfMove,
         _ => SettingPurpose::Ordinary,
     }
 }
 
-/// What the constraint of a move asks for: that of hatui, or of `crm_resource`, which pcs and crmsh call.
+/// What the constraint of a move or a ban asks for: that of hatui, or of `crm_resource`, which pcs and crmsh call.
 fn requested_move(constraint: CibElement<'_>) -> Option<String> {
     let id = constraint.id();
-    let node = constraint.attribute("node").or_else(|| constraint.find(&format!("{id}-node"))?.attribute("value"))?;
-    Some(format!("move of {} to {node} (constraint {id})", constraint.attribute("rsc")?))
+    let node = constraint.attribute("node").or_else(|| constraint.all("expression").first()?.attribute("value"))?;
+    let resource = constraint.attribute("rsc")?;
+    Some(match LeftoverKind::of(id) {
+        Some(LeftoverKind::Ban) => format!("ban of {resource} from {node} (constraint {id})"),
+        _ => format!("move of {resource} to {node} (constraint {id})"),
+    })
 }
 
 /// `None`: nothing differs.
-pub(super) fn differences(old: &SettingValues, new: &SettingValues) -> Option<String> {
+fn differences(old: &SettingValues, new: &SettingValues) -> Option<String> {
     let set = new.iter().filter_map(|(name, value)| match old.get(name) {
         None => addition(name, value),
         Some(before) if before.text == value.text => None,
@@ -149,7 +234,8 @@ mod tests {
     fn added_and_removed(section: &str) -> [String; 2] {
         let with = read_cib(format!("<configuration>{section}</configuration>").as_bytes()).unwrap();
         let empty = read_cib(b"<configuration/>").unwrap();
-        [[&empty, &with], [&with, &empty]].map(|[old, new]| configuration_changes(old.root(), new.root()).unwrap())
+        [[&empty, &with], [&with, &empty]]
+            .map(|[old, new]| ConfigurationNews::between(old.root(), new.root()).edits.unwrap())
     }
 
     fn added_location(id: &str) -> String {

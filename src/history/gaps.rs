@@ -1,11 +1,12 @@
 //! What the records lack. Without it, "no incident" would say too much.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
+use super::runs::{SchedulerRun, is_same_input};
 use super::timeline::Timeline;
-use super::uptime::ServiceKind;
 use super::{History, Records};
-use crate::model::Text;
+use crate::model::{NodeName, Text};
+use crate::wire::Stamp;
 
 /// The most damaged files that are named.
 const MOST_NAMED: usize = 20;
@@ -24,6 +25,8 @@ pub(super) fn find(records: &Records, timeline: &Timeline, history: &History) ->
     }
     if timeline.transitions.is_empty() {
         gaps.push("no scheduler inputs: changes of the configuration and downtimes can be missing".to_owned());
+    } else {
+        gaps.extend(missing_inputs(timeline, history));
     }
     for node in records.nodes.keys() {
         match timeline.logs_begin.get(node) {
@@ -34,21 +37,41 @@ pub(super) fn find(records: &Records, timeline: &Timeline, history: &History) ->
             Some(_) => {}
         }
     }
-    for (node, named) in &timeline.named_inputs {
-        let read: BTreeSet<_> =
-            records.cibs.iter().filter(|cib| cib.source.node == *node).map(|cib| &cib.source.file).collect();
-        let missing =
-            named.iter().filter(|(file, at)| (history.since..history.until).contains(*at) && !read.contains(file));
-        if let Some(last) = missing.clone().map(|(_, at)| *at).max() {
-            gaps.push(format!(
-                "missing scheduler inputs of {node}: {}, the last of {}",
-                missing.count(),
-                history.moment(last)
-            ));
+    gaps.into_iter().map(Text::from).chain(timeline.gaps.iter().cloned()).collect()
+}
+
+/// The inputs of one node that the records lack.
+struct MissingInputs<'a> {
+    count: u64,
+    first: Stamp,
+    last: &'a SchedulerRun,
+}
+
+/// The inputs that a log names, or that the numbers of the others leave out.
+fn missing_inputs(timeline: &Timeline, history: &History) -> Vec<String> {
+    let runs = &timeline.runs.all;
+    let mut missing: BTreeMap<&NodeName, MissingInputs<'_>> = BTreeMap::new();
+    for (position, run) in runs.iter().enumerate() {
+        let before = &runs[position.saturating_sub(1)];
+        let is_repeat = position > 0 && is_same_input(&before.input, &run.input);
+        let skipped = timeline.runs.skipped_before(position);
+        let count = u64::from(skipped) + u64::from(!run.has_input && !is_repeat);
+        if count > 0
+            && timeline.period.since <= Some(run.at)
+            && timeline.period.until.is_none_or(|until| run.at < until)
+        {
+            let first = if skipped > 0 { before.at } else { run.at };
+            let of_node = missing.entry(&run.input.node).or_insert(MissingInputs { count: 0, first, last: run });
+            of_node.count += count;
+            of_node.last = run;
         }
     }
-    if timeline.services.iter().flat_map(|(_, all)| all).any(|service| service.kind == ServiceKind::Bundle) {
-        gaps.push("the downtime of bundles is unknown".to_owned());
-    }
-    gaps.into_iter().map(Text::from).chain(timeline.gaps.iter().cloned()).collect()
+    let texts = missing.into_iter().map(|(node, MissingInputs { count, first, last })| {
+        let mut later = runs.iter().filter(|run| run.at > last.at && run.has_input);
+        let is_overwritten = !last.has_input && later.any(|run| is_same_input(&run.input, &last.input));
+        let reason = if is_overwritten { "; overwritten by later ones (pe-input-series-max)" } else { "" };
+        let span = format!("{} to {}", history.moment(first), history.time(last.at, first));
+        format!("missing scheduler inputs of {node}: {count}, from {span}{reason}")
+    });
+    texts.collect()
 }

@@ -122,13 +122,14 @@ fn the_fencing_by_a_survivor_is_the_repair_and_not_the_cause() {
          2026-05-01T03:00:31.1Z b crmd[1]: notice: Result of start operation for db on b: ok",
     );
     let [incident] = &history.incidents[..] else { panic!("{:#?}", history.incidents) };
-    assert_eq!(incident.cause.kind, IncidentKind::NodeLost);
+    assert_eq!(incident.cause.kind, IncidentKind::AllNodesLost);
     assert_down(incident, 3600, 7300);
 }
 
 #[test]
 fn times_are_read_by_the_rules_of_the_zone() {
-    let read = |text| parse_time(text, utc("2026-10-25T08:00:00"), &berlin());
+    let now = utc("2026-10-25T08:00:00");
+    let read = |text| AskedTime::parse(text, now, &berlin()).ok()?.resolve(Nearest::Before(now), &berlin()).ok();
     for (text, meant) in [
         ("12h", "2026-10-24T20:00:00"),
         ("1 day ago", "2026-10-24T07:00:00"),

@@ -4,107 +4,183 @@ use core::ops::Range;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use hatui_parsers::history::{Message, input};
 use jiff::tz::TimeZone;
 
 use super::clocks::{DatedLogs, corrected};
 use super::inputs::InputReader;
-use super::occurrence::{NodeNews, Occurrence, OccurrenceKind};
+use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, end_of_second};
+use super::runs::SchedulerRuns;
 use super::uptime::PastService;
-use super::{Period, Records, logs};
+use super::warnings::LoggedWarning;
+use super::{Period, Records, TimeSpan, log_reader};
 use crate::model::{NodeName, Text};
+use crate::observe::read_cib_piece;
 use crate::wire::Stamp;
 
 /// How far two records of one operation can be apart.
-const SAME_TIME: Duration = Duration::from_secs(2);
+pub(super) const SAME_TIME: Duration = Duration::from_secs(2);
+
+/// What happens within this time has one cause.
+pub(super) const AT_ONCE: Duration = Duration::from_secs(3);
+
+/// The longest pause between a cause and its next effect.
+pub(super) const REACTION: Duration = Duration::from_secs(30);
 
 /// How much later than a log an input can show a change of the membership: a DC is elected, and a transition ends.
-const SCHEDULER_DELAY: Duration = Duration::from_mins(2);
-
-/// How long after a split a fencing still decides it.
-const SPLIT_DECIDED: Duration = Duration::from_mins(10);
+pub(super) const SCHEDULER_DELAY: Duration = Duration::from_mins(2);
 
 /// The most occurrences that are compared with one. An archive could have a million in one second.
-const MOST_COMPARED: usize = 5000;
+pub(super) const MOST_COMPARED: usize = 5000;
 
 #[derive(Default)]
 pub(super) struct Timeline {
+    /// The period that was asked for.
+    pub(super) period: Period,
     /// Oldest first.
     pub(super) occurrences: Vec<Occurrence>,
+    pub(super) warnings: Vec<LoggedWarning>,
     pub(super) services: Vec<(Stamp, Vec<PastService>)>,
-    /// When the scheduler ran.
+    pub(super) runs: SchedulerRuns,
+    /// The times of the scheduler inputs.
     pub(super) transitions: BTreeSet<Stamp>,
     pub(super) cluster: Option<Text>,
+    /// The nodes of the cluster, also those without records.
+    pub(super) members: BTreeSet<NodeName>,
+    /// The nodes that were stopped when an input first had them, with the time of that input.
+    pub(super) stopped_at_first: BTreeMap<NodeName, Stamp>,
     /// The first line in the logs of each node.
     pub(super) logs_begin: BTreeMap<NodeName, Stamp>,
-    /// The inputs that the logs of each node name.
-    pub(super) named_inputs: BTreeMap<NodeName, BTreeMap<Text, Stamp>>,
+    /// The times of all lines of each node, oldest first.
+    pub(super) logged: BTreeMap<NodeName, Vec<Stamp>>,
     pub(super) gaps: Vec<Text>,
+    /// The time that the logs with lines of Pacemaker cover.
+    pacemaker_logs: BTreeMap<NodeName, TimeSpan>,
+    /// Whether the cluster was in maintenance mode from a time on.
+    maintenance: BTreeMap<Stamp, bool>,
 }
+
+/// How far the clock of each node is ahead, in microseconds.
+type ClockLeads = BTreeMap<NodeName, i64>;
 
 impl Timeline {
     /// Also corrects the times of the inputs.
     pub(super) fn of(records: &mut Records, period: Period, zone: &TimeZone) -> Self {
-        let mut timeline = Self::default();
-        let ahead = timeline.read_logs(DatedLogs::of(records, zone), period);
-        let ahead_of = |node: &NodeName| ahead.get(node).copied().unwrap_or(0);
+        let mut timeline = Self { period, members: records.members.clone(), ..Self::default() };
+        let dated = DatedLogs::within_limit(records, period, zone);
+        let others = log_reader::OtherRecords::of(&dated, records.cibs.iter().any(|cib| cib.is_input));
+        let leads = timeline.read_logs(dated, &others, period);
+        for (node, begin) in &timeline.logs_begin {
+            // On a node itself, all logs are read, and a quiet one is complete too.
+            if let Some(now) = records.nodes.get(node).and_then(|own| own.now) {
+                timeline.pacemaker_logs.entry(node.clone()).or_insert(TimeSpan { from: *begin, to: now }).to = now;
+            }
+        }
+        timeline.runs = SchedulerRuns::in_logs(&timeline.occurrences);
         for cib in &mut records.cibs {
-            cib.at = cib.at.map(|at| corrected(at, ahead_of(&cib.source.node)));
+            cib.at = cib.at.map(|at| corrected(at, leads.get(&cib.source.node).copied().unwrap_or(0)));
         }
         records.cibs.sort_by_key(|cib| (!cib.is_input, cib.at));
-        let mut reader = InputReader::default();
-        for cib in &records.cibs {
-            let text = records.documents.text(&cib.document);
-            if let Ok(input) = input(text.as_bytes()) {
-                reader.read(cib, &input, &text);
-            }
-            timeline.transitions.extend(cib.at.filter(|_| cib.is_input));
-        }
-        let fencings = records.fencings.iter().filter(|fencing| fencing.at >= period.first_record()).cloned();
-        let mut recorded: Vec<_> = reader.occurrences.into_iter().chain(fencings).collect();
-        for occurrence in &mut recorded {
-            let ahead = match &occurrence.what {
-                OccurrenceKind::Operation(call) => ahead_of(&call.node),
-                OccurrenceKind::Node(_, NodeNews::Fenced { .. }) => ahead_of(&occurrence.source.node),
-                _ => 0,
-            };
-            occurrence.at = corrected(occurrence.at, ahead);
-            occurrence.earliest = occurrence.earliest.map(|at| corrected(at, ahead));
+        let mut recorded = timeline.read_inputs(records);
+        recorded.extend(records.fencings.iter().filter(|fencing| fencing.at >= period.first_record()).cloned());
+        let comparisons = timeline.runs.all.iter_mut().filter_map(|run| run.comparison.as_mut());
+        for occurrence in recorded.iter_mut().chain(comparisons.flat_map(|comparison| &mut comparison.differences)) {
+            correct_recorded(occurrence, &leads);
         }
         timeline.merge(recorded, SCHEDULER_DELAY);
+        timeline.drop_remote_stops();
         timeline.decide_splits();
-        if reader.misses_change {
-            timeline.gaps.push(Text::new("the last change of the configuration is in no scheduler input"));
+        if timeline.members.is_empty() {
+            timeline.members = timeline.logged_members();
         }
-        Self { services: reader.services, cluster: reader.cluster, ..timeline }
+        timeline
     }
 
-    fn read_logs(&mut self, mut dated: DatedLogs<'_>, period: Period) -> BTreeMap<NodeName, i64> {
+    fn read_logs(&mut self, mut dated: DatedLogs<'_>, others: &log_reader::OtherRecords, period: Period) -> ClockLeads {
         // Of two logs with the same line, that with the exact time counts.
         dated.logs.sort_by_key(|log| log.lines.iter().all(|line| line.at.micros() % 1_000_000 == 0));
         for mut log in dated.logs {
             let node = &log.source.node;
             let ahead = dated.ahead.get(node).copied().unwrap_or(0);
-            for line in &log.lines {
-                let begin = self.logs_begin.entry(node.clone()).or_insert(line.at);
-                *begin = corrected(line.at, ahead).min(*begin);
-                if let Some(Message::Saved(file)) = line.message {
-                    self.named_inputs.entry(node.clone()).or_default().entry(Text::new(file)).or_insert(line.at);
-                }
-            }
+            let times: BTreeSet<_> = log.lines.iter().map(|line| corrected(line.at, ahead)).collect();
             log.lines.retain(|line| (period.first_record()..=period.last_record()).contains(&line.at));
-            let mut occurrences = logs::occurrences(&log.lines, &log.source);
-            for occurrence in &mut occurrences {
-                occurrence.at = corrected(occurrence.at, ahead);
-                occurrence.earliest = occurrence.earliest.map(|at| corrected(at, ahead));
+            let mut content = log_reader::read(&log.lines, &log.source, others);
+            for occurrence in &mut content.occurrences {
+                correct(occurrence, ahead);
             }
-            self.merge(occurrences, SAME_TIME);
+            for warning in &mut content.warnings {
+                warning.at = corrected(warning.at, ahead);
+            }
+            if content.occurrences.iter().any(is_by_pacemaker) {
+                self.add_pacemaker_log(node, &times);
+            }
+            self.logged.entry(node.clone()).or_default().extend(times);
+            self.warnings.append(&mut content.warnings);
+            self.merge(content.occurrences, SAME_TIME);
+        }
+        for (node, times) in &mut self.logged {
+            times.sort_unstable();
+            self.logs_begin.extend(times.first().map(|first| (node.clone(), *first)));
         }
         self.gaps = dated.gaps;
         dated.ahead
     }
 
-    fn between(&self, from: Stamp, to: Stamp) -> Range<usize> {
+    fn add_pacemaker_log(&mut self, node: &NodeName, times: &BTreeSet<Stamp>) {
+        for at in times.first().into_iter().chain(times.last()) {
+            let span = self.pacemaker_logs.entry(node.clone()).or_insert(TimeSpan { from: *at, to: *at });
+            span.from = span.from.min(*at);
+            span.to = span.to.max(if at.micros() % 1_000_000 == 0 { end_of_second(*at) } else { *at });
+        }
+    }
+
+    /// Returns what the inputs tell.
+    fn read_inputs(&mut self, records: &Records) -> Vec<Occurrence> {
+        let mut reader = InputReader::default();
+        for cib in &records.cibs {
+            if let Ok(document) = read_cib_piece(records.documents.text(&cib.document).as_bytes(), &["cib"]) {
+                reader.read(cib, document, &mut self.runs);
+            }
+            self.transitions.extend(cib.at.filter(|_| cib.is_input));
+        }
+        reader.finish(&mut self.runs);
+        if let Some(change) = reader.unsaved_change {
+            self.gaps
+                .push(Text::from(format!("the last change of the configuration is in no scheduler input: {change}")));
+        }
+        self.services = reader.services;
+        self.cluster = reader.cluster;
+        self.maintenance = reader.maintenance;
+        self.stopped_at_first = reader.stopped_at_first;
+        // An input can show a start long after the log.
+        reader.occurrences.retain(|occurrence| {
+            !matches!(&occurrence.what, OccurrenceKind::Node(node, NodeNews::Started) if self.has_log(node, occurrence.at))
+        });
+        reader.occurrences
+    }
+
+    fn logged_members(&self) -> BTreeSet<NodeName> {
+        let named = self.occurrences.iter().filter_map(|occurrence| match &occurrence.what {
+            OccurrenceKind::Node(node, _) => Some(node),
+            _ => None,
+        });
+        named.chain(self.pacemaker_logs.keys()).cloned().collect()
+    }
+
+    /// Whether the records have what Pacemaker on a node logged at a time.
+    pub(super) fn has_log(&self, node: &NodeName, at: Stamp) -> bool {
+        self.pacemaker_logs.get(node).is_some_and(|span| (span.from..=span.to).contains(&at))
+    }
+
+    pub(super) fn is_in_maintenance(&self, at: Stamp) -> bool {
+        self.maintenance.range(..=at).next_back().is_some_and(|(_, is_on)| *is_on)
+    }
+
+    /// The occurrences of a time, with both of its ends.
+    pub(super) fn between(&self, from: Stamp, to: Stamp) -> &[Occurrence] {
+        &self.occurrences[self.positions(from, to)]
+    }
+
+    fn positions(&self, from: Stamp, to: Stamp) -> Range<usize> {
         let first = self.occurrences.partition_point(|known| known.at < from);
         first..self.occurrences.partition_point(|known| known.at <= to).clamp(first, first + MOST_COMPARED)
     }
@@ -114,7 +190,7 @@ impl Timeline {
         added.retain(|new| {
             let is_call = matches!(new.what, OccurrenceKind::Operation(_));
             let from = if is_call { new.earliest.unwrap_or(new.at).before(SAME_TIME) } else { new.at.before(delay) };
-            let around = self.between(from, new.at + SAME_TIME);
+            let around = self.positions(from, new.at + SAME_TIME);
             // Who has lost whom decides a split.
             let needs_reporter = delay == SAME_TIME && !is_call;
             let twins = self.occurrences[around].iter_mut();
@@ -128,34 +204,29 @@ impl Timeline {
         self.occurrences.append(&mut added);
         self.occurrences.sort_by_key(|occurrence| occurrence.at);
     }
+}
 
-    /// When two nodes lose each other, both are alive and keep their logs. Only one that is fenced is lost.
-    fn decide_splits(&mut self) {
-        let is_apart = |occurrence: &Occurrence| {
-            let OccurrenceKind::Node(other, NodeNews::Lost) = &occurrence.what else { return false };
-            let (own, at) = (&occurrence.source.node, occurrence.at);
-            let near = &self.occurrences[self.between(at.before(SAME_TIME * 3), at + SAME_TIME * 3)];
-            let is_told = |node: &NodeName, news: NodeNews, by: &NodeName| {
-                let what = OccurrenceKind::Node(node.clone(), news);
-                near.iter().any(|known| known.what == what && known.source.node == *by)
-            };
-            let fenced =
-                self.occurrences[self.between(at, at + SPLIT_DECIDED)].iter().find_map(|known| match &known.what {
-                    OccurrenceKind::Node(node, NodeNews::Fenced { is_done: true, .. })
-                        if node == own || node == other =>
-                    {
-                        Some(Some(node))
-                    }
-                    OccurrenceKind::Node(node, NodeNews::Joined) if node == own || node == other => Some(None),
-                    _ => None,
-                });
-            is_told(own, NodeNews::Lost, other) && fenced.flatten() != Some(other)
-        };
-        let apart: Vec<bool> = self.occurrences.iter().map(is_apart).collect();
-        for (occurrence, _) in self.occurrences.iter_mut().zip(apart).filter(|(_, is_apart)| *is_apart) {
-            if let OccurrenceKind::Node(_, news) = &mut occurrence.what {
-                *news = NodeNews::Apart;
-            }
-        }
-    }
+fn is_by_pacemaker(occurrence: &Occurrence) -> bool {
+    matches!(
+        occurrence.what,
+        OccurrenceKind::Operation(_)
+            | OccurrenceKind::Scheduling(_)
+            | OccurrenceKind::AttributeSet(_)
+            | OccurrenceKind::Node(_, NodeNews::Started | NodeNews::Fenced { .. })
+    )
+}
+
+fn correct(occurrence: &mut Occurrence, ahead: i64) {
+    occurrence.at = corrected(occurrence.at, ahead);
+    occurrence.earliest = occurrence.earliest.map(|at| corrected(at, ahead));
+}
+
+/// An operation and a fencing have the time of their node. All else has the time of its input, which is corrected already.
+fn correct_recorded(occurrence: &mut Occurrence, leads: &ClockLeads) {
+    let ahead = match &occurrence.what {
+        OccurrenceKind::Operation(call) => leads.get(&call.node),
+        OccurrenceKind::Node(_, NodeNews::Fenced { .. }) => leads.get(&occurrence.source.node),
+        _ => None,
+    };
+    correct(occurrence, ahead.copied().unwrap_or(0));
 }

@@ -65,7 +65,11 @@ fn attribute(written: PartAttribute, of_value: Secrecy) -> CibAttribute {
     let PartAttribute { name, value: text } = written;
     let secrecy = match name.as_str() {
         // These are most attributes of a CIB, and are spared the search for secret words.
-        "id" | "name" | "interval" | "timeout" | "class" | "provider" | "type" | "score" | "rsc" => Secrecy::Public,
+        "id" | "name" | "interval" | "timeout" | "class" | "provider" | "type" | "score" | "rsc" | "operation"
+        | "operation_key" | "crm-debug-origin" | "crm_feature_set" | "transition-key" | "transition-magic"
+        | "on_node" | "call-id" | "rc-code" | "op-status" | "last-rc-change" | "exec-time" | "queue-time" => {
+            Secrecy::Public
+        }
         "value" => of_value,
         "options" | "run-command" | "description" | "exit-reason" => Secrecy::FreeText,
         other if is_secret(other) => Secrecy::Secret,

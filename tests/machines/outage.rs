@@ -157,7 +157,7 @@ pub(super) fn old_copy_survives(lab: &Lab) {
 
     let history = hatui(lab, 0, &["history"]);
     assert!(!history.contains("the disk of DRBD"), "{history}");
-    for part in ["Cause: DRBD found a split brain", "the resync of DRBD", "went down before this start"] {
+    for part in ["Cause: DRBD found a split brain", "the resync of DRBD", "without a shutdown"] {
         assert!(history.contains(part), "{part}: {history}");
     }
 }

@@ -1,5 +1,13 @@
 //! `hatui history` and `--from`, on reports of real clusters and on the demo.
 
+mod causes;
+mod drbd;
+mod figures;
+mod handmade;
+mod intake;
+mod lines;
+mod partial;
+
 use std::path::Path;
 use std::process::Command;
 
@@ -139,14 +147,14 @@ fn the_night_of_the_demo_is_told_saved_and_stepped_through() {
     for (keys, text) in [
         ("", "ha-node-2"),
         ("H", "ha-node-1 was lost"),
-        ("kk\r", "moved from ha-node-1 to ha-node-2"),
+        ("jj\r", "moved from ha-node-1 to ha-node-2"),
         ("s", "saved ./incident-"),
         ("s", "-2.md"),
         ("\r", " PAST "),
         ("", "UNCLEAN"),
         ("F", "read-only"),
         ("]", "OFFLINE"),
-        ("q", "incident of"),
+        ("\x1b", "Incident of"),
     ] {
         terminal.keys(keys);
         terminal.wait_for(text, 60);
@@ -154,4 +162,19 @@ fn the_night_of_the_demo_is_told_saved_and_stepped_through() {
     let files =
         std::fs::read_dir(&home.0).unwrap().filter_map(|file| std::fs::read_to_string(file.unwrap().path()).ok());
     assert_eq!(files.filter(|text| text.contains("| ha-node-2 fenced ha-node-1 | journal of ha-node-2 |")).count(), 2);
+}
+
+#[test]
+fn the_demo_logs_a_night_with_certain_causes_and_a_whole_report() {
+    let report = hatui(&Home::new("history-markdown"), "history|--demo|last-night|--markdown").out;
+    for text in ["| began | downtime | cause |", "**Evidence:**", "**Redundancy:** back at", "memory", "| web | 99.9"] {
+        assert!(report.contains(text), "{text}\n{report}");
+    }
+    assert!(!report.contains("probably") && !report.contains("Gaps"), "{report}");
+}
+
+#[test]
+fn a_demo_without_faults_has_no_incident() {
+    let report = hatui(&Home::new("history-quiet"), "history|--demo|two-nodes|--since|7d").out;
+    assert!(report.contains(": 0 incidents, 20") && report.contains("100 %  no downtime"), "{report}");
 }

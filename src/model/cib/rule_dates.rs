@@ -28,6 +28,11 @@ pub(super) fn evaluate(expression: CibElement<'_>, now: Stamp) -> Result<bool, M
     }
 }
 
+/// Whether a date expression of a recorded CIB holds at another time; `None`: it is invalid.
+pub(crate) fn holds_in_utc(expression: CibElement<'_>, at: Stamp) -> Option<bool> {
+    holds(expression, at, Offset::UTC)
+}
+
 /// The seconds since 1970 of a time in the output of a tool, which hatui runs in UTC.
 pub(in crate::model) fn printed_time(text: &str) -> Option<u64> {
     let old_format = DateTime::strptime("%a %b %e %H:%M:%S %Y", text).ok();

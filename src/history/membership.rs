@@ -1,0 +1,174 @@
+//! What a change of the membership was, judged by the records of all nodes and by what followed.
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::occurrence::{CallTask, NodeNews, Occurrence, OccurrenceKind};
+use super::timeline::{AT_ONCE, REACTION, SCHEDULER_DELAY, Timeline};
+use crate::model::NodeName;
+use crate::wire::Stamp;
+
+/// How long after a split a fencing still decides it.
+const SPLIT_DECIDED: Duration = Duration::from_mins(10);
+
+/// What a node did while another one was down without a record.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum PeerFate {
+    Restarted,
+    /// The other node did not find it after its own start.
+    Missed,
+    /// It ran, or nothing is known.
+    Other,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RemoteConnection {
+    Open,
+    Failed,
+    Stopped,
+}
+
+impl Occurrence {
+    pub(super) fn news_of(&self, node: &NodeName) -> Option<&NodeNews> {
+        match &self.what {
+            OccurrenceKind::Node(subject, news) if subject == node => Some(news),
+            _ => None,
+        }
+    }
+}
+
+impl Timeline {
+    /// When two nodes lose each other, both are alive and keep their logs. Only one that is fenced goes down.
+    pub(super) fn decide_splits(&mut self) {
+        let apart: Vec<bool> = self.occurrences.iter().map(|occurrence| self.is_apart(occurrence)).collect();
+        for (occurrence, _) in self.occurrences.iter_mut().zip(apart).filter(|(_, is_apart)| *is_apart) {
+            if let OccurrenceKind::Node(_, news) = &mut occurrence.what {
+                *news = NodeNews::Apart;
+            }
+        }
+    }
+
+    fn is_apart(&self, occurrence: &Occurrence) -> bool {
+        let OccurrenceKind::Node(other, NodeNews::Lost) = &occurrence.what else { return false };
+        let own = &occurrence.source.node;
+        let is_mutual = self
+            .while_apart(occurrence.at, [own, other])
+            .any(|known| known.source.node == *other && known.news_of(own) == Some(&NodeNews::Lost));
+        is_mutual && {
+            let mut later = self.between(occurrence.at, occurrence.at + SPLIT_DECIDED).iter();
+            let end = later.find(|known| {
+                let news = known.news_of(own).or(known.news_of(other));
+                matches!(news, Some(NodeNews::Fenced { is_done: true, .. } | NodeNews::Joined))
+            });
+            !matches!(end.and_then(|end| end.news_of(other)), Some(NodeNews::Fenced { .. }))
+        }
+    }
+
+    /// The occurrences around a loss, back and forth to a start or a join of one of two nodes.
+    fn while_apart<'a>(&'a self, at: Stamp, nodes: [&'a NodeName; 2]) -> impl Iterator<Item = &'a Occurrence> {
+        let earlier = self.between(at.before(REACTION), at).iter().rev();
+        let later = self.between(at, at + REACTION).iter();
+        earlier
+            .take_while(move |known| !is_arrival(known, nodes))
+            .chain(later.take_while(move |known| !is_arrival(known, nodes)))
+    }
+
+    /// Whether a node has itself recorded that it lost the reporter of its loss.
+    pub(super) fn was_cut_off(&self, node: &NodeName, loss: &Occurrence) -> bool {
+        let reporter = &loss.source.node;
+        self.while_apart(loss.at, [node, reporter]).filter(|known| known.source.node == *node).any(|known| {
+            matches!(known.news_of(reporter), Some(NodeNews::Lost | NodeNews::Apart))
+                || known.news_of(node) == Some(&NodeNews::QuorumLost)
+        })
+    }
+
+    /// Whether a node has lost quorum and several other nodes at once.
+    pub(super) fn is_left_alone(&self, node: &NodeName, at: Stamp) -> bool {
+        let mut own = self.between(at.before(AT_ONCE), at + AT_ONCE).iter().filter(|near| near.source.node == *node);
+        let losses = own.clone().filter(|near| matches!(near.what, OccurrenceKind::Node(_, NodeNews::Lost)));
+        let lost: BTreeSet<_> = losses.map(Occurrence::trigger_subject).collect();
+        lost.len() > 1 && own.any(|near| near.news_of(node) == Some(&NodeNews::QuorumLost))
+    }
+
+    /// Whether a node is reported as a member, or as missing, shortly after a time.
+    pub(super) fn names_members_soon(&self, at: Stamp) -> bool {
+        self.between(at, at + REACTION * 2)
+            .iter()
+            .any(|next| matches!(next.what, OccurrenceKind::Node(_, NodeNews::Joined | NodeNews::WillBeFenced { .. })))
+    }
+
+    /// Whether Pacemaker on a node is between its start and its first operation.
+    pub(super) fn is_starting(&self, node: &NodeName, at: Stamp) -> bool {
+        let before = self.between(at.before(SCHEDULER_DELAY), at).iter().rfind(|near| is_start_or_call(near, node));
+        let after = self.between(at, at + SCHEDULER_DELAY).iter().find(|near| is_start_or_call(near, node));
+        before.is_some_and(|before| before.agent_call().is_none()) && after.and_then(Occurrence::agent_call).is_some()
+    }
+
+    /// `start`: when the other node started again.
+    pub(super) fn fate_of(&self, peer: &NodeName, start: Stamp) -> PeerFate {
+        let mut fate = PeerFate::Other;
+        let mut joined = None;
+        for later in self.between(start, start + Duration::from_hours(24 * 365)) {
+            match later.news_of(peer) {
+                // Corosync joins before Pacemaker starts.
+                _ if joined.is_some_and(|joined| later.at.since(joined) > SCHEDULER_DELAY) => break,
+                Some(NodeNews::Started | NodeNews::Booted) => return PeerFate::Restarted,
+                Some(NodeNews::Joined) => joined = joined.or(Some(later.at)),
+                Some(NodeNews::Lost | NodeNews::WillBeFenced { .. } | NodeNews::Fenced { .. }) => {
+                    if joined.is_some() {
+                        break;
+                    }
+                    fate = PeerFate::Missed;
+                }
+                Some(NodeNews::Shutdown) => break,
+                _ if later.agent_call().is_some_and(|call| call.node == *peer) => break,
+                _ => {}
+            }
+        }
+        fate
+    }
+
+    /// A Remote or guest node leaves whenever the cluster stops its connection, which has the name of the node.
+    pub(super) fn drop_remote_stops(&mut self) {
+        let mut connections: BTreeMap<&str, RemoteConnection> = BTreeMap::new();
+        let mut kept = Vec::with_capacity(self.occurrences.len());
+        for occurrence in &self.occurrences {
+            if let Some(call) = occurrence.agent_call() {
+                let state = connections.entry(call.resource.as_str()).or_insert(RemoteConnection::Open);
+                match call.task {
+                    _ if call.is_failure() => *state = RemoteConnection::Failed,
+                    CallTask::Start | CallTask::Migrate => *state = RemoteConnection::Open,
+                    CallTask::Stop if *state == RemoteConnection::Open => *state = RemoteConnection::Stopped,
+                    _ => {}
+                }
+            }
+            kept.push(match &occurrence.what {
+                OccurrenceKind::Node(node, NodeNews::Lost | NodeNews::LeftCleanly) => {
+                    match connections.get(node.as_str()) {
+                        Some(RemoteConnection::Failed) => true,
+                        Some(RemoteConnection::Stopped) => false,
+                        _ => !self.stops_connection(node, occurrence.at),
+                    }
+                }
+                _ => true,
+            });
+        }
+        let mut kept = kept.into_iter();
+        self.occurrences.retain(|_| kept.next().unwrap_or(true));
+    }
+
+    fn stops_connection(&self, node: &NodeName, at: Stamp) -> bool {
+        let mut calls = self.between(at, at + AT_ONCE).iter().filter_map(Occurrence::agent_call);
+        let next = calls.find(|call| call.resource.as_str() == node.as_str());
+        next.is_some_and(|call| call.task == CallTask::Stop && !call.is_failure())
+    }
+}
+
+fn is_start_or_call(occurrence: &Occurrence, node: &NodeName) -> bool {
+    occurrence.news_of(node) == Some(&NodeNews::Started)
+        || occurrence.agent_call().is_some_and(|call| call.node == *node)
+}
+
+fn is_arrival(occurrence: &Occurrence, nodes: [&NodeName; 2]) -> bool {
+    nodes.iter().any(|node| matches!(occurrence.news_of(node), Some(NodeNews::Started | NodeNews::Joined)))
+}

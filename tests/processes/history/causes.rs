@@ -1,0 +1,174 @@
+//! The cause of an incident, and how certain it is.
+
+use std::fmt::Write as _;
+
+use serde_json::Value;
+
+use super::handmade::{HandmadeRecords, START};
+use super::{Home, fixture, history};
+
+/// Each cause as `CERTAINTY KIND SUBJECT`.
+fn causes(history: &Value) -> Vec<String> {
+    let all = history["incidents"].as_array().unwrap().iter().map(|incident| &incident["cause"]);
+    all.map(|cause| ["certainty", "kind", "subject"].map(|key| cause[key].as_str().unwrap_or("-")).join(" ")).collect()
+}
+
+#[test]
+fn each_incident_of_a_real_night_has_its_cause_and_its_own_downtime() {
+    let night = history(&Home::new("causes-night"), fixture("drbd9-night.tar.gz"));
+    assert_eq!(
+        causes(&night),
+        [
+            "certain configuration-changed -",
+            "certain fenced-on-request ha-node-2",
+            "certain fenced-on-request ha-node-1",
+            "certain node-lost ha-node-1",
+            "certain node-lost ha-node-2",
+            "certain cluster-split ha-node-1",
+            "certain all-nodes-lost -",
+        ]
+    );
+    for (position, node) in [(5, "ha-node-2"), (6, "ha-node-1")] {
+        let downtimes = night["incidents"][position]["downtimes"].as_array().unwrap().iter();
+        let of_group = downtimes.filter(|down| down["service"] == "store-group" && down["kind"] == "down");
+        assert_eq!(of_group.map(|down| &down["to"]).collect::<Vec<_>>(), [node]);
+    }
+    let story = night["incidents"][5]["story"].to_string();
+    assert!(story.contains("DRBD allowed the promotion of store-clone only on ha-node-2"), "{story}");
+    assert!(!night.to_string().contains("expression drbd-fence"));
+}
+
+/// The parts in which the inputs of a test differ.
+#[derive(Default, Clone, Copy)]
+struct InputParts<'a> {
+    constraints: &'a str,
+    attribute: &'a str,
+    tickets: &'a str,
+}
+
+fn operation(task: &str, second: i64) -> String {
+    format!(
+        "<lrm><lrm_resources><lrm_resource id='db'><lrm_rsc_op id='db_last_0' operation='{task}' call-id='{second}' \
+         rc-code='0' op-status='0' interval='0' last-rc-change='{}' exec-time='5'/></lrm_resource></lrm_resources></lrm>",
+        START + second
+    )
+}
+
+/// db runs on a, and stops in second 200. An operator makes a harmless change in second 197.
+fn write_input(records: &HandmadeRecords, number: usize, second: i64, parts: InputParts<'_>) {
+    let InputParts { constraints, attribute, tickets } = parts;
+    let epoch = if second < 197 { 1 } else { 2 };
+    let last = if second > 200 { operation("stop", 200) } else { operation("start", 1) };
+    let cib = format!(
+        "<cib epoch='{epoch}' num_updates='{second}' dc-uuid='1' execution-date='{}'><configuration>\
+         <nodes><node id='1' uname='a'/></nodes><resources><primitive id='db' description='{epoch}'><meta_attributes id='m'>\
+         <nvpair id='t' name='failure-timeout' value='199s'/></meta_attributes></primitive></resources>\
+         <constraints>{constraints}</constraints></configuration><status><node_state id='1' uname='a' in_ccm='true'>\
+         <transient_attributes><instance_attributes><nvpair id='u' name='unused' value='{second}'/>{attribute}\
+         </instance_attributes></transient_attributes>{last}</node_state>{tickets}</status></cib>",
+        START + second
+    );
+    let folder = records.0.0.join("records/a");
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(folder.join(format!("pe-input-{number}")), cib).unwrap();
+}
+
+/// Without `after`, nothing but the time changes, and the scheduler saves no input for its decision.
+fn from_inputs(name: &str, before: InputParts<'_>, after: Option<InputParts<'_>>) -> HandmadeRecords {
+    let records = HandmadeRecords::new(name, &[], "");
+    let seconds = [100, 197, 200, 300].into_iter().filter(|second| *second != 200 || after.is_some());
+    for (number, second) in seconds.enumerate() {
+        write_input(&records, number, second, after.filter(|_| second >= 200).unwrap_or(before));
+    }
+    records
+}
+
+#[test]
+fn the_status_and_the_time_are_causes_and_a_change_just_before_is_not() {
+    let plain = InputParts::default();
+    let red = InputParts { attribute: "<nvpair id='h' name='#health-disk' value='red'/>", ..plain };
+    let granted = InputParts { tickets: "<tickets><ticket_state id='site' granted='true'/></tickets>", ..plain };
+    let failure = format!(
+        "<nvpair id='c' name='fail-count-db#start_0' value='1'/><nvpair id='l' name='last-failure-db#start_0' value='{START}'/>"
+    );
+    let ban = "<rsc_location id='ban' rsc='db'><rule id='r' score='-INFINITY'>\
+               <date_expression id='d' operation='lt' end='2025-05-01 03:03:20Z'/></rule></rsc_location>";
+    for (before, after, cause) in [
+        (plain, Some(red), "certain attribute-changed a"),
+        (granted, Some(plain), "certain ticket-changed site"),
+        (InputParts { attribute: &failure, ..plain }, None, "certain failure-expired db"),
+        (InputParts { constraints: ban, ..plain }, None, "certain date-reached ban"),
+        (granted, Some(red), "inferred attribute-changed a"),
+    ] {
+        assert_eq!(causes(&from_inputs("causes-status", before, after).history(1000)), [cause]);
+    }
+    let records = from_inputs("causes-status", plain, Some(red));
+    std::fs::remove_file(records.0.0.join("records/a/pe-input-2")).unwrap();
+    let history = records.history(1000);
+    assert_eq!(causes(&history), ["inferred configuration-changed -"]);
+    assert!(history["gaps"].to_string().contains("missing scheduler inputs of a: 1"), "{history}");
+}
+
+const RUN: &str = "a pengine[1]: notice: Calculated transition 5, saving inputs in /x/pe-input-5.bz2";
+
+#[test]
+fn bare_logs_have_the_cause_that_they_state() {
+    let moved =
+        format!("100 a pengine[1]: notice:  * Move db ( a -> b )\n100 {RUN}\n101 a stop db ok\n102 b start db ok");
+    for (lines, cause) in [
+        (moved.clone(), "unknown unknown db"),
+        (format!("95 a crmd[1]: notice: Node b state is now member\n{moved}"), "inferred node-joined b"),
+        (
+            format!(
+                "94 b pacemakerd[1]: notice: Starting Pacemaker 2.1.5
+                 95 a crmd[1]: notice: Node b state is now member
+                 96 b crmd[1]: notice: Node a state is now member\n{moved}"
+            ),
+            "inferred node-joined b",
+        ),
+        (
+            format!("100 a pengine[1]: notice: Clearing failure of db on b because it expired\n{moved}"),
+            "certain failure-expired db",
+        ),
+        (
+            "100 a pacemakerd[1]: notice: Shutting down Pacemaker
+             101 b crmd[1]: notice: Node a state is now lost
+             400 a pacemakerd[1]: notice: Starting Pacemaker 2.1.5
+             401 b crmd[1]: notice: Node a state is now member
+             402 a probe db not running"
+                .to_owned(),
+            "certain node-shutdown a",
+        ),
+        (
+            "100 b pengine[1]: warning: Cluster node a will be fenced: termination was requested
+             130 b crmd[1]: notice: Node a state is now lost"
+                .to_owned(),
+            "certain fenced-on-request a",
+        ),
+    ] {
+        let history =
+            HandmadeRecords::new("causes-logs", &["a", "b"], &format!("10 a start db ok\n{lines}")).history(1000);
+        assert_eq!(causes(&history), [cause], "{history:#}");
+        assert_eq!(history["incidents"][0]["downtimes"][0]["service"], "db", "{history:#}");
+    }
+}
+
+#[test]
+fn a_remote_node_whose_connection_is_stopped_is_not_lost() {
+    let lines = "100 a crmd[1]: notice: Node r1 state is now lost\n101 a stop r1 ok";
+    let history = HandmadeRecords::new("causes-remote", &["a"], lines).history(1000);
+    assert!(causes(&history).iter().all(|cause| !cause.contains("node-")), "{history:#}");
+}
+
+#[test]
+fn inputs_that_were_overwritten_are_a_gap() {
+    let mut lines = String::new();
+    for run in 0..6 {
+        writeln!(lines, "{} {}", 10 + run * 30, RUN.replace("input-5", &format!("input-{}", run % 2))).unwrap();
+    }
+    let records = HandmadeRecords::new("causes-overwritten", &["a"], &lines);
+    write_input(&records, 0, 130, InputParts::default());
+    write_input(&records, 1, 160, InputParts::default());
+    let gaps = records.history(1000)["gaps"].to_string();
+    assert!(gaps.contains("missing scheduler inputs of a: 4") && gaps.contains("overwritten"), "{gaps}");
+}
