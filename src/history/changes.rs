@@ -119,7 +119,7 @@ fn sentence(edits: &[CibChange<'_>]) -> Option<String> {
         match *edit {
             CibChange::Added(element) => describe_tree(element, &mut after),
             CibChange::Removed(element) if element.name().starts_with("rsc_") && !element.id().is_empty() => {
-                before.extend(described(element))
+                before.extend(described(element));
             }
             CibChange::Removed(element) => describe_tree(element, &mut before),
             CibChange::Modified { old, new } => {

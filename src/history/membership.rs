@@ -11,6 +11,9 @@ use crate::wire::Stamp;
 /// How long after a split a fencing still decides it.
 const SPLIT_DECIDED: Duration = Duration::from_mins(10);
 
+/// The usual time from the first line of a node to the start of Pacemaker, at the most.
+const BOOT: Duration = Duration::from_mins(2);
+
 /// What a node did while another one was down without a record.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum PeerFate {
@@ -112,6 +115,10 @@ impl Timeline {
             match later.news_of(peer) {
                 // Corosync joins before Pacemaker starts.
                 _ if joined.is_some_and(|joined| later.at.since(joined) > SCHEDULER_DELAY) => break,
+                // Lines from before its boot show that the peer ran on, also if none of them is understood.
+                Some(NodeNews::Started | NodeNews::Booted) if self.has_lines(peer, start, later.at.before(BOOT)) => {
+                    break;
+                }
                 Some(NodeNews::Started | NodeNews::Booted) => return PeerFate::Restarted,
                 Some(NodeNews::Joined) => joined = joined.or(Some(later.at)),
                 Some(NodeNews::Lost | NodeNews::WillBeFenced { .. } | NodeNews::Fenced { .. }) => {
@@ -126,6 +133,11 @@ impl Timeline {
             }
         }
         fate
+    }
+
+    fn has_lines(&self, node: &NodeName, from: Stamp, to: Stamp) -> bool {
+        let next = self.logged.get(node).and_then(|times| times.get(times.partition_point(|at| *at < from)));
+        next.is_some_and(|at| *at < to)
     }
 
     /// A Remote or guest node leaves whenever the cluster stops its connection, which has the name of the node.

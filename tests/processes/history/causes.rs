@@ -154,6 +154,16 @@ fn bare_logs_have_the_cause_that_they_state() {
 }
 
 #[test]
+fn two_restarts_are_no_total_loss_if_one_node_logs_in_between() {
+    let lines = "10 a start db ok
+                 200 a pacemakerd[1]: notice: Starting Pacemaker 2.1.5
+                 300 b crmd[1]: warning: Something new
+                 900 b pacemakerd[1]: notice: Starting Pacemaker 2.1.5";
+    let history = HandmadeRecords::new("causes-restarts", &["a", "b"], lines).history(1000);
+    assert_eq!(causes(&history), ["inferred node-lost a"]);
+}
+
+#[test]
 fn a_remote_node_whose_connection_is_stopped_is_not_lost() {
     let lines = "100 a crmd[1]: notice: Node r1 state is now lost\n101 a stop r1 ok";
     let history = HandmadeRecords::new("causes-remote", &["a"], lines).history(1000);
