@@ -71,6 +71,11 @@ impl KeptLine {
         !self.program.is_empty()
     }
 
+    /// What two copies of a line share. Their counts in a flood can differ.
+    pub(super) fn content(&self) -> impl Eq + core::hash::Hash {
+        (self.time, &self.program, self.level, &self.text)
+    }
+
     fn dated(&self) -> DatedLine<'_, WrittenTime> {
         let line = LogLine { time: self.time, host: None, program: &self.program, level: self.level, text: &self.text };
         let mut message = meaning(&line.entry());

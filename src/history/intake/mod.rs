@@ -80,6 +80,11 @@ struct NodeLog {
 }
 
 impl NodeLog {
+    /// Whether a report tool has made it from the other logs. It can have each of their lines several times.
+    fn is_excerpt(&self) -> bool {
+        matches!(self.name.as_str(), "events.txt" | "analysis.txt")
+    }
+
     fn lines(&self) -> impl Iterator<Item = &KeptLine> {
         self.host.log.lines.iter().filter(|line| line.has_meaning())
     }
@@ -163,7 +168,7 @@ impl Records {
     }
 
     fn add_logs_of(&mut self, node: NodeName, mut logs: Vec<NodeLog>) {
-        logs.sort_by_cached_key(|log| Reverse(log.lines().count()));
+        logs.sort_by_cached_key(|log| (log.is_excerpt(), Reverse(log.lines().count())));
         let repeated = repeated(&logs);
         let node = self.nodes.entry(node).or_default();
         let mut first_with_name = BTreeMap::new();
@@ -206,8 +211,8 @@ fn repeated(logs: &[NodeLog]) -> Vec<bool> {
         // The times of `dmesg` drift, so that its lines would count twice.
         let is_dmesg = log.is_hostless && log.lines().all(|line| &*line.program == "kernel");
         let before = known.len();
-        known.extend(log.lines());
-        let is_excerpt = before > 0 && matches!(log.name.as_str(), "events.txt" | "analysis.txt");
+        known.extend(log.lines().map(KeptLine::content));
+        let is_excerpt = before > 0 && log.is_excerpt();
         (is_excerpt || log.lines().next().is_some()) && (known.len() == before || (is_dmesg && has_kernel_log))
     });
     answers.collect()
