@@ -286,7 +286,10 @@ fn first_characters(text: &str, most: usize) -> &str {
 pub(super) fn public_message(message: &str) -> Text {
     let message = first_characters(message, MOST_READ);
     let first_value = message.find("=\"").filter(|value| message.find('<').is_some_and(|tag| tag < *value));
-    let end = [first_value, message.find("value=\""), message.find("@value=")].into_iter().flatten().min();
+    let end = [first_value, message.find("value=\""), message.find("value='"), message.find("@value=")]
+        .into_iter()
+        .flatten()
+        .min();
     let prose = end.and_then(|end| message.get(..end)).unwrap_or(message);
     let cleaned = cleaned_text(&prose.split_whitespace().collect::<Vec<_>>().join(" "));
     let shown = first_characters(&cleaned, MOST_SHOWN);

@@ -19,8 +19,8 @@ static FORMS: LazyLock<Option<Vec<Regex>>> = LazyLock::new(|| {
     let names = SECRET_WORDS.join("|").replace('_', "[-_]");
     let name = format!(r"(?<name>[\w-]*(?:{names})[\w-]*|\bpin)");
     let forms = [
-        // passwd=x, --password=x, password = x
-        format!(r#"(?i){name}["']?(?: *=> *| += *|=){VALUE}"#),
+        // passwd=x, --password=x, password = x, and password[node]=x for an attribute
+        format!(r#"(?i){name}(?:\[[^\]\s]*\])?["']?(?: *=> *| += *|=){VALUE}"#),
         // --password x
         format!("(?i){WORD_START}--{name} +{VALUE}"),
         // Password: x, "api_key": "x". The name must end with the word, because `keystone: no answer` has no secret.
@@ -37,6 +37,12 @@ static FORMS: LazyLock<Option<Vec<Regex>>> = LazyLock::new(|| {
         format!(r"(?:sshpass|ipmitool|fence_\w+)(?: .*?)? -[pP] +{VALUE}"),
         format!("redis-cli(?: .*?)? -a +{VALUE}"),
         format!(r"ldap\w+(?: .*?)? -w *{VALUE}"),
+        format!(r"snmp(?:get|walk|set|trap|bulk)\w*(?: .*?)? -[cAX] *{VALUE}"),
+        r#"(?:sqlplus|\brman)(?: .*?)? ["']?\w+/(?<secret>[^\s@]+)"#.to_owned(),
+        // The path of a webhook is its password.
+        r"https?://\S*?hooks?\b[^\s/]*/(?<secret>\S+)".to_owned(),
+        // What a fence agent has typed at a prompt.
+        r"\bSent: (?<secret>[^\n]+)".to_owned(),
         // -u user:x
         format!(r"{WORD_START}(?:-u *|--user[ =])[^\s:]+:{VALUE}"),
         // user%x, as Samba takes it
@@ -57,7 +63,7 @@ pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
 /// Whether the text has a part that one of the forms needs. Most lines of a log have none, and are spared the search.
 fn may_have_secret(text: &str) -> bool {
     let text = text.to_ascii_lowercase().replace('-', "_");
-    let signs = ["pin", "://", "%", "_p", "_u", "redis_cli", "ldap"];
+    let signs = ["pin", "://", "%", "_p", "_u", "redis_cli", "ldap", "snmp", "sqlplus", "rman ", "sent: "];
     SECRET_WORDS.iter().copied().chain(SECRET_KEYWORDS.split('|')).chain(signs).any(|part| text.contains(part))
 }
 
@@ -86,6 +92,11 @@ mod tests {
         "bad line: requirepass |hunter2|",
         "ldapsearch -x -w |hunter2| -b dc=shop",
         "redis-cli -h db -a |hunter2| ping",
+        "Could not update db_password[a]=|hunter2| in time",
+        "sqlplus -s mon/|hunter2|@db failed",
+        "snmpget -v2c -c |hunter2| pdu",
+        "no answer from https://hooks.example.org/|T1/hunter2| in time",
+        "DEBUG: Sent: |hunter 2|",
         "CREATE USER a IDENTIFIED BY |'hunter2'|;",
         "curl -u admin:|hunter2| https://|hunter2|@host/",
         "smbclient -U admin%|hunter2| //host/share",
