@@ -26,6 +26,9 @@ const MOST_DISORDER: u32 = 90;
 /// The most lines of files that are turned into stories. Each can need 5 KB in a report.
 const MOST_EVALUATED: usize = 60_000;
 
+/// The most lines of one second among which a copy is searched.
+const MOST_COMPARED: usize = 500;
+
 pub(super) struct DatedLog<'a> {
     pub(super) source: RecordName,
     pub(super) lines: Vec<DatedLine<'a, Stamp>>,
@@ -128,9 +131,33 @@ impl NodeCalendar<'_> {
         });
         let mut lines: Vec<_> = backwards.collect();
         lines.reverse();
-        lines.sort_by_key(|line| line.at.secs());
-        lines
+        sorted_without_copies(&lines)
     }
+}
+
+/// Joined files can have the same lines twice. Each of them begins where the time jumps back.
+fn sorted_without_copies<'a>(lines: &[DatedLine<'a, Stamp>]) -> Vec<DatedLine<'a, Stamp>> {
+    let files = lines.chunk_by(|one, next| one.at.secs() <= next.at.secs() + 1).enumerate();
+    let mut numbered: Vec<_> = files.flat_map(|(file, lines)| lines.iter().map(move |line| (file, line))).collect();
+    numbered.sort_by_key(|(_, line)| line.at.secs());
+    let mut sorted = Vec::with_capacity(lines.len());
+    for second in numbered.chunk_by(|(_, one), (_, next)| one.at.secs() == next.at.secs()) {
+        for (file, line) in second {
+            let mut earlier = second.iter().take(MOST_COMPARED).take_while(|(other, _)| other < file);
+            if !earlier.any(|(_, other)| other.message == line.message) {
+                sorted.push(**line);
+            }
+        }
+    }
+    sorted
+}
+
+/// The ids of memberships repeat in other clusters, so one match does not prove a large difference, unless it is that of a zone.
+fn likely_offset(sorted: &[i64]) -> Option<i64> {
+    let median = *sorted.get(sorted.len() / 2)?;
+    let is_confirmed = sorted.iter().filter(|sample| (*sample - median).abs() <= 2 * SECOND).count() > 1;
+    let is_zone = (median - whole_quarters(median)).abs() <= 120 * SECOND;
+    (is_confirmed || is_zone || median.abs() < QUARTER_HOUR).then_some(median)
 }
 
 /// What a local time can mean: two times near a change of summer time.
@@ -241,7 +268,7 @@ impl<'a> DatedLogs<'a> {
             // Reading a clock over ssh takes its time.
             let now = node.ahead.zip(first_records.ahead).map(|(own, first)| own - first);
             let now = now.map(|ahead| if ahead.abs() > 2 * SECOND { ahead } else { 0 });
-            let Some(mut ahead) = samples.get(samples.len() / 2).copied().or(now) else {
+            let Some(mut ahead) = likely_offset(&samples).or(now) else {
                 self.gaps.push(Text::from(format!(
                     "the clocks of {name} and {first} cannot be compared: they are taken as equal"
                 )));

@@ -52,6 +52,36 @@ fn running_db() -> String {
 }
 
 #[test]
+fn a_log_that_is_pasted_twice_tells_the_same() {
+    let home = Home::new("intake-twice");
+    let log = ["2021-12-17T08:03:32Z a", "2021-12-17T08:33:32Z a"].map(failure_after).concat();
+    let once = run(&home, "history|--json|--from|-", &log).json();
+    assert!(once["incidents"][0].is_object(), "{once:#}");
+    assert_eq!(run(&home, "history|--json|--from|-", log.repeat(2)).json()["incidents"], once["incidents"]);
+}
+
+#[test]
+fn the_log_of_another_cluster_corrects_no_clock() {
+    let membership = "corosync[5]:   [TOTEM ] A new membership (1.5) was formed. Members joined: 1";
+    let own = format!("2021-12-17T08:00:00Z a {membership}\n{}", failure_after("2021-12-17T08:03:32Z a"));
+    let log = format!("{own}2021-12-17T15:07:00Z b {membership}\n");
+    let output = run(&Home::new("intake-stranger"), "history|--from|-", log);
+    assert!(output.out.contains("cannot be compared"), "{}", output.out);
+}
+
+#[test]
+fn layers_that_need_much_memory_are_limited() {
+    let home = Home::new("intake-layers");
+    let mut packed = failure_after("2021-12-17T08:03:32Z a").into_bytes();
+    for is_read in [true, true, false] {
+        packed = compress_to_vec(packed.as_slice(), CompressionLevel::Uncompressed);
+        let output = run(&home, "history|--from|-", &packed);
+        assert_eq!(output.code == 0, is_read, "{}", output.err);
+        assert_eq!(output.err.contains("too many layers"), !is_read, "{}", output.err);
+    }
+}
+
+#[test]
 fn each_format_of_a_log_gives_the_same_time_and_node() {
     let home = Home::new("intake-formats");
     let heads = [
@@ -229,4 +259,14 @@ fn the_monitor_shows_a_log_from_a_pipe_and_takes_keys() {
     terminal.wait_for("monitor of db", 60);
     terminal.keys("\x03");
     terminal.wait_for("exit code", 60);
+}
+
+#[test]
+fn an_excerpt_that_repeats_the_lines_of_a_log_is_passed_over() {
+    let records = super::handmade::HandmadeRecords::new("intake-excerpt", &["a"], "10 a crmd[1]: error: Out of luck");
+    let folder = records.0.0.join("records/a");
+    let log = std::fs::read_to_string(folder.join("journal.log")).unwrap();
+    std::fs::write(folder.join("analysis.txt"), log.repeat(20)).unwrap();
+    let history = records.history(1000);
+    assert_eq!(history["warnings"][0]["count"], 1, "{history:#}");
 }

@@ -24,6 +24,9 @@ use crate::error::UserError;
 use crate::history::{FileOrigin, Records, Unusable};
 use crate::wire::Stamp;
 
+/// Each open layer of xz, zstd or zip can need 128 MiB.
+const MOST_LARGE_LAYERS: usize = 2;
+
 /// The most memory for xz, in KiB. `xz -9` needs half of it.
 const XZ_MEMORY: u32 = 128 << 10;
 
@@ -46,6 +49,7 @@ struct FileWalker<'a, 'p> {
     meter: &'a ByteMeter<'p>,
     entries: usize,
     layer: usize,
+    large_layers: usize,
 }
 
 pub(crate) fn is_stdin(path: &Path) -> bool {
@@ -75,7 +79,8 @@ fn read_within(
         })?;
     }
     let meter = ByteMeter::new(limits.unpacked_bytes, progress);
-    let mut walker = FileWalker { records: Records::of_files(now), limits, meter: &meter, entries: 0, layer: 0 };
+    let mut walker =
+        FileWalker { records: Records::of_files(now), limits, meter: &meter, entries: 0, layer: 0, large_layers: 0 };
     for path in paths {
         let origin = FileOrigin { path: label(path), modified: None, is_named: true };
         let result = if is_stdin(path) {
@@ -176,16 +181,23 @@ impl FileWalker<'_, '_> {
                 self.limits.layers
             )));
         }
+        let large_layers = self.large_layers;
         self.layer += 1;
         let result = self.read_content(content, origin);
         self.layer -= 1;
+        self.large_layers = large_layers;
         result
     }
 
     fn read_content(&mut self, content: &mut dyn Read, origin: &FileOrigin) -> io::Result<()> {
         let head = read_head(content)?;
         let mut content = head.as_slice().chain(content);
-        let mut unpacked: Box<dyn Read> = match FileFormat::of(&head) {
+        let format = FileFormat::of(&head);
+        self.large_layers += usize::from(matches!(format, FileFormat::Xz | FileFormat::Zstd | FileFormat::Zip));
+        if self.large_layers > MOST_LARGE_LAYERS {
+            return Err(io::Error::other("too many layers of xz, zstd and zip: unpack the outer one"));
+        }
+        let mut unpacked: Box<dyn Read> = match format {
             FileFormat::Bzip2 => Box::new(bzip2::read::MultiBzDecoder::new(content)),
             FileFormat::Gzip => Box::new(flate2::read::MultiGzDecoder::new(content)),
             FileFormat::Xz => Box::new(lzma_rust2::XzReader::new_mem_limit(content, true, XZ_MEMORY)),
