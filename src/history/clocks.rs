@@ -214,10 +214,12 @@ impl<'a> DatedLogs<'a> {
     pub(super) fn within_limit(records: &'a Records, period: Period, zone: &TimeZone) -> Self {
         let mut dated = Self::of(records, zone);
         let lines = dated.logs.iter().flat_map(|log| &log.lines);
-        let told =
+        let reported =
             lines.filter(|line| !matches!(line.message, None | Some(Meaning::Warning(_) | Meaning::Requested { .. })));
-        let mut times: Vec<_> =
-            told.map(|line| line.at).filter(|at| (period.first_record()..=period.last_record()).contains(at)).collect();
+        let mut times: Vec<_> = reported
+            .map(|line| line.at)
+            .filter(|at| (period.first_record()..=period.last_record()).contains(at))
+            .collect();
         times.sort_unstable();
         let is_of_files = records.nodes.values().all(|node| node.now.is_none());
         if let Some(last) = times.into_iter().nth_back(MOST_EVALUATED).filter(|_| is_of_files) {

@@ -92,10 +92,10 @@ fn recorded_span(timeline: &timeline::Timeline, incidents: &[Incident]) -> TimeS
     let logged = timeline.logged.values().flatten().copied();
     let first_line = logged.clone().min();
     // An input also has results that are months older than all records.
-    let told =
+    let reported =
         incidents.iter().map(|incident| incident.began).filter(|at| first_line.is_some_and(|first| first <= *at));
-    let told = told.chain(timeline.warnings.iter().map(|warning| warning.at));
-    let first = timeline.transitions.first().copied().or(first_line).into_iter().chain(told).min();
+    let reported = reported.chain(timeline.warnings.iter().map(|warning| warning.at));
+    let first = timeline.transitions.first().copied().or(first_line).into_iter().chain(reported).min();
     let from = first.or_else(|| occurred.clone().min()).unwrap_or(Stamp::from_secs(0));
     TimeSpan { from, to: occurred.chain(logged).chain(timeline.transitions.last().copied()).max().unwrap_or(from) }
 }
