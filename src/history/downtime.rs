@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use super::Incident;
 use super::occurrence::Occurrence;
+use super::story::IncidentKind;
 use super::uptime::ServiceKind;
 use crate::action::{Downtime, TimeRange};
 use crate::model::{NodeName, Text};
@@ -198,6 +199,11 @@ impl Incident {
             }
             _ => self.downtimes.push(next),
         }
+    }
+
+    /// Whether no service can have run, though the records do not show which ran before.
+    pub(crate) fn has_unknown_downtime(&self) -> bool {
+        self.downtimes.is_empty() && self.cause.kind == IncidentKind::AllNodesLost
     }
 
     /// The longest downtime, or one without an end.

@@ -157,7 +157,9 @@ impl History {
     /// What an incident comes to, with a label for each line.
     pub(crate) fn results(&self, incident: &Incident) -> Vec<(&'static str, String)> {
         let mut lines: Vec<_> = incident.downtimes.iter().map(|down| ("Downtime", down.description())).collect();
-        if incident.downtimes.is_empty() {
+        if incident.has_unknown_downtime() {
+            lines.push(("Downtime", "unknown: the records show no service that ran before".to_owned()));
+        } else if incident.downtimes.is_empty() {
             lines.push(("Downtime", "none in the records".to_owned()));
         }
         match incident.redundancy {

@@ -26,6 +26,9 @@ const CLOCK_MARGIN: Duration = Duration::from_millis(125);
 const USUAL_INTERVAL: Duration = Duration::from_secs(10);
 const USUAL_TIMEOUT: Duration = Duration::from_secs(20);
 
+/// A start that has no result after this time is missing in the records.
+const LONGEST_START: Duration = Duration::from_mins(5);
+
 /// Whether a resource is known to have stopped. One on a lost node can serve its clients until the fencing.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stopped {
@@ -129,11 +132,37 @@ impl<'a> Uptime<'a> {
         };
         let Some(service) = self.service_of(&action.resource) else { return };
         let has_served = service.kind == ServiceKind::Single || action.verb == PlannedVerb::Demote;
-        if has_served && !self.serving.contains_key(&action.resource) {
+        if has_served && (self.end_unrecorded(service, node, loss) || !self.serving.contains_key(&action.resource)) {
             self.serving.insert(action.resource.clone(), BTreeMap::new());
             self.unstarted.remove(&action.resource);
             self.note_down(service, node, loss);
         }
+    }
+
+    /// A service that has long seemed down was on a lost node, so the records lack its start. Returns whether that is the case.
+    fn end_unrecorded(&mut self, service: &PastService, node: &NodeName, loss: Cessation) -> bool {
+        let Some(open) = self.open.get(&service.id) else { return false };
+        let downtime = &mut self.downtimes[open.position];
+        let has_no_known_part = service.parts.iter().all(|part| self.serving.get(part).is_none_or(BTreeMap::is_empty));
+        let before_loss = self.timeline.between(downtime.likely.from, loss.time.range.latest).iter();
+        let mut calls = before_loss.filter_map(Occurrence::agent_call);
+        let is_unrecorded = has_no_known_part
+            && downtime.from_node != *node
+            && loss.time.likeliest.since(downtime.likely.from) > LONGEST_START
+            && !calls.any(|call| call.node == *node && service.has(&call.resource));
+        if is_unrecorded {
+            downtime.interruption = Interruption::Unrecorded;
+            downtime.likely.to = loss.time.likeliest;
+            self.open.remove(&service.id);
+        }
+        is_unrecorded
+    }
+
+    /// The node on which a resource still seems to run when it starts on another one.
+    pub(super) fn replaced_node(&self, call: &AgentCall) -> Option<NodeName> {
+        let service = self.service_of(&call.resource)?;
+        let other = self.serving.get(&call.resource)?.keys().find(|node| **node != call.node);
+        other.filter(|_| service.kind == ServiceKind::Single && call.task == CallTask::Start).cloned()
     }
 
     pub(super) fn service_of(&self, resource: &Text) -> Option<&'a PastService> {

@@ -229,7 +229,8 @@ pub(crate) struct IncidentEffect {
 impl IncidentEffect {
     pub(crate) fn of(incident: &Incident) -> Self {
         let Some(summary) = incident.downtime_summary() else {
-            let forms = ["no downtime found", ""].map(str::to_owned).to_vec();
+            let effect = if incident.has_unknown_downtime() { "downtime unknown" } else { "no downtime found" };
+            let forms = [effect, ""].map(str::to_owned).to_vec();
             return Self { tone: Tone::Dim, sign: '▲', forms };
         };
         let mut forms = vec![summary];

@@ -26,6 +26,9 @@ impl Narrator<'_> {
         if self.uptime.is_rightly_stopped(call) {
             return;
         }
+        if let Some(node) = self.uptime.replaced_node(call) {
+            self.read_takeover(occurrence, &node);
+        }
         let cause = (!call.only_checks()).then(|| self.cause_of(occurrence, call));
         let earliest = occurrence.earliest.or_else(|| self.uptime.serving_since(call).filter(|_| call.only_checks()));
         let earliest = earliest.unwrap_or_else(|| self.run_before(occurrence.at));

@@ -27,6 +27,19 @@ impl Narrator<'_> {
         self.set_away(node, Absence { phase, ..absence }, occurrence);
     }
 
+    /// A service has started elsewhere without a stop on `node`. If the log of that node goes on with a start, it was down.
+    pub(super) fn read_takeover(&mut self, start: &Occurrence, node: &NodeName) {
+        let was_down = !self.away.contains_key(node)
+            && self.timeline.has_log(node, start.at)
+            && self.timeline.fate_of(node, start.at) == PeerFate::Restarted;
+        let Some(since) = self.last_alive(node).filter(|_| was_down) else { return };
+        let threat = self.threat_to(node, since, SCHEDULER_DELAY);
+        let incident = threat.unwrap_or_else(|| self.incident_of_lone_end(start, node, since));
+        self.end_services(node, since, start.at);
+        self.owners.resize(self.uptime.downtimes.len(), incident);
+        self.away.insert(node.clone(), Absence { incident, since, phase: AbsencePhase::Gone });
+    }
+
     /// The incident from which a node is returning. A daemon that is restarted meanwhile only delays that return.
     pub(super) fn return_in_progress(&self, node: &NodeName, at: Stamp) -> Option<IncidentId> {
         self.incident_of_node(node, at, SCHEDULER_DELAY).filter(|_| self.timeline.is_starting(node, at))

@@ -60,7 +60,7 @@ impl HostLog {
     fn add(&mut self, line: LogLine<'_>) -> usize {
         self.has_cluster_lines = self.has_cluster_lines
             || CLUSTER_PROGRAMS.iter().any(|start| line.program.starts_with(start))
-            || (line.program == "kernel" && line.text.contains("drbd"));
+            || (line.program == "kernel" && line.text.contains("drbd") && !line.text.starts_with("drbd:"));
         let within = time_within(line.text).filter(|at| self.dated.is_none_or(|last| at.secs() > last.secs() + 600));
         if within.and_then(|at| add_anchor(&mut self.offsets, line.time, at)).is_some() {
             self.dated = within;

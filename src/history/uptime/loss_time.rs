@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use super::super::downtime::{LikelyTime, TimeSpan};
+use super::super::membership::PeerFate;
 use super::super::occurrence::{NodeNews, OccurrenceKind};
 use super::super::timeline::Timeline;
 use crate::action::TimeRange;
@@ -67,7 +68,9 @@ pub(super) fn loss_time(timeline: &Timeline, node: &NodeName, mut range: TimeRan
             let range = TimeRange::between(range.earliest.max(silence.range.earliest), latest);
             LikelyTime { range, likeliest: silence.likeliest.max(range.earliest).min(latest) }
         }
-        None if has_restarted => unnoticed_end(timeline, node, TimeRange::between(range.earliest, latest)),
+        None if has_restarted || is_off_unnoticed(timeline, node, range) => {
+            unnoticed_end(timeline, node, TimeRange::between(range.earliest, latest))
+        }
         None => {
             let loss = OccurrenceKind::Node(node.clone(), NodeNews::Lost);
             let noticed = timeline.between(range.latest.before(span), latest).iter().find(|known| known.what == loss);
@@ -77,6 +80,12 @@ pub(super) fn loss_time(timeline: &Timeline, node: &NodeName, mut range: TimeRan
             }
         }
     }
+}
+
+/// Whether only its later start shows that a node was off.
+fn is_off_unnoticed(timeline: &Timeline, node: &NodeName, range: TimeRange) -> bool {
+    timeline.between(range.earliest, range.latest).iter().all(|known| known.news_of(node).is_none())
+        && timeline.fate_of(node, range.latest) == PeerFate::Restarted
 }
 
 /// No one has seen the node go down. It has run until the pause in its log.

@@ -1,9 +1,11 @@
 //! Downtimes, their totals, and the coverage of a period.
 
+use std::fs::File;
+
 use serde_json::json;
 
 use super::handmade::{HandmadeRecords, START, downtimes};
-use super::{Home, fixture, history};
+use super::{Home, fixture, hatui, history};
 
 const BOTH: &[&str] = &["a", "b"];
 const DB: &str = "<primitive id='db' class='ocf' provider='heartbeat' type='Dummy'/>";
@@ -111,4 +113,32 @@ fn a_stored_measurement_of_the_same_cluster_is_the_figure() {
         assert_eq!(downtimes(&history), [figure]);
         assert_eq!(history["services"][0]["down_ms"], history["incidents"][0]["downtimes"][0]["likeliest_ms"]);
     }
+}
+
+#[test]
+fn a_start_that_the_logs_lack_gives_no_figure_and_hides_no_outage() {
+    let lines = "
+        5 a start db ok
+        20 a stop db ok
+        603 a corosync[1]: [TOTEM ] A processor failed, forming new configuration: token timed out (3000ms), waiting
+        607 a pacemaker-controld[1]: notice: Node b state is now lost
+        608 a pacemaker-schedulerd[1]: notice: Actions: Move       db     ( b -> a )
+        610 a pacemaker-fenced[1]: notice: Operation 'reboot' targeting b by a for pacemaker-controld.1@a: OK
+        615 a start db ok";
+    let history = HandmadeRecords::new("history-hole", BOTH, lines).history(1000);
+    assert_eq!(downtimes(&history), ["db down open", "db down 15"]);
+}
+
+#[test]
+fn the_records_of_one_node_tell_each_of_its_ends_as_one_incident() {
+    let home = Home::new("history-one-node");
+    let mut archive =
+        tar::Archive::new(flate2::read::GzDecoder::new(File::open(fixture("drbd9-night.tar.gz")).unwrap()));
+    for mut entry in archive.entries().unwrap().flatten() {
+        if entry.path().unwrap().iter().any(|part| part == "ha-node-1") {
+            entry.unpack_in(&home.0).unwrap();
+        }
+    }
+    let text = hatui(&home, &format!("history|--from|{}", home.0.display())).out;
+    assert!(!text.contains("cause unknown") && text.contains("downtime unknown"), "{text}");
 }

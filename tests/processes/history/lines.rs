@@ -116,7 +116,8 @@ fn log_of_the_dc_shows_a_recovery_on_another_node() {
          110 a crmd[1]: notice: Transition 9 (Complete=3, Pending=0, Fired=0, Skipped=0, Incomplete=0): Complete",
     );
     assert_eq!(texts(&history["incidents"], "/cause/subject"), ["db"]);
-    assert_eq!(downtimes(&history), ["db down 10"]);
+    // Half of the usual interval of a monitor comes before its failure.
+    assert_eq!(downtimes(&history), ["db down 15"]);
 }
 
 #[test]
