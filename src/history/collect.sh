@@ -67,12 +67,26 @@ say fencings
 timeout 15 stonith_admin --history '*' --verbose --output-as=xml 2>/dev/null | sed 's/ exit-reason="[^"]*"//'
 
 first_time() { grep -a -m 1 -oE '^([A-Z][a-z]{2} +[0-9]+ [0-9:.]+|[0-9-]+T[0-9:.+Z-]+)' | sed 's/$/ node log: begins/'; }
+# Two thirds of the file of Pacemaker are the routine of the CIB manager and of these functions. grep is much faster than awk,
+# and one short pattern is much faster than all phrases, so each pass gets only what the cheaper ones have left.
+routine='pacemaker-based +\[[0-9]+\] \([a-z_]+|rsc_action_default|unassign_resource|recurring_op_for_active|attrd_cib_callback'
+candidates() {
+  grep -avE "($routine)\)[[:blank:]]+info: " | grep -aF -e "$phrases" |
+    grep -aE "^([A-Z][a-z][a-z] +[0-9]+ )?[^ ]+ (\[[0-9]+\] )?[^ ]* +($programs|[^ (]+\([^ ]+\))[ :[]"
+}
 # The lines that can have a meaning, each cut at its first secret.
 wanted() {
-  grep -aF -e "$phrases" | awk -v programs="$programs" -v secrets="$secrets" -v within="$within" '
+  candidates | awk -v secrets="$secrets" -v within="$within" '
     # Cuts the line at the first secret after this many characters.
-    function cut_after(kept,    first) {
-      if (!match(tolower(substr($0, kept + 1)), within)) return
+    function cut_after(kept,    first, rest) {
+      rest = substr($0, kept + 1)
+      if (rest in harmless) return
+      if (!match(tolower(rest), within)) {
+        # The search is slow, and most messages repeat.
+        if (++harmless_count % 10000 == 0) split("", harmless)
+        harmless[rest] = 1
+        return
+      }
       first = kept + RSTART
       $0 = substr($0, 1, substr($0, first, 1) ~ /[ "(]/ ? first : first - 1) "****" ($0 ~ /\)$/ ? ")" : "")
     }
@@ -91,12 +105,9 @@ wanted() {
       mark = " [100 such lines]"
       return (counts[shape] - 50) % 100
     }
-    BEGIN {
-      head = "^([A-Z][a-z][a-z] +[0-9]+ )?[^ ]+ (\\[[0-9]+\\] )?[^ ]* +(" programs "|[^ (]+\\([^ ]+\\))[ :[]"
-      secret_pair = "(setting|doing [a-z]+) ([^ =[]*(" secrets ")[^ =[]*|pin)[=[]"
-    }
-    $0 !~ head { next }
-    { sub(/ ?\| .*/, ""); mark = "" }
+    BEGIN { secret_pair = "(setting|doing [a-z]+) ([^ =[]*(" secrets ")[^ =[]*|pin)[=[]" }
+    { mark = "" }
+    bar = index($0, "| ") { $0 = substr($0, 1, bar - 1 - (substr($0, bar - 1, 1) == " ")) }
     !/Result of |Requesting local |ransition|Setting |Actions: |\* |state is now|membership| fence|Operation |drbd.*->/ && is_surplus() { next }
     # XML is a part of the CIB, with its secrets.
     { sub(/(<[a-z_]+ [^>]*=|@value=|value=").*/, "****") }
@@ -108,11 +119,14 @@ wanted() {
       } else if (match($0, / aborted by [^ ]+ doing [^=]*=/)) {
         pair = substr($0, 1, RSTART + RLENGTH - 1)
         if (has_secret_value()) $0 = pair "****" (match($0, /: [A-Za-z -]+ change$/) ? substr($0, RSTART) : "")
-      } else if (!/ aborted by operation |notice: ([A-Za-z]+:)?[ \t]*(Actions:|\*) |Initiating [a-z]+ operation |kernel: .*drbd/) cut_after(0)
+      } else if (!/ aborted by operation |notice: ([A-Za-z]+:)?[ \t]*(Actions:|\*) |Initiating [a-z]+ operation |kernel: .*drbd/) {
+        cut_after(match($0, /^([A-Z][a-z][a-z] +[0-9]+ )?[0-9][0-9T:.+-]*/) ? RLENGTH : 0)
+      }
       print $0 mark
     }'
 }
-journal() { journalctl -q --no-pager -o short-iso-precise "$@" 2>/dev/null; }
+# Without --all, a message with a control character is printed only as "blob data".
+journal() { journalctl -q --all --no-pager -o short-iso-precise "$@" 2>/dev/null; }
 unpacked() {
   case $1 in
     *.gz) gzip -dc "$1" ;;
