@@ -2,20 +2,26 @@
 
 use std::collections::BTreeMap;
 
-use hatui_parsers::history::meaning::{Meaning, meaning};
+use hatui_parsers::history::meaning::{Meaning, date_of_failure, meaning};
 use hatui_parsers::history::{LogLine, WrittenTime};
 
-use super::calendar::rough_seconds;
+use super::calendar::{approximate, rough_seconds};
 use super::warnings::shape;
+use crate::wire::Stamp;
 
 /// About the memory that a line needs beside its text.
 const LINE_OVERHEAD: usize = 352;
+
+/// A failure that the scheduler lists is news up to this age.
+pub(super) const RECENT_FAILURE: core::time::Duration = core::time::Duration::from_mins(1);
 
 /// A longer message is cut.
 const LONGEST_TEXT: usize = 4096;
 
 /// The seconds without a line from which the times before and after are kept.
 const SILENCE: u64 = 3600;
+
+const INFO_LEVEL: u8 = 6;
 
 /// The warnings of one minute from which a repetition is only counted.
 const FLOOD: usize = 10;
@@ -27,12 +33,16 @@ pub(super) struct LogName {
     pub(super) part: usize,
 }
 
-/// The lines with a meaning, and the times that tell what the log covers: its ends, and those of each silence and boot.
+/// The lines with a meaning, and the times that tell what the log covers: its ends, and those of each silence, boot and step back.
 #[derive(Debug, Default)]
 pub(super) struct RecordedLog {
     pub(super) lines: Vec<KeptLine>,
     /// The time of the last line, if that is not kept.
     end: Option<WrittenTime>,
+    /// Whether the time has last moved forward.
+    is_rising: bool,
+    /// Whether it was joined from files that overlap.
+    pub(super) has_copies: bool,
     warnings: MinuteOfWarnings,
 }
 
@@ -53,6 +63,8 @@ pub(super) struct KeptLine {
     text: Box<str>,
     /// How many later warnings of a flood this line stands for.
     repeats: u32,
+    /// Whether it only notes that a line of its program was cut off.
+    pub(super) is_cut: bool,
 }
 
 /// A line with its time.
@@ -64,16 +76,22 @@ pub(super) struct DatedLine<'a, Time> {
 
 impl KeptLine {
     fn only_time(time: WrittenTime) -> Self {
-        Self { time, program: Box::default(), level: None, text: Box::default(), repeats: 0 }
+        Self { time, program: Box::default(), level: None, text: Box::default(), repeats: 0, is_cut: false }
     }
 
     pub(super) fn has_meaning(&self) -> bool {
         !self.program.is_empty()
     }
 
-    /// What two copies of a line share. Their counts in a flood can differ.
+    /// What two copies of a line share, also in different formats.
     pub(super) fn content(&self) -> impl Eq + core::hash::Hash {
-        (self.time, &self.program, self.level, &self.text)
+        (rough_seconds(self.time), &self.program, self.text.split('|').next().map(str::trim_end))
+    }
+
+    /// The date of a failure in the message, if it is that of the line. Unlike most heads, it has a year.
+    pub(super) fn own_date(&self) -> Option<Stamp> {
+        let date = self.text.starts_with("Unexpected result").then(|| date_of_failure(&self.text))??;
+        approximate(date).filter(|_| rough_seconds(date).abs_diff(rough_seconds(self.time)) <= SILENCE)
     }
 
     fn dated(&self) -> DatedLine<'_, WrittenTime> {
@@ -81,6 +99,10 @@ impl KeptLine {
         let mut message = meaning(&line.entry());
         if let Some(Meaning::Warning(warning)) = &mut message {
             warning.count = warning.count.saturating_add(self.repeats);
+        }
+        if let Some(Meaning::FailureRecorded { is_recent, .. }) = &mut message {
+            let age = date_of_failure(&self.text).map(|date| rough_seconds(date).abs_diff(rough_seconds(self.time)));
+            *is_recent = age.is_some_and(|age| age <= RECENT_FAILURE.as_secs());
         }
         DatedLine { at: self.time, message }
     }
@@ -92,16 +114,21 @@ impl RecordedLog {
         let line = LogLine { text: &line.text[..line.text.floor_char_boundary(LONGEST_TEXT)], ..line };
         let count_before = self.lines.len();
         let previous = self.end.or_else(|| Some(self.lines.last()?.time));
-        let is_beginning = previous.is_none_or(|time| rough_seconds(time).abs_diff(rough_seconds(line.time)) > SILENCE)
+        let pause = previous.map(|time| rough_seconds(line.time).cast_signed() - rough_seconds(time).cast_signed());
+        let is_beginning = pause.is_none_or(|pause| pause.unsigned_abs() > SILENCE || (self.is_rising && pause < -10))
             || (line.program == "kernel" && line.text.starts_with("Linux version"));
+        self.is_rising = pause.is_none_or(|pause| pause > 0 || (pause == 0 && self.is_rising));
         self.lines.extend(self.end.take().filter(|_| is_beginning).map(KeptLine::only_time));
-        if meaning(&line.entry()).is_some_and(|meaning| !self.count_repetition(line.time, meaning)) {
+        // These are most lines in the file of Pacemaker, and none has a meaning.
+        let is_routine = line.program == "pacemaker-based" && line.level == Some(INFO_LEVEL);
+        if !is_routine && meaning(&line.entry()).is_some_and(|meaning| !self.count_repetition(line.time, meaning)) {
             self.lines.push(KeptLine {
                 time: line.time,
                 program: line.program.into(),
                 level: line.level,
                 text: line.text.into(),
                 repeats: 0,
+                is_cut: false,
             });
         } else if is_beginning {
             self.lines.push(KeptLine::only_time(line.time));
@@ -109,6 +136,12 @@ impl RecordedLog {
             self.end = Some(line.time);
         }
         self.lines[count_before..].iter().map(|kept| LINE_OVERHEAD + (kept.program.len() + kept.text.len()) * 2).sum()
+    }
+
+    /// Notes that the line which was just added is cut off. Returns the bytes that this costs.
+    pub(super) fn note_cut(&mut self, line: LogLine<'_>) -> usize {
+        self.lines.push(KeptLine { program: line.program.into(), is_cut: true, ..KeptLine::only_time(line.time) });
+        LINE_OVERHEAD + line.program.len()
     }
 
     /// Returns whether an earlier line now stands for this one. A failing disk or link can log millions of lines.
@@ -137,6 +170,11 @@ impl RecordedLog {
         if steps.sum::<i64>() < 0 {
             self.lines.reverse();
         }
+    }
+
+    /// The number of its entries.
+    pub(super) fn len(&self) -> usize {
+        self.lines.len() + usize::from(self.end.is_some())
     }
 
     pub(super) fn entries(&self) -> impl DoubleEndedIterator<Item = DatedLine<'_, WrittenTime>> {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use hatui_parsers::history::LogLine;
 use hatui_parsers::history::meaning::{Meaning, meaning};
 
-use super::FileOrigin;
+use super::{FileOrigin, LineDamage};
 use crate::history::calendar::{Anchors, add_anchor, time_within};
 use crate::history::logs::RecordedLog;
 use crate::wire::Stamp;
@@ -19,8 +19,9 @@ const ENTRY_OVERHEAD: usize = 512;
 
 #[derive(Debug)]
 pub(crate) struct LogFile {
-    pub(super) origin: FileOrigin,
+    pub(crate) origin: FileOrigin,
     pub(super) hosts: BTreeMap<String, HostLog>,
+    pub(super) is_wrapped: bool,
     /// Agents write lines without a host into the file of Pacemaker.
     last_host: String,
 }
@@ -36,31 +37,38 @@ pub(super) struct HostLog {
 
 impl LogFile {
     pub(crate) fn new(origin: FileOrigin) -> Self {
-        Self { origin, hosts: BTreeMap::new(), last_host: String::new() }
+        Self { origin, hosts: BTreeMap::new(), is_wrapped: false, last_host: String::new() }
     }
 
     /// Returns the bytes that the line costs.
-    pub(super) fn add(&mut self, line: LogLine<'_>) -> usize {
+    pub(super) fn add(&mut self, line: LogLine<'_>, damage: LineDamage) -> usize {
+        self.is_wrapped |= damage == LineDamage::Wrapped && is_of_cluster(line);
         let line = LogLine { program: program_of_unit(line).unwrap_or(line.program), ..line };
         if let Some(host) = line.host.filter(|host| *host != self.last_host) {
             self.last_host = format!("{host:.255}");
         }
         match self.hosts.get_mut(&self.last_host) {
-            Some(host) => host.add(line),
+            Some(host) => host.add(line, damage),
             None => {
                 ENTRY_OVERHEAD
                     + self.origin.path.len()
-                    + self.hosts.entry(self.last_host.clone()).or_default().add(line)
+                    + self.hosts.entry(self.last_host.clone()).or_default().add(line, damage)
             }
         }
     }
 }
 
+fn is_of_cluster(line: LogLine<'_>) -> bool {
+    CLUSTER_PROGRAMS.iter().any(|start| line.program.starts_with(start))
+        || (line.program == "kernel" && line.text.contains("drbd") && !line.text.starts_with("drbd:"))
+}
+
 impl HostLog {
-    fn add(&mut self, line: LogLine<'_>) -> usize {
-        self.has_cluster_lines = self.has_cluster_lines
-            || CLUSTER_PROGRAMS.iter().any(|start| line.program.starts_with(start))
-            || (line.program == "kernel" && line.text.contains("drbd") && !line.text.starts_with("drbd:"));
+    fn add(&mut self, line: LogLine<'_>, damage: LineDamage) -> usize {
+        self.has_cluster_lines = self.has_cluster_lines || is_of_cluster(line);
+        if damage == LineDamage::Cut && is_of_cluster(line) {
+            return self.log.add(line) + self.log.note_cut(line);
+        }
         let within = time_within(line.text).filter(|at| self.dated.is_none_or(|last| at.secs() > last.secs() + 600));
         if within.and_then(|at| add_anchor(&mut self.offsets, line.time, at)).is_some() {
             self.dated = within;

@@ -1,17 +1,19 @@
 //! Records from files. A node that is read tells its name, its zone and its time; for a file, the content must tell them.
 
+mod copies;
 mod hosts;
 mod log_file;
+mod pasted;
 mod states;
 mod summary;
 
-use core::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use hatui_parsers::history::{LogLine, WrittenTime};
 
 pub(super) use hosts::namesake;
 pub(crate) use log_file::LogFile;
+pub(crate) use pasted::{LineDamage, PastedLine, WrapMargin, begins_log_line, read_pasted};
 pub(crate) use summary::{IntakeSummary, Unusable};
 
 use self::hosts::HostNames;
@@ -60,11 +62,11 @@ impl FileOrigin {
 #[derive(Debug, Default)]
 pub(super) struct FileIntake {
     logs: Vec<LogFile>,
+    wrapped: FileNames,
     passed_over: BTreeMap<Unusable, FileNames>,
     /// The newest CIB without status. Pacemaker keeps a hundred older ones.
     configuration: Option<states::ConfigurationFile>,
-    /// The nodes of the CIBs that have several.
-    clustered: BTreeSet<NodeName>,
+    clusters: Vec<states::ClusterFiles>,
     /// The newest XML of `crm_mon`.
     pub(super) status: Option<SavedCib>,
     pub(super) summary: IntakeSummary,
@@ -77,17 +79,6 @@ struct NodeLog {
     file_number: usize,
     is_hostless: bool,
     host: HostLog,
-}
-
-impl NodeLog {
-    /// Whether a report tool has made it from the other logs. It can have each of their lines several times.
-    fn is_excerpt(&self) -> bool {
-        matches!(self.name.as_str(), "events.txt" | "analysis.txt")
-    }
-
-    fn lines(&self) -> impl Iterator<Item = &KeptLine> {
-        self.host.log.lines.iter().filter(|line| line.has_meaning())
-    }
 }
 
 impl Records {
@@ -116,8 +107,8 @@ impl Records {
         self.dates.asked = Some(at);
     }
 
-    pub(crate) fn add_file_line(&mut self, file: &mut LogFile, line: LogLine<'_>) {
-        self.log_bytes += file.add(line);
+    pub(crate) fn add_file_line(&mut self, file: &mut LogFile, line: LogLine<'_>, damage: LineDamage) {
+        self.log_bytes += file.add(line, damage);
     }
 
     /// Returns whether it has lines that matter.
@@ -129,9 +120,13 @@ impl Records {
         for host in file.hosts.values_mut() {
             host.log.finish();
             self.dates.add(host.dated);
+            self.dates.add(host.log.lines.iter().rev().find_map(KeptLine::own_date));
             self.dates.add(host.log.lines.iter().rev().find_map(|line| approximate(line.time)));
         }
         self.dates.guessed = self.dates.guessed.max(file.origin.likely_date());
+        if file.is_wrapped {
+            self.files.wrapped.add(file.origin.name());
+        }
         self.files.logs.push(file);
         true
     }
@@ -161,6 +156,9 @@ impl Records {
             }
         }
         for (node, logs) in by_node {
+            if node.as_str().split(' ').next() == Some("localhost") && !self.members.contains(&node) {
+                self.add_gap(&format!("a log does not name its node: it is called {node} here"));
+            }
             self.add_logs_of(node, logs);
         }
         let passed_over = self.files.passed_over.iter().filter_map(|(kind, names)| names.line(kind.description()));
@@ -168,16 +166,13 @@ impl Records {
     }
 
     fn add_logs_of(&mut self, node: NodeName, mut logs: Vec<NodeLog>) {
-        logs.sort_by_cached_key(|log| (log.is_excerpt(), Reverse(log.lines().count())));
-        let repeated = repeated(&logs);
         let node = self.nodes.entry(node).or_default();
+        node.offsets.extend(logs.iter().flat_map(|log| &log.host.offsets));
+        for copy in copies::remove(&mut logs) {
+            self.files.passed_over.entry(Unusable::Repeated).or_default().add(&copy.name);
+        }
         let mut first_with_name = BTreeMap::new();
-        for (log, is_repeated) in logs.into_iter().zip(repeated) {
-            node.offsets.extend(log.host.offsets);
-            if is_repeated {
-                self.files.passed_over.entry(Unusable::Repeated).or_default().add(&log.name);
-                continue;
-            }
+        for log in logs {
             let part = node.logs.len();
             let is_first = *first_with_name.entry(log.name.clone()).or_insert(log.file_number) == log.file_number;
             let file = if is_first { log.name } else { format!("{} ({})", log.name, part + 1) };
@@ -199,21 +194,7 @@ impl Records {
             let files: BTreeSet<_> = node.logs.keys().map(|log| log.file.as_str()).collect();
             found.extend(FileNames::of(files.into_iter()).line(&format!("logs of {name}")));
         }
+        found.extend(self.files.wrapped.line("wrapped lines, joined again"));
         found
     }
-}
-
-/// For each log of a node, whether those before it have all its lines. Reports have copies and excerpts of their logs.
-fn repeated(logs: &[NodeLog]) -> Vec<bool> {
-    let has_kernel_log = logs.iter().any(|log| !log.is_hostless && log.lines().any(|line| &*line.program == "kernel"));
-    let mut known = HashSet::new();
-    let answers = logs.iter().map(|log| {
-        // The times of `dmesg` drift, so that its lines would count twice.
-        let is_dmesg = log.is_hostless && log.lines().all(|line| &*line.program == "kernel");
-        let before = known.len();
-        known.extend(log.lines().map(KeptLine::content));
-        let is_excerpt = before > 0 && log.is_excerpt();
-        (is_excerpt || log.lines().next().is_some()) && (known.len() == before || (is_dmesg && has_kernel_log))
-    });
-    answers.collect()
 }

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use hatui_parsers::crm_mon;
 use hatui_parsers::history::{input, take_time};
 
-use super::FileOrigin;
 use super::hosts::node_of_folder;
+use super::{FileOrigin, Unusable};
 use crate::history::calendar::{DAY, approximate};
 use crate::history::occurrence::RecordName;
 use crate::history::{Records, SavedCib};
@@ -22,6 +22,18 @@ pub(super) struct ConfigurationFile {
     text: String,
 }
 
+/// The CIBs that have nodes in common.
+#[derive(Debug)]
+pub(super) struct ClusterFiles {
+    first_file: String,
+    members: BTreeSet<NodeName>,
+    /// Their positions among all CIBs.
+    positions: BTreeSet<usize>,
+}
+
+/// Each CIB is compared with each cluster.
+const MOST_CLUSTERS: usize = 100;
+
 /// The values of an attribute, of which `start` is the text up to its quote.
 fn values<'a>(xml: &'a str, start: &'a str) -> impl Iterator<Item = &'a str> {
     xml.split(start).skip(1).filter_map(|rest| rest.get(1..)?.split(['"', '\'']).next())
@@ -33,6 +45,10 @@ fn written_time(xml: &str, start: &str) -> Option<Stamp> {
 
 impl Records {
     pub(crate) fn add_cib_file(&mut self, origin: &FileOrigin, text: &str) {
+        // It is a draft, or what a simulation has left.
+        if !origin.is_named && origin.name().starts_with("shadow.") || origin.name().contains(":shadow.") {
+            return self.pass_over(origin, Unusable::Shadow);
+        }
         let mut cib = match input(text.as_bytes()) {
             Ok(cib) => cib,
             Err(error) => return self.add_invalid_xml(origin.short_path(), &error),
@@ -50,7 +66,7 @@ impl Records {
             cib.executed = saved.filter(|saved| saved.abs_diff(content) < DAY.as_secs());
         }
         if cib.executed.is_some() || !cib.nodes.is_empty() {
-            self.check_same_cluster(origin, members);
+            self.note_cluster(origin, members);
             self.add_parsed_cib(node.as_ref(), origin.name(), text, &cib, origin.modified.or(self.dates.now));
         } else if self.files.configuration.as_ref().is_none_or(|newest| newest.version <= cib.version) {
             let text = text.to_owned();
@@ -60,18 +76,37 @@ impl Records {
     }
 
     /// A new cluster begins with one node, which can still have another name.
-    fn check_same_cluster(&mut self, origin: &FileOrigin, members: BTreeSet<NodeName>) {
+    fn note_cluster(&mut self, origin: &FileOrigin, members: BTreeSet<NodeName>) {
         if members.len() < 2 {
             return;
         }
-        if !self.files.clustered.is_empty() && self.files.clustered.is_disjoint(&members) {
-            let nodes = joined(&members, ", ");
-            self.add_gap(&format!(
-                "{} is of another cluster ({nodes:.100}): the records are mixed; give one cluster at a time",
-                origin.short_path()
-            ));
+        let clusters = &mut self.files.clusters;
+        if let Some(cluster) = clusters.iter_mut().find(|cluster| !cluster.members.is_disjoint(&members)) {
+            cluster.members.extend(members);
+            cluster.positions.insert(self.cibs.len());
+        } else if clusters.len() < MOST_CLUSTERS {
+            let first_file = origin.short_path().to_owned();
+            clusters.push(ClusterFiles { first_file, members, positions: [self.cibs.len()].into() });
         }
-        self.files.clustered.extend(members);
+    }
+
+    /// Keeps the cluster that has the most CIBs.
+    fn drop_other_clusters(&mut self) {
+        let clusters = core::mem::take(&mut self.files.clusters);
+        let Some(main) = clusters.iter().rev().max_by_key(|cluster| cluster.positions.len()) else { return };
+        let mut dropped = BTreeSet::<usize>::new();
+        for other in clusters.iter().filter(|other| other.members.is_disjoint(&main.members)) {
+            let nodes = joined(&other.members, ", ");
+            self.add_gap(&format!(
+                "{} is of another cluster ({nodes:.100}): its CIBs are left out; give one cluster at a time",
+                other.first_file
+            ));
+            self.members.retain(|node| !other.members.contains(node));
+            self.nodes.retain(|node, _| !other.members.contains(node));
+            dropped.extend(&other.positions);
+        }
+        let mut positions = 0_usize..;
+        self.cibs.retain(|_| positions.next().is_some_and(|position| !dropped.contains(&position)));
     }
 
     pub(crate) fn add_status_file(&mut self, origin: &FileOrigin, text: &str) {
@@ -98,6 +133,7 @@ impl Records {
     }
 
     pub(super) fn finish_states(&mut self) {
+        self.drop_other_clusters();
         if let Some(file) = self.files.configuration.take() {
             self.add_cib(file.node.as_ref(), file.origin.name(), &file.text, file.origin.modified.or(self.dates.now));
         }

@@ -20,7 +20,7 @@ fn write(home: &Home, name: &str, content: impl AsRef<[u8]>) {
 }
 
 /// Runs in the home directory and in Central European Time.
-fn run(home: &Home, call: &str, input: impl AsRef<[u8]>) -> CommandOutput {
+pub(super) fn run(home: &Home, call: &str, input: impl AsRef<[u8]>) -> CommandOutput {
     let mut command = Command::new(HATUI);
     command.args(call.split('|')).current_dir(&home.0).env("HOME", &home.0).env("TZ", "CET-1CEST,M3.5.0,M10.5.0/3");
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
@@ -269,4 +269,39 @@ fn an_excerpt_that_repeats_the_lines_of_a_log_is_passed_over() {
     std::fs::write(folder.join("analysis.txt"), log.repeat(20)).unwrap();
     let history = records.history(1000);
     assert_eq!(history["warnings"][0]["count"], 1, "{history:#}");
+}
+
+#[test]
+fn the_excerpts_in_a_supportconfig_are_passed_over() {
+    let home = Home::new("intake-supportconfig");
+    let line = failure_after("2021-12-17T09:03:32.120000+01:00 a");
+    write(&home, "scc/messages.txt", format!("#==[ Log File ]==#\n# /var/log/messages - Last 500 Lines\n{line}\n"));
+    let sections = [
+        format!("#==[ Command ]==#\n# /bin/systemctl status pacemaker.service\n{}", failure_after("Dec 17 09:03:32 a")),
+        format!("#==[ Configuration File ]==#\n# /var/log/scc/crm_report/analysis.txt\n{}", line.repeat(3)),
+        format!("#==[ Log File ]==#\n# grep -i db /var/log/messages - Last 500 Lines\n{line}"),
+    ];
+    write(&home, "scc/ha.txt", sections.join("\n"));
+    let output = run(&home, "history|--json|--from|scc", "");
+    assert_failure_found(&output, "supportconfig");
+    assert_eq!(output.json()["records"]["found"], serde_json::json!(["logs of a: messages.txt:messages"]));
+}
+
+#[test]
+fn a_failure_tells_the_year_and_a_missing_host_is_named() {
+    let log = "Jul 01 15:51:03 pengine[1]: warning: Unexpected result (error) was recorded for monitor of db on a at Jul  1 15:51:03 2022";
+    let text = run(&Home::new("intake-failure-year"), "history|--from|-", log).out;
+    assert!(text.contains("2022-07-01") && text.contains("does not name its node"), "{text}");
+}
+
+#[test]
+fn shadows_and_the_cibs_of_another_cluster_are_left_out() {
+    let records =
+        super::handmade::HandmadeRecords::new("intake-shadow", &["a", "b"], "").with_input(1, "").with_input(2, "");
+    let own = std::fs::read_to_string(records.0.0.join("records/a/pe-input-2")).unwrap();
+    write(&records.0, "records/a/shadow.7", own.replace("shop", "draft"));
+    write(&records.0, "records/a/old.xml", own.replace("uname='", "uname='other-"));
+    let history = records.history(1000);
+    assert!(history["states"] == 2 && history["cluster"] == "shop", "{history:#}");
+    assert!(history["gaps"].to_string().contains("old.xml is of another cluster"), "{history:#}");
 }

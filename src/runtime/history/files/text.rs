@@ -3,16 +3,21 @@
 use std::borrow::Cow;
 use std::io::{self, BufRead as _, BufReader, Read};
 
-use hatui_parsers::history::{LogLine, log_line, take_time};
+use hatui_parsers::history::{LogLine, take_time};
 use hatui_parsers::xml::MAX_DOCUMENT_BYTES;
 
 use super::journal::JournalEntry;
 use super::meter::over_limit;
 use super::xml::EmbeddedXml;
-use crate::history::{FileOrigin, LogFile, Records, Unusable};
+use crate::history::{
+    FileOrigin, LineDamage, LogFile, PastedLine, Records, Unusable, WrapMargin, begins_log_line, read_pasted,
+};
 
 /// A file in a folder or an archive is passed over if so many bytes at its start have nothing that hatui reads.
 const SEARCHED_BYTES: usize = 256 << 10;
+
+/// The rows that are compared to find the margin of a wrapped log, in bytes.
+const BLOCK_BYTES: usize = 32 << 10;
 
 /// A supportconfig has many files and outputs in one text. The line after this mark names the next one.
 const SECTION_MARK: &str = "#==[";
@@ -28,6 +33,9 @@ enum Announced {
 struct TextScanner<'a> {
     records: &'a mut Records,
     origin: &'a FileOrigin,
+    /// The rows that are not read yet.
+    block: String,
+    margin: Option<WrapMargin>,
     log: LogFile,
     journal: JournalEntry,
     xml: Option<EmbeddedXml>,
@@ -43,6 +51,8 @@ pub(super) fn read(content: &mut dyn Read, origin: &FileOrigin, records: &mut Re
     let mut scanner = TextScanner {
         records,
         origin,
+        block: String::new(),
+        margin: None,
         log: LogFile::new(origin.clone()),
         journal: JournalEntry::default(),
         xml: None,
@@ -52,6 +62,7 @@ pub(super) fn read(content: &mut dyn Read, origin: &FileOrigin, records: &mut Re
         kind: Unusable::Other,
     };
     let result = scanner.read_lines(content);
+    scanner.read_block();
     scanner.end_section(origin.clone());
     if !scanner.is_used && result.is_ok() {
         scanner.records.pass_over(origin, scanner.kind);
@@ -87,7 +98,7 @@ impl TextScanner<'_> {
         let mut searched = 0;
         // A whole CIB can be one line.
         while lines.by_ref().take(MAX_DOCUMENT_BYTES as u64 + 1).read_until(b'\n', &mut bytes)? > 0 {
-            bytes.truncate(bytes.trim_ascii_end().len());
+            while bytes.pop_if(|byte| matches!(byte, b'\n' | b'\r')).is_some() {}
             bytes.pop_if(|byte| *byte == 0);
             // A power loss leaves a part of a line and NUL bytes before the next line.
             let start = if bytes.contains(&0) { bytes.iter().rposition(|byte| *byte == 0) } else { None };
@@ -95,7 +106,7 @@ impl TextScanner<'_> {
             let text = str::from_utf8(rest).map_or_else(|_| String::from_utf8_lossy(rest), Cow::Borrowed);
             for line in text.split('\r') {
                 self.records.check_room().map_err(over_limit)?;
-                self.read_line(&plain(line));
+                self.add_row(&plain(line));
             }
             searched += rest.len();
             if searched > SEARCHED_BYTES && !self.is_promising && self.xml.is_none() {
@@ -104,6 +115,27 @@ impl TextScanner<'_> {
             bytes.clear();
         }
         Ok(())
+    }
+
+    fn add_row(&mut self, row: &str) {
+        let size = self.block.len();
+        if size > 2 * BLOCK_BYTES || (size > BLOCK_BYTES && begins_log_line(row)) || row.starts_with(SECTION_MARK) {
+            self.read_block();
+        }
+        self.block.extend([row, "\n"]);
+        if row.len() > BLOCK_BYTES {
+            self.read_block();
+        }
+    }
+
+    fn read_block(&mut self) {
+        let mut block = core::mem::take(&mut self.block);
+        self.margin = read_pasted(&block, self.margin, |line| match line {
+            PastedLine::Log(line, damage) => self.add_log_line(line, damage),
+            PastedLine::Other(line) => self.read_line(line),
+        });
+        block.clear();
+        self.block = block;
     }
 
     fn read_line(&mut self, line: &str) {
@@ -116,10 +148,6 @@ impl TextScanner<'_> {
         if let Some(name) = line.strip_prefix("# ").filter(|_| announced == Announced::SectionName) {
             let name = name.split(' ').next().and_then(|path| path.rsplit('/').next()).unwrap_or_default();
             self.end_section(FileOrigin { path: format!("{}:{name:.100}", self.origin.path), ..self.origin.clone() });
-        }
-        let is_in_xml = self.xml.is_some() && line.ends_with('>') && line.trim_ascii_start().starts_with('<');
-        if !is_in_xml && let Some(line) = log_line(line) {
-            return self.add_log_line(line);
         }
         if self.xml.as_ref().is_some_and(|xml| xml.is_replaced_by(line)) {
             self.end_xml();
@@ -135,7 +163,7 @@ impl TextScanner<'_> {
 
     fn read_other_line(&mut self, line: &str, announced: Announced) {
         if let Some(line) = self.journal.push(line).as_ref().and_then(JournalEntry::line) {
-            return self.add_log_line(line);
+            return self.add_log_line(line, LineDamage::None);
         }
         if line.contains('<') && !line.contains("MESSAGE") {
             self.xml = EmbeddedXml::begin(line);
@@ -165,15 +193,16 @@ impl TextScanner<'_> {
         }
     }
 
-    fn add_log_line(&mut self, line: LogLine<'_>) {
+    fn add_log_line(&mut self, line: LogLine<'_>, damage: LineDamage) {
+        self.announced = Announced::Nothing;
         self.is_promising = true;
         self.kind = Unusable::OtherLog;
-        self.records.add_file_line(&mut self.log, line);
+        self.records.add_file_line(&mut self.log, line, damage);
     }
 
     fn end_xml(&mut self) {
         if let Some(xml) = self.xml.take() {
-            self.is_used |= xml.add_to(self.records, self.origin);
+            self.is_used |= xml.add_to(self.records, &self.log.origin);
             self.is_promising |= self.is_used;
         }
     }
@@ -181,7 +210,7 @@ impl TextScanner<'_> {
     fn end_section(&mut self, next: FileOrigin) {
         self.end_xml();
         if let Some(line) = core::mem::take(&mut self.journal).line() {
-            self.add_log_line(line);
+            self.add_log_line(line, LineDamage::None);
         }
         self.is_used |= self.records.add_log_file(core::mem::replace(&mut self.log, LogFile::new(next)));
     }

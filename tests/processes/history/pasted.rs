@@ -1,0 +1,73 @@
+//! Logs that went through a mail, a terminal or a pager.
+
+use serde_json::Value;
+
+use super::Home;
+use super::intake::run;
+
+const LOG: &str = "\
+2021-12-17T08:00:00.1Z a pacemaker-controld[7]: notice: Result of start operation for database on a: ok
+2021-12-17T08:03:32.1Z a pacemaker-controld[7]: notice: Result of monitor operation for database on a: not running
+2021-12-17T08:03:33.1Z a pacemaker-controld[7]: notice: Result of stop operation for database on a: ok
+2021-12-17T08:03:34.1Z a pacemaker-controld[7]: notice: Requesting local execution of start operation for database on a
+2021-12-17T08:03:40.1Z a pacemaker-controld[7]: notice: Result of start operation for database on a: ok
+2021-12-17T08:20:00.1Z a kernel: drbd store b: susp-io( no -> fencing ) peer( Secondary -> Unknown ) conn( Connected -> NetworkFailure )
+2021-12-17T08:20:09.1Z a kernel: drbd store: susp-io( fencing -> no )";
+
+fn history(home: &Home, change: impl Fn(&str) -> String) -> Value {
+    run(home, "history|--json|--from|-", LOG.lines().map(change).collect::<Vec<_>>().join("\n")).json()
+}
+
+fn by_mail(line: &str, width: usize, quote: &str) -> String {
+    let mut text = quote.to_owned();
+    for word in line.split_inclusive(' ') {
+        if text.rsplit('\n').next().unwrap().len() + word.trim_end().len() > width {
+            text = format!("{}\n{quote}", text.trim_end());
+        }
+        text.push_str(word);
+    }
+    text
+}
+
+fn by_terminal(line: &str, width: usize) -> String {
+    line.as_bytes().chunks(width).map(|row| str::from_utf8(row).unwrap().trim_end()).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn wrapped_lines_tell_the_same_as_whole_ones() {
+    let home = Home::new("pasted-wrapped");
+    let whole = history(&home, str::to_owned);
+    assert!(whole["incidents"][1].is_object(), "{whole:#}");
+    for width in [60, 72, 80, 102] {
+        for wrapped in [
+            history(&home, |line| by_mail(line, width, "")),
+            history(&home, |line| by_mail(line, width, "> > ")),
+            history(&home, |line| by_terminal(line, width)),
+        ] {
+            assert_eq!(wrapped["incidents"], whole["incidents"], "{width}");
+            assert!(wrapped["records"]["found"].to_string().contains("wrapped lines"), "{wrapped:#}");
+        }
+    }
+}
+
+#[test]
+fn prose_is_not_joined_to_a_line() {
+    let home = Home::new("pasted-prose");
+    let whole = history(&home, str::to_owned);
+    assert_eq!(history(&home, |line| format!("{line}\nand then this")), whole);
+    for quote in ["", "> "] {
+        let mail = history(&home, |line| by_mail(line, 60, quote) + "\nUnfortunately that is all we have.");
+        assert_eq!(mail["incidents"], whole["incidents"]);
+    }
+}
+
+#[test]
+fn lines_that_are_cut_off_are_named_and_give_no_certain_cause() {
+    let home = Home::new("pasted-cut");
+    for (width, mark) in [(102, ">"), (80, ""), (90, "...lure )")] {
+        let cut = history(&home, |line| format!("{line:.width$}{}", if line.len() > width { mark } else { "" }));
+        let incidents = cut["incidents"].to_string();
+        assert!(!incidents.contains("\"certain\"") && !incidents.contains("start of database failed"), "{cut:#}");
+        assert!(cut["gaps"].to_string().contains("cut off"), "{cut:#}");
+    }
+}
