@@ -6,6 +6,8 @@ use super::resync::Comparison;
 use super::world::World;
 use crate::wire::Stamp;
 
+const SPLIT_BRAIN: &str = " Split-Brain detected but unresolved, dropping connection!";
+
 /// The states of one copy, as its log has them so far.
 #[derive(Debug)]
 pub(super) struct LoggedCopy {
@@ -36,6 +38,13 @@ struct LoggedResync {
 fn change(field: &str, logged: &mut &'static str, new: &'static str) -> String {
     let old = core::mem::replace(logged, new);
     if old == new { String::new() } else { format!(" {field}( {old} -> {new} )") }
+}
+
+/// The lines with which an end refuses each of its peers.
+pub(super) fn split_brain_lines(disk: &SimDrbd, end: usize) -> Vec<String> {
+    let spec = &disk.spec;
+    let peers = disk.others(end).map(|peer| &spec.nodes[peer]);
+    peers.map(|peer| format!("drbd {}/0 drbd{} {peer}:{SPLIT_BRAIN}", spec.name, spec.minor)).collect()
 }
 
 impl LoggedCopy {
@@ -119,7 +128,7 @@ impl LoggedPeer {
             && disk.copies[peer].is_standalone()
             && disk.compare(end, peer) == Comparison::SplitBrain;
         if !core::mem::replace(&mut self.is_split, is_split) && is_split {
-            lines.push(" Split-Brain detected but unresolved, dropping connection!".to_owned());
+            lines.push(SPLIT_BRAIN.to_owned());
         }
         // This end has not noticed yet that its peer is gone.
         if disk.sees(end, peer) && !disk.connected(end, peer) {

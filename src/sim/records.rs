@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::answers::logs::{self, SimLogLine};
 use super::answers::{ToolOutput, cib};
-use super::drbd_log::LoggedCopy;
+use super::drbd_log::{LoggedCopy, split_brain_lines};
 use super::status::Ix;
 use super::world::{SimNode, SimPartition, World};
 use super::{Scenario, Sim};
@@ -29,6 +29,8 @@ pub(super) struct SimRecords {
     /// The members that each node has last seen.
     members: BTreeMap<Ix, BTreeSet<Ix>>,
     leaving: BTreeSet<Ix>,
+    /// How often the scheduler of each node has run since its start.
+    transitions: BTreeMap<Ix, usize>,
     /// By disk and end.
     copies: BTreeMap<(usize, usize), LoggedCopy>,
 }
@@ -71,7 +73,9 @@ impl World {
         }
         if let Some(dc) = dc {
             let path = format!("/var/lib/pacemaker/pengine/{}", input_name(number));
-            let text = format!("notice: Calculated transition {number}, saving inputs in {path}");
+            let transition = records.transitions.entry(dc).or_default();
+            let text = format!("notice: Calculated transition {transition}, saving inputs in {path}");
+            *transition += 1;
             self.write_line(dc, "pacemaker-schedulerd", text);
         }
     }
@@ -100,6 +104,17 @@ impl World {
             for text in lines {
                 self.write_line(node, "kernel", text);
             }
+        }
+    }
+
+    /// Logs the split brain with which a scenario begins.
+    fn write_first_split_brain(&mut self) {
+        let Some((records, disk)) = self.records.as_mut().zip(self.disks.first()) else { return };
+        let at = self.now.before(Duration::from_secs(1));
+        for end in disk.ends() {
+            let lines = split_brain_lines(disk, end);
+            let log = records.logs.entry(disk.copies[end].node).or_default();
+            log.extend(lines.into_iter().map(|text| SimLogLine { at, program: "kernel", level: 1, text }));
         }
     }
 
@@ -136,6 +151,7 @@ impl World {
                     "pacemakerd",
                     "notice: Starting Pacemaker 2.1.5".to_owned(),
                 );
+                records.transitions.remove(&node);
                 BTreeSet::from([node])
             });
             for other in seen.symmetric_difference(members) {
@@ -215,6 +231,9 @@ impl Sim {
     fn keep_records(&mut self) {
         self.world.records = Some(SimRecords::default());
         self.world.write_logs();
+        if self.world.scenario.split_kib.is_some() {
+            self.world.write_first_split_brain();
+        }
         for id in self.world.partitions.keys().copied().collect::<Vec<_>>() {
             self.world.save_input(id);
         }
