@@ -329,6 +329,9 @@ impl<'a> CallQuestion<'a> {
     /// The last trigger shortly before the operation. `lack` says why nothing better is known.
     fn by_time(&self, lack: &str) -> CallCause {
         let before = self.timeline.between(self.began().before(REACTION), self.began());
+        // In a log with whole seconds, only the order of the lines tells which failure came first.
+        let own = before.iter().position(|known| core::ptr::eq(known, self.occurrence));
+        let before = &before[..own.filter(|_| self.call.is_failure()).unwrap_or(before.len())];
         let trigger = before.iter().rev().filter_map(trigger_of).find(|trigger| !trigger.is_by_cluster());
         let is_own = trigger.as_ref().is_some_and(|trigger| self.is_own_fault(trigger));
         CallCause {

@@ -143,7 +143,13 @@ fn described(element: CibElement<'_>) -> Option<(String, SettingValue)> {
     if element.name() == "nvpair" {
         let name = element.attribute("name")?;
         let purpose = if name == STOP_MARK { SettingPurpose::ClusterStop } else { SettingPurpose::Ordinary };
-        return Some((format!("{name} of {}", owner(element)?), SettingValue { text, purpose }));
+        let title = match owner(element)? {
+            "crm_config" => format!("the cluster option {name}"),
+            "rsc_defaults" => format!("the resource default {name}"),
+            "op_defaults" => format!("the operation default {name}"),
+            owner => format!("{name} of {owner}"),
+        };
+        return Some((title, SettingValue { text, purpose }));
     }
     let name = format!("{} {}", element.name(), label(element)?);
     let attributes = element.attributes().filter(|(name, _)| *name != "id");

@@ -31,6 +31,21 @@ enum RemoteConnection {
     Stopped,
 }
 
+impl NodeNews {
+    fn is_fencing_result(&self) -> bool {
+        matches!(self, Self::FenceAgent { is_done: true, .. } | Self::Fenced { is_done: true, .. })
+    }
+
+    /// Whether a node itself has logged that it is fenced.
+    pub(super) fn is_own_fencing(&self) -> bool {
+        match self {
+            Self::ResetsItself { .. } => true,
+            Self::DaemonFailed { reason, .. } => reason.contains("just fenced"),
+            _ => false,
+        }
+    }
+}
+
 impl Occurrence {
     pub(super) fn news_of(&self, node: &NodeName) -> Option<&NodeNews> {
         match &self.what {
@@ -57,14 +72,52 @@ impl Timeline {
         let is_mutual = self
             .while_apart(occurrence.at, [own, other])
             .any(|known| known.source.node == *other && known.news_of(own) == Some(&NodeNews::Lost));
-        is_mutual && {
-            let mut later = self.between(occurrence.at, occurrence.at + SPLIT_DECIDED).iter();
-            let end = later.find(|known| {
-                let news = known.news_of(own).or(known.news_of(other));
-                matches!(news, Some(NodeNews::Fenced { is_done: true, .. } | NodeNews::Joined))
-            });
-            !matches!(end.and_then(|end| end.news_of(other)), Some(NodeNews::Fenced { .. }))
+        if !is_mutual {
+            return self.has_lost_race(occurrence, other);
         }
+        let mut later = self.between(occurrence.at, occurrence.at + SPLIT_DECIDED).iter();
+        let end = later.find(|known| {
+            let news = known.news_of(own).or(known.news_of(other));
+            matches!(news, Some(NodeNews::Fenced { is_done: true, .. } | NodeNews::Joined))
+        });
+        !matches!(end.and_then(|end| end.news_of(other)), Some(NodeNews::Fenced { .. }))
+    }
+
+    /// Whether the reporter of a loss went down before it had fenced the other node, which has no log.
+    /// That is how a split reads on its losing side.
+    fn has_lost_race(&self, loss: &Occurrence, other: &NodeName) -> bool {
+        let own = &loss.source.node;
+        if loss.is_from_input() || self.has_log(other, loss.at) || !self.is_sudden(loss, other) {
+            return false;
+        }
+        let mut has_ended = false;
+        for later in self.between(loss.at, loss.at + SPLIT_DECIDED) {
+            match (later.news_of(own), later.news_of(other)) {
+                (Some(NodeNews::Started | NodeNews::Booted), _) => has_ended = true,
+                (Some(news), _) if news.is_own_fencing() => has_ended = true,
+                (Some(NodeNews::Shutdown | NodeNews::RebootAsked { .. }), _) => break,
+                // A node that is cut off from the storage learns of its fencing only when the links are back.
+                (_, Some(NodeNews::Joined)) => return has_ended || self.learns_of_fencing(own, later.at),
+                (_, Some(NodeNews::Fenced { is_done: true, .. } | NodeNews::Booted)) => return false,
+                (_, Some(NodeNews::WillBeFenced { .. })) if has_ended => return false,
+                _ => {}
+            }
+        }
+        has_ended
+    }
+
+    fn learns_of_fencing(&self, node: &NodeName, at: Stamp) -> bool {
+        self.between(at, at + REACTION).iter().filter_map(|next| next.news_of(node)).any(NodeNews::is_own_fencing)
+    }
+
+    /// Whether nothing has announced the loss of a cluster node, and no third node confirms it.
+    fn is_sudden(&self, loss: &Occurrence, node: &NodeName) -> bool {
+        let earlier = self.between(loss.at.before(SPLIT_DECIDED), loss.at).iter();
+        let earlier = earlier.take_while(|known| !core::ptr::eq(*known, loss));
+        let near = self.between(loss.at.before(REACTION), loss.at + REACTION);
+        matches!(earlier.filter_map(|known| known.news_of(node)).last(), None | Some(NodeNews::Joined))
+            && near.iter().all(|known| known.what != loss.what || known.source.node == loss.source.node)
+            && near.iter().filter_map(Occurrence::agent_call).all(|call| call.resource.as_str() != node.as_str())
     }
 
     /// The occurrences around a loss, back and forth to a start or a join of one of two nodes.
@@ -83,6 +136,21 @@ impl Timeline {
             matches!(known.news_of(reporter), Some(NodeNews::Lost | NodeNews::Apart))
                 || known.news_of(node) == Some(&NodeNews::QuorumLost)
         })
+    }
+
+    /// Whether the fencing of a node was decided before a time, and is carried out after it.
+    pub(super) fn awaits_fencing(&self, node: &NodeName, at: Stamp) -> bool {
+        let earlier = self.between(at.before(SCHEDULER_DELAY), at).iter().filter_map(|known| known.news_of(node));
+        // A node that the cluster uses again is fenced for another reason.
+        let later = self.between(at, at + SCHEDULER_DELAY).iter().take_while(|known| {
+            !known
+                .agent_call()
+                .is_some_and(|call| call.node == *node && matches!(call.task, CallTask::Probe | CallTask::Start))
+        });
+        let mut later = later.filter_map(|known| known.news_of(node));
+        let mut steps =
+            earlier.filter(|news| news.is_fencing_result() || matches!(news, NodeNews::WillBeFenced { .. }));
+        steps.next_back().is_some_and(|last| !last.is_fencing_result()) && later.any(NodeNews::is_fencing_result)
     }
 
     /// Whether a node has lost quorum and several other nodes at once.

@@ -47,6 +47,10 @@ pub(super) enum NodeNews {
     /// It and the reporting node have lost each other, and both go on.
     Apart,
     Joined,
+    /// The node with its id has joined under another name.
+    Renamed {
+        to: NodeName,
+    },
     QuorumLost,
     QuorumGained,
     /// Pacemaker was asked to stop, as the node or a peer tells. Not the shutdown that follows a fatal failure.
@@ -133,6 +137,10 @@ pub(super) struct PlannedAction {
     /// The text after "due to".
     pub(super) reason: Option<Text>,
     pub(super) is_blocked: bool,
+    /// Whether the resource is promoted before the action.
+    pub(super) is_promoted: bool,
+    /// Whether it is an instance of a clone.
+    pub(super) is_instance: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -214,6 +222,10 @@ impl AgentCall {
     /// `None`: this task neither starts nor stops anything.
     pub(super) fn new(task: &str, resource: &str, node: &str, result: CallResult) -> Option<Self> {
         use CallTask::{Demote, Migrate, Monitor, Probe, Promote, Start, Stop};
+        if task == "asyncmon" {
+            let result = CallResult::Failed(Text::new("reported from outside, as by `crm_resource --fail`"));
+            return Self::new("monitor", resource, node, result);
+        }
         let task =
             [Probe, Monitor, Migrate, Demote, Stop, Start, Promote].into_iter().find(|known| known.word() == task)?;
         let resource = Text::new(resource.split(':').next().unwrap_or(resource));

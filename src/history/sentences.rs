@@ -43,11 +43,21 @@ fn call_text(AgentCall { resource, node, task, result }: &AgentCall) -> String {
     format!("{resource} {verb} on {node}")
 }
 
+/// For an operation of the connection to a Remote or guest node.
+pub(super) fn connection_text(call: &AgentCall) -> String {
+    let resource = Text::from(format!("the connection to {}", call.resource));
+    if call.task == CallTask::Migrate && !call.is_failure() {
+        return format!("{resource} moved to {}", call.node);
+    }
+    call_text(&AgentCall { resource, ..call.clone() })
+}
+
 fn node_text(node: &NodeName, news: &NodeNews, reporter: &NodeName) -> String {
     match news {
         NodeNews::Lost => format!("{node} left the cluster"),
         NodeNews::Apart => format!("{reporter} was running, and lost contact with {node}"),
         NodeNews::Joined => format!("{node} joined the cluster"),
+        NodeNews::Renamed { to } => format!("{node} joined the cluster as {to}"),
         NodeNews::QuorumLost => format!("{node} lost quorum"),
         NodeNews::Shutdown => format!("Pacemaker on {node} was asked to stop"),
         NodeNews::Started => format!("Pacemaker started on {node}"),
@@ -55,10 +65,14 @@ fn node_text(node: &NodeName, news: &NodeNews, reporter: &NodeName) -> String {
         NodeNews::LeftCleanly => format!("{node} left Corosync without a sign of a failure"),
         NodeNews::Booted => format!("{node} booted"),
         NodeNews::RebootAsked { detail } => {
-            let action = if detail.to_lowercase().contains("reboot") { "reboot" } else { "shut down" };
+            let is_reboot = ["reboot", "restart"].iter().any(|term| detail.to_lowercase().contains(term));
+            let action = if is_reboot { "reboot" } else { "shut down" };
             format!("{node} was asked to {action}: {detail}")
         }
         NodeNews::DaemonFailed { daemon, reason } => format!("{daemon} ended on {node}: {reason}"),
+        NodeNews::ResetsItself { reason } if reason.contains(" requested a ") => {
+            format!("{node} was fenced by a message on its SBD disk ({reason})")
+        }
         NodeNews::ResetsItself { reason } => format!("{node} reset itself ({reason})"),
         NodeNews::WillBeFenced { reason } => format!("{reporter} decided to fence {node}: {reason}"),
         NodeNews::FenceAsked { program } => format!("{program} on {reporter} asked to fence {node}"),
@@ -66,6 +80,9 @@ fn node_text(node: &NodeName, news: &NodeNews, reporter: &NodeName) -> String {
             format!("{reporter} used the fence device {device} on {node}")
         }
         NodeNews::FenceAgent { device, .. } => format!("the fence device {device} failed on {reporter}"),
+        NodeNews::Fenced { is_done: false, program, .. } if !is_daemon(program) => {
+            format!("the fencing of {node} for {program} failed")
+        }
         NodeNews::Fenced { is_done: false, .. } => format!("the fencing of {node} failed"),
         NodeNews::Fenced { by, program, .. } => {
             let client = if is_daemon(program) { String::new() } else { format!(" for {program}") };

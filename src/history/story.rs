@@ -16,6 +16,8 @@ pub(crate) struct Incident {
     pub(crate) changes_before: Vec<Sentence>,
     pub(crate) story: Vec<Sentence>,
     pub(crate) downtimes: Vec<ServiceDowntime>,
+    /// Whether the scheduler decided to interrupt a service, and the records lack the result.
+    pub(super) has_open_plan: bool,
     pub(crate) redundancy: Redundancy,
     /// The warnings in the logs of its time that the story does not tell.
     pub(crate) warnings: Vec<FoldedWarning>,

@@ -6,9 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::tz::TimeZone;
 
-use super::clocks::{DatedLogs, corrected};
+use super::clocks::{DatedLogs, NodeClocks, corrected};
+use super::doubts::RecordDoubt;
+use super::holes::LogHoles;
 use super::inputs::InputReader;
-use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, end_of_second};
+use super::occurrence::{CallTask, NodeNews, Occurrence, OccurrenceKind, end_of_second};
 use super::runs::SchedulerRuns;
 use super::uptime::PastService;
 use super::warnings::LoggedWarning;
@@ -53,14 +55,13 @@ pub(super) struct Timeline {
     /// The times of all lines of each node, oldest first.
     pub(super) logged: BTreeMap<NodeName, Vec<Stamp>>,
     pub(super) gaps: Vec<Text>,
+    pub(super) doubts: Vec<RecordDoubt>,
     /// The time that the logs with lines of Pacemaker cover.
-    pacemaker_logs: BTreeMap<NodeName, TimeSpan>,
+    pub(super) pacemaker_logs: BTreeMap<NodeName, TimeSpan>,
+    pub(super) holes: LogHoles,
     /// Whether the cluster was in maintenance mode from a time on.
-    maintenance: BTreeMap<Stamp, bool>,
+    pub(super) maintenance: BTreeMap<Stamp, bool>,
 }
-
-/// How far the clock of each node is ahead, in microseconds.
-type ClockLeads = BTreeMap<NodeName, i64>;
 
 impl Timeline {
     /// Also corrects the times of the inputs.
@@ -68,7 +69,7 @@ impl Timeline {
         let mut timeline = Self { period, members: records.members.clone(), ..Self::default() };
         let dated = DatedLogs::within_limit(records, period, zone);
         let others = log_reader::OtherRecords::of(&dated, records.cibs.iter().any(|cib| cib.is_input));
-        let leads = timeline.read_logs(dated, &others, period);
+        let clocks = timeline.read_logs(dated, &others, period);
         for (node, begin) in &timeline.logs_begin {
             // On a node itself, all logs are read, and a quiet one is complete too.
             if let Some(now) = records.nodes.get(node).and_then(|own| own.now) {
@@ -77,16 +78,18 @@ impl Timeline {
         }
         timeline.runs = SchedulerRuns::in_logs(&timeline.occurrences);
         for cib in &mut records.cibs {
-            cib.at = cib.at.map(|at| corrected(at, leads.get(&cib.source.node).copied().unwrap_or(0)));
+            cib.at = cib.at.map(|at| corrected(at, clocks.get(&cib.source.node).map_or(0, |clock| clock.lead_at(at))));
         }
         records.cibs.sort_by_key(|cib| (!cib.is_input, cib.at));
         let mut recorded = timeline.read_inputs(records);
         recorded.extend(records.fencings.iter().filter(|fencing| fencing.at >= period.first_record()).cloned());
         let comparisons = timeline.runs.all.iter_mut().filter_map(|run| run.comparison.as_mut());
         for occurrence in recorded.iter_mut().chain(comparisons.flat_map(|comparison| &mut comparison.differences)) {
-            correct_recorded(occurrence, &leads);
+            correct_recorded(occurrence, &clocks);
         }
         timeline.merge(recorded, SCHEDULER_DELAY);
+        timeline.order_handovers();
+        timeline.holes = LogHoles::of(&timeline);
         timeline.drop_remote_stops();
         timeline.decide_splits();
         if timeline.members.is_empty() {
@@ -95,21 +98,14 @@ impl Timeline {
         timeline
     }
 
-    fn read_logs(&mut self, mut dated: DatedLogs<'_>, others: &log_reader::OtherRecords, period: Period) -> ClockLeads {
+    fn read_logs(&mut self, mut dated: DatedLogs<'_>, others: &log_reader::OtherRecords, period: Period) -> NodeClocks {
         // Of two logs with the same line, that with the exact time counts.
         dated.logs.sort_by_key(|log| log.lines.iter().all(|line| line.at.micros() % 1_000_000 == 0));
         for mut log in dated.logs {
             let node = &log.source.node;
-            let ahead = dated.ahead.get(node).copied().unwrap_or(0);
-            let times: BTreeSet<_> = log.lines.iter().map(|line| corrected(line.at, ahead)).collect();
+            let times: BTreeSet<_> = log.lines.iter().map(|line| line.at).collect();
             log.lines.retain(|line| (period.first_record()..=period.last_record()).contains(&line.at));
             let mut content = log_reader::read(&log.lines, &log.source, others);
-            for occurrence in &mut content.occurrences {
-                correct(occurrence, ahead);
-            }
-            for warning in &mut content.warnings {
-                warning.at = corrected(warning.at, ahead);
-            }
             if content.occurrences.iter().any(is_by_pacemaker) {
                 self.add_pacemaker_log(node, &times);
             }
@@ -122,7 +118,8 @@ impl Timeline {
             self.logs_begin.extend(times.first().map(|first| (node.clone(), *first)));
         }
         self.gaps = dated.gaps;
-        dated.ahead
+        self.doubts = dated.doubts;
+        dated.clocks
     }
 
     fn add_pacemaker_log(&mut self, node: &NodeName, times: &BTreeSet<Stamp>) {
@@ -166,9 +163,10 @@ impl Timeline {
         named.chain(self.pacemaker_logs.keys()).cloned().collect()
     }
 
-    /// Whether the records have what Pacemaker on a node logged at a time.
+    /// Whether the records have what Pacemaker on a node logged at a time, without a hole that could hide its cause.
     pub(super) fn has_log(&self, node: &NodeName, at: Stamp) -> bool {
         self.pacemaker_logs.get(node).is_some_and(|span| (span.from..=span.to).contains(&at))
+            && !self.holes.overlap(node, TimeSpan { from: at.before(REACTION), to: at })
     }
 
     pub(super) fn is_in_maintenance(&self, at: Stamp) -> bool {
@@ -185,6 +183,16 @@ impl Timeline {
         first..self.occurrences.partition_point(|known| known.at <= to).clamp(first, first + MOST_COMPARED)
     }
 
+    /// The CIB has no duration for the start of a connection to a Remote node, so there it seems to end when it began.
+    fn is_start_in_progress(&self, new: &Occurrence) -> bool {
+        new.agent_call().is_some_and(|call| call.task == CallTask::Start)
+            && new.is_from_input()
+            && self
+                .between(new.at, new.at + REACTION * 2)
+                .iter()
+                .any(|known| known.earliest.is_some_and(|began| began <= new.at) && known.what.is_like(&new.what))
+    }
+
     /// Adds what is not there yet. `delay`: how late this record can tell news of a node.
     fn merge(&mut self, mut added: Vec<Occurrence>, delay: Duration) {
         added.retain(|new| {
@@ -197,7 +205,9 @@ impl Timeline {
             let twins = twins.filter(|known| {
                 known.what.is_like(&new.what) && (!needs_reporter || known.source.node == new.source.node)
             });
-            let Some(twin) = twins.min_by_key(|known| known.at.micros().abs_diff(new.at.micros())) else { return true };
+            let Some(twin) = twins.min_by_key(|known| known.at.micros().abs_diff(new.at.micros())) else {
+                return !self.is_start_in_progress(new);
+            };
             twin.earliest = twin.earliest.or(new.earliest.filter(|earliest| *earliest <= twin.at));
             false
         });
@@ -216,17 +226,14 @@ fn is_by_pacemaker(occurrence: &Occurrence) -> bool {
     )
 }
 
-fn correct(occurrence: &mut Occurrence, ahead: i64) {
-    occurrence.at = corrected(occurrence.at, ahead);
-    occurrence.earliest = occurrence.earliest.map(|at| corrected(at, ahead));
-}
-
 /// An operation and a fencing have the time of their node. All else has the time of its input, which is corrected already.
-fn correct_recorded(occurrence: &mut Occurrence, leads: &ClockLeads) {
-    let ahead = match &occurrence.what {
-        OccurrenceKind::Operation(call) => leads.get(&call.node),
-        OccurrenceKind::Node(_, NodeNews::Fenced { .. }) => leads.get(&occurrence.source.node),
+fn correct_recorded(occurrence: &mut Occurrence, clocks: &NodeClocks) {
+    let clock = match &occurrence.what {
+        OccurrenceKind::Operation(call) => clocks.get(&call.node),
+        OccurrenceKind::Node(_, NodeNews::Fenced { .. }) => clocks.get(&occurrence.source.node),
         _ => None,
     };
-    correct(occurrence, ahead.copied().unwrap_or(0));
+    let ahead = clock.map_or(0, |clock| clock.lead_at(occurrence.at));
+    occurrence.at = corrected(occurrence.at, ahead);
+    occurrence.earliest = occurrence.earliest.map(|at| corrected(at, ahead));
 }

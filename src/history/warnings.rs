@@ -101,6 +101,12 @@ impl LoggedWarning {
         self.kind == WarningKind::Trouble(TroubleTopic::Load)
     }
 
+    /// Why DRBD has lost a connection is news if no loss of a node explains that.
+    fn only_repeats(&self, incident: &Incident) -> bool {
+        let is_of_drbd = matches!(incident.cause.kind, IncidentKind::ReplicationLost | IncidentKind::WritesFrozen);
+        self.kind == WarningKind::Echo && !(is_of_drbd && self.program.as_str() == "kernel")
+    }
+
     /// Whether it is a trouble that the node of a fault had before that fault.
     fn precedes(&self, incident: &Incident) -> bool {
         let node = &self.source.node;
@@ -162,7 +168,7 @@ pub(super) fn distribute(
     let mut explained = BTreeSet::new();
     for warning in warnings {
         match times.incident_of(warning, incidents) {
-            Some(_) if warning.kind == WarningKind::Echo => {
+            Some(position) if warning.only_repeats(&incidents[position]) => {
                 explained.insert(warning.shape());
             }
             owner if warning.is_load() && !owner.is_some_and(|position| warning.precedes(&incidents[position])) => {}

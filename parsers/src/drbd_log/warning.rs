@@ -6,7 +6,7 @@ const TROUBLES: &str = "!|fail|error|err=|cannot|can not|can only|could not|coul
     differen|too small|too big|too large|too long|too high|timeout|timed out|expired|ko-count|broken|violating|ignor|\
     concurrent writes|discard younger|discarding network|held open|unclean|negdreply|negrsdreply|bogus|full sync|\
     more recent data|outdating myself|presented|without access|revers|truncat|clipped|abort|forced|overflow|unhandled|\
-    unknown|not fencing|not sending|to resolve this|corrupt|declined";
+    unknown|not fencing|not sending|to resolve this|corrupt|declined|have no access";
 
 /// The beginnings of messages that have such a part, but accompany a change of a state or another warning.
 const COMPANIONS: [&str; 9] = [
@@ -23,7 +23,8 @@ const COMPANIONS: [&str; 9] = [
 
 pub(super) fn is_warning(message: &str) -> bool {
     if let Some(command) = message.strip_prefix("helper command: ") {
-        return has_handler_failed(command);
+        let is_emergency = [" pri-", " local-io-error"].iter().any(|handler| command.contains(handler));
+        return has_handler_failed(command) || is_emergency && !command.contains(" exit code ");
     }
     let lower = message.to_ascii_lowercase();
     TROUBLES.split('|').any(|part| lower.contains(part)) && !COMPANIONS.iter().any(|start| message.starts_with(start))

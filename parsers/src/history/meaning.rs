@@ -24,12 +24,16 @@ pub enum Meaning<'a> {
     Result { task: &'a str, resource: &'a str, node: &'a str, result: &'a str },
     /// An operation has ended on this node, which early versions of 1.1 do not name.
     LocalResult { task: &'a str, resource: &'a str, result: &'a str },
+    /// An agent tells why it fails. Before 2.1, the line of the result lacks that.
+    ExitReason { resource: &'a str, reason: &'a str },
+    /// The executor has ended an operation of this node after its timeout.
+    TimedOut { task: &'a str, resource: &'a str },
     /// The DC asks a node for an operation.
     Initiated { task: &'a str, resource: &'a str, node: &'a str },
     /// The DC has received the failure of an operation that it had asked for.
     ActionFailed { task: &'a str, resource: &'a str, node: &'a str, result: &'a str },
-    /// The scheduler has found a failure in the status. It can be an old one.
-    FailureRecorded { task: &'a str, resource: &'a str, node: &'a str, result: &'a str },
+    /// The scheduler has found a failure in the status. It can be an old one; see [`date_of_failure`].
+    FailureRecorded { task: &'a str, resource: &'a str, node: &'a str, result: &'a str, is_recent: bool },
     /// The DC waits for no further result.
     TransitionEnded,
     /// A node has left the membership, with or without a shutdown.
@@ -56,6 +60,10 @@ pub enum Meaning<'a> {
     ResetsItself { program: &'a str, reason: &'a str },
     /// The scheduler has decided to fence.
     WillBeFenced { target: &'a str, reason: &'a str },
+    /// A later step of a fencing that the scheduler has decided.
+    FencingPlanned { target: &'a str, reason: Option<&'a str> },
+    /// The controller repeats the result of a fencing.
+    FencingReported { target: &'a str, delegate: Option<&'a str>, client: &'a str, is_done: bool },
     /// A program asks the fencer.
     FenceAsked { target: &'a str, client: &'a str },
     /// A fence agent has ended.
@@ -166,6 +174,8 @@ pub struct PlanLine<'a> {
     pub reason: Option<&'a str>,
     /// Whether the action cannot run.
     pub is_blocked: bool,
+    /// Whether the resource is promoted before the action.
+    pub is_promoted: bool,
 }
 
 /// A warning or an error that is no step of a story.
@@ -230,15 +240,16 @@ const fn pacemaker(programs: &'static [&'static str], tables: &'static [&'static
 }
 
 static GRAMMARS: &[Grammar] = &[
-    pacemaker(&["pacemaker-controld", "crmd"], &[transitions::CONTROLLER, daemons::MEMBERSHIP, daemons::EACH]),
+    pacemaker(
+        &["pacemaker-controld", "crmd"],
+        &[transitions::CONTROLLER, fencing::CONTROLLER, daemons::MEMBERSHIP, daemons::EACH],
+    ),
     pacemaker(&["pacemaker-schedulerd", "pengine"], &[transitions::SCHEDULER, daemons::EACH]),
     pacemaker(&["pacemaker-fenced", "stonith-ng"], &[fencing::FENCER, daemons::EACH]),
     pacemaker(&["pacemaker-attrd", "attrd"], &[transitions::ATTRIBUTES, daemons::EACH]),
     pacemaker(&["pacemakerd"], &[daemons::SUPERVISOR, daemons::EACH]),
-    pacemaker(
-        &["pacemaker-based", "cib", "pacemaker-execd", "lrmd", "pacemaker-remoted", "pacemaker_remoted"],
-        &[daemons::EACH],
-    ),
+    pacemaker(&["pacemaker-execd", "lrmd"], &[transitions::EXECUTOR, daemons::EACH]),
+    pacemaker(&["pacemaker-based", "cib", "pacemaker-remoted", "pacemaker_remoted"], &[daemons::EACH]),
     Grammar { programs: &["sbd"], tables: &[fencing::SBD], other_lines: OtherLines::ByLevel },
     Grammar { programs: &["corosync"], tables: &[corosync::COROSYNC], other_lines: OtherLines::ByLevelOrText },
     Grammar {
@@ -248,7 +259,17 @@ static GRAMMARS: &[Grammar] = &[
     },
     Grammar { programs: &["kernel"], tables: &[system::KERNEL], other_lines: OtherLines::None },
     Grammar {
-        programs: &["systemd", "systemd-logind", "systemd-oomd", "shutdown", "qemu-ga", "multipathd", "chronyd"],
+        programs: &[
+            "systemd",
+            "systemd-logind",
+            "systemd-oomd",
+            "shutdown",
+            "qemu-ga",
+            "multipathd",
+            "chronyd",
+            "ntpd",
+            "ntpdate",
+        ],
         tables: &[system::SERVICES],
         other_lines: OtherLines::None,
     },
@@ -280,6 +301,9 @@ pub fn meaning<'a>(entry: &Entry<'a>) -> Option<Meaning<'a>> {
         return match line.relevance() {
             Relevance::Understood => Some(Meaning::Drbd(line)),
             Relevance::Warning => Some(Meaning::Warning(warning)),
+            Relevance::Routine if text.contains("did not arrive in time") => {
+                Some(Meaning::Warning(LogWarning { kind: WarningKind::Echo, ..warning }))
+            }
             Relevance::Routine => None,
         };
     }
@@ -290,6 +314,11 @@ pub fn meaning<'a>(entry: &Entry<'a>) -> Option<Meaning<'a>> {
         Some(Verdict::Routine) => None,
         None => grammar.other_lines.include(level, text).then_some(Meaning::Warning(warning)),
     }
+}
+
+/// The date in the text of a [`Meaning::FailureRecorded`]. A caller that has the time of the line sets `is_recent` by it.
+pub fn date_of_failure(text: &str) -> Option<super::WrittenTime> {
+    super::take_time(&mut text.rsplit_once(" at ")?.1)
 }
 
 /// The programs whose lines can have a meaning, beside the resource agents.
@@ -360,6 +389,6 @@ fn without_origin(text: &str) -> &str {
     }
     let rest = text.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '_');
     let name = text.strip_suffix(rest).unwrap_or_default();
-    let is_function = name.contains('_') || name.starts_with("LogAction") || name == "main";
+    let is_function = name.contains('_') || name.starts_with("Log") || matches!(name, "main" | "stage6");
     rest.strip_prefix(':').filter(|rest| is_function && rest.starts_with([' ', '\t'])).map_or(text, str::trim_start)
 }

@@ -62,7 +62,7 @@ pub fn message<'a>(entry: &Entry<'a>) -> Option<Message<'a>> {
         Meaning::Result { task, resource, node, result } => Message::Result { task, resource, node, result },
         Meaning::Lost(node) => Message::Lost(node),
         Meaning::Member(node) => Message::Member(node),
-        Meaning::QuorumLost => Message::QuorumLost,
+        Meaning::QuorumLost if entry.text.contains("Quorum lost") => Message::QuorumLost,
         Meaning::Shutdown => Message::Shutdown,
         Meaning::Start => Message::Start,
         Meaning::WillBeFenced { target, reason } => Message::WillBeFenced { target, reason },

@@ -4,8 +4,9 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::super::causes::{CallCause, CallQuestion, CausalLink};
-use super::super::occurrence::{AgentCall, CallTask, Occurrence, OccurrenceKind};
+use super::super::occurrence::{AgentCall, CallTask, NodeNews, Occurrence, OccurrenceKind};
 use super::super::story::{CauseCertainty, FirstCause, IncidentKind};
+use super::nodes::AbsencePhase;
 use super::{AT_ONCE, IncidentId, IncidentMark, Narrator, REACTION, SLOW_REACTION, within};
 use crate::action::TimeRange;
 use crate::model::{NodeName, Text};
@@ -26,6 +27,7 @@ impl Narrator<'_> {
         if self.uptime.is_rightly_stopped(call) {
             return;
         }
+        self.open_plans.remove(&call.resource);
         if let Some(node) = self.uptime.replaced_node(call) {
             self.read_takeover(occurrence, &node);
         }
@@ -34,6 +36,7 @@ impl Narrator<'_> {
         let earliest = earliest.unwrap_or_else(|| self.run_before(occurrence.at));
         let downtime = self.uptime.downtime_of(&call.resource);
         let owner = downtime.and_then(|position| self.owners.get(position).copied());
+        let owner = owner.map(|id| self.successor_of(id, &call.node, occurrence.at).unwrap_or(id));
         let decided = cause.as_ref().map_or(earliest, |cause| cause.decided).min(self.run_before(earliest));
         self.uptime.apply(call, TimeRange::between(earliest, occurrence.at), decided);
         self.note_call(occurrence, call);
@@ -51,6 +54,17 @@ impl Narrator<'_> {
         if let Some(id) = id {
             self.add_to_story(id, occurrence);
         }
+    }
+
+    /// A service that seems down since `owner` may have run on a node without a log. It then starts for a later incident.
+    fn successor_of(&self, owner: IncidentId, node: &NodeName, at: Stamp) -> Option<IncidentId> {
+        let later = self.incident_of_node(node, at, SLOW_REACTION).max(self.incident_of_absence(at))?;
+        let active = self.incidents[later].ended();
+        let earlier = &self.incidents[owner];
+        let has_all_logs =
+            self.timeline.members.iter().all(|member| self.timeline.has_log(member, self.incidents[later].began));
+        (earlier.cause.kind.is_fault() && later > owner && active.since(earlier.ended()) > REACTION && !has_all_logs)
+            .then_some(later)
     }
 
     fn cause_of(&mut self, occurrence: &Occurrence, call: &AgentCall) -> CallCause {
@@ -90,7 +104,8 @@ impl Narrator<'_> {
             .or_else(|| self.incident_of_fault(fault?));
         let id =
             known.unwrap_or_else(|| self.begin_with(occurrence, IncidentKind::OperationFailed, Some(&call.resource)));
-        if known.is_none() && cause.is_some() {
+        if let Some(cause) = cause.filter(|_| known.is_none()) {
+            self.add_reason_of_call(id, call, cause);
             self.require_all_logs(id, at);
         }
         let mark = Some(IncidentMark { id, at });
@@ -99,6 +114,22 @@ impl Narrator<'_> {
             self.past_of(&call.node).threat = mark;
         }
         id
+    }
+
+    /// Tells why the cluster ran an operation that has failed. The changes of the configuration have their own list.
+    fn add_reason_of_call(&mut self, id: IncidentId, call: &AgentCall, cause: &CallCause) {
+        let Some(change) = cause.trigger.as_ref().filter(|trigger| !trigger.is_by_cluster()) else { return };
+        if change.trigger_kind().is_fault() || change.trigger_kind() == IncidentKind::ConfigurationChanged {
+            return;
+        }
+        let sentence = change.sentence();
+        let incident = &mut self.incidents[id];
+        if cause.link == CausalLink::Shown {
+            let text = format!("{}; the {} ran because {}", incident.cause.text, call.task.word(), sentence.text);
+            incident.cause.text = Text::from(text);
+        }
+        incident.began = incident.began.min(sentence.at);
+        incident.add_sentence(sentence, false);
     }
 
     /// A probe has found that a service is down. If its node was away, it went down with that node.
@@ -136,13 +167,21 @@ impl Narrator<'_> {
             return known.or_else(|| self.recent(at, AT_ONCE));
         }
         let id = known.unwrap_or_else(|| self.incident_without_cause(occurrence, call, cause));
-        if cause.link == CausalLink::TimeAlone {
+        // Each side of a split has its own DC, so their inputs cannot be compared.
+        let is_cut_off =
+            self.absence_of(&call.node).is_some_and(|own| own.incident == id && own.phase == AbsencePhase::CutOff);
+        if cause.link == CausalLink::TimeAlone && !is_cut_off {
             self.doubt(id, format!("for {}, {}", call.resource, cause.evidence));
         }
         Some(id)
     }
 
-    fn incident_without_cause(&mut self, occurrence: &Occurrence, call: &AgentCall, cause: &CallCause) -> IncidentId {
+    pub(super) fn incident_without_cause(
+        &mut self,
+        occurrence: &Occurrence,
+        call: &AgentCall,
+        cause: &CallCause,
+    ) -> IncidentId {
         let began = occurrence.earliest.unwrap_or(occurrence.at);
         self.recent_of(&[IncidentKind::Unknown], began, AT_ONCE).unwrap_or_else(|| {
             let unknown = FirstCause {
@@ -156,7 +195,7 @@ impl Narrator<'_> {
         })
     }
 
-    fn incident_of_change(&mut self, change: &Occurrence, cause: &CallCause) -> IncidentId {
+    pub(super) fn incident_of_change(&mut self, change: &Occurrence, cause: &CallCause) -> IncidentId {
         let sentence = change.sentence();
         let mut begun = self.of_changes.get(&change.at).into_iter().flatten().copied();
         if let Some(id) = begun.find(|id| self.incidents[*id].cause.text == sentence.text) {
@@ -193,18 +232,52 @@ impl Narrator<'_> {
             kind != IncidentKind::ActiveTwice || self.incidents[*id].cause.kind == kind || self.has_open_downtime(*id)
         });
         Some(known.unwrap_or_else(|| {
-            let id = self.begin_with(fault, kind, Some(subject));
-            if kind == IncidentKind::ActiveTwice {
-                self.add_to_story(id, fault);
-            }
+            let id = match kind {
+                IncidentKind::ActiveTwice => self.read_second_copy(fault, subject),
+                _ => self.begin_with(fault, kind, Some(subject)),
+            };
             self.resources.entry(Text::new(subject)).or_default().last_failure =
                 Some(IncidentMark { id, at: fault.at });
             id
         }))
     }
 
+    /// A node that returns without a restart still runs what the others have started meanwhile.
+    fn read_second_copy(&mut self, finding: &Occurrence, resource: &str) -> IncidentId {
+        use IncidentKind::{ActiveTwice, ClusterSplit, DaemonFailed, NodeLost};
+        const SEVERAL: &str = " ran on several nodes at once";
+        let at = finding.at;
+        let separation = self.recent_of(&[ClusterSplit, DaemonFailed, NodeLost], at, REACTION).filter(|id| {
+            let mut since = self.timeline.between(self.incidents[*id].began, at).iter();
+            !since.any(|known| matches!(known.what, OccurrenceKind::Node(_, NodeNews::Started | NodeNews::Booted)))
+        });
+        let known = separation.or(self.recent_of(&[ActiveTwice], at, AT_ONCE));
+        let id = known.unwrap_or_else(|| self.begin_with(finding, ActiveTwice, Some(resource)));
+        let cause = &mut self.incidents[id].cause;
+        let is_of_device = cause.subject.as_ref().is_some_and(|first| self.uptime.service_of(first).is_none());
+        match self.uptime.service_of(&Text::new(resource)) {
+            // A second copy of a fence device does no harm.
+            None if known.is_some() => return id,
+            Some(service) if separation.is_some() && !cause.text.ends_with(SEVERAL) => {
+                cause.text = Text::from(format!("{}; {}{SEVERAL}", cause.text, service.id));
+            }
+            Some(_) if separation.is_none() && is_of_device => {
+                *cause = FirstCause::stated(ActiveTwice, Some(resource), finding.sentence().text);
+            }
+            _ => {}
+        }
+        self.add_to_story(id, finding);
+        id
+    }
+
     /// Adds the change after which a service that was down starts.
     fn add_remedy(&mut self, id: IncidentId, cause: &CallCause) {
+        // The status is lost with the last node, and no one has asked for that.
+        let is_of_status =
+            cause.trigger.as_ref().is_some_and(|trigger| trigger.trigger_kind() == IncidentKind::FailureCleared);
+        if is_of_status && self.incidents[id].cause.kind == IncidentKind::AllNodesLost {
+            return;
+        }
         let change =
             cause.trigger.as_ref().filter(|trigger| !trigger.trigger_kind().is_fault() && !trigger.is_by_cluster());
         if let Some(change) = change.filter(|change| change.at > self.incidents[id].ended()) {

@@ -44,10 +44,12 @@ impl Narrator<'_> {
                 phase: AbsencePhase::ToBeFenced,
             }
         });
+        let has_failed = matches!(news, NodeNews::Fenced { .. })
+            || known.is_none() && matches!(news, NodeNews::FenceAgent { is_done: false, .. });
         if is_done {
             self.uptime.lose_node(node, TimeRange::between(absence.since, occurrence.at), Stopped::Surely);
             absence.phase = AbsencePhase::Gone;
-        } else if matches!(news, NodeNews::Fenced { .. }) && absence.phase == AbsencePhase::ToBeFenced {
+        } else if has_failed && absence.phase == AbsencePhase::ToBeFenced {
             self.away.remove(node);
             self.past_of(node).threat = Some(super::IncidentMark { id: absence.incident, at: occurrence.at });
             return self.add_to_story(absence.incident, occurrence);

@@ -7,14 +7,16 @@ mod calls;
 mod drbd;
 mod fencing;
 mod nodes;
+mod plans;
 mod restarts;
 
 use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::trigger_of;
 use super::changes::InputChange;
-use super::occurrence::{Occurrence, OccurrenceKind, SchedulingNews};
+use super::occurrence::{AgentCall, CallTask, Occurrence, OccurrenceKind, PlannedAction, SchedulingNews};
+use super::sentences::connection_text;
 use super::story::{CauseCertainty, FirstCause, Incident, IncidentKind, Redundancy, Sentence};
 use super::timeline::{AT_ONCE, REACTION, Timeline};
 use super::uptime::Uptime;
@@ -48,7 +50,11 @@ struct Narrator<'a> {
     owners: Vec<IncidentId>,
     away: BTreeMap<NodeName, nodes::Absence>,
     nodes: BTreeMap<NodeName, nodes::NodePast>,
+    /// All nodes that the records name. A resource with such a name is the connection to a Remote or guest node.
+    node_names: BTreeSet<&'a str>,
     resources: BTreeMap<Text, calls::ResourcePast>,
+    /// The last plan for each resource, if it has no result.
+    open_plans: BTreeMap<Text, PlannedAction>,
     /// The incidents that changes have begun, by the times of these.
     of_changes: BTreeMap<Stamp, Vec<IncidentId>>,
     token_lost: Option<&'a Occurrence>,
@@ -66,7 +72,9 @@ pub(super) fn find(timeline: &Timeline) -> Vec<Incident> {
         owners: Vec::new(),
         away: BTreeMap::new(),
         nodes: BTreeMap::new(),
+        node_names: timeline.occurrences.iter().filter_map(node_name).collect(),
         resources: BTreeMap::new(),
+        open_plans: BTreeMap::new(),
         of_changes: BTreeMap::new(),
         token_lost: None,
         replication: drbd::Replication::default(),
@@ -77,6 +85,13 @@ pub(super) fn find(timeline: &Timeline) -> Vec<Incident> {
         narrator.read(occurrence);
     }
     narrator.finish()
+}
+
+fn node_name(occurrence: &Occurrence) -> Option<&str> {
+    match &occurrence.what {
+        OccurrenceKind::Node(node, _) => Some(node.as_str()),
+        _ => occurrence.agent_call().map(|call| call.node.as_str()),
+    }
 }
 
 /// The incident of a mark that is at most `span` older than `at`.
@@ -99,6 +114,10 @@ impl<'a> Narrator<'a> {
                 if let Some(id) = self.failure_of(resource, occurrence.at, REACTION) {
                     self.add_to_story(id, occurrence);
                 }
+            }
+            OccurrenceKind::Scheduling(SchedulingNews::Planned(action)) => {
+                self.note_record(&occurrence.source.node, occurrence);
+                self.read_plan(occurrence, action);
             }
             OccurrenceKind::Scheduling(_) | OccurrenceKind::AttributeSet(_) => {
                 self.note_record(&occurrence.source.node, occurrence);
@@ -133,6 +152,7 @@ impl<'a> Narrator<'a> {
             changes_before,
             story: Vec::new(),
             downtimes: Vec::new(),
+            has_open_plan: false,
             redundancy: Redundancy::Kept,
             warnings: Vec::new(),
         });
@@ -141,6 +161,12 @@ impl<'a> Narrator<'a> {
 
     /// Begins an incident whose cause is this occurrence, for certain.
     fn begin_with(&mut self, occurrence: &Occurrence, kind: IncidentKind, subject: Option<&str>) -> IncidentId {
+        if let Some(call) =
+            occurrence.agent_call().filter(|call| call.task == CallTask::Monitor && self.is_of_connection(call))
+        {
+            let text = Text::from(format!("{} was lost: its connection failed", call.resource));
+            return self.begin(occurrence.at, FirstCause::stated(IncidentKind::NodeLost, subject, text));
+        }
         self.begin(occurrence.at, FirstCause::stated(kind, subject, occurrence.sentence().text))
     }
 
@@ -157,15 +183,26 @@ impl<'a> Narrator<'a> {
     fn require_all_logs(&mut self, id: IncidentId, at: Stamp) {
         let mut present = self.timeline.members.iter().filter(|node| !self.was_away_before(node, id));
         if let Some(node) = present.find(|node| !self.timeline.has_log(node, at)) {
-            self.doubt(id, format!("no log of {node} covers that time, and it can have an earlier cause"));
+            let writer = if self.timeline.logged.contains_key(node) { "Pacemaker on " } else { "" };
+            self.doubt(id, format!("no log of {writer}{node} covers that time, and it can have an earlier cause"));
         }
     }
 
     /// Adds a sentence, and the downtimes that have begun with it.
     fn add_to_story(&mut self, id: IncidentId, occurrence: &Occurrence) {
-        self.incidents[id].add_sentence(occurrence.sentence(), matches!(occurrence.what, OccurrenceKind::Operation(_)));
+        let connection = occurrence.agent_call().filter(|call| self.is_of_connection(call));
+        let sentence =
+            connection.map_or_else(|| occurrence.sentence(), |call| occurrence.saying(connection_text(call)));
+        self.incidents[id].add_sentence(sentence, matches!(occurrence.what, OccurrenceKind::Operation(_)));
         self.owners.resize(self.uptime.downtimes.len(), id);
         self.current = Some(IncidentMark { id, at: occurrence.at });
+    }
+
+    /// The replicas of a bundle are nodes too, but an operator knows them as parts of a service.
+    fn is_of_connection(&self, call: &AgentCall) -> bool {
+        self.node_names.contains(call.resource.as_str())
+            && !call.resource.contains("-bundle-")
+            && self.uptime.service_of(&call.resource).is_none_or(|service| service.id == call.resource)
     }
 
     fn has_open_downtime(&self, id: IncidentId) -> bool {
@@ -196,7 +233,9 @@ impl<'a> Narrator<'a> {
             self.incidents[absence.incident].redundancy = Redundancy::Unknown;
         }
         self.finish_replication();
-        self.incidents.retain(|incident| incident.cause.kind.is_fault() || !incident.downtimes.is_empty());
+        self.incidents.retain(|incident| {
+            incident.cause.kind.is_fault() || incident.has_open_plan || !incident.downtimes.is_empty()
+        });
         for incident in &mut self.incidents {
             incident.story.sort_by_key(|sentence| sentence.at);
         }

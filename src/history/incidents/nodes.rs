@@ -47,6 +47,8 @@ pub(super) struct NodePast {
     pub(super) alive: Option<super::Sentence>,
     /// A fault after which it may go down: a failed stop, the end of a daemon, a request to fence it.
     pub(super) threat: Option<IncidentMark>,
+    /// When it last started or probed a resource.
+    worked: Stamp,
     /// Its last return, or its last loss of quorum.
     last_incident: Option<IncidentMark>,
 }
@@ -55,6 +57,7 @@ impl Narrator<'_> {
     pub(super) fn read_node(&mut self, occurrence: &Occurrence, node: &NodeName, news: &NodeNews) {
         match news {
             NodeNews::Joined => self.read_join(occurrence, node),
+            NodeNews::Renamed { .. } => self.read_return(occurrence, node),
             NodeNews::Lost => self.read_loss(occurrence, node),
             NodeNews::Apart => self.read_split(occurrence, node),
             NodeNews::QuorumLost => self.read_quorum_loss(occurrence, node),
@@ -66,14 +69,14 @@ impl Narrator<'_> {
             }
             NodeNews::Started => self.read_start(occurrence, node, AbsencePhase::Alone),
             NodeNews::Booted => self.read_start(occurrence, node, AbsencePhase::Gone),
-            NodeNews::DaemonFailed { .. } => {
+            NodeNews::DaemonFailed { .. } if !news.is_own_fencing() => {
                 if let Some(id) = self.return_in_progress(node, occurrence.at) {
                     self.add_to_story(id, occurrence);
                 } else {
                     self.read_threat(occurrence, node, DaemonFailed);
                 }
             }
-            NodeNews::ResetsItself { .. } => {
+            NodeNews::DaemonFailed { .. } | NodeNews::ResetsItself { .. } => {
                 self.read_threat(occurrence, node, IncidentKind::Fenced);
             }
             NodeNews::WillBeFenced { .. }
@@ -96,11 +99,21 @@ impl Narrator<'_> {
 
     pub(super) fn note_call(&mut self, occurrence: &Occurrence, call: &AgentCall) {
         self.note_record(&call.node, occurrence);
+        if matches!(call.task, CallTask::Start | CallTask::Promote | CallTask::Probe) && !call.is_failure() {
+            self.past_of(&call.node).worked = occurrence.at;
+        }
         // A probe shows that a node is back, also if its join is not in the records.
         if let Some(absence) = self.away.get_mut(&call.node)
             && call.task == CallTask::Probe
         {
+            // After the end of a daemon, Pacemaker can return although the node has never left Corosync.
+            let has_respawned = matches!(absence.phase, AbsencePhase::Gone | AbsencePhase::ToBeFenced)
+                && self.incidents[absence.incident].cause.kind == DaemonFailed;
             absence.phase = if absence.phase == AbsencePhase::CutOff { absence.phase } else { AbsencePhase::Alone };
+            if has_respawned {
+                let what = OccurrenceKind::Node(call.node.clone(), NodeNews::Joined);
+                self.read_return(&Occurrence { what, ..occurrence.clone() }, &call.node);
+            }
         }
     }
 
@@ -125,8 +138,14 @@ impl Narrator<'_> {
     }
 
     pub(super) fn threat_to(&self, node: &NodeName, at: Stamp, span: Duration) -> Option<IncidentId> {
+        let threat = self.nodes.get(node).and_then(|past| {
+            // A node that works again after the end of a daemon has got over it.
+            let threat = past.threat?;
+            let is_over = past.worked > threat.at && self.incidents[threat.id].cause.kind == DaemonFailed;
+            within(Some(threat), at, if is_over { span.min(REACTION) } else { span })
+        });
         // The connection to a Remote node is a resource with the name of the node.
-        within(self.nodes.get(node).and_then(|past| past.threat), at, span).or(self.failure_of(node.as_str(), at, span))
+        threat.or(self.failure_of(node.as_str(), at, span))
     }
 
     /// The incident in which a node is away, or had a part within `span` before `at`.
@@ -185,6 +204,9 @@ impl Narrator<'_> {
         let with_others = self
             .ongoing(NodeShutdown, at, ONE_STOP)
             .filter(|id| self.away.values().any(|other| other.incident == *id && at.since(other.since) <= REACTION));
+        if let Some(id) = with_others {
+            self.add_to_shutdown(id, node);
+        }
         let incident = with_others.or(after_services).unwrap_or_else(|| {
             let mode = if self.timeline.is_in_maintenance(at) { ", in maintenance mode" } else { "" };
             let text = Text::from(format!("{}{mode}", occurrence.sentence().text));
@@ -195,6 +217,20 @@ impl Narrator<'_> {
             id
         });
         self.set_away(node, Absence { incident, since: at, phase: AbsencePhase::ShuttingDown }, occurrence);
+    }
+
+    /// Names a further node in the cause of a shutdown.
+    fn add_to_shutdown(&mut self, id: IncidentId, node: &NodeName) {
+        let others = self.away.iter().filter(|(other, absence)| absence.incident == id && *other != node);
+        let others: Vec<_> = others.map(|(other, _)| other.as_str()).collect();
+        let nodes = match others.len() {
+            1..=2 => format!("{} and {node}", others.join(", ")),
+            count => format!("{} nodes", count + 1),
+        };
+        let cause = &mut self.incidents[id].cause;
+        if let Some((_, rest)) = cause.text.split_once(" was asked to stop") {
+            cause.text = Text::from(format!("Pacemaker on {nodes} was asked to stop{rest}"));
+        }
     }
 
     /// Reads a fault of a node that is still a member.
@@ -259,12 +295,13 @@ impl Narrator<'_> {
         let reporter = &occurrence.source.node;
         let known = self.absence_of(reporter).map(|own| own.incident).or(self.ongoing(ClusterSplit, at, REACTION));
         let incident = known.unwrap_or_else(|| {
-            self.begin_loss(
-                occurrence,
-                ClusterSplit,
-                node,
-                format!("{reporter} and {node} lost contact; both were running"),
-            )
+            if self.timeline.was_cut_off(node, occurrence) {
+                let text = format!("{reporter} and {node} lost contact; both were running");
+                return self.begin_loss(occurrence, ClusterSplit, node, text);
+            }
+            let id = self.begin_loss(occurrence, ClusterSplit, reporter, format!("{reporter} was cut off, and fenced"));
+            self.doubt(id, format!("it lost {node}, and then went down itself; no log of {node} covers that time"));
+            id
         });
         if self.absence_of(reporter).is_none() {
             self.away.insert(reporter.clone(), Absence { incident, since: at, phase: AbsencePhase::CutOff });
@@ -374,6 +411,14 @@ impl Narrator<'_> {
     }
 
     fn read_join(&mut self, occurrence: &Occurrence, node: &NodeName) {
+        if let Some(absence) = self.absence_of(node).filter(|_| self.timeline.awaits_fencing(node, occurrence.at)) {
+            let incident = &mut self.incidents[absence.incident];
+            incident.add_sentence(occurrence.saying(format!("{node} was back, but its fencing went on")), false);
+            if incident.cause.kind == NodeLost && incident.cause.subject.as_deref() == Some(node.as_str()) {
+                incident.cause.text = Text::from(format!("{node} was lost, and was back before it was fenced"));
+            }
+            return;
+        }
         self.read_return(occurrence, node);
         // The reporter is not alone any more, also if the log of the other node is missing.
         let reporter = &occurrence.source.node;

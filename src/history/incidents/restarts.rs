@@ -15,6 +15,9 @@ impl Narrator<'_> {
     /// `phase`: `Alone` when Pacemaker starts, `Gone` when only the kernel does.
     pub(super) fn read_start(&mut self, occurrence: &Occurrence, node: &NodeName, phase: AbsencePhase) {
         let absence = self.absence_of(node).or_else(|| self.read_unnoticed_end(occurrence, node));
+        if let Some(split) = absence.filter(|absence| absence.phase == AbsencePhase::CutOff) {
+            self.end_services(node, self.last_alive(node).unwrap_or(split.since).max(split.since), occurrence.at);
+        }
         if phase == AbsencePhase::Alone {
             self.note_record(node, occurrence);
         }

@@ -32,6 +32,8 @@ pub(super) struct InputReader {
     previous: Option<ReadInput>,
     /// The last state of each node: joined, shutting down or lost.
     membership: BTreeMap<NodeName, NodeNews>,
+    /// The name under which each node id was last a member.
+    names: BTreeMap<String, NodeName>,
     seen_calls: BTreeSet<operations::CallIdentity>,
 }
 
@@ -169,9 +171,17 @@ impl InputReader {
         } else if old.and_then(ReadInput::has_quorum) == Some(true) && new.has_quorum() == Some(false) {
             found.push(OccurrenceKind::Node(new.source.node.clone(), NodeNews::QuorumLost));
         }
+        found.extend(new.nodes().filter_map(|node| self.read_name(node)));
         let first = found.into_iter().map(|what| Occurrence { at, earliest: None, what, source: new.source.clone() });
         let news = new.nodes().filter_map(|node| self.read_node(node, new));
         first.chain(news.map(|what| Occurrence::in_second(at, what, new.source.clone()))).collect()
+    }
+
+    fn read_name(&mut self, node: CibElement<'_>) -> Option<OccurrenceKind> {
+        status::membership(node).filter(|news| *news != NodeNews::Lost)?;
+        let name = NodeName::new(node.attribute("uname")?);
+        let former = self.names.insert(node.attribute("id")?.to_owned(), name.clone())?;
+        (former != name).then_some(OccurrenceKind::Node(former, NodeNews::Renamed { to: name }))
     }
 
     fn read_node(&mut self, node: CibElement<'_>, input: &ReadInput) -> Option<OccurrenceKind> {

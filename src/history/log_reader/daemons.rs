@@ -2,9 +2,9 @@
 
 use core::time::Duration;
 
-use hatui_parsers::history::meaning::{DaemonEnd, Meaning, WarningKind};
+use hatui_parsers::history::meaning::{DaemonEnd, LogWarning, Meaning, TroubleTopic, WarningKind};
 
-use super::super::occurrence::NodeNews;
+use super::super::occurrence::{NodeNews, is_daemon};
 use super::super::warnings::public_message;
 use super::LogReader;
 use crate::model::Text;
@@ -24,7 +24,7 @@ pub(super) struct DaemonTimes {
     failed: Option<Stamp>,
     gave_up: Option<Stamp>,
     stopped: Option<Stamp>,
-    reboot_asked: Option<Stamp>,
+    pub(super) reboot_asked: Option<Stamp>,
     reset: Option<Stamp>,
 }
 
@@ -54,6 +54,20 @@ impl LogReader<'_> {
         }
     }
 
+    /// If the kernel kills a daemon of the cluster, its line can be the only one about that.
+    pub(super) fn read_victim(&mut self, warning: LogWarning<'_>) {
+        if warning.kind != WarningKind::Trouble(TroubleTopic::Memory) {
+            return;
+        }
+        let victim = warning.text.split_once("Killed process ").and_then(|(_, rest)| rest.split(['(', ')']).nth(1));
+        let daemon = victim.filter(|name| is_daemon(name) || matches!(*name, "corosync" | "pacemakerd" | "sbd"));
+        if let Some(daemon) = daemon
+            && !self.around(CASCADE).any(|line| ends_by(line, DaemonEnd::Signal("9")))
+        {
+            self.read_end(daemon, DaemonEnd::Signal("9"));
+        }
+    }
+
     /// Whether a shutdown at this line is the result of a failure.
     pub(super) fn has_just_given_up(&self) -> bool {
         self.is_within(FORCED_SHUTDOWN, self.daemons.gave_up) || self.is_within(FORCED_SHUTDOWN, self.daemons.reset)
@@ -66,7 +80,8 @@ impl LogReader<'_> {
         let reason = self.reason_of(daemon, end);
         if self.is_within(CASCADE, self.daemons.failed) || self.is_within(CASCADE, self.daemons.stopped) {
             // A second reason is news, but a second exit is not.
-            let is_news = matches!(end, DaemonEnd::GaveUp(_)) && !self.before(CASCADE).any(|line| ends_by(line, end));
+            let is_news = matches!(end, DaemonEnd::GaveUp(_) | DaemonEnd::Fatal)
+                && !self.before(CASCADE).any(|line| ends_by(line, end));
             return self.add_remark(daemon, if is_news { WarningKind::Unknown } else { WarningKind::Echo }, &reason);
         }
         self.daemons.failed = Some(self.at);
@@ -82,7 +97,7 @@ impl LogReader<'_> {
             DaemonEnd::Signal(signal @ ("4" | "6" | "7" | "8" | "11")) => format!("crashed with signal {signal}"),
             DaemonEnd::Signal(signal) => format!("killed by signal {signal}"),
             DaemonEnd::Status(status) => format!("exit status {status}{}", self.first_error_of(daemon)),
-            DaemonEnd::Fatal => format!("fatal failure{}", self.first_error_of(daemon)),
+            DaemonEnd::Fatal => format!("fatal failure that stops Pacemaker{}", self.first_error_of(daemon)),
             DaemonEnd::Unresponsive => "no answer, so pacemakerd killed it".to_owned(),
             DaemonEnd::GaveUp(reason) => reason.to_owned(),
             DaemonEnd::Disconnected => self
@@ -106,8 +121,8 @@ impl LogReader<'_> {
     fn was_out_of_memory(&self, daemon: &str) -> bool {
         // The kernel cuts the name of a process.
         let name = format!("({daemon:.15})");
-        self.around(CASCADE).any(|line| {
-            matches!(line, Meaning::Warning(warning) if warning.text.contains("of memory") && warning.text.contains(&name))
+        self.around(CASCADE).chain(self.lines[self.position].message).any(|line| {
+            matches!(line, Meaning::Warning(warning) if warning.text.contains("Kill") && warning.text.contains(&name))
         })
     }
 

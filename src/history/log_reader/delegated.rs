@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::history::meaning::{Meaning, PlanLine, PlannedVerb, WarningKind};
 
+use super::super::logs::RECENT_FAILURE;
 use super::super::occurrence::{AgentCall, CallResult, OccurrenceKind};
 use super::LogReader;
 use super::scheduling::primitive;
@@ -44,11 +45,32 @@ impl<'a> LogReader<'a> {
                     self.delegated.failed.insert(primitive(resource));
                     self.add_delegated(&call, CallResult::failed(result));
                 }
+                self.read_mentioned_failure(&DelegatedCall { task, resource, node, began: None }, result);
             }
-            Meaning::FailureRecorded { .. } => self.add_failure_echo("pacemaker-schedulerd", meaning),
-            Meaning::Planned(PlanLine { verb: PlannedVerb::Recover, resource, from: Some(node), .. })
-                if self.lacks_records(node) =>
-            {
+            Meaning::TimedOut { task, resource } => {
+                self.add_remark("pacemaker-execd", WarningKind::Echo, &format!("the {task} of {resource} timed out"));
+                let call = DelegatedCall { task, resource, node: self.own_node(), began: None };
+                self.read_mentioned_failure(&call, "Timed Out");
+            }
+            Meaning::Result { task: "start", resource, .. } | Meaning::LocalResult { task: "start", resource, .. } => {
+                self.delegated.failed.remove(&primitive(resource));
+            }
+            Meaning::FailureRecorded { task, resource, node, result, is_recent } => {
+                self.add_failure_echo("pacemaker-schedulerd", meaning);
+                if is_recent
+                    && self.lacks_records(node)
+                    && !self.has_just_started(resource)
+                    && !self.is_left_running(resource)
+                {
+                    self.read_mentioned_failure(&DelegatedCall { task, resource, node, began: None }, result);
+                }
+            }
+            Meaning::WillBeFenced { target, reason } => {
+                if let Some(resource) = reason.strip_suffix(" failed there") {
+                    self.read_recovery(resource, target);
+                }
+            }
+            Meaning::Planned(PlanLine { verb: PlannedVerb::Recover, resource, from: Some(node), .. }) => {
                 self.read_recovery(resource, node);
             }
             Meaning::TransitionEnded => {
@@ -65,8 +87,26 @@ impl<'a> LogReader<'a> {
         }
     }
 
+    /// Whether the log has the rest of this run of the scheduler, without a plan to stop the resource.
+    fn is_left_running(&self, instance: &str) -> bool {
+        let outcome = self.after(ONE_RUN).find(|line| match line {
+            Meaning::Planned(plan) => plan.resource == instance && plan.from.is_some(),
+            _ => matches!(line, Meaning::Saved { .. }),
+        });
+        matches!(outcome, Some(Meaning::Saved { .. }))
+    }
+
+    fn has_just_started(&self, instance: &str) -> bool {
+        self.before(RECENT_FAILURE).any(|line| match line {
+            Meaning::Initiated { task: "start", resource, .. } | Meaning::Result { task: "start", resource, .. } => {
+                primitive(resource) == primitive(instance)
+            }
+            _ => false,
+        })
+    }
+
     fn lacks_records(&self, node: &str) -> bool {
-        !self.others.has_inputs && node != self.own_node() && !self.others.nodes_with_results.contains(node)
+        !self.others.has_inputs && !self.others.nodes_with_results.contains(node)
     }
 
     fn read_initiation(&mut self, next: DelegatedCall<'a>) {
@@ -90,10 +130,19 @@ impl<'a> LogReader<'a> {
         let failure = self.before(ONE_RUN).find(|line| {
             matches!(line, Meaning::FailureRecorded { resource, node, .. } if *resource == recovered && *node == on)
         });
-        if let Some(Meaning::FailureRecorded { task, resource, node, result }) = failure
-            && self.delegated.failed.insert(primitive(resource))
-        {
-            self.add_delegated(&DelegatedCall { task, resource, node, began: None }, CallResult::failed(result));
+        if let Some(Meaning::FailureRecorded { task, resource, node, result, .. }) = failure {
+            self.read_mentioned_failure(&DelegatedCall { task, resource, node, began: None }, result);
+        }
+    }
+
+    /// Several lines mention each failure. The first one stands in for a result that no record has.
+    fn read_mentioned_failure(&mut self, call: &DelegatedCall<'_>, result: &str) {
+        let resource = primitive(call.resource);
+        let has_result = self.others.has_inputs
+            || !self.lacks_records(call.node) && self.others.failed_resources.contains(resource.as_str());
+        if !has_result && call.task != "probe" && self.delegated.failed.insert(resource) {
+            self.take_pending(call.resource, |pending| pending.task == call.task && pending.node == call.node);
+            self.add_delegated(call, CallResult::failed(result));
         }
     }
 
@@ -114,7 +163,7 @@ impl<'a> LogReader<'a> {
 
     fn add_failure_echo(&mut self, program: &str, failure: Meaning<'_>) {
         if let Meaning::ActionFailed { task, resource, node, result }
-        | Meaning::FailureRecorded { task, resource, node, result } = failure
+        | Meaning::FailureRecorded { task, resource, node, result, .. } = failure
         {
             let text = format!("the {task} of {} had failed on {node}: {result}", primitive(resource));
             self.add_remark(program, WarningKind::Echo, &text);

@@ -25,6 +25,10 @@ const ONE_SHUTDOWN: Duration = Duration::from_mins(1);
 pub(super) struct LoggedPeers<'a> {
     /// The last line about the shutdown of each node.
     leaving: BTreeMap<&'a str, Stamp>,
+    /// The nodes that have joined since Pacemaker started, and not left.
+    present: BTreeSet<String>,
+    /// Whether the log has a start of Pacemaker, after which the controller has not listed the name of this node.
+    can_have_alias: bool,
     /// The ids of the nodes that have left Corosync's membership.
     absent_ids: BTreeSet<&'a str>,
     /// When Pacemaker started, until it first has quorum.
@@ -39,14 +43,17 @@ impl<'a> LogReader<'a> {
         match meaning {
             Meaning::Start => {
                 self.peers.leaving.clear();
+                self.peers.present.clear();
+                self.peers.can_have_alias = true;
                 self.peers.awaits_quorum = Some(self.at);
             }
             Meaning::Shutdown => self.read_shutdown(own),
+            Meaning::ShutdownOf(node) if self.is_own_alias(node) => self.read_shutdown(own),
             Meaning::ShutdownOf(node) => self.read_shutdown(node),
             Meaning::Lost(node) if node != own => self.read_departure(node),
             Meaning::Member(node) if node != own => self.read_join(node),
-            // If only Pacemaker restarts, the node never leaves the controller's membership.
-            Meaning::PeerStarted(node) if node != own && self.peers.leaving.contains_key(node) => self.read_join(node),
+            Meaning::Member(_) => self.peers.can_have_alias = false,
+            Meaning::PeerStarted(node) if node != own && self.is_only_sign_of_join(node) => self.read_join(node),
             Meaning::QuorumLost if !self.is_first_quorum_state() => self.add_news(own, NodeNews::QuorumLost),
             Meaning::QuorumGained => {
                 self.peers.awaits_quorum = None;
@@ -64,6 +71,11 @@ impl<'a> LogReader<'a> {
                 self.add_remark("corosync", WarningKind::Echo, &format!("no leave message from node {ids}"));
             }
             Meaning::Membership { joined, left, .. } if by_corosync => self.read_ids(joined, left),
+            Meaning::Membership { joined, .. } if !joined.is_empty() => {
+                if let Some(node) = self.fencing_target_with_id(joined) {
+                    self.read_join(node);
+                }
+            }
             Meaning::CorosyncQuorum { is_quorate } if by_corosync => {
                 self.add_news(own, if is_quorate { NodeNews::QuorumGained } else { NodeNews::QuorumLost });
             }
@@ -85,12 +97,27 @@ impl<'a> LogReader<'a> {
         }
     }
 
+    /// A node that was renamed, as from the `node1` of Debian's package, was its own only member and stops with itself.
+    fn is_own_alias(&self, node: &str) -> bool {
+        self.peers.can_have_alias
+            && self.peers.present.iter().eq([node])
+            && self.around(ONE_CHANGE).any(|line| line == Meaning::Shutdown)
+    }
+
+    /// The controller logs no join if only Pacemaker restarts, and no name if corosync.conf has none.
+    fn is_only_sign_of_join(&self, node: &str) -> bool {
+        self.peers.leaving.contains_key(node)
+            || !self.peers.present.contains(node) && self.after(START_UP).all(|line| line != Meaning::Member(node))
+    }
+
     fn read_join(&mut self, node: &str) {
+        self.peers.present.insert(node.to_owned());
         self.peers.leaving.remove(node);
         self.add_news(node, NodeNews::Joined);
     }
 
     fn read_departure(&mut self, node: &str) {
+        self.peers.present.remove(node);
         self.peers.leaving.remove(node);
         if self.has_leave_message() {
             self.add_news(node, NodeNews::LeftCleanly);
@@ -116,6 +143,20 @@ impl<'a> LogReader<'a> {
             _ => None,
         });
         last_change.unwrap_or(false)
+    }
+
+    /// In an excerpt without the controller's membership, only the decision to fence names the node that has left.
+    fn fencing_target_with_id(&self, id: &str) -> Option<&'a str> {
+        let mut node = None;
+        for line in self.before(CONSENSUS) {
+            match line {
+                Meaning::WillBeFenced { target, .. } => node = Some(target),
+                Meaning::Membership { left, .. } => return node.filter(|_| left == id),
+                Meaning::Lost(_) | Meaning::Booted => break,
+                _ => {}
+            }
+        }
+        None
     }
 
     fn read_ids(&mut self, joined: &'a str, left: &'a str) {

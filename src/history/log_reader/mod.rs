@@ -5,6 +5,7 @@
 
 mod daemons;
 mod delegated;
+mod fencing;
 mod membership;
 mod operations;
 mod scheduling;
@@ -40,23 +41,40 @@ pub(super) struct OtherRecords {
     has_inputs: bool,
     has_named_members: bool,
     nodes_with_results: BTreeSet<String>,
+    /// The resources with a result that is a failure.
+    failed_resources: BTreeSet<String>,
 }
 
 impl OtherRecords {
     pub(super) fn of(dated: &DatedLogs<'_>, has_inputs: bool) -> Self {
         let mut others = Self { has_inputs, ..Self::default() };
-        for line in dated.logs.iter().flat_map(|log| &log.lines).filter_map(|line| line.message) {
-            match line {
-                Meaning::Lost(_) | Meaning::Member(_) | Meaning::WillBeFenced { .. } | Meaning::Fenced { .. } => {
-                    others.has_named_members = true;
-                }
-                Meaning::Result { node, .. } => {
-                    others.nodes_with_results.insert(node.to_owned());
-                }
-                _ => {}
+        for log in &dated.logs {
+            for line in log.lines.iter().filter_map(|line| line.message) {
+                others.read_line(line, log.source.node.as_str());
             }
         }
         others
+    }
+
+    fn read_line(&mut self, line: Meaning<'_>, own: &str) {
+        match line {
+            Meaning::Lost(_)
+            | Meaning::Member(_)
+            | Meaning::WillBeFenced { .. }
+            | Meaning::Fenced { .. }
+            | Meaning::FencingPlanned { .. }
+            | Meaning::FencingReported { .. } => self.has_named_members = true,
+            Meaning::LocalResult { task, resource, result } => {
+                self.read_line(Meaning::Result { task, resource, node: own, result }, own);
+            }
+            Meaning::Result { task, resource, node, result } => {
+                self.nodes_with_results.insert(node.to_owned());
+                if task != "probe" && operations::is_failure(result) {
+                    self.failed_resources.insert(scheduling::primitive(resource).to_string());
+                }
+            }
+            _ => {}
+        }
     }
 }
 
@@ -110,10 +128,21 @@ impl<'a> LogReader<'a> {
                 kind: WarningKind::Trouble(TroubleTopic::Network),
                 ..
             }) if self.is_within(LINKS_COME_UP, self.daemons.booted) => {}
-            Meaning::Warning(warning) => self.add_warning(warning),
+            // systemd leaves the watchdog running in each orderly reboot.
+            Meaning::Warning(LogWarning {
+                program: "kernel",
+                kind: WarningKind::Trouble(TroubleTopic::Watchdog),
+                text,
+                ..
+            }) if text.contains("not stop") && self.daemons.reboot_asked.is_some() => {}
+            Meaning::Warning(warning) => {
+                self.add_warning(warning);
+                self.read_victim(warning);
+            }
             _ => {
                 self.read_operation(meaning);
                 self.read_delegated(meaning);
+                self.read_fencing(meaning);
                 self.read_membership(meaning);
                 self.read_daemon(meaning);
                 self.read_scheduling(meaning);

@@ -1,11 +1,10 @@
-//! The operations of resource agents and of the fencer.
+//! The operations of resource agents.
 
 use hatui_parsers::history::meaning::{Meaning, WarningKind};
 
-use super::super::occurrence::{AgentCall, CallResult, NodeNews, OccurrenceKind, program_of};
+use super::super::occurrence::{AgentCall, CallResult, OccurrenceKind};
+use super::super::timeline::SAME_TIME;
 use super::LogReader;
-use crate::model::Text;
-use crate::observe::cleaned_text;
 
 impl<'a> LogReader<'a> {
     pub(super) fn read_operation(&mut self, meaning: Meaning<'a>) {
@@ -17,37 +16,29 @@ impl<'a> LogReader<'a> {
             Meaning::LocalResult { task, resource, result } => {
                 self.read_result(task, resource, self.own_node(), result);
             }
-            Meaning::WillBeFenced { target, reason } => {
-                self.add_news(
-                    target,
-                    NodeNews::WillBeFenced { reason: cleaned_text(reason.trim_start_matches("because ")) },
-                );
-            }
-            Meaning::FenceAsked { target, client } => {
-                self.add_news(target, NodeNews::FenceAsked { program: program_of(client) });
-            }
-            Meaning::FenceAgent { target, device, failure } => {
-                self.add_news(target, NodeNews::FenceAgent { device: Text::new(device), is_done: failure.is_none() });
-                if let Some(failure) = failure {
-                    self.add_remark("pacemaker-fenced", WarningKind::Unknown, &format!("{device} {failure}"));
-                }
-            }
-            Meaning::Fenced { target, delegate, client, failure } => {
-                self.add(OccurrenceKind::fenced(target, delegate, client, failure.is_none()));
-                if let Some(failure) = failure {
-                    let text = format!("the fencing of {target} failed: {failure}");
-                    self.add_remark("pacemaker-fenced", WarningKind::Unknown, &text);
-                }
-            }
             _ => {}
         }
+    }
+
+    fn exit_reason_of(&self, failed: &str) -> Option<&'a str> {
+        self.before(SAME_TIME).find_map(|line| match line {
+            Meaning::ExitReason { resource, reason } if resource == failed => Some(reason),
+            _ => None,
+        })
     }
 
     fn read_result(&mut self, task: &'a str, resource: &'a str, node: &'a str, text: &str) {
         // A monitor finds what has failed at some time before.
         let earliest = self.requests.remove(&[task, resource, node]).filter(|_| task != "monitor");
+        let earliest = earliest.or((task == "asyncmon").then_some(self.at));
         let status = text.to_lowercase();
-        let Some(result) = call_result(&status, text) else { return };
+        let Some(mut result) = call_result(&status, text) else { return };
+        if matches!(result, CallResult::Failed(_))
+            && !text.contains('(')
+            && let Some(reason) = self.exit_reason_of(resource)
+        {
+            result = CallResult::failed(&format!("{text} ({reason})"));
+        }
         // A probe fails in this way on each node that is not meant to run the resource.
         let is_expected = task == "probe" && status.starts_with("not installed");
         let has_failed = matches!(result, CallResult::Failed(_)) && !is_expected;
@@ -61,6 +52,10 @@ impl<'a> LogReader<'a> {
             self.add_since(earliest, OccurrenceKind::Operation(call));
         }
     }
+}
+
+pub(super) fn is_failure(result: &str) -> bool {
+    matches!(call_result(&result.to_lowercase(), ""), Some(CallResult::NotRunning | CallResult::Failed(_)))
 }
 
 /// `status` is `text` in lower case. `None`: the operation was cancelled, or has not ended.

@@ -76,6 +76,8 @@ fn planned_action(line: PlanLine<'_>) -> PlannedAction {
         to: line.to.map(NodeName::new),
         reason: line.reason.map(Text::new),
         is_blocked: line.is_blocked,
+        is_promoted: line.is_promoted,
+        is_instance: line.resource.contains(':'),
     }
 }
 

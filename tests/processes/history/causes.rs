@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use serde_json::Value;
 
 use super::handmade::{HandmadeRecords, START};
-use super::{Home, fixture, history};
+use super::{Home, fixture, hatui, history};
 
 /// Each cause as `CERTAINTY KIND SUBJECT`.
 fn causes(history: &Value) -> Vec<String> {
@@ -43,7 +43,7 @@ fn each_incident_of_a_real_night_has_its_cause_and_its_own_downtime() {
 struct InputParts<'a> {
     constraints: &'a str,
     attribute: &'a str,
-    tickets: &'a str,
+    status: &'a str,
 }
 
 fn operation(task: &str, second: i64) -> String {
@@ -56,7 +56,7 @@ fn operation(task: &str, second: i64) -> String {
 
 /// db runs on a, and stops in second 200. An operator makes a harmless change in second 197.
 fn write_input(records: &HandmadeRecords, number: usize, second: i64, parts: InputParts<'_>) {
-    let InputParts { constraints, attribute, tickets } = parts;
+    let InputParts { constraints, attribute, status } = parts;
     let epoch = if second < 197 { 1 } else { 2 };
     let last = if second > 200 { operation("stop", 200) } else { operation("start", 1) };
     let cib = format!(
@@ -65,7 +65,7 @@ fn write_input(records: &HandmadeRecords, number: usize, second: i64, parts: Inp
          <nvpair id='t' name='failure-timeout' value='199s'/></meta_attributes></primitive></resources>\
          <constraints>{constraints}</constraints></configuration><status><node_state id='1' uname='a' in_ccm='true'>\
          <transient_attributes><instance_attributes><nvpair id='u' name='unused' value='{second}'/>{attribute}\
-         </instance_attributes></transient_attributes>{last}</node_state>{tickets}</status></cib>",
+         </instance_attributes></transient_attributes>{last}</node_state>{status}</status></cib>",
         START + second
     );
     let folder = records.0.0.join("records/a");
@@ -87,7 +87,7 @@ fn from_inputs(name: &str, before: InputParts<'_>, after: Option<InputParts<'_>>
 fn the_status_and_the_time_are_causes_and_a_change_just_before_is_not() {
     let plain = InputParts::default();
     let red = InputParts { attribute: "<nvpair id='h' name='#health-disk' value='red'/>", ..plain };
-    let granted = InputParts { tickets: "<tickets><ticket_state id='site' granted='true'/></tickets>", ..plain };
+    let granted = InputParts { status: "<tickets><ticket_state id='site' granted='true'/></tickets>", ..plain };
     let failure = format!(
         "<nvpair id='c' name='fail-count-db#start_0' value='1'/><nvpair id='l' name='last-failure-db#start_0' value='{START}'/>"
     );
@@ -181,4 +181,122 @@ fn inputs_that_were_overwritten_are_a_gap() {
     write_input(&records, 1, 160, InputParts::default());
     let gaps = records.history(1000)["gaps"].to_string();
     assert!(gaps.contains("missing scheduler inputs of a: 4") && gaps.contains("overwritten"), "{gaps}");
+}
+
+#[test]
+fn log_of_the_loser_of_a_race_tells_one_split_and_no_outage_of_the_winner() {
+    let lines = "10 a start db ok
+                 100 a crmd[1]: notice: Node b state is now lost
+                 101 a pengine[1]: warning: Cluster node b will be fenced: peer is no longer part of the cluster
+                 101 a pengine[1]: notice:  * Move web ( b -> a )
+                 200 a pacemakerd[1]: notice: Starting Pacemaker 2.1.5
+                 202 a crmd[1]: notice: Node b state is now member
+                 800 a pacemakerd[1]: notice: Starting Pacemaker 2.1.5
+                 830 a pengine[1]: warning: Cluster node b will be fenced: node is unclean
+                 850 a start db ok";
+    let history = HandmadeRecords::new("causes-loser", &["a"], lines).history(1000);
+    assert_eq!(causes(&history), ["inferred cluster-split a", "inferred all-nodes-lost -"], "{history:#}");
+    assert!(!history["incidents"][0]["downtimes"].to_string().contains("web"), "{history:#}");
+    assert!(history["incidents"][1]["story"].to_string().contains("db started on a"), "{history:#}");
+}
+
+#[test]
+fn plan_without_a_result_is_an_incident_without_a_figure() {
+    let plan = "a pengine[1]: notice:  * Move db ( a -> b )";
+    let lines =
+        format!("98 a attrd[1]: notice: Setting #attrd-protocol[b]: (unset) -> 2\n100 {plan}\n100 {RUN}\n900 {plan}");
+    let history = HandmadeRecords::new("causes-plan", &["a"], &lines).history(1000);
+    assert_eq!(causes(&history), ["inferred node-joined b"]);
+    assert_eq!(history["incidents"][0]["story"][1]["text"], "the scheduler decided to move db from a to b");
+    assert!(history["incidents"][0]["downtimes"][0].is_null(), "{history:#}");
+}
+
+#[test]
+fn node_that_returns_under_another_name_is_back() {
+    let lines = "10 a pacemakerd[1]: notice: Starting Pacemaker 2.1.5
+                 11 a crmd[1]: notice: Node node1 state is now member
+                 100 a pacemakerd[1]: notice: Shutting down Pacemaker
+                 100 a pengine[1]: notice: Scheduling shutdown of node node1
+                 110 a pacemakerd[1]: notice: Starting Pacemaker 2.1.5
+                 111 a crmd[1]: notice: Quorum acquired
+                 111 a crmd[1]: notice: Node a state is now member";
+    let own = HandmadeRecords::new("causes-alias", &["a"], lines);
+    let peer = HandmadeRecords::new("causes-renamed", &[], "");
+    for (number, state) in ["'b' in_ccm='true'", "'b' in_ccm='false'", "'c' in_ccm='true'"].iter().enumerate() {
+        let state = format!("<node_state id='2' uname={state}/>");
+        let second = i64::try_from(number).unwrap() * 30 + 10;
+        write_input(&peer, number, second, InputParts { status: &state, ..InputParts::default() });
+    }
+    for records in [own, peer] {
+        let history = records.history(1000);
+        assert_eq!(history["incidents"][0]["redundancy"]["state"], "nodes-back", "{history:#}");
+    }
+}
+
+#[test]
+fn demo_of_a_split_brain_has_it_in_its_history() {
+    let history = hatui(&Home::new("causes-demo"), "history|--json|--demo|split-brain").json();
+    assert_eq!(causes(&history), ["certain split-brain store"]);
+}
+
+#[test]
+fn node_that_is_back_before_its_fencing_has_one_incident() {
+    for [loss, join] in [
+        ["crmd[1]: notice: Node b state is now lost", "crmd[1]: notice: Node b state is now member"],
+        ["corosync[1]: A new membership (1.5) left: 2", "corosync[1]: A new membership (1.9) joined: 2"],
+    ] {
+        let lines = format!(
+            "100 a {loss}
+             101 a pengine[1]: warning: Cluster node b will be fenced: peer is no longer part of the cluster
+             103 a {join}
+             120 a stonith-ng[1]: notice: Operation reboot of b by a for crmd.1@a: OK"
+        );
+        let history = HandmadeRecords::new("causes-back-early", &["a"], &lines).history(1000);
+        assert_eq!(causes(&history), ["inferred node-lost b"]);
+        assert!(history.to_string().contains("back before it was fenced"), "{history:#}");
+    }
+}
+
+#[test]
+fn daemon_that_has_recovered_is_not_the_cause_of_a_later_loss() {
+    let lines = "100 a pacemakerd[1]: warning: pacemaker-execd[2] terminated with signal 9
+                 104 a start db ok
+                 160 b crmd[1]: notice: Node a state is now lost
+                 165 b start db ok
+                 600 b asyncmon db error";
+    let history = HandmadeRecords::new("causes-recovered", &["a", "b"], lines).history(1000);
+    assert_eq!(causes(&history), ["certain daemon-failed a", "certain node-lost a", "certain operation-failed db"]);
+}
+
+#[test]
+fn failed_connection_is_the_loss_of_a_remote_node_and_a_cleanup_is_none() {
+    let lines = "100 a monitor r1 error
+                 101 a crmd[1]: notice: Node r1 state is now lost
+                 110 a crmd[1]: notice: Node r1 state is now member
+                 200 a pengine[1]: warning: Remote node r1 will be fenced: db is active there (fencing will be revoked if it is back)
+                 800 a pacemakerd[1]: notice: Shutting down Pacemaker
+                 802 b pacemakerd[1]: notice: Shutting down Pacemaker";
+    let history = HandmadeRecords::new("causes-connection", &["a", "b"], lines).history(1000);
+    assert_eq!(causes(&history), ["certain node-lost r1", "certain node-shutdown a"]);
+    assert_eq!(history["incidents"][0]["redundancy"]["state"], "nodes-back");
+    assert_eq!(history["incidents"][1]["cause"]["text"], "Pacemaker on a and b was asked to stop");
+}
+
+#[test]
+fn second_copies_belong_to_the_split_or_the_daemon_that_led_to_them() {
+    let lines = "10 a start db ok
+                 100 a crmd[1]: notice: Node b state is now lost
+                 100 b crmd[1]: notice: Node a state is now lost
+                 103 b start db ok
+                 200 a crmd[1]: notice: Node b state is now member
+                 202 a pengine[1]: error: Resource fence-a is active on 2 nodes
+                 202 a pengine[1]: error: Resource db is active on 2 nodes
+                 800 b pacemakerd[1]: warning: pacemaker-based[2] terminated with signal 9
+                 801 a pengine[1]: warning: Cluster node b will be fenced: peer process is no longer available
+                 803 b probe db ok
+                 804 a pengine[1]: error: Resource fence-b is active on 2 nodes";
+    let history = HandmadeRecords::new("causes-second-copies", &["a", "b"], lines).history(1000);
+    assert_eq!(causes(&history), ["certain cluster-split b", "certain daemon-failed b"], "{history:#}");
+    assert!(history["incidents"][0]["cause"].to_string().contains("db ran on several nodes"), "{history:#}");
+    assert_eq!(history["incidents"][1]["redundancy"]["state"], "nodes-back");
 }

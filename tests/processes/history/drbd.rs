@@ -80,3 +80,10 @@ fn a_warning_without_an_event_is_shown_and_routine_is_not() {
     let warnings = HandmadeRecords::new("history-drbd-warning", &["a"], lines).history(1000)["warnings"].to_string();
     assert!(warnings.contains("Authentication") && !warnings.contains("Restarting"), "{warnings}");
 }
+
+#[test]
+fn lost_connection_is_shown_with_its_reason() {
+    let lines = "10 a drbd r0 b: PingAck did not arrive in time.\n10 a drbd r0 b: conn( Connected -> NetworkFailure )";
+    let history = HandmadeRecords::new("history-drbd-reason", &["a"], lines).history(1000);
+    assert!(history["incidents"][0]["warnings"].to_string().contains("PingAck"), "{history:#}");
+}

@@ -125,3 +125,44 @@ fn each_line_of_a_flood_is_counted() {
     let history = history("flood", &"70 a corosync[1]: [TOTEM ] Retransmit List: a1 a2\n".repeat(300));
     assert_eq!(history["warnings"][0]["count"], 300);
 }
+
+#[test]
+fn line_that_only_repeats_a_fault_stands_in_for_it() {
+    for (line, kind) in [
+        ("lrmd[1]: warning: db_monitor_10000 process (PID 7) timed out", "operation-failed"),
+        ("crmd[1]: warning: Action 7 (db_start_0) on b failed (target: 0 vs. rc: 1): Error", "operation-failed"),
+        ("pengine[1]: warning: Scheduling Node b for STONITH", "fenced"),
+        ("sbd[1]: warning: inquisitor_child: /dev/sdb requested a reset", "fenced"),
+        ("kernel[0]: Out of memory: Killed process 7 (corosync) total-vm:9kB", "daemon-failed"),
+        ("crmd[1]: notice: Peer b was terminated (off) by a on behalf of stonith_admin.7: OK", "fenced-on-request"),
+    ] {
+        assert_eq!(kinds(&history("repeats", &format!("100 a {line}\n101 a {line}"))), [kind], "{line}");
+    }
+}
+
+#[test]
+fn failure_that_the_scheduler_lists_is_an_incident_if_its_date_is_recent() {
+    let history = history(
+        "dated",
+        "100 a pengine[1]: warning: Unexpected result (error) was recorded for monitor of old on b at May  1 02:01:35 2025
+         100 a pengine[1]: warning: Unexpected result (error) was recorded for monitor of db on b at May  1 03:01:35 2025",
+    );
+    assert_eq!(texts(&history["incidents"], "/cause/subject"), ["db"]);
+}
+
+#[test]
+fn failed_stop_is_told_with_its_exit_reason_and_its_trigger() {
+    let history = history(
+        "reasons",
+        "99 a attrd[1]: notice: Setting pingd[a]: 100 -> 0
+         99 a crmd[1]: notice: Transition aborted by x doing modify pingd=0: Transient attribute change
+         100 a pengine[1]: notice:  * Move db ( a -> b )
+         100 a pengine[1]: notice: Calculated transition 5, saving inputs in /x/pe-input-5.bz2
+         103 a lrmd[1]: notice: db_stop_0:7:stderr [ ocf-exit-reason:still busy ]
+         103 a stop db error",
+    );
+    assert_eq!(
+        texts(&history["incidents"], "/cause/text"),
+        ["the stop of db failed on a: error (still busy); the stop ran because attribute pingd on a changed to 0"]
+    );
+}

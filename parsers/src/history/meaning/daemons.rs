@@ -11,6 +11,8 @@ pub(super) const MEMBERSHIP: &[Wording] = &[
     means("status: % is now % (was ", |[node, state, ..]| member_state(node, state)),
     means("Quorum lost", |_| Some(Meaning::QuorumLost)),
     means("Quorum acquired", |_| Some(Meaning::QuorumGained)),
+    means("Membership %: quorum lost", |_| Some(Meaning::QuorumLost)),
+    means("Membership %: quorum acquired", |_| Some(Meaning::QuorumGained)),
     means("Creating shutdown request for %", |[node, ..]| Some(Meaning::ShutdownOf(node))),
     means("% requested shutdown of its remote connection", |[node, ..]| Some(Meaning::ShutdownOf(node))),
     gives_up("We were allegedly just fenced by "),
@@ -45,6 +47,15 @@ pub(super) const SUPERVISOR: &[Wording] = &[
     }),
     means("Shutting cluster down because %[", |[daemon, ..]| Some(ended(daemon, DaemonEnd::Fatal))),
     resets("%[%] instructed the machine to reset"),
+    // Earlier versions of 1.1.
+    means("The % process (%) terminated with signal %", |[daemon, _, signal, ..]| {
+        Some(ended(daemon, DaemonEnd::Signal(signal)))
+    }),
+    means("The % process (%) exited: ~(%)", |[daemon, _, _, status, _]| {
+        (status != "0").then_some(ended(daemon, DaemonEnd::Status(status)))
+    }),
+    means("The % process (%) can no longer be respawned", |[daemon, ..]| Some(ended(daemon, DaemonEnd::Fatal))),
+    resets("The % process (%) instructed the machine to reset"),
     echo("Respawning "),
 ];
 

@@ -22,12 +22,22 @@ pub(super) const FENCER: &[Wording] = &[
     notable("Peer's ~ timed out"),
 ];
 
+pub(super) const CONTROLLER: &[Wording] = &[
+    means("Requesting fencing (%) % node %", |[action, _, target, ..]| fencing_planned(action, target, None)),
+    means("Executing % fencing operation (%) on %", |[action, _, target, ..]| fencing_planned(action, target, None)),
+    means("Peer % was~ terminated (%) by ~ on behalf of %:", fencing_reported),
+    means("Peer % was~ terminated (%) by % for ~", |[target, negation, action, delegate, rest]| {
+        let client = rest.split_once(" by client ").map_or("crmd", |(_, client)| client);
+        fencing_reported([target, negation, action, delegate, client])
+    }),
+];
+
 pub(super) const SBD: &[Wording] = &[
     resets("~Received command reset from "),
     resets("~Received command off from "),
     resets("~Received command crashdump from "),
     resets("~Rebooting system: "),
-    routine("% requested a "),
+    resets("~/dev/% requested a "),
     // The first node of two waits for the other at each start.
     routine("~Connected to corosync but requires both nodes present"),
     trouble(Watchdog, "~Latency: No liveness for "),
@@ -50,9 +60,28 @@ fn agent_ended([action, _, target, device, result]: Parts<'_>) -> Option<Meaning
 /// The delegate is `by NODE `, `on NODE ` or missing. For `stonith_admin --confirm` it is "a human".
 fn fencing_ended([action, target, delegate, client, result]: Parts<'_>) -> Option<Meaning<'_>> {
     let delegate = delegate.trim_end().split_once(' ').map(|(_, node)| node);
-    let delegate = delegate.filter(|node| *node == "a human" || !node.contains(['<', ' ']));
+    let delegate = delegate.filter(|node| is_delegate(node));
     // Early versions of 1.1 print `NODE[ID]`, and no program.
     let client = if client.ends_with(']') { "stonith-ng" } else { client.split(' ').next()? };
     let failure = (!result.starts_with("OK")).then_some(result);
     takes_node_down(action).then_some(Meaning::Fenced { target, delegate, client, failure })
+}
+
+pub(super) fn fencing_planned<'a>(action: &str, target: &'a str, reason: Option<&'a str>) -> Option<Meaning<'a>> {
+    takes_node_down(action).then_some(Meaning::FencingPlanned { target, reason })
+}
+
+fn fencing_reported([target, negation, action, delegate, client]: Parts<'_>) -> Option<Meaning<'_>> {
+    let delegate = Some(delegate).filter(|name| is_delegate(name));
+    takes_node_down(action).then_some(Meaning::FencingReported {
+        target,
+        delegate,
+        client,
+        is_done: negation.is_empty(),
+    })
+}
+
+/// Whether a name is more than a placeholder such as `<anyone>`.
+fn is_delegate(name: &str) -> bool {
+    name == "a human" || !name.contains(['<', ' '])
 }

@@ -1,5 +1,6 @@
 //! Pacemaker's messages about a transition: its trigger, the scheduler's findings and plan, and the results.
 
+use super::fencing::fencing_planned;
 use super::wording::{Parts, Wording, echo, means, notable, parts, routine, trouble};
 use super::{AbortTrigger, Meaning, PlanLine, PlannedVerb, TroubleTopic};
 
@@ -34,13 +35,20 @@ pub(super) const CONTROLLER: &[Wording] = &[
     means("Transition % action ~(% on %): expected ~", |[_, _, key, node, results]| {
         action_failed(key, node, results.split_once(" but got ")?.1.trim_matches('\''))
     }),
-    means("Initiating % operation % ~on %", |[_, key, _, node, _]| {
-        let OperationKey { task, resource } = OperationKey::of(key)?;
-        let is_step = matches!(task, "start" | "stop" | "promote" | "demote" | "monitor");
-        is_step.then_some(Meaning::Initiated { task, resource, node })
-    }),
+    means("Initiating % operation % ~on %", |[_, key, _, node, _]| initiated(key, node)),
+    means("Initiating action %: % % on %", |[_, _, key, node, _]| initiated(key, node)),
     means("Transition % (~, Pending=0, Fired=", |_| Some(Meaning::TransitionEnded)),
-    echo("Updating failcount for "),
+    means("Updating failcount for % on % after failed %: %", |[resource, node, task, result, _]| {
+        Some(Meaning::ActionFailed { task, resource, node, result })
+    }),
+];
+
+pub(super) const EXECUTOR: &[Wording] = &[
+    means("%:%:stderr [ ocf-exit-reason:~ ]", exit_reason),
+    means("%[%] error output [ ocf-exit-reason:~ ]", exit_reason),
+    means("% process (PID %) timed out", timed_out),
+    means("%[%] timed out after ", timed_out),
+    means("%:% - timed out after ", timed_out),
 ];
 
 pub(super) const SCHEDULER: &[Wording] = &[
@@ -48,8 +56,19 @@ pub(super) const SCHEDULER: &[Wording] = &[
     means("Calculated Transition %: %", saved),
     means("Transition ~PEngine Input stored in: %", saved),
     routine("Calculated transition "),
-    means("* ~", |[line, ..]| planned(line)),
-    means("Actions: ~", |[line, ..]| planned(line)),
+    means("* % ~", |[verb, rest, ..]| planned(verb, rest)),
+    means("Actions: % ~", |[verb, rest, ..]| planned(verb, rest)),
+    // Earlier versions of 1.1 print no star.
+    means("Start ~", |[rest, ..]| planned("Start", rest)),
+    means("Stop ~", |[rest, ..]| planned("Stop", rest)),
+    means("Move ~", |[rest, ..]| planned("Move", rest)),
+    means("Migrate ~", |[rest, ..]| planned("Migrate", rest)),
+    means("Recover ~", |[rest, ..]| planned("Recover", rest)),
+    means("Restart ~", |[rest, ..]| planned("Restart", rest)),
+    means("Promote ~", |[rest, ..]| planned("Promote", rest)),
+    means("Demote ~", |[rest, ..]| planned("Demote", rest)),
+    // A cleanup of a connection logs this. If the fencing is not revoked, further lines follow.
+    routine("~(fencing will be revoked if "),
     means("% node % will be fenced~", |[_, target, reason, ..]| Some(will_be_fenced(target, reason))),
     means("Node % will be fenced~", |[target, reason, ..]| Some(will_be_fenced(target, reason))),
     means("Scheduling shutdown of node %", |[node, ..]| Some(Meaning::ShutdownOf(node))),
@@ -70,7 +89,7 @@ pub(super) const SCHEDULER: &[Wording] = &[
     notable("Forcing recovery of "),
     notable("Node % is unclean but cannot be fenced"),
     means("Unexpected result (~) was recorded for % of % on %", |[result, task, resource, node, _]| {
-        Some(Meaning::FailureRecorded { task, resource, node, result })
+        Some(failure_recorded([task, resource, node, result, ""]))
     }),
     means("Processing failed % of % on %: ~", |parts| Some(failure_recorded(parts))),
     means("Processing failed op % for % on %: ~", |parts| Some(failure_recorded(parts))),
@@ -78,8 +97,8 @@ pub(super) const SCHEDULER: &[Wording] = &[
     echo("Node % is unclean"),
     echo("% is unclean"),
     echo("Marking node % unclean"),
-    echo("Scheduling Node % for STONITH"),
-    echo("Scheduling node % for fencing"),
+    means("Scheduling Node % for STONITH", |[target, ..]| Some(Meaning::FencingPlanned { target, reason: None })),
+    means("Scheduling node % for fencing", |[target, ..]| Some(Meaning::FencingPlanned { target, reason: None })),
     routine("~ is unrunnable ("),
     // These continue the message before them.
     routine("Either configure some or disable "),
@@ -89,7 +108,7 @@ pub(super) const SCHEDULER: &[Wording] = &[
 
 pub(super) const ATTRIBUTES: &[Wording] = &[
     means("Setting %[%]~: ~ -> ~", attribute_set),
-    means("Node % state is now member", |[node, ..]| Some(Meaning::PeerStarted(node))),
+    means("Node % state is now member", |[node, ..]| (node != "(null)").then_some(Meaning::PeerStarted(node))),
 ];
 
 /// In 1.1 and early versions of 2.0, a result is `7 (not running)`.
@@ -114,6 +133,20 @@ impl<'a> OperationKey<'a> {
     }
 }
 
+fn initiated<'a>(key: &'a str, node: &'a str) -> Option<Meaning<'a>> {
+    let OperationKey { task, resource } = OperationKey::of(key)?;
+    let is_step = matches!(task, "start" | "stop" | "promote" | "demote" | "monitor");
+    is_step.then_some(Meaning::Initiated { task, resource, node })
+}
+
+fn exit_reason([key, _, reason, ..]: Parts<'_>) -> Option<Meaning<'_>> {
+    OperationKey::of(key).map(|key| Meaning::ExitReason { resource: key.resource, reason })
+}
+
+fn timed_out([key, ..]: Parts<'_>) -> Option<Meaning<'_>> {
+    OperationKey::of(key).map(|OperationKey { task, resource }| Meaning::TimedOut { task, resource })
+}
+
 fn local_result<'a>(key: &'a str, result: &'a str) -> Option<Meaning<'a>> {
     OperationKey::of(key).map(|OperationKey { task, resource }| Meaning::LocalResult { task, resource, result })
 }
@@ -123,7 +156,7 @@ fn action_failed<'a>(key: &'a str, node: &'a str, result: &'a str) -> Option<Mea
 }
 
 fn failure_recorded([task, resource, node, result, _]: Parts<'_>) -> Meaning<'_> {
-    Meaning::FailureRecorded { task, resource, node, result }
+    Meaning::FailureRecorded { task, resource, node, result, is_recent: false }
 }
 
 fn aborted<'a>(reason: &'a str, change: Option<&'a str>) -> Meaning<'a> {
@@ -166,9 +199,15 @@ fn will_be_fenced<'a>(target: &'a str, reason: &'a str) -> Meaning<'a> {
     Meaning::WillBeFenced { target, reason: reason.trim_start_matches([':', ' ']) }
 }
 
-fn planned(line: &str) -> Option<Meaning<'_>> {
+fn planned<'a>(verb: &str, rest: &'a str) -> Option<Meaning<'a>> {
     const ROLES: [&str; 6] = ["Stopped", "Started", "Promoted", "Unpromoted", "Master", "Slave"];
-    let [verb, resource, places, remark, _] = parts("% ~(~)~", line)?;
+    if verb == "Fence" {
+        let [action, target, reason, ..] = parts("(%) % '~'", rest)?;
+        return fencing_planned(action, target, Some(reason));
+    }
+    let [resource, places, remark, ..] = parts("~(~)~", rest)?;
+    // rsyslog prints a tab as `#011`.
+    let resource = Some(resource.trim().trim_end_matches("#011")).filter(|name| !name.contains(' '))?;
     let verb = match verb {
         "Start" => PlannedVerb::Start,
         "Stop" => PlannedVerb::Stop,
@@ -181,17 +220,19 @@ fn planned(line: &str) -> Option<Meaning<'_>> {
         "Demote" => PlannedVerb::Demote,
         _ => return None,
     };
-    let mut nodes = places.split_whitespace().filter(|word| *word != "->" && !ROLES.contains(word));
+    let mut nodes =
+        places.trim_end_matches(" - blocked").split_whitespace().filter(|word| *word != "->" && !ROLES.contains(word));
     let first = nodes.next()?;
     let is_stopped = verb == PlannedVerb::Start || places.trim_start().starts_with("Stopped ");
     let remark = remark.trim();
     Some(Meaning::Planned(PlanLine {
         verb,
-        resource: resource.trim(),
+        resource,
         from: (!is_stopped).then_some(first),
         to: (verb != PlannedVerb::Stop).then_some(nodes.next().unwrap_or(first)),
         reason: remark.trim_end_matches(" (blocked)").strip_prefix("due to "),
-        is_blocked: remark == "blocked" || remark.ends_with("(blocked)"),
+        is_blocked: places.ends_with(" - blocked") || remark == "blocked" || remark.ends_with("(blocked)"),
+        is_promoted: matches!(places.split_whitespace().next(), Some("Promoted" | "Master")),
     }))
 }
 
@@ -200,6 +241,9 @@ fn attribute_set([name, node, _, from, to]: Parts<'_>) -> Option<Meaning<'_>> {
     let to = attribute_value(to.rsplit_once(" from ").map_or(to, |(value, _)| value));
     if name == "shutdown" {
         return to.filter(|time| *time != "0").map(|_| Meaning::ShutdownOf(node));
+    }
+    if name == "#attrd-protocol" {
+        return to.map(|_| Meaning::PeerStarted(node));
     }
     let is_bookkeeping = ["fail-count-", "last-failure-", "#feature-set", "#attrd-", "#node-unfenced", "#digests-"]
         .iter()
