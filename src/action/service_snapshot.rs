@@ -142,7 +142,10 @@ impl ServiceSnapshot {
             (Some(gap_start), _) if all_lost && evidence::is_lost_before(situation, &lost, gap_start) => {
                 evidence::loss_time(situation, &lost, gap_start)
             }
-            (Some(gap_start), _) => TimeRange::between(gap_start, at),
+            // A status in which the operations of a member have vanished is held back at first, which is a gap.
+            (Some(gap_start), _) => {
+                evidence::silence_time(situation, id, on, gap_start).unwrap_or(TimeRange::between(gap_start, at))
+            }
             _ if all_lost => evidence::loss_time(situation, &lost, at),
             (_, Some(window)) => TimeRange::between(at.before(window), at),
             _ => evidence::silence_time(situation, id, on, at).unwrap_or(TimeRange::at(at)),

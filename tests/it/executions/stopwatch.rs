@@ -234,6 +234,35 @@ fn a_service_that_vanishes_from_a_silent_node_counts_from_its_last_report() {
 }
 
 #[test]
+fn a_status_that_is_held_back_does_not_shorten_the_downtime_of_a_fenced_node() {
+    let mut world = World::named("two nodes with DRBD 9, healthy");
+    let mut stopwatch = Stopwatch::default();
+    let start = CompletedOperation {
+        resource: ResourceId::new("web-ip"),
+        node: NodeName::new("ha-node-1"),
+        task: Task::Start,
+        began_epoch: world.now.secs() - 600,
+        took: Duration::ZERO,
+    };
+    world.status(|status| status.operations.push(start.clone()));
+    advance(&mut stopwatch, &mut world, 1);
+    world.apply(SILENT);
+    advance(&mut stopwatch, &mut world, 18);
+    world.apply("by = ['ha-node-2']\ndc = 'ha-node-2'\nupdates = 31");
+    advance(&mut stopwatch, &mut world, 1);
+    let mut stopped = World::named("two nodes with DRBD 9, healthy");
+    stopped.apply("resources = { 'web/web-ip' = 'Stopped' }");
+    world.status(|status| {
+        status.operations.clear();
+        status.resources.clone_from(&stopped.situation().cluster.state().status.as_ref().expect("a status").resources);
+    });
+    assert!(world.situation().cluster.source().is_some_and(|view| view.collected_since().is_some()));
+    advance(&mut stopwatch, &mut world, 10);
+    let (_, downtime) = stopwatch.latest().and_then(|outage| outage.longest(world.now)).expect("a downtime");
+    assert_eq!(seconds(downtime), "27–29 s");
+}
+
+#[test]
 fn second_node_loss_starts_new_outage() {
     let (mut world, mut stopwatch) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
     advance(&mut stopwatch, &mut world, 1);
