@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::process::ExitCode;
 
 use super::context::state_folder;
-use super::output::prose_width;
+use super::output::{prose_width, terminal_width};
 use super::period::AskedPeriod;
 use super::{Context, from_files, print};
 use crate::app::{DurationRecord, ReportFormat};
@@ -27,7 +27,9 @@ pub(super) async fn history(context: &Context, args: &HistoryArgs) -> Result<Exi
         _ => ReportFormat::Text,
     };
     print(&match format {
-        ReportFormat::Text => context.render(report::history::lines(&history, &history.incidents, prose_width())),
+        ReportFormat::Text => {
+            context.render(report::history::lines(&history, &history.incidents, prose_width(), terminal_width()))
+        }
         _ => report::history::report(&history, &history.incidents, format, context.is_ascii()),
     })?;
     Ok(ExitCode::SUCCESS)

@@ -8,6 +8,7 @@ use super::occurrence::Occurrence;
 use super::story::IncidentKind;
 use super::uptime::ServiceKind;
 use crate::action::{Downtime, TimeRange};
+use crate::model::units::millis;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
@@ -65,13 +66,38 @@ pub(super) enum Interruption {
     Down,
     /// The service was down until it was deleted.
     DownUntilDeleted,
-    /// It was stopped in order to be deleted: that is no downtime.
+    /// It was stopped in order to be deleted, has turned out to have run on, or has no clients: that is no downtime.
     Retired,
-    /// It has stopped, and may have started on a node without records.
-    Unrecorded,
     /// It ran, but DRBD let its writes wait.
     Frozen,
     FrozenUntilDown,
+}
+
+/// The first record of a downtime.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum DowntimeOnset {
+    /// A stop, a demotion, or another operation that has failed.
+    Operation,
+    FailedMonitor,
+    /// The loss of its node, or a probe that misses it afterwards.
+    NodeLoss,
+    /// Only the next start shows that the service had stopped.
+    StartElsewhere,
+}
+
+/// Why the length of an interruption is unknown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum MissingRecord {
+    Beginning,
+    End,
+    /// Its node was lost, and may have run it on.
+    Fencing,
+    /// The service may have run on a node whose records of that time are missing.
+    Course,
+    /// The same, but only from this time on.
+    After(Stamp),
+    /// The same, but it has a recorded start at this time.
+    Before(Stamp),
 }
 
 #[derive(Debug, Clone)]
@@ -82,6 +108,10 @@ pub(crate) struct ServiceDowntime {
     /// When and where it ran again; `None`: not within the records.
     pub(crate) back: Option<(TimeRange, NodeName)>,
     pub(super) interruption: Interruption,
+    pub(super) onset: DowntimeOnset,
+    /// The last start before it, or 0 if the records have none.
+    pub(super) ran_since: Stamp,
+    pub(super) missing: Option<MissingRecord>,
     pub(super) likely: TimeSpan,
     /// The figure of hatui's own stopwatch.
     pub(super) measured: Option<Downtime>,
@@ -96,6 +126,9 @@ impl ServiceDowntime {
             began: began.range,
             back: None,
             interruption: Interruption::Down,
+            onset: DowntimeOnset::Operation,
+            ran_since: Stamp::from_secs(0),
+            missing: None,
             likely: TimeSpan { from: began.likeliest, to: NEVER },
             measured: None,
             kind,
@@ -105,6 +138,20 @@ impl ServiceDowntime {
     pub(super) fn end(&mut self, at: LikelyTime, node: &NodeName) {
         self.back = Some((at.range, node.clone()));
         self.likely.to = at.likeliest.max(self.likely.from);
+    }
+
+    pub(super) fn mark_unknown(&mut self, missing: MissingRecord) {
+        self.missing = Some(missing);
+        self.back = None;
+    }
+
+    /// The part of [`Self::span`] that the records show.
+    pub(super) fn recorded_span(&self) -> Option<TimeSpan> {
+        match self.missing {
+            None => Some(self.span()),
+            Some(MissingRecord::After(to)) => Some(TimeSpan { to, ..self.span() }),
+            Some(_) => None,
+        }
     }
 
     pub(crate) fn is_frozen(&self) -> bool {
@@ -126,6 +173,14 @@ impl ServiceDowntime {
         self.measured.or_else(|| self.back.as_ref().map(|(ended, _)| Downtime::of(self.began, *ended)))
     }
 
+    /// The upper bound of its length, which also some interruptions of unknown length have.
+    pub(crate) fn most(&self) -> Option<Duration> {
+        match self.missing {
+            Some(MissingRecord::Before(start)) => Some(start.since(self.began.earliest)),
+            _ => self.length().map(Downtime::most),
+        }
+    }
+
     pub(crate) fn likeliest(&self) -> Option<Duration> {
         self.length().map(|bounds| self.span().length().max(bounds.least()).min(bounds.most()))
     }
@@ -143,8 +198,13 @@ impl ServiceDowntime {
             (Some(measured), _) => format!("{service} {state} {measured}"),
             (_, Some(length)) if self.is_vague() => format!("{service} {state} {} or more", length_text(length)),
             (_, Some(length)) => format!("{service} {state} {}", length_text(length)),
-            _ if self.interruption == Interruption::Unrecorded => format!("{service} down for an unknown time"),
-            _ => format!("{service} {state} to the end of the records"),
+            _ if self.missing == Some(MissingRecord::Fencing) => format!("{service} possibly down"),
+            _ if self.missing.is_none() => format!("{service} {state} to the end of the records"),
+            _ => match (self.recorded_span(), self.most()) {
+                (Some(part), _) => format!("{service} {state} {} or more", length_text(part.length())),
+                (_, Some(most)) => format!("{service} {state} at most {}", length_text(rounded_up(most))),
+                _ => format!("{service} {state} for an unknown time"),
+            },
         }
     }
 
@@ -153,7 +213,9 @@ impl ServiceDowntime {
         match self.length() {
             Some(_) if self.is_measured() => format!("{} (measured)", self.short()),
             Some(bounds) if self.is_vague() => format!("{} (up to {})", self.short(), length_text(bounds.most())),
-            Some(bounds) if bounds.least() < bounds.most() => format!("{} ({})", self.short(), bounds.bounds_text()),
+            Some(bounds) if bounds.least() < bounds.most() => {
+                format!("{} ({})", self.short(), bounds_text(bounds))
+            }
             _ => self.short(),
         }
     }
@@ -161,13 +223,22 @@ impl ServiceDowntime {
     pub(crate) fn description(&self) -> String {
         let summary = self.summary();
         let from = &self.from_node;
+        if let Some(missing) = self.missing {
+            let reason = match missing {
+                MissingRecord::Beginning => "the records lack its stop",
+                MissingRecord::Fencing => "no record shows that this node was off",
+                MissingRecord::End if self.is_frozen() => "the records lack the end of the freeze",
+                MissingRecord::End => "the records lack its next start",
+                MissingRecord::Course | MissingRecord::After(_) | MissingRecord::Before(_) => {
+                    "it may have run again while records are missing"
+                }
+            };
+            return format!("{summary}, last on {from}: {reason}");
+        }
         match (self.interruption, &self.back) {
             (Interruption::Frozen, _) => format!("{summary}: it ran on {from}, but DRBD allowed no write"),
             (Interruption::FrozenUntilDown, _) => format!("{summary}: no write on {from} before it went down"),
             (Interruption::DownUntilDeleted, _) => format!("{summary}, until it was deleted"),
-            (Interruption::Unrecorded, _) => {
-                format!("{summary}: it may have moved from {from} to a node without records")
-            }
             (_, Some((_, node))) if self.kind == ServiceKind::Clone => format!("{summary}, first back on {node}"),
             (_, Some((_, node))) if node == from => format!("{summary}, back on {node}"),
             (_, Some((_, node))) => format!("{summary}, moved from {from} to {node}"),
@@ -176,13 +247,28 @@ impl ServiceDowntime {
     }
 }
 
-/// `4.2 s`, `124 s`, `35 min`, `2 h 10 min`: the units change where those of a [`Downtime`] do.
+/// `4.2 s`, `627 s`, `2 h 10 min`. Below an hour all figures and totals are seconds, so that they can be compared and added.
 pub(crate) fn length_text(length: Duration) -> String {
     match length.as_secs() {
         seconds @ 0..10 => format!("{seconds}.{} s", length.subsec_millis() / 100),
-        seconds @ 10..600 => format!("{seconds} s"),
-        seconds @ 600..7200 => format!("{} min", seconds / 60),
+        seconds @ 10..3600 => format!("{seconds} s"),
         seconds => format!("{} h {} min", seconds / 3600, seconds % 3600 / 60),
+    }
+}
+
+/// An upper bound in whole units, because [`length_text`] rounds down.
+fn rounded_up(length: Duration) -> Duration {
+    let unit = if length.as_secs() < 3600 { 1000 } else { 60_000 };
+    Duration::from_millis(millis(length).div_ceil(unit).saturating_mul(unit))
+}
+
+/// The bounds of a figure, in the units of [`length_text`].
+fn bounds_text(bounds: Downtime) -> String {
+    let most = length_text(rounded_up(bounds.most()));
+    match rounded_up(bounds.most()).as_secs() {
+        0..=10 => bounds.bounds_text(),
+        11..3600 => format!("{}–{most}", bounds.least().as_secs()),
+        _ => format!("{} to {most}", length_text(bounds.least())),
     }
 }
 
@@ -193,22 +279,25 @@ impl Incident {
             return;
         }
         match self.downtimes.iter_mut().rfind(|known| known.service == next.service) {
-            Some(known) if next.began.earliest <= known.began.earliest => {
+            Some(known) if known.missing.is_none() && next.began.earliest <= known.began.earliest => {
                 let likely = TimeSpan { from: known.likely.from.min(next.likely.from), ..next.likely };
-                *known = ServiceDowntime { from_node: known.from_node.clone(), likely, ..next };
+                *known =
+                    ServiceDowntime { from_node: known.from_node.clone(), ran_since: known.ran_since, likely, ..next };
             }
             _ => self.downtimes.push(next),
         }
     }
 
-    /// Whether no service can have run, though the records do not show which ran before.
+    /// Whether services were most likely down, though the records show no downtime.
     pub(crate) fn has_unknown_downtime(&self) -> bool {
-        self.downtimes.is_empty() && self.cause.kind == IncidentKind::AllNodesLost
+        self.downtimes.is_empty() && (self.has_open_plan || self.cause.kind == IncidentKind::AllNodesLost)
     }
 
     /// The longest downtime, or one without an end.
     pub(crate) fn worst_downtime(&self) -> Option<&ServiceDowntime> {
-        self.downtimes.iter().max_by_key(|down| (!down.is_frozen(), down.likeliest().unwrap_or(Duration::MAX)))
+        self.downtimes
+            .iter()
+            .max_by_key(|down| (!down.is_frozen(), down.likeliest().or(down.most()).unwrap_or(Duration::MAX)))
     }
 
     /// The worst downtime, and how many other services were interrupted.

@@ -1,14 +1,15 @@
 //! What the records lack. Without it, "no incident" would say too much.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::runs::{SchedulerRun, is_same_input};
 use super::timeline::Timeline;
-use super::{History, Records};
+use super::{History, Records, TimeSpan};
+use crate::model::units::{count, list};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
-/// The most damaged files that are named.
+/// The most damaged files, and the most holes, that are named.
 const MOST_NAMED: usize = 20;
 
 /// The last ones count: they tell why the reading has ended.
@@ -37,7 +38,34 @@ pub(super) fn find(records: &Records, timeline: &Timeline, history: &History) ->
             Some(_) => {}
         }
     }
+    gaps.extend(holes(timeline, history));
+    gaps.extend(unknown_downtimes(history));
     gaps.into_iter().map(Text::from).chain(timeline.gaps.iter().cloned()).collect()
+}
+
+fn holes(timeline: &Timeline, history: &History) -> Vec<String> {
+    let period = TimeSpan { from: history.since, to: history.until };
+    let mut holes = timeline.holes.all.iter().filter(|hole| hole.span.overlaps(period));
+    let mut texts = Vec::new();
+    for hole in holes.by_ref().take(MOST_NAMED) {
+        let span = format!("{} to {}", history.moment(hole.span.from), history.time(hole.span.to, hole.span.from));
+        let silent = list(&hole.silent.keys().map(NodeName::as_str).collect::<Vec<_>>());
+        let others = if silent.is_empty() { silent } else { format!("; the logs of {silent} pause too") };
+        texts.push(format!("the logs of {} have a hole, probably from {span}: {}{others}", hole.node, hole.evidence));
+    }
+    let more = holes.count();
+    texts.extend((more > 0).then(|| format!("more holes in the logs: {more}")));
+    texts
+}
+
+fn unknown_downtimes(history: &History) -> Option<String> {
+    let all = history.incidents.iter().flat_map(|incident| &incident.downtimes);
+    let unknown: Vec<_> = all.filter(|down| down.missing.is_some()).collect();
+    let services: BTreeSet<_> = unknown.iter().map(|down| down.service.as_str()).collect();
+    let services = list(&services.into_iter().collect::<Vec<_>>());
+    (!unknown.is_empty()).then(|| {
+        format!("{} of unknown length: the totals of {services} can be too low", count(unknown.len(), "outage"))
+    })
 }
 
 /// The inputs of one node that the records lack.

@@ -13,6 +13,9 @@ const CLOCK_MARGINS: [Duration; 2] = [Duration::ZERO, Duration::from_secs(3)];
 /// A measurement that is this much vaguer than the records was made while hatui had no data.
 const BLIND: Duration = Duration::from_secs(30);
 
+/// By how much a measurement can be too short because the status is not read all the time.
+const POLLING_ERROR: Duration = Duration::from_secs(3);
+
 /// The downtime of one resource by the stopwatch.
 #[derive(Debug)]
 pub(crate) struct MeasuredDowntime {
@@ -26,6 +29,11 @@ fn width(downtime: Downtime) -> Duration {
     downtime.most().saturating_sub(downtime.least())
 }
 
+/// A stopwatch that saw the outage late has measured less than the records prove.
+fn is_credible(figure: Downtime, recorded: Downtime) -> bool {
+    width(figure) <= width(recorded) + BLIND && figure.most() + POLLING_ERROR >= recorded.least()
+}
+
 impl History {
     /// As in the header of the monitor, the longest downtime of its resources is that of a service.
     pub(crate) fn use_measurements(&mut self, measurements: &[MeasuredDowntime]) {
@@ -34,7 +42,7 @@ impl History {
             let margin = CLOCK_MARGINS.into_iter().find(|margin| !self.downtimes_in(measurement, *margin).is_empty());
             // The stopwatch adds up several stops within one outage, and that sum belongs to none of them.
             if let [downtime] = &mut self.downtimes_in(measurement, margin.unwrap_or_default())[..]
-                && downtime.length().is_some_and(|recorded| width(figure) <= width(recorded) + BLIND)
+                && downtime.length().is_some_and(|recorded| is_credible(figure, recorded))
                 && downtime.measured.is_none_or(|other| other.most() < figure.most())
             {
                 downtime.measured = Some(figure);

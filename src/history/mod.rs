@@ -4,6 +4,7 @@
 //! sequence of occurrences on one clock. [`incidents`] groups them by their causes, and [`uptime`] follows each service.
 
 mod asked_time;
+mod blind_spots;
 mod calendar;
 mod causes;
 mod changes;
@@ -11,8 +12,10 @@ mod clocks;
 pub(crate) mod collect;
 mod coverage;
 mod documents;
+mod doubts;
 mod downtime;
 mod gaps;
+mod holes;
 mod incidents;
 mod inputs;
 mod intake;
@@ -32,6 +35,7 @@ mod sentences;
 mod story;
 #[cfg(test)]
 mod tests;
+mod time_set;
 mod timeline;
 mod totals;
 mod uptime;
@@ -44,7 +48,9 @@ use jiff::tz::TimeZone;
 pub(crate) use asked_time::{AskedTime, Nearest, TimeMistake};
 pub(crate) use coverage::Coverage;
 pub(crate) use downtime::{ServiceDowntime, TimeSpan, length_text};
-pub(crate) use intake::{FileOrigin, IntakeSummary, LogFile, Unusable};
+pub(crate) use intake::{
+    FileOrigin, IntakeSummary, LineDamage, LogFile, PastedLine, Unusable, WrapMargin, begins_log_line, read_pasted,
+};
 pub(crate) use measured::MeasuredDowntime;
 pub(crate) use older_tools::CibVersions;
 pub(crate) use period::{Period, moment};
@@ -112,7 +118,11 @@ impl History {
         let recorded = recorded_span(&timeline, &incidents);
         let since = period.since.unwrap_or(recorded.from.min(period.until.unwrap_or(recorded.from)));
         let until = period.until.unwrap_or(recorded.to.max(since));
-        coverage::doubt_unrecorded(&mut incidents, &records, &timeline);
+        let blind_spots = blind_spots::BlindSpots::of(&records, &timeline, recorded.to);
+        blind_spots.doubt(&mut incidents);
+        for incident in &mut incidents {
+            timeline.doubts.iter().for_each(|doubt| doubt.weaken(incident));
+        }
         let warnings = warnings::distribute(&timeline.warnings, &mut incidents, &(since..=until));
         let outside = incidents.extract_if(.., |incident| incident.ended() < since || incident.began > until).collect();
         let mut history = Self {
@@ -124,7 +134,7 @@ impl History {
             warnings,
             absences: presence::absences(&records, &timeline, until),
             services: Vec::new(),
-            coverage: Coverage::of(&records, &timeline, TimeSpan { from: since, to: until }),
+            coverage: Coverage::of(&records, &timeline, &blind_spots, TimeSpan { from: since, to: until }),
             ledger: totals::ServiceLedger::of(&timeline, outside),
             gaps: Vec::new(),
             unread: gaps::unread(&records),
@@ -158,7 +168,12 @@ impl History {
     pub(crate) fn results(&self, incident: &Incident) -> Vec<(&'static str, String)> {
         let mut lines: Vec<_> = incident.downtimes.iter().map(|down| ("Downtime", down.description())).collect();
         if incident.has_unknown_downtime() {
-            lines.push(("Downtime", "unknown: the records show no service that ran before".to_owned()));
+            let reason = if incident.has_open_plan {
+                "lack the result of the scheduler's decision"
+            } else {
+                "show no service that ran before"
+            };
+            lines.push(("Downtime", format!("unknown: the records {reason}")));
         } else if incident.downtimes.is_empty() {
             lines.push(("Downtime", "none in the records".to_owned()));
         }

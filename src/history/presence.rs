@@ -66,7 +66,7 @@ impl NodeTrack {
                 }
                 self.come_back(at);
             }
-            NodeNews::Joined => self.come_back(at),
+            NodeNews::Joined | NodeNews::Renamed { .. } => self.come_back(at),
             _ => {}
         }
     }

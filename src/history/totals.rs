@@ -10,7 +10,11 @@ use super::timeline::Timeline;
 use super::uptime::{PastService, ServiceKind};
 use super::{History, Incident};
 use crate::model::Text;
+use crate::model::units::count;
 use crate::wire::Stamp;
+
+/// A shorter time around an outage is an excerpt, whose percentage would only show where it was cut.
+const SHORTEST_SAMPLE: Duration = Duration::from_mins(5);
 
 /// Where two states claim the same time, the later one of these counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,9 +37,11 @@ pub(crate) struct ServiceTotal {
     pub(crate) service: Text,
     /// How often it was down or frozen. A freeze that ends in a downtime counts once.
     pub(crate) outages: usize,
+    /// How many of these have an unknown length.
+    pub(crate) unknown_outages: usize,
     pub(crate) down: Duration,
     pub(crate) frozen: Duration,
-    /// The percentage of the time with a known state in which it ran and could write; `None`: there is no such time,
+    /// The percentage of the time with a known state in which it ran and could write; `None`: that time is too short,
     /// or none of its outages has a known length.
     pub(crate) availability: Option<f64>,
     /// The whole period, oldest first.
@@ -63,7 +69,7 @@ impl ServiceLedger {
         let mut lives: BTreeMap<Text, ServiceLife> = BTreeMap::new();
         let ends = timeline.services.iter().skip(1).map(|(since, _)| *since).chain([NEVER]);
         for ((from, services), to) in timeline.services.iter().zip(ends) {
-            for service in services {
+            for service in services.iter().filter(|service| !service.is_connection) {
                 let mut configured = lives.remove(&service.id).map(|life| life.configured).unwrap_or_default();
                 let from = configured.pop_if(|last| last.to == *from).map_or(*from, |last| last.from);
                 configured.push(TimeSpan { from, to });
@@ -125,11 +131,8 @@ impl History {
         let totals = downtimes.into_iter().map(|(service, downtimes)| {
             let claims = claims(lives.get(service), &downtimes, &self.coverage.missing, period);
             let counted = downtimes.iter().filter(|down| down.interruption != Interruption::FrozenUntilDown);
-            ServiceTotal::of(
-                service,
-                counted.filter(|down| down.span().overlaps(period)).count(),
-                lane(&claims, period),
-            )
+            let outages: Vec<_> = counted.filter(|down| down.span().overlaps(period)).copied().collect();
+            ServiceTotal::of(service, &outages, lane(&claims, period))
         });
         self.services = totals.collect();
     }
@@ -151,16 +154,12 @@ fn claims(
     }
     let records_end = missing.last().filter(|last| last.to == period.to).map_or(NEVER, |last| last.from);
     for downtime in downtimes {
-        let mut span = downtime.span();
+        unknown.extend(downtime.missing.map(|_| downtime.span()));
+        let Some(mut span) = downtime.recorded_span() else { continue };
         if span.to == NEVER {
             span.to = records_end;
         }
-        let state = match downtime.interruption {
-            Interruption::Down | Interruption::DownUntilDeleted => LaneState::Down,
-            Interruption::Frozen | Interruption::FrozenUntilDown => LaneState::Frozen,
-            Interruption::Unrecorded | Interruption::Retired => LaneState::Unknown,
-        };
-        claims.push(LaneSpan { span, state });
+        claims.push(LaneSpan { span, state: if downtime.is_frozen() { LaneState::Frozen } else { LaneState::Down } });
     }
     claims.extend(unknown.into_iter().map(|span| LaneSpan { span, state: LaneState::Unknown }));
     claims
@@ -195,25 +194,39 @@ fn time_in(lane: &[LaneSpan], state: LaneState) -> Duration {
 }
 
 impl ServiceTotal {
-    fn of(service: &Text, outages: usize, lane: Vec<LaneSpan>) -> Self {
+    fn of(service: &Text, outages: &[&ServiceDowntime], lane: Vec<LaneSpan>) -> Self {
         let down = time_in(&lane, LaneState::Down);
         let frozen = time_in(&lane, LaneState::Frozen);
-        let availability = percent_without(down + frozen, down + frozen + time_in(&lane, LaneState::Up));
-        let availability = availability.filter(|_| outages == 0 || !(down + frozen).is_zero());
-        Self { service: service.clone(), outages, down, frozen, availability, lane }
+        let known = down + frozen + time_in(&lane, LaneState::Up);
+        let is_telling = outages.is_empty() || !(down + frozen).is_zero() && known >= SHORTEST_SAMPLE;
+        Self {
+            service: service.clone(),
+            outages: outages.len(),
+            unknown_outages: outages.iter().filter(|outage| outage.missing.is_some()).count(),
+            down,
+            frozen,
+            availability: percent_without(down + frozen, known).filter(|_| is_telling),
+            lane,
+        }
     }
 
     /// `down 74 s, frozen 40 s`.
     pub(crate) fn downtime_text(&self) -> String {
-        let down = (!self.down.is_zero()).then(|| format!("down {}", length_text(self.down)));
-        let frozen = (!self.frozen.is_zero()).then(|| format!("frozen {}", length_text(self.frozen)));
-        match (down, frozen) {
-            (Some(down), Some(frozen)) => format!("{down}, {frozen}"),
-            (Some(text), None) | (None, Some(text)) => text,
-            (None, None) if self.outages > 0 => "downtime unknown".to_owned(),
-            (None, None) if self.availability.is_none() => "not seen running".to_owned(),
-            (None, None) => "no downtime".to_owned(),
+        let times = [("down", self.down), ("frozen", self.frozen)].into_iter().filter(|(_, time)| !time.is_zero());
+        let mut parts: Vec<_> = times.map(|(state, time)| format!("{state} {}", length_text(time))).collect();
+        if parts.is_empty() {
+            let text = match self.availability {
+                _ if self.outages > 0 => "downtime unknown",
+                None => "not seen running",
+                Some(_) => "no downtime",
+            };
+            return text.to_owned();
         }
+        if self.unknown_outages > 0 {
+            parts.push(format!("{} of unknown length", count(self.unknown_outages, "outage")));
+        }
+        let remark = if self.availability.is_none() { "; records too short for a percentage" } else { "" };
+        parts.join(", ") + remark
     }
 
     /// `99.982 %`. Only figures close to 100 need all their digits.

@@ -2,17 +2,17 @@
 
 mod loss_time;
 mod services;
+mod signs;
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) use loss_time::{longest_pause, silence_before};
-pub(super) use services::{PastService, ServiceKind};
+pub(super) use services::{PastService, ServiceKind, is_named_like_fence_device};
 
-use super::downtime::{Interruption, LikelyTime, ServiceDowntime};
+use super::downtime::{DowntimeOnset, Interruption, LikelyTime, ServiceDowntime};
 use super::occurrence::{
-    AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, PlannedAction, PlannedVerb, SchedulingNews,
-    end_of_second,
+    AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, SchedulingNews, end_of_second,
 };
 use super::timeline::Timeline;
 use crate::action::TimeRange;
@@ -26,9 +26,6 @@ const CLOCK_MARGIN: Duration = Duration::from_millis(125);
 const USUAL_INTERVAL: Duration = Duration::from_secs(10);
 const USUAL_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// A start that has no result after this time is missing in the records.
-const LONGEST_START: Duration = Duration::from_mins(5);
-
 /// Whether a resource is known to have stopped. One on a lost node can serve its clients until the fencing.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stopped {
@@ -40,6 +37,7 @@ pub(super) enum Stopped {
 #[derive(Clone, Copy)]
 struct Cessation {
     time: LikelyTime,
+    onset: DowntimeOnset,
     stopped: Stopped,
     is_orderly: bool,
 }
@@ -48,6 +46,7 @@ struct OpenDowntime {
     position: usize,
     stopped: Stopped,
     is_orderly: bool,
+    results: BTreeMap<(Text, NodeName), signs::LastResult>,
 }
 
 pub(super) struct Uptime<'a> {
@@ -59,13 +58,19 @@ pub(super) struct Uptime<'a> {
     serving: BTreeMap<Text, BTreeMap<NodeName, Stamp>>,
     /// Where a resource that has not served yet was found stopped, or failed to start.
     unstarted: BTreeMap<Text, BTreeSet<NodeName>>,
-    /// The services that have run with all their resources.
-    established: BTreeSet<Text>,
+    /// The services that have run with all their resources, and when they last began to.
+    established: BTreeMap<Text, Stamp>,
+    /// The nodes on which each clone has had an operation.
+    clone_nodes: BTreeMap<Text, BTreeSet<NodeName>>,
     /// Resources whose monitor has failed, and that were not stopped since.
     failed: BTreeSet<(Text, NodeName)>,
+    /// Where a plan has seen the resources that have no result yet.
+    planned_on: BTreeMap<Text, NodeName>,
     /// The node of each replica of a bundle.
     hosts: BTreeMap<NodeName, NodeName>,
     lost: BTreeMap<NodeName, Cessation>,
+    /// The nodes of a split that no fencing has decided.
+    apart: BTreeSet<NodeName>,
     /// Whether the records show when the present occurrence began.
     has_beginning: bool,
     open: BTreeMap<Text, OpenDowntime>,
@@ -80,10 +85,13 @@ impl<'a> Uptime<'a> {
             configurations: 0,
             serving: BTreeMap::new(),
             unstarted: BTreeMap::new(),
-            established: BTreeSet::new(),
+            established: BTreeMap::new(),
+            clone_nodes: BTreeMap::new(),
             failed: BTreeSet::new(),
+            planned_on: BTreeMap::new(),
             hosts: BTreeMap::new(),
             lost: BTreeMap::new(),
+            apart: BTreeSet::new(),
             has_beginning: false,
             open: BTreeMap::new(),
             downtimes: Vec::new(),
@@ -102,8 +110,13 @@ impl<'a> Uptime<'a> {
         }
         self.has_beginning = occurrence.earliest.is_some();
         match &occurrence.what {
-            OccurrenceKind::Node(node, NodeNews::Joined | NodeNews::Started) => drop(self.lost.remove(node)),
-            OccurrenceKind::Scheduling(SchedulingNews::Planned(action)) => self.read_plan(action),
+            OccurrenceKind::Node(node, NodeNews::Joined | NodeNews::Started) => {
+                self.lost.remove(node);
+                self.apart.remove(node);
+            }
+            OccurrenceKind::Node(node, NodeNews::Apart) => drop(self.apart.insert(node.clone())),
+            OccurrenceKind::Scheduling(SchedulingNews::Planned(action)) => self.read_plan(action, occurrence.at),
+            OccurrenceKind::Operation(call) => self.read_call(occurrence, call),
             _ => {}
         }
     }
@@ -115,47 +128,17 @@ impl<'a> Uptime<'a> {
         let down: BTreeSet<_> =
             self.services.iter().filter(|service| self.is_down(service)).map(|service| &service.id).collect();
         self.serving.retain(|resource, _| parts.contains(resource));
-        self.established.retain(|id| ids.contains(id));
+        self.established.retain(|id, _| ids.contains(id));
         for (_, open) in self.open.extract_if(.., |id, _| !down.contains(id)) {
             let downtime = &mut self.downtimes[open.position];
             let node = downtime.from_node.clone();
             downtime.end(LikelyTime::middle(TimeRange::between(at, end_of_second(at))), &node);
-            downtime.interruption =
-                if open.is_orderly { Interruption::Retired } else { Interruption::DownUntilDeleted };
+            downtime.interruption = if open.is_orderly || downtime.interruption == Interruption::Retired {
+                Interruption::Retired
+            } else {
+                Interruption::DownUntilDeleted
+            };
         }
-    }
-
-    /// If a resource has started before the logs begin, only the scheduler's plan shows that it ran on a lost node.
-    fn read_plan(&mut self, action: &PlannedAction) {
-        let Some((node, loss)) = action.from.as_ref().and_then(|node| Some((node, *self.lost.get(node)?))) else {
-            return;
-        };
-        let Some(service) = self.service_of(&action.resource) else { return };
-        let has_served = service.kind == ServiceKind::Single || action.verb == PlannedVerb::Demote;
-        if has_served && (self.end_unrecorded(service, node, loss) || !self.serving.contains_key(&action.resource)) {
-            self.serving.insert(action.resource.clone(), BTreeMap::new());
-            self.unstarted.remove(&action.resource);
-            self.note_down(service, node, loss);
-        }
-    }
-
-    /// A service that has long seemed down was on a lost node, so the records lack its start. Returns whether that is the case.
-    fn end_unrecorded(&mut self, service: &PastService, node: &NodeName, loss: Cessation) -> bool {
-        let Some(open) = self.open.get(&service.id) else { return false };
-        let downtime = &mut self.downtimes[open.position];
-        let has_no_known_part = service.parts.iter().all(|part| self.serving.get(part).is_none_or(BTreeMap::is_empty));
-        let before_loss = self.timeline.between(downtime.likely.from, loss.time.range.latest).iter();
-        let mut calls = before_loss.filter_map(Occurrence::agent_call);
-        let is_unrecorded = has_no_known_part
-            && downtime.from_node != *node
-            && loss.time.likeliest.since(downtime.likely.from) > LONGEST_START
-            && !calls.any(|call| call.node == *node && service.has(&call.resource));
-        if is_unrecorded {
-            downtime.interruption = Interruption::Unrecorded;
-            downtime.likely.to = loss.time.likeliest;
-            self.open.remove(&service.id);
-        }
-        is_unrecorded
     }
 
     /// The node on which a resource still seems to run when it starts on another one.
@@ -180,6 +163,11 @@ impl<'a> Uptime<'a> {
 
     pub(super) fn serves_on(&self, node: &NodeName) -> bool {
         self.serving.values().flat_map(BTreeMap::keys).any(|place| place == node || self.host_of(place) == node)
+    }
+
+    /// On the other side of a split, a resource runs until the log of its node shows a stop.
+    fn runs_apart(&self, node: &NodeName, at: Stamp) -> bool {
+        self.apart.contains(node) && self.timeline.has_log(node, at)
     }
 
     fn host_of<'n>(&'n self, place: &'n NodeName) -> &'n NodeName {
@@ -231,9 +219,11 @@ impl<'a> Uptime<'a> {
     }
 
     fn apply_to(&mut self, service: &PastService, call: &AgentCall, time: TimeRange, decided: Stamp) {
-        let is_promotable = service.kind == ServiceKind::Promotable;
-        let begins = if is_promotable { CallTask::Promote } else { CallTask::Start };
-        let serves = call.result == if is_promotable { CallResult::Promoted } else { CallResult::Ok };
+        if service.kind == ServiceKind::Clone {
+            self.clone_nodes.entry(service.id.clone()).or_default().insert(call.node.clone());
+        }
+        let begins = if service.kind == ServiceKind::Promotable { CallTask::Promote } else { CallTask::Start };
+        let serves = service.is_served_by(call);
         let instance = (call.resource.clone(), call.node.clone());
         let is_unknown = !self.serving.contains_key(&call.resource);
         let is_failed_start = call.is_failure() && matches!(call.task, CallTask::Start | CallTask::Promote);
@@ -245,12 +235,13 @@ impl<'a> Uptime<'a> {
             CallTask::Probe => {
                 if let Some(since) = self.serving_since(call).filter(|_| call.result == CallResult::NotRunning) {
                     let time = self.unnoticed_stop(&call.node, TimeRange::between(since, time.latest));
-                    self.remove(service, call, Cessation { time, stopped: Stopped::Surely, is_orderly: false });
+                    let onset = DowntimeOnset::NodeLoss;
+                    self.remove(service, call, Cessation { time, onset, stopped: Stopped::Surely, is_orderly: false });
                 }
             }
             CallTask::Monitor if !call.is_failure() => {
                 let is_news = serves && (self.failed.remove(&instance) || is_unknown);
-                if is_news {
+                if is_news && !self.precedes_its_start(service, call, time.latest) {
                     self.add(service, call, time);
                 }
             }
@@ -258,29 +249,33 @@ impl<'a> Uptime<'a> {
                 self.failed.insert(instance);
                 let stopped = if call.result == CallResult::NotRunning { Stopped::Surely } else { Stopped::Possibly };
                 let time = self.failure_time(call, time);
-                self.remove(service, call, Cessation { time, stopped, is_orderly: false });
+                let onset = if call.only_checks() { DowntimeOnset::FailedMonitor } else { DowntimeOnset::Operation };
+                self.remove(service, call, Cessation { time, onset, stopped, is_orderly: false });
             }
             CallTask::Stop | CallTask::Demote => {
                 self.failed.remove(&instance);
-                self.remove(service, call, orderly(time));
+                self.remove(service, call, orderly(time, DowntimeOnset::Operation));
             }
             CallTask::Migrate => self.add(service, call, time),
             task if task == begins => {
                 // The CIB has only the last operation: without a log, the stop before it is missing.
                 let nodes = self.serving.get(&call.resource).into_iter().flat_map(BTreeMap::keys);
-                let replaced: Vec<_> =
-                    nodes.filter(|node| service.kind == ServiceKind::Single || **node == call.node).cloned().collect();
+                let replaced = nodes.filter(|node| {
+                    **node == call.node || service.kind == ServiceKind::Single && !self.runs_apart(node, time.latest)
+                });
+                let replaced: Vec<_> = replaced.cloned().collect();
                 for node in replaced {
                     self.remove(
                         service,
                         &AgentCall { node, ..call.clone() },
-                        orderly(TimeRange::between(decided, time.latest)),
+                        orderly(TimeRange::between(decided, time.latest), DowntimeOnset::StartElsewhere),
                     );
                 }
                 self.add(service, call, time);
             }
             _ => {}
         }
+        self.note_result(service, call, time.latest);
     }
 
     /// A resource has failed after its last good monitor, and before the failed one began.
@@ -296,8 +291,27 @@ impl<'a> Uptime<'a> {
         if !self.has_beginning && self.serving_since(call).is_none() {
             range.earliest = range.earliest.min(usual);
         }
+        // No monitor runs in maintenance mode.
+        if let Some(paused) = self.maintenance_before(began) {
+            let paused = paused.before(USUAL_INTERVAL).max(self.serving_since(call).unwrap_or_default());
+            range.earliest = range.earliest.min(paused);
+        }
         let last_good = if self.has_beginning { range.earliest } else { range.earliest.max(usual) };
         LikelyTime { range, ..LikelyTime::middle(TimeRange::between(last_good, began)) }
+    }
+
+    /// The beginning of a maintenance mode that has just ended.
+    fn maintenance_before(&self, at: Stamp) -> Option<Stamp> {
+        let modes = self.timeline.maintenance.range(..=at).rev();
+        let earlier = modes.skip_while(|(since, is_on)| !**is_on && at.since(**since) <= USUAL_INTERVAL);
+        earlier.take_while(|(_, is_on)| **is_on).last().map(|(since, _)| *since)
+    }
+
+    /// When the connection to a Remote or guest node has failed, which is the first sign of its loss.
+    fn connection_failure(&self, node: &NodeName) -> Option<LikelyTime> {
+        let downtime = &self.downtimes[self.downtime_of(&Text::new(node.as_str()))?];
+        (downtime.onset == DowntimeOnset::FailedMonitor)
+            .then_some(LikelyTime { range: downtime.began, likeliest: downtime.likely.from })
     }
 
     /// A resource that a probe finds stopped has most likely ended with the last shutdown of its node.
@@ -309,15 +323,24 @@ impl<'a> Uptime<'a> {
     }
 
     pub(super) fn lose_node(&mut self, node: &NodeName, time: TimeRange, stopped: Stopped) {
-        let mut earliest = time.earliest;
+        let failure = self.connection_failure(node);
+        let mut earliest = failure.map_or(time.earliest, |failure| failure.range.earliest.min(time.earliest));
         for places in self.serving.values_mut() {
             for (_, since) in places.extract_if(.., |place, _| place == node || self.hosts.get(place) == Some(node)) {
                 earliest = earliest.max(since);
             }
         }
+        for (resource, _) in self.planned_on.extract_if(.., |_, place| place == node) {
+            self.unstarted.remove(&resource);
+            self.serving.entry(resource).or_default();
+        }
         self.failed.retain(|(_, failed)| failed != node);
         let range = TimeRange::between(earliest, time.latest);
-        let loss = Cessation { time: loss_time::loss_time(self.timeline, node, range), stopped, is_orderly: false };
+        let time = match failure {
+            Some(failure) => LikelyTime { range, likeliest: failure.likeliest.max(range.earliest) },
+            None => loss_time::loss_time(self.timeline, node, range),
+        };
+        let loss = Cessation { time, onset: DowntimeOnset::NodeLoss, stopped, is_orderly: false };
         self.lost.insert(node.clone(), loss);
         if loss_time::survival(self.timeline, node, range).is_some() {
             for open in self.open.values().filter(|open| open.stopped == Stopped::Possibly) {
@@ -344,7 +367,15 @@ impl<'a> Uptime<'a> {
     }
 
     fn awaits_first_start(&self, service: &PastService) -> bool {
-        !self.established.contains(&service.id) && service.parts.iter().any(|part| self.unstarted.contains_key(part))
+        !self.established.contains_key(&service.id)
+            && service.parts.iter().any(|part| self.unstarted.contains_key(part))
+    }
+
+    /// Before the first input, an instance of a clone can run on each node that has recorded nothing about it.
+    fn may_run_unseen(&self, service: &PastService, at: Stamp) -> bool {
+        let Some(known) = self.clone_nodes.get(&service.id).filter(|_| !service.is_bundle) else { return false };
+        self.timeline.transitions.first().is_none_or(|first| *first > at)
+            && self.timeline.members.iter().any(|node| !known.contains(node) && !self.lost.contains_key(node))
     }
 
     fn remove(&mut self, service: &PastService, call: &AgentCall, cessation: Cessation) {
@@ -360,7 +391,7 @@ impl<'a> Uptime<'a> {
     }
 
     fn note_down(&mut self, service: &PastService, place: &NodeName, cessation: Cessation) {
-        let Cessation { time, stopped, is_orderly } = cessation;
+        let Cessation { time, onset, stopped, is_orderly } = cessation;
         let time = widened(time);
         let node = self.host_of(place).clone();
         if let Some(open) = self.open.get_mut(&service.id) {
@@ -369,9 +400,19 @@ impl<'a> Uptime<'a> {
                 downtime.began.latest = time.range.latest.max(downtime.likely.from);
                 open.stopped = stopped;
             }
-        } else if self.is_down(service) && !self.awaits_first_start(service) {
-            self.open.insert(service.id.clone(), OpenDowntime { position: self.downtimes.len(), stopped, is_orderly });
-            self.downtimes.push(ServiceDowntime::new(&service.id, service.kind, &node, time));
+        } else if self.is_down(service)
+            && !self.awaits_first_start(service)
+            && !self.may_run_unseen(service, time.range.latest)
+        {
+            let open = OpenDowntime { position: self.downtimes.len(), stopped, is_orderly, results: BTreeMap::new() };
+            self.open.insert(service.id.clone(), open);
+            let mut downtime = ServiceDowntime::new(&service.id, service.kind, &node, time);
+            downtime.onset = onset;
+            if service.is_connection {
+                downtime.interruption = Interruption::Retired;
+            }
+            downtime.ran_since = self.established.get(&service.id).copied().unwrap_or_default();
+            self.downtimes.push(downtime);
         }
     }
 
@@ -382,11 +423,15 @@ impl<'a> Uptime<'a> {
             return;
         }
         if service.parts.iter().all(|part| self.serving.contains_key(part)) {
-            self.established.insert(service.id.clone());
+            self.established.insert(service.id.clone(), time.earliest);
         }
         let Some(open) = self.open.remove(&service.id) else { return };
         let node = self.host_of(&call.node).clone();
+        let has_survived = self.has_survived(&open, call, time.latest);
         let downtime = &mut self.downtimes[open.position];
+        if has_survived {
+            downtime.interruption = Interruption::Retired;
+        }
         // What is found running may have run all the time.
         if open.stopped == Stopped::Possibly || matches!(call.task, CallTask::Probe | CallTask::Monitor) {
             downtime.began.latest = time.latest;
@@ -405,8 +450,8 @@ fn expired_timeout(result: &CallResult) -> Option<Duration> {
     Some(stated.map_or(USUAL_TIMEOUT, jiff::SignedDuration::unsigned_abs))
 }
 
-fn orderly(time: TimeRange) -> Cessation {
-    Cessation { time: LikelyTime::middle(time), stopped: Stopped::Surely, is_orderly: true }
+fn orderly(time: TimeRange, onset: DowntimeOnset) -> Cessation {
+    Cessation { time: LikelyTime::middle(time), onset, stopped: Stopped::Surely, is_orderly: true }
 }
 
 /// Whether the record has only whole seconds.

@@ -14,7 +14,7 @@ const WIDTH: usize = 100;
 /// The report about some or all incidents of a history.
 pub(crate) fn report(history: &History, incidents: &[Incident], format: ReportFormat, ascii: bool) -> String {
     match format {
-        ReportFormat::Text => plain(lines(history, incidents, WIDTH), ascii),
+        ReportFormat::Text => plain(lines(history, incidents, WIDTH, None), ascii),
         ReportFormat::Markdown => plain(markdown::lines(history, incidents).into_iter().map(Line::plain), ascii),
         ReportFormat::Json => format!("{:#}\n", json::document(history, incidents)),
     }
@@ -32,12 +32,13 @@ fn title(history: &History, incidents: &[Incident]) -> String {
     format!("{name}{simulated}: {part}{}{warnings}, {}", count(history.incidents.len(), "incident"), history.period())
 }
 
-pub(crate) fn lines(history: &History, incidents: &[Incident], width: usize) -> Vec<Line> {
+/// `screen_width` cuts the rows of the summary. A pipe or a file has none, and gets whole rows.
+pub(crate) fn lines(history: &History, incidents: &[Incident], width: usize, screen_width: Option<usize>) -> Vec<Line> {
     let mut page = PageBuilder::new(width);
     page.put(Line::plain(title(history, incidents)));
     for row in list_lines(
         incidents.iter().map(|incident| history_page::cells(history, incident)).collect(),
-        width.saturating_sub(2),
+        screen_width.map_or(usize::MAX, |columns| columns.saturating_sub(2)),
     ) {
         page.unwrapped(Line::plain("  ").joined(row));
     }

@@ -1,12 +1,15 @@
 //! `hatui history` and `--from`, on reports of real clusters and on the demo.
 
 mod causes;
+mod clocks;
 mod drbd;
+mod figure_law;
 mod figures;
 mod handmade;
 mod intake;
 mod lines;
 mod partial;
+mod pasted;
 
 use std::path::Path;
 use std::process::Command;

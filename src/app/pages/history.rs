@@ -191,7 +191,7 @@ pub(in crate::app) fn worst_first(history: &History) -> Vec<&ServiceTotal> {
 pub(crate) fn total_rows(history: &History) -> Vec<ReportRow<'_>> {
     let name_width = history.services.iter().map(|total| columns(&total.service)).max().unwrap_or(0);
     let totals = worst_first(history).into_iter().map(|total| ReportRow::Total { total, name_width });
-    let tone = if history.coverage.missing.is_empty() { Tone::Dim } else { Tone::Warn };
+    let tone = if history.coverage.is_complete() { Tone::Dim } else { Tone::Warn };
     section("Availability", totals.chain([ReportRow::Item { tone, text: Text::from(history.coverage.sentence()) }]))
 }
 

@@ -17,7 +17,9 @@ pub(in crate::history) struct PastService {
     pub(in crate::history) kind: ServiceKind,
     /// The resources that must all run. A bundle without a primitive has its own id, which stands for its containers.
     pub(in crate::history) parts: Vec<Text>,
-    is_bundle: bool,
+    pub(super) is_bundle: bool,
+    /// The connection to a Remote node is followed like a service, but has no clients and so no downtime.
+    pub(in crate::history) is_connection: bool,
     /// The DRBD resources that it manages.
     pub(super) volumes: Vec<Text>,
     /// The resources that it is colocated with.
@@ -58,7 +60,15 @@ impl PastService {
     }
 
     fn named(id: Text, kind: ServiceKind) -> Self {
-        Self { parts: vec![id.clone()], id, kind, is_bundle: false, volumes: Vec::new(), follows: Vec::new() }
+        Self {
+            parts: vec![id.clone()],
+            id,
+            kind,
+            is_bundle: false,
+            is_connection: false,
+            volumes: Vec::new(),
+            follows: Vec::new(),
+        }
     }
 
     fn of(top: CibElement<'_>) -> Option<Self> {
@@ -76,12 +86,23 @@ impl PastService {
         }
         let managers = primitives.iter().filter(|part| part.agent() == "drbd");
         let volumes = managers.filter_map(|part| part.parameter("drbd_resource")).map(Text::new).collect();
-        Some(Self { parts: primitives.iter().map(|part| Text::new(part.id())).collect(), volumes, ..service })
+        let is_connection = primitives.iter().all(|part| part.agent() == "remote");
+        Some(Self {
+            parts: primitives.iter().map(|part| Text::new(part.id())).collect(),
+            volumes,
+            is_connection,
+            ..service
+        })
     }
 
     /// Whether a name means this service, one of its resources, or one of its containers.
     pub(in crate::history) fn has(&self, resource: &str) -> bool {
         self.id == resource || self.parts.iter().any(|part| *part == resource) || self.replica_in(resource).is_some()
+    }
+
+    /// Whether the result of a probe or a monitor shows that a resource serves.
+    pub(super) fn is_served_by(&self, call: &AgentCall) -> bool {
+        call.result == if self.kind == ServiceKind::Promotable { CallResult::Promoted } else { CallResult::Ok }
     }
 
     /// The guest node `web-0` for the container `web-podman-0` of a bundle.
@@ -102,6 +123,11 @@ impl PastService {
                 OccurrenceKind::Scheduling(SchedulingNews::ActiveTwice { resource }) => {
                     resources.entry(resource).or_default().is_single = true;
                 }
+                OccurrenceKind::Scheduling(SchedulingNews::Planned(action)) if action.is_instance => {
+                    let resource = resources.entry(&action.resource).or_default();
+                    resource.has_run_twice = true;
+                    resource.has_roles |= action.is_promoted;
+                }
                 OccurrenceKind::Scheduling(SchedulingNews::Planned(action))
                     if action.from.is_some() && action.to.is_some() && action.from != action.to =>
                 {
@@ -117,11 +143,14 @@ impl PastService {
             }
         }
         resources.retain(|id, _| !devices.contains(id) && !is_named_like_fence_device(id));
-        resources.into_iter().map(|(id, resource)| Self::named(id.clone(), resource.kind())).collect()
+        let calls = occurrences.iter().filter_map(Occurrence::agent_call);
+        let nodes: BTreeSet<_> = calls.map(|call| call.node.as_str()).collect();
+        let services = resources.into_iter().map(|(id, resource)| Self::named(id.clone(), resource.kind()));
+        services.map(|service| Self { is_connection: nodes.contains(service.id.as_str()), ..service }).collect()
     }
 }
 
-fn is_named_like_fence_device(id: &str) -> bool {
+pub(in crate::history) fn is_named_like_fence_device(id: &str) -> bool {
     let id = id.to_lowercase();
     ["fenc", "stonith", "sbd", "ipmi"].iter().any(|part| id.contains(part))
 }

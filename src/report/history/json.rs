@@ -22,7 +22,11 @@ pub(super) fn document(history: &History, incidents: &[Incident]) -> Value {
         "incidents": incidents.iter().map(incident).collect::<Value>(),
         "warnings": history.warnings.iter().map(warning).collect::<Value>(),
         "services": history.services.iter().map(service).collect::<Value>(),
-        "coverage": { "percent": history.coverage.percent(), "missing": missing.collect::<Value>() },
+        "coverage": {
+            "percent": history.coverage.percent(),
+            "missing": missing.collect::<Value>(),
+            "nodes_without_logs": history.coverage.unlogged,
+        },
         "records": { "found": history.intake.found, "passed_over": history.intake.passed_over },
     })
 }
@@ -67,7 +71,7 @@ fn downtime(down: &ServiceDowntime) -> Value {
         "from": down.from_node,
         "to": down.back.as_ref().map(|(_, node)| node),
         "least_ms": down.length().map_or(0, |length| millis(length.least())),
-        "most_ms": down.length().map(|length| millis(length.most())),
+        "most_ms": down.most().map(millis),
         "likeliest_ms": down.likeliest().map(millis),
         "measured": down.is_measured(),
         "kind": if down.is_frozen() { "frozen" } else { "down" },
@@ -92,6 +96,7 @@ fn service(total: &ServiceTotal) -> Value {
     json!({
         "service": total.service,
         "outages": total.outages,
+        "outages_of_unknown_length": total.unknown_outages,
         "down_ms": millis(total.down),
         "frozen_ms": millis(total.frozen),
         "availability_percent": total.availability,

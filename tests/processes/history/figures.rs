@@ -51,10 +51,17 @@ fn the_plan_shows_what_ran_on_a_lost_node() {
 }
 
 #[test]
+fn a_plan_from_before_a_loss_shows_what_ran_on_the_node() {
+    let lines = format!("90 a pengine[1]: notice: Actions: Move db ( b -> a ){LOSS}\n120 a start db ok");
+    assert_eq!(downtimes(&HandmadeRecords::new("history-early-plan", &["a"], &lines).history(1000)), ["db down 20"]);
+}
+
+#[test]
 fn a_stop_on_the_only_recorded_node_adds_nothing_to_the_total() {
     let history = HandmadeRecords::new("history-one-log", &["a"], "10 a stop db ok\n900 a start db ok").history(1000);
     assert_eq!(downtimes(&history), ["db down open"]);
     assert_eq!(history["services"][0]["down_ms"], 0);
+    assert!(history["incidents"][0]["downtimes"][0]["most_ms"].as_u64() >= Some(890_000));
 }
 
 #[test]
@@ -98,15 +105,19 @@ fn a_bundle_goes_down_with_its_host() {
 
 #[test]
 fn a_stored_measurement_of_the_same_cluster_is_the_figure() {
-    let lines = format!("2 b start db ok{LOSS}\n120 a start db ok");
+    let request = "a pacemaker-controld[1]: notice: Requesting local execution of start operation for db on a";
+    let lines = format!("2 b start db ok{LOSS}\n119 {request}\n120 a start db ok");
     let records =
         HandmadeRecords::new("history-measured", BOTH, &lines).with_input(1, &format!("<group id='sql'>{DB}</group>"));
     let state = records.0.0.join("state/hatui");
     std::fs::create_dir_all(&state).unwrap();
-    for (cluster, figure) in [("other", "sql down 20"), ("shop", "sql down 18")] {
+    // The records prove that the last measurement is too short.
+    for (cluster, least_ms, figure) in
+        [("other", 17_000, "sql down 20"), ("shop", 17_000, "sql down 18"), ("shop", 1000, "sql down 20")]
+    {
         let time = json!({
             "cluster": cluster, "at": (START + 102) * 1_000_000, "title": "b lost", "kind": "", "took_ms": 19_000,
-            "service": "db", "down": { "least_ms": 17_000, "most_ms": 19_000 },
+            "service": "db", "down": { "least_ms": least_ms, "most_ms": least_ms + 2000 },
         });
         std::fs::write(state.join("times.jsonl"), format!("{time}\n")).unwrap();
         let history = records.history(1000);
@@ -141,4 +152,105 @@ fn the_records_of_one_node_tell_each_of_its_ends_as_one_incident() {
     }
     let text = hatui(&home, &format!("history|--from|{}", home.0.display())).out;
     assert!(!text.contains("cause unknown") && text.contains("downtime unknown"), "{text}");
+}
+
+fn run(transition: u32) -> String {
+    format!("a pengine[1]: notice: Calculated transition {transition}, saving inputs in /x/pe-input-{transition}.bz2")
+}
+
+fn text_of(records: &HandmadeRecords) -> String {
+    hatui(&records.0, &format!("history|--from|{}/records", records.0.0.display())).out
+}
+
+#[test]
+fn skipped_transitions_are_a_hole_whose_length_is_no_downtime() {
+    for (next, figure, is_hole) in [(5, "db down 600", false), (9, "db down open", true)] {
+        let lines = format!(
+            "5 a promote db ok\n5 b start db ok\n100 {}\n100 a demote db ok\n700 {}\n700 a promote db ok",
+            run(4),
+            run(next)
+        );
+        let history = HandmadeRecords::new("history-skipped", BOTH, &lines).history(1000);
+        let gaps = history["gaps"].to_string();
+        assert_eq!(downtimes(&history), [figure]);
+        assert_eq!(gaps.contains("follows transition 4; the logs of b pause too"), is_hole, "{gaps}");
+        assert_eq!(gaps.contains("1 outage of unknown length"), is_hole, "{gaps}");
+        assert_eq!(history["coverage"]["missing"][0].is_object(), is_hole);
+    }
+}
+
+#[test]
+fn each_sign_of_a_run_ends_a_downtime() {
+    for sign in ["b monitor db promoted", "b demote db ok", "a pengine[1]: notice: Actions: Stop db:1 ( Promoted b )"] {
+        let lines = format!("5 a promote db ok\n5 b start db ok\n100 a demote db ok\n700 {sign}\n701 a promote db ok");
+        let history = HandmadeRecords::new("history-signs", BOTH, &lines).history(1000);
+        assert_eq!(downtimes(&history)[0], "db down open", "{sign}");
+        assert!(history["services"][0]["down_ms"].as_u64() < Some(2000), "{sign}");
+    }
+}
+
+#[test]
+fn a_first_start_with_its_monitor_in_the_same_second_is_no_downtime() {
+    let lines = "10 a monitor db ok\n10 a start db ok";
+    assert_eq!(downtimes(&HandmadeRecords::new("history-first", BOTH, lines).history(1000)), [""; 0]);
+}
+
+#[test]
+fn an_excerpt_has_no_availability() {
+    let lines = format!("2 b start db ok{LOSS}\n120 a start db ok");
+    let history = HandmadeRecords::new("history-excerpt", BOTH, &lines).history(130);
+    assert_eq!(history["services"][0]["down_ms"], 20_000);
+    assert!(history["services"][0]["availability_percent"].is_null());
+}
+
+#[test]
+fn the_coverage_names_a_node_without_a_log() {
+    let text = text_of(&HandmadeRecords::new("history-unlogged", &["a"], "5 a start db ok").with_input(1, DB));
+    assert!(text.contains("The records span the period, but lack logs of b"), "{text}");
+}
+
+#[test]
+fn a_pipe_gets_whole_causes_and_each_figure_has_the_unit_of_its_bounds() {
+    let reason = "the database has not answered on its socket, nor on any of its addresses";
+    let lines = format!(
+        "1 a start db ok\n1 b probe db not running\n600 a monitor db error ({reason})\n601 a stop db ok\n700 {}\n700 a start db ok",
+        run(1)
+    );
+    let text = text_of(&HandmadeRecords::new("history-pipe", BOTH, &lines));
+    assert!(text.lines().nth(1).unwrap().contains(reason), "{text}");
+    assert!(text.contains("db down 105 s (98–700 s)") && text.contains("%  down 105 s"), "{text}");
+}
+
+#[test]
+fn a_service_that_runs_on_both_sides_of_a_split_is_not_down() {
+    let lines = "1 a start db ok
+        100 a crmd[1]: notice: Node b state is now lost
+        100 b crmd[1]: notice: Node a state is now lost
+        105 b start db ok
+        200 a crmd[1]: notice: Node b state is now member
+        200 b crmd[1]: notice: Node a state is now member
+        205 b stop db ok";
+    let history = HandmadeRecords::new("history-both-sides", BOTH, lines).with_input(0, DB).history(1000);
+    assert_eq!(downtimes(&history), [""; 0]);
+}
+
+#[test]
+fn the_services_of_a_remote_node_go_down_with_its_connection_which_is_no_service() {
+    let lines = "1 a start far ok\n2 a start db@far ok\n100 a monitor far error
+        110 a pacemaker-fenced[1]: notice: Operation 'reboot' targeting far by a for pacemaker-controld.1@a: OK
+        112 a start db ok";
+    let history = HandmadeRecords::new("history-remote-figure", &["a"], lines).history(1000);
+    assert_eq!(downtimes(&history), ["db down 17"]);
+    assert!(history["services"][1].is_null());
+}
+
+#[test]
+fn a_failure_that_is_found_after_maintenance_can_be_as_old_as_that() {
+    let lines = "501 a monitor db not running\n502 a stop db ok\n503 a start db ok";
+    let records =
+        HandmadeRecords::new("history-paused", BOTH, lines).with_input(1, DB).with_input(100, DB).with_input(500, DB);
+    let input = records.0.0.join("records/a/pe-input-100");
+    let option = "<nvpair id='m' name='maintenance-mode' value='true'/><nvpair ";
+    std::fs::write(&input, std::fs::read_to_string(&input).unwrap().replace("<nvpair ", option)).unwrap();
+    assert!(records.history(1000)["incidents"][0]["downtimes"][0]["most_ms"].as_u64() > Some(400_000));
 }

@@ -1,6 +1,7 @@
 //! With all records, the true cause is certain. With any part removed, the story gets vaguer or names a gap, and no other
-//! cause is certain. `HATUI_SEEDS` sets the number of removals for each incident.
+//! cause is certain. The downtimes obey [`figure_law`]. `HATUI_SEEDS` sets the number of removals for each incident.
 
+use core::ops::RangeInclusive;
 use core::time::Duration;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
@@ -11,7 +12,7 @@ use hatui_test_harness::random_cib::Rng;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::{Home, REPORTS, hatui, truths, unpack};
+use super::{Home, REPORTS, figure_law, hatui, truths, unpack};
 
 /// A scheduler input, or a line of a log.
 #[derive(Clone)]
@@ -22,7 +23,7 @@ struct Record {
     text: String,
 }
 
-/// Records are lost as whole files, or from one end of a log. A hole within a log would leave no trace.
+/// Records are lost as whole files, from one end of a log, or from its middle.
 #[derive(Debug)]
 enum Removal {
     Logs,
@@ -33,6 +34,8 @@ enum Removal {
     LogsBefore { node: String, second: i64 },
     LogsAfter { node: String, second: i64 },
     InputsBefore(i64),
+    Hole { node: String, seconds: RangeInclusive<i64> },
+    HoleInAll(RangeInclusive<i64>),
 }
 
 /// One incident with its records.
@@ -84,6 +87,24 @@ impl Removal {
         }
     }
 
+    /// The seconds from one line to another.
+    fn random_hole(rng: &mut Rng, records: &[Record]) -> Self {
+        let lines: Vec<_> = records.iter().filter(|record| !record.is_input()).collect();
+        let one = lines[rng.below(lines.len())];
+        let other = lines[rng.below(lines.len())];
+        let seconds = one.second.min(other.second)..=one.second.max(other.second);
+        if rng.once_in(2) { Self::HoleInAll(seconds) } else { Self::Hole { node: one.node.clone(), seconds } }
+    }
+
+    /// Each third set is a hole. Half of these have no inputs that could fill it.
+    fn random_set(rng: &mut Rng, records: &[Record]) -> Vec<Self> {
+        if rng.once_in(3) {
+            let hole = Self::random_hole(rng, records);
+            return if rng.once_in(2) { vec![hole, Self::Inputs] } else { vec![hole] };
+        }
+        (0..=rng.below(3)).map(|_| Self::random(rng, records)).collect()
+    }
+
     fn takes(&self, record: &Record) -> bool {
         match self {
             Self::Logs => !record.is_input(),
@@ -94,6 +115,10 @@ impl Removal {
             Self::LogsBefore { node, second } => !record.is_input() && record.node == *node && record.second <= *second,
             Self::LogsAfter { node, second } => !record.is_input() && record.node == *node && record.second >= *second,
             Self::InputsBefore(second) => record.is_input() && record.second <= *second,
+            Self::Hole { node, seconds } => {
+                !record.is_input() && record.node == *node && seconds.contains(&record.second)
+            }
+            Self::HoleInAll(seconds) => !record.is_input() && seconds.contains(&record.second),
         }
     }
 }
@@ -140,16 +165,40 @@ impl Trial {
             return vec![format!("{name}: not certain: {}", json!(causes(&whole).collect::<Vec<_>>()))];
         }
         let mut found = Vec::new();
-        for _ in 0..seeds().unwrap_or(2) {
-            let removals: Vec<_> = (0..=rng.below(3)).map(|_| Removal::random(rng, &self.records)).collect();
+        for seed in 0..seeds().unwrap_or(2) {
+            let removals = Removal::random_set(rng, &self.records);
             let Some(partial) = self.history(home, &removals) else { continue };
-            let others = certain_causes(&partial).filter(|cause| !causes(&whole).any(|known| is_alike(cause, known)));
-            found.extend(others.map(|cause| format!("{name} without {removals:?}: {cause}")));
-            let is_vague = causes(&partial).any(|cause| cause["certainty"] != "certain");
-            let is_told = causes(&partial).any(|cause| cause["kind"] == self.truth["cause"]);
-            if !is_told && !is_vague && partial["gaps"] == whole["gaps"] && partial["until"] == whole["until"] {
-                found.push(format!("{name} without {removals:?}: silent"));
+            let mut broken = if self.hides_split(&removals) { Vec::new() } else { self.wrong_causes(&partial, &whole) };
+            broken.extend(figure_law::violations(&partial, &whole, &self.truth, self.since));
+            if !broken.is_empty() {
+                let kept = std::env::temp_dir().join(format!(
+                    "hatui-partial-{}-{}-{seed}",
+                    self.truth["name"].as_str().unwrap(),
+                    self.since
+                ));
+                let _ = std::fs::remove_dir_all(&kept);
+                let _ = std::fs::rename(home.0.join("left"), &kept);
+                found.push(format!("{name} without {removals:?}, in {}:\n  {}", kept.display(), broken.join("\n  ")));
             }
+        }
+        found
+    }
+
+    /// If a hole takes all that a node has logged between a split and its fencing, the records are those of a power loss.
+    fn hides_split(&self, removals: &[Removal]) -> bool {
+        let [hole @ (Removal::Hole { .. } | Removal::HoleInAll(_)), ..] = removals else { return false };
+        let own = self.records.iter().filter(|record| self.truth["subject"] == record.node.as_str());
+        let mut losses = own.filter(|record| record.text.contains("is now lost")).peekable();
+        self.truth["cause"] == "cluster-split" && losses.peek().is_some() && losses.all(|line| hole.takes(line))
+    }
+
+    fn wrong_causes(&self, partial: &Value, whole: &Value) -> Vec<String> {
+        let others = certain_causes(partial).filter(|cause| !causes(whole).any(|known| is_alike(cause, known)));
+        let mut found: Vec<_> = others.map(Value::to_string).collect();
+        let is_vague = causes(partial).any(|cause| cause["certainty"] != "certain");
+        let is_told = causes(partial).any(|cause| cause["kind"] == self.truth["cause"]);
+        if !is_told && !is_vague && partial["gaps"] == whole["gaps"] && partial["until"] == whole["until"] {
+            found.push("silent".to_owned());
         }
         found
     }
@@ -212,7 +261,7 @@ fn began(truth: &Value) -> i64 {
 }
 
 #[test]
-fn no_part_of_a_real_report_makes_another_cause_certain() {
+fn no_part_of_a_real_report_gives_a_wrong_cause_or_figure() {
     let home = Home::new("history-partial-lab");
     let mut rng = Rng::new(1);
     let mut violations = Vec::new();
@@ -250,7 +299,7 @@ fn simulated_records(sim: &mut Sim, mut now: Stamp) -> Vec<Record> {
 }
 
 #[test]
-fn no_part_of_simulated_records_makes_another_cause_certain() {
+fn no_part_of_simulated_records_gives_a_wrong_cause_or_figure() {
     const START: u32 = 1_767_225_600;
     let home = Home::new("history-partial-sim");
     let mut rng = Rng::new(2);
