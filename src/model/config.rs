@@ -11,6 +11,9 @@ use crate::wire::Stamp;
 /// The prefix of the ids of temporary constraints, which hatui creates for moves.
 pub const LEASE_PREFIX: &str = "hatui-move-";
 
+/// The prefix of the ids of the constraints that DRBD's fence handler creates.
+pub(crate) const HANDLER_PREFIX: &str = "drbd-fence-by-handler-";
+
 /// The lifetime of a temporary constraint that hatui cannot remove.
 pub const LEASE_LIFETIME: Duration = Duration::from_hours(1);
 
@@ -92,7 +95,7 @@ impl LeftoverKind {
         let prefixes = [
             ("cli-ban-", Self::Ban),
             ("cli-prefer-", Self::Prefer),
-            ("drbd-fence-by-handler-", Self::DrbdHandler),
+            (HANDLER_PREFIX, Self::DrbdHandler),
             (LEASE_PREFIX, Self::Lease),
         ];
         prefixes.into_iter().find(|(prefix, _)| id.starts_with(prefix)).map(|(_, kind)| kind)

@@ -6,6 +6,7 @@ pub(crate) use describe::describe_cluster;
 
 use super::inventory::{COROSYNC_CONF, CorosyncConf};
 use super::{Facts, Probe};
+use crate::model::HANDLER_PREFIX;
 use crate::model::cib::CibElement;
 
 /// Why the machines that were read cannot be described as one cluster, and the fix.
@@ -50,7 +51,7 @@ pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
 pub(super) fn configured(cib: CibElement<'_>) -> impl Iterator<Item = CibElement<'_>> {
     let constraints = cib.all("constraints").into_iter().flat_map(CibElement::children);
     let is_permanent = |constraint: &CibElement<'_>| {
-        !["cli-", "hatui-", "drbd-fence-by-handler-"].iter().any(|start| constraint.id().starts_with(start))
+        !["cli-", "hatui-", HANDLER_PREFIX].iter().any(|start| constraint.id().starts_with(start))
     };
     cib.all("primitive").into_iter().chain(constraints.filter(is_permanent))
 }

@@ -7,7 +7,7 @@ use super::{Checked, ConfigEdit, EditCommand, EditError, OperationChange, Settin
 use crate::model::Text;
 use crate::model::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
 use crate::model::cib::{CibBranch, CibDocument};
-use crate::spelling::{closest, no_such};
+use crate::spelling::{NO_SUCH, closest, no_such};
 
 /// The classes that all schemas allow.
 const CLASSES: [&str; 5] = ["ocf", "systemd", "service", "lsb", "stonith"];
@@ -125,6 +125,9 @@ impl<'a> Editor<'a> {
         let short = closest(short_name(typed), installed.iter().copied().map(short_name));
         let similar = installed.into_iter().filter(|name| Some(short_name(name)) == short && *name != typed);
         let meant = similar.min_by_key(|name| strsim::levenshtein(name, &usual_agent_name(typed)));
-        Ok(format!("no such agent: {typed}{}", meant.map(|name| format!("; did you mean {name}?")).unwrap_or_default()))
+        Ok(format!(
+            "{NO_SUCH}agent: {typed}{}",
+            meant.map(|name| format!("; did you mean {name}?")).unwrap_or_default()
+        ))
     }
 }

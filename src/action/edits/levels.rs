@@ -6,6 +6,7 @@ use super::resources::{find_device, require_each_once};
 use super::values::element;
 use super::{Assignment, Checked, LevelTarget, TargetLevels};
 use crate::model::cib::{CibDocument, CibElement, CibRevision};
+use crate::spelling::NO_SUCH;
 
 const SECTION: &str = "fencing-topology";
 
@@ -79,7 +80,7 @@ impl Editor<'_> {
             .filter(|level| devices.is_empty() || devices_of(*level).eq(devices));
         let revision = CibRevision::default().remove(matching);
         if revision.is_empty() && (index.is_some() || target.is_some() || !devices.is_empty()) {
-            return Err(refusal("no such fencing level", SEE_CONFIG));
+            return Err(refusal(format!("{NO_SUCH}fencing level"), SEE_CONFIG));
         }
         self.commit_removal(revision);
         Ok(())

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::survival::Survival;
-use crate::model::{CibVersion, DrbdName, FenceSetup, NodeName, ResourceId, Text, TicketRule};
+use crate::model::{CibVersion, DrbdName, FenceSetup, HANDLER_PREFIX, NodeName, ResourceId, Text, TicketRule};
 use crate::wire::Stamp;
 
 /// The cluster option that shows that hatui has set `stop-all-resources`.
@@ -96,7 +96,7 @@ pub(crate) struct HandlerConstraint {
 }
 
 pub(crate) fn handler_constraint_id(name: &DrbdName, clone: &ResourceId) -> String {
-    format!("drbd-fence-by-handler-{name}-{clone}")
+    format!("{HANDLER_PREFIX}{name}-{clone}")
 }
 
 impl StoredCib {

@@ -1,12 +1,11 @@
 //! Whether the cluster is healthy, and where its service runs.
 
 use crate::action::Situation;
-use crate::model::{Freshness, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity};
+use crate::model::{
+    Freshness, HANDLER_PREFIX, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity,
+};
 use crate::observe::read_cib;
 use crate::provision::{Facts, Probe, Spec, Volume};
-
-/// The constraints of DRBD's fence handler: a copy may be old.
-const FENCE_CONSTRAINT_PREFIX: &str = "drbd-fence-by-handler-";
 
 /// Whether a node reports the status of the cluster now.
 pub(super) fn is_known(situation: Situation<'_>) -> bool {
@@ -41,7 +40,7 @@ pub(super) fn missing(spec: &Spec, situation: Situation<'_>) -> Option<String> {
         return Some(format!("{volume}: not all copies connected and UpToDate"));
     }
     let Some(constraints) = situation.location_ids() else { return Some("constraints unknown".to_owned()) };
-    if let Some(id) = constraints.iter().find(|id| id.starts_with(FENCE_CONSTRAINT_PREFIX)) {
+    if let Some(id) = constraints.iter().find(|id| id.starts_with(HANDLER_PREFIX)) {
         return Some(format!("constraint {id} is not removed yet"));
     }
     if let Some(failure) = failure(situation) {

@@ -1,5 +1,6 @@
 //! The configuration of Pacemaker, parsed.
 
+use crate::model::HANDLER_PREFIX;
 use crate::model::cib::{CibDocument, CibElement, parse_bool};
 use crate::model::option_name_in_force;
 use crate::model::stored::StopMarks;
@@ -94,7 +95,7 @@ impl Cib {
 
     /// Whether the constraint of DRBD's fence handler allows a volume on this node only, or may do so.
     pub(in crate::provision) fn pins(&self, volume: &str, node: &str) -> bool {
-        let prefix = format!("drbd-fence-by-handler-{volume}-");
+        let prefix = format!("{HANDLER_PREFIX}{volume}-");
         let names_node = |entry: CibElement<'_>| entry.attributes().any(|(_, value)| value == node);
         let is_pin =
             |constraint: &CibElement<'_>| constraint.id().starts_with(&prefix) && constraint.tree().any(names_node);

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::{Level, Planner};
+use crate::model::HANDLER_PREFIX;
 use crate::model::cib::{CibChange, CibDocument, CibElement, CibXml, SetKind, changes};
 use crate::observe::read_cib;
 use crate::provision::{Input, Job, MachineId, Service};
@@ -58,7 +59,7 @@ impl CibDiff {
             stale.reverse();
             let is_other = |id: &&str| {
                 !id.is_empty()
-                    && !id.starts_with("drbd-fence-by-handler-")
+                    && !id.starts_with(HANDLER_PREFIX)
                     && before.iter().chain([&wanted]).all(|own| own.find(id).is_none())
             };
             dependents = stale

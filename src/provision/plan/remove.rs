@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::{Level, Planner, cib, destroy, identity, machines, resource_file, restart, service};
+use crate::model::HANDLER_PREFIX;
 use crate::provision::inventory::{CorosyncConf, MachineInventory, NodeRecord};
 use crate::provision::{Job, Machine, MachineId};
 
@@ -137,7 +138,7 @@ pub(super) fn volumes(planner: &mut Planner<'_>) {
             planner.step(planner.leader_place(), format!("stop {id}"), job, 1);
             cib::wait(planner, &format!("{name} has stopped"), 20);
             // DRBD's handler may have added its fence constraint during the stop.
-            let job = cib::delete("rsc_location", &format!("drbd-fence-by-handler-{name}-{id}"));
+            let job = cib::delete("rsc_location", &format!("{HANDLER_PREFIX}{name}-{id}"));
             planner.step(planner.leader_place(), format!("delete the fence constraint of {name}"), job, 1);
         }
         change.delete(planner, false);

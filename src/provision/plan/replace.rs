@@ -6,6 +6,7 @@
 //! another host.
 
 use super::{Level, Planner, Request, Task, identity, machines, survival};
+use crate::model::HANDLER_PREFIX;
 use crate::model::units::joined;
 use crate::provision::inventory::MachineInventory;
 use crate::provision::{Input, Probe};
@@ -152,7 +153,7 @@ pub(super) fn dead_copy_obstacle(
             format!("drbdsetup resource-options {volume} --quorum=off; after the resync: drbdadm adjust {volume}");
         return Some((what, format!("start that node with its old disk; to lose its latest writes: {lose}")));
     }
-    let id = format!("drbd-fence-by-handler-{volume}-");
+    let id = format!("{HANDLER_PREFIX}{volume}-");
     machine.cib.pins(volume, dead).then(|| {
         let what =
             format!("a constraint of DRBD allows {volume} to be promoted on {dead} only: it has the newest data");
