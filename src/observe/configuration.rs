@@ -6,6 +6,7 @@ use super::dependencies;
 use super::fence_setup::fence_setup;
 use super::location_index::location_index;
 use crate::model::cib::{CibDocument, CibElement, SetKind};
+use crate::model::listing::condition;
 use crate::model::{
     Configuration, DrbdName, LocationRule, MetaAttributes, NodeName, PlacementRules, ResourceId, Text, Utilization,
 };
@@ -51,32 +52,11 @@ fn on_fail(primitive: CibElement<'_>) -> BTreeMap<Text, Text> {
     policies.collect()
 }
 
-/// The expressions of a rule, or the rules of a constraint, as crmsh writes them.
-fn condition(entry: CibElement<'_>) -> String {
-    let words = |names: &[&str]| {
-        names.iter().map(|name| entry.get(name)).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
-    };
-    let of_children = |separator: &str| {
-        let of_child = |child: CibElement<'_>| match (entry.name(), child.name()) {
-            ("rule", "rule") => format!("({})", condition(child)),
-            _ => condition(child),
-        };
-        entry.children().map(of_child).filter(|text| !text.is_empty()).collect::<Vec<_>>().join(separator)
-    };
-    match entry.name() {
-        "expression" if entry.get("operation").ends_with("defined") => words(&["operation", "attribute"]),
-        "expression" => words(&["attribute", "operation", "value"]),
-        "date_expression" => {
-            format!("date {} {}", words(&["operation", "start", "end"]), of_children(" ")).trim_end().to_owned()
-        }
-        "date_spec" | "duration" => {
-            let fields: BTreeMap<_, _> = entry.attributes().filter(|(name, _)| *name != "id").collect();
-            fields.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
-        }
-        "rule" if entry.get("boolean-op") != "or" => of_children(" and "),
-        "rule" | "rsc_location" => of_children(" or "),
-        _ => String::new(),
-    }
+/// The condition of a rule, or those of all rules of a constraint; `None`: it has none.
+fn conditions(part: CibElement<'_>) -> Option<Text> {
+    let rules = if part.name() == "rule" { vec![part] } else { part.each("rule").collect() };
+    let texts: Vec<String> = rules.into_iter().map(condition).collect();
+    Some(Text::from(texts.join(" or "))).filter(|text| !text.is_empty())
 }
 
 fn locations(cib: CibElement<'_>) -> BTreeMap<Text, LocationRule> {
@@ -88,11 +68,10 @@ fn locations(cib: CibElement<'_>) -> BTreeMap<Text, LocationRule> {
     for location in cib.all("rsc_location") {
         for part in location.each("rule").chain([location]) {
             let mut attributes = part.all("expression").into_iter().map(|expression| expression.get("attribute"));
-            let variable = attributes.find(is_variable).map(Text::new);
-            let condition = Some(Text::from(condition(part))).filter(|text| !text.is_empty());
+            let variable = part.attribute("score-attribute").or_else(|| attributes.find(is_variable)).map(Text::new);
             locations.insert(
                 Text::new(part.id()),
-                LocationRule { constraint: Text::new(location.id()), variable, condition },
+                LocationRule { constraint: Text::new(location.id()), variable, condition: conditions(part) },
             );
         }
     }

@@ -2,6 +2,7 @@
 
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
+use crate::model::cib::RuleInputs;
 use crate::model::locations::LocationScore;
 use crate::model::{Ban, Item, LeftoverKind, LocationRule, NodeName, ResourceId, Score, Text};
 
@@ -13,8 +14,8 @@ struct LocatedScore {
 
 impl WhyContext<'_> {
     pub(super) fn ban(&self, ban: &Ban) -> Cause {
-        // The status can name a rule instead of its constraint.
-        let rule = self.rules().and_then(|rules| rules.locations.get(&ban.id));
+        let rule = self.rule_of(ban);
+        let rule = rule.as_ref();
         if let Some(cause) = rule.and_then(|rule| self.ban_by_rule(ban, rule)) {
             return cause;
         }
@@ -31,6 +32,24 @@ impl WhyContext<'_> {
             origin: LeftoverKind::of(&ban.id),
             age: began.filter(|_| !self.situation.cluster.is_recorded()).map(|began| self.situation.now.since(began)),
         }
+    }
+
+    /// The rule of a ban, as it applies to its resource. The status can name a rule instead of its constraint, and several
+    /// constraints can share that rule by `id-ref`.
+    fn rule_of(&self, ban: &Ban) -> Option<LocationRule> {
+        let rules = self.rules()?;
+        let mut rule = rules.locations.get(&ban.id)?.clone();
+        let mut uses = rules.located.0.get(&ban.resource).into_iter().flatten();
+        if uses.clone().all(|usage| usage.constraint != rule.constraint) {
+            let scores = self.situation.cluster.location_scores(&ban.resource, &ban.node, self.situation.now);
+            if let Some(sharing) = scores.into_iter().find(|one| one.rule.as_ref() == Some(&ban.id)) {
+                rule.constraint = sharing.constraint;
+            }
+        }
+        if let Some(usage) = uses.find(|usage| usage.constraint == rule.constraint) {
+            rule.variable = rule.variable.map(|name| Text::from(RuleInputs::expand(&name, &usage.submatches)));
+        }
+        Some(rule)
     }
 
     /// What decides about a ban by an administrator's rule: the value of an attribute that an agent sets, or the expressions.

@@ -92,11 +92,16 @@ impl<'a> RuleInputs<'a> {
 
     /// The value of a node attribute, whose name can contain submatches.
     pub(crate) fn node_attribute(&self, name: &str) -> Result<Option<&'a str>, MissingInput> {
+        self.node.ok_or(MissingInput::Node)?.get(&Self::expand(name, self.submatches))
+    }
+
+    /// The name of a node attribute, with the submatches of `rsc-pattern` in place of `%0` to `%9`.
+    pub(crate) fn expand(name: &str, submatches: &[Text]) -> String {
         let mut name = name.to_owned();
-        for (number, submatch) in self.submatches.iter().enumerate() {
+        for (number, submatch) in submatches.iter().enumerate() {
             name = name.replace(&format!("%{number}"), submatch);
         }
-        self.node.ok_or(MissingInput::Node)?.get(&name)
+        name
     }
 }
 
