@@ -52,9 +52,14 @@ async fn from_files(context: &Context, args: &ConfigArgs) -> Result<ExitCode, Us
         return from_session(context, args, session).await;
     }
     let history = &recorded.history;
-    let text = history.states.get(recorded.position).map(|state| history.document(state, &CibVersions::default()));
+    let state = history.states.get(recorded.position);
+    let text = state.map(|state| history.document(state, &CibVersions::default()));
     let app = PastCluster::without_state(history)?.app;
     let listing = read_cib(text.unwrap_or_default().as_bytes())
+        .map(|document| match state.and_then(|state| state.at) {
+            Some(at) => document.read_at(at),
+            None => document,
+        })
         .map(|document| ConfigListing::new(Arc::new(document), app.live(), app.now()))
         .map_err(|error| UserError::unknown(UNKNOWN, format!("invalid XML in line {}", error.line), "check the file"));
     print_listing(context, args, &app, listing.and_then(|listing| with_known_names(listing, args)))
