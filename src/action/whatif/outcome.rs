@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::super::preview::apply_changes;
 use super::ResourceOutcome;
-use crate::model::{Change, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
+use crate::model::{Change, ChangeKind, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
 
 /// The primitives that provide the service of a top-level resource, each id once.
 fn parts(root: &Item) -> BTreeSet<&ResourceId> {
@@ -93,6 +93,12 @@ pub(super) fn outcome(root: &Item, now: &Placement, after: &Placement, changes: 
         return elsewhere(nodes_after);
     }
     if active_after.difference(&active_before).next().is_none() && active_after != active_before {
+        // An order can restart all instances that are left, and then the service does not keep running.
+        let restarts = touched.iter().filter(|change| change.kind == ChangeKind::Restart);
+        let restarted: BTreeSet<NodeName> = restarts.filter_map(|change| node_of(change, root, after)).collect();
+        if nodes_after.is_subset(&restarted) {
+            return ResourceOutcome::Recovered(nodes_after);
+        }
         return ResourceOutcome::Fewer(active_after, active_before.len());
     }
     // An instance that is recovered in place, or started elsewhere.

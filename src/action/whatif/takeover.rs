@@ -232,7 +232,12 @@ impl Loss<'_> {
                     _ if is_node_state(&reason) => ObstacleKind::Nodes,
                     _ => ObstacleKind::Placement,
                 };
-                let fix = reason.fix_in_hatui(node).map(|fix| self.situation.cluster.render(&fix));
+                let fix = match reason.cause {
+                    // `why` also reads the fail counts that the status lacks.
+                    Cause::Unexplained(_) => Some(Fix::ask_why(service).without_keys()),
+                    _ => reason.fix_in_hatui(node),
+                };
+                let fix = fix.map(|fix| self.situation.cluster.render(&fix));
                 FailoverObstacle {
                     disabled: (reason.cause == Cause::Stopped).then(|| reason.resource.clone()),
                     ..obstacle(kind, format!("{node}: {}", reason.description()), fix)
