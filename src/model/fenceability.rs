@@ -109,7 +109,10 @@ impl FenceObstacle {
                 Fix::either(Remedy::Start(device.clone()), command).without_keys()
             }
             Self::Banned(device) => {
-                fix!["remove its constraint, shown by: ", argv!["crm_resource", "--constraints", "-r", device]]
+                fix![
+                    "allow it on another node; its constraints: ",
+                    argv!["crm_resource", "--constraints", "-r", device]
+                ]
             }
             Self::Failed { device, .. } => {
                 fix!["repair it; check it again on the fencing board; then ", Fix::cleanup(device)].without_keys()

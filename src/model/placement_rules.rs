@@ -66,7 +66,7 @@ impl PlacementRules {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct LocationRule {
     pub(crate) constraint: Text,
-    /// A node attribute that it tests and that agents set while the cluster runs; `None`: it depends on the configuration only.
+    /// A node attribute that gives its score, or that it tests and that agents set; `None`: it depends on the configuration only.
     pub(crate) variable: Option<Text>,
     /// Its expressions: `site eq west or date gt 2030-01-01`; `None`: it names a node.
     pub(crate) condition: Option<Text>,
@@ -80,4 +80,6 @@ pub(crate) struct TicketRule {
     pub(crate) resources: Vec<ResourceId>,
     /// Whether only their promotion depends on it.
     pub(crate) promoted: bool,
+    /// `loss-policy=freeze`: without the ticket, the resources that run are blocked.
+    pub(crate) freezes: bool,
 }

@@ -46,6 +46,7 @@ fn rule(constraint: CibElement<'_>, ids: &[&str], role: &str) -> TicketRule {
         ticket: Text::new(constraint.get("ticket")),
         // This policy stops the unpromoted instances too.
         promoted: is_promoted(role) && constraint.get("loss-policy") != "stop",
+        freezes: constraint.get("loss-policy") == "freeze",
         resources: ids.iter().flat_map(|id| constraint.resources_named(id)).map(ResourceId::new).collect(),
     }
 }

@@ -447,6 +447,9 @@ fn unmanaged_reason(situation: Situation<'_>, found: &FoundResource<'_>, id: &Re
     // The status shows a blocked resource as unmanaged too.
     if let Some(blocked) = parts.iter().find(|part| part.blocked == Some(true)) {
         let id = &blocked.id;
+        if let Some(freeze) = situation.cluster.freeze_of(id) {
+            return Some((format!("{id} is blocked: {}", freeze.cause), situation.cluster.render(&freeze.fix)));
+        }
         return Some((
             format!("{id} is blocked: a stop failed"),
             format!("repair the cause, then: resource cleanup {id}"),

@@ -108,6 +108,10 @@ impl WhyContext<'_> {
         if part.on.len() > 1 && policy.is_some_and(|policy| policy == "block") {
             return vec![reason(&part.id, Cause::ActiveTwice(part.on.clone()))];
         }
+        // The ticket is a reason of its own, and a cleanup would not help.
+        if self.situation.cluster.freeze_of(&part.id).is_some() {
+            return Vec::new();
+        }
         let mut failures = self.index.ties(root).failures.iter().copied();
         let stop = failures.find(|failure| failure.is_of(&part.id) && failure.task.as_deref() == Some("stop"));
         let causes = [Some(Cause::Blocked), stop.map(|stop| Cause::Failed(Box::new(stop.clone())))];

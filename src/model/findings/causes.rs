@@ -94,6 +94,9 @@ impl<'a> CauseSearch<'a> {
             (Rule::FailCount | Rule::FailCountReached, Topic::ResourceOn { resource, .. }) => {
                 self.find(&FAILURES, resource)
             }
+            (Rule::ResourceBlocked, Topic::Resource(id)) => {
+                self.cluster.freeze_of(id).and_then(|freeze| self.find(&[Rule::TicketMissing], freeze.ticket))
+            }
             (Rule::ResourceFailed, Topic::Resource(id)) => self.of_failure(id),
             (Rule::NodeOffline, Topic::Node(node)) => {
                 self.find(&[Rule::NodeStray], node).or_else(|| self.of_node(node))

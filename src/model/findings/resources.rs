@@ -68,6 +68,10 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         running.retain(|instance| !matches!(instance.role, Role::Starting | Role::Stopping));
         let nodes = active_nodes(context, &running);
         let blocked = instances.iter().find(|instance| is_set(instance.blocked));
+        if let Some(finding) = blocked.and_then(|blocked| frozen(context, blocked)) {
+            results.push(raise(finding));
+            continue;
+        }
         let failed = instances.iter().any(|instance| is_set(instance.failed));
         let ignored = instances.iter().all(|instance| is_set(instance.failure_ignored) || !is_set(instance.failed));
         let (finding, evidence) = if let Some(blocked) = blocked {
@@ -125,6 +129,15 @@ fn failed_place(context: &RuleContext<'_>, instances: &[&Primitive], failures: &
     let lost = nodes.iter().filter(|node| context.node_state(node).is_gone());
     let guests: Vec<&ResourceId> = lost.filter_map(|node| context.status()?.resource_of_guest(node)).collect();
     if guests.is_empty() { on(&nodes) } else { format!("{}: lost with {}", on(&nodes), list(&guests)) }
+}
+
+fn frozen(context: &RuleContext<'_>, blocked: &Primitive) -> Option<Problem> {
+    let id = &blocked.id;
+    let freeze = context.cluster.freeze_of(id)?;
+    let finding = critical(Rule::ResourceBlocked, id, format!("{id} blocked{} (loss-policy=freeze)", on(&blocked.on)))
+        .meaning(format!("The cluster does not stop or recover it: {}", freeze.cause))
+        .help(freeze.fix);
+    Some(context.with_status_evidence(finding, "blocked"))
 }
 
 fn block_cause(blocked: &Primitive, failures: &[&Failure]) -> &'static str {
@@ -226,7 +239,12 @@ fn down_finding(
         Some(first) => format!("{service} DOWN: waits for {first}"),
         None => format!("{service} DOWN: {part}{state}"),
     };
-    let finding = critical(Rule::ResourceDown, service, title).help(Fix::ask_why(id));
+    let help = if starting {
+        Fix::from(format!("wait for the start to finish; log{}: journalctl -u pacemaker", on(&primitive.on)))
+    } else {
+        Fix::ask_why(id)
+    };
+    let finding = critical(Rule::ResourceDown, service, title).help(help);
     context.with_status_evidence(finding, state)
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::context::RuleContext;
 use super::{RuleOutcome, info, raise};
-use crate::model::{Fix, Rule, Text, TicketState, Topic};
+use crate::model::{Fix, Rule, Text, Topic};
 
 /// The ticket alone is no fault, since another site can have it. The services that are down have the severity.
 pub(super) fn missing(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -15,11 +15,7 @@ pub(super) fn missing(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 
 fn of_ticket(context: &RuleContext<'_>, name: &Text) -> Option<RuleOutcome> {
     let state = context.cluster.ticket(name)?;
-    let fix = match state {
-        TicketState::Granted => return None,
-        TicketState::Standby => Fix::activate_ticket(name),
-        TicketState::Revoked => Fix::grant_ticket(name),
-    };
+    let fix = Fix::for_ticket(name, state)?;
     let title = format!("ticket {name} {}", state.label());
     let finding = info(Rule::TicketMissing, Topic::Ticket(name.clone()), &title)
         .meaning("Its services may run at another site")

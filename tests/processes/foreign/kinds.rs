@@ -130,3 +130,61 @@ fn a_record_opens_although_a_lost_ticket_has_all_nodes_fenced() {
     let status = record.ask("status");
     assert_eq!(items(&status["nodes"]).len(), 3, "{status}");
 }
+
+#[test]
+fn a_frozen_resource_needs_its_ticket_and_no_cleanup() {
+    let ticket = r#"<rsc_ticket id="needs" rsc="app" ticket="site" loss-policy="freeze"/>"#.to_owned();
+    let Some(record) = Record::new("frozen", &sections(primitive("app", ""), ticket)) else { return };
+    record.advance(&["--ticket-grant", "site"]);
+    record.advance(&["--ticket-revoke", "site"]);
+    let status = record.ask("status");
+    assert_eq!(findings(&status, "app"), ["app blocked on b (loss-policy=freeze)"]);
+    assert!(status["headline"].to_string().contains("ticket site not granted"), "{status}");
+    assert!(!status.to_string().contains("cleanup"), "{status}");
+}
+
+#[test]
+fn a_clone_whose_instances_all_restart_does_not_keep_running() {
+    let order = r#"<rsc_order id="order" first="disk" then="web"/>"#;
+    let cluster = sections(primitive("disk", "") + &clone("web", ""), location("disk", "a", "5") + order);
+    let Some(record) = Record::running("restarts", &cluster) else { return };
+    assert_eq!(service(&record.ask("what-if|node-down|a"), "web")["fate"], "recovered");
+}
+
+#[test]
+fn a_ban_by_a_rule_names_what_applies_to_its_resource() {
+    let bans = r#"<rsc_location id="of-other" rsc="other"><rule id="shared" score="-INFINITY">
+<expression id="test" attribute="site" operation="ne" value="home" value-source="meta"/></rule></rsc_location>
+<rsc_location id="of-app" rsc="app1"><rule id-ref="shared"/></rsc_location>
+<rsc_location id="by-pattern" rsc-pattern="^app(.)"><rule id="ready" score="-INFINITY">
+<expression id="is-ready" attribute="ready-%1" operation="not_defined"/></rule></rsc_location>"#;
+    let resources = primitive("other", "") + &primitive("app1", "home=north");
+    let Some(record) = Record::new("shared-rule", &sections(resources, bans.to_owned())) else { return };
+    let answer = record.ask("why|app1").to_string();
+    for text in ["of-app", "site ne the meta attribute home", "ready-1 is not set"] {
+        assert!(answer.contains(text), "{text}: {answer}");
+    }
+    assert!(!answer.contains("of-other"), "{answer}");
+}
+
+#[test]
+fn a_pending_start_is_down_and_needs_no_repair() {
+    let Some(record) = Record::new("starting", &sections(primitive("app", ""), String::new())) else { return };
+    let pending = r#"$0<lrm id="1"><lrm_resources><lrm_resource id="app" class="ocf" provider="pacemaker" type="Dummy">
+<lrm_rsc_op id="app_last_0" operation="start" interval="0" call-id="-1" op-status="-1" rc-code="193"/>
+</lrm_resource></lrm_resources></lrm>"#;
+    record.replace(r#"<node_state id="1"[^>]*>"#, pending);
+    let status = record.ask("status");
+    assert_eq!(findings(&status, "app"), ["app DOWN: Starting on a"]);
+    assert!(status.to_string().contains("wait for the start to finish"), "{status}");
+}
+
+#[test]
+fn dates_in_a_configuration_without_a_status_are_evaluated() {
+    let expired = r#"<rsc_location id="old" rsc="fence"><rule id="rule" score="5">
+<date_expression id="end" operation="lt" end="2000-01-01"/></rule></rsc_location>"#;
+    let Some(record) = Record::new("no-status", &sections(String::new(), expired.to_owned())) else { return };
+    record.replace(r#"(?s) execution-date="\d+"|<status>.*</status>"#, "");
+    let listing = record.ask("config|old").to_string();
+    assert!(listing.contains("selects no node"), "{listing}");
+}
