@@ -11,6 +11,9 @@ use rustix::fs::{MemfdFlags, memfd_create};
 
 use crate::wire::{Argv, Exit, NodeKey};
 
+/// The tools free many copies of the CIB, which is faster without glibc's caches of small blocks.
+const ALLOCATOR: &str = "GLIBC_TUNABLES=glibc.malloc.mxfast=0:glibc.malloc.tcache_count=0";
+
 /// A CIB of the past. It can contain secrets, so its file is in memory and has no name.
 #[derive(Debug, Clone)]
 pub struct RecordedCib {
@@ -57,7 +60,7 @@ impl RecordedCib {
         let (variables, command) = words.split_at(words.iter().take_while(|word| word.contains('=')).count());
         let uses_clock = matches!(command, ["crm_mon" | "crm_resource", ..]);
         let file = format!("CIB_file={}", if uses_clock { self.at_present.path() } else { self.file.path() });
-        let start = Argv::new("env").args(["-i", &file, "HATUI_RECORDED=1"]).args(variables.iter().copied());
+        let start = Argv::new("env").args(["-i", &file, "HATUI_RECORDED=1", ALLOCATOR]).args(variables.iter().copied());
         let stays_with_file = match command {
             ["sh", "-c", _, "hatui-watch", nonce, feed, ..] => {
                 return Ok(start.args([

@@ -32,6 +32,8 @@ largest_simulated=200000
 largest_configuration=50000
 CIB_shadow_dir=$d
 export CIB_shadow_dir
+# The tools free many copies of the CIB, which is faster without glibc's caches of small blocks.
+export GLIBC_TUNABLES=glibc.malloc.mxfast=0:glibc.malloc.tcache_count=0
 # report HEAD: a frame with the start of the last error output. Lines of XML in it can have secrets.
 report() {
   errors=
@@ -178,8 +180,6 @@ scheduler() {
     # A long first stage must leave time for `--run`, which still gives its plan.
     # shellcheck disable=SC3045
     ulimit -t 20
-    # It frees a copy of the CIB for each operation, which is faster without glibc's caches of small blocks.
-    export GLIBC_TUNABLES=glibc.malloc.mxfast=0:glibc.malloc.tcache_count=0
   fi
   [ "$how" != trusting ] || export PCMK_schema_directory="$d"
   case $how,$is_last in
