@@ -76,6 +76,23 @@ async fn changes_of_a_large_cib_keep_its_status_and_its_schema() {
     assert!(preview(&large, invalid, "").await.contains("bye why=failed"));
 }
 
+#[test]
+fn only_the_unchanged_cib_of_a_cluster_is_not_validated_again() {
+    if !require_command(&["crm_simulate", "--version"]) {
+        return;
+    }
+    let empty = String::from_utf8(Command::new("cibadmin").arg("--empty").output().unwrap().stdout).unwrap();
+    // No cluster has such a CIB. Here it shows whether the schema was applied.
+    let invalid = empty.replace("<nodes/>", r#"<nodes unknown="1"/>"#);
+    let program = format!("sudo() {{ echo \"$LIVE_CIB\"; }}\n{PROGRAM}");
+    for (items, end) in [("brief plan 0", "done"), ("plan 0", "failed"), ("stored brief plan 0", "failed")] {
+        let mut shell = Command::new("sh");
+        shell.args(["-c", &program, "hatui-preview", NONCE, "sudo"]).args(items.split(' ')).env("LIVE_CIB", &invalid);
+        let output = String::from_utf8(shell.output().unwrap().stdout).unwrap();
+        assert!(output.contains(&format!("bye why={end}")), "{items}: {output}");
+    }
+}
+
 #[tokio::test]
 async fn skeleton_follows_references_and_no_secret_leaves_the_node() {
     if !require_command(&["crm_simulate", "--version"]) {
