@@ -26,12 +26,14 @@ impl NodeCommand {
         let mark = nonce();
         let (argv, nonce) = match job {
             NodeJob::Ask(program) if !program.input().is_empty() => (program, None),
+            NodeJob::Preview(args) => {
+                return Self::of(NodeJob::Ask(Argv::new(NodeJob::PREVIEW).args(args)), limit, query_lane, sudo);
+            }
             NodeJob::Ask(steps) if steps.program() == NodeJob::PREVIEW => {
                 let argv = preview_argv_within(limit, PROGRAM, &mark, sudo, steps.arguments());
                 (argv.with_payload(steps.payload()), Some(mark))
             }
             NodeJob::Ask(argv) | NodeJob::Change(argv) => (tool_argv(&argv, sudo), None),
-            NodeJob::Preview(args) => (preview_argv_within(limit, PROGRAM, &mark, sudo, &args), Some(mark)),
             NodeJob::Logs => (logs_argv(&mark), Some(mark)),
             NodeJob::Copies(name) => (copies_argv(&mark, sudo, &name), Some(mark)),
             NodeJob::Stored { with_peers } => (stored::argv(&mark, sudo, with_peers), Some(mark)),
