@@ -21,6 +21,7 @@ mod inputs;
 mod intake;
 mod log_reader;
 mod logs;
+mod maintenance;
 mod measured;
 mod membership;
 mod occurrence;

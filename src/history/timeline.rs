@@ -10,6 +10,7 @@ use super::clocks::{DatedLogs, NodeClocks, corrected};
 use super::doubts::RecordDoubt;
 use super::holes::LogHoles;
 use super::inputs::InputReader;
+use super::maintenance::MaintenanceScope;
 use super::occurrence::{CallTask, NodeNews, Occurrence, OccurrenceKind, end_of_second};
 use super::runs::SchedulerRuns;
 use super::uptime::PastService;
@@ -59,8 +60,8 @@ pub(super) struct Timeline {
     /// The time that the logs with lines of Pacemaker cover.
     pub(super) pacemaker_logs: BTreeMap<NodeName, TimeSpan>,
     pub(super) holes: LogHoles,
-    /// Whether the cluster was in maintenance mode from a time on.
-    pub(super) maintenance: BTreeMap<Stamp, bool>,
+    /// What was in maintenance from a time on.
+    pub(super) maintenance: BTreeMap<Stamp, MaintenanceScope>,
 }
 
 impl Timeline {
@@ -170,7 +171,7 @@ impl Timeline {
     }
 
     pub(super) fn is_in_maintenance(&self, at: Stamp) -> bool {
-        self.maintenance.range(..=at).next_back().is_some_and(|(_, is_on)| *is_on)
+        self.maintenance.range(..=at).next_back().is_some_and(|(_, scope)| scope.is_whole_cluster)
     }
 
     /// The occurrences of a time, with both of its ends.

@@ -291,8 +291,7 @@ impl<'a> Uptime<'a> {
         if !self.has_beginning && self.serving_since(call).is_none() {
             range.earliest = range.earliest.min(usual);
         }
-        // No monitor runs in maintenance mode.
-        if let Some(paused) = self.maintenance_before(began) {
+        if let Some(paused) = self.maintenance_before(call, began) {
             let paused = paused.before(USUAL_INTERVAL).max(self.serving_since(call).unwrap_or_default());
             range.earliest = range.earliest.min(paused);
         }
@@ -300,11 +299,11 @@ impl<'a> Uptime<'a> {
         LikelyTime { range, ..LikelyTime::middle(TimeRange::between(last_good, began)) }
     }
 
-    /// The beginning of a maintenance mode that has just ended.
-    fn maintenance_before(&self, at: Stamp) -> Option<Stamp> {
-        let modes = self.timeline.maintenance.range(..=at).rev();
-        let earlier = modes.skip_while(|(since, is_on)| !**is_on && at.since(**since) <= USUAL_INTERVAL);
-        earlier.take_while(|(_, is_on)| **is_on).last().map(|(since, _)| *since)
+    /// The beginning of a maintenance that has paused this monitor until just now.
+    fn maintenance_before(&self, monitor: &AgentCall, at: Stamp) -> Option<Stamp> {
+        let scopes = self.timeline.maintenance.range(..=at).rev();
+        let earlier = scopes.skip_while(|(since, scope)| !scope.pauses(monitor) && at.since(**since) <= USUAL_INTERVAL);
+        earlier.take_while(|(_, scope)| scope.pauses(monitor)).last().map(|(since, _)| *since)
     }
 
     /// When the connection to a Remote or guest node has failed, which is the first sign of its loss.

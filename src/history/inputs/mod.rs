@@ -10,10 +10,11 @@ pub(super) use status::{attribute_change, failure_expired};
 
 use super::SavedCib;
 use super::changes::{ConfigurationNews, HIDDEN_CHANGE, InputChange};
+use super::maintenance::MaintenanceScope;
 use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, RecordName};
 use super::runs::{InputComparison, SchedulerRuns};
 use super::uptime::PastService;
-use crate::model::cib::{CibChange, CibDocument, CibElement, changes, is_true, parse_bool};
+use crate::model::cib::{CibChange, CibDocument, CibElement, changes, parse_bool};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
@@ -25,8 +26,8 @@ pub(super) struct InputReader {
     pub(super) cluster: Option<Text>,
     /// What was changed in the configuration after the last input.
     pub(super) unsaved_change: Option<String>,
-    /// Whether the cluster was in maintenance mode from a time on.
-    pub(super) maintenance: BTreeMap<Stamp, bool>,
+    /// What was in maintenance from a time on.
+    pub(super) maintenance: BTreeMap<Stamp, MaintenanceScope>,
     /// The nodes that were stopped when an input first had them, with the time of that input.
     pub(super) stopped_at_first: BTreeMap<NodeName, Stamp>,
     previous: Option<ReadInput>,
@@ -155,7 +156,7 @@ impl InputReader {
 
     fn note_configuration(&mut self, configuration: CibElement<'_>, since: Stamp) {
         self.cluster = configuration.option("cluster-name").map(Text::new);
-        self.maintenance.insert(since, is_true(configuration.option("maintenance-mode")));
+        self.maintenance.insert(since, MaintenanceScope::of(configuration));
         let services = PastService::all_in(configuration);
         if self.services.last().is_none_or(|(_, last)| *last != services) {
             self.services.push((since, services));

@@ -247,10 +247,20 @@ fn the_services_of_a_remote_node_go_down_with_its_connection_which_is_no_service
 #[test]
 fn a_failure_that_is_found_after_maintenance_can_be_as_old_as_that() {
     let lines = "501 a monitor db not running\n502 a stop db ok\n503 a start db ok";
-    let records =
-        HandmadeRecords::new("history-paused", BOTH, lines).with_input(1, DB).with_input(100, DB).with_input(500, DB);
-    let input = records.0.0.join("records/a/pe-input-100");
-    let option = "<nvpair id='m' name='maintenance-mode' value='true'/><nvpair ";
-    std::fs::write(&input, std::fs::read_to_string(&input).unwrap().replace("<nvpair ", option)).unwrap();
-    assert!(records.history(1000)["incidents"][0]["downtimes"][0]["most_ms"].as_u64() > Some(400_000));
+    let pair = "<nvpair id='m' name='maintenance' value='true'/>";
+    let of_node = |node| format!("uname='{node}'><instance_attributes id='i'>{pair}</instance_attributes></node>");
+    let group = format!("<group id='g'>{DB}</group>");
+    for (old, new, is_paused) in [
+        ("<nvpair ", "<nvpair id='m' name='maintenance-mode' value='true'/><nvpair ".to_owned(), true),
+        ("uname='a'/>", of_node("a"), true),
+        ("uname='b'/>", of_node("b"), false),
+        ("</group>", format!("<meta_attributes id='i'>{pair}</meta_attributes></group>"), true),
+    ] {
+        let records = HandmadeRecords::new("history-paused", BOTH, lines);
+        let records = records.with_input(1, &group).with_input(100, &group).with_input(500, &group);
+        let input = records.0.0.join("records/a/pe-input-100");
+        std::fs::write(&input, std::fs::read_to_string(&input).unwrap().replacen(old, &new, 1)).unwrap();
+        let most_ms = records.history(1000)["incidents"][0]["downtimes"][0]["most_ms"].as_u64().unwrap();
+        assert_eq!(most_ms > 400_000, is_paused, "{new}");
+    }
 }
