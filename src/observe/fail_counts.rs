@@ -8,6 +8,10 @@ use crate::model::{Count, FailCount, NodeName, ResourceId, Score};
 
 /// Reads the output of `cibadmin -Q`; empty if it is unreadable.
 pub(crate) fn read_fail_counts(output: &[u8]) -> Vec<FailCount> {
+    // The status is most of a large CIB, and usually has none.
+    if !String::from_utf8_lossy(output).contains("fail-count-") {
+        return Vec::new();
+    }
     let Ok(document) = read_cib_piece(output, &["cib"]) else { return Vec::new() };
     document.root().all("node_state").into_iter().flat_map(of_node).collect()
 }

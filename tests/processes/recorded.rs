@@ -78,6 +78,19 @@ fn fail_counts_are_kept_with_an_older_and_a_newer_feature_set() {
 }
 
 #[test]
+fn fail_count_that_crm_mon_omits_explains_a_failover() {
+    if !has_tools() {
+        return;
+    }
+    let spare = history_of_db(&[("monitor", 7)])
+        + r#"<transient_attributes id="2"><instance_attributes id="status-2">
+<nvpair id="count" name="fail-count-db#start_0" value="INFINITY"/></instance_attributes></transient_attributes>"#;
+    let cib = cib(DB, [&history_of_db(&[("start", 0)]), &spare]);
+    let answer = run_on(&Home::new("recorded-probed"), &cib, "what-if|node-down|a").out;
+    assert!(answer.contains("db failed there: fail count INFINITY"), "{answer}");
+}
+
+#[test]
 fn change_is_previewed_on_a_file_and_cannot_be_run() {
     if !has_tools() {
         return;

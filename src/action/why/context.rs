@@ -38,11 +38,15 @@ impl<'a> WhyContext<'a> {
         let after = simulation.and_then(|simulation| simulation.after.as_ref());
         let scores = simulation.and_then(|simulation| simulation.scores.as_ref());
         let changes = simulation.into_iter().flat_map(|simulation| simulation.changes.iter().flatten());
+        let mut index = ResourceIndex::of(cluster);
+        if let Some(counts) = previewed.revision.and_then(|version| cluster.fail_counts_at(version)) {
+            index.add_fail_counts(cluster, counts);
+        }
         Self {
             situation,
             previewed,
             graph,
-            index: ResourceIndex::of(cluster),
+            index,
             locations: cluster
                 .source()
                 .into_iter()

@@ -14,7 +14,9 @@ use crate::app::{App, Effect, NodeJob, Overlay, Subject};
 use crate::model::agents::AgentQuestion;
 use crate::model::cib::{CibReading, CibStore};
 use crate::model::{CibVersion, Text};
-use crate::observe::{configuration_of, is_denied, read_cib, read_cib_sections, read_permission_hint};
+use crate::observe::{
+    configuration_of, is_denied, read_cib, read_cib_sections, read_fail_counts, read_permission_hint,
+};
 use crate::wire::{Argv, RunId, Stamp};
 
 /// The timeout of `cibadmin`.
@@ -149,7 +151,9 @@ impl CibQuery {
                 Ok(document) => CibReading::Whole(Arc::new(document.read_at(context.now))),
                 Err(error) => CibReading::Failed(Text::from(error.to_string())),
             };
-            return store(reading, context);
+            store(reading, context);
+            context.cluster.cib_store.fail_counts = read_fail_counts(&ended.stdout);
+            return;
         }
         let why = Text::from(ended.error_message() + read_permission_hint(&ended.stderr));
         if is_denied(&ended.stderr) {
@@ -222,7 +226,7 @@ fn store(reading: CibReading, context: &mut AppContext) {
     let whole = reading.whole().and_then(Result::ok);
     let awaited_agents = whole.into_iter().flat_map(|document| document.unfamiliar_agents()).collect();
     context.cluster.readiness_mut().configuration = whole.map(|document| Arc::new(configuration_of(document)));
-    context.cluster.cib_store = CibStore { reading, is_current: false, awaited_agents };
+    context.cluster.cib_store = CibStore { reading, awaited_agents, ..CibStore::default() };
     hide_private_parameters(context);
 }
 

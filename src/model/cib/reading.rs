@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::CibDocument;
-use crate::model::{Cluster, Text};
+use crate::model::{CibVersion, Cluster, FailCount, Text};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) enum CibReading {
@@ -27,6 +27,8 @@ pub(crate) struct CibStore {
     pub(crate) is_current: bool,
     /// The agents whose metadata can still mark a parameter as secret. Nothing is shown until they have answered.
     pub(crate) awaited_agents: Vec<String>,
+    /// Those in the status of a whole reading, of which `crm_mon` omits some.
+    pub(crate) fail_counts: Vec<FailCount>,
 }
 
 impl CibReading {
@@ -50,6 +52,11 @@ impl Cluster {
     /// The configuration to change: the whole one of the present epoch. `None`: it has not arrived.
     pub(crate) fn current_cib(&self) -> Option<Result<&Arc<CibDocument>, &Text>> {
         self.cib().whole().filter(|_| self.cib_store.is_current)
+    }
+
+    /// The fail counts that were read with the configuration. They change within an epoch, so they count only for that very version.
+    pub(crate) fn fail_counts_at(&self, version: CibVersion) -> Option<&[FailCount]> {
+        (self.whole_cib()?.version()? == version).then_some(&self.cib_store.fail_counts)
     }
 
     /// The configuration to judge: the last whole one.
