@@ -7,8 +7,8 @@ pub(super) use hatui_parsers::history::meaning::{AbortTrigger, PlannedVerb};
 
 use super::changes::InputChange;
 use super::replication::DrbdRecord;
+use super::warnings::public_message;
 use crate::model::{NodeName, Text};
-use crate::observe::cleaned_text;
 use crate::wire::Stamp;
 
 /// A file or log of a node.
@@ -241,8 +241,8 @@ impl CallResult {
     /// From `error (REASON)`. Agents quote their commands in the reason, and an archive has not passed the filter of a node.
     pub(super) fn failed(text: &str) -> Self {
         Self::Failed(match text.strip_suffix(')') {
-            Some(open) => Text::from(format!("{})", cleaned_text(open))),
-            None => cleaned_text(text),
+            Some(open) => Text::from(format!("{})", public_message(open))),
+            None => public_message(text),
         })
     }
 }

@@ -7,6 +7,8 @@ use std::collections::BTreeSet;
 use hatui_parsers::history::meaning::{Meaning, meaning};
 use hatui_parsers::history::{LogLine, log_line, take_time};
 
+use crate::observe::cleaned_text;
+
 /// The widths of mails and terminals.
 const WIDTHS: core::ops::RangeInclusive<usize> = 30..=320;
 
@@ -22,9 +24,8 @@ const LONG_WORD: usize = 30;
 /// The most rows of one line.
 const MOST_ROWS: usize = 40;
 
-/// How markup, prompts, omissions and the remarks of tools begin.
-const OTHER_STARTS: [&str; 13] =
-    ["```", "~~~", "--", "==", "# ", "#=", "$ ", "..", "[..", "[root@", "root@", "<cib", "░"];
+/// How markup, omissions and the remarks of tools begin.
+const OTHER_STARTS: [&str; 9] = ["```", "~~~", "--", "==", "#=", "..", "[..", "<cib", "░"];
 
 /// What has happened to a log line before it was saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -160,7 +161,10 @@ impl<'a> PastedRow<'a> {
 
     fn can_continue(&self) -> bool {
         let text = unquoted(self.text);
-        !self.has_time && !text.is_empty() && !OTHER_STARTS.iter().any(|start| text.starts_with(start))
+        !self.has_time
+            && !text.is_empty()
+            && !has_prompt(text)
+            && !OTHER_STARTS.iter().any(|start| text.starts_with(start))
     }
 
     /// Whether the first word of the next row had no room in this one.
@@ -223,9 +227,10 @@ impl WrapMargin {
             if !is_divided && is_prose(&joined.text, rest) {
                 break;
             }
-            if !is_divided && !joined.text.ends_with([' ', '\t']) && !self.ends_within_word(pair[0].text) {
-                joined.text.push(' ');
-            }
+            let has_lost_space =
+                !is_divided && !joined.text.ends_with([' ', '\t']) && !self.ends_within_word(pair[0].text);
+            let likely = if has_lost_space { " " } else { "" };
+            joined.text.push_str(separator_for_secret(pair[0].text, rest).unwrap_or(likely));
             joined.text.push_str(rest);
             joined.rows += 1;
         }
@@ -249,6 +254,22 @@ impl WrapMargin {
         (next.can_continue() && is_within && is_same_author && row.is_full(next, self.width))
             .then(|| unquoted(next.text))
     }
+}
+
+/// The space at a break is a guess, and a wrong one can make a secret unrecognisable. `None`: no secret depends on it.
+fn separator_for_secret(row: &str, rest: &str) -> Option<&'static str> {
+    [rest.split(' ').next()?, rest].into_iter().find_map(|end| {
+        match ["", " "].map(|separator| cleaned_text(&[row, separator, end].concat()).ends_with(end)) {
+            [false, true] => Some(""),
+            [true, false] => Some(" "),
+            _ => None,
+        }
+    })
+}
+
+/// Whether a row is a command after the prompt of a shell: `node1:~ # ls`, `[user@node1 ~]$ ls`.
+fn has_prompt(row: &str) -> bool {
+    row.split(' ').take(2).any(|word| word.ends_with(['#', '$']))
 }
 
 /// Whether a row is a remark of the author after a complete line.

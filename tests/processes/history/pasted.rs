@@ -62,6 +62,24 @@ fn prose_is_not_joined_to_a_line() {
 }
 
 #[test]
+fn no_secret_shows_through_a_line_break_or_an_exit_reason() {
+    let home = Home::new("pasted-secret");
+    let head = "2021-12-17T08:00:00.1Z a app(db)[12]: ERROR: cannot connect ";
+    let wrapped = |width: usize, end: &str, rest| format!("{head:x<0$} {end}\n{rest}", width - end.len() - 1);
+    for log in [
+        wrapped(80, "--password", "hunter2 refused"),
+        wrapped(80, "login", "-phunter2 refused"),
+        wrapped(90, "password=my", "hunter2 refused"),
+        wrapped(90, "mysql://app:my", "hunter2@db refused"),
+        wrapped(74, "server", "a:~ # echo hunter2 | passwd --stdin hacluster"),
+        LOG.replace("not running", r#"error (cannot connect <nvpair name="passwd" value="hunter2"/>)"#),
+    ] {
+        let report = run(&home, "history|--json|--from|-", log.clone()).out;
+        assert!(report.contains("cannot connect") && !report.contains("hunter2"), "{log}\n{report}");
+    }
+}
+
+#[test]
 fn lines_that_are_cut_off_are_named_and_give_no_certain_cause() {
     let home = Home::new("pasted-cut");
     for (width, mark) in [(102, ">"), (80, ""), (90, "...lure )")] {
