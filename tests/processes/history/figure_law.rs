@@ -72,12 +72,12 @@ pub(super) fn violations(partial: &Value, whole: &Value, truth: &Value, since: i
         let name = down["service"].as_str().unwrap();
         let service = configured_service(name);
         let real = true_downtimes(whole, truth, service, down["kind"].as_str().unwrap());
-        let told = Bounds::of(down);
+        let reported = Bounds::of(down);
         // The other members of a group are down for a shorter time than its last one.
         let is_inner = service == "web" && !["web", "web-app"].contains(&name);
         // Without the start between them, several downtimes are one.
         let mut sums = (1..=real.len()).flat_map(|count| real.windows(count)).map(Bounds::sum);
-        if !sums.any(|real| told.least <= real.most && (is_inner || real.least <= told.most)) {
+        if !sums.any(|real| reported.least <= real.most && (is_inner || real.least <= reported.most)) {
             found.push(format!("{down} excludes {real:?}"));
         }
     }
