@@ -24,6 +24,8 @@ mod parsers_items;
 mod provision_items;
 mod release_0_2_items;
 mod release_0_2_types;
+mod release_0_3_items;
+mod release_0_3_types;
 mod report_items;
 mod runtime_items;
 mod sim_items;

@@ -5,6 +5,7 @@
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "tests with files and real processes")]
 
 mod api;
+mod edits;
 mod stored;
 mod surface;
 
@@ -13,6 +14,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+const RELEASE_0_3: &str = "a49fdaa";
 const RELEASE_0_2: &str = "dd2e9a8";
 const RELEASE_0_1: &str = "0473c7f";
 /// The release before 0.1.0.
@@ -64,9 +66,14 @@ impl Home {
 
     /// Runs hatui here, with arguments that are separated by spaces.
     fn hatui(&self, arguments: &str) -> std::process::Output {
+        self.command(arguments).output().unwrap()
+    }
+
+    fn command(&self, arguments: &str) -> std::process::Command {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_hatui"));
         command.args(arguments.split(' ')).current_dir(&self.0).stdin(std::process::Stdio::null());
-        command.env_clear().env("PATH", "/usr/bin:/bin").env("HOME", &self.0).output().unwrap()
+        command.env_clear().env("PATH", "/usr/bin:/bin").env("HOME", &self.0);
+        command
     }
 }
 

@@ -14,7 +14,7 @@ use hatui::runtime::state::StateDir;
 use hatui::wire::{Argv, Exit, NodeKey, Stamp};
 use serde_json::{Value, json};
 
-use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, released, released_path, shape};
+use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, released, released_path, shape};
 
 const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
 
@@ -49,10 +49,12 @@ fn records(release: &str, name: &str) -> Vec<Value> {
 
 #[test]
 fn times_of_the_releases_open_whole() {
-    for release in [RELEASE_0_1, RELEASE_0_2] {
+    for (release, replaced) in [(RELEASE_0_1, 0), (RELEASE_0_2, 0), (RELEASE_0_3, 2)] {
         let (_home, state) = state_of(release, "times");
-        // The second line replaces the first.
-        assert_eq!(json!(read(&state).1), json!(records(release, "times.jsonl")[1..]));
+        let mut expected = records(release, "times.jsonl");
+        // The next line replaces this one.
+        expected.remove(replaced);
+        assert_eq!(json!(read(&state).1), json!(expected));
     }
 }
 
@@ -76,7 +78,7 @@ fn times_of_the_earlier_release_open_whole() {
 
 #[test]
 fn journals_open_whole_and_their_entries_can_be_removed() {
-    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2] {
+    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3] {
         let (home, state) = state_of(release, "journal");
         let stored = records(release, "journal.jsonl");
         let entries = read(&state).0;
@@ -88,7 +90,7 @@ fn journals_open_whole_and_their_entries_can_be_removed() {
 
 #[test]
 fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
-    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2] {
+    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3] {
         let (home, state) = state_of(release, "audit");
         let audit = Audit {
             at: Stamp::from_secs(1_800_000_000),
@@ -147,7 +149,12 @@ fn configurations_open_whole() {
 
 #[test]
 fn cluster_files_open_whole() {
-    for (release, name) in [(RELEASE_0_1, "cluster.toml"), (RELEASE_0_1, "adopted.toml"), (RELEASE_0_2, "init.toml")] {
+    for (release, name) in [
+        (RELEASE_0_1, "cluster.toml"),
+        (RELEASE_0_1, "adopted.toml"),
+        (RELEASE_0_2, "init.toml"),
+        (RELEASE_0_3, "init.toml"),
+    ] {
         let text = released(release, name);
         let draft = Draft::parse(&text).unwrap();
         assert_eq!(draft.text().parse::<toml::Table>(), text.parse::<toml::Table>(), "{name}");
@@ -155,6 +162,15 @@ fn cluster_files_open_whole() {
         assert_eq!(Draft::parse(&format!("version = 1\n{text}")).unwrap(), draft);
         let later = Draft::parse(&format!("version = 2\nnew-key = true\n{text}")).unwrap_err();
         assert!(later.why.starts_with("format version 2 is from a later release"), "{later}");
+    }
+}
+
+#[test]
+fn mirror_and_proxy_of_release_0_3_are_read() {
+    let spec =
+        |line: &str| Spec::parse(&format!("{}\n[packages]\n{line}", released(RELEASE_0_3, "init.toml"))).unwrap();
+    for key in ["mirror", "proxy"] {
+        assert_ne!(spec(&format!("{key} = 'http://a.example.org'")), spec(&format!("{key} = 'http://b.example.org'")));
     }
 }
 
@@ -216,9 +232,9 @@ fn clusters_of_the_releases_are_known_as_own() {
     }
 }
 
-/// The checks of the plan for two nodes that report a CIB of release 0.2.0.
-fn checks_with_cib(name: &str, admin_epoch: u64) -> String {
-    let cib = released(RELEASE_0_2, name);
+/// The checks of the plan for two nodes that report a CIB of a release.
+fn checks_with_cib(release: &str, name: &str, admin_epoch: u64) -> String {
+    let cib = released(release, name);
     let configuration = &cib[cib.find("<configuration>").unwrap()..cib.find("</cib>").unwrap()];
     let frames = format!(
         "@hatui 00000000 revision admin_epoch={admin_epoch}\n@hatui 00000000 cib bytes={}\n{configuration}\n@hatui 00000000 bye",
@@ -230,16 +246,22 @@ fn checks_with_cib(name: &str, admin_epoch: u64) -> String {
 
 #[test]
 fn stop_of_release_0_2_is_recognised() {
-    let checks = checks_with_cib("cib-after-stop.xml", 0);
+    let checks = checks_with_cib(RELEASE_0_2, "cib-after-stop.xml", 0);
     assert!(checks.contains("the cluster was stopped"), "{checks}");
 }
 
 #[test]
 fn survivor_of_release_0_2_is_recognised() {
-    let checks = checks_with_cib("cib-after-survive.xml", 29_973_301);
+    let checks = checks_with_cib(RELEASE_0_2, "cib-after-survive.xml", 29_973_301);
     assert!(checks.contains("ha-node-1 survived without the others at 2026-12-27"), "{checks}");
     // Its `drbd resolve` set the same constraint, but did not raise `admin_epoch`.
-    assert!(!checks_with_cib("cib-after-survive.xml", 0).contains("survived"));
+    assert!(!checks_with_cib(RELEASE_0_2, "cib-after-survive.xml", 0).contains("survived"));
+}
+
+#[test]
+fn survival_record_of_release_0_3_is_read() {
+    let checks = checks_with_cib(RELEASE_0_3, "cib-after-survive.xml", 29_974_632);
+    assert!(checks.contains("ha-node-1 survived without ha-node-2 at 2026-12-28 17:12:07Z"), "{checks}");
 }
 
 #[test]

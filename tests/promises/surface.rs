@@ -6,7 +6,12 @@ use clap::CommandFactory as _;
 use regex::Regex;
 use serde_json::Value;
 
-use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, released, shape};
+use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, released, shape};
+
+/// The lines of all releases, because each release lists only what it has added.
+fn whole_list(name: &str) -> String {
+    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3].map(|release| released(release, name)).concat()
+}
 
 /// Adds a line for a command, each spelling of its options and each of their values, and does the same for its subcommands.
 fn describe(path: &str, command: &clap::Command, lines: &mut BTreeSet<String>) {
@@ -36,7 +41,7 @@ fn commands_options_findings_and_scenarios_of_the_release_exist() {
     describe("hatui", &command, &mut present);
     present.extend(hatui::model::findings::rule_names().map(|id| format!("finding {id}")));
     present.extend(hatui::sim::Scenario::names().iter().map(|name| format!("scenario {name}")));
-    let promised = released(RELEASE_0_1, "names.txt") + &released(RELEASE_0_2, "names.txt");
+    let promised = whole_list("names.txt");
     let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
     assert!(gone.is_empty() && promised.lines().count() >= 1000, "gone: {gone:#?}");
 }
@@ -96,6 +101,11 @@ fn assert_calls(release: &str) {
 }
 
 #[test]
+fn calls_of_release_0_3_keep_their_exit_codes_and_json_keys() {
+    assert_calls(RELEASE_0_3);
+}
+
+#[test]
 fn calls_of_release_0_2_keep_their_exit_codes_json_keys_metrics_and_performance_data() {
     assert_calls(RELEASE_0_2);
 }
@@ -113,7 +123,7 @@ fn calls_of_the_earlier_release_keep_their_json_keys() {
 /// The simulator does not print every key. Other tests hold these documents to the output for all situations.
 #[test]
 fn documented_json_keys_of_the_release_are_still_documented() {
-    let promised = released(RELEASE_0_1, "documented-keys.txt") + &released(RELEASE_0_2, "documented-keys.txt");
+    let promised = whole_list("documented-keys.txt");
     assert!(promised.lines().count() > 300);
     for line in promised.lines() {
         let (document, key) = line.split_once(' ').unwrap();
@@ -140,6 +150,7 @@ fn every_json_document_has_its_version() {
         ("why web --json --demo two-nodes", "hatui-why"),
         ("what-if link-down 0 --json --demo two-nodes", "hatui-what-if"),
         ("plan resource cleanup --json --demo two-nodes", "hatui_plan"),
+        ("config --json --demo two-nodes", "hatui_config"),
         ("provision plan --json", "hatui_provision"),
     ] {
         let stdout = home.hatui(arguments).stdout;
