@@ -13,6 +13,8 @@ use regex_lite::{Captures, Regex};
 /// A word of a shell. Pacemaker cuts long exit reasons, so the closing quote can be missing.
 const VALUE: &str = r#"(?<secret>"(?:\\.|[^"\n])*"?[^\s,;)}]*|'[^'\n]*'?[^\s,;)}]*|(?:\\.|\S)+)"#;
 const WORD_START: &str = r#"(?:^|[\s"'(=,\[])"#;
+/// The name of an option for a password that has only one hyphen, as with Java and Go.
+const LONG_OPTION: &str = r"(?:pass(?:word|wd|phrase)?|pwd?|secret|token)";
 
 /// The forms in which a text has a secret. A form with a `name` counts only if that is the name of a secret.
 static FORMS: LazyLock<Option<Vec<Regex>>> = LazyLock::new(|| {
@@ -23,6 +25,10 @@ static FORMS: LazyLock<Option<Vec<Regex>>> = LazyLock::new(|| {
         format!(r#"(?i){name}(?:\[[^\]\s]*\])?["']?(?: *=> *| += *|=){VALUE}"#),
         // --password x
         format!("(?i){WORD_START}--{name} +{VALUE}"),
+        // -password x. In one form with the next, `-bypass -password x` would show the secret.
+        format!(r"(?i){WORD_START}-{LONG_OPTION}[ \t]+{VALUE}"),
+        // -storepass x
+        format!(r"(?i){WORD_START}-[\w-]+{LONG_OPTION}[ \t]+{VALUE}"),
         // Password: x, "api_key": "x". The name must end with the word, because `keystone: no answer` has no secret.
         format!(r#"(?i)(?<name>[\w-]*(?:{names})(?:word|wd|phrase|s|orization)?)["']? *: *(?:basic |bearer )?{VALUE}"#),
         // requirepass x
@@ -32,8 +38,8 @@ static FORMS: LazyLock<Option<Vec<Regex>>> = LazyLock::new(|| {
         // scheme://user:x@host, https://x@host
         r"://[^\s:/]*:(?<secret>\S+)@".to_owned(),
         r"https?://(?<secret>[^\s:/]+)@".to_owned(),
-        // -px, -P x. After a space, a port, a path or another option is no password.
-        format!(r"{WORD_START}-[pP](?: +(?:\d{{1,5}}\b|[-/])| *{VALUE})"),
+        // -px, -P x. After a space, a port, a path or another option is no password, nor is the rest of `-password`.
+        format!(r"{WORD_START}-[pP](?:(?i:ass(?:word|wd|phrase)?|wd?)[ \t]| +(?:\d{{1,5}}\b|[-/])| *{VALUE})"),
         format!(r"(?:sshpass|ipmitool|fence_\w+)(?: .*?)? -[pP] +{VALUE}"),
         format!("redis-cli(?: .*?)? -a +{VALUE}"),
         format!(r"ldap\w+(?: .*?)? -w *{VALUE}"),
@@ -63,7 +69,7 @@ pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
 /// Whether the text has a part that one of the forms needs. Most lines of a log have none, and are spared the search.
 fn may_have_secret(text: &str) -> bool {
     let text = text.to_ascii_lowercase().replace('-', "_");
-    let signs = ["pin", "://", "%", "_p", "_u", "redis_cli", "ldap", "snmp", "sqlplus", "rman ", "sent: "];
+    let signs = ["pin", "pw", "://", "%", "_p", "_u", "redis_cli", "ldap", "snmp", "sqlplus", "rman ", "sent: "];
     SECRET_WORDS.iter().copied().chain(SECRET_KEYWORDS.split('|')).chain(signs).any(|part| text.contains(part))
 }
 
@@ -82,6 +88,9 @@ mod tests {
         "mysql -uroot -p|hunter2| failed",
         "mysql --password=|hünter<2>&| failed",
         "tool --password |'hunter 2'| failed",
+        "tool -password |hunter2| -v -Passwd |1234| -p|assword1| db",
+        "tool -bypass |-password| |hunter2| -adminpw |hunter2| -v",
+        "keytool -storepass |hunter2| -keyPass |'hunter 2'| -list",
         "ipmitool -U admin -P |1234| chassis",
         "PGPASSWORD=|\"hunter 2\"| psql -p 5432",
         "passwd=|\"cut of|",

@@ -1,7 +1,7 @@
 //! One table of secrets for the tests of all outputs. Each secret contains `hunter`.
 
 /// The name of a parameter, its value, and what must stay visible of that.
-pub const PARAMETERS: [[&str; 3]; 12] = [
+pub const PARAMETERS: [[&str; 3]; 13] = [
     ["passwd", "hunter1", ""],
     ["hexadecimal_kg", "hunter2", ""],
     ["erlang_cookie", "hunter3", ""],
@@ -12,6 +12,7 @@ pub const PARAMETERS: [[&str; 3]; 12] = [
     ["args", "-uroot -phunter8", "-uroot -p****"],
     ["options", "username=a,password=hunter9", "username=a,password=****"],
     ["share_user", "admin%hunter10", "admin%****"],
+    ["flags", "-password hunter11 -v", "-password **** -v"],
     ["prepare", "mkdir -p /srv/x", "mkdir -p /srv/x"],
     ["key_file", "/etc/disk.key", "/etc/disk.key"],
 ];
