@@ -68,17 +68,24 @@ fn patched(cib: &Element, patch: &Element) -> Result<Element, PatchError> {
     if result.child("configuration").is_some_and(is_valid) { Ok(result) } else { Err(PatchError::Invalid) }
 }
 
-/// A field that the patch leaves out counts as the present one.
+/// A source must be the present version, and a target must be higher in one field.
 fn check_version(cib: &Element, patch: &Element) -> Result<(), PatchError> {
-    let Some(source) = patch.child("version").and_then(|version| version.child("source")) else { return Ok(()) };
-    VERSION_FIELDS.iter().try_for_each(|field| {
-        let present = number(cib, field).unwrap_or(0);
-        match number(source, field).unwrap_or(present).cmp(&present) {
-            Ordering::Less => Err(PatchError::Outdated),
-            Ordering::Equal => Ok(()),
-            Ordering::Greater => Err(PatchError::Failed),
-        }
-    })
+    let present = VERSION_FIELDS.map(|field| number(cib, field).unwrap_or(0));
+    match version(patch, "source")?.map(|source| source.as_slice().cmp(&present)) {
+        Some(Ordering::Less) => return Err(PatchError::Outdated),
+        Some(Ordering::Greater) => return Err(PatchError::Failed),
+        Some(Ordering::Equal) | None => {}
+    }
+    let target = version(patch, "target")?;
+    let is_newer = target.is_none_or(|target| target.into_iter().zip(present).any(|(new, old)| new > old));
+    if is_newer { Ok(()) } else { Err(PatchError::Outdated) }
+}
+
+/// As from Pacemaker 3.0.2 on, a version needs all its fields.
+fn version(patch: &Element, end: &str) -> Result<Option<Vec<usize>>, PatchError> {
+    let element = patch.child("version").and_then(|version| version.child(end));
+    let fields = element.map(|element| VERSION_FIELDS.iter().map(|field| number(element, field)).collect());
+    fields.map(|fields: Option<_>| fields.ok_or(PatchError::Failed)).transpose()
 }
 
 fn number(element: &Element, name: &str) -> Option<usize> {
@@ -125,8 +132,8 @@ mod tests {
         let text = "<cib epoch='5' num_updates='9'><configuration><resources><primitive id='a'/></resources>\
                     <constraints><rsc_location id='l' rsc='a'/></constraints></configuration></cib>";
         let mut cib = Element::parse(text).unwrap();
-        let result =
-            apply(&mut cib, &format!("<diff format='2'><version><source epoch='{epoch}'/></version>{change}</diff>"));
+        let source = format!("<source admin_epoch='0' epoch='{epoch}' num_updates='9'/>");
+        let result = apply(&mut cib, &format!("<diff format='2'><version>{source}</version>{change}</diff>"));
         assert_eq!(cib != Element::parse(text).unwrap(), result.code == 0);
         result.code
     }

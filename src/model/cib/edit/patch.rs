@@ -8,13 +8,17 @@ use crate::model::cib::{CibXml, WithheldValue};
 impl CibEdit {
     /// The patch for the CIB from which this edit was made. It contains secrets.
     ///
-    /// Pacemaker applies it only at the epoch of `version`, so it never overwrites a later change. It has no `num_updates`, which
-    /// rises with each change of the status.
+    /// The patch names the epoch after `version` as its target, so Pacemaker refuses it after any change that has raised the
+    /// epoch. It would accept it for a replaced CIB with a lower epoch: an execution checks for that just before it sends the patch.
+    ///
+    /// It names no source. From Pacemaker 3.0.2 on that needs `num_updates`, which rises with each change of the status. And each
+    /// node applies the patch, so one form must suit all versions.
     pub fn patch(&self, version: CibVersion) -> Result<String, WithheldValue> {
-        let source = revision("source", version.admin_epoch, version.epoch);
-        let target = revision("target", version.admin_epoch, version.epoch.saturating_add(1));
-        let mut patch =
-            CibXml::new("diff").attribute("format", "2").child(CibXml::new("version").children([source, target]));
+        let target = CibXml::new("target")
+            .attribute("admin_epoch", &version.admin_epoch.to_string())
+            .attribute("epoch", &version.epoch.saturating_add(1).to_string())
+            .attribute("num_updates", "0");
+        let mut patch = CibXml::new("diff").attribute("format", "2").child(CibXml::new("version").child(target));
         for deleted in &self.deleted {
             patch = patch.child(change("delete", deleted.parent.iter().chain([&deleted.element.key()])));
         }
@@ -28,10 +32,6 @@ impl CibEdit {
         }
         Ok(patch.into_text())
     }
-}
-
-fn revision(name: &str, admin_epoch: u64, epoch: u64) -> CibXml {
-    CibXml::new(name).attribute("admin_epoch", &admin_epoch.to_string()).attribute("epoch", &epoch.to_string())
 }
 
 fn change<'k>(operation: &str, keys: impl IntoIterator<Item = &'k ElementKey>) -> CibXml {
