@@ -102,6 +102,24 @@ fn change_is_previewed_on_a_file_and_cannot_be_run() {
     assert!(run_on(&home, &cib, "resource|delete|db|--yes").err.contains("--from cannot be used"));
 }
 
+#[test]
+fn watchdog_timeout_needs_sbd() {
+    if !has_tools() {
+        return;
+    }
+    let home = Home::new("recorded-watchdog");
+    let plain = cib("", ["", ""]);
+    for setting in ["stonith-watchdog-timeout=10", "fencing-watchdog-timeout=10s|--force"] {
+        let refused = run_on(&home, &plain, &format!("plan|property|set|{setting}"));
+        assert!(refused.code == 2 && refused.out.contains("Pacemaker would exit on all nodes"), "{}", refused.out);
+    }
+    assert_eq!(run_on(&home, &plain, "plan|property|set|stonith-watchdog-timeout=0").code, 0);
+
+    let with_sbd = plain.replace("<nvpair ", r#"<nvpair id="sbd" name="have-watchdog" value="true"/><nvpair "#);
+    let warned = run_on(&home, &with_sbd, "plan|property|set|stonith-watchdog-timeout=10");
+    assert!(warned.code != 2 && warned.out.contains("SBD_WATCHDOG_TIMEOUT is above 10"), "{}", warned.out);
+}
+
 /// A promotable bundle whose first replica runs on a. `task` is the last operation of the database in it.
 fn bundle(replicas: u32, target_role: &str, task: &str) -> String {
     let bundle = format!(

@@ -7,6 +7,7 @@ mod prepared;
 mod record;
 mod request;
 mod undo;
+mod watchdog;
 
 pub(crate) use prepared::PreparedEdit;
 pub(crate) use record::{EditRecord, EditRecords, PatchResult};

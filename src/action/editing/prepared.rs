@@ -85,7 +85,7 @@ impl PreparedEdit {
             deleted: deleted.iter().map(|resource| ResourceId::new(resource.id())).collect(),
             changed: changed_resources(&changes, new),
             problems: new_problems(old, new),
-            notes: Vec::new(),
+            notes: super::watchdog::check(old, new)?.into_iter().collect(),
         })
     }
 

@@ -180,7 +180,7 @@ fn prepare_commands(commands: &[EditCommand], cluster: &Cluster) -> Result<Prepa
     let edited = edits::apply(commands, cib, &cluster.agents)?;
     let record = EditRecord::new(title_of(commands), None, cib, &edited.document);
     let mut prepared = PreparedEdit::new(record, cib, &edited.document, &cluster.agents)?;
-    prepared.notes = edited.notes;
+    prepared.notes.extend(edited.notes);
     for id in edited.configured {
         let primitive = edited.document.root().resources().find(|resource| resource.id() == id.as_str());
         match primitive.filter(|primitive| primitive.class() == "ocf").map(Validation::of) {
