@@ -25,6 +25,7 @@ mod mouse;
 mod navigate;
 mod pages;
 mod palette;
+mod paste;
 mod queries;
 mod rolling;
 mod runs;

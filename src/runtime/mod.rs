@@ -29,6 +29,7 @@ mod screen;
 pub mod select;
 pub mod state;
 pub mod terminal;
+mod unmarked_paste;
 pub(crate) mod user_file;
 
 pub use appearance::{Environment, appearance_for};

@@ -5,7 +5,7 @@ use core::time::Duration;
 use std::io::{self, Write as _};
 use std::sync::Arc;
 
-use crossterm::event::EventStream;
+use crossterm::event::{Event as Raw, EventStream};
 use futures_util::Stream;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
@@ -20,8 +20,8 @@ use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::state::StateDir;
 use super::terminal::TerminalGuard;
-use super::{fault_menu, input};
-use crate::app::{App, CheckScope, Effect, Event};
+use super::{fault_menu, input, unmarked_paste};
+use crate::app::{App, CheckScope, Effect, Event, Key};
 use crate::history::History;
 use crate::model::Text;
 use crate::transport::SimulatedCluster;
@@ -191,12 +191,9 @@ async fn event_loop(
                 *is_gone |= interrupt == Interrupt::Gone;
                 session.handle(Event::Terminate, guard)
             }
-            _ = continued.recv() => session.handle(Event::Key(crate::app::Key::Ctrl('l')), guard),
+            _ = continued.recv() => session.handle(Event::Key(Key::Ctrl('l')), guard),
             raw = poll_fn(|context| Pin::new(&mut *keys).poll_next(context)), if !*is_gone => if let Some(Ok(raw)) = raw {
-                match input::event(&raw, &session.app, &session.look) {
-                    Some(event) => session.handle(event, guard),
-                    None => LoopAction::default(),
-                }
+                session.handle_input(raw, keys, guard).await
             } else {
                 *is_gone = true;
                 session.handle(Event::Terminate, guard)
@@ -276,6 +273,31 @@ impl Session {
             self.send(Event::Failed(Text::new("fault not possible now")));
         }
         self.update_faults();
+    }
+
+    /// Handles a key, the mouse or a paste.
+    async fn handle_input(&mut self, first: Raw, keys: &mut EventStream, guard: &mut TerminalGuard) -> LoopAction {
+        let ends_line = input::key(&first) == Some(Key::Enter) && self.app.is_typing();
+        let ahead = if ends_line { unmarked_paste::keys_after_enter(keys).await } else { Some(Vec::new()) };
+        let Some(ahead) = ahead else {
+            self.app.refuse_pasted_lines();
+            return self.handle(Event::Tick, guard);
+        };
+
+        let mut action = LoopAction::default();
+        for raw in core::iter::once(first).chain(ahead) {
+            let event = if let Raw::Paste(text) = &raw {
+                self.app.paste(text);
+                Some(Event::Tick)
+            } else {
+                input::event(&raw, &self.app, &self.look)
+            };
+            if let Some(event) = event.filter(|_| !action.quit) {
+                let next = self.handle(event, guard);
+                action = LoopAction { quit: next.quit, draw: action.draw || next.draw };
+            }
+        }
+        action
     }
 
     /// Passes an event to the app and performs all effects. Errors of the terminal are ignored: the next frame fails too.

@@ -259,6 +259,23 @@ impl Wizard {
         core::mem::take(&mut self.effects)
     }
 
+    /// Puts pasted text into the open field. The end of a line separates values, and confirms nothing.
+    pub(crate) fn paste(&mut self, text: &str) {
+        let text = text.trim().replace("\r\n", "\n");
+        for letter in text.chars() {
+            let key = if letter.is_control() { Key::Ctrl('j') } else { Key::Char(letter) };
+            match self.page {
+                _ if self.dialog.is_some() => {}
+                WizardPage::Run => {}
+                WizardPage::Review | WizardPage::Proof => {
+                    self.line.press(key);
+                }
+                _ if self.form.takes_text(&self.form_fields()) => self.question_key(key),
+                _ => "paste ignored: this field takes no text".clone_into(&mut self.notice),
+            }
+        }
+    }
+
     fn press(&mut self, key: Key) {
         self.notice.clear();
         match (self.dialog.take(), key) {

@@ -16,6 +16,7 @@ mod large_clusters;
 mod monitoring;
 mod options;
 mod oracles;
+mod paste;
 mod patches;
 mod pty;
 mod recorded;

@@ -33,9 +33,9 @@ fn assert_restored(mut terminal: Terminal, case: &str) -> (String, String) {
     assert_eq!(settings[0], settings[1], "{case}");
     let bytes = String::from_utf8_lossy(&terminal.bytes()).into_owned();
     let after = bytes.rsplit("\x1b[?1049l").next().unwrap_or_default().to_owned();
-    for mode in ["1000", "1002", "1003", "1006"] {
+    for mode in ["1000", "1002", "1003", "1006", "2004"] {
         let (on, off) = (format!("\x1b[?{mode}h"), format!("\x1b[?{mode}l"));
-        assert!(bytes.rfind(&on) <= bytes.rfind(&off), "{case}: mouse reports are still on ({mode})");
+        assert!(bytes.rfind(&on) <= bytes.rfind(&off), "{case}: reports of mouse or paste are still on ({mode})");
     }
     let code = after.split("exit=").nth(1).and_then(|rest| rest.split_whitespace().next()).unwrap_or_default();
     (code.to_owned(), after)

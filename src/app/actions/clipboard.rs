@@ -18,11 +18,15 @@ const HELP_WIDTH: usize = 80;
 impl App {
     /// Whether a key copies the commands. While a name is typed, `Y` is text input.
     pub(in crate::app) fn is_copy_key(&self, key: Key) -> bool {
-        let typing = match self.actions().current().map(|current| &current.stage) {
+        key == Key::Ctrl('y') || (key == Key::Char('Y') && !self.action_takes_text())
+    }
+
+    /// Whether the page of the action asks for a name or a secret.
+    pub(in crate::app) fn action_takes_text(&self) -> bool {
+        match self.actions().current().map(|current| &current.stage) {
             Some(Stage::Ready { plan, .. }) => !plan.refused() && plan.confirmation.danger > Danger::Confirm,
             _ => matches!(self.edit_need(), Some(EditNeed::Prompt(_))),
-        };
-        key == Key::Ctrl('y') || (key == Key::Char('Y') && !typing)
+        }
     }
 
     /// Copies the commands of the action on top, one per line; else the page on top, or the details of the selection.

@@ -81,6 +81,11 @@ impl FormPage {
         question
     }
 
+    pub(super) fn takes_text(&self, listing: &ConfigListing, cluster: &Cluster) -> bool {
+        let sheet = filled(&self.subject, &self.answers, listing, cluster);
+        self.finder.is_some() || sheet.is_ok_and(|sheet| self.form.takes_text(&sheet.fields))
+    }
+
     pub(super) fn press(&mut self, key: Key, listing: &ConfigListing, cluster: &Cluster) -> Option<FormOutcome> {
         let was_leaving = core::mem::take(&mut self.is_leaving);
         let answers = self.answers.clone();

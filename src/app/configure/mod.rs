@@ -95,6 +95,18 @@ impl App {
         self.shows_config() && self.screen().overlays.is_empty()
     }
 
+    /// Whether its page has a search or a form, in which no letter is a command.
+    pub(super) fn config_takes_text(&self) -> bool {
+        match self.config.pages.last() {
+            Some(ConfigPage::List(list)) => list.input.is_some(),
+            Some(ConfigPage::Menu(_)) => self.config.listing.is_some(),
+            Some(ConfigPage::Form(form)) => {
+                self.config.listing.as_ref().is_some_and(|listing| form.takes_text(listing, &self.context.cluster))
+            }
+            None => false,
+        }
+    }
+
     /// Lists these ids and sections; without any, everything.
     pub(super) fn open_config(&mut self, names: Vec<String>, selected: Option<String>) {
         self.update_listing();

@@ -76,6 +76,12 @@ impl Form {
         matches!(self.activity, FieldActivity::Typing(_))
     }
 
+    /// Whether a letter is text now, and picks no choice.
+    pub(crate) fn takes_text(&self, fields: &[FormField]) -> bool {
+        !matches!(self.activity, FieldActivity::Picking(_))
+            && fields.get(self.selected).is_some_and(|field| field.is_typed() || field.input == FieldInput::Search)
+    }
+
     pub(crate) fn is_picking(&self) -> bool {
         matches!(self.activity, FieldActivity::Picking(_) | FieldActivity::Searching { .. })
     }

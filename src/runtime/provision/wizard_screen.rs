@@ -53,6 +53,10 @@ async fn event_loop(
             }
             raw = keys.next() => match raw {
                 Some(Ok(Raw::Resize(columns, rows))) => WizardEvent::Resize { columns, rows },
+                Some(Ok(Raw::Paste(text))) => {
+                    wizard.paste(&text);
+                    WizardEvent::Tick
+                }
                 Some(Ok(raw)) => input::key(&raw).map_or(WizardEvent::Tick, WizardEvent::Key),
                 Some(Err(_)) | None => break,
             },

@@ -1,0 +1,34 @@
+//! Pasted text. It goes only into a field: as keys, its letters would run commands.
+
+use super::{App, Key, Overlay};
+
+impl App {
+    /// Whether a letter is text now, and no command.
+    pub(crate) fn is_typing(&self) -> bool {
+        match self.context.screen.overlays.last() {
+            _ if self.context.screen.is_too_small() => false,
+            Some(Overlay::Palette { .. } | Overlay::FilterInput { .. }) => true,
+            Some(Overlay::Action { .. }) => self.action_takes_text(),
+            Some(_) => false,
+            None => self.config_takes_text(),
+        }
+    }
+
+    /// Puts one line into the open field. The end of that line confirms nothing.
+    pub(crate) fn paste(&mut self, text: &str) {
+        let line = text.trim_matches(['\r', '\n']);
+        if line.contains(['\r', '\n']) {
+            return self.refuse_pasted_lines();
+        }
+        if !self.is_typing() {
+            return self.context.notify("paste ignored: no text field is open");
+        }
+        for letter in line.replace('\t', " ").chars().filter(|letter| !letter.is_control()) {
+            self.press(Key::Char(letter));
+        }
+    }
+
+    pub(crate) fn refuse_pasted_lines(&mut self) {
+        self.context.notify("several lines pasted, none run: save them, then use :edit FILE");
+    }
+}

@@ -1,0 +1,50 @@
+//! Pasted text never runs as keys.
+
+use hatui_test_harness::terminal::Terminal;
+
+const LINES: &str = "pcs resource config web\rpcs resource create Db ocf:pacemaker:Dummy\rquit\r";
+
+fn demo() -> Terminal {
+    let terminal = Terminal::start(&[env!("CARGO_BIN_EXE_hatui"), "demo"], 80, 24, &[]);
+    terminal.wait_for("HEALTHY", 60);
+    terminal
+}
+
+/// As a terminal does: it marks a paste only for a program that has asked for that.
+fn paste(terminal: &mut Terminal, text: &str) {
+    assert!(terminal.read(vt100::Screen::bracketed_paste));
+    terminal.keys(&format!("\x1b[200~{text}\x1b[201~"));
+}
+
+#[test]
+fn line_goes_only_into_a_field_and_does_not_submit_it() {
+    let mut terminal = demo();
+    paste(&mut terminal, "quorum status\r");
+    terminal.wait_for("paste ignored", 60);
+
+    terminal.keys(":");
+    paste(&mut terminal, LINES);
+    terminal.wait_for("several lines pasted, none run", 60);
+
+    paste(&mut terminal, "show web\r");
+    terminal.keys("-ip\r");
+    terminal.wait_for("agent", 60);
+    assert!(terminal.screen().contains("IPaddr2"));
+}
+
+#[test]
+fn lines_are_recognised_on_a_terminal_that_does_not_mark_them() {
+    let mut terminal = demo();
+    terminal.keys(&format!(":{LINES}"));
+    terminal.wait_for("several lines pasted, none run", 60);
+    assert!(terminal.screen().contains("pcs resource config web"));
+}
+
+#[test]
+fn wizard_takes_no_paste_for_a_choice() {
+    let mut terminal = Terminal::start(&[env!("CARGO_BIN_EXE_hatui"), "demo", "provision"], 80, 24, &[]);
+    terminal.wait_for("Where will the cluster run?", 60);
+    paste(&mut terminal, LINES);
+    terminal.wait_for("paste ignored", 60);
+    assert!(terminal.screen().contains("Where will the cluster run?"));
+}
