@@ -28,6 +28,10 @@ WRAP(void *, fopen, const char *)
 WRAP(int, stat, void *)
 WRAP(int, stat64, void *)
 
+/* stat, before glibc 2.33. */
+int __xstat(int version, const char *path, void *result) { return NEXT(__xstat)(version, redirect(path), result); }
+int __xstat64(int version, const char *path, void *result) { return NEXT(__xstat64)(version, redirect(path), result); }
+
 int faccessat(int directory, const char *path, int mode, int flags) {
   return NEXT(faccessat)(directory, redirect(path), mode, flags);
 }

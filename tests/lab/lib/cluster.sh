@@ -38,7 +38,7 @@ settle() {
   until=$(($(now_ms) + seconds * 1000))
   while :; do
     name='' dc=''
-    if name=$(running_node) && dc=$(ask_node "$name" crmadmin -q -D 2>/dev/null | grep -o 'ha-node-[0-9]') && dc_idle "$name" "$dc" &&
+    if name=$(running_node) && dc=$(ask_node "$name" crmadmin -D 2>/dev/null | grep -o 'ha-node-[0-9]') && dc_idle "$name" "$dc" &&
       nothing_wanted "$name" && dc_idle "$name" "$dc"; then
       return 0
     fi
@@ -54,14 +54,14 @@ dc_idle() { [[ $(ask_node "$1" crmadmin -S "$2" 2>/dev/null) == *S_IDLE* ]]; }
 nothing_wanted() {
   local plan
   plan=$(ask_node "$1" crm_simulate -LS 2>/dev/null) || return 1
-  plan=${plan#*Executing Cluster Transition:}
-  [[ ${plan%%Revised Cluster Status*} != *'* '* ]]
+  plan=${plan#*Executing [Cc]luster [Tt]ransition:}
+  [[ ${plan%%Revised [Cc]luster [Ss]tatus*} != *'* '* ]]
 }
 
 load_set() {
   if [ "$1" = store ]; then prepare_store || return 1; fi
   if [ "$1" = records ]; then prepare_records || return 1; fi
-  set_xml "$1" >"$LAB_DIR/config.xml"
+  set_xml "$1" | with_known_roles >"$LAB_DIR/config.xml"
   in_node ha-node-1 cibadmin --modify --allow-create --scope configuration --xml-pipe <"$LAB_DIR/config.xml"
 }
 

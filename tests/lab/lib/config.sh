@@ -2,8 +2,8 @@
 # The cluster's configuration: the seed that every node boots with, and the sets that are loaded once all are online.
 
 cib_seed() {
-  cat <<'END'
-<cib crm_feature_set="3.1.0" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">
+  cat <<END
+<cib crm_feature_set="3.1.0" validate-with="$(common_schema)" epoch="1" num_updates="0" admin_epoch="0">
   <configuration>
     <crm_config>
       <cluster_property_set id="cib-bootstrap-options">

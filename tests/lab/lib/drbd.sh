@@ -4,17 +4,24 @@
 STORE_DISK=/var/lib/store.img
 
 layer_drbd() {
-  local root
+  local root name
   root=$(disks)/common
-  mkdir -p "$root/etc/drbd.d" "$root/srv/store"
-  install -D "$(command -v drbdmeta)" "$root/usr/lib/drbd/real/drbdmeta"
+  mkdir -p "$root/etc/drbd.d" "$root/srv/store" "$root/usr/lib/drbd"
+  for name in $(node_names); do
+    install -D "$(system_of "$name")/usr/sbin/drbdmeta" "$(disks)/$name/upper/usr/lib/drbd/real/drbdmeta"
+  done
   install "$LAB_HOME"/drbd/{drbdsetup,drbdmeta,mount.tmpfs} "$root/usr/sbin/"
   install "$LAB_HOME/drbd/drbdsetup" "$root/usr/lib/drbd/drbdsetup-84"
-  cc -D_GNU_SOURCE -fno-builtin -shared -fPIC -o "$root/usr/lib/drbd/proc-drbd.so" "$LAB_HOME/drbd/proc-drbd.c"
+  # Without the versions of this host's symbols, so that an older C library loads it too.
+  cc -D_GNU_SOURCE -fno-builtin -shared -fPIC -nostdlib -o "$root/usr/lib/drbd/proc-drbd.so" "$LAB_HOME/drbd/proc-drbd.c" \
+    -Wl,--no-as-needed -l:libdl.so.2
   printf '/usr/lib/drbd/proc-drbd.so\n' >"$root/etc/ld.so.preload"
   # Nothing of the host's own configuration is included.
   printf 'global { usage-count no; }\ninclude "drbd.d/store.res";\n' >"$root/etc/drbd.conf"
-  sed "s|/dev/lab/store|$STORE_DISK|" "$LAB_HOME/../vm/store.res" >"$root/etc/drbd.d/store.res"
+  # As on a provisioned cluster: the packaged handler does not understand Pacemaker 2.1.7 and later.
+  install -D "$LAB_HOME/../../src/provision/plan/fence-peer.sh" "$root/usr/local/lib/crm-fence-peer.sh"
+  sed "s|/dev/lab/store|$STORE_DISK|; s|/usr/lib/drbd/crm-fence-peer|/usr/local/lib/crm-fence-peer|" \
+    "$LAB_HOME/../vm/store.res" >"$root/etc/drbd.d/store.res"
 }
 
 # Below the switch, so that it ends with the lab.

@@ -55,10 +55,10 @@ END
 # Three users beside root: in haclient, in no group, and in no group but with some rights to sudo.
 # Their password is "*", which no password matches: accounts locked with "!" are refused by sshd without PAM.
 accounts() {
-  local etc=$1 user uid=4101 gid
+  local etc=$1 system=$2 user uid=4101 gid
   gid=$(getent group users | cut -d: -f3)
   for user in passwd shadow group; do
-    grep -v -E '^(operator|plain|sudoer):' "/etc/$user" >"$etc/$user" || true
+    grep -v -E '^(operator|plain|sudoer):' "$system/etc/$user" >"$etc/$user" || true
   done
   for user in operator plain sudoer; do
     printf '%s:x:%d:%d:lab user:/home/%s:/bin/bash\n' "$user" "$uid" "$gid" "$user" >>"$etc/passwd"
@@ -84,33 +84,36 @@ layer_common() {
   install -m 755 "$LAB_HOME/node/fence_hatuilab" "$root/usr/sbin/fence_hatuilab"
   install -m 755 "$LAB_HOME/node/Stubborn" "$root/usr/lib/ocf/resource.d/lab/Stubborn"
   install -m 755 "$LAB_HOME/node/Faulty" "$root/usr/lib/ocf/resource.d/lab/Faulty"
-  head -c 256 /dev/urandom | install -m 640 -g haclient /dev/stdin "$root/etc/pacemaker/authkey"
+  head -c 256 /dev/urandom | install -m 600 /dev/stdin "$RUN/authkey"
   install -m 755 "$LAB_HOME/node/lab-stack" "$root/usr/local/sbin/lab-stack"
   install -m 755 "$LAB_HOME/node/systemctl" "$root/usr/local/sbin/systemctl"
   touch "$root"/etc/lab-enabled/{corosync,pacemaker}
   ! has_qdevice || touch "$root/etc/lab-enabled/corosync-qdevice"
   printf '127.0.0.1 localhost\n' >"$root/etc/hosts"
   for ((i = 1; i <= $(node_count); i++)); do printf '10.77.0.1%d ha-node-%d\n' "$i" "$i"; done >>"$root/etc/hosts"
-  accounts "$root/etc"
 }
 
 layer_node() {
-  local name=$1 upper
+  local name=$1 upper system owner
   upper=$(disks)/$name/upper
+  system=$(system_of "$name")
+  owner=$(cluster_owner "$name")
   umask 022
   mkdir -p "$(disks)/$name/work" "$upper/etc/ssh" "$upper/var/lib/pacemaker/cib" "$upper/var/lib/corosync"
   printf '%s\n' "$name" >"$upper/etc/hostname"
-  [ "$(number_of "$name")" -le "$(member_count)" ] || install -D -m 755 "$REMOTED" "$upper/usr/sbin/pacemaker-remoted"
+  accounts "$upper/etc" "$system"
+  install -D -m 640 -g "${owner#*:}" "$RUN/authkey" "$upper/etc/pacemaker/authkey"
+  [ "$(number_of "$name")" -le "$(member_count)" ] || install -D -m 755 "$system$REMOTED" "$upper/usr/sbin/pacemaker-remoted"
   install -m 600 "$LAB_DIR/ssh/host_$name" "$upper/etc/ssh/ssh_host_ed25519_key"
   install -m 644 "$LAB_DIR/ssh/host_$name.pub" "$upper/etc/ssh/ssh_host_ed25519_key.pub"
-  chown -R hacluster:haclient "$upper/var/lib/pacemaker"
+  chown -R "$owner" "$upper/var/lib/pacemaker"
   chmod 750 "$upper/var/lib/pacemaker" "$upper/var/lib/pacemaker/cib"
   # Without a small dc-deadtime the first election waits 20 s. No signature beside it: pacemaker takes it as it is.
   cib_seed >"$upper/var/lib/pacemaker/cib/cib.xml"
-  chown hacluster:haclient "$upper/var/lib/pacemaker/cib/cib.xml"
+  chown "$owner" "$upper/var/lib/pacemaker/cib/cib.xml"
   chmod 600 "$upper/var/lib/pacemaker/cib/cib.xml"
   mkdir -p -m 755 "$LAB_DIR/log/$name/corosync"
-  install -d -o hacluster -g haclient -m 770 "$LAB_DIR/log/$name/pacemaker"
+  install -d -o "${owner%:*}" -g "${owner#*:}" -m 770 "$LAB_DIR/log/$name/pacemaker"
 }
 
 # One key pair a run for all users; host keys are made here, so they are known before the first connection.

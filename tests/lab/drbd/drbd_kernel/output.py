@@ -7,6 +7,9 @@ VERSION = "version: 8.4.11 (api:1/proto:86-101)\n"
 # The properties of each object of events2, by the words that name it.
 Objects = dict[str, str]
 
+# The disk of 4 MiB, without its metadata.
+SIZE_KIB = 4056
+
 
 def role(replica: Replica | None) -> str:
     if replica is None:
@@ -78,7 +81,7 @@ def objects(replicas: list[Replica]) -> Objects:
         found[f"resource {name}"] = f"role:{role(replica)} suspended:{'fencing' if replica.is_suspended else 'no'}"
         found[f"connection {peer}"] = f"connection:{connection} role:{role(replica.peer)}"
         if replica.minor:
-            found[f"device {name} volume:0 minor:{replica.minor}"] = f"disk:{replica.state.name}"
+            found[f"device {name} volume:0 minor:{replica.minor}"] = f"disk:{replica.state.name} size:{SIZE_KIB}"
             found[f"peer-device {peer} volume:0"] = (
                 f"replication:{replication} peer-disk:{replica.peer_state.name} resync-suspended:no"
             )
