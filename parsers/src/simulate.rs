@@ -1,7 +1,7 @@
 //! The output of `crm_simulate`: the planned actions, and the cluster afterwards.
 //!
 //! Parsed are the XML of `--output-as=xml` (Pacemaker 2.1.0 to 3.0) and the text of earlier releases. The text contains
-//! only the plan and the scores, not the steps and the state afterwards.
+//! the plan, the scores and the steps, but not the state afterwards.
 //!
 //! An empty plan means that nothing would change; an unknown plan is `None`: see [`Simulation::plan`].
 
@@ -30,7 +30,7 @@ pub struct Simulation<'a> {
     pub scores: Option<Vec<NodeScore<'a>>>,
     /// The planned actions; empty if nothing would change. See [`plan`](Self::plan).
     pub actions: Option<Vec<Action<'a>>>,
-    /// The simulated steps, in order; only with `--simulate`, XML only.
+    /// The simulated steps, in order; only with `--simulate`.
     pub transition: Option<Vec<Step<'a>>>,
     /// The cluster afterwards; only with `--simulate`, XML only.
     pub revised: Option<ClusterStatus<'a>>,
@@ -57,18 +57,21 @@ impl<'a> Simulation<'a> {
 
 /// Parses the output of one run: XML if it starts with `<`, otherwise text.
 pub fn parse(output: &[u8]) -> Result<Simulation<'_>, ParseError> {
+    if is_xml(output) { xml::read(FORMAT, &["pacemaker-result"], output, simulation) } else { text::read(output) }
+}
+
+fn is_xml(output: &[u8]) -> bool {
     let begin = output.trim_ascii_start();
-    if begin.starts_with(b"<") || begin.starts_with(b"\xef\xbb\xbf<") {
-        xml::read(FORMAT, &["pacemaker-result"], output, simulation)
-    } else {
-        text::read(output)
-    }
+    begin.starts_with(b"<") || begin.starts_with(b"\xef\xbb\xbf<")
 }
 
 /// Parses the XML of `--run`, which has no cluster afterwards: `revised` is the cluster before the plan, in which the nodes
 /// of `--node-fail` are offline.
 #[doc(hidden)]
 pub fn parse_with_initial_status(output: &[u8]) -> Result<Simulation<'_>, ParseError> {
+    if !is_xml(output) {
+        return text::read(output);
+    }
     xml::read(FORMAT, &["pacemaker-result"], output, |root| {
         let mut status = root.child("cluster_status").map(cluster_status).transpose()?;
         let events = root.each("modifications").flat_map(|all| all.each("modify_node"));

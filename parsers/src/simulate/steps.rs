@@ -40,3 +40,23 @@ fn step<'a>(e: Element<'_, 'a>) -> Result<Step<'a>, Fault> {
         interval_ms: e.milliseconds("interval")?,
     })
 }
+
+/// Parses a step of the text output: `Resource action: web monitor=10000 on n1`, `Fencing n2 (reboot)`. `None`: another line.
+pub(super) fn line(body: &str) -> Option<Step<'_>> {
+    match body.split_whitespace().collect::<Vec<_>>()[..] {
+        ["Resource", "action:", resource, task, "on", node] => {
+            let (operation, interval) = task.split_once('=').unwrap_or((task, ""));
+            Some(Step::Resource {
+                resource: Some(resource.into()),
+                operation: Some(operation.into()),
+                node: Some(node.into()),
+                interval_ms: interval.parse().ok(),
+            })
+        }
+        ["Fencing", target, operation] => Some(Step::Fencing {
+            operation: Some(operation.trim_matches(['(', ')']).into()),
+            target: Some(target.into()),
+        }),
+        _ => None,
+    }
+}

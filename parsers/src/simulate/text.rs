@@ -1,4 +1,4 @@
-//! The text output of `crm_simulate --run`, the only format before 2.1.0.
+//! The text output of `crm_simulate`, the only format before 2.1.0.
 //!
 //! ```text
 //! Transition Summary:
@@ -9,7 +9,7 @@
 //! ```
 
 use super::actions::{Action, NodeAction, ResourceAction, node_name};
-use super::{FORMAT, Simulation, scores};
+use super::{FORMAT, Simulation, scores, steps};
 use crate::ParseError;
 use crate::error::printable;
 use crate::xml::Text;
@@ -24,11 +24,13 @@ const ACTIONS: [&str; 10] =
 /// The roles of all releases.
 const ROLES: [&str; 7] = ["Unknown", "Stopped", "Started", "Promoted", "Unpromoted", "Master", "Slave"];
 
+const STEPS_HEADING: &str = "executing cluster transition";
+
 /// The headings of the other sections in all releases, in lower case and without colon.
 const OTHER_HEADINGS: [&str; 9] = [
     "current cluster status",
     "performing requested modifications",
-    "executing cluster transition",
+    STEPS_HEADING,
     "revised cluster status",
     "allocation scores",
     "assignment scores",
@@ -50,6 +52,9 @@ pub(super) fn read(output: &[u8]) -> Result<Simulation<'_>, ParseError> {
             simulation.actions.get_or_insert_default();
             continue;
         }
+        if begins(STEPS_HEADING) {
+            simulation.transition.get_or_insert_default();
+        }
         if OTHER_HEADINGS.into_iter().any(begins) {
             in_plan = Some(false);
             continue;
@@ -64,6 +69,8 @@ pub(super) fn read(output: &[u8]) -> Result<Simulation<'_>, ParseError> {
                 None if simulation.unread.len() < MAX_UNREAD => simulation.unread.push(printable(line.as_bytes())),
                 None => {}
             }
+        } else if let Some(transition) = &mut simulation.transition {
+            transition.extend(steps::line(body));
         }
     }
     if in_plan.is_none() && simulation.scores.is_none() {
