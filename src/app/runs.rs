@@ -7,7 +7,7 @@ use super::context::AppContext;
 use super::{App, Audit, CommandLine, Effect, NodeJob};
 use crate::action::JournalEntry;
 use crate::model::{PreviewOutput, Text};
-use crate::observe::{PREVIEW_LIMIT, read_preview};
+use crate::observe::{PREVIEW_LIMIT, PreviewReading};
 use crate::wire::{Argv, Exit, NodeKey, RunId, Stamp};
 
 /// The length of the log, in commands.
@@ -52,12 +52,16 @@ pub(super) struct CommandResult {
 impl CommandResult {
     /// The result of the preview program.
     pub(super) fn preview_output(&self) -> PreviewOutput {
+        self.preview_reading().output
+    }
+
+    pub(super) fn preview_reading(&self) -> PreviewReading {
         let error = match &self.exit {
             Exit::Code(0) => None,
             Exit::Code(124) => Some("timed out".to_owned()),
             _ => Some(self.error_message()),
         };
-        read_preview(self.nonce.as_deref().unwrap_or_default(), &self.stdout, error.as_deref())
+        PreviewReading::of(self.nonce.as_deref().unwrap_or_default(), &self.stdout, error.as_deref())
     }
 
     /// The exit status and error output of a failed command.

@@ -102,9 +102,12 @@ fn are_usable(names: &[&str]) -> bool {
 
 /// The forms of a text that lack whole clauses, the longest first.
 fn fewer_clauses(text: &str) -> Vec<String> {
-    if let Some(state) = text.strip_suffix(UNCHECKED).and_then(|state| state.strip_suffix("; ")) {
-        let forms = fewer_clauses(state).into_iter().map(|form| format!("{form} {UNCHECKED}"));
-        return forms.chain([UNCHECKED.to_owned()]).collect();
+    if let Some((state, cause)) = text.rsplit_once(&format!("; {UNCHECKED}")) {
+        let forms = fewer_clauses(state).into_iter().map(|form| format!("{form} {UNCHECKED}{cause}"));
+        // Where the cause has no room, the state comes before it.
+        let plain = format!("{state}; {UNCHECKED}");
+        let last = if cause.is_empty() { vec![UNCHECKED.to_owned()] } else { fewer_clauses(&plain) };
+        return forms.chain((!cause.is_empty()).then_some(plain)).chain(last).collect();
     }
     let splits = text.char_indices().rev().filter_map(|(at, _)| text.split_at_checked(at));
     let mut forms: Vec<String> =

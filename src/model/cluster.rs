@@ -372,6 +372,11 @@ impl Cluster {
         self.findings = self.problems.iter().map(|problem| problem.render(self.audience.reader)).collect();
     }
 
+    /// The version of a component on a node.
+    pub(crate) fn version_on(&self, node: &NodeName, component: &str) -> Option<&Text> {
+        self.views.values().find(|view| view.name() == Some(node))?.version_of(component)
+    }
+
     /// Converts a time by the clock of a node, in seconds since 1970, to hatui's clock.
     pub fn by_clock_of(&self, node: &NodeName, second: u64) -> Stamp {
         let view = self.views.values().find(|view| view.name() == Some(node));

@@ -33,6 +33,9 @@ pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
         0 => summary(cluster, now),
         ignored => Text::from(format!("{}; {} ignored", summary(cluster, now), count(ignored, "finding"))),
     };
+    if let Some(tool) = cluster.readiness().unusable_tool.as_ref().filter(|_| cluster.state().status.is_some()) {
+        return Text::from(format!("{line}; failover not checked: no usable answer from {tool}"));
+    }
     let failovers = &cluster.readiness().failovers;
     match cluster.verdict() {
         _ if cluster.state().status.is_none() => line,

@@ -97,7 +97,9 @@ pub(crate) use placement_rules::{
     AttributeColocation, Dependencies, LocationRule, PlacementRules, TicketRule, Utilization,
 };
 pub(crate) use planned_stop::LastCib;
-pub(crate) use readiness::{Configuration, FailoverObstacle, Failovers, FencePair, ObstacleKind, Takeover, Takeovers};
+pub(crate) use readiness::{
+    Configuration, FailoverObstacle, Failovers, FencePair, ObstacleKind, Takeover, Takeovers, UnusableTool,
+};
 pub(crate) use resource_index::{Prerequisites, ResourceIndex};
 pub(crate) use restrictions::{MetaAttributes, Restriction, RestrictionOrigin};
 pub(crate) use state_macros::states;

@@ -19,6 +19,22 @@ pub(crate) struct Readiness {
     pub(crate) failed_checks: BTreeSet<(ResourceId, NodeName)>,
     pub(crate) inspection: Arc<Inspection>,
     pub(crate) failovers: Failovers,
+    /// The tool that gave the last check no usable answer.
+    pub(crate) unusable_tool: Option<UnusableTool>,
+}
+
+/// A tool that has failed, or whose answer hatui does not understand.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct UnusableTool {
+    pub(crate) name: &'static str,
+    pub(crate) version: Option<Text>,
+}
+
+impl core::fmt::Display for UnusableTool {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.write_str(self.name)?;
+        self.version.iter().try_for_each(|version| write!(f, " {version}"))
+    }
 }
 
 /// What only the whole CIB contains.

@@ -120,9 +120,13 @@ impl View {
         Some(self.pacemaker.as_ref()?.value.as_ref().err()?.kind)
     }
 
+    pub(super) fn version_of(&self, component: &str) -> Option<&Text> {
+        self.versions.iter().find(|(known, _)| *known == component).map(|(_, version)| version)
+    }
+
     /// Whether a component (`pacemaker`, `corosync`) is installed; `None`: no versions reported.
     pub(crate) fn has_installed(&self, component: &str) -> Option<bool> {
-        (!self.versions.is_empty()).then(|| self.versions.iter().any(|(known, _)| *known == component))
+        (!self.versions.is_empty()).then(|| self.version_of(component).is_some())
     }
 
     /// Whether hatui has a connection to the node.

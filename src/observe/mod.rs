@@ -68,7 +68,7 @@ pub(crate) use hatui_parsers::skeleton::milliseconds as read_milliseconds;
 pub(crate) use location_index::location_index;
 pub(crate) use needs::resource_needs;
 pub(crate) use preview::graph::read_graph;
-pub(crate) use preview::preview_argv_within;
+pub(crate) use preview::{PreviewReading, preview_argv_within};
 pub(crate) use redact::{cleaned_text, errors_without_secrets};
 pub(crate) use secrecy::public_value;
 pub(crate) use sections::locations;

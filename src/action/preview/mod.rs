@@ -38,7 +38,8 @@ pub use crate::compat::action_preview::*;
 pub(super) use placement::apply_changes;
 
 /// The program that runs on a node; its contract is `PROTOCOL.md` beside it.
-pub const PROGRAM: &str = concat!(include_str!("../../observe/prelude.sh"), include_str!("preview.sh"));
+pub const PROGRAM: &str =
+    concat!(include_str!("../../observe/prelude.sh"), include_str!("scheduler.sh"), include_str!("preview.sh"));
 
 /// The preview of an action.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

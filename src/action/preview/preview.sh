@@ -1,5 +1,6 @@
-# shellcheck shell=sh disable=SC2317,SC2030,SC2031,SC2024,SC2154
-# The preview: copies the CIB, changes the copy, runs crm_simulate. See PROTOCOL.md. Follows prelude.sh. Needs POSIX sh, coreutils, sed.
+# shellcheck shell=sh disable=SC2317,SC2030,SC2031,SC2024,SC2034,SC2154
+# The preview: copies the CIB, changes the copy, runs crm_simulate. See PROTOCOL.md. Follows prelude.sh and
+# scheduler.sh. Needs POSIX sh, coreutils, sed.
 LC_ALL=C TZ=UTC
 export LC_ALL TZ
 refuse() { echo "hatui-preview: $1" >&2; exit 64; }
@@ -154,70 +155,6 @@ forget() {
   [ "$2" = '*' ] || of_node="[@uname='$2']"
   remove "//node_state$of_node//lrm_resource$of_rsc/lrm_rsc_op[contains(@id,'_last_failure_')]" || return
   remove "//node_state$of_node//transient_attributes//nvpair[$of_name]"
-}
-# In a small cluster, crm_simulate spends much of its time on compiling the schema. The cluster has already validated its own CIB,
-# so this writes a schema of that name which accepts all. It fails if ACLs can have hidden a part, or if the CIB needs an upgrade.
-write_open_schema() {
-  [ -z "${CIB_file-}" ] || return
-  # shellcheck disable=SC3067
-  [ "$sudo" = sudo ] || [ -O / ] || return
-  read -r header <"$d/cib.xml"
-  version=${header#* validate-with=\"pacemaker-}
-  version=${version%%\"*}
-  case $version in [3-9].[0-9]|[3-9].[0-9][0-9]) ;; *) return 1 ;; esac
-  installed=/usr/share/pacemaker/pacemaker
-  [ -e "$installed-$version.rng" ] && [ ! -e "$installed-$((${version%.*} + 1)).0.rng" ] || return
-  echo '<grammar xmlns="http://relaxng.org/ns/structure/1.0"><start><ref name="any"/></start><define name="any"><element><anyName/>
-    <zeroOrMore><attribute><anyName/></attribute></zeroOrMore><zeroOrMore><ref name="any"/></zeroOrMore>
-    </element></define></grammar>' >"$d/pacemaker-$version.rng"
-}
-# scheduler WORD...: runs crm_simulate in the mode $how. Versions before 2.1.0 print no XML.
-scheduler() {
-  # The dates of rules are in the local time of the node.
-  [ -n "${CIB_file-}" ] || unset TZ
-  [ -z "$graph" ] || set -- "$@" --save-dotfile "$d/graph"
-  if [ "$how,$is_last" = simulate,no ] && is_large; then
-    # A long first stage must leave time for `--run`, which still gives its plan.
-    # shellcheck disable=SC3045
-    ulimit -t 20
-  fi
-  [ "$how" != trusting ] || export PCMK_schema_directory="$d"
-  case $how,$is_last in
-    simulate,yes) exec crm_simulate --simulate --xml-file "$d/cib.xml" --output-as=xml "$@" ;;
-    simulate,no) exec crm_simulate --simulate --xml-file "$d/cib.xml" --save-output "$d/next.xml" --output-as=xml "$@" ;;
-    text,*) exec crm_simulate --run --xml-file "$d/cib.xml" "$@" ;;
-    *) exec crm_simulate --run --xml-file "$d/cib.xml" --output-as=xml "$@" ;;
-  esac
-}
-# plan COUNT WORD... ITEM...
-plan() {
-  count=$1
-  shift
-  # `--simulate` also prints the resulting state, but some versions abort on it. `--run` then works.
-  modes='simulate run text' is_last=no
-  if [ "$count" = $# ]; then
-    is_last=yes
-    if [ -n "$brief" ] || is_large; then modes='brief text'; fi
-    if [ "$brief,$is_as_live" = yes,yes ] && ! is_large && write_open_schema; then modes="trusting $modes"; fi
-  fi
-  for how in $modes; do
-    output=$(run $((count + 1)) scheduler "$@" 2>"$d/err" </dev/null)
-    rc=$?
-    [ $rc != 0 ] || break
-  done
-  [ "$how" != trusting ] || how=brief
-  is_as_live=no
-  if [ $rc != 0 ]; then
-    report "plan n=$n how=$how rc=$rc"
-    leave failed
-  fi
-  if [ "$how,$is_last" = simulate,no ]; then
-    # Without a written result, a later simulation cannot start from it.
-    if [ -s "$d/next.xml" ]; then mv "$d/next.xml" "$d/cib.xml"; else how=run; fi
-  fi
-  frame "plan n=$n how=$how rc=0" "$output"
-  [ -z "$graph" ] || frame graph "$(cat "$d/graph")"
-  graph=
 }
 # The copy up to its status, without the values that can be secret. Pacemaker writes one element per line.
 masked_configuration() {

@@ -19,9 +19,9 @@ use crate::app::{App, Effect, NodeJob};
 use crate::model::equipment::Inspection;
 use crate::model::{
     CibVersion, Configuration, Failovers, FencePair, NodeName, NodeState, PacemakerStatus, PreviewOutput, Text,
-    placements_of,
+    UnusableTool, placements_of,
 };
-use crate::observe::{is_denied, read_fence_devices};
+use crate::observe::{PreviewReading, is_denied, read_fence_devices};
 use crate::wire::{NodeKey, RunId, Stamp};
 
 /// How long the CIB must be unchanged before a further round.
@@ -110,6 +110,7 @@ struct CheckRound {
     waiting_losses: Vec<NodeName>,
     running_losses: BTreeMap<RunId, RunningLoss>,
     simulations: BTreeMap<NodeName, PreviewOutput>,
+    unusable_tool: Option<UnusableTool>,
 }
 
 /// The simulation of the loss of one node.
@@ -252,6 +253,7 @@ impl FailoverCheck {
             waiting_losses,
             running_losses: BTreeMap::new(),
             simulations: BTreeMap::new(),
+            unusable_tool: None,
             basis,
         })
     }
@@ -313,6 +315,7 @@ impl NodeQuery for FailoverCheck {
             round.start_queries(&self.denied, context);
         }
         if let Some(round) = self.running.take_if(|round| round.open_queries() == 0) {
+            context.cluster.readiness_mut().unusable_tool.clone_from(&round.unusable_tool);
             (self.last, self.derived_from) = (Some((round, context.now)), None);
         }
         let Some(failovers) = self.new_answers(context) else { return ModelChange::None };
@@ -336,12 +339,16 @@ impl NodeQuery for FailoverCheck {
         let Some(RunningLoss { lost: node, on, is_on_helper }) = round.running_losses.remove(&run) else {
             return ModelChange::None;
         };
-        let output = ended.preview_output();
+        let PreviewReading { output, unusable, .. } = ended.preview_reading();
         let is_refused = output.failed.as_ref().is_some_and(|why| is_denied(why.as_bytes()));
         if is_refused && is_on_helper {
             self.denied.helpers.push(on);
             round.waiting_losses.extend((!self.denied.simulations).then_some(node));
             return ModelChange::Changed;
+        }
+        if let Some(tool) = unusable.filter(|_| !is_refused) {
+            let version = tool.version.or_else(|| context.cluster.version_on(&on, "pacemaker").cloned());
+            round.unusable_tool = Some(UnusableTool { version, ..tool });
         }
         self.denied.simulations |= is_refused;
         round.waiting_losses.retain(|_| !self.denied.simulations);

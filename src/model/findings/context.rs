@@ -193,12 +193,6 @@ impl<'a> RuleContext<'a> {
         self.primitives().any(Primitive::is_drbd)
     }
 
-    /// The version of a component on a node.
-    pub(super) fn version(&self, node: &NodeName, component: &str) -> Option<&'a Text> {
-        let view = self.cluster.views().values().find(|view| view.name() == Some(node))?;
-        view.versions.iter().find(|(known, _)| *known == component).map(|(_, version)| version)
-    }
-
     /// Whether any DRBD resource is known.
     pub(super) fn has_drbd(&self) -> bool {
         !self.state.replicas.is_empty()

@@ -122,7 +122,7 @@ fn check_resource(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Rul
             }
             return Some(unfenced_finding(context, replica, node, policies));
         };
-        match handler_hangs(handler, pacemaker, context.version(node, "drbd-utils")) {
+        match handler_hangs(handler, pacemaker, context.cluster.version_on(node, "drbd-utils")) {
             Some(false) => {}
             Some(true) => {
                 let evidence = [(node, format!("fence-peer: {handler}"))];
@@ -164,7 +164,7 @@ fn unfenced_finding(
     node: &NodeName,
     policies: &DrbdPolicies,
 ) -> RuleOutcome {
-    let finding = without_drbd_fencing(&replica.name, context.version(node, "drbd").map(Text::as_str));
+    let finding = without_drbd_fencing(&replica.name, context.cluster.version_on(node, "drbd").map(Text::as_str));
     let fencing = policies.fencing.as_deref().unwrap_or("dont-care");
     let handler = policies.fence_peer.as_deref().unwrap_or("none");
     raise(context.with_evidence(Feed::Drbd, finding, [(node, format!("fencing: {fencing}, fence-peer: {handler}"))]))

@@ -53,6 +53,8 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             PERMIT
         } else if context.cluster.views().values().any(lacks_tools) {
             "install Pacemaker with its command line tools, or check that these are the cluster's nodes"
+        } else if context.cluster.views().values().any(|view| view.unreadable.contains_key(&Feed::Pacemaker)) {
+            "on a node: crm_mon -1"
         } else {
             "restore the connection to one node; its own finding shows how"
         };
@@ -156,6 +158,9 @@ fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Optio
     let name = context.name_of(key);
     if let Contact::Refused(error) | Contact::Lost { trouble: error, .. } = &view.contact.value {
         return Some(format!("{name}: {}", error.kind.word()));
+    }
+    if view.pacemaker.is_none() && view.unreadable.contains_key(&Feed::Pacemaker) {
+        return Some(format!("{} on {name}", unreadable_output(view, Feed::Pacemaker)));
     }
     let error = view.pacemaker.as_ref()?.value.as_ref().err()?;
     let kind = if lacks_acl_role(view) { ConnectionErrorKind::Denied } else { error.kind };
@@ -374,7 +379,7 @@ pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     for (key, view) in context.cluster.views() {
         for (feed, stamped) in &view.unreadable {
             let name = context.name_of(key);
-            let title = format!("{name}: unreadable {feed} output: {}", stamped.value);
+            let title = format!("{name}: {}: {}", unreadable_output(view, *feed), stamped.value);
             results.push(raise(
                 warning(Rule::Unreadable, Topic::Watcher { node: name.into(), feed: *feed }, title)
                     .since(stamped.since)
@@ -384,6 +389,11 @@ pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         }
     }
     results
+}
+
+fn unreadable_output(view: &View, feed: Feed) -> String {
+    let version = view.version_of(feed.word()).map(|version| format!(" {version}")).unwrap_or_default();
+    format!("unreadable {feed}{version} output")
 }
 
 /// Cluster nodes without a connection, and connections without a cluster node name.

@@ -33,6 +33,7 @@ printf '%s|%s|%s\\n' \"${0##*/}\" \"$CIB_file\" \"$*\" >>\"${0%/*}/calls\"
 case ${0##*/}:$* in
   *--node-path*) echo \"/cib/configuration/nodes/node[@id='1']\" ;;
   cibadmin:-Q) echo '<cib admin_epoch=\"0\" epoch=\"7\" num_updates=\"1\">' ;;
+  crm_simulate:*) echo '<actions/><revised_cluster_status/>' ;;
 esac
 ";
 
