@@ -8,6 +8,7 @@ mod real;
 mod rows;
 pub(crate) mod short_simulations;
 mod time;
+mod versions;
 
 use std::fmt::Write as _;
 
