@@ -62,6 +62,8 @@ watch() {
   for ((round = 1; ; round++)); do
     round_began=$now
     "round_$feed"
+    # A round without a change has no frame, and the node would count as silent.
+    [ -n "$collected" ] || say beat
     flush
     clock
     # A slow node rests for as long as it has worked.

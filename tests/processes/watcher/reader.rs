@@ -29,6 +29,18 @@ fn each_tool_runs_once_and_again_only_on_request() {
 }
 
 #[test]
+fn round_without_a_change_shows_that_the_node_is_alive() {
+    under_each_shell(|node| {
+        let reader = node.watch("once");
+        until("several rounds", || {
+            reader.send("w");
+            node.calls("corosync-cfgtool -s") >= 4
+        });
+        assert!(reader.frames_of("part").iter().all(|part| !part.text().is_empty()));
+    });
+}
+
+#[test]
 fn latencies_are_asked_by_name_and_all_are_read_if_that_fails() {
     under_each_shell(|node| {
         node.put(
