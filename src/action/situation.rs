@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{
     Cluster, Count, Dc, DrbdName, Fact, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Item, Location, Member,
-    NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, Relations, ReplicaSet, ResourceId, Resync, Role, Score,
-    Text, View, VolumeCopy, placements_of,
+    NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, Relations, ReplicaSet, ResourceId, Resync, Role, Rule,
+    Score, Text, View, VolumeCopy, placements_of,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -296,6 +296,12 @@ impl<'a> Situation<'a> {
         let mut reached =
             counts.filter(|count| count.node == *node && ids.contains(&&count.resource) && count.is_reached());
         reached.next().map(|count| (&count.resource, count.count))
+    }
+
+    /// Whether this is a fence constraint of DRBD that its handler should have removed. That of a survival has its own way out.
+    pub(super) fn is_obsolete_drbd_fence(self, constraint: &str) -> bool {
+        self.cluster.state().is_in_sync_for(constraint)
+            && self.cluster.problems().iter().all(|problem| problem.rule != Rule::Survived)
     }
 
     /// The promoted role as the cluster's version spells it: `Promoted` since 2.1, before that `Master`.

@@ -151,6 +151,14 @@ impl LinkRow {
 }
 
 impl ClusterState {
+    /// Whether all DRBD copies are connected and UpToDate, among them those that this constraint of DRBD's handler protects. A
+    /// DRBD resource that is down on all nodes has no entry.
+    pub(crate) fn is_in_sync_for(&self, fence_constraint: &str) -> bool {
+        let id = format!("{fence_constraint}-");
+        self.replicas.iter().any(|replica| id.starts_with(&format!("{}{}-", super::HANDLER_PREFIX, replica.name)))
+            && self.replicas.iter().all(ReplicaSet::is_in_sync)
+    }
+
     /// The node with a name.
     pub fn node(&self, name: &NodeName) -> Option<&NodeRow> {
         self.nodes.iter().find(|row| row.name == *name)

@@ -2,7 +2,7 @@
 
 use super::super::command::native;
 use super::{ActionPlan, ConfigChange, Expect, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Text, Undo};
-use crate::model::{LeftoverKind, Location, Remedy, ReplicaSet, Score, fix};
+use crate::model::{LeftoverKind, Location, Remedy, Score, fix};
 
 /// Removes constraints.
 pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan, Refusal> {
@@ -39,7 +39,7 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
             continue;
         };
         match location.left_by_move() {
-            Some(LeftoverKind::DrbdHandler) if all_copies_healthy(situation) => {
+            Some(LeftoverKind::DrbdHandler) if situation.cluster.state().is_in_sync_for(id) => {
                 draft.note(format!("{id}: set by DRBD's fence-peer handler; all copies are UpToDate again"));
             }
             Some(LeftoverKind::DrbdHandler) => draft.remark(
@@ -86,12 +86,6 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
     draft.wait(format!("until {what} removed"), until, "removed constraints stay removed");
     draft.request = draft.preview_request();
     draft.finish(Undo::Words("add the constraint again by hand".to_owned()))
-}
-
-/// Whether all DRBD resources are connected and UpToDate: then no outdated copy can be promoted.
-fn all_copies_healthy(situation: super::Situation<'_>) -> bool {
-    let replicas = &situation.cluster.state().replicas;
-    !replicas.is_empty() && replicas.iter().all(ReplicaSet::is_in_sync)
 }
 
 /// The effect of a constraint as text.

@@ -359,7 +359,7 @@ fn placement_intent(
                 return Err(situation.no_such_node(node));
             }
             if ids.is_empty() {
-                return Err(format!("no left-over constraint of {resource}"));
+                return Err(nothing_to_clear(&resource, situation));
             }
             Ok(Intent::Clear(ids))
         }
@@ -423,6 +423,18 @@ fn only_current_node(resource: &ResourceId, situation: Situation<'_>) -> Result<
         [only] => Ok(only.clone()),
         [] => Err(format!("{resource} does not run")),
         several => Err(format!("{resource} runs on several nodes: {}", super::intent::list(several))),
+    }
+}
+
+/// A fence constraint of DRBD protects data, so it is removed only by its name.
+fn nothing_to_clear(resource: &ResourceId, situation: Situation<'_>) -> String {
+    let root = situation.find(resource).map(|found| found.root.id());
+    let mut locations = situation.locations().into_iter().flatten().filter(|one| one.resource.as_ref() == root);
+    match locations.find(|location| situation.is_obsolete_drbd_fence(&location.id)) {
+        Some(fence) => {
+            format!("no constraint of a move of {resource}; for DRBD's, use: constraint remove {}", fence.id)
+        }
+        None => format!("no left-over constraint of {resource}"),
     }
 }
 

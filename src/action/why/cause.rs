@@ -80,6 +80,8 @@ pub(crate) enum Cause {
         origin: Option<LeftoverKind>,
         /// Its minimum age; `None`: unknown.
         age: Option<Duration>,
+        /// Whether DRBD's handler has set it, and all copies are in sync again.
+        is_obsolete: bool,
     },
     /// A location constraint with a positive score for another node.
     Prefers {

@@ -2,7 +2,7 @@
 
 use super::cause::{Cause, Reason, reason};
 use crate::action::command::native::is_id;
-use crate::model::findings::{ADD_FENCE_DEVICE, SHOW_HEALTH, manual_fencing_steps};
+use crate::model::findings::{ADD_FENCE_DEVICE, SHOW_HEALTH, drbd_fence_removal, manual_fencing_steps};
 use crate::model::{
     Fix, FixReader, LeftoverKind, NodeName, NodeState, Remedy, ResourceId, Restriction, RestrictionOrigin, argv, fix,
 };
@@ -119,6 +119,7 @@ fn of_configuration(cause: &Cause, id: &ResourceId, node: &NodeName) -> Option<F
         | Cause::Prefers { constraint, origin: Some(LeftoverKind::Prefer | LeftoverKind::Lease), .. } => {
             Fix::either(Remedy::Clear(id.clone()), Fix::deletion("rsc_location", constraint))
         }
+        Cause::Ban { constraint, is_obsolete: true, .. } => drbd_fence_removal(constraint),
         Cause::Ban { origin: Some(LeftoverKind::DrbdHandler), .. } => {
             Fix::from("wait until all DRBD copies are UpToDate: its handler then removes the constraint")
         }

@@ -60,6 +60,7 @@ macro_rules! released_causes {
         pub enum Cause {
             Follower { constraint: Text, because: Box<Reason> },
             Promotion(Box<Self>),
+            Ban { constraint: Text, score: Score, promoted: bool, origin: Option<LeftoverKind>, age: Option<Duration> },
             $($name $(($inner))? $({ $($field: $type),+ })?,)+
         }
 
@@ -70,6 +71,9 @@ macro_rules! released_causes {
                         Self::Follower { constraint, because: Box::new(Reason::of(&because)) }
                     }
                     cause::Cause::Promotion(inner) => Self::Promotion(Box::new(Self::of(id, *inner))),
+                    cause::Cause::Ban { constraint, score, promoted, origin, age, .. } => {
+                        Self::Ban { constraint, score, promoted, origin, age }
+                    }
                     cause::Cause::TicketInStandby { constraint, ticket } => Self::Ticket { constraint, ticket },
                     cause::Cause::Contested { name, value, .. } => Self::Override { name, value },
                     $(cause::Cause::$name $(($value))? $({ $($field),+ })? => Self::$name $(($value))? $({ $($field),+ })?,)+
@@ -84,6 +88,9 @@ macro_rules! released_causes {
                 match self.clone() {
                     Self::Follower { constraint, because } => {
                         cause::Cause::Follower { constraint, because: Box::new(because.working()) }
+                    }
+                    Self::Ban { constraint, score, promoted, origin, age } => {
+                        cause::Cause::Ban { constraint, score, promoted, origin, age, is_obsolete: false }
                     }
                     Self::Promotion(inner) => cause::Cause::Promotion(Box::new(inner.working())),
                     $(Self::$name $(($value))? $({ $($field),+ })? => cause::Cause::$name $(($value))? $({ $($field),+ })?,)+
@@ -101,7 +108,6 @@ released_causes! {
     With { constraint: Text, with: ResourceId, role: Option<Role>, on: Vec<NodeName> },
     Apart { constraint: Text, with: ResourceId },
     After { constraint: Text, first: ResourceId, promoted: bool },
-    Ban { constraint: Text, score: Score, promoted: bool, origin: Option<LeftoverKind>, age: Option<Duration> },
     Prefers { constraint: Text, node: NodeName, score: Score, origin: Option<LeftoverKind> },
     Sticks { node: NodeName, stickiness: Text },
     Failures { count: Count, threshold: Option<Count> },

@@ -5,8 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::context::{RuleContext, list};
 use super::{RuleOutcome, Severity, critical, raise, raise_after, unknown, warning};
 use crate::model::{
-    Dc, Fix, LeftoverKind, Location, NodeName, Problem, Remedy, ReplicaSet, ResourceId, Rule, Score, Text, Topic, argv,
-    fix,
+    Dc, Fix, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score, Text, Topic, argv, fix,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -95,8 +94,11 @@ fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeK
     let score = location.score.map_or_else(|| "by rule".to_owned(), |score| score.to_string());
     // The creation time of a constraint by hatui follows from its expiry.
     let since = location.lease_began().map_or(context.now, |began| began.min(context.now));
-    let is_obsolete =
-        if kind == LeftoverKind::DrbdHandler { drbd_in_sync(context) } else { location.has_ended(context.now) };
+    let is_obsolete = if kind == LeftoverKind::DrbdHandler {
+        context.state.is_in_sync_for(&location.id)
+    } else {
+        location.has_ended(context.now)
+    };
     let finding = left_over_constraint(location, kind, is_obsolete).since(since).evidence(
         key,
         at,
@@ -155,16 +157,16 @@ pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_o
     let (rule, help) = if of_handler && severity == Severity::Info {
         (Rule::HandlerConstraint, "wait for the end of the resync".into())
     } else if of_handler {
-        (Rule::LeftOver, fix!["if drbdadm status shows UpToDate on all nodes: ", remove])
+        (Rule::LeftOver, drbd_fence_removal(id))
     } else {
         (Rule::LeftOver, Fix::either(Remedy::RemoveConstraint(id.clone()), remove))
     };
     Problem::new(rule, Topic::Constraint(id.clone()), severity, title).meaning(format!("{meaning}{ends}")).help(help)
 }
 
-/// Whether every known DRBD copy is connected and UpToDate.
-fn drbd_in_sync(context: &RuleContext<'_>) -> bool {
-    context.has_drbd() && context.state.replicas.iter().all(ReplicaSet::is_in_sync)
+/// The fix for a fence constraint that DRBD's unfence handler has left.
+pub(crate) fn drbd_fence_removal(id: &Text) -> Fix {
+    fix!["if drbdadm status shows UpToDate on all nodes: ", Fix::deletion("rsc_location", id)]
 }
 
 /// Resources that wait for a node that was shut down.

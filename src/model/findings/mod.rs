@@ -41,6 +41,7 @@ mod tickets;
 mod topic;
 mod unfencing;
 
+pub(crate) use config::drbd_fence_removal;
 pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
 pub(crate) use ignored::{FindingPattern, PatternError};
 pub(crate) use nodes::SHOW_HEALTH;
