@@ -76,7 +76,7 @@ impl Feeds {
             decoder.push(bytes, context.now, |item| decoded.push(item));
             if let (node, Feed::Pacemaker) = feed {
                 context.cluster.set_last_cib(node, decoder.last_cib());
-                context.cluster.set_tickets(node, decoder.tickets());
+                context.cluster.set_status_details(node, decoder.status_details());
             }
         }
         self.apply(decoded, context);

@@ -77,6 +77,11 @@ impl App {
         self.context.runs.query_limit = limit;
     }
 
+    /// For a command that must answer before all findings are due.
+    pub(crate) fn shorten_delays(&mut self) {
+        self.context.cluster.is_out_of_time = true;
+    }
+
     pub(crate) fn query_limit(&self) -> Option<Duration> {
         self.context.runs.query_limit
     }

@@ -40,6 +40,7 @@ async fn print_answers(
         return Err(error);
     }
     let (kind, questions) = questions(&session.app, question, names)?;
+    session.settle().await;
     let outlook = query(session, kind, questions, context.ellipsis()).await;
     let text = if args.json {
         report::what_if_json(&session.app, Ok(kind))

@@ -36,6 +36,7 @@ async fn print_explanation(
         print_json_error(args, &error, |failed| report::why_json(&session.app, resource, Some(failed)));
         return Err(error);
     }
+    session.settle().await;
     session.check(CheckScope::Fencing).await;
     session.catch_up().await;
     let effects = session.app.query_why(resource);

@@ -41,6 +41,7 @@ pub struct Cluster {
     current_facts: BTreeMap<FactKey, Reported>,
     differing: BTreeMap<FactKey, Stamp>,
     since: BTreeMap<FindingKey, Stamp>,
+    due: Vec<Stamp>,
     state: ClusterState,
     progress: ReplicationHistory,
     meters: Meters,
@@ -68,6 +69,8 @@ pub struct Cluster {
     is_recorded: bool,
     /// Whether it counts as healthy only with all data of the connected nodes. A screen corrects itself; a printed verdict stays.
     pub(crate) needs_complete_data: bool,
+    /// Whether a command must answer now, although a finding may still be due.
+    pub(crate) is_out_of_time: bool,
     /// Also those that are no longer valid.
     pub(crate) stored: BTreeMap<NodeName, StoredReport>,
     /// The scheduler's answers for the start that is being planned.
@@ -205,6 +208,12 @@ impl Cluster {
             || self.state.status.as_ref().is_some_and(|status| status.is_blank())
     }
 
+    /// When the problems that are not shown yet, and the differences between nodes, count as findings.
+    pub(super) fn findings_due(&self) -> impl Iterator<Item = Stamp> {
+        let differences = self.differing.values().filter(|_| !self.state.is_partitioned());
+        self.due.iter().copied().chain(differences.map(|since| *since + PROPAGATION))
+    }
+
     /// The findings that could not be checked, with the missing data.
     pub fn unknown(&self) -> &[(FindingKey, Text)] {
         &self.unknown
@@ -282,9 +291,9 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn set_tickets(&mut self, key: &NodeKey, tickets: Option<super::TicketStates>) {
+    pub(crate) fn set_status_details(&mut self, key: &NodeKey, details: &super::StatusDetails) {
         if let Some(view) = self.views.get_mut(key) {
-            view.tickets = tickets;
+            view.details.clone_from(details);
         }
     }
 
@@ -357,6 +366,7 @@ impl Cluster {
         }
         self.problems.sort_by_key(|problem| problem.is_ignored);
         self.unknown = settled.unknown;
+        self.due = settled.due;
         self.render_findings();
         self.outline = FindingOutline::of(self, now);
     }

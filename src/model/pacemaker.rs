@@ -157,6 +157,22 @@ pub struct Failure {
     pub exec_ms: Option<u64>,
 }
 
+/// What the status has beside the released [`PacemakerStatus`].
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct StatusDetails {
+    pub(crate) tickets: Option<super::TicketStates>,
+    pub(crate) running: Vec<RunningOperation>,
+}
+
+/// An operation that has no result yet.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct RunningOperation {
+    pub(crate) resource: ResourceId,
+    pub(crate) node: NodeName,
+    /// In seconds since 1970, by the clock of that node.
+    pub(crate) began_epoch: u64,
+}
+
 /// The exit code of an agent, with its meaning by the OCF standard: `rc 5 (not installed)`.
 pub(crate) fn exit_code_label(code: u32) -> String {
     let meaning = match code {

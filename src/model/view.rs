@@ -68,7 +68,7 @@ pub struct View {
     pub(super) last_state_at: BTreeMap<Feed, Stamp>,
     /// Its CIB while Pacemaker does not run.
     pub(super) last_cib: Option<super::LastCib>,
-    pub(super) tickets: Option<super::TicketStates>,
+    pub(super) details: super::StatusDetails,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
     pub latency_trail: BTreeMap<(super::NodeId, u32), Vec<u32>>,
     /// How far its clock is ahead of hatui's, in milliseconds: of the last two reports the one with the smaller delay.

@@ -10,7 +10,7 @@ use super::{corosync, dependencies, drbd, drbd_json, errors::tool_error, pacemak
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::{
     CibVersion, ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, LastCib,
-    NodeId, NodeName, Observation, Observed, Text, TicketStates,
+    NodeId, NodeName, Observation, Observed, StatusDetails, Text,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -60,7 +60,7 @@ pub struct FeedDecoder {
     /// The command that prints these lines.
     stream_command: &'static str,
     last_cib: Option<LastCib>,
-    tickets: Option<TicketStates>,
+    details: StatusDetails,
 }
 
 /// The amount of a tool's output to keep for the raw view, in bytes.
@@ -98,7 +98,7 @@ impl FeedDecoder {
             lines: Vec::new(),
             line_count: 0,
             last_cib: None,
-            tickets: None,
+            details: StatusDetails::default(),
             stream_command: "drbdsetup events2 --full --poll",
         })
     }
@@ -121,9 +121,9 @@ impl FeedDecoder {
         self.last_cib
     }
 
-    /// The tickets in the last status. The released observations have no place for them.
-    pub(crate) fn tickets(&self) -> Option<TicketStates> {
-        self.tickets.clone()
+    /// What the last status has beside its observation.
+    pub(crate) fn status_details(&self) -> &StatusDetails {
+        &self.details
     }
 
     /// Ends the stream, and reports an incomplete frame.
@@ -195,7 +195,8 @@ impl FeedDecoder {
                 // This comes before the parser, whose errors quote the document.
                 let payload = &cleaned_status(payload);
                 emit(self.raw("crm_mon -1 --output-as=xml", payload, at));
-                self.tickets = super::tickets::states(payload).filter(|_| code == Some(0)).or(self.tickets.take());
+                self.details.tickets =
+                    super::tickets::states(payload).filter(|_| code == Some(0)).or(self.details.tickets.take());
                 emit(self.document(payload, code, frame.number("recorded").is_some(), at));
             }
             // A failed tool without output: the frame `fail` has the reason.
@@ -326,7 +327,7 @@ impl FeedDecoder {
     }
 
     /// A recorded status is shown also without a DC and an active node, because no later one will follow.
-    fn document(&self, payload: &[u8], code: Option<i64>, is_recorded: bool, at: Stamp) -> Decoded {
+    fn document(&mut self, payload: &[u8], code: Option<i64>, is_recorded: bool, at: Stamp) -> Decoded {
         let document = match crm_mon::parse(payload) {
             Ok(document) => document,
             // A tool without standard output has failed. The frame `fail` has its error output.
@@ -337,6 +338,7 @@ impl FeedDecoder {
             Err(error) => return self.unreadable(&error, at),
         };
         if let Some(status) = document.cluster() {
+            self.details.running = pacemaker::running_operations(status);
             let status = pacemaker::status(status);
             let observed = match pacemaker::starting(&status).filter(|_| !is_recorded) {
                 Some(failure) => Observed::NoPacemaker(failure),

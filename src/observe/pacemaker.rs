@@ -8,10 +8,14 @@ use super::migration::with_migrations;
 use crate::model::{
     Ban, Bundle, BundleReplica, CibHeader, CibVersion, CloneSet, ClusterOptions, CompletedOperation, ConnectionError,
     ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health, Item, LastChange, Member,
-    NodeAttribute, NodeId, NodeKind, NodeName, PacemakerStatus, Primitive, ResourceId, Role, Task, Text,
+    NodeAttribute, NodeId, NodeKind, NodeName, PacemakerStatus, Primitive, ResourceId, Role, RunningOperation, Task,
+    Text,
 };
 
 type RawText<'a> = hatui_parsers::xml::Text<'a>;
+
+/// The exit code of an operation that still runs.
+const NO_RESULT: i32 = 193;
 
 fn text(text: Option<&RawText<'_>>) -> Option<Text> {
     text.filter(|text| !text.is_empty()).map(|text| Text::new(text))
@@ -89,6 +93,20 @@ fn operations(history: &crm_mon::ResourceHistory<'_>) -> impl Iterator<Item = Co
             took: Duration::from_millis(operation.exec_ms.unwrap_or_default()),
         })
     })
+}
+
+/// The starts, stops and other single operations that have no result yet.
+pub(super) fn running_operations(status: &crm_mon::Status<'_>) -> Vec<RunningOperation> {
+    let running = status.node_history.iter().flatten().filter_map(|history| {
+        let mut single = history.operations.iter().filter(|operation| operation.interval_ms.is_none());
+        let operation = single.rfind(|operation| operation.rc == Some(NO_RESULT))?;
+        Some(RunningOperation {
+            resource: ResourceId::new(history.id.as_ref()?),
+            node: name(history.node.as_ref())?,
+            began_epoch: epoch(operation.last_rc_change.as_ref()?)?,
+        })
+    });
+    running.collect()
 }
 
 /// A probe whose result keeps the resource off the node: an invalid parameter, or a missing agent.

@@ -18,13 +18,11 @@ use super::state::StateDir;
 use crate::action::editing::{LocalAnswer, LocalQuestion};
 use crate::app::{App, CheckScope, Effect, Event};
 use crate::error::UserError;
+use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
 use crate::transport::Transport;
 
 /// The timeout for reading the journal and the times from disk.
 const STATE_READ_TIMEOUT: Duration = Duration::from_secs(2);
-
-/// The longest wait for findings. Most need 3 s or less.
-const SETTLE_TIMEOUT: Duration = Duration::from_millis(3500);
 
 /// How often nodes without watchers are read again while another node is late.
 const REREAD_WAITING: Duration = Duration::from_secs(3);
@@ -118,12 +116,18 @@ impl HeadlessSession {
         self.send(Event::Tick);
     }
 
-    /// Waits until each problem is a finding or has passed, at most [`SETTLE_TIMEOUT`]: the state may be read only once.
+    /// Waits until each problem is a finding or has passed, because the state is reported only once. `--wait` shortens that.
     pub(crate) async fn settle(&mut self) {
-        let end = instant() + SETTLE_TIMEOUT;
-        while self.app.live().is_settling() && instant() < end {
+        let began = self.app.now();
+        let end = instant() + self.app.query_limit().unwrap_or(LONGEST_DELAY).clamp(SHORT_WAIT, LONGEST_DELAY);
+        while needs_more_time(&self.app, began) {
+            if instant() >= end {
+                self.app.shorten_delays();
+                return self.send(Event::Tick);
+            }
             self.pool.read_again();
-            self.wait_while(REREAD_SETTLING.min(end - instant()), |app| app.live().is_settling()).await;
+            self.wait_while(REREAD_SETTLING.min(end - instant()), |app| needs_more_time(app, began)).await;
+            self.send(Event::Tick);
         }
     }
 
@@ -245,10 +249,15 @@ pub(crate) async fn read_within(
         session.wait_while(limit, App::is_checking).await;
     };
     if timeout_at(end, reading).await.is_err() {
+        session.app.shorten_delays();
         session.time_out_check(limit);
     }
     session.send(Event::Tick);
     Ok(session)
+}
+
+fn needs_more_time(app: &App, began: crate::wire::Stamp) -> bool {
+    !app.live().is_recorded() && app.live().needs_more_time(began, app.now())
 }
 
 async fn next_interrupt(interrupts: &mut Option<Interrupts>) -> Interrupt {

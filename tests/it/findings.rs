@@ -1,6 +1,7 @@
 //! Findings, headline and event log for each situation: the cases in `findings/`, run against the model.
 
 mod cluster_state;
+mod one_answer;
 
 use std::collections::BTreeSet;
 

@@ -88,7 +88,12 @@ impl Resync {
 
     /// How long it has made no progress, if it is stalled.
     pub fn stalled(&self, now: Stamp) -> Option<Duration> {
-        let idle = now.since(self.still_since.filter(|_| !self.is_paused())?);
+        (now >= self.stalls_at()?).then_some(now.since(self.still_since?))
+    }
+
+    /// When it counts as stalled, unless it makes progress before.
+    pub(in crate::model) fn stalls_at(&self) -> Option<Stamp> {
+        let still_since = self.still_since.filter(|_| !self.is_paused() && self.left_kib.is_some())?;
         // DRBD 8.4 reports a verify in steps of 0.1 %: on a large volume, one takes minutes.
         let step = || {
             let total =
@@ -96,7 +101,7 @@ impl Resync {
             (total / 1000).checked_div(self.smooth_kib_s.or(self.rate_kib_s)?).map(Duration::from_secs)
         };
         let step = step().filter(|_| self.verify).unwrap_or_default();
-        (idle >= STALL_TIMEOUT.max(step.saturating_mul(2)) && self.left_kib.is_some()).then_some(idle)
+        Some(still_since + STALL_TIMEOUT.max(step.saturating_mul(2)))
     }
 }
 

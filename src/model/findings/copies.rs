@@ -148,7 +148,7 @@ pub(super) fn resync(
     let done = resync.done.map_or_else(String::new, |done| format!(" {}", percent(done)));
     let at = if done.is_empty() { String::new() } else { format!(" at{done}") };
     let node = &resync.target;
-    if resync.stalled(context.now).is_some() {
+    if super::delays::is_stalled(resync, context.cluster, context.now) {
         let what = if resync.verify { "verify".to_owned() } else { format!("resync to {node}") };
         let (why, help) = stall_cause(context, replica, volume, resync);
         let finding =

@@ -14,6 +14,7 @@ mod causes;
 mod config;
 mod context;
 mod copies;
+pub(crate) mod delays;
 mod failover;
 mod feeds;
 mod fencing;
@@ -109,6 +110,8 @@ pub(super) struct RuleResults {
     pub(super) findings: Vec<Problem>,
     /// The findings that could not be checked, with the missing data.
     pub(super) unknown: Vec<(FindingKey, Text)>,
+    /// When each problem that is not shown yet becomes a finding. The wait for first data has a limit of its own.
+    pub(super) due: Vec<Stamp>,
 }
 
 /// Sorts the results: one finding for each key, each with the moment it began.
@@ -139,10 +142,12 @@ pub(super) fn settle(
     }
     since.retain(|key, _| found.contains_key(key));
     let mut findings = Vec::new();
+    let mut due = Vec::new();
     for (key, (mut finding, after)) in found {
         let began = since.get(&key).copied().unwrap_or(now).min(finding.since);
         since.insert(key, began);
         if now.since(began) < after {
+            due.extend((!finding.rule.is_missing_data() || after < delays::LONGEST_DELAY).then(|| began + after));
             continue;
         }
         finding.since = began;
@@ -157,7 +162,7 @@ pub(super) fn settle(
     }
     // The sort is stable, so the subjects of a rule stay in the order of their keys.
     findings.sort_by_key(|finding| (Reverse(finding.severity), finding.rule));
-    RuleResults { findings, unknown }
+    RuleResults { findings, unknown, due }
 }
 
 states! {

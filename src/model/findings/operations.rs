@@ -56,7 +56,17 @@ pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             argv!["crm_resource", "--list-all-operations", "-r", id],
             format!("; log{}: journalctl -u pacemaker", on(&instance.on))
         ]);
+        let finding = finding.since(start_of_operation(context, instance).unwrap_or(context.now));
         results.push(raise_after(context.with_status_evidence(finding, operation), SLOW_S));
     }
     results
+}
+
+/// When the running operation of an instance began. Without the clock of its node, that is unknown.
+fn start_of_operation(context: &RuleContext<'_>, instance: &Primitive) -> Option<crate::wire::Stamp> {
+    let mut running = context.cluster.source()?.details.running.iter();
+    let operation = running.find(|one| one.resource == instance.id && instance.on.contains(&one.node))?;
+    let mut views = context.cluster.views().values();
+    let knows_clock = views.any(|view| view.name() == Some(&operation.node) && view.clock_ahead_ms.is_some());
+    knows_clock.then(|| context.cluster.by_clock_of(&operation.node, operation.began_epoch))
 }

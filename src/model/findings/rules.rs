@@ -147,6 +147,11 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
         }
         results.extend(check(&context));
     }
+    for result in results.iter_mut().filter(|_| cluster.is_out_of_time) {
+        if let RuleOutcome::Found(_, delay) = result {
+            *delay = super::delays::shortened(*delay);
+        }
+    }
     if cluster.is_recorded() {
         // hatui watches no node there, and nothing passes by waiting.
         results.retain_mut(|result| {

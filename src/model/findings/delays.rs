@@ -1,0 +1,37 @@
+//! How long a command that answers once must watch, so that it finds what the monitor finds.
+//!
+//! Many states are normal for a moment, and become findings only after a delay. Without such a state, nothing is waited for.
+
+use core::time::Duration;
+
+use crate::model::{Cluster, Resync};
+use crate::wire::Stamp;
+
+/// The longest delay that is waited for. A rule with a longer one must take its start from the data, as `operation-slow` does.
+pub(crate) const LONGEST_DELAY: Duration = Duration::from_secs(10);
+
+/// The longest wait for a state to pass or for data to come, if no finding is due.
+pub(crate) const SHORT_WAIT: Duration = Duration::from_millis(3500);
+
+impl Cluster {
+    /// Whether the findings can still change by time alone, for a command that has had all data since `began`.
+    #[doc(hidden)]
+    pub fn needs_more_time(&self, began: Stamp, now: Stamp) -> bool {
+        let resyncs =
+            self.state().replicas.iter().flat_map(|replica| &replica.volumes).flat_map(|volume| &volume.syncs);
+        let mut moments = self.findings_due().chain(resyncs.filter_map(Resync::stalls_at));
+        (self.is_settling() && now < began + SHORT_WAIT) || moments.any(|due| now < due && due <= began + LONGEST_DELAY)
+    }
+}
+
+/// The delay for a command that is out of time: it reports what has lasted most of the delay, rather than nothing.
+pub(super) fn shortened(delay: Duration) -> Duration {
+    if delay <= LONGEST_DELAY { delay * 2 / 3 } else { delay }
+}
+
+/// Whether a resync has made no progress for its delay.
+pub(super) fn is_stalled(resync: &Resync, cluster: &Cluster, now: Stamp) -> bool {
+    resync.still_since.zip(resync.stalls_at()).is_some_and(|(since, due)| {
+        now >= if cluster.is_out_of_time { since + shortened(due.since(since)) } else { due }
+    })
+}

@@ -1,0 +1,79 @@
+//! A command that answers once finds what the monitor finds, also with the rules that have a delay.
+
+use std::collections::BTreeSet;
+
+use crate::support::cases::play::{Order, Outcome, play};
+use crate::support::cases::situation::Case;
+
+/// Longer than any delay that is waited for.
+const MONITOR_S: u64 = 20;
+
+fn at(case: &Case, second: u64) -> Outcome {
+    play(&Case { at: Some(second), ..case.clone() }, Order::Named)
+}
+
+fn rules(outcome: &Outcome) -> BTreeSet<&'static str> {
+    outcome.raw.iter().map(|finding| finding.key.rule).collect()
+}
+
+/// A command waits for the data of each node before it waits for findings.
+fn has_all_data(outcome: &Outcome) -> bool {
+    rules(outcome).is_disjoint(&BTreeSet::from(["blind", "node-silent", "data-stale"]))
+}
+
+#[test]
+fn each_delayed_finding_is_waited_for() {
+    let mut delayed = BTreeSet::new();
+    for (file, case) in super::cases() {
+        let start = case.step.iter().map(|step| step.at).max().unwrap_or(0);
+        let first = at(&case, start);
+        let monitor = at(&case, start + MONITOR_S);
+        let late = &rules(&monitor) - &rules(&first);
+        if late.is_empty() || !has_all_data(&monitor) {
+            continue;
+        }
+
+        let mut moments = (start..=start + MONITOR_S).map(|second| at(&case, second));
+        let answer = moments.find(|outcome| !outcome.cluster.needs_more_time(first.now, outcome.now)).unwrap();
+        assert!(late.is_subset(&rules(&answer)), "{file}.toml: {}: {late:?} in {:?}", case.name, answer.findings);
+        delayed.extend(late);
+    }
+    // A new rule with a delay needs a case, and then appears here.
+    assert_eq!(
+        Vec::from_iter(delayed),
+        [
+            "drbd-copies-missing",
+            "drbd-differs",
+            "drbd-disconnected",
+            "drbd-not-promoted",
+            "drbd-not-up-to-date",
+            "drbd-resync-stalled",
+            "drbd-split-brain",
+            "fence-device-stopped",
+            "fencing-pending",
+            "handler-constraint",
+            "left-over",
+            "link-disputed",
+            "nameless",
+            "no-dc",
+            "no-pacemaker",
+            "node-pending",
+            "node-unclean",
+            "quorum-disputed",
+            "quorum-fragile",
+            "resource-down",
+            "service-down",
+            "split-cluster",
+            "tool-failed",
+            "views-differ"
+        ]
+    );
+}
+
+#[test]
+fn healthy_cluster_is_not_waited_for() {
+    let cases = super::cases().into_iter().filter(|(file, case)| *file == "well" && case.step.is_empty());
+    let healthy: Vec<_> = cases.map(|(_, case)| at(&case, 0)).filter(|outcome| outcome.verdict == "HEALTHY").collect();
+    assert!(!healthy.is_empty());
+    assert!(healthy.iter().all(|outcome| !outcome.cluster.needs_more_time(outcome.now, outcome.now)));
+}
