@@ -7,7 +7,7 @@ use hatui_test_harness::lab::{Lab, NODES};
 
 /// The first running node.
 pub(super) fn running_node(lab: &Lab) -> &'static str {
-    NODES.into_iter().find(|node| lab.output(&["exec", node, "crmadmin", "-q", "-D"]).status.success()).unwrap()
+    NODES.into_iter().find(|node| lab.output(&["exec", node, "crmadmin", "-D"]).status.success()).unwrap()
 }
 
 /// The IDs of constraints left over from moves and bans.

@@ -7,6 +7,7 @@
 mod action_faults;
 mod agreement;
 mod cluster_identity;
+mod delays;
 mod edits;
 mod failover;
 mod failures;
@@ -28,6 +29,7 @@ mod program;
 mod quit;
 mod stack;
 mod standby;
+mod versions;
 mod what_if;
 mod why;
 
@@ -46,9 +48,9 @@ use libtest_mimic::{Arguments, Completion, Trial};
 const WATCHING: &[Scene] = &[
     ("all nodes and resources appear as in crm_mon", AsBefore, all_nodes_and_resources_appear),
     ("hatui status prints the verdict", AsBefore, status_prints_verdict),
+    ("status, the next failover and config", AsBefore, versions::answers),
     ("hatui why has the scores of the scheduler", AsBefore, why::scores_match_scheduler),
     ("hatui logs has the latest lines, without secrets", AsBefore, why::logs),
-    ("monitoring: the series of ha_cluster_exporter", AsBefore, monitoring::exporter_has_the_same_series),
     ("standby and online", AsBefore, faults::standby),
     ("a failed resource", Changed, faults::resource_dies),
     ("a disconnected link", AsBefore, faults::link_cut),
@@ -79,6 +81,14 @@ const ACTING: &[Scene] = &[
 
 /// On a lab of its own, so that all labs end at about the same time.
 const STOPPING: &[Scene] = &[("stack: stop and start, of one node and of all", AsBefore, stack::stop_and_start)];
+
+/// A short pass on the Pacemaker of this host.
+const ON_HOST: &[Scene] = &[
+    ("monitoring: the series of ha_cluster_exporter", AsBefore, monitoring::exporter_has_the_same_series),
+    ("status, the next failover and config", AsBefore, versions::answers),
+    ("a change is undone by a later session", AsBefore, edits::change_and_undo),
+    ("fencing needs the name of the node", Changed, nodes::fence),
+];
 
 /// Part of `.ci/run --long lab`.
 const MORE_WATCHING: &[Scene] = &[
@@ -123,6 +133,12 @@ fn main() -> ExitCode {
         test("more_watching", MORE_WATCHING, |_| (), Lab::heal).with_ignored_flag(true),
         test("more_acting", MORE_ACTING, leftovers::assert_no_leftovers, leftovers::heal).with_ignored_flag(true),
         test("stopping_a_real_cluster", STOPPING, leftovers::assert_no_leftovers, leftovers::heal),
+        on_labs("short_pass_on_this_host", || play(lab::WITH_HOST_PROGRAMS, ON_HOST, |_| (), Lab::heal)),
+        on_labs("one_answer_has_delayed_findings", delays::one_answer_has_them),
+        test("version_answers", versions::ANSWERING, leftovers::assert_no_leftovers, leftovers::heal)
+            .with_ignored_flag(true),
+        test("version_acts", versions::ACTING, leftovers::assert_no_leftovers, leftovers::heal).with_ignored_flag(true),
+        on_labs("mixed_pair_answers_and_acts", versions::mixed_pair).with_ignored_flag(true),
         on_labs("some_failovers_are_as_answered", failover::some_answers_come_true),
         on_labs("all_failovers_are_as_answered", failover::all_answers_come_true).with_ignored_flag(true),
         on_labs("ordinary_states_are_shown", ordinary_states::all_are_shown),
@@ -139,7 +155,11 @@ fn main() -> ExitCode {
 }
 
 fn test(name: &str, scenes: &'static [Scene], check: fn(&Lab), heal: fn(&Lab)) -> Trial {
-    on_labs(name, move || scenes::play(env!("CARGO_BIN_EXE_hatui"), lab::NAMESPACES, scenes, check, heal))
+    on_labs(name, move || play(lab::NAMESPACES, scenes, check, heal))
+}
+
+fn play(kind: lab::Kind, scenes: &[Scene], check: fn(&Lab), heal: fn(&Lab)) {
+    scenes::play(env!("CARGO_BIN_EXE_hatui"), kind, scenes, check, heal);
 }
 
 fn on_labs(name: &str, run: impl FnOnce() + Send + 'static) -> Trial {

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 /// Waits until the DC is not the node in `$0`, is idle, and the CIB stays unchanged for a second.
 const WAIT_UNTIL_IDLE: &str = r#"
-idle() { dc=$(crmadmin -q -D 2>&1 | grep -o 'ha-node-[0-9]') && [ "$dc" != "$0" ] && crmadmin -S "$dc" | grep -q S_IDLE; }
+idle() { dc=$(crmadmin -D 2>&1 | grep -o 'ha-node-[0-9]') && [ "$dc" != "$0" ] && crmadmin -S "$dc" | grep -q S_IDLE; }
 until version=$(cibadmin -Q -n) && idle && sleep 1 && idle && [ "$version" = "$(cibadmin -Q -n)" ]; do sleep 0.2; done"#;
 
 /// The nodes of a cluster. Each has a working fence device.

@@ -22,7 +22,11 @@ impl Placement {
         let mut placement: BTreeMap<String, BTreeSet<(String, String)>> = BTreeMap::new();
         for resource in document.descendants().filter(|node| node.has_tag_name("resource")) {
             let place = placement.entry(resource.attribute("id").unwrap().to_owned()).or_default();
-            let role = resource.attribute("role").unwrap();
+            let role = match resource.attribute("role").unwrap() {
+                "Master" => "Promoted",
+                "Slave" => "Unpromoted",
+                role => role,
+            };
             // A failed resource does not run, even if it is still reported on a node.
             let runs = role != "Stopped" && resource.attribute("failed") != Some("true");
             let on = resource.children().filter_map(|node| node.attribute("name"));
@@ -93,7 +97,7 @@ pub(super) struct Prediction {
 /// The preview of `hatui plan` for the current state.
 pub(super) fn predict(lab: &Lab, args: &[&str]) -> Prediction {
     let mut placement = Placement::settled(lab);
-    let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
+    let nodes = ["-n", &lab.nodes.join(",")];
     let (code, text) = lab.run_hatui(&[&["plan", "--json"], args, &nodes].concat());
     assert_eq!(code, 0, "{args:?}: {text}");
     let plan: serde_json::Value = serde_json::from_str(&text).unwrap();

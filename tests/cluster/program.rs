@@ -94,8 +94,13 @@ pub(super) fn exit_codes(lab: &Lab) {
 
 /// A member of haclient can run actions; a user with sudo needs only the rules of `hatui sudoers --act`.
 pub(super) fn without_root(lab: &Lab) {
-    let rules =
-        Command::new(env!("CARGO_BIN_EXE_hatui")).args(["sudoers", "--act", "--user", "sudoer"]).output().unwrap();
+    // Before 1.9.10, sudo has no regular expressions, and so the rules allow only a few actions.
+    let version = lab.run(&["exec", NODES[0], "dpkg-query", "-W", "-f=${Version}", "sudo"]);
+    let has_old_sudo =
+        lab.output(&["exec", NODES[0], "dpkg", "--compare-versions", &version, "lt", "1.9.10"]).status.success();
+    let mut rules = Command::new(env!("CARGO_BIN_EXE_hatui"));
+    rules.args(["sudoers", "--act", "--user", "sudoer"]).args(has_old_sudo.then_some("--for=old-sudo"));
+    let rules = rules.output().unwrap();
     let file = lab.home().join("sudoers");
     std::fs::write(&file, &rules.stdout).unwrap();
     let install = "install -m 440 /dev/stdin /etc/sudoers.d/hatui-act && visudo -qcf /etc/sudoers.d/hatui-act";
@@ -110,6 +115,11 @@ pub(super) fn without_root(lab: &Lab) {
             let (code, text) = outcome(args);
             assert_eq!(code, 0, "{user}, {args:?}: {text}");
         };
+        run(&["cluster", "maintenance", "on"]);
+        run(&["cluster", "maintenance", "off"]);
+        if has_old_sudo && user == "sudoer" {
+            continue;
+        }
         let placement = Placement::settled(lab);
         let (to, node) = (placement.other_node("slow"), placement.active_node("slow").to_owned());
         let moved = predict(lab, &["resource", "move", "slow", to]);

@@ -6,6 +6,7 @@ mod mistakes;
 mod module;
 mod site;
 mod systems;
+mod takeover;
 mod tutorial;
 mod wizard;
 
@@ -14,6 +15,7 @@ use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
 use hatui::provision::Draft;
+use hatui_test_harness::terminal::Terminal;
 
 /// The file of the classic tutorial.
 const CLUSTER: &str = include_str!("../libvirt/cluster.toml");
@@ -91,6 +93,15 @@ impl Host {
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
         assert!(output.status.success(), "{args:?}: {text}{}", String::from_utf8_lossy(&output.stderr));
         text
+    }
+
+    /// Starts hatui on a terminal of this host.
+    fn open(&self, args: &[&str]) -> Terminal {
+        let script = host_script();
+        let directory = self.directory.to_str().unwrap();
+        let environment = ["env", "-C", directory, "-u", "XDG_STATE_HOME", "-u", "XDG_CONFIG_HOME", "HOME=/root"];
+        let program = [script.to_str().unwrap(), "enter", directory, env!("CARGO_BIN_EXE_hatui")];
+        Terminal::start(&[&environment[..], &program, args].concat(), 120, 50, &[])
     }
 
     /// `hatui provision`: its exit code and all it prints.
@@ -248,12 +259,25 @@ fn assert_passed(text: &str, tests: usize) {
 
 #[test]
 fn cluster_is_built_tested_and_destroyed() {
-    let host = Host::up("bookworm", "ready", CLUSTER);
+    Host::up("trixie", "ready", CLUSTER).play(&[
+        ("a build with one kill", build_with_one_kill),
+        ("status names the next node", takeover::status_names_next_node),
+        ("the failover test", |host| {
+            host.test_failover(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);
+        }),
+        ("a fencing by key", takeover::fencing_is_as_previewed),
+        ("destroy", destroy_without_power),
+    ]);
+}
+
+fn build_with_one_kill(host: &Host) {
     host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
     host.on(1, "cloud-init schema --config-file /var/lib/cloud/instance/user-data.txt");
     host.build();
     host.assert_independent_of_image();
-    host.test_failover(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);
+}
+
+fn destroy_without_power(host: &Host) {
     // Emulated, a stop in order takes minutes. The long tests destroy running clusters.
     for (name, _) in &NODES[..2] {
         host.run(&["virsh", "destroy", name]);

@@ -28,4 +28,5 @@ mod shell;
 mod sudoers;
 mod tape;
 mod transports;
+mod versions;
 mod watcher;

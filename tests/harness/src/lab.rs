@@ -14,6 +14,9 @@ pub const POLL: Duration = Duration::from_millis(100);
 
 pub const NODES: [&str; 3] = ["ha-node-1", "ha-node-2", "ha-node-3"];
 
+/// The commands of the lab after which data can be missing.
+const FAULTS: [&str; 9] = ["power", "blackout", "stack", "link", "split", "secede", "freeze", "hang-sshd", "qnetd"];
+
 /// How many labs this process has started.
 static LABS: AtomicU8 = AtomicU8::new(0);
 
@@ -26,6 +29,10 @@ pub struct Kind {
 }
 
 pub const NAMESPACES: Kind = Kind { check: &["check"], up: &["up", "--nodes", "3", "--set", "demo"], nodes: &NODES };
+/// For scenes that run programs of this host on a node, whatever `HATUI_LAB_SUITE` says.
+pub const WITH_HOST_PROGRAMS: Kind = Kind { up: &["up", "--suite", "host"], ..NAMESPACES };
+/// An upgrade that is half done: Pacemaker 2.1 on the first node, and 3.0 on the second.
+pub const MIXED_PAIR: Kind = Kind { up: &["up", "--nodes", "2", "--suite", "bookworm,trixie"], ..EMPTY_PAIR };
 /// Two and three nodes with nothing but fence devices.
 pub const EMPTY_PAIR: Kind =
     Kind { check: &["check"], up: &["up", "--nodes", "2", "--set", "empty"], nodes: NODES.first_chunk::<2>().unwrap() };
@@ -53,6 +60,8 @@ pub struct Lab {
     /// `None`: the lab ran before, and stays.
     guard: Option<Child>,
     started: Cell<u32>,
+    /// Whether hatui must know everything: no fault was caused since the lab was started or healed.
+    is_sound: Cell<bool>,
 }
 
 fn lab_script() -> PathBuf {
@@ -62,7 +71,14 @@ fn lab_script() -> PathBuf {
 impl Lab {
     pub fn up(kind: Kind, hatui: &'static str) -> Self {
         if let Some(running) = std::env::var_os("HATUI_RUNNING_LAB") {
-            return Self { directory: running.into(), nodes: kind.nodes, hatui, guard: None, started: Cell::new(0) };
+            return Self {
+                directory: running.into(),
+                nodes: kind.nodes,
+                hatui,
+                guard: None,
+                started: Cell::new(0),
+                is_sound: Cell::new(true),
+            };
         }
         let number = LABS.fetch_add(1, Ordering::Relaxed);
         let directory = std::env::temp_dir().join(format!("hatui-cluster-{}-{number}", std::process::id()));
@@ -70,12 +86,27 @@ impl Lab {
         let mut guard = Command::new("setsid");
         guard.args(["sh", "-c", "trap '' HUP INT TERM; read -r _; exec \"$0\" down"]).arg(lab_script());
         let guard = guard.env("HATUI_LAB_DIR", &directory).stdin(Stdio::piped()).spawn().unwrap();
-        let lab = Self { directory, nodes: kind.nodes, hatui, guard: Some(guard), started: Cell::new(0) };
+        let lab = Self {
+            directory,
+            nodes: kind.nodes,
+            hatui,
+            guard: Some(guard),
+            started: Cell::new(0),
+            is_sound: Cell::new(true),
+        };
         lab.run(kind.up);
         lab
     }
 
+    /// From now until the lab is healed, hatui may say "unknown" or "not checked".
+    pub fn expect_gaps(&self) {
+        self.is_sound.set(false);
+    }
+
     pub fn output(&self, args: &[&str]) -> Output {
+        if args.first().is_some_and(|verb| FAULTS.contains(verb)) {
+            self.expect_gaps();
+        }
         Command::new(lab_script()).args(args).env("HATUI_LAB_DIR", &self.directory).output().unwrap()
     }
 
@@ -183,7 +214,14 @@ impl Lab {
         if reads_once && !arguments.contains(&"--wait") {
             args.extend(["--wait", "60"]);
         }
-        self.output(&args)
+        let output = self.output(&args);
+
+        // Other users log in as `ha-node-1.operator`.
+        let is_root = !arguments.iter().any(|word| word.starts_with("ha-node-") && word.contains('.'));
+        if self.is_sound.get() && is_root && output.status.success() && !matches!(arguments, ["logs" | "metrics", ..]) {
+            crate::gaps::assert_none(&String::from_utf8_lossy(&output.stdout));
+        }
+        output
     }
 
     /// Waits until no process of hatui runs on any node.
@@ -224,6 +262,7 @@ impl Lab {
         // The next scene must not see the fencing history of this one.
         let _ = self.output(&["exec", NODES[0], "stonith_admin", "--cleanup", "--history", "*"]);
         self.run(&["settle", "90"]);
+        self.is_sound.set(true);
     }
 
     /// How often a fence device was asked to switch a node.

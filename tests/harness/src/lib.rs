@@ -8,6 +8,7 @@
     reason = "code for tests with real processes"
 )]
 
+pub mod gaps;
 pub mod lab;
 pub mod operator;
 pub mod random_cib;

@@ -32,18 +32,10 @@ fn start_servers(host: &Host) {
     assert!(command.arg(&host.directory).arg(ubuntu_iso("24.10")).status().unwrap().success());
 }
 
-fn open(host: &Host) -> Terminal {
-    let script = host_script();
-    let directory = host.directory.to_str().unwrap();
-    let environment = ["env", "-C", directory, "-u", "XDG_STATE_HOME", "-u", "XDG_CONFIG_HOME", "HOME=/root"];
-    let program = [script.to_str().unwrap(), "enter", directory, env!("CARGO_BIN_EXE_hatui"), "provision"];
-    Terminal::start(&[&environment[..], &program].concat(), 120, 50, &[])
-}
-
 /// Answers the questions, and returns the wizard at its plan.
 fn answer(host: &Host) -> Terminal {
     let _ = std::fs::remove_file(host.file());
-    let mut wizard = open(host);
+    let mut wizard = host.open(&["provision"]);
     for (question, keys) in [
         ("Where will the cluster run?", "n\r"),
         ("Which machines?", ""),
@@ -85,7 +77,8 @@ fn follow(wizard: &Terminal, texts: &[&str], limit: Duration) {
 
 /// Builds the cluster. The failover test ends after its first part, the move: each other part waits for a boot.
 fn build(host: &Host) {
-    let mut wizard = if host.file().metadata().is_ok_and(|file| file.len() > 0) { open(host) } else { answer(host) };
+    let mut wizard =
+        if host.file().metadata().is_ok_and(|file| file.len() > 0) { host.open(&["provision"]) } else { answer(host) };
     follow(&wizard, &[REVIEW, "The cluster is as described"], Duration::from_mins(5));
     wizard.keys("yes\r");
     follow(&wizard, &["Building the cluster", NEW_PLAN, DONE], Duration::from_mins(3));
