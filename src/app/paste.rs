@@ -29,6 +29,10 @@ impl App {
     }
 
     pub(crate) fn refuse_pasted_lines(&mut self) {
-        self.context.notify("several lines pasted, none run: save them, then use :edit FILE");
+        let fix = match self.context.screen.overlays.last() {
+            Some(Overlay::Palette { .. }) => "save them, then use :edit FILE",
+            _ => "paste one line into an empty field",
+        };
+        self.context.notify(format!("several lines pasted, none run: {fix}"));
     }
 }

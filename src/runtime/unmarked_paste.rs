@@ -28,7 +28,8 @@ pub(super) async fn keys_after_enter(keys: &mut EventStream) -> Option<Vec<Raw>>
             // A further command is meant for hatui.
             Some(Key::Char(':')) if text.is_empty() => break,
             Some(Key::Char(letter)) => text.push(letter),
-            Some(Key::Enter | Key::Tab | Key::Ctrl('j')) => text.push(' '),
+            Some(Key::Tab) => text.push(' '),
+            Some(Key::Enter | Key::Ctrl('j')) => text.push('\n'),
             _ => break,
         }
         if is_text(&text) {
@@ -39,7 +40,8 @@ pub(super) async fn keys_after_enter(keys: &mut EventStream) -> Option<Vec<Raw>>
     Some(events)
 }
 
-/// Whether these are more letters than a person types ahead: `exit` is the shortest line of a script.
+/// Whether this is more than a person types ahead: a whole line, or a word as long as `exit`.
 fn is_text(text: &str) -> bool {
-    text.chars().filter(|letter| !letter.is_whitespace()).count() >= "exit".len()
+    let letters = text.chars().filter(|letter| !letter.is_whitespace()).count();
+    letters >= "exit".len() || (letters > 0 && text.ends_with('\n'))
 }

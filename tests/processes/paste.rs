@@ -34,10 +34,12 @@ fn line_goes_only_into_a_field_and_does_not_submit_it() {
 
 #[test]
 fn lines_are_recognised_on_a_terminal_that_does_not_mark_them() {
-    let mut terminal = demo();
-    terminal.keys(&format!(":{LINES}"));
-    terminal.wait_for("several lines pasted, none run", 60);
-    assert!(terminal.screen().contains("pcs resource config web"));
+    for lines in [LINES, "pcs resource config web\rq\r"] {
+        let mut terminal = demo();
+        terminal.keys(&format!(":{lines}"));
+        terminal.wait_for("several lines pasted, none run", 60);
+        assert!(terminal.screen().contains("pcs resource config web"));
+    }
 }
 
 #[test]
