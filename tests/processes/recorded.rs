@@ -6,7 +6,7 @@ use super::scripts::{CommandOutput, Home, hatui};
 
 /// The exit code of an operation that has no result yet.
 const PENDING: u32 = 193;
-const DB: &str = r#"<primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/>"#;
+pub(super) const DB: &str = r#"<primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/>"#;
 
 pub(super) fn has_tools() -> bool {
     require_command(&["crm_mon", "--version"])
@@ -49,7 +49,7 @@ pub(super) fn lrm(resources: &str) -> String {
     format!("<lrm><lrm_resources>{resources}</lrm_resources></lrm>")
 }
 
-fn history_of_db(results: &[(&str, u32)]) -> String {
+pub(super) fn history_of_db(results: &[(&str, u32)]) -> String {
     lrm(&operations("db", "Dummy", results))
 }
 
@@ -100,6 +100,18 @@ fn change_is_previewed_on_a_file_and_cannot_be_run() {
     let preview = run_on(&home, &cib, "plan|resource|delete|db").out;
     assert!(preview.contains("stops db") && preview.contains("After the deletion"), "{preview}");
     assert!(run_on(&home, &cib, "resource|delete|db|--yes").err.contains("--from cannot be used"));
+}
+
+#[test]
+fn fence_constraint_of_drbd_is_known_whatever_its_rule_is_called() {
+    if !has_tools() {
+        return;
+    }
+    let fence = "<constraints><rsc_location id='drbd-fence-by-handler-r0-db' rsc='db'><rule id='r' score='-INFINITY'>
+        <expression id='e' attribute='#uname' operation='ne' value='a'/></rule></rsc_location></constraints>";
+    let cib = cib(DB, [&history_of_db(&[("start", 0)]), &history_of_db(&[("stop", 0)])]);
+    let why = run_on(&Home::new("recorded-drbd-fence"), &cib.replace("<constraints/>", fence), "why|db").out;
+    assert!(why.contains("wait until all DRBD copies are UpToDate"), "{why}");
 }
 
 #[test]

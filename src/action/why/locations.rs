@@ -29,7 +29,7 @@ impl WhyContext<'_> {
             constraint: constraint.clone(),
             score: Score::new(ban.weight),
             promoted: ban.promoted_only,
-            origin: LeftoverKind::of(&ban.id),
+            origin: LeftoverKind::of(constraint).or(LeftoverKind::of(&ban.id)),
             is_obsolete: began.is_some() && self.situation.is_obsolete_drbd_fence(constraint),
             age: began.filter(|_| !self.situation.cluster.is_recorded()).map(|began| self.situation.now.since(began)),
         }
