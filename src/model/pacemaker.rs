@@ -194,6 +194,11 @@ pub(crate) fn exit_code_label(code: u32) -> String {
 }
 
 impl Failure {
+    /// The status of the execution, unless it only says that the agent has ended: `complete`, from Pacemaker 3.0 on `Done`.
+    pub(crate) fn unusual_status(&self) -> Option<&str> {
+        self.status.as_deref().filter(|status| !matches!(*status, "complete" | "done" | "Done"))
+    }
+
     /// Whether it belongs to a resource, or to a numbered instance of it (`db:0`).
     pub(crate) fn is_of(&self, id: &ResourceId) -> bool {
         self.resource == *id || self.resource.split_once(':').is_some_and(|(base, _)| base == id.as_str())
@@ -215,7 +220,7 @@ impl Failure {
     pub(super) fn description(&self) -> String {
         let task = self.task.as_deref().unwrap_or("operation");
         let code = self.code.map_or_else(String::new, |code| format!(" rc {code}"));
-        let status = self.status.as_deref().filter(|status| *status != "complete" && *status != "done");
+        let status = self.unusual_status();
         let reason = self.reason.as_deref().filter(|reason| !reason.is_empty());
         let why = status.or(reason).or(self.code_words.as_deref());
         why.map_or_else(|| format!("{task}{code}"), |why| format!("{task}{code}, {why}"))

@@ -4,7 +4,8 @@ use std::process::Command;
 
 use hatui_test_harness::{gaps, require};
 
-use super::recorded::has_tools;
+use super::recorded::{DB, cib, has_tools, history_of_db};
+use super::scripts::Home;
 
 const ON_DEBIAN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lab/on-debian");
 const CIB: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lab/three-nodes.xml");
@@ -22,12 +23,27 @@ const QUESTIONS: &[(&str, &[&str])] = &[
     ("plan resource delete app", &["stop app on a", "After the deletion"]),
 ];
 
+fn ask(start: &[&str], cib: &str, question: &str) -> String {
+    let mut command = Command::new(start[0]);
+    command.args(&start[1..]).args(["--from", cib]).args(question.split(' ')).env_remove("HATUI_CONFIG");
+    let output = command.output().unwrap();
+    String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned()
+}
+
+/// The versions have different words for an agent that has run to its end. None of them is the reason of a failure.
+fn assert_failure_has_its_reason(start: &[&str]) {
+    let home = Home::new(&format!("versions-{}", start.len()));
+    let file = home.0.join("cib.xml");
+    let history = history_of_db(&[("start", 1)]).replace(r#"exit-reason="""#, r#"exit-reason="disk full""#);
+    std::fs::write(&file, cib(DB, [&history, ""])).unwrap();
+    let status = ask(start, file.to_str().unwrap(), "status --json");
+    assert!(status.contains("rc 1, disk full"), "{start:?}: {status}");
+}
+
 fn ask_all(start: &[&str]) {
+    assert_failure_has_its_reason(start);
     for (question, parts) in QUESTIONS {
-        let mut command = Command::new(start[0]);
-        command.args(&start[1..]).args(["--from", CIB]).args(question.split(' ')).env_remove("HATUI_CONFIG");
-        let output = command.output().unwrap();
-        let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        let text = ask(start, CIB, question);
         let joined = text.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(parts.iter().all(|part| joined.contains(part)), "{start:?} {question}: {parts:?}\n{text}");
         // The start and the end of the status say that a file has no data of DRBD and Corosync.

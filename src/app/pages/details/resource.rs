@@ -193,7 +193,7 @@ fn failure(failure: &Failure, label: &str, page: &mut PageBuilder) {
     };
     let code = failure.code.map_or_else(|| "code unknown".to_owned(), |code| format!("code {code}"));
     let code_text = failure.code_words.as_ref().map_or_else(String::new, |code_text| format!(" {code_text}"));
-    let op_status = failure.status.as_ref().filter(|status| **status != "complete");
+    let op_status = failure.unusual_status();
     let op_status = op_status.map_or_else(String::new, |status| format!(", {status}"));
     let when = failure.last_change.as_ref().map_or_else(String::new, |at| format!(", at {at} (clock of that node)"));
     page.item(
