@@ -17,7 +17,8 @@ from pathlib import Path
 from large_cib import large_cib
 
 SOURCES = Path(__file__).parent.parent / "src"
-PREVIEW = (SOURCES / "observe/prelude.sh").read_text() + (SOURCES / "action/preview/preview.sh").read_text()
+PARTS = ("observe/prelude.sh", "action/preview/scheduler.sh", "action/preview/preview.sh")
+PREVIEW = "".join((SOURCES / part).read_text() for part in PARTS)
 
 
 @dataclass
