@@ -82,6 +82,7 @@ fn loopback(lab: &Lab) {
 }
 
 fn corosync_alone(lab: &Lab) {
+    lab.expect_gaps();
     let nameless = "sed -i '/ name:\\|ring1_addr/d' /etc/corosync/corosync.conf";
     on_each_node(
         lab,

@@ -14,7 +14,8 @@ pub fn find(output: &str) -> Vec<&str> {
 }
 
 fn is_gap(line: &str) -> bool {
-    let line = line.trim_end_matches(',').to_lowercase();
+    // Nothing records the moment at which a fenced node lost its power.
+    let line = line.trim_end_matches(',').to_lowercase().replace("exact start unknown", "");
     let is_empty_key = line.rsplit_once("\": ").is_some_and(|(_, value)| matches!(value, "null" | "[]" | "0"));
     !is_empty_key && SIGNS.iter().any(|sign| line.contains(sign))
 }
