@@ -1,4 +1,4 @@
-//! Adapts a recorded CIB to the tools of this host, which can be older than the cluster's.
+//! Adapts a recorded CIB to the tools of this host, which can be older or newer than the cluster's.
 
 use core::ops::Range;
 
@@ -48,7 +48,27 @@ pub(super) fn adapt(cib: &str, tools: &CibVersions) -> String {
     let mut cib: String = cib.split_inclusive('>').map(with_membership_as_words).collect();
     lower(&mut cib, FEATURE_SET, tools.feature_set.as_ref());
     lower(&mut cib, SCHEMA, tools.schema.as_ref());
-    cib
+    let is_pacemaker_3 = tools.schema.as_ref().and_then(|schema| schema.first()) >= Some(&4);
+    if is_pacemaker_3 { with_nodes_of_operations(&cib) } else { cib }
+}
+
+/// Old records lack `on_node`. Pacemaker 3 then cannot order their operations and the simulated ones, and a started resource
+/// stays stopped.
+fn with_nodes_of_operations(cib: &str) -> String {
+    let mut completed = String::with_capacity(cib.len());
+    let mut node = None;
+    for tag in cib.split_inclusive('>') {
+        if tag.contains("<node_state ") {
+            node = tag.split_once(" uname=\"").and_then(|(_, rest)| rest.split('"').next());
+        }
+        match (tag.split_once("<lrm_rsc_op "), node) {
+            (Some((before, rest)), Some(node)) if !rest.contains("on_node=") => {
+                completed.extend([before, "<lrm_rsc_op on_node=\"", node, "\" ", rest]);
+            }
+            _ => completed.push_str(tag),
+        }
+    }
+    completed
 }
 
 /// From 2.1.7, Pacemaker writes the time at which a node joined. Older tools take that for "no member".

@@ -30,18 +30,25 @@ fn ask(start: &[&str], cib: &str, question: &str) -> String {
     String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned()
 }
 
-/// The versions have different words for an agent that has run to its end. None of them is the reason of a failure.
-fn assert_failure_has_its_reason(start: &[&str]) {
+/// Asks about the resource `db`, which has this history on the first node.
+fn ask_about(start: &[&str], history: &str, question: &str) -> String {
     let home = Home::new(&format!("versions-{}", start.len()));
     let file = home.0.join("cib.xml");
-    let history = history_of_db(&[("start", 1)]).replace(r#"exit-reason="""#, r#"exit-reason="disk full""#);
-    std::fs::write(&file, cib(DB, [&history, ""])).unwrap();
-    let status = ask(start, file.to_str().unwrap(), "status --json");
-    assert!(status.contains("rc 1, disk full"), "{start:?}: {status}");
+    std::fs::write(&file, cib(DB, [history, ""])).unwrap();
+    ask(start, file.to_str().unwrap(), question)
 }
 
 fn ask_all(start: &[&str]) {
-    assert_failure_has_its_reason(start);
+    // The versions have different words for an agent that has run to its end. None of them is the reason of a failure.
+    let failed = history_of_db(&[("start", 1)]).replace(r#"exit-reason="""#, r#"exit-reason="disk full""#);
+    let status = ask_about(start, &failed, "status --json");
+    assert!(status.contains("rc 1, disk full"), "{start:?}: {status}");
+
+    // An old record has neither the node nor the time of an operation.
+    let probed = history_of_db(&[("monitor", 7)]).replace("last-rc-change", "unused");
+    let why = ask_about(start, &probed, "why db");
+    assert!(why.contains("would start here"), "{start:?}: {why}");
+
     for (question, parts) in QUESTIONS {
         let text = ask(start, CIB, question);
         let joined = text.split_whitespace().collect::<Vec<_>>().join(" ");
