@@ -5,7 +5,7 @@ use core::fmt;
 
 use crate::model::cib::{CibElement, CibValue, SetKind};
 use crate::model::{ResourceId, Text, argv};
-use crate::observe::{cleaned_text, read_cib_piece};
+use crate::observe::cleaned_text;
 use crate::wire::Argv;
 
 /// The check of one primitive, for any node.
@@ -66,7 +66,8 @@ impl Validation {
         if !matches!(primitive.top_resource().name(), "primitive" | "group") {
             return Err(NotValidated::Instance);
         }
-        Ok(Self { resource: primitive.id().into(), command: argv!["crm_resource", "--validate", "--output-as=xml"] })
+        // Pacemaker 2.0 has no XML here.
+        Ok(Self { resource: primitive.id().into(), command: argv!["crm_resource", "--validate"] })
     }
 
     pub(crate) fn resource(&self) -> &ResourceId {
@@ -78,32 +79,50 @@ impl Validation {
     }
 
     pub(crate) fn read(&self, stdout: &[u8], stderr: &[u8]) -> ValidationResult {
-        let document = read_cib_piece(stdout, &["pacemaker-result"]).ok();
-        let output = String::from_utf8_lossy(stdout);
-        let Some(status) = document.as_ref().and_then(|document| document.root().all("agent-status").pop()) else {
-            let stderr = String::from_utf8_lossy(stderr);
-            let error = text_after(&output, "<error>").or(stderr.lines().next());
+        let stdout = String::from_utf8_lossy(stdout);
+        let stderr = String::from_utf8_lossy(stderr);
+        let summary = stdout.lines().chain(stderr.lines()).find(|line| line.starts_with("Operation validate"));
+        let Some(result) = summary.and_then(AgentResult::parse) else {
             let silence = format!("no answer from the agent of {}", self.resource);
-            return ValidationResult::NotChecked(cleaned_text(error.unwrap_or(&silence)));
+            return ValidationResult::NotChecked(cleaned_text(stderr.lines().next().unwrap_or(&silence)));
         };
-        let reason = status.attribute("reason").or_else(|| text_after(&output, "ERROR: "));
-        let reason = cleaned_text(reason.unwrap_or(status.get("message")).trim_end_matches('.'));
-        match status.get("code") {
+
+        let exit_reason = result.description.split_once(": ");
+        let logged = stdout.lines().find_map(|line| line.split_once("ERROR: "));
+        let reason = exit_reason.or(logged).map_or(result.description, |(_, reason)| reason);
+        let reason = cleaned_text(reason.trim_end_matches('.'));
+        match result.code {
             // Some agents answer "not running" for all that they have not started.
-            "0" | "7" => ValidationResult::Valid,
-            // The action is not implemented, or not permitted.
-            "3" | "4" => ValidationResult::NotChecked(reason),
-            _ if status.get("execution_message").eq_ignore_ascii_case("timed out") => {
-                ValidationResult::NotChecked(reason)
-            }
-            _ => ValidationResult::Invalid(reason),
+            Some(0 | 7) => ValidationResult::Valid,
+            None if result.description.starts_with("Not installed") => ValidationResult::Invalid(reason),
+            // The action has not ended, is not implemented, or is not permitted.
+            None | Some(3 | 4) => ValidationResult::NotChecked(reason),
+            Some(_) => ValidationResult::Invalid(reason),
         }
     }
 }
 
-/// The rest of the line or element.
-fn text_after<'t>(output: &'t str, start: &str) -> Option<&'t str> {
-    output.split_once(start)?.1.split(['\n', '<']).next()
+/// The line in which `crm_resource` sums up an operation.
+struct AgentResult<'t> {
+    /// `None`: the agent has not run to its end.
+    code: Option<u8>,
+    /// The code or the status in words; an exit reason follows a colon.
+    description: &'t str,
+}
+
+impl<'t> AgentResult<'t> {
+    /// The line ends with `returned 6 (WORDS)` or `could not be executed (WORDS)`. Older versions have `returned: 'WORDS' (6)`
+    /// and `failed: 'WORDS' (2)`.
+    fn parse(line: &'t str) -> Option<Self> {
+        let (outcome, details) = line.split_once(") ")?.1.split_once(" (")?;
+        let details = details.strip_suffix(')').unwrap_or(details);
+        Some(match outcome.split_once(' ')? {
+            ("returned", code) => Self { code: code.parse().ok(), description: details },
+            ("returned:", quoted) => Self { code: details.parse().ok(), description: quoted.trim_matches('\'') },
+            ("failed:", quoted) => Self { code: None, description: quoted.trim_matches('\'') },
+            _ => Self { code: None, description: details },
+        })
+    }
 }
 
 impl fmt::Display for NotValidated {
@@ -120,6 +139,7 @@ impl fmt::Display for NotValidated {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::observe::read_cib_piece;
 
     fn with_parameter(name: &str) -> Result<Validation, NotValidated> {
         let text = format!(
@@ -138,9 +158,22 @@ mod tests {
     #[test]
     fn only_the_answer_of_the_agent_makes_a_resource_invalid() {
         let validation = with_parameter("binfile").unwrap();
-        let output = b"<pacemaker-result><agent-status code='5' message='not installed'/>\
-                       <output source='stderr'>Jan 05 14:00:00 ERROR: binfile x does not exist.\n</output></pacemaker-result>";
-        assert_eq!(validation.read(output, b""), ValidationResult::Invalid("binfile x does not exist".into()));
+        for (end, expected) in [
+            ("returned 0 (OK)", ValidationResult::Valid),
+            ("returned: 'ok' (0)", ValidationResult::Valid),
+            ("returned: 'not configured' (6)", ValidationResult::Invalid("not configured".into())),
+            ("returned 6 (Not configured: no ip (v4))", ValidationResult::Invalid("no ip (v4)".into())),
+            (
+                "returned 5 (not installed)\nJan 05 14:00:00 ERROR: binfile x does not exist.",
+                ValidationResult::Invalid("binfile x does not exist".into()),
+            ),
+            ("could not be executed (Not installed: no file)", ValidationResult::Invalid("no file".into())),
+            ("could not be executed (Timed out)", ValidationResult::NotChecked("Timed out".into())),
+            ("failed: 'Timed Out' (2)", ValidationResult::NotChecked("Timed Out".into())),
+        ] {
+            let output = format!("Operation validate-all for shop (ocf:heartbeat:anything) {end}\n");
+            assert_eq!(validation.read(output.as_bytes(), b""), expected, "{end}");
+        }
         assert_eq!(validation.read(b"", b"sudo: refused\n"), ValidationResult::NotChecked("sudo: refused".into()));
     }
 }

@@ -4,7 +4,7 @@ use core::fmt::Write as _;
 
 use super::super::status::Ix;
 use super::super::world::World;
-use super::{ToolOutput, document, drbd_config, quoted};
+use super::{ToolOutput, drbd_config};
 
 /// The program that a simulated unit runs.
 fn program_of(unit: &str) -> String {
@@ -75,7 +75,7 @@ pub(super) fn validate(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
         world.lacks(node, value).then(|| (5, format!("{value} not found")))
     });
     let (code, reason) = mistake.unwrap_or_default();
-    let status = format!("<agent-status code='{code}' execution_code='0' reason='{}'/>", quoted(&reason));
-    let body = format!("<resource-agent-action action='validate'>{status}</resource-agent-action>");
-    ToolOutput { code, ..ToolOutput::text(document("crm_resource --validate", &body), 60) }
+    let description = if code == 0 { "ok".to_owned() } else { format!("error: {reason}") };
+    let summary = format!("Operation validate (ocf:heartbeat:simulated) returned {code} ({description})\n");
+    ToolOutput { code, ..ToolOutput::text(summary, 60) }
 }
