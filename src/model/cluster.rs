@@ -35,6 +35,7 @@ type NodeFacts = Arc<BTreeMap<FactKey, Fact>>;
 
 /// All data of one cluster.
 #[derive(Debug, Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "facts that are independent of each other")]
 pub struct Cluster {
     views: BTreeMap<NodeKey, View>,
     facts: BTreeMap<NodeKey, NodeFacts>,
