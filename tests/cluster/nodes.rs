@@ -1,5 +1,6 @@
 //! Actions on nodes, and maintenance.
 
+use super::leftovers::running_node;
 use super::placement::{Placement, crm_mon_attribute, predict};
 use hatui_test_harness::lab::{Lab, NODES};
 use hatui_test_harness::operator::{Operator, VERDICT_TIMEOUT};
@@ -36,7 +37,10 @@ pub(super) fn fence(lab: &Lab) {
     assert!(verdict.first.contains(": done in"), "{}", verdict.page);
     let log = power_log(lab);
     let requests = log[before.len()..].lines().filter(|line| line.contains(&format!("reboot {node}: asked"))).count();
-    assert_eq!(requests, 1, "{log}");
+    // If the DC sees the loss before the result, it fences the node once more.
+    let history = lab.run(&["exec", running_node(lab), "crm_mon", "-1", "--output-as=xml", "--fence-history=3"]);
+    let by_cluster = history.matches(r#"client="pacemaker-controld"#).count();
+    assert!((1..=1 + by_cluster).contains(&requests), "{log}\n{history}");
     prediction.assert_result(lab);
     let audit = operator.audit();
     assert!(audit.len() == 1 && audit[0].contains("stonith_admin --reboot"), "{audit:?}");
