@@ -16,11 +16,9 @@ fn commit() -> Option<String> {
     if !Path::new(".git").exists() {
         return None;
     }
-    // The reflog grows with each commit and checkout. Cargo would run this at each build if it named a missing file.
-    for file in ["HEAD", "logs/HEAD"] {
-        if let Some(path) = git(&["rev-parse", "--git-path", file]).filter(|path| Path::new(path).exists()) {
-            println!("cargo::rerun-if-changed={path}");
-        }
+    // A commit alone does not rebuild the library. So this is the commit at which its sources were last built.
+    for sources in ["src", "parsers/src", "Cargo.lock"] {
+        println!("cargo::rerun-if-changed={sources}");
     }
     git(&["rev-parse", "--short=7", "HEAD"])
 }

@@ -163,12 +163,13 @@ fn every_json_document_has_its_version() {
 fn version_names_the_commit_of_a_checkout() {
     let version = String::from_utf8(Home::new("version").hatui("--version").stdout).unwrap();
     let commit = version.strip_prefix(concat!("hatui ", env!("CARGO_PKG_VERSION"))).unwrap().trim_end();
-    let mut git = std::process::Command::new("git");
-    git.args(["rev-parse", "--show-prefix", "--short=7", "HEAD"]).current_dir(env!("CARGO_MANIFEST_DIR"));
+    let git = |arguments: &[&str]| {
+        let output = std::process::Command::new("git").args(arguments).current_dir(env!("CARGO_MANIFEST_DIR")).output();
+        output.map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default()
+    };
+    assert!(Regex::new(r"^( \([0-9a-f]{7,}\))?$").unwrap().is_match(commit), "{version}");
     // The prefix is empty in hatui's own repository. git refuses that of another user.
-    let head = git.output().map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default();
-    match head.strip_prefix('\n') {
-        Some(head) => assert_eq!(commit, format!(" ({})", head.trim())),
-        None => assert!(Regex::new(r"^( \([0-9a-f]{7,}\))?$").unwrap().is_match(commit), "{version}"),
+    if git(&["rev-parse", "--show-prefix"]) == "\n" {
+        assert_eq!(git(&["cat-file", "-t", commit.trim_matches([' ', '(', ')'])]), "commit\n", "{version}");
     }
 }
