@@ -4,6 +4,7 @@ mod config;
 mod from;
 mod history;
 mod monitoring;
+mod released;
 mod scope;
 mod seconds;
 
@@ -13,12 +14,12 @@ use std::path::PathBuf;
 use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand, ValueEnum};
 
-pub use crate::compat::cli::*;
 pub(crate) use config::ConfigArgs;
 pub(crate) use from::RecordsNeed;
 pub use history::HistoryArgs;
 pub use monitoring::{CheckArgs, MetricsArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
+pub use released::*;
 pub(crate) use scope::options_with_value;
 
 /// The version, with the commit where it is known: `0.2.0 (1a2b3c4)`.

@@ -38,7 +38,6 @@ pub mod action;
 pub mod app;
 pub mod cli;
 pub mod commands;
-mod compat;
 pub mod config;
 pub mod error;
 mod format;

@@ -33,7 +33,6 @@ pub mod agent;
 pub mod cfgtool;
 pub mod cib;
 pub mod cmap;
-mod compat;
 pub mod crm_mon;
 pub mod drbd_config;
 #[doc(hidden)]
@@ -48,6 +47,7 @@ pub mod history;
 pub mod log;
 pub mod proc_drbd;
 pub mod quorumtool;
+mod released;
 pub mod simulate;
 pub mod skeleton;
 mod text;

@@ -18,7 +18,7 @@ use crate::xml::{Element, Text};
 #[doc(hidden)]
 pub use duration::milliseconds;
 
-pub use crate::compat::skeleton::*;
+pub use crate::released::in_skeleton::*;
 
 /// The name of the format in errors.
 const FORMAT: &str = "skeleton of the CIB";

@@ -26,6 +26,7 @@ mod names;
 mod options;
 mod plan;
 pub mod preview;
+mod released;
 mod remark;
 pub mod rolling;
 mod service_snapshot;
@@ -70,4 +71,4 @@ pub use whatif::interrupted;
 
 pub use crate::steps::RunTag;
 
-pub use crate::compat::action::*;
+pub use released::*;

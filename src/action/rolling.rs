@@ -8,7 +8,7 @@ use super::situation::{Situation, progress_suffix};
 use super::whatif::{Answer, Outlook};
 use crate::model::{ConnectionState, DiskState, NodeName, NodeState};
 
-pub use crate::compat::action_rolling::*;
+pub use super::released::in_rolling::*;
 
 /// A node of the sequence.
 #[derive(Debug, Clone, PartialEq, Eq)]

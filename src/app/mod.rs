@@ -27,6 +27,7 @@ mod pages;
 mod palette;
 mod paste;
 mod queries;
+mod released;
 mod rolling;
 mod runs;
 mod screen;
@@ -70,7 +71,7 @@ use context::AppContext;
 use queries::ModelChange;
 use runs::CommandResult;
 
-pub use crate::compat::app::*;
+pub use released::*;
 
 /// The kind of cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -40,6 +40,7 @@ mod pacemaker;
 mod placement_rules;
 mod planned_stop;
 mod readiness;
+mod released;
 mod replication;
 mod replication_history;
 mod resource;
@@ -85,7 +86,6 @@ pub use text::Text;
 pub use traffic::Traffic;
 pub use view::{Stamped, ToolFailure, View};
 
-pub use crate::compat::model::*;
 pub(crate) use attention::Attention;
 pub(crate) use fenceability::{FenceObstacle, Fenceability};
 pub(crate) use findings::{FindingGroup, GroupRelation};
@@ -100,6 +100,7 @@ pub(crate) use planned_stop::LastCib;
 pub(crate) use readiness::{
     Configuration, FailoverObstacle, Failovers, FencePair, ObstacleKind, Takeover, Takeovers, UnusableTool,
 };
+pub use released::*;
 pub(crate) use resource_index::{Prerequisites, ResourceIndex};
 pub(crate) use restrictions::{MetaAttributes, Restriction, RestrictionOrigin};
 pub(crate) use state_macros::states;

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-pub use crate::compat::model_units::*;
+pub use super::released::in_units::*;
 
 /// A size, from KiB: `12 KiB`, `3.5 MiB`, `120 GiB`.
 pub fn size(kib: u64) -> String {

@@ -28,6 +28,7 @@ mod preview;
 #[doc(hidden)]
 pub mod reader;
 mod redact;
+mod released;
 mod secrecy;
 mod sections;
 pub(crate) mod setup;
@@ -77,4 +78,4 @@ pub(crate) use skeleton::of as skeleton_of;
 
 pub use crate::model::Observation;
 
-pub use crate::compat::observe::*;
+pub use released::*;

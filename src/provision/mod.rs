@@ -20,6 +20,7 @@ mod os;
 mod plain_secrets;
 mod plan;
 mod pool;
+mod released;
 mod session;
 pub(crate) mod signature;
 mod spec;
@@ -58,7 +59,7 @@ pub use spec::{
     Service, Spec, SpecError, Value, Volume, size,
 };
 
-pub use crate::compat::provision::*;
+pub use released::*;
 
 /// A commented cluster file.
 pub const EXAMPLE: &str = include_str!("example.toml");

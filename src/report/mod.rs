@@ -24,6 +24,7 @@ pub mod metrics;
 mod overview;
 mod plan;
 mod provision;
+mod released;
 mod text;
 mod whatif;
 mod why;
@@ -57,4 +58,4 @@ pub use whatif::{WHAT_IF_VERSION, what_if_json, what_if_text};
 pub(crate) use why::why_lines;
 pub use why::{WHY_VERSION, why_json, why_text};
 
-pub use crate::compat::report::*;
+pub use released::*;

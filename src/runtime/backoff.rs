@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-pub use crate::compat::runtime_backoff::*;
+pub use super::released::in_backoff::*;
 
 /// The pause after `failures` failed attempts: 1 s, 2 s, 4 s, 8 s, then 15 s. `jitter` from 0 to 1 varies it by ±25 %, so
 /// that not all nodes are retried at the same time.

@@ -24,6 +24,7 @@ pub mod node_task;
 pub mod once;
 pub(crate) mod provision;
 pub(crate) mod reader;
+mod released;
 pub mod runs;
 mod screen;
 pub mod select;
@@ -48,7 +49,7 @@ use crate::model::Text;
 use crate::sim;
 use crate::transport::SimulatedCluster;
 
-pub use crate::compat::runtime::*;
+pub use released::*;
 
 /// Converts the faults of the simulator for the app; the two modules are independent.
 pub fn fault_offers(offers: &[sim::FaultMenuEntry]) -> Vec<FaultOffer> {

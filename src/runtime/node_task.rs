@@ -25,7 +25,7 @@ use crate::observe::{FeedOptions, STREAM_DEADLINE, connection_error, keepalive, 
 use crate::transport::{Connection, Lane, Process, Transport};
 use crate::wire::{Exit, NodeKey, Output};
 
-pub use crate::compat::runtime_node_task::*;
+pub use super::released::in_node_task::*;
 
 /// The timeout of a connection attempt.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);

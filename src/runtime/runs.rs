@@ -10,7 +10,7 @@ use super::clock::instant;
 use crate::transport::{Connection, Finished, Lane};
 use crate::wire::{Argv, Exit};
 
-pub use crate::compat::runtime_runs::*;
+pub use super::released::in_runs::*;
 
 /// How long a command may wait for its node task. A later start could be after the verdict of its action.
 const MAX_QUEUE_TIME: Duration = Duration::from_secs(20);

@@ -16,7 +16,7 @@ use crate::runtime::user_file;
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport, is_overridden, runtime_directory};
 use crate::wire::{Exit, NodeKey};
 
-pub use crate::compat::runtime_select::*;
+pub use super::released::in_select::*;
 
 /// The selected nodes and their settings.
 #[derive(Debug)]

@@ -23,7 +23,7 @@ use crate::app::{Audit, DurationRecord, Event};
 use crate::format::{Document, NewerFormat, with_deprecated_keys};
 use crate::transport::{OwnFolder, private_file};
 
-pub use crate::compat::runtime_state::*;
+pub use super::released::in_state::*;
 
 /// The number of times that are read.
 const KEPT_TIMES: usize = 200;

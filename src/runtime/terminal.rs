@@ -13,7 +13,7 @@ use ratatui::Terminal;
 use ratatui::backend::CrosstermBackend;
 use ratatui::layout::Rect;
 
-pub use crate::compat::runtime_terminal::*;
+pub use super::released::in_terminal::*;
 
 /// Whether the terminal is set up for hatui. Restoring it twice must do nothing.
 static TAKEN: AtomicBool = AtomicBool::new(false);

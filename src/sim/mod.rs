@@ -35,6 +35,7 @@ mod patch;
 mod policy;
 mod preview;
 mod records;
+mod released;
 mod replication;
 mod resync;
 mod rng;
@@ -65,7 +66,7 @@ pub use truth::{FencingTruth, NodeTruth};
 use crate::wire::{Argv, NodeKey, Output, RunId, Stamp};
 use world::World;
 
-pub use crate::compat::sim::*;
+pub use released::*;
 
 /// A simulated cluster.
 #[derive(Debug)]

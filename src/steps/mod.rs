@@ -5,6 +5,7 @@
 
 mod cancel;
 mod journal;
+mod released;
 mod run;
 
 use core::time::Duration;
@@ -15,7 +16,7 @@ pub use run::{GRACE, LOST, NEWS, Run, StepStage, UnsureCause};
 
 use crate::wire::{Exit, NodeKey, Stamp};
 
-pub use crate::compat::steps::*;
+pub use released::*;
 
 /// One step on one node. `J` is the type of its job, such as a command.
 #[derive(Debug, Clone, PartialEq, Eq)]

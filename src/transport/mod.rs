@@ -12,6 +12,7 @@ mod login_text;
 mod machines;
 mod master;
 mod recorded;
+mod released;
 mod simulated;
 mod ssh;
 mod ssh_config;
@@ -44,7 +45,7 @@ use simulated::SimulatedConnection;
 use ssh::SshConnection;
 use streams::ClosedSignal;
 
-pub use crate::compat::transport::*;
+pub use released::*;
 
 /// The number of output pieces in the queue of a program. If it is full, only this program waits.
 const QUEUE_CAPACITY: usize = 16;

@@ -10,6 +10,7 @@ mod hits;
 mod layout;
 mod overlays;
 mod panes;
+mod released;
 mod scene;
 mod stage;
 mod symbols;
@@ -32,7 +33,7 @@ pub use wizard::draw_wizard;
 use crate::app::App;
 use scene::Scene;
 
-pub use crate::compat::ui::*;
+pub use released::*;
 
 /// The options for drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

@@ -3,6 +3,7 @@
 //! Imports no other layer.
 
 mod argv;
+pub(crate) mod released;
 mod stamp;
 
 use core::fmt;

@@ -15,6 +15,7 @@ mod fields;
 mod pages;
 mod picture;
 mod questions;
+mod released;
 mod review;
 mod run;
 mod suggest;
@@ -41,7 +42,7 @@ use fields::Field;
 use questions::ShelvedAnswers;
 use run::RunOutput;
 
-pub use crate::compat::wizard::*;
+pub use released::*;
 
 /// How many times as fast as real time the simulated machines run.
 pub const DEMO_SPEED: u32 = 4;

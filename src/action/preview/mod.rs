@@ -34,7 +34,7 @@ pub(super) use copies::{chosen_copy_remark, copies_in_use, promotions};
 pub use interrupted::interrupted;
 pub(crate) use summary::SummaryLevel;
 
-pub use crate::compat::action_preview::*;
+pub use super::released::in_preview::*;
 pub(super) use placement::apply_changes;
 
 /// The program that runs on a node; its contract is `PROTOCOL.md` beside it.

@@ -32,7 +32,7 @@ use crate::model::{
 };
 use crate::wire::NodeKey;
 
-pub use crate::compat::action_whatif::*;
+pub use super::released::in_whatif::*;
 
 /// A what-if question.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

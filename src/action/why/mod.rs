@@ -27,7 +27,7 @@ pub use published::{Cause, NodeAnswer, Reason, WhyAnswer, explain};
 
 use super::preview::PreviewStep;
 
-pub use crate::compat::action_why::*;
+pub use super::released::in_why::*;
 
 /// The input for the preview program: the scores, the next changes of the cluster, and their order.
 pub fn question() -> Vec<String> {

@@ -54,7 +54,7 @@ pub use rules::names as rule_names;
 pub(crate) use topic::Topic;
 pub(crate) use unfencing::{UNFENCE, Unfencing};
 
-pub use crate::compat::model_findings::*;
+pub use super::released::in_findings::*;
 pub(super) use rules::run_rules;
 
 states! {

@@ -35,7 +35,7 @@ pub use mishaps::{ReadFault, SavedMachine};
 use pool::PoolVolume;
 pub use survival::SurviveRelease;
 
-pub use crate::compat::sim_machines::*;
+pub use super::released::in_machines::*;
 
 /// The name of the local libvirt host.
 pub const HOST: &str = "libvirt";

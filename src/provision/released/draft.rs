@@ -1,4 +1,5 @@
 //! The cluster file as release 0.2.0 has it, without `[packages]`, and the released functions that take or return it.
+#![expect(missing_docs, reason = "the fields are those of the working type")]
 
 use std::collections::BTreeMap;
 
@@ -9,7 +10,6 @@ use crate::provision::{
     CorosyncDraft, DrbdDraft, Facts, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft,
     ServiceDraft, Spec, SpecError, VolumeDraft, describe_cluster,
 };
-use crate::wizard::{Wizard, WizardPlanFn};
 
 /// The cluster file, with a field for each of its tables except `[packages]`. Missing values have defaults.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -102,12 +102,5 @@ impl Spec {
     /// Checks a draft, and reports everything that is wrong.
     pub fn of(draft: &Draft) -> Result<Self, Vec<SpecError>> {
         Self::from_draft(&draft.clone().into())
-    }
-}
-
-impl Wizard {
-    /// Continues with the answers of a cluster file.
-    pub fn resume(draft: Draft, file: String, planner: WizardPlanFn) -> Self {
-        Self::from_draft(draft.into(), file, planner)
     }
 }

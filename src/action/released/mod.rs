@@ -1,0 +1,49 @@
+//! The released forms of the items of `action` that have changed.
+
+mod old_names;
+
+pub use crate::action::ActionPlan as Plan;
+pub use crate::action::ActionStep as Step;
+pub use crate::action::ActionTarget as Of;
+pub use crate::action::ActionVerdict as Verdict;
+pub use crate::action::BasisChange as Moved;
+pub use crate::action::ExecutionOrder as Order;
+pub use crate::action::ExecutionProgress as Progress;
+pub use crate::action::ExpectResult as Held;
+pub use crate::action::FenceAction as FenceHow;
+pub use crate::action::OutagePhase as Phase;
+pub use crate::action::OutageTimeline as Course;
+pub use crate::action::PhaseMark as Mark;
+pub use crate::action::PreviewRequest as Request;
+pub use crate::action::RemainingResource as Still;
+pub use crate::action::RemarkLevel as Level;
+pub use crate::action::ServiceOutage as Outage;
+pub use crate::action::StepNode as At;
+pub use crate::action::SyntaxError as WordsError;
+pub use crate::action::TemporaryChange as Left;
+pub use crate::action::TimeRange as Moment;
+
+pub(super) mod in_preview {
+    pub use crate::action::preview::PreviewStep as Item;
+}
+
+pub(super) mod in_rolling {
+    pub use crate::action::rolling::RollingNode as Stop;
+    pub use crate::action::rolling::RollingNodeState as StopState;
+    pub use crate::action::rolling::RollingPhase as Phase;
+    pub use crate::action::rolling::RollingRequest as Next;
+}
+
+pub(super) mod in_whatif {
+    pub use crate::action::whatif::AnswerReason as Reason;
+    pub use crate::action::whatif::MatrixRow as Row;
+    pub use crate::action::whatif::ResourceOutcome as Fate;
+    pub use crate::action::whatif::ServiceOutcome as Service;
+    pub use crate::action::whatif::command_node as asked;
+}
+
+pub(super) mod in_why {
+    pub use crate::action::why::NodeAnswer as Place;
+    pub use crate::action::why::PlacementStatus as Standing;
+    pub use crate::action::why::WhyAnswer as Why;
+}

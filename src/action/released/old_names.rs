@@ -1,0 +1,84 @@
+//! The methods of release 0.1.0 that have another name now.
+#![expect(missing_docs, reason = "each deprecation names the item that is documented")]
+
+impl crate::action::Basis {
+    #[deprecated(since = "0.2.0", note = "use `changed_facts`")]
+    pub fn moved(
+        &self,
+        relies_on: &[crate::model::FactKey],
+        situation: crate::action::Situation<'_>,
+    ) -> Vec<crate::action::BasisChange> {
+        self.changed_facts(relies_on, situation)
+    }
+}
+
+impl crate::action::Execution {
+    #[deprecated(since = "0.2.0", note = "use `poll`")]
+    pub fn look(&mut self, situation: crate::action::Situation<'_>) -> Vec<crate::action::ExecutionOrder> {
+        self.poll(situation)
+    }
+}
+
+impl crate::action::Expect {
+    #[deprecated(since = "0.2.0", note = "use `description`")]
+    pub fn words(&self) -> String {
+        self.description()
+    }
+}
+
+impl crate::action::TemporaryChange {
+    #[deprecated(since = "0.2.0", note = "use `description`")]
+    pub fn words(&self) -> String {
+        self.description()
+    }
+}
+
+impl crate::action::ActionPlan {
+    #[deprecated(since = "0.2.0", note = "use `with_configuration`")]
+    #[must_use]
+    pub fn informed(self, skeleton: &crate::model::Skeleton) -> Self {
+        self.with_configuration(skeleton)
+    }
+}
+
+impl crate::action::Preview {
+    #[deprecated(since = "0.2.0", note = "use `placements`")]
+    pub fn places(&self) -> Option<crate::model::Placement> {
+        self.placements()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `first_placements`")]
+    pub fn places_at_first(&self) -> Option<crate::model::Placement> {
+        self.first_placements()
+    }
+}
+
+impl crate::action::preview::PreviewStep {
+    #[deprecated(since = "0.2.0", note = "use `args`")]
+    pub fn words(&self) -> Vec<String> {
+        self.args()
+    }
+}
+
+impl crate::action::rolling::Rolling {
+    #[deprecated(since = "0.2.0", note = "use `poll`")]
+    pub fn look(
+        &mut self,
+        situation: crate::action::Situation<'_>,
+        acting: bool,
+    ) -> crate::action::rolling::RollingRequest {
+        self.poll(situation, acting)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `proceed`")]
+    pub fn go_on(&mut self, situation: crate::action::Situation<'_>) -> crate::action::rolling::RollingRequest {
+        self.proceed(situation)
+    }
+}
+
+impl crate::action::why::Reason {
+    #[deprecated(since = "0.2.0", note = "use `description`")]
+    pub fn words(&self) -> String {
+        self.description()
+    }
+}

@@ -1,0 +1,20 @@
+//! The released forms of the items of `app` that have changed.
+
+mod old_names;
+
+pub use crate::app::Actions as Acts;
+pub use crate::app::ClusterKind as Source;
+pub use crate::app::CommandEntry as Entry;
+pub use crate::app::CopiesQuery as Copies;
+pub use crate::app::CurrentAction as Current;
+pub use crate::app::DurationRecord as PastTime;
+pub use crate::app::HelpGroup as Group;
+pub use crate::app::KeyTarget as Aim;
+pub use crate::app::LogSubject as LogsOf;
+pub use crate::app::MAX_COMPLETIONS as OFFERED;
+pub use crate::app::MIN_SIZE as NEEDED;
+pub use crate::app::NodeJob as Job;
+pub use crate::app::Queries as Inquiries;
+pub use crate::app::Query as Inquiry;
+pub use crate::app::QueryKind as Asked;
+pub use crate::app::StatusLine as Aside;

@@ -1,0 +1,40 @@
+//! The released forms of the items of `wire` that have changed.
+
+mod old_names;
+
+use std::sync::OnceLock;
+
+/// The released copy of a working value, for a released method that returns a reference. Its owner empties it at each change.
+/// Comparisons ignore it, and a clone is empty.
+#[derive(Debug)]
+pub(crate) struct Lent<T>(OnceLock<Box<T>>);
+
+impl<T> Lent<T> {
+    pub(crate) fn get_or_init(&self, copy: impl FnOnce() -> T) -> &T {
+        self.0.get_or_init(|| Box::new(copy()))
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.0.take();
+    }
+}
+
+impl<T> Default for Lent<T> {
+    fn default() -> Self {
+        Self(OnceLock::new())
+    }
+}
+
+impl<T> Clone for Lent<T> {
+    fn clone(&self) -> Self {
+        Self::default()
+    }
+}
+
+impl<T> PartialEq for Lent<T> {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl<T> Eq for Lent<T> {}
