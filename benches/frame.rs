@@ -16,7 +16,8 @@ mod measure;
 use core::time::Duration;
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use hatui::app::{App, Event, Key};
+use hatui::app::event::Event;
+use hatui::app::{App, Key};
 use hatui::ui::{self, Appearance};
 use hatui::wire::Stamp;
 use ratatui::Terminal;

@@ -1,6 +1,7 @@
 //! hatui with the data of a cluster with 1,000 resource instances on four nodes.
 
-use hatui::app::{App, ClusterKind, Event, Key};
+use hatui::app::event::Event;
+use hatui::app::{App, ClusterKind, Key};
 use hatui::model::{Contact, Feed};
 use hatui::wire::{NodeKey, Stamp};
 

@@ -4,7 +4,8 @@
 //! quickly with a failure, a timeout, a lost connection and a cancel at each step.
 
 mod basis;
-mod catalog;
+#[doc(hidden)]
+pub mod catalog;
 mod change;
 mod command;
 mod danger;
@@ -19,21 +20,25 @@ mod execution;
 mod expect;
 pub(crate) mod full_stop;
 mod headline;
-mod intent;
+#[doc(hidden)]
+pub mod intent;
 mod journal;
 mod lease;
 mod names;
 mod options;
-mod plan;
+#[doc(hidden)]
+pub mod plan;
 pub mod preview;
 mod released;
-mod remark;
+#[doc(hidden)]
+pub mod remark;
 pub mod rolling;
 mod service_snapshot;
 mod situation;
 mod stack_state;
 mod stopwatch;
-mod syntax;
+#[doc(hidden)]
+pub mod syntax;
 pub(crate) mod validation;
 mod verdict;
 pub mod whatif;

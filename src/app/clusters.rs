@@ -1,7 +1,8 @@
 //! The list of all clusters, from which the monitor switches to another one.
 
 use super::background::BackgroundJob;
-use super::{App, ClusterSummary, Key, Overlay};
+use super::screen::Overlay;
+use super::{App, ClusterSummary, Key};
 
 #[derive(Debug, Default)]
 pub(super) struct ClusterList {

@@ -2,9 +2,11 @@
 //!
 //! It also has the running commands. Each part recognises its own by their `RunId`.
 
+use super::KeyTarget;
+use super::event::Effect;
 use super::queries::{CheckScope, WantedAnswers};
 use super::runs::Runs;
-use super::{Effect, KeyTarget, Screen};
+use super::screen::Screen;
 use crate::action::Situation;
 use crate::model::{CibVersion, Cluster, NodeName, Text};
 use crate::wire::Stamp;

@@ -2,7 +2,8 @@
 
 use core::time::Duration;
 
-use super::{Audit, Command, DurationRecord, Pane};
+use super::command::Command;
+use super::{Audit, DurationRecord, Pane};
 use crate::action::preview::PreviewStep;
 use crate::action::{JournalEntry, native};
 use crate::model::{Contact, DrbdName, Feed, NodeName, Text};

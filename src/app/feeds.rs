@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Effect;
 use super::context::AppContext;
+use super::event::Effect;
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Item, Observation, Observed, Text, View,
     cluster_mismatch,

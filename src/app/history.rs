@@ -16,8 +16,10 @@ use lanes::TimeLane;
 pub(crate) use view::PanelView;
 pub(super) use view::listed;
 
+use super::App;
 use super::background::BackgroundJob;
-use super::{App, Command, Overlay};
+use super::command::Command;
+use super::screen::Overlay;
 use crate::history::{History, Incident, Period, SavedCib};
 
 /// The periods that the list offers, in days.

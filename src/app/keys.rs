@@ -1,6 +1,9 @@
 //! Keys → commands → changes to the screen, or effects.
 
-use super::{App, ClusterKind, Command, ConfigCommand, Effect, HelpGroup, Key, KeyTarget, LineEdit, Overlay, Subject};
+use super::command::Command;
+use super::event::Effect;
+use super::screen::Overlay;
+use super::{App, ClusterKind, ConfigCommand, HelpGroup, Key, KeyTarget, LineEdit, Subject};
 use crate::wire::NodeKey;
 
 impl App {

@@ -3,15 +3,18 @@
 //! Feeds, actions, queries and rolling maintenance own their state and share one `AppContext`. `App` passes events to them and
 //! collects the effects.
 
-mod actions;
+#[doc(hidden)]
+pub mod actions;
 pub mod ascii;
 mod background;
 pub mod clock;
 mod clusters;
-mod command;
+#[doc(hidden)]
+pub mod command;
 mod configure;
 mod context;
-mod event;
+#[doc(hidden)]
+pub mod event;
 mod feeds;
 mod filter_text;
 mod folding;
@@ -23,14 +26,16 @@ pub(crate) mod labels;
 mod line;
 mod mouse;
 mod navigate;
-mod pages;
+#[doc(hidden)]
+pub mod pages;
 mod palette;
 mod paste;
 mod queries;
 mod released;
 mod rolling;
 mod runs;
-mod screen;
+#[doc(hidden)]
+pub mod screen;
 mod shorten;
 mod stage;
 mod subject;

@@ -1,6 +1,7 @@
 //! The mouse: a click focuses and selects, the wheel scrolls.
 
-use super::{App, Hit, KeyTarget, Mouse};
+use super::event::{Hit, Mouse};
+use super::{App, KeyTarget};
 
 impl App {
     /// Handles a mouse event.

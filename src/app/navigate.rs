@@ -1,9 +1,11 @@
 //! Navigation: focus, selection, branches, scrolling.
 
+use super::App;
+use super::command::Command;
 use super::filter_text::search_text;
 use super::folding::Folding;
+use super::screen::Overlay;
 use super::subject::{self, Branch, Pane, Row, Subject};
-use super::{App, Command, Overlay};
 
 /// The rows that page up and page down move by.
 const PAGE: usize = 10;

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use super::command::{COMMANDS, Command};
+use super::event::Effect;
 use super::navigate::delta;
-use super::{
-    App, COMMANDS, CONFIG_KEYS, Command, ConfigCommand, Effect, HelpGroup, LineEdit, Overlay, Pane, Row, Subject,
-    shown_by,
-};
+use super::screen::Overlay;
+use super::{App, CONFIG_KEYS, ConfigCommand, HelpGroup, LineEdit, Pane, Row, Subject, shown_by};
 use crate::action;
 use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::wire::NodeKey;
@@ -194,7 +194,7 @@ impl App {
         if self.run_edit_input(input) {
             return;
         }
-        match action::parse(input, self.situation()) {
+        match action::syntax::parse(input, self.situation()) {
             Ok(intent) => return self.begin_action(&intent),
             Err(action::SyntaxError::NoAction) => {}
             Err(error) => return self.context.notify(error.to_string()),
@@ -226,7 +226,7 @@ impl App {
             return request.is_err() || input.ends_with('=');
         }
         command_of(input).is_none()
-            && matches!(action::parse(input, self.situation()), Err(action::SyntaxError::Wrong { .. }))
+            && matches!(action::syntax::parse(input, self.situation()), Err(action::SyntaxError::Wrong { .. }))
     }
 
     /// The members that are not monitored.

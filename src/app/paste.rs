@@ -1,6 +1,7 @@
 //! Pasted text. It goes only into a field: as keys, its letters would run commands.
 
-use super::{App, Key, Overlay};
+use super::screen::Overlay;
+use super::{App, Key};
 
 impl App {
     /// Whether a letter is text now, and no command.

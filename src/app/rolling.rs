@@ -1,6 +1,7 @@
 //! Rolling maintenance: runs the checks and actions of the sequence, each with its preview.
 
-use super::{App, Key, Overlay, QueryKind, Subject};
+use super::screen::Overlay;
+use super::{App, Key, QueryKind, Subject};
 use crate::action::Situation;
 use crate::action::rolling::{Rolling, RollingPhase, RollingRequest};
 use crate::action::whatif::Question;

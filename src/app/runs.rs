@@ -4,7 +4,8 @@ use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
 use super::context::AppContext;
-use super::{App, Audit, CommandLine, Effect, NodeJob};
+use super::event::{Effect, NodeJob};
+use super::{App, Audit, CommandLine};
 use crate::action::JournalEntry;
 use crate::model::{PreviewOutput, Text};
 use crate::observe::{PREVIEW_LIMIT, PreviewReading};

@@ -4,7 +4,9 @@ use core::time::Duration;
 use std::pin::pin;
 
 use crate::action::editing::{EditNeed, LocalAnswer};
-use crate::app::{App, Event, Stage};
+use crate::app::App;
+use crate::app::actions::Stage;
+use crate::app::event::Event;
 use crate::error::UserError;
 use crate::runtime::console::SecretPrompt;
 use crate::runtime::headless::{HeadlessSession, StepResult};

@@ -9,11 +9,14 @@ use super::edit_words::quoted_line;
 use super::output::prose_width;
 use super::question::{Dialogue, Unconfirmed};
 use super::{Context, print, print_json_error, require_status};
-use crate::action::{
-    ActionPlan, Intent, Outcome, Refusal, SyntaxError, asks_for_status, group_usage, names_action, nearest, parse,
-    parse_request,
-};
-use crate::app::{App, CheckScope, CopiesQuery, Event, Key, Stage, result_lines};
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
+use crate::action::remark::Refusal;
+use crate::action::syntax::parse;
+use crate::action::{Outcome, SyntaxError, asks_for_status, group_usage, names_action, nearest, parse_request};
+use crate::app::actions::Stage;
+use crate::app::event::Event;
+use crate::app::{App, CheckScope, CopiesQuery, Key, result_lines};
 use crate::cli::{ConfirmArgs, QueryArgs};
 use crate::error::UserError;
 use crate::report;

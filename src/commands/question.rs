@@ -2,8 +2,10 @@
 
 use core::time::Duration;
 
-use crate::action::{ActionPlan, Danger, RemarkLevel};
-use crate::app::{App, Stage};
+use crate::action::plan::ActionPlan;
+use crate::action::{Danger, RemarkLevel};
+use crate::app::App;
+use crate::app::actions::Stage;
 use crate::runtime::console::Console;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 

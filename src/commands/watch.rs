@@ -8,7 +8,8 @@ use color_eyre::eyre::{self, WrapErr as _};
 
 use super::context::SelectedCluster;
 use super::{Context, test_panic};
-use crate::app::{CheckScope, Event};
+use crate::app::CheckScope;
+use crate::app::event::Event;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::fleet::Fleet;

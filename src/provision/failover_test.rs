@@ -21,7 +21,8 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::{Check, Facts, Level, Section, Spec, Step, Volume, is_recorded};
-use crate::action::{Downtime, FenceAction, Intent, Situation, Stopwatch};
+use crate::action::intent::Intent;
+use crate::action::{Downtime, FenceAction, Situation, Stopwatch};
 use crate::model::NodeName;
 use crate::wire::Stamp;
 

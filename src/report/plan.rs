@@ -6,13 +6,13 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::lines::plain;
-use crate::action::{
-    ActionPlan, ActionStep, ActionVerdict, Danger, Headline, OutageTimeline, Preview, Remark, RemarkLevel, StepNode,
-    Undo,
-    preview::{SummaryLevel, phrase},
-};
+use crate::action::plan::{ActionPlan, Undo};
+use crate::action::preview::{SummaryLevel, phrase};
+use crate::action::remark::Remark;
+use crate::action::{ActionStep, ActionVerdict, Danger, Headline, OutageTimeline, Preview, RemarkLevel, StepNode};
+use crate::app::actions::Stage;
 use crate::app::units::millis;
-use crate::app::{App, Line, Stage, Tone, action_to_copy};
+use crate::app::{App, Line, Tone, action_to_copy};
 use crate::format::{Document, with_deprecated_keys};
 use crate::model::listing::ConfigDifference;
 use crate::model::{Change, Simulation};

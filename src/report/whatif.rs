@@ -11,8 +11,9 @@ use super::lines::plain;
 use super::plan::changes_to_json;
 use crate::action::interrupted;
 use crate::action::whatif::{Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome};
+use crate::app::screen::Overlay;
 use crate::app::units::millis;
-use crate::app::{App, CommandLayout, Line, Overlay, QueryKind, page_with_layout};
+use crate::app::{App, CommandLayout, Line, QueryKind, page_with_layout};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHAT_IF_VERSION: u32 = 1;

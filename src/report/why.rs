@@ -6,7 +6,8 @@ use super::JsonError;
 use super::lines::plain;
 use crate::action::why::answer::{NodeAnswer, PlacementStatus};
 use crate::action::why::cause::{ChainLink, Reason};
-use crate::app::{App, CommandLayout, Line, Overlay, page_with_layout};
+use crate::app::screen::Overlay;
+use crate::app::{App, CommandLayout, Line, page_with_layout};
 use crate::model::{NodeName, ResourceId};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.

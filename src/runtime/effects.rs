@@ -7,7 +7,8 @@ use super::node_pool::NodePool;
 use super::node_task::NodeOrder;
 use super::state::{PendingWrite, StateDir};
 use crate::action::editing::PatchResult;
-use crate::app::{App, Effect, Event, NodeJob};
+use crate::app::App;
+use crate::app::event::{Effect, Event, NodeJob};
 use crate::model::Text;
 
 /// Passes an event to the app, and each effect to `perform`. The events that this returns go the same way.

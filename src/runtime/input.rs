@@ -2,7 +2,8 @@
 
 use crossterm::event::{Event as Raw, KeyCode, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
 
-use crate::app::{App, Event, Key, Mouse};
+use crate::app::event::{Event, Mouse};
+use crate::app::{App, Key};
 use crate::ui::{self, Appearance};
 
 /// The event for a terminal event; `None` if hatui does not use it.
@@ -10,7 +11,7 @@ pub fn event(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> {
     match raw {
         Raw::Key(_) => key(raw).map(Event::Key),
         Raw::Mouse(mouse) => {
-            let hit = ui::hit(app, appearance, mouse.column, mouse.row);
+            let hit = ui::hits::hit(app, appearance, mouse.column, mouse.row);
             match mouse.kind {
                 MouseEventKind::Down(MouseButton::Left) => {
                     let key = ui::config_key_at(app, *appearance, mouse.column, mouse.row);

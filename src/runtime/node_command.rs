@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::node_task::nonce;
 use crate::action::preview::PROGRAM;
-use crate::app::NodeJob;
+use crate::app::event::NodeJob;
 use crate::observe::{copies_argv, files_argv, logs_argv, preview_argv_within, stored, tool_argv};
 use crate::transport::Lane;
 use crate::wire::Argv;

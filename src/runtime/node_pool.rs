@@ -16,7 +16,7 @@ use super::reader::ReadMode;
 use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
-use crate::app::{Event, NodeJob};
+use crate::app::event::{Event, NodeJob};
 use crate::observe::{FeedOptions, errors_without_secrets, without_secrets};
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};

@@ -7,7 +7,8 @@ use tokio::time::timeout_at;
 
 use super::clock::{Clock, instant};
 use super::effects::dispatch;
-use crate::app::{App, Effect, Event};
+use crate::app::App;
+use crate::app::event::{Effect, Event};
 use crate::model::Contact;
 
 /// Processes events until the data is complete or `wait` is over. `perform` runs the effects.

@@ -11,7 +11,7 @@ use tokio::time::{interval, timeout};
 use super::clock::instant;
 use super::node_task::{Disconnect, EventSender, MonitoredNode, NodeOrder, START_TIMEOUT, nonce};
 use super::runs::RunRequest;
-use crate::app::Event;
+use crate::app::event::Event;
 use crate::model::Feed;
 use crate::observe::reader::{ReaderDecoder, ReaderItem, reader_argv, request_line};
 use crate::observe::{STREAM_DEADLINE, connection_error};

@@ -19,7 +19,8 @@ use lines::{AUDIT, JOURNAL, LineFile, TIMES};
 pub use writer::PendingWrite;
 
 use crate::action::JournalEntry;
-use crate::app::{Audit, DurationRecord, Event};
+use crate::app::event::Event;
+use crate::app::{Audit, DurationRecord};
 use crate::format::{Document, NewerFormat, with_deprecated_keys};
 use crate::transport::{OwnFolder, private_file};
 

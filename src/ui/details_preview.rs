@@ -7,7 +7,9 @@ use super::layout::DetailsArea;
 use super::scene::Scene;
 use super::widgets::frame::frame;
 use super::widgets::line::put_lines;
-use crate::app::{Line, Overlay, Tone, page};
+use crate::app::pages::page;
+use crate::app::screen::Overlay;
+use crate::app::{Line, Tone};
 
 /// Draws the details.
 pub(super) fn draw(buffer: &mut Buffer, details: DetailsArea, scene: &Scene<'_>) {

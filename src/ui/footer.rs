@@ -10,9 +10,9 @@ use super::scene::Scene;
 use super::symbols;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, fit, put, put_line, width};
-use crate::app::{
-    Command, ConfigCommand, FooterKey, Key, Line, Overlay, Pane, StatusLine, Tone, clock, first_fitting, units,
-};
+use crate::app::command::Command;
+use crate::app::screen::Overlay;
+use crate::app::{ConfigCommand, FooterKey, Key, Line, Pane, StatusLine, Tone, clock, first_fitting, units};
 
 /// The largest width of the target's name.
 const MAX_TARGET_WIDTH: usize = 24;

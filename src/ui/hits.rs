@@ -4,7 +4,9 @@ use ratatui::layout::{Position, Rect};
 
 use super::footer::FooterCommand;
 use super::{Appearance, Regions, Scene, footer, layout, overlays};
-use crate::app::{App, Hit, Key, Overlay};
+use crate::app::event::Hit;
+use crate::app::screen::Overlay;
+use crate::app::{App, Key};
 
 /// What is at a column and row of the terminal, counted from 0.
 pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {

@@ -6,7 +6,8 @@ mod coloured_text;
 mod details_preview;
 mod footer;
 mod header;
-mod hits;
+#[doc(hidden)]
+pub mod hits;
 mod layout;
 mod overlays;
 mod panes;

@@ -125,8 +125,10 @@ pub(super) fn verdict(verdict: Verdict) -> (Tone, &'static str) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::pages::page;
+    use crate::app::screen::Overlay;
     use crate::app::units::STEPS;
-    use crate::app::{App, ClusterKind, Overlay, page};
+    use crate::app::{App, ClusterKind};
     use crate::wire::Stamp;
     use unicode_width::UnicodeWidthStr;
 

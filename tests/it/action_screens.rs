@@ -4,8 +4,13 @@ use std::time::Duration;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
 use crate::support::paint::{golden, painted};
-use hatui::action::{Danger, Intent, Outcome};
-use hatui::app::{App, Event, Key, Overlay, Stage, page};
+use hatui::action::intent::Intent;
+use hatui::action::{Danger, Outcome};
+use hatui::app::actions::Stage;
+use hatui::app::event::Event;
+use hatui::app::pages::page;
+use hatui::app::screen::Overlay;
+use hatui::app::{App, Key};
 use hatui::model::NodeState;
 use hatui::ui::{Appearance, Symbols, Theme};
 

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use hatui::action::Outcome;
-use hatui::app::{App, Key, Stage};
+use hatui::app::actions::Stage;
+use hatui::app::{App, Key};
 use hatui::report::plan_text;
 use hatui::wire::Argv;
 

@@ -3,9 +3,10 @@
 use std::sync::OnceLock;
 
 use crate::support::world::World;
-use hatui::action::{
-    ActionTarget, DrbdTask, FenceAction, Intent, StackTask, Switch, SyntaxError, completions, parse, plan,
-};
+use hatui::action::catalog::plan;
+use hatui::action::intent::Intent;
+use hatui::action::syntax::parse;
+use hatui::action::{ActionTarget, DrbdTask, FenceAction, StackTask, Switch, SyntaxError, completions};
 use hatui::model::{DrbdName, NodeName, ResourceId, Text};
 use proptest::prelude::*;
 

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use hatui::app::{Effect, Event, Key, Stage};
+use hatui::app::Key;
+use hatui::app::actions::Stage;
+use hatui::app::event::{Effect, Event};
 use hatui::model::listing::differences;
 use hatui::observe::read_cib;
 use hatui::ui::{Appearance, Symbols, Theme};

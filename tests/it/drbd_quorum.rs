@@ -2,8 +2,11 @@
 
 use std::time::Duration;
 
+use hatui::action::catalog::plan;
+use hatui::action::remark::Remark;
+use hatui::action::syntax::parse;
 use hatui::action::whatif::{Answer, Outlook, Question, ResourceOutcome};
-use hatui::action::{Preview, Remark, RemarkLevel, parse, plan};
+use hatui::action::{Preview, RemarkLevel};
 use hatui::app::QueryKind;
 use hatui::model::NodeName;
 use hatui::report::plan_text;

@@ -2,7 +2,8 @@
 
 mod laws;
 
-use hatui::action::{Remark, parse_edit_file};
+use hatui::action::parse_edit_file;
+use hatui::action::remark::Remark;
 use hatui::model::cib::{CibChange, CibDocument, CibElement, CibXml, changes};
 use hatui::observe::read_cib;
 use hatui_test_harness::random_cib::Rng;

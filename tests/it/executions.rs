@@ -12,7 +12,9 @@ use crate::support::world::World;
 use actions::{ACTIONS, ActionCase, Effect};
 use driver::{Report, drive, version};
 use faults::{FAULTS, Fault};
-use hatui::action::{Execution, ExecutionOrder, Preview, parse, plan};
+use hatui::action::catalog::plan;
+use hatui::action::syntax::parse;
+use hatui::action::{Execution, ExecutionOrder, Preview};
 use hatui::wire::Exit;
 
 /// The report as text.

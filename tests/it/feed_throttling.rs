@@ -1,6 +1,7 @@
 //! In a large cluster one node of a partition sends documents, the others the versions of their CIBs only.
 
-use hatui::app::{App, ClusterKind, Effect, Event};
+use hatui::app::event::{Effect, Event};
+use hatui::app::{App, ClusterKind};
 use hatui::model::{Cluster, Feed};
 use hatui::wire::{Exit, NodeKey, Stamp};
 

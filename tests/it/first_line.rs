@@ -1,8 +1,12 @@
 //! The first line is the worst line: of each preview and each answer, in each situation, as text and as JSON.
 
+use hatui::action::RemarkLevel;
+use hatui::action::syntax::parse;
 use hatui::action::whatif::{self, Outlook, Question, ResourceOutcome};
-use hatui::action::{RemarkLevel, parse};
-use hatui::app::{App, Overlay, QueryKind, Stage, page};
+use hatui::app::actions::Stage;
+use hatui::app::pages::page;
+use hatui::app::screen::Overlay;
+use hatui::app::{App, QueryKind};
 use hatui::report::{plan_json, plan_text, what_if_json, what_if_text};
 use serde_json::Value;
 

@@ -3,7 +3,8 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use hatui::app::{App, Effect, Event, Key, Mouse};
+use hatui::app::event::{Effect, Event, Mouse};
+use hatui::app::{App, Key};
 use hatui::ui::{self, Appearance, Symbols, Theme};
 
 use crate::support::paint::{golden, painted, screen_text};
@@ -149,11 +150,11 @@ fn the_mouse_selects_in_each_panel_and_the_story_is_copied() {
         let screen = text(&mut app);
         let row = screen.lines().position(|line| line.contains(target)).unwrap();
         let column = screen.lines().nth(row).unwrap().split(target).next().unwrap().chars().count();
-        let hit = ui::hit(&app, &DARK, column as u16, row as u16);
+        let hit = ui::hits::hit(&app, &DARK, column as u16, row as u16);
         app.update(Event::Mouse(Mouse::Click(hit)), app.now());
         assert_shown(&mut app, "", wanted);
     }
-    app.update(Event::Mouse(Mouse::Wheel(ui::hit(&app, &DARK, 5, 20), 3)), app.now());
+    app.update(Event::Mouse(Mouse::Wheel(ui::hits::hit(&app, &DARK, 5, 20), 3)), app.now());
     let effects = app.update(Event::Key(Key::Char('Y')), app.now());
     assert!(
         matches!(&effects[..], [Effect::Copy(text)] if text.contains("ha-node-2 fenced ha-node-1 [")),

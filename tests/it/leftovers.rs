@@ -3,8 +3,11 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use hatui::action::{Intent, JournalEntry, TemporaryChange};
-use hatui::app::{App, Effect, Event, Key, KeyTarget, NodeJob, Overlay};
+use hatui::action::intent::Intent;
+use hatui::action::{JournalEntry, TemporaryChange};
+use hatui::app::event::{Effect, Event, NodeJob};
+use hatui::app::screen::Overlay;
+use hatui::app::{App, Key, KeyTarget};
 use hatui::model::{Contact, NodeName, ResourceId, Role, Text};
 use hatui::observe::FeedOptions;
 use hatui::runtime::effects::perform;
@@ -244,8 +247,10 @@ async fn quitting_before_the_first_command_changes_nothing() {
     for effect in session.app.plan_action(&Intent::Restart(web())) {
         session.perform(effect);
     }
-    session.until("the preview", MINUTE, |app| matches!(stage(app), Some(hatui::app::Stage::Ready { .. }))).await;
-    let name = stage(&session.app).and_then(hatui::app::Stage::plan).unwrap().confirmation.name.clone();
+    session
+        .until("the preview", MINUTE, |app| matches!(stage(app), Some(hatui::app::actions::Stage::Ready { .. })))
+        .await;
+    let name = stage(&session.app).and_then(hatui::app::actions::Stage::plan).unwrap().confirmation.name.clone();
     for effect in session.app.confirm_with(&name, true) {
         session.perform(effect);
     }
@@ -263,7 +268,7 @@ async fn without_a_journal_entry_the_command_is_not_run() {
         session.perform(effect);
     }
     session.run_until_verdict("the restart").await;
-    let Some(hatui::app::Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
+    let Some(hatui::app::actions::Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
     assert_eq!(verdict.outcome, hatui::action::Outcome::NotDone);
     let notes = verdict.notes.join("\n");
     assert!(notes.contains("the journal in ") && notes.contains("nothing was changed"), "{notes}");
@@ -381,7 +386,7 @@ async fn demotion_persists_until_undo() {
         promoted
     };
     begin(&mut session, &Intent::Demote(store.clone())).await;
-    let over = |app: &App| matches!(stage(app), Some(hatui::app::Stage::Over { .. }));
+    let over = |app: &App| matches!(stage(app), Some(hatui::app::actions::Stage::Over { .. }));
     session.until("the verdict", 5 * MINUTE, over).await;
     assert!(!promoted(&session.app));
     // The verdict is still available if the page was closed just before the end.

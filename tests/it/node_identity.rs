@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::app::{App, ClusterKind, Effect, Event, Key, completions};
+use hatui::app::event::{Effect, Event};
+use hatui::app::{App, ClusterKind, Key, completions};
 use hatui::model::{
     Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeConnection, NodeKind, NodeName, Observation,
     Observed, PacemakerStatus, ResourceId,

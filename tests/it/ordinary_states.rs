@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::support::world::World;
-use hatui::app::{App, ClusterKind, Event, Key, Overlay};
+use hatui::app::event::Event;
+use hatui::app::screen::Overlay;
+use hatui::app::{App, ClusterKind, Key};
 use hatui::model::{
     Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Observation, Observed, Text, Verdict, headline,
 };

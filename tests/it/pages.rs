@@ -6,7 +6,10 @@ use std::time::Duration;
 use crate::support::hostile;
 use crate::support::replicated::{change_connection, replicated};
 use crate::support::situations::{Situation, all, named};
-use hatui::app::{App, ClusterKind, CommandLine, Event, Overlay, Page, Pane, ResourcePath, Subject, Tone, page};
+use hatui::app::event::Event;
+use hatui::app::pages::page;
+use hatui::app::screen::Overlay;
+use hatui::app::{App, ClusterKind, CommandLine, Page, Pane, ResourcePath, Subject, Tone};
 use hatui::model::*;
 use hatui::wire::{Exit, NodeKey, Stamp};
 use unicode_width::UnicodeWidthStr;
@@ -363,7 +366,7 @@ fn the_help_lists_every_command_in_one_or_two_columns() {
         golden!(format!("help-{width}"), page);
         let text = page_text(&page);
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-        for entry in hatui::app::COMMANDS.iter().filter(|entry| entry.word != "break") {
+        for entry in hatui::app::command::COMMANDS.iter().filter(|entry| entry.word != "break") {
             assert!(text.contains(entry.doc) || width >= 100, "{}", entry.word);
             for key in entry.keys {
                 assert!(text.contains(&key.label()), "{} of {}", key.label(), entry.word);

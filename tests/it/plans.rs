@@ -6,12 +6,15 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use crate::support::world::{NodeData, World};
+use hatui::action::catalog::plan;
+use hatui::action::plan::{ActionPlan, Undo};
 use hatui::action::preview::PreviewStep;
-use hatui::action::{
-    ActionPlan, ActionStep, Danger, Guard, PreviewRequest, Refusal, RemarkLevel, StepNode, TemporaryChange, Undo,
-    parse, plan,
-};
-use hatui::app::{App, ClusterKind, Effect, Event, Key, Stage};
+use hatui::action::remark::Refusal;
+use hatui::action::syntax::parse;
+use hatui::action::{ActionStep, Danger, Guard, PreviewRequest, RemarkLevel, StepNode, TemporaryChange};
+use hatui::app::actions::Stage;
+use hatui::app::event::{Effect, Event};
+use hatui::app::{App, ClusterKind, Key};
 use hatui::model::{Cluster, Contact, Dc, Feed, Observed, RingId};
 use hatui::wire::{Exit, NodeKey};
 
@@ -24,7 +27,7 @@ fn level(level: RemarkLevel) -> &'static str {
     }
 }
 
-fn write_remark(text: &mut String, remark: &hatui::action::Remark) {
+fn write_remark(text: &mut String, remark: &hatui::action::remark::Remark) {
     let fix = remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
     let _ = writeln!(text, "    {}: {}{fix}", level(remark.level), remark.words);
 }

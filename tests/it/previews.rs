@@ -13,8 +13,11 @@ mod versions;
 use std::fmt::Write as _;
 
 use crate::support::world::World;
+use hatui::action::catalog::plan;
+use hatui::action::plan::ActionPlan;
 use hatui::action::preview::phrase;
-use hatui::action::{ActionPlan, Danger, Preview, RemarkLevel, Situation, parse, plan};
+use hatui::action::syntax::parse;
+use hatui::action::{Danger, Preview, RemarkLevel, Situation};
 use hatui::model::{Item, Role};
 
 /// The plan after its preview, as text.

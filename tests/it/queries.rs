@@ -3,7 +3,8 @@
 use std::path::Path;
 use std::time::Duration;
 
-use hatui::app::{App, CheckScope, Effect, Event, Key, NodeJob};
+use hatui::app::event::{Effect, Event, NodeJob};
+use hatui::app::{App, CheckScope, Key};
 use hatui::runtime::state::StateDir;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{Argv, Exit};

@@ -6,7 +6,11 @@ use std::process::Command as Process;
 use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::scene;
 use hatui::action::{JournalEntry, TemporaryChange};
-use hatui::app::{App, COMMANDS, Command, Effect, Event, HelpGroup, Hit, Key, Mouse, Overlay, completions, page};
+use hatui::app::command::{COMMANDS, Command};
+use hatui::app::event::{Effect, Event, Hit, Mouse};
+use hatui::app::pages::page;
+use hatui::app::screen::Overlay;
+use hatui::app::{App, HelpGroup, Key, completions};
 use hatui::model::Text;
 use hatui::ui::{Appearance, Symbols, Theme};
 

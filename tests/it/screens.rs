@@ -12,7 +12,8 @@ use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::{SCENES, demo, denied, many, press, scene};
 use crate::support::situations;
 use crate::support::situations::{all, named};
-use hatui::app::{App, Hit, Key, MIN_SIZE, Pane, Subject};
+use hatui::app::event::Hit;
+use hatui::app::{App, Key, MIN_SIZE, Pane, Subject};
 use hatui::model::{Item, Latency, NodeId, Observed, PacemakerStatus, Primitive, Text};
 use hatui::ui::{self, Appearance, Symbols, Theme};
 use ratatui::style::{Color, Modifier};
@@ -96,14 +97,14 @@ fn the_mouse_hits_what_is_drawn() {
             for pane in &regions.panes {
                 for (row, _, place) in pane.visible_rows(app) {
                     for y in place.top()..place.bottom() {
-                        let hit = ui::hit(app, &DARK, place.x + 1, y);
+                        let hit = ui::hits::hit(app, &DARK, place.x + 1, y);
                         assert_eq!(hit, Hit::Pane(pane.pane, Some(row)));
                     }
                 }
-                assert_eq!(ui::hit(app, &DARK, pane.area.x, pane.area.y), Hit::Pane(pane.pane, None));
+                assert_eq!(ui::hits::hit(app, &DARK, pane.area.x, pane.area.y), Hit::Pane(pane.pane, None));
             }
             if let (Some(strip), Some(first)) = (regions.strip, regions.hidden.first()) {
-                assert_eq!(ui::hit(app, &DARK, strip.x + 1, strip.y), Hit::Pane(*first, None));
+                assert_eq!(ui::hits::hit(app, &DARK, strip.x + 1, strip.y), Hit::Pane(*first, None));
             }
         }
     }
@@ -114,9 +115,11 @@ fn the_keys_of_the_footer_can_be_clicked() {
     let mut app = demo("three nodes");
     let buffer = painted(&mut app, DARK, 120, 30);
     let footer = paint::row(&buffer, 29);
-    for (word, command) in [("q quit", hatui::app::Command::Quit), ("? help", hatui::app::Command::Help)] {
+    for (word, command) in
+        [("q quit", hatui::app::command::Command::Quit), ("? help", hatui::app::command::Command::Help)]
+    {
         let at = footer.find(word).expect("the word is there");
-        assert_eq!(ui::hit(&app, &DARK, u16::try_from(at).expect("small"), 29), Hit::Footer(command));
+        assert_eq!(ui::hits::hit(&app, &DARK, u16::try_from(at).expect("small"), 29), Hit::Footer(command));
     }
 }
 
@@ -320,5 +323,5 @@ fn a_terminal_that_is_too_small_shows_the_needed_size() {
     let mut app = demo("three nodes");
     let text = screen_text(&painted(&mut app, DARK, MIN_SIZE.0 - 1, MIN_SIZE.1));
     assert!(text.contains("needs 60 x 16") && text.contains("has 59 x 16"), "{text}");
-    assert_eq!(ui::hit(&app, &DARK, 3, 3), Hit::Nothing);
+    assert_eq!(ui::hits::hit(&app, &DARK, 3, 3), Hit::Nothing);
 }

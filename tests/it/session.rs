@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use hatui::app::{App, ClusterKind, Effect, Event, Key, NodeJob};
+use hatui::app::event::{Effect, Event, NodeJob};
+use hatui::app::{App, ClusterKind, Key};
 use hatui::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::node_task::MonitoredNode;

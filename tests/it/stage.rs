@@ -6,7 +6,10 @@ use crate::failover::checked;
 use crate::support::key_session::{Session, stage};
 use crate::support::paint::{golden, painted, screen_text};
 use crate::support::world::World;
-use hatui::app::{App, ClusterKind, Event, Key, Overlay, Stage};
+use hatui::app::actions::Stage;
+use hatui::app::event::Event;
+use hatui::app::screen::Overlay;
+use hatui::app::{App, ClusterKind, Key};
 use hatui::model::{Member, NodeName};
 use hatui::ui::{Appearance, Symbols, Theme};
 

@@ -3,8 +3,9 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use hatui::action::Intent;
-use hatui::app::{App, DurationRecord, Key, Stage};
+use hatui::action::intent::Intent;
+use hatui::app::actions::Stage;
+use hatui::app::{App, DurationRecord, Key};
 use hatui::model::{NodeName, NodeState, ResourceId, Verdict};
 use hatui::runtime::state::StateDir;
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use hatui::app::Event;
+use hatui::app::event::Event;
 use hatui::model::{ConnectionErrorKind, Contact, Feed};
 use hatui::observe::{FeedOptions, connection_error, node_program, watch_argv};
 use hatui::runtime::node_task::MonitoredNode;

@@ -6,9 +6,11 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::{Actions, MAX_TIMES, Stage};
-use crate::action::{Downtime, Intent, OutageTimeline, Outcome};
+use crate::action::intent::Intent;
+use crate::action::{Downtime, OutageTimeline, Outcome};
+use crate::app::App;
 use crate::app::context::AppContext;
-use crate::app::{App, Effect};
+use crate::app::event::Effect;
 use crate::model::{ResourceId, Text};
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 

@@ -1,9 +1,13 @@
 //! Copies to the terminal's clipboard: the commands of an action, or the text of a page.
 
 use super::Stage;
+use crate::action::Danger;
 use crate::action::editing::EditNeed;
-use crate::action::{ActionPlan, Danger};
-use crate::app::{App, Effect, Key, Overlay, page};
+use crate::action::plan::ActionPlan;
+use crate::app::event::Effect;
+use crate::app::pages::page;
+use crate::app::screen::Overlay;
+use crate::app::{App, Key};
 use crate::model::Text;
 
 /// The largest copy, in bytes: the limit that all terminals with OSC 52 accept.

@@ -4,13 +4,17 @@ use core::time::Duration;
 
 use super::quit::QuitState;
 use super::{Actions, CurrentAction, Stage};
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
 use crate::action::{
-    ActionPlan, Danger, Execution, ExecutionOrder, Intent, JournalEntry, Outcome, Preview, PreviewRequest, RemarkLevel,
-    Situation, StepNode, native,
+    Danger, Execution, ExecutionOrder, JournalEntry, Outcome, Preview, PreviewRequest, RemarkLevel, Situation,
+    StepNode, native,
 };
 use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
-use crate::app::{KeyTarget, LineEdit, NodeJob, Overlay};
+use crate::app::screen::Overlay;
+use crate::app::{KeyTarget, LineEdit};
 use crate::model::Text;
 use crate::wire::RunId;
 

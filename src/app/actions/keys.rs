@@ -2,9 +2,12 @@
 
 use super::quit::QuitState;
 use super::{Actions, CurrentAction, Stage};
-use crate::action::{Danger, Execution, Intent, Undo};
+use crate::action::intent::Intent;
+use crate::action::plan::Undo;
+use crate::action::{Danger, Execution};
 use crate::app::context::AppContext;
-use crate::app::{Key, KeyTarget, LineEdit, Overlay};
+use crate::app::screen::Overlay;
+use crate::app::{Key, KeyTarget, LineEdit};
 
 impl Actions {
     /// Handles a key; `false`: not handled, and the caller may only scroll with it.

@@ -1,9 +1,13 @@
 //! Changes left over from actions: offered for undo at the next start, and by a key.
 
 use super::{Actions, Offer};
-use crate::action::{ActionPlan, Intent, JournalEntry, Outcome, TemporaryChange};
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
+use crate::action::{JournalEntry, Outcome, TemporaryChange};
+use crate::app::DurationRecord;
 use crate::app::context::AppContext;
-use crate::app::{DurationRecord, Effect, Overlay};
+use crate::app::event::Effect;
+use crate::app::screen::Overlay;
 
 impl Actions {
     /// The left-over changes in this cluster, of earlier sessions and of this one.

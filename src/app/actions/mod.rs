@@ -16,11 +16,12 @@ mod target;
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::{App, Effect, LineEdit};
-use crate::action::{
-    ActionPlan, ActionVerdict, Execution, Intent, JournalEntry, OutageTimeline, Preview, Refusal, RunTag, Situation,
-    Stopwatch,
-};
+use super::event::Effect;
+use super::{App, LineEdit};
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
+use crate::action::remark::Refusal;
+use crate::action::{ActionVerdict, Execution, JournalEntry, OutageTimeline, Preview, RunTag, Situation, Stopwatch};
 use crate::model::Text;
 use crate::wire::{RunId, Stamp};
 

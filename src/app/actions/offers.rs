@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::{ActionTarget, DrbdTask, Expect, ExpectResult, FenceAction, Intent, Situation, Switch};
-use crate::app::{App, Command, Subject};
+use crate::action::intent::Intent;
+use crate::action::{ActionTarget, DrbdTask, Expect, ExpectResult, FenceAction, Situation, Switch};
+use crate::app::command::Command;
+use crate::app::{App, Subject};
 use crate::model::{
     DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, Primitive,
     ReplicaVolume, ResourceId, Role,

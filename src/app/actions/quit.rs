@@ -4,8 +4,9 @@ use core::time::Duration;
 
 use super::{Actions, Stage};
 use crate::action::{Execution, JournalEntry};
+use crate::app::App;
 use crate::app::context::AppContext;
-use crate::app::{App, Overlay};
+use crate::app::screen::Overlay;
 use crate::model::NodeName;
 use crate::wire::Stamp;
 

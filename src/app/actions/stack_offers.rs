@@ -1,7 +1,8 @@
 //! The menu that stops and starts the cluster. It needs no cluster status.
 
 use super::Offer;
-use crate::action::{Intent, StackTask};
+use crate::action::StackTask;
+use crate::action::intent::Intent;
 use crate::app::App;
 use crate::model::stored::STOP_MARK;
 use crate::model::survival::SURVIVAL_OPTION;

@@ -1,6 +1,8 @@
 //! The target of an action key: the selection, the marked rows, or the subject of the page on top; never a hidden row.
 
-use crate::app::{App, Command, Overlay, QueryKind, ResourcePath, Subject};
+use crate::app::command::Command;
+use crate::app::screen::Overlay;
+use crate::app::{App, QueryKind, ResourcePath, Subject};
 use crate::model::{Item, ResourceId};
 
 impl App {

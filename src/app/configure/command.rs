@@ -55,7 +55,7 @@ impl ConfigCommand {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::Command;
+    use crate::app::command::Command;
 
     #[test]
     fn no_key_or_name_is_also_in_the_table_of_commands() {

@@ -3,8 +3,9 @@
 use super::form_page::FormOutcome;
 use super::menu::MenuOutcome;
 use super::{ConfigCommand, ConfigPage};
+use crate::app::command::Command;
 use crate::app::navigate::delta;
-use crate::app::{App, Command, Key, LineEdit, Subject};
+use crate::app::{App, Key, LineEdit, Subject};
 use crate::model::listing::ConfigKind;
 use crate::model::{NodeName, ResourceId};
 

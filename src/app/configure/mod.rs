@@ -26,7 +26,8 @@ pub(crate) use listing::ConfigListing;
 pub(crate) use rows::RowSelection;
 use view::{ConfigView, PageSize, ViewInput};
 
-use super::{App, Overlay};
+use super::App;
+use super::screen::Overlay;
 use crate::model::cib::{CibDocument, CibReading};
 use form_page::FormPage;
 use list::ListPage;

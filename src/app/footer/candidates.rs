@@ -1,8 +1,10 @@
 //! What an operator is likely to want: first what ends an unusual state, then daily work, then other views.
 
 use super::FooterKey;
-use crate::action::{ActionTarget, FenceAction, Intent, Switch};
-use crate::app::{App, Command, Pane, ResourcePath, Subject};
+use crate::action::intent::Intent;
+use crate::action::{ActionTarget, FenceAction, Switch};
+use crate::app::command::Command;
+use crate::app::{App, Pane, ResourcePath, Subject};
 use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, Role, Rule, Takeover};
 
 const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "failover", |_| true);

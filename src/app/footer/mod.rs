@@ -5,8 +5,10 @@
 
 mod candidates;
 
-use super::{App, COMMANDS, Command, HelpGroup};
-use crate::action::{Intent, plan};
+use super::command::{COMMANDS, Command};
+use super::{App, HelpGroup};
+use crate::action::catalog::plan;
+use crate::action::intent::Intent;
 
 /// The number of actions of one key that are planned. A node can have hundreds of clones to promote.
 const MAX_PLANS: usize = 4;

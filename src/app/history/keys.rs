@@ -5,9 +5,11 @@ use std::sync::Arc;
 use super::layout::HistoryPanel::{self, CloseUp, List, Story, Timeline};
 use super::list::ENTRY_HEIGHT;
 use super::{DAYS, HistoryEntry, HistoryState, ReportFormat};
+use crate::app::command::Command;
 use crate::app::navigate::delta;
 use crate::app::pages::history::ReportRow;
-use crate::app::{App, BackgroundJob, Command, Key, Overlay};
+use crate::app::screen::Overlay;
+use crate::app::{App, BackgroundJob, Key};
 
 impl App {
     /// The keys for the footer, the likeliest first.

@@ -4,7 +4,9 @@
 
 use super::layout::HistoryPanel;
 use super::view::ClickTargets;
-use crate::app::{App, Hit, Overlay, Pane};
+use crate::app::event::Hit;
+use crate::app::screen::Overlay;
+use crate::app::{App, Pane};
 
 const PANES: [(HistoryPanel, Pane); 4] = [
     (HistoryPanel::Timeline, Pane::Resources),

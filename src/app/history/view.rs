@@ -5,7 +5,8 @@ use core::ops::Range;
 use super::layout::{HistoryLayout, HistoryPanel, PanelPlace};
 use super::{HistoryBrowser, HistoryEntry};
 use crate::app::pages::history::{ReportRow, incident_rows, period_rows};
-use crate::app::{App, Line, Overlay};
+use crate::app::screen::Overlay;
+use crate::app::{App, Line};
 use crate::history::{History, Incident};
 
 #[derive(Default)]

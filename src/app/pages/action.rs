@@ -2,14 +2,18 @@
 
 use super::action_edit::{put_differences, put_need};
 use super::{CommandLayout, Line, Page, PageBuilder, Tone, padded};
+use crate::action::intent::Intent;
+use crate::action::plan::{ActionPlan, Undo};
 use crate::action::preview::{SummaryLevel, in_order, phrase};
+use crate::action::remark::{Refusal, Remark};
 use crate::action::{
-    self, ActionPlan, ActionVerdict, Danger, Execution, Intent, OutagePhase, OutageTimeline, Outcome, Preview,
-    PreviewRequest, Refusal, Remark, StepNode, TemporaryChange, Undo, WorstFirst,
+    self, ActionVerdict, Danger, Execution, OutagePhase, OutageTimeline, Outcome, Preview, PreviewRequest, StepNode,
+    TemporaryChange, WorstFirst,
 };
+use crate::app::App;
+use crate::app::actions::{CurrentAction, Stage};
 use crate::app::clock::{span, time};
 use crate::app::units::{format_seconds, percent};
-use crate::app::{App, CurrentAction, Stage};
 use crate::model::{Change, ChangeKind, FindingKey, NodeName, Problem, Simulation, Text};
 use crate::wire::{Argv, Stamp};
 
@@ -172,7 +176,7 @@ fn undo_now(plan: &ActionPlan, app: &App) -> Undo {
     if intent.is_of_stack() {
         return undo.clone();
     }
-    match action::plan(intent, app.situation()) {
+    match action::catalog::plan(intent, app.situation()) {
         Ok(_) => undo.clone(),
         Err(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.words).unwrap_or_default()),
     }

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::app::{
-    App, COMMANDS, CONFIG_KEYS, Command, CommandEntry, ConfigCommand, HelpGroup, Key, Overlay, Pane, Subject,
-};
+use crate::app::command::{COMMANDS, Command, CommandEntry};
+use crate::app::screen::Overlay;
+use crate::app::{App, CONFIG_KEYS, ConfigCommand, HelpGroup, Key, Pane, Subject};
 
 /// From this width on, the help has two columns.
 const TWO_COLUMN_WIDTH: usize = 100;

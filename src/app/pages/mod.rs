@@ -3,8 +3,10 @@
 //! Pages are text with tones, without colours. They change nothing and read no clock.
 
 use super::clock::{span, time};
+use super::command::Command;
 use super::navigate::delta;
-use super::{App, Command, Key, Overlay};
+use super::screen::Overlay;
+use super::{App, Key};
 use crate::model::{Cluster, NodeName, NodeState, Primitive};
 use crate::wire::{NodeKey, Stamp};
 

@@ -4,9 +4,10 @@
 use super::cib::{CibRequest, TIMEOUT};
 use super::{CheckScope, ModelChange, NodeQuery};
 use crate::action::{native, whatif};
+use crate::app::App;
 use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
-use crate::app::{App, NodeJob};
 use crate::model::{CibVersion, Parameters, Primitive, ResourceId, Text};
 use crate::observe::{parameters_of, read_parameters};
 use crate::wire::RunId;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery};
 use crate::action::whatif;
-use crate::app::NodeJob;
 use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::model::Text;
 use crate::model::agents::{AgentFailure, AgentQuestion, Agents};

@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery, Queries};
-use crate::action::Intent;
+use crate::action::intent::Intent;
 use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
-use crate::app::{App, Key, NodeJob, Overlay, Subject};
+use crate::app::screen::Overlay;
+use crate::app::{App, Key, Subject};
 use crate::model::{DrbdName, NewFile, NodeName, Observation, Observed, ReplicaSet, Text, View, proposal};
 use crate::observe::{COPIES_LIMIT, FILES_LIMIT, LOGS_LIMIT, read_copies, read_files, read_logs};
 use crate::wire::{NodeKey, RunId, Stamp};

@@ -7,9 +7,11 @@ use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
 use crate::action::native;
+use crate::app::App;
 use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
-use crate::app::{App, NodeJob, Overlay};
+use crate::app::screen::Overlay;
 use crate::model::{DrbdName, DrbdOption, DrbdSetting, DrbdSettings, Feed, NodeName, Text};
 use crate::observe::{read_drbd_options, read_permission_hint};
 use crate::wire::{Argv, NodeKey, RunId, Stamp};

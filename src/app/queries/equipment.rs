@@ -11,9 +11,10 @@ use std::sync::Arc;
 
 use super::{CheckScope, ModelChange, NodeQuery};
 use crate::action::whatif;
+use crate::app::App;
 use crate::app::context::AppContext;
+use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
-use crate::app::{App, Effect, NodeJob};
 use crate::model::cib::CibDocument;
 use crate::model::equipment::{Asset, AssetKind, Equipments, ServiceNeeds, compare, have_same_accounts};
 use crate::model::{Cluster, NodeName, PacemakerStatus, Placement, ReplicaSet, Severity, Text, placements_of};

@@ -13,9 +13,10 @@ use std::sync::Arc;
 use super::{ModelChange, NodeQuery};
 use crate::action::whatif::{self, AnswerReason};
 use crate::action::{Situation, native};
+use crate::app::App;
 use crate::app::context::AppContext;
+use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
-use crate::app::{App, Effect, NodeJob};
 use crate::model::equipment::Inspection;
 use crate::model::{
     CibVersion, Configuration, Failovers, FencePair, NodeName, NodeState, PacemakerStatus, PreviewOutput, Text,

@@ -4,10 +4,14 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
-use crate::action::{FenceAction, Intent, native};
+use crate::action::intent::Intent;
+use crate::action::{FenceAction, native};
+use crate::app::actions::Offer;
 use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
-use crate::app::{App, Key, NodeJob, Offer, Overlay};
+use crate::app::screen::Overlay;
+use crate::app::{App, Key};
 use crate::model::{CibVersion, Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
 use crate::observe::sudo_refused;
 use crate::wire::{RunId, Stamp};

@@ -7,8 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{ModelChange, NodeQuery, Queries};
 use crate::app::context::AppContext;
+use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
-use crate::app::{App, Effect, NodeJob, Overlay, ResourcePath, Subject};
+use crate::app::screen::Overlay;
+use crate::app::{App, ResourcePath, Subject};
 use crate::model::{DrbdName, LogLine, NodeConnection, NodeName, NodeRow, ResourceId, Text};
 use crate::observe::{LOGS_LIMIT, read_logs};
 use crate::wire::{RunId, Stamp};

@@ -7,8 +7,10 @@ use super::{ModelChange, NO_NODE, NodeQuery, Queries};
 use crate::action::preview::PreviewStep;
 use crate::action::whatif::{self, Matrix, Question};
 use crate::app::context::AppContext;
+use crate::app::event::Effect;
 use crate::app::runs::CommandResult;
-use crate::app::{App, Effect, Key, Overlay};
+use crate::app::screen::Overlay;
+use crate::app::{App, Key};
 use crate::model::{FindingKey, NodeName, Text};
 use crate::wire::{RunId, Stamp};
 

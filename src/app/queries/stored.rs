@@ -5,10 +5,14 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
-use crate::action::{Intent, Refusal, StackTask, open_question};
+use crate::action::intent::Intent;
+use crate::action::remark::Refusal;
+use crate::action::{StackTask, open_question};
+use crate::app::App;
+use crate::app::actions::Stage;
 use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
-use crate::app::{App, NodeJob, Stage};
 use crate::model::stored::{ForecastQuestion, Forecasts, StoredBasis, StoredReport, StoredState};
 use crate::model::{NodeName, Text};
 use crate::observe::stored;

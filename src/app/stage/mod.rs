@@ -7,7 +7,9 @@ mod recovery;
 
 pub(crate) use recovery::{Recovery, RecoveryState};
 
-use super::{App, Command, Key, Overlay, ResourcePath, Subject, navigate};
+use super::command::Command;
+use super::screen::Overlay;
+use super::{App, Key, ResourcePath, Subject, navigate};
 use crate::model::{Item, NodeName, Primitive, ResourceId, Role, Rule, Takeover};
 
 /// A service on one node.

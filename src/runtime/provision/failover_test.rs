@@ -12,7 +12,7 @@ use super::log::Log;
 use super::step;
 use super::test_view::TestView;
 use crate::action::{Outcome, RemarkLevel};
-use crate::app::Stage;
+use crate::app::actions::Stage;
 use crate::app::units::format_seconds;
 use crate::model::Text;
 use crate::observe::tool_path;

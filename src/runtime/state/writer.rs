@@ -12,7 +12,7 @@ use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
 use super::StateDir;
-use crate::app::Event;
+use crate::app::event::Event;
 
 /// The timeout for writing a line.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(10);

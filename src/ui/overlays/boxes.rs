@@ -4,7 +4,9 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 use ratatui::widgets::{Clear, Widget};
 
-use crate::app::{Line, Offer, Overlay, Tone};
+use crate::app::actions::Offer;
+use crate::app::screen::Overlay;
+use crate::app::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::theme::ScreenPart;

@@ -13,7 +13,8 @@ use ratatui::layout::{Position, Rect};
 
 use super::layout::Regions;
 use super::scene::Scene;
-use crate::app::{Line, Overlay, Tone};
+use crate::app::screen::Overlay;
+use crate::app::{Line, Tone};
 use crate::ui::widgets::line::{put_line, put_lines};
 
 /// The index of the last text page: it covers everything below it.

@@ -4,7 +4,9 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::{KeyLabels, boxes};
-use crate::app::{Line, Overlay, Tone, page};
+use crate::app::pages::page;
+use crate::app::screen::Overlay;
+use crate::app::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::widgets::line::put_lines;
 

@@ -19,7 +19,8 @@ use super::overlays::KeyLabels;
 use super::scene::Scene;
 use super::theme::Theme;
 use super::widgets::line::{columns, put_line};
-use crate::app::{Command, Line};
+use crate::app::Line;
+use crate::app::command::Command;
 use crate::model::NodeRow;
 
 /// The narrowest box of a node: `Inconsistent` fits into it.

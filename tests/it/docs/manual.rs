@@ -3,7 +3,8 @@
 use std::fmt::Write as _;
 
 use clap::CommandFactory as _;
-use hatui::app::{COMMANDS, CONFIG_KEYS};
+use hatui::app::CONFIG_KEYS;
+use hatui::app::command::COMMANDS;
 use hatui::cli::Cli;
 
 /// The page in roff.

@@ -5,7 +5,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use hatui::app::{COMMANDS, CONFIG_KEYS, HelpGroup};
+use hatui::app::command::COMMANDS;
+use hatui::app::{CONFIG_KEYS, HelpGroup};
 use hatui::config::Config;
 use hatui::model::findings::rule_names;
 use regex::Regex;

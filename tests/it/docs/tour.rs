@@ -5,7 +5,8 @@
 
 use std::time::Duration;
 
-use hatui::app::{App, CheckScope, ClusterKind, Effect, Event, Key};
+use hatui::app::event::{Effect, Event};
+use hatui::app::{App, CheckScope, ClusterKind, Key};
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, fault_offers};
 use hatui::sim::{Scenario, Sim};

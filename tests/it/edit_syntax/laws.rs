@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, LazyLock};
 
 use hatui::action::edits::{EditCommand, EditedCib, apply_with_agents};
-use hatui::action::{Remark, parse_edit_file};
+use hatui::action::parse_edit_file;
+use hatui::action::remark::Remark;
 use hatui::model::agents::AgentMetadata;
 use hatui::model::cib::{CibDocument, CibXml};
 use hatui::observe::{read_agent_metadata, read_cib};

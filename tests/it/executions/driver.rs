@@ -1,8 +1,9 @@
 //! Runs a plan in a simulated situation.
 
-use hatui::action::{
-    ActionPlan, ActionVerdict, Execution, ExecutionOrder, Preview, RunTag, TemporaryChange, parse, plan,
-};
+use hatui::action::catalog::plan;
+use hatui::action::plan::ActionPlan;
+use hatui::action::syntax::parse;
+use hatui::action::{ActionVerdict, Execution, ExecutionOrder, Preview, RunTag, TemporaryChange};
 use hatui::model::{Change, ChangeKind, CibVersion, Placement, SimulatedStatus, Simulation, placements_of};
 use hatui::wire::{Argv, Exit, NodeKey};
 

@@ -1,6 +1,8 @@
 //! The verdict and the timeline if a service does not come back.
 
-use hatui::action::{ActionVerdict, Execution, ExecutionOrder, OutagePhase, Outcome, Preview, Stopwatch, parse, plan};
+use hatui::action::catalog::plan;
+use hatui::action::syntax::parse;
+use hatui::action::{ActionVerdict, Execution, ExecutionOrder, OutagePhase, Outcome, Preview, Stopwatch};
 use hatui::wire::Exit;
 
 use crate::drbd_quorum::{REDUNDANCY, two_copies};

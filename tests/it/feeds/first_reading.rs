@@ -1,6 +1,7 @@
 //! What the first data of a node must already show, because a command may get no more.
 
-use hatui::app::{App, ClusterKind, Event};
+use hatui::app::event::Event;
+use hatui::app::{App, ClusterKind};
 use hatui::model::Feed;
 use hatui::wire::{NodeKey, Stamp};
 

@@ -2,8 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::action::{ActionPlan, Expect, Outcome, Remark, RemarkLevel, StackState};
-use hatui::app::Stage;
+use hatui::action::plan::ActionPlan;
+use hatui::action::remark::Remark;
+use hatui::action::{Expect, Outcome, RemarkLevel, StackState};
+use hatui::app::actions::Stage;
 
 use super::history::{Cause, Interruption};
 use super::shape::{Protection, nodes_in, numbered};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use hatui::action::Remark;
+use hatui::action::remark::Remark;
 use hatui::sim::CopyTruth;
 
 use super::shape::{Shape, nodes_in, numbered};

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use hatui::action::{Remark, RemarkLevel};
+use hatui::action::RemarkLevel;
+use hatui::action::remark::Remark;
 use hatui::sim::CopyTruth;
 
 use super::action::Action;

@@ -3,8 +3,13 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui::action::{ActionPlan, Remark, RemarkLevel, parse};
-use hatui::app::{App, ClusterKind, Effect, Event, NodeJob, Stage};
+use hatui::action::RemarkLevel;
+use hatui::action::plan::ActionPlan;
+use hatui::action::remark::Remark;
+use hatui::action::syntax::parse;
+use hatui::app::actions::Stage;
+use hatui::app::event::{Effect, Event, NodeJob};
+use hatui::app::{App, ClusterKind};
 use hatui::model::{Contact, Feed};
 use hatui::observe::{connection_error, copies_argv, files_argv, keepalive, logs_argv, preview_argv, tool_argv};
 use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};

@@ -1,7 +1,11 @@
 //! The commands of an action, copied from its page.
 
-use hatui::action::{Danger, Intent, parse};
-use hatui::app::{App, Effect, Event, Key, Stage};
+use hatui::action::Danger;
+use hatui::action::intent::Intent;
+use hatui::action::syntax::parse;
+use hatui::app::actions::Stage;
+use hatui::app::event::{Effect, Event};
+use hatui::app::{App, Key};
 
 use super::real::{answer_preview, app};
 

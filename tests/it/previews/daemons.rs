@@ -4,8 +4,10 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use hatui::action::catalog::plan;
 use hatui::action::preview::{PROGRAM, PreviewStep};
-use hatui::action::{PreviewRequest, Situation, parse, plan};
+use hatui::action::syntax::parse;
+use hatui::action::{PreviewRequest, Situation};
 use hatui_test_harness::require_command;
 
 use super::real::{app, executable, tool_path};

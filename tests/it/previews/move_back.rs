@@ -1,7 +1,11 @@
 //! A move whose resource would move back after the constraint is removed: it is refused, and keeping the constraint is offered.
 
-use hatui::action::{ActionPlan, Intent, parse};
-use hatui::app::{App, Event, Key, Stage};
+use hatui::action::intent::Intent;
+use hatui::action::plan::ActionPlan;
+use hatui::action::syntax::parse;
+use hatui::app::actions::Stage;
+use hatui::app::event::Event;
+use hatui::app::{App, Key};
 
 use super::real::{answer_preview, app};
 

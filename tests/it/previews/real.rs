@@ -5,9 +5,12 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use hatui::action::Preview;
 use hatui::action::preview::PROGRAM;
-use hatui::action::{Preview, parse};
-use hatui::app::{App, ClusterKind, Effect, Event, NodeJob, Stage};
+use hatui::action::syntax::parse;
+use hatui::app::actions::Stage;
+use hatui::app::event::{Effect, Event, NodeJob};
+use hatui::app::{App, ClusterKind};
 use hatui::model::Feed;
 use hatui::observe::read_preview;
 use hatui::report::plan_text;

@@ -5,7 +5,8 @@ use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::app::{Key, Stage};
+use hatui::app::Key;
+use hatui::app::actions::Stage;
 use hatui::model::{NodeConnection, NodeName};
 use hatui::provision::{FailoverTest, Input, Job, Step, TestEvent, TestOrder, TestOutcome, TestPart, writer_argv};
 use hatui::report::{failover_test_json, failover_test_text};

@@ -1,7 +1,10 @@
 //! The footer offers what can be done to the selection now, the likeliest first.
 
-use hatui::action::plan;
-use hatui::app::{App, Command, Key, Overlay, Pane, Stage};
+use hatui::action::catalog::plan;
+use hatui::app::actions::Stage;
+use hatui::app::command::Command;
+use hatui::app::screen::Overlay;
+use hatui::app::{App, Key, Pane};
 use proptest::prelude::*;
 use proptest::sample::Index;
 

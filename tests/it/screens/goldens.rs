@@ -1,6 +1,7 @@
 //! Golden screens, text and styles: every pane and overlay, in each size and theme.
 
-use hatui::app::{App, Event, Key, Pane, Subject};
+use hatui::app::event::Event;
+use hatui::app::{App, Key, Pane, Subject};
 use hatui::model::Text;
 use hatui::ui::{Appearance, Symbols, Theme};
 

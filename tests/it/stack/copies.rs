@@ -1,7 +1,9 @@
 //! Copies whose data a start or a survival could lose.
 
-use hatui::action::{Outcome, RemarkLevel, Situation, parse, plan};
-use hatui::app::Stage;
+use hatui::action::catalog::plan;
+use hatui::action::syntax::parse;
+use hatui::action::{Outcome, RemarkLevel, Situation};
+use hatui::app::actions::Stage;
 use hatui::model::{DrbdName, DrbdPolicies, Observation, Observed, Text};
 use hatui::wire::Argv;
 

@@ -1,7 +1,7 @@
 //! Outages of three nodes with two volumes: `web` on `store` with two copies, `nfs` on `files` with three and DRBD's quorum.
 
 use hatui::action::Outcome;
-use hatui::app::Stage;
+use hatui::app::actions::Stage;
 use hatui::model::Verdict;
 use hatui::wire::Argv;
 

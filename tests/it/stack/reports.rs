@@ -4,7 +4,8 @@ use std::cell::RefCell;
 use std::time::Duration;
 
 use hatui::action::Outcome;
-use hatui::app::{Key, Stage};
+use hatui::app::Key;
+use hatui::app::actions::Stage;
 use hatui::report::plan_text;
 use hatui::wire::Argv;
 

@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use hatui::action::Danger;
-use hatui::app::{App, ClusterKind, Effect, Event, Key, KeyTarget, NodeJob, Stage};
+use hatui::app::actions::Stage;
+use hatui::app::event::{Effect, Event, NodeJob};
+use hatui::app::{App, ClusterKind, Key, KeyTarget};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::effects::perform;

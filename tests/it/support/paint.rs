@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use hatui::app::{App, Event};
+use hatui::app::App;
+use hatui::app::event::Event;
 use hatui::ui::{self, Appearance};
 use hatui::wire::Stamp;
 use ratatui::Terminal;

@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use std::time::Duration;
 
-use hatui::app::{App, ClusterKind, CommandLine, Event, FaultOffer, Key};
+use hatui::app::event::Event;
+use hatui::app::{App, ClusterKind, CommandLine, FaultOffer, Key};
 use hatui::model::{
     ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, Observed, PacemakerStatus, Primitive, Role, Text,
 };

@@ -3,7 +3,8 @@
 use hatui::action::whatif::{self, Answer, Outlook, Question, ResourceOutcome};
 use std::time::Duration;
 
-use hatui::app::{App, Event, QueryKind};
+use hatui::app::event::Event;
+use hatui::app::{App, QueryKind};
 use hatui::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Observed, Text};
 
 use super::stub_scheduler::{NONCE, answer_all, answer_with, finish_run, frame, preview_run};

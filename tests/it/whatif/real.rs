@@ -6,7 +6,8 @@ use std::process::Command;
 
 use hatui::action::preview::PROGRAM;
 use hatui::action::whatif::{self, Outlook, Question, ResourceOutcome};
-use hatui::app::{App, ClusterKind, Event, QueryKind};
+use hatui::app::event::Event;
+use hatui::app::{App, ClusterKind, QueryKind};
 use hatui::model::{Feed, NodeName};
 use hatui::wire::{NodeKey, Stamp};
 use hatui_test_harness::require_command;

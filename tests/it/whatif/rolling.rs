@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use hatui::action::rolling::{Rolling, RollingNodeState, RollingPhase};
-use hatui::app::{App, ClusterKind, Effect, Event, Key, Overlay};
+use hatui::app::event::{Effect, Event};
+use hatui::app::screen::Overlay;
+use hatui::app::{App, ClusterKind, Key};
 use hatui::model::{Item, Observed, PacemakerStatus};
 use hatui::wire::Stamp;
 
@@ -193,7 +195,7 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
 
 /// The text of the page.
 fn page_text(app: &App) -> String {
-    let page = hatui::app::page(app, &Overlay::Rolling { scroll: 0 }, 100).expect("a page");
+    let page = hatui::app::pages::page(app, &Overlay::Rolling { scroll: 0 }, 100).expect("a page");
     let text = |line: &hatui::app::Line| line.0.iter().map(|(_, text)| text.as_str()).collect::<String>() + "\n";
     page.lines.iter().map(text).collect()
 }

@@ -4,7 +4,8 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use hatui::app::{App, Effect, Event, NodeJob};
+use hatui::app::App;
+use hatui::app::event::{Effect, Event, NodeJob};
 use hatui::model::{Item, NodeName, PacemakerStatus, Primitive, Role};
 use hatui::wire::{Exit, RunId};
 

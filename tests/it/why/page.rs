@@ -1,6 +1,9 @@
 //! The page and its keys, with prepared answers.
 
-use hatui::app::{App, Effect, Event, Key, NodeJob, Overlay, Subject, page};
+use hatui::app::event::{Effect, Event, NodeJob};
+use hatui::app::pages::page;
+use hatui::app::screen::Overlay;
+use hatui::app::{App, Key, Subject};
 use hatui::wire::{Exit, RunId};
 
 use crate::support::situations::named;

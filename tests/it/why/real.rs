@@ -6,7 +6,8 @@ use std::path::Path;
 use std::process::{Command, Output};
 
 use hatui::action::why::{NodeAnswer, WhyAnswer, explain};
-use hatui::app::{App, ClusterKind, Event};
+use hatui::app::event::Event;
+use hatui::app::{App, ClusterKind};
 use hatui::model::{Feed, ResourceId};
 use hatui::observe::read_preview;
 use hatui::wire::{NodeKey, Stamp};

@@ -3,11 +3,12 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
+use crate::action::RemarkLevel;
 use crate::action::editing::{PreparedEdit, cluster_file};
+use crate::action::remark::Remark;
 use crate::action::validation::ValidationResult;
-use crate::action::{Remark, RemarkLevel};
-use crate::app::NodeJob;
 use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::model::units::joined;
 use crate::model::{NodeName, ResourceId, Text};

@@ -5,7 +5,9 @@ use crate::action::editing::{
     EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, LocalQuestion, PreparedEdit, Unprepared,
 };
 use crate::action::edits::EditCommand;
-use crate::action::{ActionPlan, Refusal, Situation, plan_edit};
+use crate::action::plan::ActionPlan;
+use crate::action::remark::Refusal;
+use crate::action::{Situation, plan_edit};
 use crate::app::LineEdit;
 use crate::app::context::AppContext;
 use crate::model::CibVersion;

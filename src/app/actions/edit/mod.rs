@@ -5,14 +5,19 @@ mod collection;
 mod current;
 
 use super::{Actions, Stage};
+use crate::action::catalog::plan;
 use crate::action::editing::{
     EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, LocalQuestion, PatchResult, UndoRequest,
 };
 use crate::action::edits::EditCommand;
-use crate::action::{ActionPlan, Execution, Intent, Outcome, Preview, Refusal, Situation, parse_request, plan};
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
+use crate::action::remark::Refusal;
+use crate::action::{Execution, Outcome, Preview, Situation, parse_request};
 use crate::app::context::AppContext;
+use crate::app::event::Effect;
 use crate::app::runs::CommandResult;
-use crate::app::{App, Effect, Key, LineEdit};
+use crate::app::{App, Key, LineEdit};
 use crate::model::Text;
 use crate::model::listing::ConfigDifference;
 use crate::wire::{RunId, Stamp};

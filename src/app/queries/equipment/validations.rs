@@ -4,8 +4,8 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use crate::action::validation::{Validation, ValidationResult};
-use crate::app::NodeJob;
 use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::model::equipment::{Lack, StandbyComparison};
 use crate::model::{Cluster, NodeName, ResourceId, Takeover};
