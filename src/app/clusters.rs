@@ -1,8 +1,9 @@
 //! The list of all clusters, from which the monitor switches to another one.
 
 use super::background::BackgroundJob;
+use super::command::Command;
 use super::screen::Overlay;
-use super::{App, ClusterSummary, Key};
+use super::{App, ClusterSummary};
 
 #[derive(Debug, Default)]
 pub(super) struct ClusterList {
@@ -63,15 +64,15 @@ impl App {
         }
     }
 
-    /// Handles a key on the list; `false`: it has its usual meaning.
-    pub(super) fn press_clusters(&mut self, key: Key) -> bool {
-        if let Some(row) = self.move_in_list(key, self.clusters.selected_row(), self.clusters.names.len()) {
+    /// Runs a command on the list; `false`: it has its usual meaning.
+    pub(super) fn run_on_clusters(&mut self, command: Command) -> bool {
+        if let Some(row) = self.move_in_list(command, self.clusters.selected_row(), self.clusters.names.len()) {
             self.clusters.selected = self.clusters.rows().get(row).map(|name| (*name).clone());
             return true;
         }
-        match key {
-            Key::Enter => self.switch_cluster(),
-            Key::Char('r') => self.open_clusters(),
+        match command {
+            Command::Open => self.switch_cluster(),
+            Command::Refresh => self.open_clusters(),
             _ => return false,
         }
         true

@@ -1,7 +1,17 @@
-//! The table of commands: keys, footer, help, palette and the manual are derived from it.
+//! Commands, and the one table that gives each key its command on each page.
+//!
+//! Handlers match on commands, never on letters. The help, the palette, the footer, the fixes and the manual take their keys
+//! from the table. Only the editing keys of text fields and forms are not in it.
+//!
+//! To add a key: give it a [`Command`] and a row in `command/table.rs`, and handle it in `App::run`, or in the handler of
+//! its page.
+
+mod table;
+
+pub use table::KEYS;
 
 use super::{Key, Pane};
-use crate::model::states;
+use crate::model::{Remedy, states};
 
 /// A command: what a key or a word in the palette does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -116,6 +126,124 @@ pub enum Command {
     Earlier,
     /// The recorded state after this one.
     Later,
+    /// Show the configuration.
+    Config,
+    /// Edit the selection, or fix a finding.
+    Edit,
+    /// Add to the configuration.
+    Add,
+    /// Delete the selection.
+    Delete,
+    /// Undo the last change; on the result of an action, that action.
+    Undo,
+    /// Preview the collected changes.
+    Apply,
+
+    // The following commands exist only on pages.
+    /// Quit, and not only close the page.
+    QuitAtOnce,
+    /// Read or check again what the page shows.
+    Refresh,
+    /// Stop what runs on the page.
+    Cancel,
+    /// Skip a node of the rolling maintenance.
+    Skip,
+    /// The next node.
+    NextNode,
+    /// The previous node.
+    PreviousNode,
+    /// The output of the next tool.
+    NextTool,
+    /// The output of the previous tool.
+    PreviousTool,
+    /// Show only differences between the nodes, or all.
+    Differences,
+    /// List the newest files of DRBD copies.
+    Files,
+    /// Read the next longer period of the history.
+    NextPeriod,
+    /// Save the history as Markdown.
+    SaveMarkdown,
+    /// Save the history as text.
+    SaveText,
+    /// Save the history as JSON.
+    SaveJson,
+    /// Change the answer to a confirmation.
+    Toggle,
+    /// Choose the answer that runs the action.
+    ChooseRun,
+    /// Keep the constraint of a move, or make it temporary.
+    KeepConstraint,
+    /// Take an entry of a menu. The position of the key in its row says which.
+    Pick,
+    /// Complete the typed command.
+    Complete,
+    /// Collect the change of a form.
+    Collect,
+    /// Find a field of a form.
+    FindField,
+    /// Clear a field of a form.
+    ClearField,
+}
+
+/// Where a key has a meaning.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum KeyPage {
+    /// The overview, and each page that gives the key no other meaning.
+    Any,
+    /// Before any page, box or field gets the key.
+    AllInput,
+    /// The list of the configuration.
+    Configuration,
+    /// The history, and the story of an incident.
+    History,
+    /// The raw output of a tool.
+    Raw,
+    /// The per-node view.
+    PerNode,
+    /// Why a resource runs where it does.
+    Why,
+    /// The last log lines.
+    Logs,
+    /// The copies of a DRBD resource.
+    Copies,
+    /// What if nodes are lost, or resources fail.
+    Matrix,
+    /// Which nodes are safe to reboot.
+    Reboots,
+    /// Who can fence whom.
+    Fencing,
+    /// Rolling maintenance.
+    Rolling,
+    /// The list of clusters.
+    Clusters,
+    /// A preview that is confirmed by a choice.
+    Preview,
+    /// A preview that is confirmed by typing a name.
+    PreviewWithName,
+    /// An action that runs.
+    RunningAction,
+    /// An action that has ended, is refused, or still waits for its preview.
+    ActionResult,
+    /// A menu of actions.
+    Menu,
+    /// The menu of faults in the demo. Each fault brings its own letter.
+    Faults,
+    /// The message that a part of hatui failed.
+    Failure,
+    /// The command palette.
+    Palette,
+    /// A form of the configuration.
+    Form,
+}
+
+/// The rows of the table for one page.
+#[derive(Debug, Clone, Copy)]
+pub struct PageKeys {
+    /// The page.
+    pub page: KeyPage,
+    /// Its rows.
+    pub entries: &'static [CommandEntry],
 }
 
 /// A row of the table.
@@ -123,9 +251,9 @@ pub enum Command {
 pub struct CommandEntry {
     /// The command.
     pub command: Command,
-    /// Its keys; the footer shows the first one.
+    /// Its keys; the footer shows the first one. Empty: those that the command has on [`KeyPage::Any`].
     pub keys: &'static [Key],
-    /// Its name in the palette.
+    /// Its name in the palette; empty in the rows of a page.
     pub word: &'static str,
     /// What it does: an imperative, without a full stop.
     pub doc: &'static str,
@@ -140,143 +268,128 @@ states! {
     HelpGroup {
         /// Changes to the cluster.
         Act = "Actions",
+        /// The configuration, and changes to it.
+        Configure = "Configuration",
         /// Views.
         Look = "Views",
         /// Navigation.
         Move = "Navigation",
         /// hatui itself.
         Program = "Program",
+        /// Keys of single pages.
+        Page = "On pages",
     }
 }
 
-const fn entry(
-    command: Command,
-    keys: &'static [Key],
-    word: &'static str,
-    doc: &'static str,
-    group: HelpGroup,
-    footer: &'static str,
-) -> CommandEntry {
-    CommandEntry { command, keys, word, doc, group, footer }
+/// Keys as the footer or the help writes them, with their purpose.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct KeyLabel {
+    /// The keys, separated by spaces.
+    pub keys: String,
+    /// Their purpose.
+    pub label: &'static str,
 }
 
-use HelpGroup::{Act, Look, Move, Program};
-use Key::Char;
+impl From<(&str, &'static str)> for KeyLabel {
+    fn from((keys, label): (&str, &'static str)) -> Self {
+        Self { keys: keys.to_owned(), label }
+    }
+}
 
-/// The table of commands.
-pub const COMMANDS: &[CommandEntry] = &[
-    entry(Command::Failover, &[Char('f')], "fail-over", "move the selected resources to another node", Act, "failover"),
-    entry(Command::Promote, &[Char('p')], "promote-here", "promote a clone on a node", Act, "promote"),
-    entry(Command::Fence, &[Char('F')], "fence-node", "fence the selected node", Act, "fence"),
-    entry(Command::Standby, &[Char('s')], "standby-node", "put nodes in standby, or back online", Act, "standby"),
-    entry(
-        Command::Maintenance,
-        &[Char('m')],
-        "maintenance",
-        "start or end maintenance: node, resource or cluster",
-        Act,
-        "maintenance",
-    ),
-    entry(Command::Cleanup, &[Char('c')], "cleanup", "clean up failures, or refresh resource states", Act, "cleanup"),
-    entry(
-        Command::StartStop,
-        &[Char('t')],
-        "start-stop",
-        "start, stop, restart, demote or manage a resource",
-        Act,
-        "start/stop",
-    ),
-    entry(Command::Unmove, &[Char('u')], "unmove", "remove constraints left over from moves and bans", Act, "unmove"),
-    entry(
-        Command::Drbd,
-        &[Char('d')],
-        "drbd",
-        "DRBD: end a split brain, connect, verify, pause a resync …",
-        Act,
-        "drbd",
-    ),
-    entry(
-        Command::Compare,
-        &[Char('D')],
-        "copies",
-        "compare DRBD copies: generations, newest files",
-        Look,
-        "compare copies",
-    ),
-    entry(Command::Action, &[Char('a')], "action", "show the running action", Act, ""),
-    entry(Command::Times, &[Char('T')], "times", "show how long failovers and actions took", Look, ""),
-    entry(Command::Matrix, &[Char('W')], "matrix", "what if: each node lost, each resource failed", Look, ""),
-    entry(Command::Reboots, &[Char('b')], "reboot", "show which nodes are safe to reboot", Look, ""),
-    entry(Command::Fencing, &[Char('B')], "board", "show who can fence whom; start a fencing drill", Look, ""),
-    entry(Command::Rolling, &[Char('R')], "rolling", "rolling maintenance, one node at a time", Act, ""),
-    entry(Command::Stack, &[Char('O')], "on-off", "stop or start the cluster; run on a survivor", Act, ""),
-    entry(Command::LeftOver, &[Char('U')], "left-over", "undo what an earlier session left over", Act, ""),
-    entry(Command::Open, &[Key::Enter], "details", "show details of the selection", Look, "details"),
-    entry(Command::Stage, &[Char('S')], "stage", "show the cluster as a picture", Look, "stage"),
-    entry(Command::Why, &[Char('w')], "why", "show why a resource runs where it does", Look, "why"),
-    entry(Command::Logs, &[Char('L')], "logs", "show the last log lines of a node or resource", Look, "logs"),
-    entry(Command::PerNode, &[Char('v')], "per-node", "compare what each node reports", Look, "per-node"),
-    entry(Command::Events, &[Char('e')], "events", "show all events", Look, "events"),
-    entry(Command::History, &[Char('H')], "history", "tell what happened, also while hatui was not running", Look, ""),
-    entry(Command::Earlier, &[Char('[')], "earlier", "in the past: go to the transition before", Look, "earlier"),
-    entry(Command::Later, &[Char(']')], "later", "in the past: go to the next transition", Look, "later"),
-    entry(Command::Clusters, &[Char('C')], "clusters", "list all clusters; switch to another one", Look, ""),
-    entry(Command::Raw, &[Char('y')], "raw", "show the raw output of the cluster tools", Look, "raw"),
-    entry(Command::CommandLog, &[Char('@')], "commands", "show all commands run by hatui", Look, "commands"),
-    entry(
-        Command::Copy,
-        &[Char('Y'), Key::Ctrl('y')],
-        "copy",
-        "copy the page, or the details of the selection",
-        Look,
-        "",
-    ),
-    entry(Command::Zoom, &[Char('z')], "zoom", "show the focused pane on the whole screen, or back", Look, "zoom"),
-    entry(Command::Filter, &[Char('/')], "filter", "show only lines that contain a word", Look, "filter"),
-    entry(Command::Pause, &[Char('P')], "pause", "pause or resume the display", Look, "pause"),
-    entry(Command::Focus(Pane::Nodes), &[Char('1')], "nodes", "go to the nodes", Move, ""),
-    entry(Command::Focus(Pane::Resources), &[Char('2')], "resources", "go to the resources", Move, ""),
-    entry(Command::Focus(Pane::Replication), &[Char('3')], "replication", "go to replication", Move, ""),
-    entry(Command::Focus(Pane::Quorum), &[Char('4')], "quorum", "go to quorum and links", Move, ""),
-    entry(Command::Focus(Pane::Events), &[Char('5')], "event-pane", "go to the events", Move, ""),
-    entry(Command::Focus(Pane::Findings), &[Char('6')], "findings", "go to the findings", Move, ""),
-    entry(Command::NextPane, &[Key::Tab], "next-pane", "go to the next pane", Move, ""),
-    entry(Command::PreviousPane, &[Key::BackTab], "previous-pane", "go to the previous pane", Move, ""),
-    entry(Command::Up, &[Key::Up, Char('k')], "up", "one line up", Move, ""),
-    entry(Command::Down, &[Key::Down, Char('j')], "down", "one line down", Move, ""),
-    entry(Command::Left, &[Key::Left, Char('h')], "left", "close a branch, or go to its parent", Move, ""),
-    entry(Command::Right, &[Key::Right, Char('l')], "right", "open a branch", Move, ""),
-    entry(Command::PageUp, &[Key::PageUp, Key::Ctrl('b')], "page-up", "one page up", Move, ""),
-    entry(Command::PageDown, &[Key::PageDown, Key::Ctrl('f')], "page-down", "one page down", Move, ""),
-    entry(Command::First, &[Char('g'), Key::Home], "first", "go to the first line", Move, ""),
-    entry(Command::Last, &[Char('G'), Key::End], "last", "go to the last line", Move, ""),
-    entry(Command::NextMatch, &[Char('n')], "next-match", "go to the next match of the filter", Move, ""),
-    entry(Command::PreviousMatch, &[Char('N')], "previous-match", "go to the previous match", Move, ""),
-    entry(Command::Back, &[Key::Esc], "back", "close the page, clear the filter or end the zoom", Move, ""),
-    entry(Command::Mark, &[Char(' ')], "mark", "mark or unmark the selection", Move, ""),
-    entry(Command::Faults, &[Char('!')], "break", "break or repair something (demo only)", Program, "break"),
-    entry(Command::Palette, &[Char(':')], "palette", "type a command, with completion", Program, "command"),
-    entry(Command::Help, &[Char('?')], "help", "show this help", Program, "help"),
-    entry(Command::Redraw, &[Key::Ctrl('l')], "redraw", "redraw the screen", Program, ""),
-    entry(Command::Suspend, &[Key::Ctrl('z')], "suspend", "suspend hatui; `fg` resumes it", Program, ""),
-    entry(Command::Quit, &[Char('q'), Key::Ctrl('c')], "quit", "quit hatui", Program, "quit"),
-];
+impl KeyPage {
+    /// The rows of this page.
+    pub fn entries(self) -> &'static [CommandEntry] {
+        KEYS.iter().find(|section| section.page == self).map_or(&[], |section| section.entries)
+    }
+
+    /// The keys of a command here: those of its row, else its usual ones.
+    pub fn keys(self, command: Command) -> &'static [Key] {
+        let own = self.entries().iter().find(|entry| entry.command == command && !entry.keys.is_empty());
+        own.or_else(|| command.entry()).map_or(&[], |entry| entry.keys)
+    }
+
+    /// The command of a key, if this page has a row for it.
+    pub fn command(self, key: Key) -> Option<Command> {
+        let has_key = |entry: &&CommandEntry| match entry.keys {
+            [] => self.keys(entry.command).contains(&key),
+            keys => keys.contains(&key),
+        };
+        self.entries().iter().find(has_key).map(|entry| entry.command)
+    }
+
+    /// The first key of each of these commands, with their common purpose.
+    pub fn label(self, commands: &[Command], label: &'static str) -> KeyLabel {
+        let keys: Vec<String> = commands.iter().filter_map(|command| self.key_name(*command)).collect();
+        KeyLabel { keys: keys.join(" "), label }
+    }
+
+    fn key_name(self, command: Command) -> Option<String> {
+        self.keys(command).first().map(|key| key.label())
+    }
+
+    /// The lines of the help for this page.
+    pub fn help(self) -> Vec<KeyLabel> {
+        let lines = self.entries().chunk_by(|_, next| next.doc == table::AS_ABOVE);
+        let lines = lines.filter_map(|rows| {
+            let commands: Vec<Command> = rows.iter().map(|row| row.command).collect();
+            Some(self.label(&commands, rows.first()?.doc))
+        });
+        lines.collect()
+    }
+}
 
 impl Command {
-    /// The entry of this command in the table.
+    /// The row of this command on any page; `None`: it exists only on single pages.
     pub fn entry(self) -> Option<&'static CommandEntry> {
-        COMMANDS.iter().find(|entry| entry.command == self)
+        KeyPage::Any.entries().iter().find(|entry| entry.command == self)
     }
 
-    /// The command of a key.
+    /// The usual command of a key.
     pub fn of_key(key: Key) -> Option<Self> {
-        COMMANDS.iter().find(|entry| entry.keys.contains(&key)).map(|entry| entry.command)
+        KeyPage::Any.command(key)
     }
 
     /// The command with this name in the palette.
     pub fn of_word(word: &str) -> Option<Self> {
-        COMMANDS.iter().find(|entry| entry.word == word).map(|entry| entry.command)
+        KeyPage::Any.entries().iter().find(|entry| entry.word == word).map(|entry| entry.command)
     }
+
+    /// Its usual key, with a purpose.
+    pub(crate) fn label(self, label: &'static str) -> KeyLabel {
+        KeyPage::Any.label(&[self], label)
+    }
+
+    pub(crate) fn is_in(self, group: HelpGroup) -> bool {
+        self.entry().is_some_and(|entry| entry.group == group)
+    }
+
+    /// Whether read-only mode forbids it.
+    pub(crate) fn changes_cluster(self) -> bool {
+        self.is_in(HelpGroup::Act) || (self.is_in(HelpGroup::Configure) && self != Self::Config)
+    }
+}
+
+/// The key that offers a remedy while its subject is selected.
+pub(super) fn remedy_key(remedy: &Remedy) -> Option<String> {
+    KeyPage::Any.key_name(match remedy {
+        Remedy::Cleanup(_) | Remedy::CleanupOn { .. } | Remedy::CleanupNode => Command::Cleanup,
+        Remedy::Start(_) | Remedy::Manage(_) => Command::StartStop,
+        Remedy::EndResourceMaintenance(_) | Remedy::EndNodeMaintenance(_) | Remedy::EndClusterMaintenance => {
+            Command::Maintenance
+        }
+        Remedy::Clear(_) | Remedy::RemoveConstraint(_) => Command::Unmove,
+        Remedy::Online(_) => Command::Standby,
+        Remedy::Fence(_) | Remedy::ConfirmOff(_) => Command::Fence,
+        Remedy::StartCluster | Remedy::Survive => Command::Stack,
+        Remedy::Resolve(_) => Command::Drbd,
+        Remedy::Edit(_) => Command::Edit,
+        Remedy::Why(_) => Command::Why,
+        Remedy::Logs(_) => Command::Logs,
+        Remedy::WhatIfLost(_) => Command::Matrix,
+        Remedy::PerNodeView => Command::PerNode,
+        Remedy::RawOutput => Command::Raw,
+        Remedy::Watch(_) | Remedy::Pane(_) => return None,
+    })
 }
 
 impl Key {
@@ -298,26 +411,39 @@ impl Key {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::collections::BTreeSet;
+    use std::collections::{BTreeSet, HashSet};
 
     #[test]
-    fn keys_and_names_are_unique() {
-        let mut keys = Vec::new();
-        let mut names = BTreeSet::new();
-        for entry in COMMANDS {
-            assert!(!entry.keys.is_empty() && !entry.doc.is_empty(), "{}", entry.word);
-            assert!(names.insert(entry.word), "{} is there twice", entry.word);
-            for key in entry.keys {
-                assert!(!keys.contains(key), "{} is there twice", key.label());
-                keys.push(*key);
+    fn no_key_or_command_is_twice_on_one_page() {
+        for PageKeys { page, entries } in KEYS {
+            assert_eq!(KEYS.iter().filter(|section| section.page == *page).count(), 1, "{page:?}");
+
+            let mut keys = HashSet::new();
+            let mut commands = BTreeSet::new();
+            for CommandEntry { command, .. } in *entries {
+                assert!(commands.insert(command), "{command:?} is twice on {page:?}");
+                for key in page.keys(*command) {
+                    assert!(keys.insert(key), "{} is twice on {page:?}", key.label());
+                }
             }
         }
     }
 
     #[test]
+    fn each_command_of_the_palette_has_a_description_and_its_own_name() {
+        for entry in KeyPage::Any.entries() {
+            assert!(!entry.word.is_empty() && !entry.doc.is_empty(), "{:?}", entry.command);
+            assert_eq!(Command::of_word(entry.word), Some(entry.command));
+        }
+    }
+
+    #[test]
     fn every_command_has_a_key_that_all_terminals_send() {
-        for entry in COMMANDS {
-            assert!(entry.keys.iter().any(|key| !matches!(key, Key::Home | Key::End | Key::Delete)), "{}", entry.word);
+        for PageKeys { page, entries } in KEYS {
+            for CommandEntry { command, .. } in *entries {
+                let mut keys = page.keys(*command).iter();
+                assert!(keys.any(|key| !matches!(key, Key::Home | Key::End | Key::Delete)), "{command:?} on {page:?}");
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use super::command::Command;
+pub use super::history::HistoryPanel;
 use super::{Audit, DurationRecord, Pane};
 use crate::action::preview::PreviewStep;
 use crate::action::{JournalEntry, native};
@@ -16,7 +17,7 @@ pub enum Event {
     /// A key was pressed.
     Key(Key),
     /// A click or the wheel.
-    Mouse(Mouse),
+    Mouse(super::Mouse),
     /// The new size of the terminal, in cells.
     Resize {
         /// Columns.
@@ -136,6 +137,8 @@ pub enum Mouse {
 pub enum Hit {
     /// A pane, and the row among its rows; `None`: its frame, or below the last row.
     Pane(Pane, Option<usize>),
+    /// A panel of the history, and the incident or the row of the story; `None`: neither is there.
+    History(HistoryPanel, Option<usize>),
     /// A page or box over the panes.
     Overlay,
     /// A key of the footer.

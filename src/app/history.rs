@@ -13,6 +13,7 @@ mod view;
 use std::sync::Arc;
 
 use lanes::TimeLane;
+pub use layout::HistoryPanel;
 pub(crate) use view::PanelView;
 pub(super) use view::listed;
 

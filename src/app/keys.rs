@@ -1,64 +1,87 @@
 //! Keys → commands → changes to the screen, or effects.
 
-use super::command::Command;
+use super::command::{Command, KeyPage};
 use super::event::Effect;
+use super::navigate::delta;
 use super::screen::Overlay;
-use super::{App, ClusterKind, ConfigCommand, HelpGroup, Key, KeyTarget, LineEdit, Subject};
+use super::{App, ClusterKind, Key, KeyTarget, LineEdit, Subject};
 use crate::wire::NodeKey;
 
 impl App {
     /// Handles a key.
     pub(super) fn press(&mut self, key: Key) {
         self.context.screen.notice = None;
+        let usual = Command::of_key(key);
         // A terminal that is too small does not show what a key does: only quitting works there.
         let too_small = self.context.screen.is_too_small();
-        match key {
-            Key::Ctrl('c') => return self.request_quit(),
-            Key::Char('q') if too_small => return self.request_quit(),
-            Key::Char('q') => {}
+        match KeyPage::AllInput.command(key).or(usual) {
+            Some(Command::QuitAtOnce) => return self.request_quit(),
+            Some(Command::Quit) if too_small => return self.request_quit(),
+            Some(Command::Quit) => {}
             _ => self.actions.cancel_quit(),
         }
         if too_small || (self.is_config_on_top() && self.press_config(key)) {
             return;
         }
-        let handled = match self.context.screen.overlays.last_mut() {
+
+        match self.context.screen.overlays.last() {
             Some(Overlay::Palette { .. }) => return self.press_palette(key),
             Some(Overlay::FilterInput { .. }) => return self.press_filter(key),
             Some(Overlay::Faults) => return self.press_faults(key),
             Some(Overlay::Action { .. }) => return self.press_action(key),
             Some(Overlay::Choose { .. }) => return self.press_choose(key),
             Some(Overlay::Failure { .. }) => return self.press_failure(key),
-            Some(Overlay::Why { .. }) if key == Key::Char('r') => return self.open_why(),
-            Some(Overlay::Logs { .. }) if key == Key::Char('r') => return self.open_logs(),
-            Some(Overlay::PerNode { only_different, scroll }) if key == Key::Char('d') => {
-                (*only_different, *scroll) = (!*only_different, 0);
-                return;
-            }
-            Some(Overlay::Matrix { .. }) => self.press_matrix(key),
-            Some(Overlay::Reboots { .. }) => self.press_reboots(key),
-            Some(Overlay::Fencing { .. }) => self.press_fencing(key),
-            Some(Overlay::Rolling { .. }) => self.press_rolling(key),
-            Some(Overlay::Clusters { .. }) => self.press_clusters(key),
-            Some(Overlay::History { .. } | Overlay::Incident { .. }) => self.press_history(key),
-            Some(Overlay::Raw { .. }) => self.press_raw(key),
-            Some(Overlay::Copies { .. }) => self.press_copies(key),
-            Some(Overlay::Stage) => Self::moves_hidden_selection(key),
-            _ => false,
-        };
-        if let Some(command) = ConfigCommand::of_key(key).filter(|_| !handled) {
-            return self.run_config_command(command);
+            _ => {}
         }
+        if self.press_on_page(key) {
+            return;
+        }
+
         // Hidden rows are not changed.
         let hidden = !self.context.screen.overlays.is_empty();
-        let command = Command::of_key(key).filter(|command| !hidden || !affects_rows(*command));
-        if let (false, Some(command)) = (handled, command) {
+        if let Some(command) = usual.filter(|command| !hidden || !affects_rows(*command)) {
             self.run(command);
         }
     }
 
+    /// Passes the command of a key to the page on top; `false`: the key has its usual meaning.
+    fn press_on_page(&mut self, key: Key) -> bool {
+        let (page, handler): (KeyPage, fn(&mut Self, Command) -> bool) = match self.context.screen.overlays.last() {
+            Some(Overlay::History { .. } | Overlay::Incident { .. }) => (KeyPage::History, Self::run_on_history),
+            Some(Overlay::Raw { .. }) => (KeyPage::Raw, Self::run_on_raw),
+            Some(Overlay::PerNode { .. }) => (KeyPage::PerNode, Self::run_on_text),
+            Some(Overlay::Why { .. }) => (KeyPage::Why, Self::run_on_text),
+            Some(Overlay::Logs { .. }) => (KeyPage::Logs, Self::run_on_text),
+            Some(Overlay::Copies { .. }) => (KeyPage::Copies, Self::run_on_copies),
+            Some(Overlay::Matrix { .. }) => (KeyPage::Matrix, Self::run_on_matrix),
+            Some(Overlay::Reboots { .. }) => (KeyPage::Reboots, Self::run_on_reboots),
+            Some(Overlay::Fencing { .. }) => (KeyPage::Fencing, Self::run_on_fencing),
+            Some(Overlay::Rolling { .. }) => (KeyPage::Rolling, Self::run_on_rolling),
+            Some(Overlay::Clusters { .. }) => (KeyPage::Clusters, Self::run_on_clusters),
+            // The stage hides the selection, which must not move.
+            Some(Overlay::Stage) => return Command::of_key(key).is_some_and(|command| delta(command, 1).is_some()),
+            _ => return false,
+        };
+        page.command(key).or_else(|| Command::of_key(key)).is_some_and(|command| handler(self, command))
+    }
+
+    /// Runs a command on a page of text; `false`: it has its usual meaning.
+    fn run_on_text(&mut self, command: Command) -> bool {
+        match (command, self.context.screen.overlays.last_mut()) {
+            (Command::Refresh, Some(Overlay::Why { .. })) => self.open_why(),
+            (Command::Refresh, Some(Overlay::Logs { .. })) => self.open_logs(),
+            (Command::Differences, Some(Overlay::PerNode { only_different, scroll })) => {
+                *only_different = !*only_different;
+                *scroll = 0;
+            }
+            _ => return false,
+        }
+        true
+    }
+
     /// Runs a command.
     pub(super) fn run(&mut self, command: Command) {
-        if self.is_read_only() && command.entry().is_some_and(|entry| entry.group == HelpGroup::Act) {
+        if self.is_read_only() && command.changes_cluster() {
             return self.context.notify("read-only: nothing can be changed");
         }
         if self.live().is_recorded() && !self.has_command(command) {
@@ -96,12 +119,7 @@ impl App {
             Command::Palette => self.open_palette(LineEdit::default()),
             Command::Help => screen.open(Overlay::Help { scroll: 0 }),
             Command::Mark => self.mark(),
-            Command::Pause => {
-                self.context.paused = match self.context.paused.take() {
-                    Some(_) => None,
-                    None => Some((Box::new(self.context.cluster.clone()), self.context.now)),
-                };
-            }
+            Command::Pause => self.toggle_pause(),
             Command::Raw => self.open_raw(),
             Command::CommandLog => screen.open(Overlay::CommandLog { scroll: 0 }),
             Command::Copy => self.copy(),
@@ -133,7 +151,7 @@ impl App {
             Command::Later => self.step_state(1),
             Command::Clusters => self.open_clusters(),
             Command::Stack => {
-                let (title, offers) = ("stop or start".to_owned(), self.offers(command));
+                let (title, offers) = ("stop or start".to_owned(), self.offers_of(command));
                 self.context.screen.open(Overlay::Choose { title, offers, chosen: 0 });
             }
             Command::Matrix => self.open_matrix(),
@@ -147,12 +165,21 @@ impl App {
                 self.context.notify("not suspended: action still running (press a)");
             }
             Command::Suspend => self.context.effects.push(Effect::Suspend),
-            Command::Quit => {
-                if screen.overlays.pop().is_none() {
-                    self.quit_unless_collecting();
-                }
+            Command::Quit if screen.overlays.is_empty() => self.quit_unless_collecting(),
+            Command::Quit => self.back(),
+            Command::Config | Command::Edit | Command::Add | Command::Delete | Command::Undo | Command::Apply => {
+                self.run_config_command(command);
             }
+            // The commands of single pages.
+            _ => {}
         }
+    }
+
+    fn toggle_pause(&mut self) {
+        self.context.paused = match self.context.paused.take() {
+            Some(_) => None,
+            None => Some((Box::new(self.context.cluster.clone()), self.context.now)),
+        };
     }
 
     /// `q` also closes pages, so one too many must not lose the collected changes.
@@ -166,7 +193,7 @@ impl App {
 
     /// Handles an action key: opens the preview of the only possible action, or a menu.
     fn start_action(&mut self, command: Command) {
-        if self.live().state().status.is_none() && self.offers(command).is_empty() {
+        if self.live().state().status.is_none() && self.offers_of(command).is_empty() {
             return self.context.notify("no cluster status yet");
         }
         let is_on_stage = self.context.screen.overlays.last() == Some(&Overlay::Stage);
@@ -193,7 +220,7 @@ impl App {
             let name = replica.name.clone();
             return self.open_copies(&name);
         }
-        let offers = self.offers(command);
+        let offers = self.offers_of(command);
         match offers.as_slice() {
             [] => {
                 let doc = command.entry().map_or("", |entry| entry.doc);
@@ -215,21 +242,21 @@ impl App {
     }
 
     fn press_choose(&mut self, key: Key) {
-        if key != Key::Esc && self.context.is_too_soon(KeyTarget::Box) {
+        let command = KeyPage::Menu.command(key);
+        if command != Some(Command::Back) && self.context.is_too_soon(KeyTarget::Box) {
             return;
         }
         let Some(Overlay::Choose { offers, chosen, .. }) = self.context.screen.overlays.last_mut() else { return };
-        match key {
-            Key::Up | Key::Char('k') => *chosen = chosen.saturating_sub(1),
-            Key::Down | Key::Char('j') | Key::Tab => *chosen = (*chosen + 1) % offers.len().max(1),
-            Key::Esc | Key::Char('q') => {
+        match command {
+            Some(Command::Up) => *chosen = chosen.saturating_sub(1),
+            Some(Command::Down) => *chosen = (*chosen + 1) % offers.len().max(1),
+            Some(Command::Back | Command::Quit) => {
                 self.context.screen.overlays.pop();
             }
-            key => {
-                let at = match key {
-                    Key::Enter => Some(*chosen),
-                    Key::Char(digit) => "123456789".find(digit),
-                    _ => None,
+            _ => {
+                let at = match command {
+                    Some(Command::Open) => Some(*chosen),
+                    _ => KeyPage::Menu.keys(Command::Pick).iter().position(|digit| *digit == key),
                 };
                 if let Some(offer) = at.and_then(|at| offers.get(at)).cloned() {
                     self.context.screen.overlays.pop();
@@ -266,7 +293,7 @@ impl App {
 
     /// Handles a key while a failure of hatui is shown: only Enter, Esc and q close it.
     fn press_failure(&mut self, key: Key) {
-        if matches!(key, Key::Enter | Key::Esc | Key::Char('q')) && !self.context.is_too_soon(KeyTarget::Box) {
+        if KeyPage::Failure.command(key) == Some(Command::Back) && !self.context.is_too_soon(KeyTarget::Box) {
             self.context.screen.overlays.pop();
         }
     }
@@ -312,18 +339,18 @@ impl App {
         }
     }
 
-    /// Left and right change the tool, Tab the node; `false`: the key has its usual meaning.
-    fn press_raw(&mut self, key: Key) -> bool {
+    /// Changes the tool or the node of the raw output; `false`: the command has its usual meaning.
+    fn run_on_raw(&mut self, command: Command) -> bool {
         let Some(Overlay::Raw { node, which, .. }) = self.context.screen.overlays.last() else { return false };
         let outputs = self.raw_of(node).count().max(1);
         let nodes = self.raw_nodes();
         let at = nodes.iter().position(|known| *known == node).unwrap_or(0);
         let next = |step: usize| (*nodes.get((at + step) % nodes.len().max(1)).unwrap_or(&node)).clone();
-        let (node, which) = match key {
-            Key::Left | Key::Char('h') => (node.clone(), (which + outputs - 1) % outputs),
-            Key::Right | Key::Char('l') => (node.clone(), (which + 1) % outputs),
-            Key::Tab => (next(1), *which),
-            Key::BackTab => (next(nodes.len().saturating_sub(1)), *which),
+        let (node, which) = match command {
+            Command::PreviousTool => (node.clone(), (which + outputs - 1) % outputs),
+            Command::NextTool => (node.clone(), (which + 1) % outputs),
+            Command::NextNode => (next(1), *which),
+            Command::PreviousNode => (next(nodes.len().saturating_sub(1)), *which),
             _ => return false,
         };
         self.context.screen.open(Overlay::Raw { node, which, scroll: 0 });
@@ -362,7 +389,7 @@ impl App {
                     self.context.effects.push(Effect::Inject(letter));
                 }
             }
-            Key::Esc | Key::Char('q' | '!') => {
+            _ if KeyPage::Faults.command(key) == Some(Command::Back) => {
                 self.context.screen.overlays.pop();
             }
             Key::Char(letter) => self.context.notify(format!("no such key in this menu: {letter}")),
@@ -373,25 +400,25 @@ impl App {
     fn press_palette(&mut self, key: Key) {
         let screen = &mut self.context.screen;
         let Some(Overlay::Palette { line, offered, chosen }) = screen.overlays.last_mut() else { return };
-        match key {
-            Key::Esc => {
+        match KeyPage::Palette.command(key) {
+            Some(Command::Back) => {
                 screen.overlays.pop();
             }
-            Key::Up => *chosen = chosen.and_then(|at| at.checked_sub(1)),
-            Key::Down => {
+            Some(Command::Up) => *chosen = chosen.and_then(|at| at.checked_sub(1)),
+            Some(Command::Down) => {
                 let next = chosen.map_or(0, |at| at + 1);
                 if next < offered.len() {
                     *chosen = Some(next);
                 }
             }
-            Key::Tab => {
+            Some(Command::Complete) => {
                 if let Some(completion) = offered.get(chosen.unwrap_or(0)) {
                     // The next key begins the next word.
                     let line = super::palette::continued(&completion.words);
                     self.open_palette(line);
                 }
             }
-            Key::Enter => {
+            Some(Command::Open) => {
                 let picked = chosen.and_then(|at| offered.get(at)).map(|completion| completion.words.clone());
                 let input = picked.as_deref().unwrap_or(line.text()).trim().to_owned();
                 // An action without its arguments is completed, not run.
@@ -401,7 +428,7 @@ impl App {
                 self.context.screen.overlays.pop();
                 self.run_input(&input);
             }
-            key => {
+            _ => {
                 line.press(key);
                 let line = line.clone();
                 self.open_palette(line);

@@ -43,12 +43,8 @@ mod summary;
 
 pub use actions::{Actions, Audit, CurrentAction, DurationRecord, Offer, Stage, StatusLine};
 pub(crate) use background::{BackgroundJob, BackgroundResult};
-pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
-#[doc(hidden)]
-pub use configure::{CONFIG_KEYS, ConfigKey};
-pub(crate) use configure::{ConfigCommand, ConfigListing, DETAIL_OPTIONS, RowSelection, shown_by};
-pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Key, Mouse, NodeJob};
-pub(crate) use footer::FooterKey;
+pub(crate) use configure::{ConfigListing, DETAIL_OPTIONS, RowSelection, shown_by};
+pub use event::{CommandLine, Effect, Event, FaultOffer, Key, NodeJob};
 pub(crate) use history::{HistoryState, PanelView, ReportFormat};
 pub use line::LineEdit;
 pub(crate) use pages::history as history_page;
@@ -283,14 +279,14 @@ impl App {
         let page = context.screen.filtered_page();
         match event {
             Event::Key(key) => self.press(key),
-            Event::Mouse(mouse) => self.mouse(mouse),
+            Event::Mouse(mouse) => self.mouse(mouse.on_screen_of(self)),
             Event::Resize { columns, rows } => {
                 context.screen.size = (columns, rows);
                 context.screen.is_drawn = true;
                 context.cluster.set_reader(if context.read_only {
-                    FixReader::ReadOnlyScreen
+                    FixReader::ReadOnlyScreen(command::remedy_key)
                 } else {
-                    FixReader::Screen
+                    FixReader::Screen(command::remedy_key)
                 });
             }
             Event::Tick => feeds.tick(context),

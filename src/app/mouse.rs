@@ -14,10 +14,8 @@ impl App {
                     self.run(command);
                 }
             }
-            Mouse::Click(Hit::Pane(pane, row)) if self.is_history_on_top() => self.click_history(pane, row),
-            Mouse::Wheel(Hit::Pane(pane, _), delta) if self.is_history_on_top() => {
-                self.turn_wheel_on_history(pane, isize::from(delta));
-            }
+            Mouse::Click(Hit::History(panel, row)) => self.click_history(panel, row),
+            Mouse::Wheel(Hit::History(panel, _), delta) => self.turn_wheel_on_history(panel, isize::from(delta)),
             Mouse::Click(Hit::Pane(pane, row)) => {
                 self.context.screen.focus = pane;
                 if let Some(at) = row {

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use super::command::{COMMANDS, Command};
+use super::command::{Command, HelpGroup, KeyPage};
 use super::event::Effect;
 use super::navigate::delta;
 use super::screen::Overlay;
-use super::{App, CONFIG_KEYS, ConfigCommand, HelpGroup, LineEdit, Pane, Row, Subject, shown_by};
+use super::{App, LineEdit, Pane, Row, Subject, shown_by};
 use crate::action;
 use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::wire::NodeKey;
@@ -72,13 +72,11 @@ pub fn completions(app: &App) -> Vec<Completion> {
 /// All possible completions, before the match with the typed text.
 fn candidates(app: &App, typed: &str) -> Vec<Completion> {
     let offer = |text: String, doc: &str| Completion { words: text, doc: doc.to_owned() };
-    let builtin = COMMANDS.iter().filter(|entry| {
-        let allowed = entry.group != HelpGroup::Act || !app.is_read_only();
+    let builtin = KeyPage::Any.entries().iter().filter(|entry| {
+        let allowed = !entry.command.changes_cluster() || !app.is_read_only();
         app.has_command(entry.command) && allowed && !is_key_only(entry.command)
     });
     let mut offers: Vec<Completion> = builtin.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();
-    let of_config = CONFIG_KEYS.iter().filter(|row| row.command == ConfigCommand::Show || !app.is_read_only());
-    offers.extend(of_config.map(|row| offer(row.word.to_owned(), row.doc)));
     let aliases = ALIASES.iter().filter_map(|(text, command)| Some(offer((*text).to_owned(), command.entry()?.doc)));
     offers.extend(aliases);
     if !app.is_read_only() {
@@ -178,18 +176,15 @@ impl App {
 
     /// Runs a typed or chosen command.
     pub(super) fn run_input(&mut self, input: &str) {
+        if let Some(names) = shown_by(&input.split_whitespace().collect::<Vec<_>>()) {
+            return self.open_config(names.into_iter().map(str::to_owned).collect(), None);
+        }
         match command_of(input) {
             _ if input.is_empty() => return,
             // As a typed command, quit ends hatui, not only the page below.
             Some(Command::Quit) => return self.request_quit(),
             Some(command) => return self.run(command),
             None => {}
-        }
-        if let Some(names) = shown_by(&input.split_whitespace().collect::<Vec<_>>()) {
-            return self.open_config(names.into_iter().map(str::to_owned).collect(), None);
-        }
-        if let Some(command) = ConfigCommand::of_word(input) {
-            return self.run_config_command(command);
         }
         if self.run_edit_input(input) {
             return;
@@ -222,11 +217,14 @@ impl App {
 
     /// Whether the input is an action without all its arguments.
     pub(super) fn needs_arguments(&self, input: &str) -> bool {
-        if let Some(request) = action::parse_request(input, self.situation()).filter(|_| command_of(input).is_none()) {
+        // `edit` is a command, and also the beginning of `edit FILE`.
+        if command_of(input).is_some_and(|command| !command.is_in(HelpGroup::Configure)) {
+            return false;
+        }
+        if let Some(request) = action::parse_request(input, self.situation()) {
             return request.is_err() || input.ends_with('=');
         }
-        command_of(input).is_none()
-            && matches!(action::syntax::parse(input, self.situation()), Err(action::SyntaxError::Wrong { .. }))
+        matches!(action::syntax::parse(input, self.situation()), Err(action::SyntaxError::Wrong { .. }))
     }
 
     /// The members that are not monitored.

@@ -1,7 +1,8 @@
 //! Rolling maintenance: runs the checks and actions of the sequence, each with its preview.
 
+use super::command::Command;
 use super::screen::Overlay;
-use super::{App, Key, QueryKind, Subject};
+use super::{App, QueryKind, Subject};
 use crate::action::Situation;
 use crate::action::rolling::{Rolling, RollingPhase, RollingRequest};
 use crate::action::whatif::Question;
@@ -46,13 +47,13 @@ impl App {
         self.advance_rolling(Rolling::poll);
     }
 
-    /// Handles a key on the page; `false`: it has its usual meaning. A key only controls the sequence: each action still needs
+    /// Runs a command on the page; `false`: it has its usual meaning. A key only controls the sequence: each action still needs
     /// its own confirmation.
-    pub(super) fn press_rolling(&mut self, key: Key) -> bool {
-        match key {
-            Key::Enter => self.advance_rolling(|rolling, situation, _| rolling.proceed(situation)),
-            Key::Char('n') => self.advance_rolling(|rolling, situation, _| rolling.skip(situation)),
-            Key::Char('x') => self.advance_rolling(Rolling::abort),
+    pub(super) fn run_on_rolling(&mut self, command: Command) -> bool {
+        match command {
+            Command::Open => self.advance_rolling(|rolling, situation, _| rolling.proceed(situation)),
+            Command::Skip => self.advance_rolling(|rolling, situation, _| rolling.skip(situation)),
+            Command::Cancel => self.advance_rolling(Rolling::abort),
             _ => return false,
         }
         true

@@ -373,7 +373,7 @@ impl Cluster {
     }
 
     pub(crate) fn set_reader(&mut self, reader: FixReader) {
-        if self.audience.reader != reader {
+        if core::mem::discriminant(&self.audience.reader) != core::mem::discriminant(&reader) {
             self.audience.reader = reader;
             self.render_findings();
         }

@@ -29,15 +29,18 @@ pub(crate) fn command(program: &str, arguments: &[&dyn Display]) -> Argv {
     Argv::new(program).args(arguments.iter().map(ToString::to_string))
 }
 
+/// Gives the key that offers a remedy while its subject is selected, if there is one.
+pub(crate) type RemedyKey = fn(&Remedy) -> Option<String>;
+
 /// Where a fix is read.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, Copy, Default)]
 pub(crate) enum FixReader {
     /// In the text or JSON of a command.
     #[default]
     Shell,
-    Screen,
+    Screen(RemedyKey),
     /// On a screen whose keys show pages, but cannot change the cluster.
-    ReadOnlyScreen,
+    ReadOnlyScreen(RemedyKey),
 }
 
 /// One step towards the end of a problem, printed as one line.
@@ -143,10 +146,12 @@ impl Fix {
 
     /// The key or the command of the palette; `None`: this reader has neither.
     fn on_screen(&self, own: &Remedy, reader: FixReader) -> Option<String> {
-        if reader == FixReader::Shell || (reader == FixReader::ReadOnlyScreen && own.changes_cluster()) {
-            return None;
-        }
-        match own.key() {
+        let key = match reader {
+            FixReader::Shell => return None,
+            FixReader::ReadOnlyScreen(_) if own.changes_cluster() => return None,
+            FixReader::Screen(key_of) | FixReader::ReadOnlyScreen(key_of) => key_of(own),
+        };
+        match key {
             Some(key) if !self.avoids_keys => Some(format!("press {key}")),
             _ => own.in_palette(),
         }

@@ -1,7 +1,7 @@
 //! Tells a cluster that `cluster stop` has stopped from one that has crashed.
 
 use super::units::joined;
-use super::{CibVersion, Cluster, ConnectionError, ConnectionErrorKind, Feed, FixReader};
+use super::{CibVersion, Cluster, ConnectionError, ConnectionErrorKind, Feed, FixReader, Remedy};
 use crate::wire::{NodeKey, Stamp};
 
 /// The last CIB of a node on which Pacemaker does not run.
@@ -70,7 +70,11 @@ impl PlannedStop {
         }
         let moment = newest.written.and_then(|at| cluster.audience.moment(at, now));
         let moment = moment.map_or_else(String::new, |moment| format!(" {moment}"));
-        let start = if cluster.audience.reader == FixReader::Screen { "O" } else { "`hatui cluster start`" };
+        let key = match cluster.audience.reader {
+            FixReader::Screen(key_of) => key_of(&Remedy::StartCluster),
+            FixReader::Shell | FixReader::ReadOnlyScreen(_) => None,
+        };
+        let start = key.as_deref().unwrap_or("`hatui cluster start`");
         Some(Self { source: source.clone(), description: format!("stopped by hatui{moment}; {start} starts it") })
     }
 }

@@ -13,12 +13,9 @@ pub fn event(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> {
         Raw::Mouse(mouse) => {
             let hit = ui::hits::hit(app, appearance, mouse.column, mouse.row);
             match mouse.kind {
-                MouseEventKind::Down(MouseButton::Left) => {
-                    let key = ui::config_key_at(app, *appearance, mouse.column, mouse.row);
-                    Some(key.map_or(Event::Mouse(Mouse::Click(hit)), Event::Key))
-                }
-                MouseEventKind::ScrollUp => Some(Event::Mouse(Mouse::Wheel(hit, -3))),
-                MouseEventKind::ScrollDown => Some(Event::Mouse(Mouse::Wheel(hit, 3))),
+                MouseEventKind::Down(MouseButton::Left) => Some(Mouse::Click(hit).into()),
+                MouseEventKind::ScrollUp => Some(Mouse::Wheel(hit, -3).into()),
+                MouseEventKind::ScrollDown => Some(Mouse::Wheel(hit, 3).into()),
                 _ => None,
             }
         }

@@ -12,7 +12,7 @@ use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, fit, put, put_line, width};
 use crate::app::command::Command;
 use crate::app::screen::Overlay;
-use crate::app::{ConfigCommand, FooterKey, Key, Line, Pane, StatusLine, Tone, clock, first_fitting, units};
+use crate::app::{Line, Pane, StatusLine, Tone, clock, first_fitting, units};
 
 /// The largest width of the target's name.
 const MAX_TARGET_WIDTH: usize = 24;
@@ -23,15 +23,9 @@ const GAP: u16 = 2;
 /// Below this width, the keys of the palette and of the configuration make room for the keys of the selection.
 const MIN_WIDTH_WITH_PALETTE: u16 = 100;
 
-#[derive(Clone, Copy)]
-pub(super) enum FooterCommand {
-    Monitor(Command),
-    Config(ConfigCommand),
-}
-
 /// A key of the footer, with its place.
 struct KeyHint {
-    command: FooterCommand,
+    command: Command,
     line: Line,
     area: Rect,
 }
@@ -63,7 +57,7 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
 }
 
 /// The command of the key at a place.
-pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Option<FooterCommand> {
+pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Option<Command> {
     let screen = scene.app.screen();
     if !regions.footer.contains(at)
         || !screen.overlays.is_empty()
@@ -75,46 +69,32 @@ pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> 
     key_hints(regions.footer, scene).into_iter().find(|hint| hint.area.contains(at)).map(|hint| hint.command)
 }
 
-fn key_line(key: FooterKey) -> Line {
-    let name = key.command.entry().and_then(|entry| entry.keys.first()).map(|key| key.label());
-    Line::of(Tone::Key, name.unwrap_or_default()).then(format!(" {}", key.label))
-}
-
-/// A key for the configuration, at the start of `free`.
-fn config_hint(command: ConfigCommand, label: &str, free: Rect) -> KeyHint {
-    let line = Line::of(Tone::Key, command.key().map(Key::label).unwrap_or_default()).then(format!(" {label}"));
-    KeyHint {
-        command: FooterCommand::Config(command),
-        area: Rect { width: columns(&line).min(free.width), ..free },
-        line,
-    }
+fn key_line(command: Command, label: &str) -> Line {
+    let name = command.entry().and_then(|entry| entry.keys.first()).map(|key| key.label());
+    Line::of(Tone::Key, name.unwrap_or_default()).then(format!(" {label}"))
 }
 
 /// The keys of the program at the right, and as many others as fit at the left. The first action names its target.
 fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
     let mut hints = Vec::new();
     let mut free = Rect { x: row.x + 1, width: row.width.saturating_sub(2), ..row };
+    let is_wide = row.width >= MIN_WIDTH_WITH_PALETTE;
     let program_keys = scene.app.program_keys().into_iter().rev();
-    for key in program_keys.filter(|key| key.command != Command::Palette || row.width >= MIN_WIDTH_WITH_PALETTE) {
-        let line = key_line(key);
+    for key in program_keys.filter(|key| is_wide || !matches!(key.command, Command::Palette | Command::Config)) {
+        let line = key_line(key.command, key.label);
         let area = after(free, free.width.saturating_sub(columns(&line)));
         free.width = free.width.saturating_sub(area.width + GAP);
-        hints.push(KeyHint { command: FooterCommand::Monitor(key.command), line, area });
-    }
-    if row.width >= MIN_WIDTH_WITH_PALETTE {
-        let mut hint = config_hint(ConfigCommand::Show, "config", free);
-        hint.area.x = free.right().saturating_sub(hint.area.width);
-        free.width = free.width.saturating_sub(hint.area.width + GAP);
-        hints.push(hint);
+        hints.push(KeyHint { command: key.command, line, area });
     }
     if let Some((command, label)) = scene.app.likely_config_key() {
-        let hint = config_hint(command, &label, free);
-        free = after(free, hint.area.width + GAP);
-        hints.push(hint);
+        let line = key_line(command, &label);
+        let area = Rect { width: columns(&line).min(free.width), ..free };
+        free = after(free, area.width + GAP);
+        hints.push(KeyHint { command, line, area });
     }
     let mut target = scene.app.target();
     for key in scene.app.footer_keys() {
-        let mut line = key_line(key);
+        let mut line = key_line(key.command, key.label);
         if columns(&line) > free.width {
             break;
         }
@@ -127,7 +107,7 @@ fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
         }
         let area = Rect { width: columns(&line), ..free };
         free = after(free, area.width + GAP);
-        hints.push(KeyHint { command: FooterCommand::Monitor(key.command), line, area });
+        hints.push(KeyHint { command: key.command, line, area });
     }
     hints
 }

@@ -2,11 +2,10 @@
 
 use ratatui::layout::{Position, Rect};
 
-use super::footer::FooterCommand;
 use super::{Appearance, Regions, Scene, footer, layout, overlays};
+use crate::app::App;
 use crate::app::event::Hit;
 use crate::app::screen::Overlay;
-use crate::app::{App, Key};
 
 /// What is at a column and row of the terminal, counted from 0.
 pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
@@ -16,7 +15,7 @@ pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
     }
     let at = Position { x: column, y: row };
     let scene = Scene::new(app, *appearance);
-    if let Some(FooterCommand::Monitor(command)) = footer::command_at(&regions, &scene, at) {
+    if let Some(command) = footer::command_at(&regions, &scene, at) {
         return Hit::Footer(command);
     }
     if let Some(hit) = app.history_hit(column.into(), row.into()) {
@@ -29,15 +28,6 @@ pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
             let area = overlays::area(overlay, &regions, &scene);
             if area.contains(at) { Hit::Overlay } else { Hit::Nothing }
         }
-    }
-}
-
-/// The key for the configuration that the footer has at a place. A [`Hit`] cannot name such a key.
-pub(crate) fn config_key_at(app: &App, appearance: Appearance, column: u16, row: u16) -> Option<Key> {
-    let regions = layout(app.screen().size, app);
-    match footer::command_at(&regions, &Scene::new(app, appearance), Position { x: column, y: row })? {
-        FooterCommand::Config(command) => command.key(),
-        FooterCommand::Monitor(_) => None,
     }
 }
 

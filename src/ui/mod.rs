@@ -24,8 +24,6 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Position;
 
 pub(crate) use coloured_text::coloured_text;
-pub(crate) use hits::config_key_at;
-pub use hits::hit;
 pub use layout::{DetailsArea, PaneArea, Regions, layout};
 pub use symbols::Symbols;
 pub use theme::Theme;

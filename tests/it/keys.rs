@@ -320,7 +320,7 @@ fn a_terminal_that_is_too_small_takes_only_quit() {
         let now = app.now();
         app.update(Event::Resize { columns, rows }, now);
         let before = app.screen().clone();
-        let clicks = [Hit::Footer(Command::Fence), Hit::Pane(Pane::Events, None)].map(Mouse::Click).map(Event::Mouse);
+        let clicks = [Hit::Footer(Command::Fence), Hit::Pane(Pane::Events, None)].map(Mouse::Click).map(Event::from);
         for event in keys("j2<enter>1<esc>:<tab>").into_iter().map(Event::Key).chain(clicks) {
             let effects = app.update(event.clone(), now);
             assert!(effects.is_empty() && *app.screen() == before, "{event:?}: {effects:?}, {:?}", app.screen());
@@ -471,7 +471,7 @@ fn action_key_is_ignored_for_1_s_after_row_change() {
     let (screen, _) = press_keys(&mut app, " ");
     assert!(screen.contains("the selected row just changed"), "{screen}");
     // The keys of the footer have moved too: a click may be meant for another one.
-    let click = Event::Mouse(Mouse::Click(Hit::Footer(Command::Quit)));
+    let click = Event::from(Mouse::Click(Hit::Footer(Command::Quit)));
     assert_eq!(app.update(click.clone(), now), []);
     app.update(Event::Tick, now + Duration::from_secs(1));
     assert_eq!(app.update(click, now), [Effect::Quit]);

@@ -366,7 +366,7 @@ fn the_help_lists_every_command_in_one_or_two_columns() {
         golden!(format!("help-{width}"), page);
         let text = page_text(&page);
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-        for entry in hatui::app::command::COMMANDS.iter().filter(|entry| entry.word != "break") {
+        for entry in hatui::app::command::KeyPage::Any.entries().iter().filter(|entry| entry.word != "break") {
             assert!(text.contains(entry.doc) || width >= 100, "{}", entry.word);
             for key in entry.keys {
                 assert!(text.contains(&key.label()), "{} of {}", key.label(), entry.word);

@@ -6,11 +6,11 @@ use std::process::Command as Process;
 use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::scene;
 use hatui::action::{JournalEntry, TemporaryChange};
-use hatui::app::command::{COMMANDS, Command};
+use hatui::app::command::{Command, HelpGroup, KeyPage};
 use hatui::app::event::{Effect, Event, Hit, Mouse};
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, HelpGroup, Key, completions};
+use hatui::app::{App, Key, completions};
 use hatui::model::Text;
 use hatui::ui::{Appearance, Symbols, Theme};
 
@@ -48,7 +48,7 @@ fn assert_refused(app: &mut App, effects: &[Effect], label: &str) {
 }
 
 fn action_commands() -> impl Iterator<Item = (Command, Key, &'static str)> {
-    let entries = COMMANDS.iter().filter(|entry| entry.group == HelpGroup::Act);
+    let entries = KeyPage::Any.entries().iter().filter(|entry| entry.group == HelpGroup::Act);
     entries.map(|entry| (entry.command, *entry.keys.first().expect("a key"), entry.word))
 }
 
@@ -62,7 +62,7 @@ fn keys_palette_and_clicks_start_no_action() {
             assert_refused(&mut app, &effects, word);
         }
         let mut app = read_only();
-        let effects = send(&mut app, Event::Mouse(Mouse::Click(Hit::Footer(command))));
+        let effects = send(&mut app, Event::from(Mouse::Click(Hit::Footer(command))));
         assert_refused(&mut app, &effects, &format!("a click on {word}"));
         let (mut app, effects) = run_in_palette(word);
         assert_refused(&mut app, &effects, &format!("`{word}` typed"));
@@ -96,7 +96,7 @@ fn screen_hides_actions_and_shows_read_only() {
     let help = page(&app, &Overlay::Help { scroll: 0 }, 100).expect("a page");
     let text = |line: &hatui::app::Line| line.0.iter().map(|(_, text)| text.as_str()).collect::<String>();
     let help: String = help.lines.iter().map(|line| text(line) + "\n").collect();
-    for entry in COMMANDS.iter().filter(|entry| entry.group == HelpGroup::Act) {
+    for entry in KeyPage::Any.entries().iter().filter(|entry| entry.group == HelpGroup::Act) {
         assert!(!help.contains(entry.doc), "the help tells of {}", entry.word);
     }
     for start in ["", "res", "node sta", "fence", "take"] {

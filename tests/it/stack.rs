@@ -79,7 +79,7 @@ async fn stop_and_start_can_be_repeated_after_each_step() {
 #[tokio::test(start_paused = true)]
 async fn key_stops_the_cluster_and_undo_starts_it() {
     let mut session = Session::start("two-nodes").await;
-    session.until("both nodes", MINUTES, |app| app.offers(hatui::app::command::Command::Stack).len() == 3).await;
+    session.until("both nodes", MINUTES, |app| app.offers_of(hatui::app::command::Command::Stack).len() == 3).await;
     session.press(&[Key::Char('O'), Key::Char('3')]);
     let mut pages = String::new();
     for what in ["stop", "start"] {

@@ -4,6 +4,7 @@ use super::Stage;
 use crate::action::Danger;
 use crate::action::editing::EditNeed;
 use crate::action::plan::ActionPlan;
+use crate::app::command::Command;
 use crate::app::event::Effect;
 use crate::app::pages::page;
 use crate::app::screen::Overlay;
@@ -22,7 +23,7 @@ const HELP_WIDTH: usize = 80;
 impl App {
     /// Whether a key copies the commands. While a name is typed, `Y` is text input.
     pub(in crate::app) fn is_copy_key(&self, key: Key) -> bool {
-        key == Key::Ctrl('y') || (key == Key::Char('Y') && !self.action_takes_text())
+        Command::of_key(key) == Some(Command::Copy) && !(matches!(key, Key::Char(_)) && self.action_takes_text())
     }
 
     /// Whether the page of the action asks for a name or a secret.

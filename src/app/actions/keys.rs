@@ -5,9 +5,21 @@ use super::{Actions, CurrentAction, Stage};
 use crate::action::intent::Intent;
 use crate::action::plan::Undo;
 use crate::action::{Danger, Execution};
+use crate::app::command::{Command, KeyPage};
 use crate::app::context::AppContext;
 use crate::app::screen::Overlay;
 use crate::app::{Key, KeyTarget, LineEdit};
+
+/// The keys that the page has at a stage.
+fn key_page(stage: &Stage) -> KeyPage {
+    match stage {
+        Stage::Ready { plan, .. } if plan.refused() => KeyPage::ActionResult,
+        Stage::Ready { plan, .. } if plan.confirmation.danger == Danger::Confirm => KeyPage::Preview,
+        Stage::Ready { .. } => KeyPage::PreviewWithName,
+        Stage::Running { .. } => KeyPage::RunningAction,
+        _ => KeyPage::ActionResult,
+    }
+}
 
 impl Actions {
     /// Handles a key; `false`: not handled, and the caller may only scroll with it.
@@ -19,57 +31,57 @@ impl Actions {
             context.screen.overlays.pop();
             return true;
         };
+        let command = key_page(&current.stage).command(key);
         match &current.stage {
-            Stage::Ready { plan, .. } if !plan.refused() => match (plan.confirmation.danger, key) {
-                (_, Key::Esc) | (Danger::Confirm, Key::Char('n' | 'q')) => self.drop_current(context),
-                // While a name is typed, `p` is text input.
-                (Danger::Confirm, Key::Char('p')) | (_, Key::Ctrl('p')) => self.toggle_keep(context),
-                (Danger::Confirm, Key::Left | Key::Right | Key::Tab | Key::BackTab | Key::Char('h' | 'l')) => {
-                    current.chosen = !current.chosen;
-                }
-                (Danger::Confirm, Key::Char('y')) => current.chosen = true,
-                (Danger::Confirm, Key::Enter) if !current.chosen => self.drop_current(context),
-                (Danger::Statement, Key::Tab | Key::BackTab) => current.stated = !current.stated,
-                (_, Key::Enter) if plan.confirmation.is_given(current.typed.text(), current.stated) => {
+            Stage::Ready { plan, .. } if !plan.refused() => match (plan.confirmation.danger, command) {
+                (_, Some(Command::Back)) => self.drop_current(context),
+                (_, Some(Command::KeepConstraint)) => self.toggle_keep(context),
+                (Danger::Confirm, Some(Command::Toggle)) => current.chosen = !current.chosen,
+                (Danger::Confirm, Some(Command::ChooseRun)) => current.chosen = true,
+                (Danger::Confirm, Some(Command::Open)) if !current.chosen => self.drop_current(context),
+                (Danger::Statement, Some(Command::Toggle)) => current.stated = !current.stated,
+                (_, Some(Command::Open)) if plan.confirmation.is_given(current.typed.text(), current.stated) => {
                     self.confirm(context);
                     // An action that was started on the stage runs there.
                     if let [.., Overlay::Stage, Overlay::Action { .. }] = context.screen.overlays.as_slice() {
                         context.screen.overlays.pop();
                     }
                 }
-                (Danger::Statement, Key::Enter) if !current.stated => {
+                (Danger::Statement, Some(Command::Open)) if !current.stated => {
                     context.notify("type the name and confirm the statement (Tab)");
                 }
-                (_, Key::Enter) => context.notify("wrong name: nothing was run"),
-                (Danger::Confirm, _) | (_, Key::Up | Key::Down | Key::PageUp | Key::PageDown) => return false,
+                (_, Some(Command::Open)) => context.notify("wrong name: nothing was run"),
+                (Danger::Confirm, _) | (_, Some(Command::Up | Command::Down | Command::PageUp | Command::PageDown)) => {
+                    return false;
+                }
                 _ => {
                     current.typed.press(key);
                 }
             },
             // Enter only starts another preview here.
             Stage::Ready { plan, preview }
-                if key == Key::Enter && preview.needs_lasting_constraint(plan, context.situation()) =>
+                if command == Some(Command::Open) && preview.needs_lasting_constraint(plan, context.situation()) =>
             {
                 self.toggle_keep(context);
             }
-            Stage::Running { .. } => match key {
-                Key::Char('q') if self.quit_state != QuitState::No => self.request_quit(None, context),
-                Key::Esc | Key::Char('q') => {
+            Stage::Running { .. } => match command {
+                Some(Command::Quit) if self.quit_state != QuitState::No => self.request_quit(None, context),
+                Some(Command::Back | Command::Quit) => {
                     context.screen.overlays.pop();
                     context.notify("action still running (press a)");
                 }
-                Key::Char('S') if self.shows_commands => self.shows_commands = false,
-                Key::Char('a' | 'S') => self.shows_commands = true,
-                Key::Char('x') => self.advance(context, Execution::cancel),
+                Some(Command::Stage) if self.shows_commands => self.shows_commands = false,
+                Some(Command::Action | Command::Stage) => self.shows_commands = true,
+                Some(Command::Cancel) => self.advance(context, Execution::cancel),
                 _ => return false,
             },
-            Stage::Previewing { .. } if key == Key::Enter => {
+            Stage::Previewing { .. } if command == Some(Command::Open) => {
                 context.notify("nothing was run: Enter came before the end of the preview");
             }
-            stage => match (key, stage) {
-                (Key::Esc | Key::Char('q') | Key::Enter, _) => self.drop_current(context),
-                (Key::Char('u'), Stage::Over { plan, .. }) if plan.is_edit() => self.undo_ended_edit(context),
-                (Key::Char('u'), Stage::Over { plan, .. }) => {
+            stage => match (command, stage) {
+                (Some(Command::Back | Command::Open), _) => self.drop_current(context),
+                (Some(Command::Undo), Stage::Over { plan, .. }) if plan.is_edit() => self.undo_ended_edit(context),
+                (Some(Command::Undo), Stage::Over { plan, .. }) => {
                     if let Undo::By(intent) = plan.undo.clone() {
                         self.start(&intent, context);
                     }
@@ -86,19 +98,18 @@ impl Actions {
         if context.screen.is_stable(KeyTarget::Action, context.now) {
             return false;
         }
-        match (stage, key) {
+        let is_letter = matches!(key, Key::Char(_));
+        let scrolls = matches!(Command::of_key(key), Some(Command::Up | Command::Down));
+        match (stage, key_page(stage).command(key)) {
             // Scrolling does no harm, and the undo only opens a preview.
-            (Stage::Running { .. }, _) | (_, Key::Char('j' | 'k')) | (Stage::Over { .. }, Key::Char('u')) => false,
+            _ if scrolls => false,
+            (Stage::Running { .. }, _) | (Stage::Over { .. }, Some(Command::Undo)) => false,
             // The status line shows the result.
-            (Stage::Over { .. }, Key::Esc | Key::Char('q')) => context.screen.overlays.pop().is_some(),
+            (Stage::Over { .. }, Some(Command::Back)) => context.screen.overlays.pop().is_some(),
             // Typing a name continues.
-            (Stage::Ready { plan, .. }, Key::Char(_))
-                if !plan.refused() && plan.confirmation.danger != Danger::Confirm =>
-            {
-                false
-            }
-            (_, Key::Enter) => context.is_too_soon(KeyTarget::Action),
-            (_, Key::Char(_)) => {
+            _ if is_letter && key_page(stage) == KeyPage::PreviewWithName => false,
+            (_, Some(Command::Open)) => context.is_too_soon(KeyTarget::Action),
+            _ if is_letter => {
                 context.is_too_soon(KeyTarget::Action);
                 // The delay restarts with each letter typed for the old page.
                 context.screen.turned.insert(KeyTarget::Action, context.now);

@@ -34,7 +34,8 @@ fn titled(intent: Intent, doc: &str) -> Offer {
 
 impl App {
     /// The actions of a key for the current target; empty in read-only mode, or if there are none.
-    pub fn offers(&self, command: Command) -> Vec<Offer> {
+    #[doc(hidden)]
+    pub fn offers_of(&self, command: Command) -> Vec<Offer> {
         if command == Command::Stack && !self.is_read_only() {
             return self.stack_offers();
         }

@@ -2,7 +2,7 @@
 
 use super::forms::{FormSubject, level_deletion, setting_verb, unsupported};
 use super::rows::RowTarget;
-use super::{ConfigCommand, ConfigListing, ConfigPage, FormPage, MenuPage};
+use super::{ConfigListing, ConfigPage, FormPage, MenuPage};
 use crate::action::edits::EditCommand;
 use crate::action::{LiteralSecrets, parse_edit};
 use crate::app::command::Command;
@@ -13,35 +13,35 @@ use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueKind};
 use crate::model::units::count;
 
 impl App {
-    pub(in crate::app) fn run_config_command(&mut self, command: ConfigCommand) {
+    /// Runs a command of the group "Configuration", which `App::run` has allowed.
+    pub(in crate::app) fn run_config_command(&mut self, command: Command) {
         match command {
-            ConfigCommand::Show => self.show_selection(),
-            _ if self.is_read_only() => self.context.notify("read-only: nothing can be changed"),
+            Command::Config => self.show_selection(),
             _ if self.actions.is_running() => self.context.notify("action still running (press a)"),
             _ if self.context.paused.take().is_some() => {
                 self.context.notify("display resumed: check the current state, then press again");
             }
-            ConfigCommand::Undo => match self.collected_edits().last().map(ToString::to_string) {
+            Command::Undo => match self.collected_edits().last().map(ToString::to_string) {
                 Some(last) => {
                     self.drop_collected_edit();
                     self.context.notify(format!("dropped: {last}"));
                 }
                 None => self.undo_edit(),
             },
-            ConfigCommand::Send if self.collected_edits().is_empty() => {
+            Command::Apply if self.collected_edits().is_empty() => {
                 self.context.notify("no collected changes: Ctrl-S in a form collects one");
             }
-            ConfigCommand::Send => self.send_collected_edits(),
-            ConfigCommand::Edit | ConfigCommand::Add | ConfigCommand::Delete => self.change_selection(command),
+            Command::Apply => self.send_collected_edits(),
+            _ => self.change_selection(command),
         }
     }
 
     /// The key that the footer of the overview offers before all others, with its label.
-    pub(crate) fn likely_config_key(&self) -> Option<(ConfigCommand, String)> {
+    pub(crate) fn likely_config_key(&self) -> Option<(Command, String)> {
         match self.collected_edits().len() {
             _ if self.is_read_only() || self.actions.is_running() || self.paused_since().is_some() => None,
-            0 => self.selected_fix().map(|_| (ConfigCommand::Edit, "fix".to_owned())),
-            changes => Some((ConfigCommand::Send, format!("apply {}", count(changes, "change")))),
+            0 => self.selected_fix().map(|_| (Command::Edit, "fix".to_owned())),
+            changes => Some((Command::Apply, format!("apply {}", count(changes, "change")))),
         }
     }
 
@@ -88,11 +88,11 @@ impl App {
         }
     }
 
-    fn change_selection(&mut self, command: ConfigCommand) {
+    fn change_selection(&mut self, command: Command) {
         if !self.shows_config() && self.screen().overlays.is_empty() && self.context.is_too_soon(KeyTarget::Row) {
             return;
         }
-        if let Some(fix) = self.selected_fix().filter(|_| command == ConfigCommand::Edit) {
+        if let Some(fix) = self.selected_fix().filter(|_| command == Command::Edit) {
             return self.submit_arguments(&fix);
         }
         if let Some(Err(why)) = self.live().cib().whole() {
@@ -101,14 +101,14 @@ impl App {
         self.update_listing();
         if self.config.listing.is_none() {
             let name = self.selected_name();
-            self.config.waiting = (name.is_some() || command == ConfigCommand::Add).then_some(command);
+            self.config.waiting = (name.is_some() || command == Command::Add).then_some(command);
             return self.open_config(name.into_iter().collect(), None);
         }
         match self.change_target() {
-            target if command == ConfigCommand::Add => {
+            target if command == Command::Add => {
                 self.open_config_page(ConfigPage::Menu(MenuPage::to_add(target.as_ref())));
             }
-            Some(target) if command == ConfigCommand::Edit => self.edit_row(target),
+            Some(target) if command == Command::Edit => self.edit_row(target),
             Some(target) => self.delete_row(&target),
             None => self.context.notify("select one resource or node, or a row of the configuration (o)"),
         }

@@ -4,14 +4,12 @@ use super::forms::{FieldKey, FormAnswers, FormSheet, FormSubject};
 use super::menu::search_field;
 use super::{ConfigListing, ConfigView, PageSize};
 use crate::action::edits::{EditCommand, EditError, apply};
+use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::form::{FieldChoice, Form, FormAction, FormField};
 use crate::app::{Key, Line, Tone};
 use crate::model::Cluster;
 use crate::model::agents::AgentQuestion;
 use crate::model::units::joined;
-
-const COLLECT: Key = Key::Ctrl('s');
-const FIND: Key = Key::Ctrl('f');
 
 /// The lines of the commands.
 const COMMAND_LINES: usize = 2;
@@ -93,11 +91,13 @@ impl FormPage {
         else {
             return (key == Key::Esc).then_some(FormOutcome::Leave);
         };
-        let action = if self.finder.is_some() || key == FIND {
+        let command = KeyPage::Form.command(key);
+        let collects = command == Some(Command::Collect);
+        let action = if self.finder.is_some() || command == Some(Command::FindField) {
             self.find_field(key, &sheet.fields);
             None
         } else {
-            self.form.press(if key == COLLECT { Key::Enter } else { key }, &sheet.fields)
+            self.form.press(if collects { Key::Enter } else { key }, &sheet.fields)
         };
         self.selected = sheet.fields.get(self.form.selected()).map(FieldKey::of);
         match action? {
@@ -114,7 +114,7 @@ impl FormPage {
             FormAction::Leave => Some(FormOutcome::Leave),
             FormAction::Submit => match checked(&sheet, listing, cluster) {
                 Ok(commands) if commands.is_empty() => Some(FormOutcome::Notice("no value has changed".to_owned())),
-                Ok(commands) if key == COLLECT => Some(FormOutcome::Collect(commands)),
+                Ok(commands) if collects => Some(FormOutcome::Collect(commands)),
                 Ok(commands) => Some(FormOutcome::Submit(commands)),
                 Err(why) => {
                     self.refusal = Some(why);
@@ -141,9 +141,9 @@ impl FormPage {
         size: PageSize,
         listing: &ConfigListing,
         cluster: &Cluster,
-        submit_keys: &[(&'static str, &'static str)],
+        submit_keys: Vec<KeyLabel>,
     ) {
-        view.keys = vec![("Esc", "back")];
+        view.keys = vec![Command::Back.label("back")];
         let sheet = match filled(&self.subject, &self.answers, listing, cluster) {
             Ok(sheet) if sheet.is_waiting => return view.put_text(Tone::Dim, "reading the metadata …", size.width, 1),
             Ok(sheet) => sheet,
@@ -151,7 +151,7 @@ impl FormPage {
         };
         if let Some(finder) = &self.finder {
             let fields = [field_list(&sheet.fields)];
-            view.keys = finder.keys(&fields);
+            view.set_keys(finder, &fields);
             return view.put_form(finder.view(&fields, size.width, size.height));
         }
         let explanation_lines = (size.height / 6).max(2);
@@ -162,12 +162,12 @@ impl FormPage {
         view.put_form(fields);
         view.lines.push(Line::of(Tone::Dim, "─".repeat(size.width)));
         self.put_explanation(view, &sheet, PageSize { height: explanation_lines, ..size });
-        view.keys = self.form.keys(&sheet.fields);
+        view.set_keys(&self.form, &sheet.fields);
         if !self.form.is_picking() {
-            view.keys.splice(..0, submit_keys.iter().copied());
-            view.keys.retain(|(_, label)| !is_cut || *label != "field");
-            view.keys.extend(is_cut.then_some(("Ctrl-F", "find field")));
-            view.keys.extend([("Ctrl-U", "clear"), ("Esc", "back")]);
+            view.keys.splice(..0, submit_keys);
+            view.keys.retain(|key| !is_cut || key.label != "field");
+            view.keys.extend(is_cut.then(|| KeyPage::Form.label(&[Command::FindField], "find field")));
+            view.keys.extend([KeyPage::Form.label(&[Command::ClearField], "clear"), Command::Back.label("back")]);
         }
         if is_cut {
             view.place = format!("field {} of {}", self.form.selected() + 1, sheet.fields.len());

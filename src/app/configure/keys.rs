@@ -1,9 +1,9 @@
 //! The keys on the pages of the configuration.
 
+use super::ConfigPage;
 use super::form_page::FormOutcome;
 use super::menu::MenuOutcome;
-use super::{ConfigCommand, ConfigPage};
-use crate::app::command::Command;
+use crate::app::command::{Command, KeyPage};
 use crate::app::navigate::delta;
 use crate::app::{App, Key, LineEdit, Subject};
 use crate::model::listing::ConfigKind;
@@ -21,12 +21,16 @@ impl App {
             list.type_search(key, self.config.listing.as_ref());
             return true;
         }
-        let Some(listing) = self.config.listing.as_ref().filter(|_| !matches!(key, Key::Ctrl('l' | 'z'))) else {
+        let is_for_terminal = matches!(Command::of_key(key), Some(Command::Redraw | Command::Suspend));
+        let Some(listing) = self.config.listing.as_ref().filter(|_| !is_for_terminal) else {
             return false;
         };
         match self.config.pages.last_mut() {
-            Some(ConfigPage::List(_)) if key == Key::Delete => self.run_config_command(ConfigCommand::Delete),
-            Some(ConfigPage::List(_)) | None => return false,
+            Some(ConfigPage::List(_)) => match KeyPage::Configuration.command(key) {
+                Some(command) => self.run(command),
+                None => return false,
+            },
+            None => return false,
             Some(ConfigPage::Menu(menu)) => match menu.press(key, &self.context.cluster.agents) {
                 Some(MenuOutcome::Leave) => self.close_config_page(),
                 Some(MenuOutcome::Open(subject)) => self.open_form(subject, None),

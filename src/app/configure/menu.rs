@@ -170,7 +170,7 @@ impl MenuPage {
         }
         let fields = [self.field(agents)];
         view.put_form(self.form.view(&fields, size.width, end.saturating_sub(view.lines.len())));
-        view.keys = self.form.keys(&fields);
+        view.set_keys(&self.form, &fields);
     }
 }
 

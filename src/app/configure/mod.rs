@@ -5,7 +5,6 @@
 
 mod aliases;
 mod changes;
-mod command;
 mod form_page;
 mod forms;
 mod keys;
@@ -20,13 +19,12 @@ use core::time::Duration;
 use std::sync::Arc;
 
 pub(crate) use aliases::{DETAIL_OPTIONS, shown_by};
-pub(crate) use command::ConfigCommand;
-pub use command::{CONFIG_KEYS, ConfigKey};
 pub(crate) use listing::ConfigListing;
 pub(crate) use rows::RowSelection;
 use view::{ConfigView, PageSize, ViewInput};
 
 use super::App;
+use super::command::Command;
 use super::screen::Overlay;
 use crate::model::cib::{CibDocument, CibReading};
 use form_page::FormPage;
@@ -45,7 +43,7 @@ pub(super) struct ConfigScreen {
     /// With the collected changes.
     listing: Option<ConfigListing>,
     /// A command that waits for the configuration. Any key cancels it.
-    waiting: Option<ConfigCommand>,
+    waiting: Option<Command>,
     /// Whether the current action comes from the form or menu on top.
     is_submitted: bool,
 }

@@ -4,7 +4,8 @@ use core::ops::Range;
 
 use super::changes::deletion;
 use super::{ConfigPage, ListPage};
-use crate::app::form::FormView;
+use crate::app::command::{Command, KeyLabel, KeyPage};
+use crate::app::form::{Form, FormField, FormView};
 use crate::app::{App, Line, LineEdit, Page, PageBuilder, Subject, Tone, cut};
 use crate::model::cib::CibReading;
 use crate::model::listing::{ConfigHeading, ConfigKind};
@@ -26,7 +27,7 @@ pub(crate) struct ConfigView {
     /// The lines of the selection.
     pub(crate) selected: Range<usize>,
     pub(crate) input: Option<ViewInput>,
-    pub(crate) keys: Vec<(&'static str, &'static str)>,
+    pub(crate) keys: Vec<KeyLabel>,
 }
 
 /// A text field, which is drawn over its line.
@@ -52,6 +53,10 @@ impl ConfigView {
         self.lines.extend(lines);
     }
 
+    pub(super) fn set_keys(&mut self, form: &Form, fields: &[FormField]) {
+        self.keys = form.keys(fields).into_iter().map(KeyLabel::from).collect();
+    }
+
     pub(super) fn put_form(&mut self, form: FormView) {
         let top = self.lines.len();
         let cursor = top + form.cursor_row;
@@ -73,7 +78,7 @@ impl App {
             ConfigPage::Form(form) => form.subject.title(),
         };
         let Some(listing) = &self.config.listing else {
-            view.keys = vec![("Esc", "back")];
+            view.keys = vec![Command::Back.label("back")];
             return Some(view);
         };
         match page {
@@ -83,9 +88,9 @@ impl App {
             }
             ConfigPage::Menu(menu) => menu.put(&mut view, size, &self.live().agents),
             ConfigPage::Form(form) => {
-                let keys: &[_] = match self.collected_edits() {
-                    [] => &[("Enter", "preview"), ("Ctrl-S", "collect")],
-                    _ => &[("Enter", "collect")],
+                let keys = match self.collected_edits() {
+                    [] => vec![Command::Open.label("preview"), KeyPage::Form.label(&[Command::Collect], "collect")],
+                    _ => vec![Command::Open.label("collect")],
                 };
                 form.put(&mut view, size, listing, self.live(), keys);
             }
@@ -147,29 +152,41 @@ impl App {
         view
     }
 
-    fn list_keys(&self, list: &ListPage) -> Vec<(&'static str, &'static str)> {
+    fn list_keys(&self, list: &ListPage) -> Vec<KeyLabel> {
         if list.input.is_some() {
-            return vec![("Enter", "keep"), ("Up Down", "move"), ("Esc", "clear")];
+            return vec![
+                Command::Open.label("keep"),
+                KeyPage::Any.label(&[Command::Up, Command::Down], "move"),
+                Command::Back.label("clear"),
+            ];
         }
         let editable = self.config.listing.as_ref().filter(|listing| listing.denied.is_none() && !self.is_read_only());
         let is_collecting = !self.collected_edits().is_empty();
-        let mut keys = if is_collecting { vec![("A", "apply"), ("Z", "drop last")] } else { Vec::new() };
-        keys.extend(self.actions.is_running().then_some(("a", "show action")));
-        keys.extend(self.linked_entry().map(|_| ("Enter", "details")));
+        let mut keys = if is_collecting {
+            vec![Command::Apply.label("apply"), Command::Undo.label("drop last")]
+        } else {
+            Vec::new()
+        };
+        keys.extend(self.actions.is_running().then(|| Command::Action.label("show action")));
+        keys.extend(self.linked_entry().map(|_| Command::Open.label("details")));
         if let Some(listing) = editable {
             let entry = list.target().and_then(|target| listing.entry(&target.entry));
             let has_form = entry
                 .is_some_and(|entry| entry.heading <= ConfigHeading::Nodes && entry.key.kind != ConfigKind::Ticket);
-            keys.extend(has_form.then_some(("E", "edit")));
-            keys.push(("+", "add"));
-            keys.extend(list.target().filter(|target| deletion(target, listing).is_ok()).map(|_| ("-", "delete")));
+            keys.extend(has_form.then(|| Command::Edit.label("edit")));
+            keys.push(Command::Add.label("add"));
+            keys.extend(
+                list.target()
+                    .filter(|target| deletion(target, listing).is_ok())
+                    .map(|_| Command::Delete.label("delete")),
+            );
         }
-        keys.push(("/", "search"));
-        keys.extend(editable.filter(|_| !is_collecting).map(|_| ("Z", "undo")));
-        keys.push(("Tab", "section"));
-        keys.push(if list.selection.is_outline { ("Right", "unfold") } else { ("Left", "fold") });
-        keys.push(("?", "help"));
-        keys.push(("Esc", if list.selection.search.is_empty() { "back" } else { "clear" }));
+        keys.push(Command::Filter.label("search"));
+        keys.extend(editable.filter(|_| !is_collecting).map(|_| Command::Undo.label("undo")));
+        keys.push(Command::NextPane.label("section"));
+        keys.push(if list.selection.is_outline { Command::Right.label("unfold") } else { Command::Left.label("fold") });
+        keys.push(Command::Help.label("help"));
+        keys.push(Command::Back.label(if list.selection.search.is_empty() { "back" } else { "clear" }));
         keys
     }
 

@@ -5,8 +5,8 @@
 
 mod candidates;
 
-use super::command::{COMMANDS, Command};
-use super::{App, HelpGroup};
+use super::App;
+use super::command::Command;
 use crate::action::catalog::plan;
 use crate::action::intent::Intent;
 
@@ -53,24 +53,17 @@ impl App {
     /// The keys of hatui itself, which end each footer.
     pub(crate) fn program_keys(&self) -> Vec<FooterKey> {
         let quit = if self.is_nested() { FooterKey::page(Command::Back, "back") } else { FooterKey::of(Command::Quit) };
-        let others = [Command::Faults, Command::Palette, Command::Help].into_iter();
+        let others = [Command::Config, Command::Faults, Command::Palette, Command::Help].into_iter();
         others.filter(|command| self.has_command(*command)).map(FooterKey::of).chain([quit]).collect()
     }
 
     /// Whether a key has an action for the current target that is not refused: only then the footer shows it.
-    pub fn is_offered(&self, command: Command) -> bool {
+    pub(crate) fn has_offer(&self, command: Command) -> bool {
         self.is_possible(FooterKey::action(command, "", |_| true))
     }
 
-    /// The commands that the footer does not show for the current target; their keys still work.
-    pub fn not_advertised(&self) -> Vec<Command> {
-        let shown: Vec<Command> = self.footer_keys().chain(self.program_keys()).map(|key| key.command).collect();
-        let labelled = COMMANDS.iter().filter(|entry| !entry.footer.is_empty()).map(|entry| entry.command);
-        labelled.filter(|command| !shown.contains(command)).collect()
-    }
-
     fn is_possible(&self, key: FooterKey) -> bool {
-        let is_action = key.command.entry().is_some_and(|entry| entry.group == HelpGroup::Act);
+        let is_action = key.command.changes_cluster();
         let is_busy = self.paused_since().is_some() || self.actions.is_running();
         match key.command {
             command if !self.has_command(command) => false,
@@ -84,7 +77,7 @@ impl App {
 
     fn can_plan(&self, command: Command, is_meant: fn(&Intent) -> bool) -> bool {
         let situation = self.situation();
-        let mut intents: Vec<Intent> = self.offers(command).into_iter().map(|offer| offer.intent).collect();
+        let mut intents: Vec<Intent> = self.offers_of(command).into_iter().map(|offer| offer.intent).collect();
         intents.retain(is_meant);
         // Moves to nodes that are away must not use up the plans.
         intents.sort_by_key(|intent| matches!(intent, Intent::Move { to, .. } if !self.is_online(to)));

@@ -5,57 +5,67 @@ use std::sync::Arc;
 use super::layout::HistoryPanel::{self, CloseUp, List, Story, Timeline};
 use super::list::ENTRY_HEIGHT;
 use super::{DAYS, HistoryEntry, HistoryState, ReportFormat};
-use crate::app::command::Command;
+use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::navigate::delta;
 use crate::app::pages::history::ReportRow;
 use crate::app::screen::Overlay;
-use crate::app::{App, BackgroundJob, Key};
+use crate::app::{App, BackgroundJob};
 
 impl App {
     /// The keys for the footer, the likeliest first.
-    pub(crate) fn history_keys(&self) -> Vec<(&'static str, &'static str)> {
-        let focus = self.history_focus();
-        let mut keys = match focus {
-            Story | CloseUp => vec![("Enter", "state then"), ("Left Right", "incident"), ("s", "save")],
-            List => vec![("Enter", "story"), ("/", "search"), ("s", "save")],
-            Timeline => vec![("Left Right", "incident"), ("Up Down", "lanes")],
+    pub(crate) fn history_keys(&self) -> Vec<KeyLabel> {
+        use Command::{
+            Back, Copy, Down, Filter, Help, Left, NextPane, NextPeriod, Open, Refresh, Right, SaveMarkdown, Up, Zoom,
         };
+
+        let page = KeyPage::History;
+        let focus = self.history_focus();
+        let incident = page.label(&[Left, Right], "incident");
+        let save = page.label(&[SaveMarkdown], "save");
+        let mut keys = match focus {
+            Story | CloseUp => vec![Open.label("state then"), incident, save],
+            List => vec![Open.label("story"), Filter.label("search"), save],
+            Timeline => vec![incident, page.label(&[Up, Down], "lanes")],
+        };
+
         let can_read = focus != Story && self.past.shown.is_none();
-        keys.extend(can_read.then_some(("+", ["week", "month", "day"][self.past.period])));
-        keys.extend([("?", "help"), ("Tab", "panel"), ("z", "zoom")]);
-        keys.extend(can_read.then_some(("r", "refresh")));
+        keys.extend(can_read.then(|| page.label(&[NextPeriod], ["week", "month", "day"][self.past.period])));
+        keys.extend([Help.label("help"), NextPane.label("panel"), Zoom.label("zoom")]);
+        keys.extend(can_read.then(|| page.label(&[Refresh], "refresh")));
         let clears = focus != Story && !self.screen().page_filter.is_empty();
-        keys.extend([("Y", "copy"), ("Esc", if clears { "clear" } else { "back" })]);
+        keys.extend([Copy.label("copy"), Back.label(if clears { "clear" } else { "back" })]);
         keys
     }
 
-    /// Handles a key; `false`: it has its usual meaning.
-    pub(in crate::app) fn press_history(&mut self, key: Key) -> bool {
+    /// Runs a command on the page; `false`: it has its usual meaning.
+    pub(in crate::app) fn run_on_history(&mut self, command: Command) -> bool {
         let is_reading = matches!(self.past.state, Some(HistoryState::Reading(_)));
         self.remember_history_view();
-        match key {
-            Key::Esc | Key::Char('q') if is_reading => {
+        match command {
+            Command::Back | Command::Quit if is_reading => {
                 self.past.state = None;
                 self.jobs.push(BackgroundJob::CancelHistory);
                 return false;
             }
-            Key::Char('r' | '+') if is_reading => {}
-            Key::Char('r' | '+') if self.past.shown.is_some() => self.context.notify("this needs a live cluster"),
-            Key::Char('r') => self.open_history(),
-            Key::Char('+') => {
+            Command::Refresh | Command::NextPeriod if is_reading => {}
+            Command::Refresh | Command::NextPeriod if self.past.shown.is_some() => {
+                self.context.notify("this needs a live cluster")
+            }
+            Command::Refresh => self.open_history(),
+            Command::NextPeriod => {
                 self.past.period = (self.past.period + 1) % DAYS.len();
                 self.open_history();
             }
-            Key::Char('s') => self.save_report(ReportFormat::Markdown),
-            Key::Char('t') => self.save_report(ReportFormat::Text),
-            Key::Char('J') => self.save_report(ReportFormat::Json),
-            _ => return Command::of_key(key).is_some_and(|command| self.run_on_history(command)),
+            Command::SaveMarkdown => self.save_report(ReportFormat::Markdown),
+            Command::SaveText => self.save_report(ReportFormat::Text),
+            Command::SaveJson => self.save_report(ReportFormat::Json),
+            _ => return self.run_on_panels(command),
         }
         true
     }
 
-    /// Runs a command of the monitor on the page; `false`: it has its usual meaning.
-    fn run_on_history(&mut self, command: Command) -> bool {
+    /// Runs a command that moves in the panels, or between them; `false`: it has its usual meaning.
+    fn run_on_panels(&mut self, command: Command) -> bool {
         let Some(view) = self.history_view() else { return false };
         let focus = view.focus;
         let rows = view.place(focus).unwrap_or_default().rows();

@@ -12,12 +12,16 @@ pub(super) const AROUND_LANES: usize = 4;
 /// The lines that a close-up must leave to the story.
 const STORY_HEIGHT: usize = 24;
 
+/// A panel of the history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum HistoryPanel {
+pub enum HistoryPanel {
+    /// The timeline of the whole period.
     Timeline,
+    /// The incidents.
     List,
     /// The timeline of the selected incident.
     CloseUp,
+    /// The story of the selected incident.
     Story,
 }
 

@@ -1,23 +1,10 @@
 //! The mouse on the page of the history.
-//!
-//! [`Hit`] is released, and cannot name a panel. So while the page covers the overview, a pane stands for each panel.
 
 use super::layout::HistoryPanel;
 use super::view::ClickTargets;
+use crate::app::App;
 use crate::app::event::Hit;
 use crate::app::screen::Overlay;
-use crate::app::{App, Pane};
-
-const PANES: [(HistoryPanel, Pane); 4] = [
-    (HistoryPanel::Timeline, Pane::Resources),
-    (HistoryPanel::List, Pane::Findings),
-    (HistoryPanel::CloseUp, Pane::Nodes),
-    (HistoryPanel::Story, Pane::Events),
-];
-
-fn panel_of(pane: Pane) -> Option<HistoryPanel> {
-    PANES.iter().find(|(_, own)| *own == pane).map(|(panel, _)| *panel)
-}
 
 impl App {
     pub(in crate::app) fn is_history_on_top(&self) -> bool {
@@ -27,12 +14,13 @@ impl App {
     /// What the page has at a column and row of the terminal; `None`: no panel is there.
     pub(crate) fn history_hit(&self, column: usize, row: usize) -> Option<Hit> {
         let view = self.is_history_on_top().then(|| self.history_view())??;
-        PANES.iter().find_map(|(panel, pane)| {
-            let place = view.place(*panel)?;
+        let panels = [HistoryPanel::Timeline, HistoryPanel::List, HistoryPanel::CloseUp, HistoryPanel::Story];
+        panels.into_iter().find_map(|panel| {
+            let place = view.place(panel)?;
             let column = column.checked_sub(place.left).filter(|column| *column < place.width)?.saturating_sub(2);
             let row = row.checked_sub(place.top).filter(|row| *row < place.height)?;
             let line = row.checked_sub(1).filter(|line| *line < place.rows());
-            let target = line.and_then(|line| match view.panel(*panel, place).targets {
+            let target = line.and_then(|line| match view.panel(panel, place).targets {
                 ClickTargets::Nothing => None,
                 ClickTargets::Lines(rows) => rows.get(line).copied(),
                 ClickTargets::Columns(marks) => {
@@ -40,37 +28,35 @@ impl App {
                     marked.min_by_key(|row| marks[*row].map(|mark| mark.abs_diff(column)))
                 }
             });
-            Some(Hit::Pane(*pane, target))
+            Some(Hit::History(panel, target))
         })
     }
 
-    pub(in crate::app) fn click_history(&mut self, pane: Pane, row: Option<usize>) {
+    pub(in crate::app) fn click_history(&mut self, panel: HistoryPanel, row: Option<usize>) {
         self.remember_history_view();
-        match panel_of(pane) {
-            Some(HistoryPanel::Timeline | HistoryPanel::List) => {
+        match panel {
+            HistoryPanel::Timeline | HistoryPanel::List => {
                 self.focus_panel(HistoryPanel::List);
                 if let Some(position) = row {
                     self.select_entry(position);
                 }
             }
-            Some(HistoryPanel::CloseUp | HistoryPanel::Story) => {
+            HistoryPanel::CloseUp | HistoryPanel::Story => {
                 self.focus_panel(HistoryPanel::Story);
                 self.past.story_row = row.unwrap_or(self.past.story_row);
             }
-            None => {}
         }
     }
 
-    pub(in crate::app) fn turn_wheel_on_history(&mut self, pane: Pane, rows: isize) {
+    pub(in crate::app) fn turn_wheel_on_history(&mut self, panel: HistoryPanel, rows: isize) {
         self.remember_history_view();
-        match panel_of(pane) {
-            Some(HistoryPanel::List) => self.move_in_panel(HistoryPanel::List, rows.signum()),
-            Some(HistoryPanel::Timeline) => self.move_in_panel(HistoryPanel::Timeline, rows),
-            Some(HistoryPanel::CloseUp | HistoryPanel::Story) => {
+        match panel {
+            HistoryPanel::List => self.move_in_panel(HistoryPanel::List, rows.signum()),
+            HistoryPanel::Timeline => self.move_in_panel(HistoryPanel::Timeline, rows),
+            HistoryPanel::CloseUp | HistoryPanel::Story => {
                 self.focus_panel(HistoryPanel::Story);
                 self.move_in_panel(HistoryPanel::Story, rows);
             }
-            None => {}
         }
     }
 }

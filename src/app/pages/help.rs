@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::app::command::{COMMANDS, Command, CommandEntry};
+use crate::app::command::{Command, CommandEntry, HelpGroup, KeyLabel, KeyPage};
 use crate::app::screen::Overlay;
-use crate::app::{App, CONFIG_KEYS, ConfigCommand, HelpGroup, Key, Pane, Subject};
+use crate::app::{App, Key, Pane, Subject};
 
 /// From this width on, the help has two columns.
 const TWO_COLUMN_WIDTH: usize = 100;
@@ -32,43 +32,18 @@ const SIGNS: &[(&str, Tone, &str)] = &[
     ("▁▃█", Tone::Plain, "latency of a link, newest at the right"),
 ];
 
-/// Keys that work only on pages, or differently there.
-const PAGE_KEYS: &[(&str, &str)] = &[
-    ("Up Down", "scroll; all navigation keys scroll"),
-    ("d", "per-node view: only differences, or all"),
-    ("h l", "raw output: previous or next tool"),
-    ("Tab", "raw output: next node (Shift-Tab: previous)"),
-    ("/", "help, per-node view, events, logs, commands, raw output: filter"),
-    ("Tab Enter", "palette: complete, run"),
-    ("Esc q", "close the page"),
-];
-
-/// The keys on the page of the configuration, and in its forms.
-const CONFIG_PAGE_KEYS: &[(&str, &str)] = &[
-    ("Enter", "show what an entry inherits and needs; go to where a value is set"),
-    ("/", "search for entries and values that contain each word"),
-    ("Tab", "go to the next section (Shift-Tab: previous)"),
-    ("Left Right", "hide or show all values"),
-    ("w L t f", "the keys of the overview act on the selected resource or node"),
-    ("Ctrl-S", "form: collect the change, to apply it together with the next ones"),
-    ("Ctrl-F", "form: find a field by its name or description"),
-    ("Ctrl-U", "form: clear a field, which removes its setting"),
-];
-
-/// The keys on the page of the history.
-const HISTORY_KEYS: &[(&str, &str)] = &[
-    ("Up Down", "select an incident or a line of its story; scroll the lanes"),
-    ("Left Right", "go to the earlier or the later incident"),
-    ("Enter", "go to the story; there: open the cluster as it was at that line"),
-    ("Tab", "go to the next panel (Shift-Tab: previous)"),
-    ("z", "show the focused panel on the whole screen, or back"),
-    ("/", "search for incidents whose story contains each word"),
-    ("+", "read a week, a month or a day"),
-    ("r", "read the records again"),
-    ("s t J", "save as Markdown, text or JSON: the focused story, or else all"),
-    ("Y", "copy the list, or the focused story"),
-    ("Esc", "leave the past state, the story, the search or the page"),
-];
+/// The keys that work only on pages, or differently there, in short.
+pub fn page_keys() -> Vec<KeyLabel> {
+    vec![
+        KeyPage::Any.label(&[Command::Up, Command::Down], "scroll; all navigation keys scroll"),
+        KeyPage::PerNode.label(&[Command::Differences], "per-node view: only differences, or all"),
+        KeyPage::Raw.label(&[Command::PreviousTool, Command::NextTool], "raw output: previous or next tool"),
+        KeyPage::Raw.label(&[Command::NextNode], "raw output: next node (Shift-Tab: previous)"),
+        Command::Filter.label("help, per-node view, events, logs, commands, raw output: filter"),
+        KeyPage::Palette.label(&[Command::Complete, Command::Open], "palette: complete, run"),
+        KeyPage::Any.label(&[Command::Back, Command::Quit], "close the page"),
+    ]
+}
 
 /// What the mouse does.
 const MOUSE: &[(&str, &str)] = &[
@@ -153,17 +128,16 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
 fn sections(app: &App, width: usize) -> Vec<HelpSection> {
     let mut sections = vec![current_keys(app, width)];
     for group in HelpGroup::ALL {
-        let entries = COMMANDS.iter().filter(|entry| entry.group == group && is_listed(app, entry));
-        let rows = entries.map(HelpRow::of_command).collect();
-        sections.push(HelpSection { heading: group.word().to_owned(), rows, has_short_rows: true });
+        let entries = KeyPage::Any.entries().iter().filter(|entry| entry.group == group && is_listed(app, entry));
+        let rows = match group {
+            HelpGroup::Page => key_rows(page_keys()),
+            _ => entries.map(HelpRow::of_command).collect(),
+        };
+        let section = HelpSection { heading: group.word().to_owned(), rows, has_short_rows: group != HelpGroup::Page };
+        let is_first = group == HelpGroup::Configure && app.shows_config();
+        sections.insert(if is_first { 1 } else { sections.len() }, section);
     }
-    let of_config = CONFIG_KEYS.iter().filter(|row| row.command == ConfigCommand::Show || !app.is_read_only());
-    let rows = of_config
-        .map(|row| HelpRow { palette_word: row.word, ..HelpRow::new(Tone::Key, &row.key.to_string(), row.doc) });
-    let config = HelpSection { heading: "Configuration".to_owned(), rows: rows.collect(), has_short_rows: true };
-    sections.insert(if app.shows_config() { 1 } else { 2 }, config);
     for (heading, rows) in [
-        ("On pages", rows_of(Tone::Key, PAGE_KEYS)),
         ("Mouse", rows_of(Tone::Key, MOUSE)),
         ("Signs", SIGNS.iter().map(|(sign, tone, doc)| HelpRow::new(*tone, sign, doc)).collect()),
         ("Terms", rows_of(Tone::Accent, TERMS)),
@@ -174,11 +148,15 @@ fn sections(app: &App, width: usize) -> Vec<HelpSection> {
 }
 
 fn is_listed(app: &App, entry: &CommandEntry) -> bool {
-    (app.is_simulated() || entry.command != Command::Faults) && (entry.group != HelpGroup::Act || !app.is_read_only())
+    (app.is_simulated() || entry.command != Command::Faults) && !(entry.command.changes_cluster() && app.is_read_only())
 }
 
 fn rows_of(tone: Tone, table: &[(&str, &'static str)]) -> Vec<HelpRow> {
     table.iter().map(|(name, doc)| HelpRow::new(tone, name, doc)).collect()
+}
+
+fn key_rows(keys: Vec<KeyLabel>) -> Vec<HelpRow> {
+    keys.into_iter().map(|key| HelpRow::new(Tone::Key, &key.keys, key.label)).collect()
 }
 
 /// The keys of the page below the help, or else of the focused pane.
@@ -187,7 +165,7 @@ fn current_keys(app: &App, width: usize) -> HelpSection {
     let below = screen.overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. })).last();
     let Some(overlay) = below else {
         if app.shows_config() {
-            let rows = rows_of(Tone::Key, CONFIG_PAGE_KEYS);
+            let rows = key_rows([KeyPage::Configuration.help(), KeyPage::Form.help()].concat());
             return HelpSection { heading: "This page: configuration".to_owned(), rows, has_short_rows: false };
         }
         let common = [Command::Open, Command::Filter, Command::Zoom, Command::NextPane, Command::Palette];
@@ -195,11 +173,11 @@ fn current_keys(app: &App, width: usize) -> HelpSection {
         return HelpSection { heading: format!("This pane: {}", screen.focus.title()), rows, has_short_rows: true };
     };
     if *overlay == Overlay::Stage || (matches!(overlay, Overlay::Action { .. }) && app.is_action_on_stage()) {
-        let rows = rows_of(Tone::Key, &app.stage_keys(!app.is_read_only()));
+        let rows = key_rows(app.stage_keys(!app.is_read_only()));
         return HelpSection { heading: "This page: stage".to_owned(), rows, has_short_rows: true };
     }
     if matches!(overlay, Overlay::History { .. } | Overlay::Incident { .. }) {
-        let rows = rows_of(Tone::Key, HISTORY_KEYS);
+        let rows = key_rows(KeyPage::History.help());
         return HelpSection { heading: "This page: history".to_owned(), rows, has_short_rows: false };
     }
     let page = super::filtered_page(app, overlay, width, "", super::CommandLayout::Folded).unwrap_or_default();
@@ -215,7 +193,7 @@ fn current_keys(app: &App, width: usize) -> HelpSection {
     commands.extend(page.keys.iter().all(|(_, label)| *label != "copy").then_some(Command::Copy));
     let mut rows = rows_of(Tone::Key, page.keys);
     rows.extend(command_rows(app, &commands));
-    rows.push(HelpRow::new(Tone::Key, "Esc", "close the page"));
+    rows.extend(key_rows(vec![Command::Back.label("close the page")]));
     HelpSection { heading: format!("This page: {}", page.title), rows, has_short_rows: true }
 }
 

@@ -2,11 +2,11 @@
 //!
 //! Pages are text with tones, without colours. They change nothing and read no clock.
 
+use super::App;
 use super::clock::{span, time};
 use super::command::Command;
 use super::navigate::delta;
 use super::screen::Overlay;
-use super::{App, Key};
 use crate::model::{Cluster, NodeName, NodeState, Primitive};
 use crate::wire::{NodeKey, Stamp};
 
@@ -33,6 +33,8 @@ mod why;
 pub(crate) use action::result_lines;
 pub(crate) use builder::{CommandLayout, PageBuilder, columns, cut, cut_middle, padded};
 pub(crate) use events::source_note;
+#[doc(hidden)]
+pub use help::page_keys;
 pub(crate) use list::list_lines;
 
 /// The meaning of a piece of text; the theme gives it a colour.
@@ -245,10 +247,9 @@ impl App {
         }
     }
 
-    /// The row of that page that a key moves to; `None`: the key moves nothing.
-    pub(super) fn move_in_list(&mut self, key: Key, from: usize, rows: usize) -> Option<usize> {
-        let row =
-            from.saturating_add_signed(delta(Command::of_key(key)?, self.list_height())?).min(rows.saturating_sub(1));
+    /// The row of that page that a command moves to; `None`: it moves nothing.
+    pub(super) fn move_in_list(&mut self, command: Command, from: usize, rows: usize) -> Option<usize> {
+        let row = from.saturating_add_signed(delta(command, self.list_height())?).min(rows.saturating_sub(1));
         self.scroll_to_row(row);
         Some(row)
     }

@@ -6,11 +6,12 @@ use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery, Queries};
 use crate::action::intent::Intent;
+use crate::app::command::Command;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
-use crate::app::{App, Key, Subject};
+use crate::app::{App, Subject};
 use crate::model::{DrbdName, NewFile, NodeName, Observation, Observed, ReplicaSet, Text, View, proposal};
 use crate::observe::{COPIES_LIMIT, FILES_LIMIT, LOGS_LIMIT, read_copies, read_files, read_logs};
 use crate::wire::{NodeKey, RunId, Stamp};
@@ -258,34 +259,33 @@ impl App {
         selected.or_else(|| proposal(&choices)).map(|choice| choice.keep.clone())
     }
 
-    /// Handles a key on the page about a split brain; `false`: it has its usual meaning.
-    pub(in crate::app) fn press_copies(&mut self, key: Key) -> bool {
+    /// Runs a command on the page about a split brain; `false`: it has its usual meaning.
+    pub(in crate::app) fn run_on_copies(&mut self, command: Command) -> bool {
         let Some(Overlay::Copies { name, keep, .. }) = self.context.screen.overlays.last().cloned() else {
             return false;
         };
         let replicas = &self.live().state().replicas;
         let Some(replica) = replicas.iter().find(|replica| replica.name == name) else { return false };
-        match key {
-            Key::Tab | Key::BackTab | Key::Left | Key::Right | Key::Char('h' | 'l') => {
+        match command {
+            Command::NextNode | Command::PreviousNode => {
                 let choices = self.live().choices(replica);
                 let current = self.node_to_keep(&name, keep.as_ref());
                 let at = choices.iter().position(|choice| Some(&choice.keep) == current.as_ref());
-                let step =
-                    if matches!(key, Key::BackTab | Key::Left | Key::Char('h')) { choices.len().max(1) - 1 } else { 1 };
+                let step = if command == Command::PreviousNode { choices.len().max(1) - 1 } else { 1 };
                 let next = at.map_or(0, |at| (at + step) % choices.len().max(1));
                 let next = choices.into_iter().nth(next).map(|choice| choice.keep);
                 if let Some(Overlay::Copies { keep, .. }) = self.context.screen.overlays.last_mut() {
                     *keep = next;
                 }
             }
-            Key::Enter if replica.split().is_none() => self.context.notify("no split brain now"),
-            Key::Enter => match self.node_to_keep(&name, keep.as_ref()) {
+            Command::Open if replica.split().is_none() => self.context.notify("no split brain now"),
+            Command::Open => match self.node_to_keep(&name, keep.as_ref()) {
                 Some(keep) => self.begin_action(&Intent::Resolve { resource: name, keep, snapshot: true }),
                 None => self.context.notify("select the node to keep first (Tab)"),
             },
-            Key::Char('r') => query_copies(&mut self.queries.copies, &name, &mut self.context),
-            Key::Char('f') => self.queries.query_files(&mut self.context),
-            Key::Char('d') => {
+            Command::Refresh => query_copies(&mut self.queries.copies, &name, &mut self.context),
+            Command::Files => self.queries.query_files(&mut self.context),
+            Command::Drbd => {
                 let offers = self.drbd_commands(&Subject::Replica(name));
                 self.context.screen.open(Overlay::Choose { title: "drbd".to_owned(), offers, chosen: 0 });
             }

@@ -6,12 +6,13 @@ use std::collections::BTreeMap;
 use super::{ModelChange, NodeQuery};
 use crate::action::intent::Intent;
 use crate::action::{FenceAction, native};
+use crate::app::App;
 use crate::app::actions::Offer;
+use crate::app::command::Command;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
-use crate::app::{App, Key};
 use crate::model::{CibVersion, Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
 use crate::observe::sudo_refused;
 use crate::wire::{RunId, Stamp};
@@ -111,11 +112,11 @@ impl App {
         self.queries.cib.poll(&mut self.context);
     }
 
-    /// Handles a key on the board; `false`: it has its usual meaning.
-    pub(in crate::app) fn press_fencing(&mut self, key: Key) -> bool {
+    /// Runs a command on the board; `false`: it has its usual meaning.
+    pub(in crate::app) fn run_on_fencing(&mut self, command: Command) -> bool {
         let nodes = self.fencers();
-        match (key, self.fence_setup()) {
-            (Key::Char('r'), Some(Ok(setup))) => {
+        match (command, self.fence_setup()) {
+            (Command::Refresh, Some(Ok(setup))) => {
                 let mut all = std::collections::BTreeSet::new();
                 for target in &nodes {
                     for device in setup.fence_methods(target).into_iter().flat_map(|(_, devices)| devices) {
@@ -126,7 +127,7 @@ impl App {
                 self.queries.fencing.waiting = all.into_iter().rev().collect();
                 self.queries.fencing.poll(&mut self.context);
             }
-            (Key::Char('F'), _) => {
+            (Command::Fence, _) => {
                 let drill = |node: &NodeName| Offer {
                     intent: Intent::Fence(node.clone(), FenceAction::Reboot),
                     words: format!("reboot {node}"),

@@ -6,11 +6,12 @@ use std::collections::BTreeMap;
 use super::{ModelChange, NO_NODE, NodeQuery, Queries};
 use crate::action::preview::PreviewStep;
 use crate::action::whatif::{self, Matrix, Question};
+use crate::app::App;
+use crate::app::command::Command;
 use crate::app::context::AppContext;
 use crate::app::event::Effect;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
-use crate::app::{App, Key};
 use crate::model::{FindingKey, NodeName, Text};
 use crate::wire::{RunId, Stamp};
 
@@ -187,34 +188,34 @@ impl App {
         self.queries.series.start(QueryKind::Reboots, questions, &mut self.context);
     }
 
-    /// Handles a key on the matrix; `false`: it has its usual meaning.
-    pub(in crate::app) fn press_matrix(&mut self, key: Key) -> bool {
+    /// Runs a command on the matrix; `false`: it has its usual meaning.
+    pub(in crate::app) fn run_on_matrix(&mut self, command: Command) -> bool {
         let rows = self.queries.of(QueryKind::Matrix).map_or(0, |query| query.matrix.rows().len());
         let Some(&Overlay::Matrix { chosen: from, .. }) = self.context.screen.overlays.last() else { return false };
-        let moved = self.move_in_list(key, from, rows);
+        let moved = self.move_in_list(command, from, rows);
         let Some(Overlay::Matrix { chosen, .. }) = self.context.screen.overlays.last_mut() else { return false };
         if let Some(row) = moved {
             *chosen = row;
             return true;
         }
-        match key {
-            Key::Enter if rows > 0 => {
+        match command {
+            Command::Open if rows > 0 => {
                 let row = *chosen;
                 self.context.screen.open(Overlay::Answer { row, scroll: 0 });
             }
-            Key::Enter => {}
-            Key::Char('x') => self.cancel_query(QueryKind::Matrix),
-            Key::Char('r') => self.query_matrix(),
+            Command::Open => {}
+            Command::Cancel => self.cancel_query(QueryKind::Matrix),
+            Command::Refresh => self.query_matrix(),
             _ => return false,
         }
         true
     }
 
-    /// Handles a key on the list of reboots; `false`: it has its usual meaning.
-    pub(in crate::app) fn press_reboots(&mut self, key: Key) -> bool {
-        match key {
-            Key::Char('r') => self.open_reboots(),
-            Key::Char('x') => self.cancel_query(QueryKind::Reboots),
+    /// Runs a command on the list of reboots; `false`: it has its usual meaning.
+    pub(in crate::app) fn run_on_reboots(&mut self, command: Command) -> bool {
+        match command {
+            Command::Refresh => self.open_reboots(),
+            Command::Cancel => self.cancel_query(QueryKind::Reboots),
             _ => return false,
         }
         true

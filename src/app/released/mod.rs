@@ -1,6 +1,11 @@
 //! The released forms of the items of `app` that have changed.
 
+mod command;
+mod mouse;
 mod old_names;
+
+pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
+pub use mouse::{Hit, Mouse};
 
 pub use crate::app::Actions as Acts;
 pub use crate::app::ClusterKind as Source;

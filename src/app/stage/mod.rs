@@ -7,9 +7,9 @@ mod recovery;
 
 pub(crate) use recovery::{Recovery, RecoveryState};
 
-use super::command::Command;
+use super::command::{Command, KeyLabel, KeyPage};
 use super::screen::Overlay;
-use super::{App, Key, ResourcePath, Subject, navigate};
+use super::{App, ResourcePath, Subject};
 use crate::model::{Item, NodeName, Primitive, ResourceId, Role, Rule, Takeover};
 
 /// A service on one node.
@@ -71,20 +71,22 @@ fn presence(service: &Item, node: &NodeName) -> Option<Presence> {
 
 impl App {
     /// The keys of the stage, with their labels. `can_fail_over`: whether `f` is among them.
-    pub(crate) fn stage_keys(&self, can_fail_over: bool) -> Vec<(&'static str, &'static str)> {
+    pub(crate) fn stage_keys(&self, can_fail_over: bool) -> Vec<KeyLabel> {
         if self.is_action_on_stage() {
-            let cancel = self.can_cancel().then_some(("x", "cancel"));
-            return cancel.into_iter().chain([("a", "commands"), ("Esc", "back")]).collect();
+            let page = KeyPage::RunningAction;
+            let cancel = self.can_cancel().then(|| page.label(&[Command::Cancel], "cancel"));
+            let others = [page.label(&[Command::Action], "commands"), page.label(&[Command::Back], "back")];
+            return cancel.into_iter().chain(others).collect();
         }
         let all = [
-            ("f", "failover", can_fail_over),
-            ("!", "break", self.is_simulated()),
-            ("a", "action and its commands", self.actions().current().is_some()),
-            ("T", "times", self.recovery().is_some()),
-            ("P", "pause", true),
-            ("Esc", "back", true),
+            (Command::Failover, "failover", can_fail_over),
+            (Command::Faults, "break", self.is_simulated()),
+            (Command::Action, "action and its commands", self.actions().current().is_some()),
+            (Command::Times, "times", self.recovery().is_some()),
+            (Command::Pause, "pause", true),
+            (Command::Back, "back", true),
         ];
-        all.into_iter().filter(|(.., applies)| *applies).map(|(key, label, _)| (key, label)).collect()
+        all.into_iter().filter(|(.., applies)| *applies).map(|(command, label, _)| command.label(label)).collect()
     }
 
     /// Opens the stage at the start.
@@ -101,11 +103,6 @@ impl App {
         if screen.overlays.pop_if(|overlay| *overlay == Overlay::Stage).is_none() {
             screen.open(Overlay::Stage);
         }
-    }
-
-    /// Whether a key would move the selection of a pane that the stage hides.
-    pub(super) fn moves_hidden_selection(key: Key) -> bool {
-        Command::of_key(key).is_some_and(|command| navigate::delta(command, 1).is_some())
     }
 
     /// The services of the cluster, in the order of the configuration.

@@ -1,4 +1,4 @@
-//! hatui's own ways to end or examine a problem, each as a key, in the palette and in a shell.
+//! hatui's own ways to end or examine a problem, each in the palette and in a shell. The screen knows their keys.
 
 use super::{argv, shell_line};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
@@ -40,27 +40,6 @@ pub(crate) enum Remedy {
 }
 
 impl Remedy {
-    /// The key that offers it while its subject is selected.
-    pub(super) fn key(&self) -> Option<char> {
-        Some(match self {
-            Self::Cleanup(_) | Self::CleanupOn { .. } | Self::CleanupNode => 'c',
-            Self::Start(_) | Self::Manage(_) => 't',
-            Self::EndResourceMaintenance(_) | Self::EndNodeMaintenance(_) | Self::EndClusterMaintenance => 'm',
-            Self::Clear(_) | Self::RemoveConstraint(_) => 'u',
-            Self::Online(_) => 's',
-            Self::Fence(_) | Self::ConfirmOff(_) => 'F',
-            Self::StartCluster | Self::Survive => 'O',
-            Self::Resolve(_) => 'd',
-            Self::Edit(_) => 'E',
-            Self::Why(_) => 'w',
-            Self::Logs(_) => 'L',
-            Self::WhatIfLost(_) => 'W',
-            Self::PerNodeView => 'v',
-            Self::RawOutput => 'y',
-            Self::Watch(_) | Self::Pane(_) => return None,
-        })
-    }
-
     fn command(&self) -> Argv {
         match self {
             Self::Cleanup(resource) => argv!["resource", "cleanup", resource],

@@ -13,6 +13,7 @@ use ratatui::layout::{Position, Rect};
 
 use super::layout::Regions;
 use super::scene::Scene;
+use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::screen::Overlay;
 use crate::app::{Line, Tone};
 use crate::ui::widgets::line::{put_line, put_lines};
@@ -77,10 +78,10 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
 fn fitting_keys(mut keys: KeyLabels, room: usize) -> Line {
     loop {
         let mut line = Line::default();
-        for (at, (key, label)) in keys.iter().enumerate() {
-            line = line.space(if at == 0 { 1 } else { 2 }).and(Tone::Key, *key).then(format!(" {label}"));
+        for (at, KeyLabel { keys, label }) in keys.iter().enumerate() {
+            line = line.space(if at == 0 { 1 } else { 2 }).and(Tone::Key, keys).then(format!(" {label}"));
         }
-        let common = keys.iter().position(|(_, label)| ["scroll", "copy"].contains(label));
+        let common = keys.iter().position(|key| ["scroll", "copy"].contains(&key.label));
         match common.or(keys.len().checked_sub(2)) {
             Some(at) if line.columns() > room => keys.remove(at),
             _ => return line,
@@ -98,17 +99,22 @@ pub(super) fn area(overlay: &Overlay, regions: &Regions, scene: &Scene<'_>) -> R
 }
 
 /// Keys, with their labels.
-pub(super) type KeyLabels = Vec<(&'static str, &'static str)>;
+pub(super) type KeyLabels = Vec<KeyLabel>;
 
 /// The keys of an overlay; `None`: it uses the footer itself, or returns its keys when drawn.
 fn keys_of(overlay: &Overlay) -> Option<KeyLabels> {
+    use Command::{Back, Complete, Down, Open, Up};
+
     match overlay {
         Overlay::Palette { .. } => {
-            Some(vec![("Enter", "run"), ("Tab", "complete"), ("Up Down", "choose"), ("Esc", "back")])
+            let complete = KeyPage::Palette.label(&[Complete], "complete");
+            Some(vec![Open.label("run"), complete, KeyPage::Palette.label(&[Up, Down], "choose"), Back.label("back")])
         }
-        Overlay::Choose { .. } => Some(vec![("1-9 Enter", "preview"), ("Up Down", "choose"), ("Esc", "back")]),
-        Overlay::Faults => Some(vec![("letter", "run"), ("Esc", "back")]),
-        Overlay::Failure { .. } => Some(vec![("Enter", "close")]),
+        Overlay::Choose { .. } => {
+            Some(vec![("1-9 Enter", "preview").into(), KeyPage::Menu.label(&[Up, Down], "choose"), Back.label("back")])
+        }
+        Overlay::Faults => Some(vec![("letter", "run").into(), Back.label("back")]),
+        Overlay::Failure { .. } => Some(vec![KeyPage::Failure.label(&[Back], "close")]),
         _ => None,
     }
 }

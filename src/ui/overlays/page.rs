@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::{KeyLabels, boxes};
+use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::pages::page;
 use crate::app::screen::Overlay;
 use crate::app::{Line, Tone};
@@ -31,9 +32,10 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, overlay: &Overlay, scene: &S
     let title = Line::of(Tone::Key, format!(" {title} "));
     boxes::draw(buffer, area, (&title, &place), scene);
     put_lines(buffer, inside, head.iter().chain(rest.iter().take(to).skip(from)), scene);
-    let scrolls = (rest.len() > room).then_some(("Up Down", "scroll"));
+    let scrolls = (rest.len() > room).then(|| KeyPage::Any.label(&[Command::Up, Command::Down], "scroll"));
     // While a name is typed, another key copies.
     let copies = page.keys.iter().any(|(_, word)| *word == "copy");
-    let copy = (!copies).then_some(("Y", "copy"));
-    scrolls.into_iter().chain(page.keys.iter().copied()).chain(copy).chain([("Esc", "back")]).collect()
+    let copy = (!copies).then(|| Command::Copy.label("copy"));
+    let own = page.keys.iter().copied().map(KeyLabel::from);
+    scrolls.into_iter().chain(own).chain(copy).chain([Command::Back.label("back")]).collect()
 }

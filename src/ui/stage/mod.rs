@@ -122,7 +122,7 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
     copies::draw(buffer, for_copies, if heights.copies_are_boxes { &row } else { &[] }, scene);
     outage::draw(buffer, for_outage, scene);
     footer::draw_status(buffer, status, scene);
-    scene.app.stage_keys(scene.app.is_offered(Command::Failover))
+    scene.app.stage_keys(scene.app.has_offer(Command::Failover))
 }
 
 /// Writes a line into the middle of the first row of `area`.

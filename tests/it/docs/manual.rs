@@ -3,8 +3,7 @@
 use std::fmt::Write as _;
 
 use clap::CommandFactory as _;
-use hatui::app::CONFIG_KEYS;
-use hatui::app::command::COMMANDS;
+use hatui::app::command::KeyPage;
 use hatui::cli::Cli;
 
 /// The page in roff.
@@ -25,13 +24,9 @@ pub(crate) fn page() -> std::io::Result<String> {
         let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{}", roff(&action.usage), roff(action.description));
     }
     text.push_str(".SH KEYS\n");
-    for entry in COMMANDS {
+    for entry in KeyPage::Any.entries() {
         let keys: Vec<_> = entry.keys.iter().map(|key| roff(&key.label())).collect();
         let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{} (palette: {})", keys.join(", "), roff(entry.doc), roff(entry.word));
-    }
-    for row in CONFIG_KEYS {
-        let _ =
-            writeln!(text, ".TP\n\\fB{}\\fR\n{} (palette: {})", roff(&row.key.to_string()), roff(row.doc), row.word);
     }
     text.push_str(TAIL);
     Ok(text)

@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use hatui::app::command::COMMANDS;
-use hatui::app::{CONFIG_KEYS, HelpGroup};
+use hatui::app::command::{HelpGroup, KeyLabel, KeyPage};
+use hatui::app::pages::page_keys;
 use hatui::config::Config;
 use hatui::model::findings::rule_names;
 use regex::Regex;
@@ -68,22 +68,28 @@ fn assert_rows(page: &str, names: impl Iterator<Item = String>) {
     assert!(different.is_empty(), "only in {page}, or only in the code: {different:?}");
 }
 
+fn command_table(group: HelpGroup) -> String {
+    let rows = KeyPage::Any.entries().iter().filter(|entry| entry.group == group).map(|entry| {
+        let keys: Vec<_> = entry.keys.iter().map(|key| format!("`{}`", key.label())).collect();
+        format!("{} | `{}` | {}", keys.join(", "), entry.word, entry.doc)
+    });
+    table(&["key", "name", "effect"], rows)
+}
+
+fn key_table(keys: Vec<KeyLabel>) -> String {
+    table(&["keys", "effect"], keys.into_iter().map(|key| format!("`{}` | {}", key.keys, key.label)))
+}
+
 #[test]
 fn keys_are_those_of_the_help() {
-    let sections = HelpGroup::ALL.map(|group| {
-        let rows = COMMANDS.iter().filter(|entry| entry.group == group).map(|entry| {
-            let keys: Vec<_> = entry.keys.iter().map(|key| format!("`{}`", key.label())).collect();
-            format!("{} | `{}` | {}", keys.join(", "), entry.word, entry.doc)
-        });
-        format!("## {}\n\n{}", group.word(), table(&["key", "name", "effect"], rows))
-    });
-    let of_config = CONFIG_KEYS.iter().map(|row| format!("`{}` | `{}` | {}", row.key, row.word, row.doc));
+    let groups = [HelpGroup::Act, HelpGroup::Look, HelpGroup::Move, HelpGroup::Program];
+    let sections = groups.map(|group| format!("## {}\n\n{}", group.word(), command_table(group)));
     let parts = [
         ("keys", sections.join("\n")),
-        ("config keys", table(&["key", "name", "effect"], of_config)),
-        ("config page keys", help_table("CONFIG_PAGE_KEYS", &["keys", "effect"])),
-        ("history keys", help_table("HISTORY_KEYS", &["keys", "effect"])),
-        ("page keys", help_table("PAGE_KEYS", &["keys", "effect"])),
+        ("config keys", command_table(HelpGroup::Configure)),
+        ("config page keys", key_table([KeyPage::Configuration.help(), KeyPage::Form.help()].concat())),
+        ("history keys", key_table(KeyPage::History.help())),
+        ("page keys", key_table(page_keys())),
         ("mouse", help_table("MOUSE", &["mouse", "effect"])),
     ];
     assert_generated("docs/keys.md", &parts);
