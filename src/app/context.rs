@@ -5,8 +5,8 @@
 use super::KeyTarget;
 use super::event::Effect;
 use super::queries::{CheckScope, WantedAnswers};
+use super::released::StoredScreen;
 use super::runs::Runs;
-use super::screen::Screen;
 use crate::action::Situation;
 use crate::model::{CibVersion, Cluster, NodeName, Text};
 use crate::wire::Stamp;
@@ -22,7 +22,7 @@ pub(super) struct AppContext {
     pub(super) now: Stamp,
     /// When the session began.
     pub(super) started_at: Stamp,
-    pub(super) screen: Screen,
+    pub(super) screen: StoredScreen,
     pub(super) runs: Runs,
     /// What the runtime has to do, in order.
     pub(super) effects: Vec<Effect>,

@@ -182,7 +182,7 @@ impl App {
     }
 
     pub(super) fn open_history(&mut self) {
-        self.context.screen.overlays.retain(|overlay| !matches!(overlay, Overlay::Incident { .. }));
+        self.context.screen.close(|overlay| matches!(overlay, Overlay::Incident { .. }));
         self.context.screen.open(Overlay::History { scroll: 0 });
         self.past.is_on_timeline = false;
         self.past.is_zoomed = false;

@@ -20,7 +20,7 @@ impl App {
             Some(Command::Quit) => {}
             _ => self.actions.cancel_quit(),
         }
-        if too_small || (self.is_config_on_top() && self.press_config(key)) {
+        if too_small {
             return;
         }
 
@@ -31,6 +31,7 @@ impl App {
             Some(Overlay::Action { .. }) => return self.press_action(key),
             Some(Overlay::Choose { .. }) => return self.press_choose(key),
             Some(Overlay::Failure { .. }) => return self.press_failure(key),
+            Some(Overlay::Config) => return self.press_config(key),
             _ => {}
         }
         if self.press_on_page(key) {
@@ -209,7 +210,7 @@ impl App {
         if let Some(missing) = self.missing_subject() {
             return self.context.notify(format!("{missing} no longer exists"));
         }
-        let on_rows = self.context.screen.overlays.is_empty() && !self.shows_config();
+        let on_rows = self.context.screen.overlays.is_empty();
         if on_rows && self.context.is_too_soon(KeyTarget::Row) {
             return;
         }

@@ -43,7 +43,7 @@ mod summary;
 
 pub use actions::{Actions, Audit, CurrentAction, DurationRecord, Offer, Stage, StatusLine};
 pub(crate) use background::{BackgroundJob, BackgroundResult};
-pub(crate) use configure::{ConfigListing, DETAIL_OPTIONS, RowSelection, shown_by};
+pub(crate) use configure::{ConfigListing, ConfigView, DETAIL_OPTIONS, RowSelection, shown_by};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Key, NodeJob};
 pub(crate) use history::{HistoryState, PanelView, ReportFormat};
 pub use line::LineEdit;
@@ -52,12 +52,12 @@ pub(crate) use pages::{
     CommandLayout, PageBuilder, PageContext, cut, cut_middle, list_lines, padded, page_with_layout, result_lines,
     source_note,
 };
-pub use pages::{Line, Page, Tone, action_to_copy, page};
+pub use pages::{Line, Page, Tone, action_to_copy};
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
 #[doc(hidden)]
 pub use queries::CheckScope;
 pub use queries::{CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
-pub use screen::{KeyTarget, MIN_SIZE, Overlay, Screen};
+pub use screen::{KeyTarget, MIN_SIZE};
 pub(crate) use shorten::{Shortener, first_fitting};
 pub(crate) use stage::{PlacedService, Presence, Recovery, RecoveryState};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
@@ -116,7 +116,7 @@ impl App {
             paused: None,
             now,
             started_at: now,
-            screen: Screen { size: (80, 24), ..Screen::default() },
+            screen: screen::Screen { size: (80, 24), ..screen::Screen::default() }.into(),
             runs: runs::Runs::default(),
             effects: Vec::new(),
             title: title.map(Text::new),
@@ -201,7 +201,8 @@ impl App {
     }
 
     /// The state of the screen.
-    pub fn screen(&self) -> &Screen {
+    #[doc(hidden)]
+    pub fn screen_state(&self) -> &screen::Screen {
         &self.context.screen
     }
 
@@ -302,13 +303,13 @@ impl App {
             Event::Logged(line) => context.log(line),
             Event::Faults(faults) => {
                 // A key may now mean another fault.
-                if self.faults != faults && context.screen.overlays.last() == Some(&Overlay::Faults) {
+                if self.faults != faults && context.screen.overlays.last() == Some(&screen::Overlay::Faults) {
                     context.screen.turned.insert(KeyTarget::Box, context.now);
                 }
                 self.faults = faults;
             }
             Event::Failed(message) => {
-                let failure = Overlay::Failure { words: message.to_string() };
+                let failure = screen::Overlay::Failure { message: message.to_string() };
                 // On a full disk, each line that cannot be written fails in the same way.
                 if !context.screen.overlays.contains(&failure) {
                     context.screen.pop_up(failure, context.now);

@@ -7,7 +7,7 @@ impl App {
     /// Handles a mouse event.
     pub(super) fn mouse(&mut self, mouse: Mouse) {
         match mouse {
-            _ if self.screen().is_too_small() => {}
+            _ if self.screen_state().is_too_small() => {}
             // The keys of the footer move when the selection changes.
             Mouse::Click(Hit::Footer(command)) => {
                 if !self.context.is_too_soon(KeyTarget::Row) {

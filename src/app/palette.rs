@@ -65,7 +65,7 @@ fn command_of(input: &str) -> Option<Command> {
 
 /// The completions on the screen, best first.
 pub fn completions(app: &App) -> Vec<Completion> {
-    let Some(Overlay::Palette { offered, .. }) = app.screen().overlays.last() else { return Vec::new() };
+    let Some(Overlay::Palette { offered, .. }) = app.screen_state().overlays.last() else { return Vec::new() };
     offered.clone()
 }
 

@@ -10,8 +10,8 @@ impl App {
             _ if self.context.screen.is_too_small() => false,
             Some(Overlay::Palette { .. } | Overlay::FilterInput { .. }) => true,
             Some(Overlay::Action { .. }) => self.action_takes_text(),
-            Some(_) => false,
-            None => self.config_takes_text(),
+            Some(Overlay::Config) => self.config_takes_text(),
+            _ => false,
         }
     }
 

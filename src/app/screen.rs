@@ -74,9 +74,14 @@ impl Screen {
         self.turned.get(&target).is_none_or(|since| now.since(*since) >= Duration::from_secs(1))
     }
 
+    /// The overlays above the configuration; all, if it is closed. Those below it stay as they are until it closes.
+    pub(super) fn above_config(&self) -> &[Overlay] {
+        self.overlays.rsplit(|overlay| *overlay == Overlay::Config).next().unwrap_or_default()
+    }
+
     /// The kind of the page that [`Screen::page_filter`] applies to.
     pub(super) fn filtered_page(&self) -> Option<Discriminant<Overlay>> {
-        self.overlays.iter().rev().find(|overlay| overlay.is_filtered()).map(core::mem::discriminant)
+        self.above_config().iter().rev().find(|overlay| overlay.is_filtered()).map(core::mem::discriminant)
     }
 
     /// Clears the filter if it now applies to another page than `before`. A look at the help keeps it, in `covered`.
@@ -91,7 +96,8 @@ impl Screen {
         }
         let text = core::mem::take(&mut self.page_filter);
         if matches!(self.overlays.last(), Some(Overlay::Help { .. })) {
-            let is_still_open = self.overlays.iter().any(|overlay| Some(core::mem::discriminant(overlay)) == before);
+            let is_still_open =
+                self.above_config().iter().any(|overlay| Some(core::mem::discriminant(overlay)) == before);
             *covered = before.filter(|_| is_still_open).map(|page| CoveredFilter { page, text });
         } else if let Some(filter) = covered.take().filter(|filter| Some(filter.page) == now) {
             self.page_filter = filter.text;
@@ -111,9 +117,15 @@ impl Screen {
     /// Opens a page or box on top; there is only one of each kind.
     pub(super) fn open(&mut self, overlay: Overlay) {
         let kind = core::mem::discriminant(&overlay);
-        self.overlays.retain(|other| core::mem::discriminant(other) != kind);
+        self.close(|other| core::mem::discriminant(other) == kind);
         self.overlays.push(overlay);
         self.turned.remove(&KeyTarget::Box);
+    }
+
+    /// Closes some of the overlays above the configuration.
+    pub(super) fn close(&mut self, is_closed: impl Fn(&Overlay) -> bool) {
+        let covered = self.overlays.len() - self.above_config().len();
+        self.overlays.extract_if(covered.., |overlay| is_closed(overlay)).for_each(drop);
     }
 
     /// Opens a box that the user did not ask for; several of one kind can be open, so that each failure is read.
@@ -250,7 +262,7 @@ pub enum Overlay {
     /// A part of hatui failed.
     Failure {
         /// The error.
-        words: String,
+        message: String,
     },
     /// The stage: the cluster as a picture.
     Stage,
@@ -269,6 +281,8 @@ pub enum Overlay {
         /// Rows scrolled.
         scroll: usize,
     },
+    /// The configuration: a list, a menu or a form. `app/configure` has their state, which can contain a password.
+    Config,
 }
 
 impl Overlay {

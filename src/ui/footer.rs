@@ -40,15 +40,15 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     if let Some(area) = regions.status.filter(|_| !overlays::hides_overview(scene)) {
         draw_status(buffer, area, scene);
     }
-    if let Some(Overlay::FilterInput { .. }) = scene.app.screen().overlays.last() {
+    if let Some(Overlay::FilterInput { .. }) = scene.app.screen_state().overlays.last() {
         return;
     }
-    if let Some(notice) = &scene.app.screen().notice {
+    if let Some(notice) = &scene.app.screen_state().notice {
         let line = Line::of(Tone::Warn, format!(" {} ", symbols::WARN)).and(Tone::Plain, notice.as_str());
         put_line(buffer, regions.footer, &line, scene);
         return;
     }
-    if !scene.app.screen().overlays.is_empty() || scene.app.shows_config() {
+    if !scene.app.screen_state().overlays.is_empty() {
         return;
     }
     for hint in key_hints(regions.footer, scene) {
@@ -58,12 +58,8 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
 
 /// The command of the key at a place.
 pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Option<Command> {
-    let screen = scene.app.screen();
-    if !regions.footer.contains(at)
-        || !screen.overlays.is_empty()
-        || screen.notice.is_some()
-        || scene.app.shows_config()
-    {
+    let screen = scene.app.screen_state();
+    if !regions.footer.contains(at) || !screen.overlays.is_empty() || screen.notice.is_some() {
         return None;
     }
     key_hints(regions.footer, scene).into_iter().find(|hint| hint.area.contains(at)).map(|hint| hint.command)
@@ -165,7 +161,7 @@ fn action_line(status: &StatusLine, room: u16, scene: &Scene<'_>) -> Line {
 
 /// Draws the pause, the action whose page is closed, and the filter.
 pub(super) fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
-    let filter = &scene.app.screen().filter;
+    let filter = &scene.app.screen_state().filter;
     let mut rest = area;
     if let Some(since) = scene.app.paused_since() {
         let age = units::format_seconds(scene.app.now().since(since).as_secs());

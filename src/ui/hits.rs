@@ -9,7 +9,7 @@ use crate::app::screen::Overlay;
 
 /// What is at a column and row of the terminal, counted from 0.
 pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
-    let regions = layout(app.screen().size, app);
+    let regions = layout(app.screen_state().size, app);
     if regions.too_small {
         return Hit::Nothing;
     }
@@ -21,8 +21,8 @@ pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
     if let Some(hit) = app.history_hit(column.into(), row.into()) {
         return hit;
     }
-    match app.screen().overlays.last() {
-        None | Some(Overlay::FilterInput { .. }) if app.shows_config() => Hit::Overlay,
+    match app.screen_state().overlays.last() {
+        Some(Overlay::Config | Overlay::FilterInput { .. }) if app.shows_config() => Hit::Overlay,
         None | Some(Overlay::FilterInput { .. }) => on_panes(app, &regions, &scene, at),
         Some(overlay) => {
             let area = overlays::area(overlay, &regions, &scene);

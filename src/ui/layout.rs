@@ -116,12 +116,12 @@ pub fn layout(size: (u16, u16), app: &App) -> Regions {
         return regions;
     }
     let mut room = regions.body;
-    if app.paused_since().is_some() || !app.screen().filter.is_empty() || app.action_status().is_some() {
+    if app.paused_since().is_some() || !app.screen_state().filter.is_empty() || app.action_status().is_some() {
         room.height -= 1;
         regions.status = Some(line(room.y + room.height));
     }
-    let focus = app.screen().focus;
-    if app.screen().zoomed {
+    let focus = app.screen_state().focus;
+    if app.screen_state().zoomed {
         place_column(app, &mut regions, room, vec![need(app, focus, columns - 2)], true);
         return regions;
     }
@@ -162,15 +162,15 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
     };
     let wanted = if rows.is_empty() { panes::empty_height(app, pane, width).max(1) } else { wanted };
     // Many nodes must leave room for the resources. Those that are not online come first.
-    let is_folded = pane == Pane::Nodes && app.cluster().has_many_nodes() && !app.screen().zoomed;
-    let wanted = if is_folded { wanted.min(useful.max(app.screen().size.1 / 5)) } else { wanted };
+    let is_folded = pane == Pane::Nodes && app.cluster().has_many_nodes() && !app.screen_state().zoomed;
+    let wanted = if is_folded { wanted.min(useful.max(app.screen_state().size.1 / 5)) } else { wanted };
     PaneHeight { pane, rows, min: wanted.min(min), useful: wanted.min(useful), wanted, height: None }
 }
 
 /// Places panes below each other: the focused one first, the others by rank, as many as fit.
 fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<PaneHeight>, boxed: bool) {
     let frame: u16 = if boxed { BOX_FRAME } else { 1 };
-    let focus = app.screen().focus;
+    let focus = app.screen_state().focus;
     let place = |panes: &[Pane], need: &PaneHeight| panes.iter().position(|pane| *pane == need.pane);
     let order: Vec<Pane> = needs.iter().map(|need| need.pane).collect();
     needs.sort_by_key(|need| (need.pane != focus, place(&RANKS, need)));

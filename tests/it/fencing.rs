@@ -12,7 +12,7 @@ use hatui::observe::read_fence_setup;
 use hatui::ui::{Appearance, Symbols, Theme};
 
 fn page_text(app: &App) -> String {
-    let page = app.screen().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();
+    let page = app.screen_state().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();
     page.lines.iter().map(Line::text).collect()
 }
 

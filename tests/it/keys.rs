@@ -319,11 +319,15 @@ fn a_terminal_that_is_too_small_takes_only_quit() {
         press_keys(&mut app, "F");
         let now = app.now();
         app.update(Event::Resize { columns, rows }, now);
-        let before = app.screen().clone();
+        let before = app.screen_state().clone();
         let clicks = [Hit::Footer(Command::Fence), Hit::Pane(Pane::Events, None)].map(Mouse::Click).map(Event::from);
         for event in keys("j2<enter>1<esc>:<tab>").into_iter().map(Event::Key).chain(clicks) {
             let effects = app.update(event.clone(), now);
-            assert!(effects.is_empty() && *app.screen() == before, "{event:?}: {effects:?}, {:?}", app.screen());
+            assert!(
+                effects.is_empty() && *app.screen_state() == before,
+                "{event:?}: {effects:?}, {:?}",
+                app.screen_state()
+            );
         }
         assert_eq!(app.update(Event::Key(Key::Char('q')), now), [Effect::Quit]);
     }
@@ -445,7 +449,11 @@ fn an_action_on_the_whole_cluster_always_needs_a_choice() {
     let mut app = scene(HEALTHY);
     let (screen, effects) = press_keys(&mut app, "4m");
     assert!(screen.contains("maintenance of the whole cluster") && effects.is_empty(), "{effects:?}\n{screen}");
-    assert!(matches!(app.screen().overlays.last(), Some(Overlay::Choose { .. })), "{:?}", app.screen().overlays);
+    assert!(
+        matches!(app.screen_state().overlays.last(), Some(Overlay::Choose { .. })),
+        "{:?}",
+        app.screen_state().overlays
+    );
 }
 
 #[test]

@@ -63,7 +63,7 @@ fn leases(app: &App) -> Vec<String> {
 }
 
 fn offers(app: &App) -> Vec<String> {
-    let offers = app.screen().overlays.iter().find_map(|overlay| match overlay {
+    let offers = app.screen_state().overlays.iter().find_map(|overlay| match overlay {
         Overlay::Choose { title, offers, .. } if title.starts_with("left over") => Some(offers),
         _ => None,
     });
@@ -75,7 +75,7 @@ async fn wait_for_offer(session: &mut Session) {
     session.until("the offer", MINUTE, |app| !offers(app).is_empty()).await;
     session.press(&[Key::Char('1'), Key::Enter]);
     assert_eq!(offers(&session.app).len(), 1, "a key that was meant for something else");
-    let is_stable = |app: &App| app.screen().is_stable(KeyTarget::Box, app.now());
+    let is_stable = |app: &App| app.screen_state().is_stable(KeyTarget::Box, app.now());
     session.until("an offer that stands", MINUTE, is_stable).await;
 }
 
@@ -191,7 +191,7 @@ async fn quitting_during_an_action_needs_two_keys_and_undoes_temporary_changes()
         );
         session.press(&[key]);
         assert!(!session.quit, "asked once more");
-        let notice = session.app.screen().notice.clone().unwrap_or_default();
+        let notice = session.app.screen_state().notice.clone().unwrap_or_default();
         assert!(notice.starts_with("action still running: press again to cancel it"), "{notice}");
         // Any other key: still running; the question comes again.
         session.press(&[Key::Esc, key]);
@@ -237,7 +237,7 @@ async fn a_running_action_is_not_suspended() {
     session.press(&[Key::Esc]);
     let effects = session.app.update(Event::Key(Key::Ctrl('z')), session.clock.now());
     assert!(!effects.contains(&Effect::Suspend));
-    let notice = session.app.screen().notice.clone().unwrap_or_default();
+    let notice = session.app.screen_state().notice.clone().unwrap_or_default();
     assert!(notice.starts_with("not suspended"), "{notice}");
 }
 
@@ -391,7 +391,11 @@ async fn demotion_persists_until_undo() {
     assert!(!promoted(&session.app));
     // The verdict is still available if the page was closed just before the end.
     session.press(&[Key::Esc]);
-    assert!(over(&session.app) && session.app.screen().overlays.is_empty(), "{:?}", session.app.screen().overlays);
+    assert!(
+        over(&session.app) && session.app.screen_state().overlays.is_empty(),
+        "{:?}",
+        session.app.screen_state().overlays
+    );
     session.until("a verdict that stands", MINUTE, is_page_stable).await;
     // `u` on the page undoes the action.
     session.press(&[Key::Char('a'), Key::Char('u')]);

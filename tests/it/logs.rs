@@ -49,7 +49,7 @@ fn answer(app: &mut App, run: RunId, exit: Exit, stdout: &str) {
 }
 
 fn top_page(app: &App) -> Page {
-    page(app, app.screen().overlays.last().expect("a page"), 400).expect("a page")
+    page(app, app.screen_state().overlays.last().expect("a page"), 400).expect("a page")
 }
 
 fn page_text(app: &App) -> String {
@@ -88,9 +88,11 @@ fn the_logs_of_a_node_are_merged_by_time_and_errors_are_coloured() {
     assert!(top_page(&app).lines.iter().all(|line| bad(line) == line.text().contains(": error: ")), "{text}");
     // The page opens at its end, where the newest line is; `k` scrolls up by one line.
     press(&mut app, "k");
-    let Some(Overlay::Logs { scroll }) = app.screen().overlays.last().cloned() else { panic!("{:?}", app.screen()) };
+    let Some(Overlay::Logs { scroll }) = app.screen_state().overlays.last().cloned() else {
+        panic!("{:?}", app.screen_state())
+    };
     press(&mut app, "G");
-    assert_eq!(app.screen().overlays.last(), Some(&Overlay::Logs { scroll: scroll + 1 }));
+    assert_eq!(app.screen_state().overlays.last(), Some(&Overlay::Logs { scroll: scroll + 1 }));
     press(&mut app, "/pcmk_delay\n");
     assert_eq!(page_text(&app).lines().count(), 3, "{}", page_text(&app));
     // Read again, once for a repeated key; the earlier lines stay until the answer arrives.

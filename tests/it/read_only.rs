@@ -43,8 +43,8 @@ fn assert_refused(app: &mut App, effects: &[Effect], label: &str) {
     assert!(effects.is_empty(), "{label}: {effects:?}");
     assert!(app.actions().current().is_none() && app.rolling().is_none(), "{label}");
     let offers = |overlay: &Overlay| matches!(overlay, Overlay::Choose { .. } | Overlay::Action { .. });
-    assert!(!app.screen().overlays.iter().any(offers), "{label}: {:?}", app.screen().overlays);
-    assert!(app.screen().notice.is_some(), "{label}: nothing is said");
+    assert!(!app.screen_state().overlays.iter().any(offers), "{label}: {:?}", app.screen_state().overlays);
+    assert!(app.screen_state().notice.is_some(), "{label}: nothing is said");
 }
 
 fn action_commands() -> impl Iterator<Item = (Command, Key, &'static str)> {

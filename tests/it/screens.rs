@@ -81,7 +81,7 @@ fn panes_do_not_overlap() {
                 assert_eq!(details.area.intersection(regions.body), details.area);
                 assert!(!regions.panes.iter().any(|pane| pane.area.intersects(details.area)));
             }
-            assert!(regions.panes.iter().any(|pane| pane.pane == app.screen().focus));
+            assert!(regions.panes.iter().any(|pane| pane.pane == app.screen_state().focus));
             let (shown, hidden) = (regions.panes.len(), regions.hidden.len());
             assert_eq!(shown + hidden, Pane::ALL.len());
         }

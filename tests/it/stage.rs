@@ -85,14 +85,14 @@ async fn failover_from_the_stage_runs_on_the_stage() {
     let mut session = on_stage("two-nodes").await;
     session.press(&[Key::Char('f')]);
     session.confirm("the move").await;
-    assert_eq!(session.app.screen().overlays, [Overlay::Stage]);
+    assert_eq!(session.app.screen_state().overlays, [Overlay::Stage]);
     assert!(text(&mut session).contains("a action and its commands"));
     let screens = until_shown(&mut session, "web recovered in").await;
     assert!(screens.iter().any(|screen| screen.contains("web stopping")));
     assert!(screens.iter().any(|screen| screen.contains("web starting")));
     session.until("the verdict", Duration::from_mins(2), |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
     session.press(&[Key::Char('a')]);
-    assert!(matches!(session.app.screen().overlays.last(), Some(Overlay::Action { .. })));
+    assert!(matches!(session.app.screen_state().overlays.last(), Some(Overlay::Action { .. })));
 }
 
 #[tokio::test(start_paused = true)]
@@ -118,10 +118,10 @@ async fn other_keys_reach_no_hidden_row() {
     let mut session = on_stage("three-nodes").await;
     snapshot(&mut session, "three-nodes");
     session.press(&"jGFsmct".chars().map(Key::Char).collect::<Vec<_>>());
-    assert!(session.app.actions().current().is_none() && session.app.screen().selected.is_empty());
-    assert_eq!(session.app.screen().overlays, [Overlay::Stage]);
+    assert!(session.app.actions().current().is_none() && session.app.screen_state().selected.is_empty());
+    assert_eq!(session.app.screen_state().overlays, [Overlay::Stage]);
     session.press(&[Key::Char('S')]);
-    assert!(session.app.screen().overlays.is_empty());
+    assert!(session.app.screen_state().overlays.is_empty());
 }
 
 #[test]

@@ -6,6 +6,7 @@
 
 mod api;
 mod edits;
+mod screen;
 mod stored;
 mod surface;
 

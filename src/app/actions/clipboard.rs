@@ -56,7 +56,7 @@ impl App {
         let details = || self.selected().map(|subject| Overlay::Details { subject, scroll: 0 });
         let shown = self.context.screen.overlays.last().cloned().or_else(details);
         let width = if let Some(Overlay::Help { .. }) = shown { HELP_WIDTH } else { PAGE_WIDTH };
-        let Some(page) = self.config_to_copy(width).or_else(|| page(self, &shown?, width)) else {
+        let Some(page) = shown.and_then(|shown| page(self, &shown, width)) else {
             return self.context.notify("nothing to copy");
         };
         let (mut text, mut copied) = (page.title, 0);

@@ -9,8 +9,8 @@ impl App {
     /// The target of actions: the visible marked rows of the focused pane, else its selection; with a page on top, the subject
     /// of the page. Empty if the page on top has no subject.
     pub(in crate::app) fn targets(&self) -> Vec<Subject> {
-        match self.screen().overlays.last() {
-            None if self.shows_config() => self.config_subject().into_iter().collect(),
+        match self.screen_state().overlays.last() {
+            Some(Overlay::Config) => self.config_subject().into_iter().collect(),
             None => self.marked_or_selected(),
             Some(Overlay::Details { subject, .. }) => vec![subject.clone()],
             Some(Overlay::Why { .. }) => {
@@ -28,7 +28,7 @@ impl App {
         if matches!(command, Cleanup | Fence | Maintenance | Standby | StartStop | Why) {
             targets = targets.into_iter().map(|target| self.subject_of_finding(&target).unwrap_or(target)).collect();
         }
-        let is_on_why = matches!(self.screen().overlays.last(), Some(Overlay::Why { .. }));
+        let is_on_why = matches!(self.screen_state().overlays.last(), Some(Overlay::Why { .. }));
         let Some(why) = self.explanation().and_then(|shown| shown.why.as_ref()).filter(|_| is_on_why) else {
             return targets;
         };
@@ -86,16 +86,16 @@ impl App {
     /// The visible marked rows of the focused pane.
     pub(in crate::app) fn marked(&self) -> Vec<Subject> {
         // Called for each key of the footer, in each frame: without marks, no rows are needed.
-        if self.screen().marked.is_empty() {
+        if self.screen_state().marked.is_empty() {
             return Vec::new();
         }
-        let rows = self.rows(self.screen().focus).into_iter().map(|row| row.subject);
-        rows.filter(|subject| self.screen().marked.contains(subject)).collect()
+        let rows = self.rows(self.screen_state().focus).into_iter().map(|row| row.subject);
+        rows.filter(|subject| self.screen_state().marked.contains(subject)).collect()
     }
 
     /// The lost nodes of the selected case of the matrix.
     fn matrix_targets(&self) -> Vec<Subject> {
-        let row = match self.screen().overlays.last() {
+        let row = match self.screen_state().overlays.last() {
             Some(Overlay::Matrix { chosen, .. }) => *chosen,
             Some(Overlay::Answer { row, .. }) => *row,
             _ => return Vec::new(),
@@ -107,7 +107,7 @@ impl App {
 
     /// Whether the page on top hides the target of actions.
     pub(in crate::app) fn hides_target(&self) -> bool {
-        (self.shows_config() || !self.screen().overlays.is_empty()) && self.targets().is_empty()
+        !self.screen_state().overlays.is_empty() && self.targets().is_empty()
     }
 
     /// The top-level resource of a row, and the ID for actions on the row: members of a group have their own, else it is the ID
@@ -124,7 +124,7 @@ impl App {
     pub(in crate::app) fn missing_subject(&self) -> Option<String> {
         let state = self.cluster().state();
         let status = state.status.as_deref()?;
-        let Some(Overlay::Details { subject, .. }) = self.screen().overlays.last() else { return None };
+        let Some(Overlay::Details { subject, .. }) = self.screen_state().overlays.last() else { return None };
         match subject {
             Subject::Resource(path) => path.find(&status.resources).is_none().then(|| path.id.to_string()),
             Subject::Node(name) => state.node(name).is_none().then(|| name.to_string()),

@@ -10,27 +10,29 @@ use crate::model::listing::ConfigKind;
 use crate::model::{NodeName, ResourceId};
 
 impl App {
-    /// Handles a key; `false`: it has its usual meaning.
-    pub(in crate::app) fn press_config(&mut self, key: Key) -> bool {
+    /// Handles a key on the list, in a menu or in a form.
+    pub(in crate::app) fn press_config(&mut self, key: Key) {
         self.config.waiting = None;
         self.config.is_submitted = false;
         // A search can be typed before the configuration has arrived.
         if let Some(ConfigPage::List(list)) = self.config.pages.last_mut()
             && list.input.is_some()
         {
-            list.type_search(key, self.config.listing.as_ref());
-            return true;
+            return list.type_search(key, self.config.listing.as_ref());
         }
-        let is_for_terminal = matches!(Command::of_key(key), Some(Command::Redraw | Command::Suspend));
-        let Some(listing) = self.config.listing.as_ref().filter(|_| !is_for_terminal) else {
-            return false;
+
+        let usual = Command::of_key(key);
+        let has_commands = self.config.list().is_some() || matches!(usual, Some(Command::Redraw | Command::Suspend));
+        let Some(listing) = self.config.listing.as_ref().filter(|_| !has_commands) else {
+            let own = KeyPage::Configuration.command(key).filter(|_| self.config.listing.is_some());
+            if let Some(command) = own.or(usual) {
+                self.run(command);
+            }
+            return;
         };
+
         match self.config.pages.last_mut() {
-            Some(ConfigPage::List(_)) => match KeyPage::Configuration.command(key) {
-                Some(command) => self.run(command),
-                None => return false,
-            },
-            None => return false,
+            Some(ConfigPage::List(_)) | None => {}
             Some(ConfigPage::Menu(menu)) => match menu.press(key, &self.context.cluster.agents) {
                 Some(MenuOutcome::Leave) => self.close_config_page(),
                 Some(MenuOutcome::Open(subject)) => self.open_form(subject, None),
@@ -48,19 +50,23 @@ impl App {
                 None => {}
             },
         }
-        true
     }
 
     /// Runs a command of the monitor on the list; `false`: it has its usual meaning.
     pub(in crate::app) fn run_on_config(&mut self, command: Command) -> bool {
+        let is_searched = self.config.list().is_some_and(|list| !list.selection.search.is_empty());
+        if command == Command::Quit || (command == Command::Back && !is_searched) {
+            self.close_config_page();
+            return true;
+        }
+
         let size = self.list_size();
         let Some(ConfigPage::List(list)) = self.config.pages.last_mut() else { return false };
         match command {
-            Command::Back if !list.selection.search.is_empty() => {
+            Command::Back => {
                 list.selection.search.clear();
                 self.fill_list();
             }
-            Command::Back | Command::Quit => self.close_config_page(),
             Command::Left | Command::Right => {
                 list.selection.is_outline = command == Command::Left;
                 self.fill_list();

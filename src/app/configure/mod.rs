@@ -1,7 +1,7 @@
 //! The configuration in the monitor: its pages, and the forms that change it.
 //!
-//! While these pages are open, they take the place of the overview. So the help, the palette and the preview of an edit open above
-//! them as above the panes, and a form is still there when its preview is closed.
+//! Together they are one overlay, [`Overlay::Config`]. The help, the palette and the preview of an edit open above it, so a form
+//! is still there when its preview is closed.
 
 mod aliases;
 mod changes;
@@ -21,7 +21,8 @@ use std::sync::Arc;
 pub(crate) use aliases::{DETAIL_OPTIONS, shown_by};
 pub(crate) use listing::ConfigListing;
 pub(crate) use rows::RowSelection;
-use view::{ConfigView, PageSize, ViewInput};
+pub(crate) use view::ConfigView;
+use view::{PageSize, ViewInput};
 
 use super::App;
 use super::command::Command;
@@ -38,8 +39,6 @@ const RULE_INTERVAL: Duration = Duration::from_secs(10);
 pub(super) struct ConfigScreen {
     /// The last one is shown.
     pages: Vec<ConfigPage>,
-    /// The overlays from which the first page was opened.
-    covered: Vec<Overlay>,
     /// With the collected changes.
     listing: Option<ConfigListing>,
     /// A command that waits for the configuration. Any key cancels it.
@@ -84,14 +83,14 @@ impl ConfigScreen {
 }
 
 impl App {
-    /// Whether the configuration is in the place of the overview.
+    /// Whether the configuration is open.
     pub(crate) fn shows_config(&self) -> bool {
         !self.config.pages.is_empty()
     }
 
     /// Whether it also gets the keys.
     pub(super) fn is_config_on_top(&self) -> bool {
-        self.shows_config() && self.screen().overlays.is_empty()
+        self.screen_state().overlays.last() == Some(&Overlay::Config)
     }
 
     /// Whether its page has a search or a form, in which no letter is a command.
@@ -114,17 +113,18 @@ impl App {
             list.fill(listing);
         }
         if self.config.list().is_some_and(|top| top.selection.names == list.selection.names) {
-            self.context.screen.overlays.clear();
+            self.context.screen.close(|_| true);
         } else {
             self.open_config_page(ConfigPage::List(list));
         }
     }
 
     fn open_config_page(&mut self, page: ConfigPage) {
-        let mut overlays = core::mem::take(&mut self.context.screen.overlays);
-        if !self.shows_config() {
-            overlays.retain(|overlay| !matches!(overlay, Overlay::Help { .. } | Overlay::Action { .. }));
-            self.config.covered = overlays;
+        if self.shows_config() {
+            self.context.screen.close(|_| true);
+        } else {
+            self.context.screen.close(|overlay| matches!(overlay, Overlay::Help { .. } | Overlay::Action { .. }));
+            self.context.screen.open(Overlay::Config);
         }
         self.config.pages.push(page);
     }
@@ -132,7 +132,8 @@ impl App {
     fn close_config_page(&mut self) {
         self.config.pages.pop();
         if !self.shows_config() {
-            self.context.screen.overlays.splice(..0, core::mem::take(&mut self.config).covered);
+            self.config = ConfigScreen::default();
+            self.context.screen.overlays.retain(|overlay| *overlay != Overlay::Config);
         }
     }
 
@@ -190,7 +191,7 @@ impl App {
         });
         if !is_current {
             let listing = ConfigListing::new(document, self.live(), self.now());
-            let follows_change = self.screen().shows_action() || !self.collected_edits().is_empty();
+            let follows_change = self.screen_state().shows_action() || !self.collected_edits().is_empty();
             self.config.show(listing, follows_change);
             self.changed = true;
         }

@@ -99,13 +99,13 @@ impl App {
     }
 
     /// All rows of the list on top, for the clipboard.
-    pub(in crate::app) fn config_to_copy(&self, width: usize) -> Option<Page> {
-        let list = self.config.list().filter(|_| self.is_config_on_top())?;
+    pub(in crate::app) fn config_page(&self, width: usize) -> Option<Page> {
+        let list = self.config.list()?;
         Some(Page { title: list.title(), lines: list.all_lines(width), ..Page::default() })
     }
 
     fn page_size(&self) -> PageSize {
-        let (columns, rows) = self.screen().size;
+        let (columns, rows) = self.screen_state().size;
         // Two lines of the header, two of the frame, one of the footer.
         PageSize { width: usize::from(columns.saturating_sub(4)), height: usize::from(rows.saturating_sub(5)) }
     }

@@ -32,7 +32,7 @@ impl App {
         keys.extend(can_read.then(|| page.label(&[NextPeriod], ["week", "month", "day"][self.past.period])));
         keys.extend([Help.label("help"), NextPane.label("panel"), Zoom.label("zoom")]);
         keys.extend(can_read.then(|| page.label(&[Refresh], "refresh")));
-        let clears = focus != Story && !self.screen().page_filter.is_empty();
+        let clears = focus != Story && !self.screen_state().page_filter.is_empty();
         keys.extend([Copy.label("copy"), Back.label(if clears { "clear" } else { "back" })]);
         keys
     }
@@ -85,7 +85,7 @@ impl App {
             (Command::NextMatch, _) => self.select_entry(if position < oldest { position + 1 } else { 1 }),
             (Command::PreviousMatch, _) => self.select_entry(if position > 1 { position - 1 } else { oldest }),
             (Command::Zoom, _) => self.past.is_zoomed = !self.past.is_zoomed,
-            (Command::Back, List | Timeline) if !self.screen().page_filter.is_empty() => {
+            (Command::Back, List | Timeline) if !self.screen_state().page_filter.is_empty() => {
                 self.context.screen.page_filter.clear();
             }
             (Command::Back, _) if self.past.is_zoomed => self.past.is_zoomed = false,
@@ -120,9 +120,9 @@ impl App {
         if self.history_focus() != Story {
             self.past.rewind_story();
         }
-        let overlays = &mut self.context.screen.overlays;
-        overlays.retain(|overlay| !matches!(overlay, Overlay::Incident { .. }));
-        overlays.extend((panel == Story).then_some(Overlay::Incident { scroll: 0 }));
+        let screen = &mut self.context.screen;
+        screen.close(|overlay| matches!(overlay, Overlay::Incident { .. }));
+        screen.overlays.extend((panel == Story).then_some(Overlay::Incident { scroll: 0 }));
         self.past.is_on_timeline = panel == Timeline;
     }
 

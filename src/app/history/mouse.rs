@@ -8,7 +8,7 @@ use crate::app::screen::Overlay;
 
 impl App {
     pub(in crate::app) fn is_history_on_top(&self) -> bool {
-        matches!(self.screen().overlays.last(), Some(Overlay::History { .. } | Overlay::Incident { .. }))
+        matches!(self.screen_state().overlays.last(), Some(Overlay::History { .. } | Overlay::Incident { .. }))
     }
 
     /// What the page has at a column and row of the terminal; `None`: no panel is there.

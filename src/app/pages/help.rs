@@ -161,17 +161,17 @@ fn key_rows(keys: Vec<KeyLabel>) -> Vec<HelpRow> {
 
 /// The keys of the page below the help, or else of the focused pane.
 fn current_keys(app: &App, width: usize) -> HelpSection {
-    let screen = app.screen();
+    let screen = app.screen_state();
     let below = screen.overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. })).last();
     let Some(overlay) = below else {
-        if app.shows_config() {
-            let rows = key_rows([KeyPage::Configuration.help(), KeyPage::Form.help()].concat());
-            return HelpSection { heading: "This page: configuration".to_owned(), rows, has_short_rows: false };
-        }
         let common = [Command::Open, Command::Filter, Command::Zoom, Command::NextPane, Command::Palette];
         let rows = command_rows(app, &[commands_of(screen.focus), &common].concat());
         return HelpSection { heading: format!("This pane: {}", screen.focus.title()), rows, has_short_rows: true };
     };
+    if *overlay == Overlay::Config {
+        let rows = key_rows([KeyPage::Configuration.help(), KeyPage::Form.help()].concat());
+        return HelpSection { heading: "This page: configuration".to_owned(), rows, has_short_rows: false };
+    }
     if *overlay == Overlay::Stage || (matches!(overlay, Overlay::Action { .. }) && app.is_action_on_stage()) {
         let rows = key_rows(app.stage_keys(!app.is_read_only()));
         return HelpSection { heading: "This page: stage".to_owned(), rows, has_short_rows: true };

@@ -3,9 +3,12 @@
 mod command;
 mod mouse;
 mod old_names;
+mod screen;
 
 pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
 pub use mouse::{Hit, Mouse};
+pub(super) use screen::StoredScreen;
+pub use screen::{Overlay, Screen, page};
 
 pub use crate::app::Actions as Acts;
 pub use crate::app::ClusterKind as Source;

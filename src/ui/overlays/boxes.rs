@@ -53,7 +53,7 @@ pub(super) fn small_content(overlay: &Overlay, room: Rect, scene: &Scene<'_>) ->
             (Line::of(Tone::Key, format!(" {title} ")), lines.collect())
         }
         Overlay::Faults => (Line::of(Tone::Key, " Break or repair the simulated cluster "), faults(rows, scene)),
-        Overlay::Failure { words: message } => {
+        Overlay::Failure { message } => {
             let mut lines: Vec<Line> =
                 wrap(message, usize::from(room.width), 10).into_iter().map(Line::plain).collect();
             lines.push(Line::default());

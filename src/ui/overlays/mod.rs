@@ -20,7 +20,7 @@ use crate::ui::widgets::line::{put_line, put_lines};
 
 /// The index of the last text page: it covers everything below it.
 fn top_page(scene: &Scene<'_>) -> Option<usize> {
-    scene.app.screen().overlays.iter().rposition(is_page)
+    scene.app.screen_state().overlays.iter().rposition(is_page)
 }
 
 fn is_page(overlay: &Overlay) -> bool {
@@ -32,19 +32,25 @@ fn is_page(overlay: &Overlay) -> bool {
 
 /// Whether the overview is hidden.
 pub(super) fn hides_overview(scene: &Scene<'_>) -> bool {
-    top_page(scene).is_some() || scene.app.shows_config()
+    top_page(scene).is_some()
 }
 
 /// Draws the overlays and their keys; returns the place of the text cursor, if there is one.
 pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) -> Option<Position> {
-    let mut cursor = if top_page(scene).is_none() { config::draw(buffer, regions, scene) } else { None };
+    let mut cursor = None;
     let mut keys = None;
-    for overlay in scene.app.screen().overlays.iter().skip(top_page(scene).unwrap_or(0)) {
+    for overlay in scene.app.screen_state().overlays.iter().skip(top_page(scene).unwrap_or(0)) {
         let place = area(overlay, regions, scene);
         keys = keys_of(overlay);
         cursor = match overlay {
             Overlay::FilterInput { line } => filter::draw(buffer, place, line, scene),
             Overlay::Palette { line, chosen, .. } => palette::draw(buffer, place, line, *chosen, scene),
+            Overlay::Config => {
+                let Some(view) = scene.app.config_view() else { continue };
+                let cursor = config::draw(buffer, place, &view, scene);
+                keys = Some(view.keys);
+                cursor
+            }
             Overlay::Stage => {
                 keys = Some(super::stage::draw(buffer, place, scene));
                 None
@@ -68,7 +74,7 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
             }
         };
     }
-    if let Some(keys) = keys.filter(|_| scene.app.screen().notice.is_none()) {
+    if let Some(keys) = keys.filter(|_| scene.app.screen_state().notice.is_none()) {
         put_line(buffer, regions.footer, &fitting_keys(keys, usize::from(regions.footer.width)), scene);
     }
     cursor

@@ -49,7 +49,7 @@ fn empty_room(width: u16) -> usize {
 
 /// Draws a pane.
 pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
-    let focused = scene.app.screen().focus == pane.pane;
+    let focused = scene.app.screen_state().focus == pane.pane;
     let title = title(pane, focused, scene);
     let right = age(pane.pane, scene);
     frame(buffer, (pane.area, pane.boxed), scene.frame(focused), (&title, &right), scene);
@@ -62,7 +62,7 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
     let columns = Columns::of(pane, scene);
     for (at, row, place) in pane.visible_rows(scene.app) {
         let chosen = focused && selected == Some(at);
-        let marked = scene.app.screen().marked.contains(&row.subject);
+        let marked = scene.app.screen_state().marked.contains(&row.subject);
         let sign = match (chosen, marked) {
             (true, true) => symbols::MARK_CURSOR,
             (true, false) => symbols::CURSOR,

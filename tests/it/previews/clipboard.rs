@@ -37,7 +37,7 @@ fn the_commands_are_copied_as_they_are_run() {
     for key in [Key::Char('Y'), Key::Ctrl('y')] {
         let effects = press(&mut app, key);
         assert_eq!(effects, [Effect::Copy("crm_standby -N node-2 -v on".to_owned())]);
-        assert!(app.screen().notice.as_deref().unwrap_or_default().contains("clipboard"));
+        assert!(app.screen_state().notice.as_deref().unwrap_or_default().contains("clipboard"));
     }
     assert!(matches!(app.actions().current().unwrap().stage, Stage::Ready { .. }), "nothing was confirmed");
 }

@@ -32,13 +32,13 @@ fn refusal(mut app: App, hint: &str) -> Option<String> {
         return Some(format!("{refusal:?}"));
     }
     // The plan of a start waits for what the nodes have on their disks.
-    if let Some(Overlay::Choose { offers, .. }) = app.screen().overlays.last()
+    if let Some(Overlay::Choose { offers, .. }) = app.screen_state().overlays.last()
         && Command::of_key(key) != Some(Command::Stack)
         && offers.iter().all(|offer| plan(&offer.intent, app.situation()).is_err())
     {
         return Some("each entry of the menu is refused".to_owned());
     }
-    app.screen().notice.clone()
+    app.screen_state().notice.clone()
 }
 
 #[test]

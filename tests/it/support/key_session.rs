@@ -198,7 +198,7 @@ impl Session {
 
 /// Whether the page of the action accepts keys again after its last change.
 pub(crate) fn is_page_stable(app: &App) -> bool {
-    app.actions().current().is_some() && app.screen().is_stable(KeyTarget::Action, app.now())
+    app.actions().current().is_some() && app.screen_state().is_stable(KeyTarget::Action, app.now())
 }
 
 /// The stage of the action on the screen.
