@@ -16,15 +16,17 @@ impl App {
     }
 
     /// Puts one line into the open field. The end of that line confirms nothing.
-    pub(crate) fn paste(&mut self, text: &str) {
+    #[doc(hidden)]
+    pub fn paste(&mut self, text: &str) {
         let line = text.trim_matches(['\r', '\n']);
         if line.contains(['\r', '\n']) {
             return self.refuse_pasted_lines();
         }
-        if !self.is_typing() {
-            return self.context.notify("paste ignored: no text field is open");
-        }
         for letter in line.replace('\t', " ").chars().filter(|letter| !letter.is_control()) {
+            // A space can open the list of a field, in which letters select.
+            if !self.is_typing() {
+                return self.context.notify("paste ignored: no text field is open");
+            }
             self.press(Key::Char(letter));
         }
     }

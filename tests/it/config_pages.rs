@@ -105,6 +105,17 @@ async fn a_resource_and_its_constraint_are_applied_as_one_change() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_paste_that_opens_the_list_of_a_field_picks_nothing() {
+    let session = &mut on_config().await;
+    expect(session, ":config properties\nE", "Ctrl-U clear").await;
+    expect(session, "^fno-quorum\n", "Space list").await;
+
+    session.app.paste(" freeze ");
+    expect(session, "", "paste ignored").await;
+    expect(session, "⎋\n", "no value has changed").await;
+}
+
+#[tokio::test(start_paused = true)]
 async fn the_neighbour_of_a_deleted_entry_is_selected() {
     let session = &mut on_config().await;
     type_keys(session, "/web-ip\n-");
