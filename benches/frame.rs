@@ -50,7 +50,7 @@ fn frames(criterion: &mut Criterion) {
     for (name, keys) in [("overview", ""), ("resources zoomed", "z"), ("nodes zoomed, with details", "1z")] {
         let mut app = large::app(200, 60, start());
         for key in keys.chars() {
-            app.update(Event::Key(Key::Char(key)), start());
+            app.handle(Event::Key(Key::Char(key)), start());
         }
         let mut terminal = Terminal::new(TestBackend::new(200, 60)).expect("a terminal");
         draw(&mut terminal, &app);
@@ -62,7 +62,7 @@ fn frames(criterion: &mut Criterion) {
         for round in 0..ROUNDS {
             // A frame in which something differs: the selection moved, the clocks moved on.
             let now = start() + Duration::from_secs(round / 4);
-            app.update(Event::Key(if round % 50 == 49 { Key::PageDown } else { Key::Down }), now);
+            app.handle(Event::Key(if round % 50 == 49 { Key::PageDown } else { Key::Down }), now);
             times.push(time(|| draw(&mut terminal, &app)));
         }
         print_times(&format!("a frame of 200×60, 1,000 resources, {name}"), &times);
@@ -83,14 +83,14 @@ fn updates(criterion: &mut Criterion) {
         let document = if round.is_multiple_of(2) { &healthy } else { &degraded };
         let event = large::framed("db-north-1", "document rc=0 ms=250", document);
         let now = start() + Duration::from_millis(200 * round);
-        time(|| app.update(event, now))
+        time(|| app.handle(event, now))
     };
     let times: Vec<f64> = (0..100).map(|_| next(&mut app)).collect();
     print_times("App::update with a whole document of 1,000 resources, one of them changed", &times);
     let ticks: Vec<f64> = (0..ROUNDS)
         .map(|second| {
             let now = start() + Duration::from_secs(60 + second);
-            time(|| app.update(Event::Tick, now))
+            time(|| app.handle(Event::Tick, now))
         })
         .collect();
     print_times("App::update with a tick", &ticks);

@@ -1,6 +1,6 @@
 //! Suggestions for mistyped names.
 
-/// The start of the message for an unknown name. The exit code of a refusal depends on it.
+/// The start of the message for an unknown name.
 pub(crate) const NO_SUCH: &str = "no such ";
 
 /// The known name that was probably meant. `None`: none is similar, or several are equally so. A guess among them could make

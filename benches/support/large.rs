@@ -53,16 +53,16 @@ pub(crate) fn framed(node: &str, kind: &str, payload: &str) -> Event {
 pub(crate) fn app(columns: u16, rows: u16, now: Stamp) -> App {
     let keys = NODES.map(NodeKey::new);
     let mut app = App::new(ClusterKind::Real, Some("shops"), &keys, now);
-    app.update(Event::Resize { columns, rows }, now);
+    app.handle(Event::Resize { columns, rows }, now);
     for key in &keys {
-        app.update(Event::Contact(key.clone(), Contact::Connected), now);
+        app.handle(Event::Contact(key.clone(), Contact::Connected), now);
         let (node, nonce) = (key.clone(), NONCE.to_owned());
-        app.update(Event::FeedStarted { node, feed: Feed::Pacemaker, nonce }, now);
+        app.handle(Event::FeedStarted { node, feed: Feed::Pacemaker, nonce }, now);
         let hello = format!("@hatui {NONCE} hello v=1 feed=pacemaker uid=0 host={key} node={key} pid=1\n");
-        app.update(Event::FeedBytes { node: key.clone(), feed: Feed::Pacemaker, bytes: hello.into_bytes() }, now);
+        app.handle(Event::FeedBytes { node: key.clone(), feed: Feed::Pacemaker, bytes: hello.into_bytes() }, now);
     }
-    app.update(framed("db-north-1", "document rc=0 ms=250", &document()), now);
-    app.update(Event::Tick, now);
-    app.update(Event::Key(Key::Char('2')), now);
+    app.handle(framed("db-north-1", "document rc=0 ms=250", &document()), now);
+    app.handle(Event::Tick, now);
+    app.handle(Event::Key(Key::Char('2')), now);
     app
 }

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::intent::{ActionTarget, DrbdTask, FenceAction};
+use super::operands::{ActionTarget, DrbdTask, FenceAction};
 use crate::model::cib::CibXml;
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::wire::Argv;

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::intent::list;
+use super::operands::list;
 use super::remark::{Remark, RemarkLevel};
 use super::situation::{Situation, is_drbd};
 use crate::model::fixes::quoted;

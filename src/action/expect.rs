@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::intent::ActionTarget;
 use super::lease::Lease;
+use super::operands::ActionTarget;
 use super::situation::{FoundResource, Situation};
 use super::stack_state::{StackState, Unmet};
 use crate::model::{

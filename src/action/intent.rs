@@ -1,9 +1,11 @@
 //! What the operator wants to do.
 
-use crate::model::{DrbdName, NodeName, ResourceId, Text, states};
+use super::editing::{EditIntent, PreparedEdit};
+use super::operands::{ActionTarget, DrbdTask, FenceAction, StackTask, Switch, list};
+use crate::model::{DrbdName, NodeName, ResourceId, Text};
 
 /// What the operator wants to do.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Intent {
     /// Move a resource or group to a node; of a promotable clone, the promoted role.
     Move {
@@ -72,104 +74,19 @@ pub enum Intent {
     },
     /// Stop or start Pacemaker and Corosync.
     Stack(StackTask),
-}
-
-/// What is done to Pacemaker and Corosync.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum StackTask {
-    /// Stop the services, then the stack on all nodes.
-    StopAll,
-    /// Stop the stack on one node. Its services move.
-    Stop(NodeName),
-    /// Start the stack on these nodes; none: on all.
-    Start(Vec<NodeName>),
-    /// Run the services on this node, and on each other one that is connected, because the rest is dead.
-    Survive(NodeName),
-}
-
-/// On or off.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Switch {
-    /// On.
-    On,
-    /// Off.
-    Off,
-}
-
-states! {
-    /// How a node is fenced.
-    FenceAction {
-        /// Power off, then on.
-        Reboot = "reboot",
-        /// Power off.
-        Off = "off",
-        /// Power on.
-        On = "on",
-        /// No power command: the operator confirms to the cluster that the node is off.
-        Confirm = "confirm",
-    }
-}
-
-/// The target of an action.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ActionTarget {
-    /// The whole cluster.
-    Cluster,
-    /// A node.
-    Node(NodeName),
-    /// A resource.
-    Resource(ResourceId),
-    /// A resource on one node.
-    ResourceOn(ResourceId, NodeName),
-}
-
-impl core::fmt::Display for ActionTarget {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        match self {
-            Self::Cluster => f.write_str("the cluster"),
-            Self::Node(node) => write!(f, "{node}"),
-            Self::Resource(resource) => write!(f, "{resource}"),
-            Self::ResourceOn(resource, node) => write!(f, "{resource} on {node}"),
-        }
-    }
-}
-
-states! {
-    /// A task of `drbdadm`, in menu order.
-    DrbdTask {
-        /// Connect to the peers.
-        Connect = "connect",
-        /// Disconnect from the peers.
-        Disconnect = "disconnect",
-        /// Make the resource Primary; never with `--force`.
-        Primary = "primary",
-        /// Make the resource Secondary.
-        Secondary = "secondary",
-        /// Pause the resync.
-        PauseSync = "pause-sync",
-        /// Resume the resync.
-        ResumeSync = "resume-sync",
-        /// Compare the copies.
-        Verify = "verify",
-        /// Discard the local copy and resync all of it from a peer.
-        Invalidate = "invalidate",
-        /// Attach a detached disk again.
-        Attach = "attach",
-        /// Use all of the disks, after they have grown.
-        Resize = "resize",
-        /// The initial sync of a new resource, from this node.
-        FirstSync = "first-sync",
-    }
-}
-
-/// Names, separated by commas.
-pub(super) fn list<T: ToString>(names: &[T]) -> String {
-    names.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+    /// Change the configuration.
+    Edit(Box<EditIntent>),
 }
 
 impl Intent {
-    /// The intent that names nothing. The released plans and stages have it for a change of the configuration.
-    pub(crate) const NONE: Self = Self::Clear(Vec::new());
+    pub(crate) fn is_edit(&self) -> bool {
+        matches!(self, Self::Edit(_))
+    }
+
+    /// The patches of an edit; `None`: it is another action, or they are not prepared yet.
+    pub(super) fn prepared_edit(&self) -> Option<&PreparedEdit> {
+        if let Self::Edit(edit) = self { edit.prepared.as_deref().ok() } else { None }
+    }
 
     /// Whether it is `cluster start` or `cluster survive`.
     pub(crate) fn starts_stack(&self) -> bool {
@@ -226,6 +143,7 @@ impl Intent {
             Self::Stack(StackTask::Start(nodes)) if nodes.is_empty() => "start the whole cluster".to_owned(),
             Self::Stack(StackTask::Start(nodes)) => format!("start the cluster stack on {}", list(nodes)),
             Self::Stack(StackTask::Survive(node)) => format!("run the cluster on {node} alone"),
+            Self::Edit(edit) => edit.title.clone(),
         }
     }
 

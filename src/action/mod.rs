@@ -25,6 +25,7 @@ pub mod intent;
 mod journal;
 mod lease;
 mod names;
+mod operands;
 mod options;
 #[doc(hidden)]
 pub mod plan;
@@ -45,20 +46,18 @@ pub mod whatif;
 pub mod why;
 
 pub use basis::{Basis, BasisChange};
-pub use catalog::plan;
-pub(crate) use catalog::{open_question, plan_edit};
 pub use command::native;
 pub use danger::{Confirmation, Danger, Statement};
 pub use downtime::{Downtime, TimeRange};
 pub use execution::{Execution, ExecutionOrder, ExecutionProgress};
 pub use expect::{Expect, ExpectResult};
-pub(crate) use headline::{Headline, WorstFirst};
-pub use intent::{ActionTarget, DrbdTask, FenceAction, Intent, StackTask, Switch};
+pub(crate) use headline::{Detail, WorstFirst};
 pub use journal::{JournalEntry, TemporaryChange};
 pub use lease::Lease;
-pub use plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo, Wait};
+pub use operands::{ActionTarget, DrbdTask, FenceAction, StackTask, Switch};
+pub use plan::{ActionStep, Guard, PreviewRequest, StepNode, Wait};
 pub use preview::Preview;
-pub use remark::{Refusal, Remark, RemarkLevel};
+pub use remark::RemarkLevel;
 pub use service_snapshot::OutagePhase;
 pub use situation::{RemainingResource, Situation};
 pub use stack_state::StackState;
@@ -70,7 +69,7 @@ pub(crate) use syntax::{
     LiteralSecrets, action_names, asks_for_status, begins_action, completion_question, edit_completions, group_usage,
     is_edit, join_command, names_action, parse_edit, refused_edit, usage_with,
 };
-pub use syntax::{SyntaxError, completions, nearest, parse};
+pub use syntax::{SyntaxError, completions, nearest};
 pub use verdict::{ActionVerdict, Outcome};
 pub use whatif::interrupted;
 

@@ -143,11 +143,6 @@ impl ActionPlan {
         self.steps.iter().rposition(ActionStep::is_patch)
     }
 
-    /// Whether it is a change of the configuration.
-    pub(crate) fn is_edit(&self) -> bool {
-        self.patch_step().is_some()
-    }
-
     /// Whether it stops a resource in order to delete it.
     pub(super) fn deletes(&self, id: &ResourceId) -> bool {
         let mut stops = self.steps.iter().filter(|step| step.is_patch()).filter_map(|step| step.leaves.as_ref());

@@ -2,6 +2,7 @@
 
 use core::fmt;
 
+use crate::model::stored::ForecastQuestion;
 use crate::model::{Cluster, Problem, Severity, states};
 
 states! {
@@ -28,36 +29,71 @@ impl RemarkLevel {
     }
 }
 
-/// A remark to read before an action is confirmed, or about an answer.
+/// A remark to read before an action is confirmed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Remark<L = RemarkLevel> {
+pub struct Remark {
     /// The level.
-    pub level: L,
-    /// The fact, without a full stop.
-    pub words: String,
+    pub level: RemarkLevel,
+    pub(crate) kind: RemarkKind,
+    /// The fact, without a full stop. It is for people: logic reads the kind.
+    pub text: String,
     /// The next step: a command or an instruction.
-    pub helps: Option<String>,
+    pub fix: Option<String>,
 }
 
-/// What a refusal means for a script.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum RefusalKind {
+/// What a remark means for exit codes, queries and verdicts.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum RemarkKind {
+    /// Only its level counts.
+    General,
     /// The target state is already reached.
     Needless,
     UnknownName,
+    /// The plan follows once the scheduler has answered this.
+    AwaitsScheduler(Box<ForecastQuestion>),
+    /// The copies of a volume have diverged, and this ends it after the action.
+    SplitBrain {
+        fix: String,
+    },
 }
 
-impl RefusalKind {
-    /// The start of its message. [`Remark`] and [`Refusal`] are released, and can gain no field for the kind.
-    const fn label(self) -> &'static str {
-        match self {
-            Self::Needless => "nothing to do: ",
-            Self::UnknownName => crate::spelling::NO_SUCH,
-        }
+/// What a remark says. A plain text has the general kind.
+pub struct RemarkMessage {
+    pub(super) kind: RemarkKind,
+    pub(super) text: String,
+}
+
+impl RemarkMessage {
+    pub(super) fn unknown_name(text: String) -> Self {
+        Self { kind: RemarkKind::UnknownName, text }
     }
 }
 
+impl<T: Into<String>> From<T> for RemarkMessage {
+    fn from(text: T) -> Self {
+        Self { kind: RemarkKind::General, text: text.into() }
+    }
+}
+
+/// The message for an unknown name, with the one that was probably meant.
+pub(super) fn no_such<'a>(what: &str, typed: &str, known: impl IntoIterator<Item = &'a str>) -> RemarkMessage {
+    RemarkMessage::unknown_name(crate::spelling::no_such(what, typed, known))
+}
+
+pub(super) const NOTHING_TO_DO: &str = "nothing to do: ";
+
 impl Remark {
+    /// A remark without a next step.
+    pub fn new(level: RemarkLevel, message: impl Into<RemarkMessage>) -> Self {
+        let RemarkMessage { kind, text } = message.into();
+        Self { level, kind, text, fix: None }
+    }
+
+    /// Adds the next step.
+    pub(crate) fn help(self, fix: impl Into<String>) -> Self {
+        Self { fix: Some(fix.into()), ..self }
+    }
+
     /// A finding that an action would bring.
     pub(crate) fn of_problem(problem: &Problem, cluster: &Cluster) -> Self {
         Self::new(RemarkLevel::of(problem.severity), problem.title.as_str()).citing(problem, cluster)
@@ -69,34 +105,15 @@ impl Remark {
         let is_worse = RemarkLevel::of(problem.severity) > self.level;
         let severity = if is_worse { format!(" ({})", problem.severity.word()) } else { String::new() };
         let fix = problem.steps.first().map(|step| cluster.render(&step.clone().without_keys()));
-        Self {
-            level: self.level,
-            words: format!("{}{severity} [{}]", self.words, problem.rule),
-            helps: fix.or(self.helps),
-        }
+        Self { text: format!("{}{severity} [{}]", self.text, problem.rule), fix: fix.or(self.fix), ..self }
     }
 
     /// The refusal of an action without effect: its target state is already reached.
     pub(super) fn needless(message: &str) -> Self {
-        Self::new(RemarkLevel::Refuse, format!("{}{message}", RefusalKind::Needless.label()))
-    }
-
-    fn is(&self, kind: RefusalKind) -> bool {
-        self.words.starts_with(kind.label())
-    }
-}
-
-impl<L> Remark<L> {
-    /// A remark.
-    pub fn new(level: L, message: impl Into<String>) -> Self {
-        Self { level, words: message.into(), helps: None }
-    }
-
-    /// Adds the next step.
-    #[must_use]
-    pub fn help(mut self, fix: impl Into<String>) -> Self {
-        self.helps = Some(fix.into());
-        self
+        Self::new(
+            RemarkLevel::Refuse,
+            RemarkMessage { kind: RemarkKind::Needless, text: format!("{NOTHING_TO_DO}{message}") },
+        )
     }
 }
 
@@ -111,18 +128,26 @@ pub struct Refusal {
 
 impl Refusal {
     /// A refusal with one reason.
-    pub fn because(title: impl Into<String>, message: impl Into<String>, fix: impl Into<String>) -> Self {
+    pub(crate) fn because(title: impl Into<String>, message: impl Into<RemarkMessage>, fix: impl Into<String>) -> Self {
         Self { title: title.into(), reasons: vec![Remark::new(RemarkLevel::Refuse, message).help(fix)] }
     }
 
     /// Whether the target state is already reached, and nothing is wrong.
     pub fn is_needless(&self) -> bool {
-        self.reasons.iter().all(|reason| reason.is(RefusalKind::Needless))
+        self.reasons.iter().all(|reason| reason.kind == RemarkKind::Needless)
     }
 
     /// The refusal of a name that does not exist, with the existing ones; `None`: all names exist.
     pub fn no_such_name(&self) -> Option<&Remark> {
-        self.reasons.iter().find(|reason| reason.is(RefusalKind::UnknownName))
+        self.reasons.iter().find(|reason| reason.kind == RemarkKind::UnknownName)
+    }
+
+    /// What the scheduler must answer before the action can be planned.
+    pub(crate) fn open_question(&self) -> Option<&ForecastQuestion> {
+        self.reasons.iter().find_map(|reason| match &reason.kind {
+            RemarkKind::AwaitsScheduler(question) => Some(&**question),
+            _ => None,
+        })
     }
 }
 
@@ -130,8 +155,8 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "cannot {}", self.title)?;
         for reason in &self.reasons {
-            write!(f, ": {}", reason.words)?;
-            if let Some(fix) = &reason.helps {
+            write!(f, ": {}", reason.text)?;
+            if let Some(fix) = &reason.fix {
                 write!(f, " ({fix})")?;
             }
         }

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::intent::list;
+use super::operands::list;
 use super::situation::Situation;
 use crate::model::stored::{STOP_MARK, StoredState};
 use crate::model::{

@@ -1,7 +1,7 @@
 //! The list of all clusters, from which the monitor switches to another one.
 
-use super::background::BackgroundJob;
 use super::command::Command;
+use super::event::Effect;
 use super::screen::Overlay;
 use super::{App, ClusterSummary};
 
@@ -50,7 +50,7 @@ impl App {
         let own = list.names.iter().find(|name| self.context.title.as_deref() == Some(name.as_str()));
         list.selected = list.selected.take().or_else(|| Some(own.unwrap_or(first).clone()));
         list.read.clear();
-        self.jobs.push(BackgroundJob::ReadClusters);
+        self.context.effects.push(Effect::ReadClusters);
         self.context.screen.open(Overlay::Clusters { scroll: 0 });
         self.scroll_to_row(self.clusters.selected_row());
     }

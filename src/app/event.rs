@@ -1,23 +1,31 @@
 //! Events in, effects out: plain data, so that tests need no terminal, clock or connection.
 
 use core::time::Duration;
+use std::sync::Arc;
 
 use super::command::Command;
 pub use super::history::HistoryPanel;
-use super::{Audit, DurationRecord, Pane};
+use super::{Audit, ClusterSummary, DurationRecord, HistoryState, Pane, ReportFormat};
+use crate::action::editing::{LocalAnswer, LocalQuestion};
 use crate::action::preview::PreviewStep;
 use crate::action::{JournalEntry, native};
+use crate::history::{History, Period};
 use crate::model::{Contact, DrbdName, Feed, NodeName, Text};
-use crate::observe::{agents, without_secrets};
+use crate::observe::without_secrets;
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 
 /// An event: a key, a change of the terminal, data from a node, the end of a command.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone)]
+#[expect(private_interfaces, reason = "the type is public only for tests")]
 pub enum Event {
     /// A key was pressed.
     Key(Key),
+    /// Text was pasted.
+    Paste(String),
+    /// Several lines were pasted into a terminal that does not mark a paste.
+    PastedLines,
     /// A click or the wheel.
-    Mouse(super::Mouse),
+    Mouse(Mouse),
     /// The new size of the terminal, in cells.
     Resize {
         /// Columns.
@@ -80,6 +88,14 @@ pub enum Event {
     Logged(CommandLine),
     /// The faults that the demo offers now.
     Faults(Vec<FaultOffer>),
+    /// One cluster of `clusters.toml` was read.
+    ClusterRead(ClusterSummary),
+    /// The reading of the history has advanced, or ended.
+    History(HistoryState),
+    /// What an edit needed from this machine.
+    ReadForEdit(LocalQuestion, LocalAnswer),
+    /// A message for the footer.
+    Notice(String),
     /// A part of hatui failed; the rest keeps running.
     Failed(Text),
     /// A signal asks hatui to end.
@@ -176,8 +192,17 @@ pub enum NodeJob {
     Ask(Argv),
     /// A tool that changes something: a channel is reserved for it.
     Change(Argv),
-    /// The preview program, with its arguments.
-    Preview(Vec<String>),
+    /// The query for the whole CIB.
+    WholeCib,
+    /// The program that asks the agents about themselves.
+    Agents(Argv),
+    /// The preview program.
+    Preview {
+        /// Its arguments.
+        args: Vec<String>,
+        /// The patches that they name.
+        patches: Patches,
+    },
     /// The program that prints the last log lines of the node.
     Logs,
     /// The program that reads the copies of a DRBD resource.
@@ -191,29 +216,34 @@ pub enum NodeJob {
     },
 }
 
+/// Patches of the CIB. They can contain secrets, so `Debug` prints nothing of them.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct Patches(pub(crate) String);
+
+impl core::fmt::Debug for Patches {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.write_str("hidden")
+    }
+}
+
 impl NodeJob {
     /// What removes the secrets from its standard output. A whole CIB keeps them, because an undo and a fence agent need them; its
     /// reader stores them in a type that cannot be printed. The metadata of agents only names secrets.
     pub(crate) fn cleaner(&self) -> fn(Vec<u8>) -> Vec<u8> {
         match self {
-            Self::Ask(argv) if *argv == native::whole_cib() || agents::is_program(argv) => core::convert::identity,
-            Self::Stored { .. } => core::convert::identity,
+            Self::WholeCib | Self::Agents(_) | Self::Stored { .. } => core::convert::identity,
             _ => without_secrets,
         }
     }
-}
-
-impl NodeJob {
-    /// The name under which an `Ask` runs the preview program. The released `Preview` has no place for patches.
-    pub(crate) const PREVIEW: &str = "hatui-preview";
 
     pub(super) fn preview(steps: &[PreviewStep]) -> Self {
-        let args = steps.iter().flat_map(PreviewStep::args);
-        let patches: String = steps.iter().map(PreviewStep::payload).collect();
-        if patches.is_empty() {
-            return Self::Preview(args.collect());
-        }
-        Self::Ask(Argv::new(Self::PREVIEW).args(args).with_payload(&patches))
+        let args = steps.iter().flat_map(PreviewStep::args).collect();
+        Self::Preview { args, patches: Patches(steps.iter().map(PreviewStep::payload).collect()) }
+    }
+
+    /// A preview without patches.
+    pub(super) fn preview_of(args: Vec<String>) -> Self {
+        Self::Preview { args, patches: Patches::default() }
     }
 }
 
@@ -221,12 +251,13 @@ impl core::fmt::Display for NodeJob {
     /// Formats the job for the log of commands.
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         match self {
-            Self::Ask(program) if !program.input().is_empty() => {
+            Self::Ask(program) | Self::Agents(program) if !program.input().is_empty() => {
                 let named = program.as_slice().iter().skip_while(|argument| !argument.starts_with("hatui-"));
                 write!(f, "{}", Argv::new("bash").args(["-c", "…"]).args(named))
             }
-            Self::Ask(argv) | Self::Change(argv) => write!(f, "{argv}"),
-            Self::Preview(args) => {
+            Self::Ask(argv) | Self::Agents(argv) | Self::Change(argv) => write!(f, "{argv}"),
+            Self::WholeCib => write!(f, "{}", native::whole_cib()),
+            Self::Preview { args, .. } => {
                 write!(f, "sh -c '…' hatui-preview {}", Argv::new("on a copy:").args(args.iter().cloned()))
             }
             Self::Logs => f.write_str("sh -c '…' hatui-logs"),
@@ -239,6 +270,7 @@ impl core::fmt::Display for NodeJob {
 
 /// An effect: something that the runtime has to do.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(private_interfaces, reason = "the type is public only for tests")]
 pub enum Effect {
     /// End hatui.
     Quit,
@@ -282,4 +314,31 @@ pub enum Effect {
     Watch(NodeKey),
     /// Stop monitoring a node that belongs to another cluster.
     Dismiss(NodeKey, NodeName),
+    /// Read each cluster of `clusters.toml`.
+    ReadClusters,
+    /// Read the history of a period, instead of an earlier reading.
+    ReadHistory(Period),
+    /// Stop reading the history.
+    CancelHistory,
+    /// Read what an edit needs from this machine.
+    ReadForEdit(LocalQuestion),
+    /// Save a report of the history.
+    SaveReport(ReportRequest),
 }
+
+/// A report to save: of one incident, or of all.
+#[derive(Debug, Clone)]
+pub(crate) struct ReportRequest {
+    pub(crate) history: Arc<History>,
+    pub(crate) incident: Option<usize>,
+    pub(crate) format: ReportFormat,
+}
+
+impl PartialEq for ReportRequest {
+    /// Histories are compared by identity.
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.history, &other.history) && self.incident == other.incident && self.format == other.format
+    }
+}
+
+impl Eq for ReportRequest {}

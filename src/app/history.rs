@@ -18,8 +18,8 @@ pub(crate) use view::PanelView;
 pub(super) use view::listed;
 
 use super::App;
-use super::background::BackgroundJob;
 use super::command::Command;
+use super::event::Effect;
 use super::screen::Overlay;
 use crate::history::{History, Incident, Period, SavedCib};
 
@@ -188,7 +188,7 @@ impl App {
         self.past.is_zoomed = false;
         if self.past.shown.is_none() && !matches!(self.past.state, Some(HistoryState::Reading(_))) {
             self.past.state = Some(HistoryState::Reading(0));
-            self.jobs.push(BackgroundJob::ReadHistory(Period::days_before(self.now(), DAYS[self.past.period])));
+            self.context.effects.push(Effect::ReadHistory(Period::days_before(self.now(), DAYS[self.past.period])));
         }
     }
 

@@ -140,7 +140,7 @@ impl App {
             | Command::StartStop
             | Command::Unmove
             | Command::Drbd => self.start_action(command),
-            Command::Action if self.actions.current().is_some() => {
+            Command::Action if self.actions.current_action().is_some() => {
                 self.actions.shows_commands = true;
                 screen.open(Overlay::Action { scroll: 0 });
             }
@@ -162,7 +162,7 @@ impl App {
             Command::LeftOver => self.actions.show_left_over(&mut self.context),
             Command::Redraw => self.context.effects.push(Effect::Redraw),
             // Nothing would undo the temporary changes of the action.
-            Command::Suspend if self.actions.current().is_some_and(|current| current.stage.is_running()) => {
+            Command::Suspend if self.actions.current_action().is_some_and(|current| current.stage.is_running()) => {
                 self.context.notify("not suspended: action still running (press a)");
             }
             Command::Suspend => self.context.effects.push(Effect::Suspend),
@@ -286,7 +286,7 @@ impl App {
     /// The fix on the page of an action can name the key of the cleanup. The cleanup replaces that action.
     fn clean_up_instead(&mut self) {
         let offers = self.cleanups_of_failures();
-        let is_running = self.actions.current().is_some_and(|current| current.stage.is_running());
+        let is_running = self.actions.current_action().is_some_and(|current| current.stage.is_running());
         if !is_running && !offers.is_empty() {
             self.context.screen.open(Overlay::Choose { title: "cleanup".to_owned(), offers, chosen: 0 });
         }

@@ -6,7 +6,6 @@
 #[doc(hidden)]
 pub mod actions;
 pub mod ascii;
-mod background;
 pub mod clock;
 mod clusters;
 #[doc(hidden)]
@@ -40,11 +39,11 @@ mod shorten;
 mod stage;
 mod subject;
 mod summary;
+mod update;
 
-pub use actions::{Actions, Audit, CurrentAction, DurationRecord, Offer, Stage, StatusLine};
-pub(crate) use background::{BackgroundJob, BackgroundResult};
+pub use actions::{Actions, Audit, DurationRecord, StatusLine};
 pub(crate) use configure::{ConfigListing, ConfigView, DETAIL_OPTIONS, RowSelection, shown_by};
-pub use event::{CommandLine, Effect, Event, FaultOffer, Key, NodeJob};
+pub use event::{CommandLine, FaultOffer, Key};
 pub(crate) use history::{HistoryState, PanelView, ReportFormat};
 pub use line::LineEdit;
 pub(crate) use pages::history as history_page;
@@ -65,12 +64,10 @@ pub(crate) use summary::{ClusterFigures, ClusterSummary, final_headline, is_unre
 
 use crate::model::findings::FindingPattern;
 pub use crate::model::units;
-use crate::model::{Cluster, Feed, FixReader, Observed, Text};
+use crate::model::{Cluster, Text};
 use crate::observe::RawOutput;
-use crate::wire::{NodeKey, RunId, Stamp};
+use crate::wire::{NodeKey, Stamp};
 use context::AppContext;
-use queries::ModelChange;
-use runs::CommandResult;
 
 pub use released::*;
 
@@ -97,8 +94,6 @@ pub struct App {
     clusters: clusters::ClusterList,
     config: configure::ConfigScreen,
     past: history::HistoryBrowser,
-    /// The jobs that the runtime has not started yet.
-    jobs: Vec<BackgroundJob>,
     source: ClusterKind,
     /// How far local time is ahead of UTC, in seconds.
     utc_offset_s: i32,
@@ -136,7 +131,6 @@ impl App {
             clusters: clusters::ClusterList::default(),
             config: configure::ConfigScreen::default(),
             past: history::HistoryBrowser::default(),
-            jobs: Vec::new(),
             source,
             utc_offset_s: 0,
             changed: true,
@@ -256,105 +250,5 @@ impl App {
     /// Whether the screen may have changed since the last call.
     pub fn take_changed(&mut self) -> bool {
         core::mem::take(&mut self.changed)
-    }
-
-    fn take_effects(&mut self) -> Vec<Effect> {
-        self.queries.start_wanted(&mut self.context);
-        core::mem::take(&mut self.context.effects)
-    }
-
-    /// Handles an event at the time `at` and returns the effects.
-    pub fn update(&mut self, event: Event, at: Stamp) -> Vec<Effect> {
-        self.context.now = self.context.now.max(at);
-        if let Event::Contact(node, _)
-        | Event::FeedStarted { node, .. }
-        | Event::FeedBytes { node, .. }
-        | Event::FeedEnded { node, .. } = &event
-            && self.feeds.dismissed.contains(node)
-        {
-            return Vec::new();
-        }
-        // Bytes change the screen only if they decode to new data; every other event may.
-        self.changed |= !matches!(event, Event::FeedBytes { .. } | Event::Logged(_));
-        let (feeds, context) = (&mut self.feeds, &mut self.context);
-        let page = context.screen.filtered_page();
-        match event {
-            Event::Key(key) => self.press(key),
-            Event::Mouse(mouse) => self.mouse(mouse.on_screen_of(self)),
-            Event::Resize { columns, rows } => {
-                context.screen.size = (columns, rows);
-                context.screen.is_drawn = true;
-                context.cluster.set_reader(if context.read_only {
-                    FixReader::ReadOnlyScreen(command::remedy_key)
-                } else {
-                    FixReader::Screen(command::remedy_key)
-                });
-            }
-            Event::Tick => feeds.tick(context),
-            Event::Contact(node, contact) => feeds.observe(node, Observed::Contact(contact), context),
-            Event::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, context),
-            Event::FeedBytes { feed: Feed::Drbd | Feed::Corosync, .. } if context.cluster.is_recorded() => {}
-            Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, context),
-            Event::FeedEnded { node, feed, exit } => feeds.end(node, feed, &exit, context),
-            Event::Ran { run, exit, stdout, stderr, nonce } => {
-                self.on_run_ended(run, &CommandResult { exit, stdout, stderr, nonce });
-            }
-            Event::Past { left, times } => self.actions.load_history(left, times),
-            Event::Logged(line) => context.log(line),
-            Event::Faults(faults) => {
-                // A key may now mean another fault.
-                if self.faults != faults && context.screen.overlays.last() == Some(&screen::Overlay::Faults) {
-                    context.screen.turned.insert(KeyTarget::Box, context.now);
-                }
-                self.faults = faults;
-            }
-            Event::Failed(message) => {
-                let failure = screen::Overlay::Failure { message: message.to_string() };
-                // On a full disk, each line that cannot be written fails in the same way.
-                if !context.screen.overlays.contains(&failure) {
-                    context.screen.pop_up(failure, context.now);
-                }
-            }
-            Event::Terminate => self.actions.terminate(context),
-        }
-        self.context.screen.follow_filtered_page(page, &mut self.covered_filter);
-        if core::mem::take(&mut self.feeds.stale) {
-            self.changed = true;
-            self.refresh();
-        }
-        self.poll_config();
-        self.take_effects()
-    }
-
-    /// Handles the end of a command that hatui ran.
-    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult) {
-        if self.context.finish_run(run, ended) {
-            self.actions.on_run_ended(run, ended, &mut self.context);
-            self.feeds.stale |= self.queries.on_run_ended(run, ended, &mut self.context) == ModelChange::Changed;
-        }
-    }
-
-    /// Rebuilds the cluster state and lets every part react to it.
-    fn refresh(&mut self) {
-        let before = self.marked_or_selected();
-        self.context.cluster.refresh(self.context.now);
-        // The answers follow from the state, and findings from the answers.
-        if self.queries.poll(&mut self.context) == ModelChange::Changed {
-            self.context.cluster.refresh(self.context.now);
-        }
-        let now = self.marked_or_selected();
-        // A resource is the same at any place in the tree.
-        let same = |(before, now): (&Subject, &Subject)| match (before, now) {
-            (Subject::Resource(before), Subject::Resource(now)) => before.id == now.id,
-            _ => before == now,
-        };
-        let unchanged = before.len() == now.len() && before.iter().zip(&now).all(same);
-        if !unchanged && !before.is_empty() {
-            self.context.screen.turned.insert(KeyTarget::Row, self.context.now);
-        }
-        self.feeds.throttle(&mut self.context);
-        self.actions.poll(&mut self.context);
-        self.poll_stored();
-        self.poll_rolling();
     }
 }

@@ -4,7 +4,8 @@ use super::command::Command;
 use super::screen::Overlay;
 use super::{App, QueryKind, Subject};
 use crate::action::Situation;
-use crate::action::rolling::{Rolling, RollingPhase, RollingRequest};
+use crate::action::rolling::request::RollingRequest;
+use crate::action::rolling::{Rolling, RollingPhase};
 use crate::action::whatif::Question;
 use crate::model::NodeName;
 
@@ -44,16 +45,16 @@ impl App {
         {
             rolling.answered(answer.clone());
         }
-        self.advance_rolling(Rolling::poll);
+        self.advance_rolling(Rolling::advance);
     }
 
     /// Runs a command on the page; `false`: it has its usual meaning. A key only controls the sequence: each action still needs
     /// its own confirmation.
     pub(super) fn run_on_rolling(&mut self, command: Command) -> bool {
         match command {
-            Command::Open => self.advance_rolling(|rolling, situation, _| rolling.proceed(situation)),
-            Command::Skip => self.advance_rolling(|rolling, situation, _| rolling.skip(situation)),
-            Command::Cancel => self.advance_rolling(Rolling::abort),
+            Command::Open => self.advance_rolling(|rolling, situation, _| rolling.next_step(situation)),
+            Command::Skip => self.advance_rolling(|rolling, situation, _| rolling.skip_node(situation)),
+            Command::Cancel => self.advance_rolling(Rolling::cancel),
             _ => return false,
         }
         true

@@ -96,7 +96,7 @@ impl AppContext {
 
     /// Runs the preview program with these arguments, for a query.
     pub(super) fn run_preview(&mut self, node: NodeKey, args: Vec<String>) -> RunId {
-        self.run_query(node, NodeJob::Preview(args), PREVIEW_LIMIT)
+        self.run_query(node, NodeJob::preview_of(args), PREVIEW_LIMIT)
     }
 
     /// Runs a command that changes nothing, for a query.

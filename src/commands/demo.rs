@@ -27,7 +27,7 @@ pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> ey
     } else {
         context.scenario(scenario, seed, Clock::start().now())?
     };
-    show(session(context, target)?, None).await?;
+    show(session(context, target, None)?).await?;
     Ok(ExitCode::SUCCESS)
 }
 

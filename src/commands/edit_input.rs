@@ -38,7 +38,7 @@ pub(super) async fn complete_preview(session: &mut HeadlessSession) -> Result<()
 }
 
 fn is_incomplete(app: &App) -> bool {
-    let is_previewing = app.actions().current().is_some_and(|current| match current.stage {
+    let is_previewing = app.actions().current_action().is_some_and(|current| match current.stage {
         Stage::Previewing { .. } => true,
         // The plan is made again when the late node is back.
         Stage::Refused { .. } => app.situation().is_delayed() && app.situation().command_node(&[]).is_none(),
@@ -104,7 +104,7 @@ mod tests {
     }
 
     fn stage(session: &HeadlessSession) -> &Stage {
-        &session.app.actions().current().unwrap().stage
+        &session.app.actions().current_action().unwrap().stage
     }
 
     #[tokio::test(start_paused = true)]
@@ -113,7 +113,7 @@ mod tests {
         let cluster =
             Context::new(Options::default()).scenario("two-nodes", 1, Stamp::from_secs(1_800_000_000)).unwrap();
         let mut first = previewed(&cluster, &folder, "stonith delete fence-ha-node-1").await;
-        let effects = first.app.confirm_with("fence-ha-node-1", true);
+        let effects = first.app.confirm_action("fence-ha-node-1", true);
         first.perform(effects);
         while stage(&first).is_running() {
             first.step().await;

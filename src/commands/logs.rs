@@ -29,7 +29,7 @@ async fn print_logs(
         let what = session.app.situation().no_such_node_or_resource(name);
         return Err(UserError::usage(what, "`hatui status` lists the nodes and resources"));
     };
-    let effects = session.app.query_logs(subject);
+    let effects = session.app.read_logs(subject);
     session.perform(effects);
     let is_waiting = |session: &HeadlessSession| session.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
     while is_waiting(session) && session.step().await == StepResult::Handled {}

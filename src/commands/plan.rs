@@ -144,7 +144,7 @@ impl ActionCall<'_> {
             self.session.check(CheckScope::Fencing).await;
         }
         self.session.catch_up().await;
-        let effects = self.session.app.plan_action(&intent);
+        let effects = self.session.app.preview_action(&intent);
         self.session.perform(effects);
         Ok(())
     }
@@ -161,7 +161,7 @@ impl ActionCall<'_> {
 
     /// Confirms the action, and waits for its end.
     async fn execute(&mut self, name: &str, is_stated: bool) {
-        let effects = self.session.app.confirm_with(name, is_stated);
+        let effects = self.session.app.confirm_action(name, is_stated);
         self.session.perform(effects);
         let on_progress = |action: &str| {
             if !self.args.json {
@@ -179,7 +179,7 @@ impl ActionCall<'_> {
     fn print_refusal(&self) -> Result<ExitCode, UserError> {
         let refusal = if let Some(Stage::Refused { refusal, .. }) = stage(self.session) { Some(refusal) } else { None };
         if let Some(reason) = refusal.and_then(Refusal::no_such_name) {
-            let error = UserError::usage(reason.words.as_str(), reason.helps.as_deref().unwrap_or_default());
+            let error = UserError::usage(reason.text.as_str(), reason.fix.as_deref().unwrap_or_default());
             self.print_json_error(&error);
             return Err(error);
         }
@@ -260,7 +260,7 @@ fn invalid_action_error(error: SyntaxError, command: &str, action: &str) -> User
 
 /// The stage of the action.
 fn stage(session: &HeadlessSession) -> Option<&Stage> {
-    session.app.actions().current().map(|current| &current.stage)
+    session.app.actions().current_action().map(|current| &current.stage)
 }
 
 /// Waits until `is_done` accepts the stage, and passes each new step to `on_progress`.

@@ -32,7 +32,7 @@ struct PreviewIdentity {
 
 impl PreviewIdentity {
     fn of(app: &App) -> Option<Self> {
-        let Stage::Ready { plan, .. } = &app.actions().current()?.stage else { return None };
+        let Stage::Ready { plan, .. } = &app.actions().current_action()?.stage else { return None };
         let warnings = plan.remarks.iter().filter(|remark| remark.level != RemarkLevel::Note).count();
         Some(Self { plan_number: app.actions().plan_number(), warnings })
     }

@@ -14,7 +14,7 @@ use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::fleet::Fleet;
 use crate::runtime::state::StateDir;
-use crate::runtime::{NodePool, Session, run_in, terminal};
+use crate::runtime::{Background, MonitorSession, NodePool, run_session, terminal};
 
 /// The longest wait for each cluster of the list.
 const FLEET_WAIT: Duration = Duration::from_secs(10);
@@ -29,7 +29,7 @@ pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
     let mut context = context.clone();
     loop {
         let (target, fleet) = (context.cluster().await?, context.fleet(FLEET_WAIT)?);
-        match show(session(&context, target)?, Some(fleet)).await? {
+        match show(session(&context, target, Some(fleet))?).await? {
             Some(next) => context = context.with_cluster(&next),
             None => return Ok(ExitCode::SUCCESS),
         }
@@ -37,14 +37,18 @@ pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
 }
 
 /// Starts to connect, and returns the session for the full screen.
-pub(super) fn session(context: &Context, target: SelectedCluster) -> Result<Session, UserError> {
+pub(super) fn session(
+    context: &Context,
+    target: SelectedCluster,
+    fleet: Option<Fleet>,
+) -> Result<MonitorSession, UserError> {
     if !std::io::stdout().is_terminal() || !std::io::stdin().is_terminal() {
         let hint = "use `hatui status` in pipes and scripts";
         return Err(UserError::usage("the monitor needs a terminal", hint));
     }
     let config = context.config()?;
     let SelectedCluster { app, selection, clock, demo } = target;
-    let (pool, sender, receiver) = NodePool::start(selection.nodes, clock);
+    let (pool, sender, events) = NodePool::connect(selection.nodes, clock);
     let pool = pool.with_defaults(selection.host, selection.ssh);
     terminal::install_panic_hook(move |message| {
         let _ = sender.try_send(Event::Failed(Text::from(message)));
@@ -58,10 +62,10 @@ pub(super) fn session(context: &Context, target: SelectedCluster) -> Result<Sess
     let appearance = context.appearance(&config, app.utc_offset_s());
     let mouse = !options.no_mouse && config.mouse.unwrap_or(true);
     let app = app.checking(CheckScope::Failover).on_stage(options.stage);
-    Ok(Session { app, crew: pool, seen: receiver, demo, look: appearance, clock, mouse, state })
+    Ok(MonitorSession { app, pool, events, demo, appearance, clock, mouse, state, background: Background::new(fleet) })
 }
 
 /// Runs a session until the user quits. Returns the cluster that the user has switched to.
-pub(super) async fn show(session: Session, fleet: Option<Fleet>) -> eyre::Result<Option<String>> {
-    Box::pin(test_panic::during(run_in(session, fleet))).await.wrap_err("the monitor cannot use the terminal")
+pub(super) async fn show(session: MonitorSession) -> eyre::Result<Option<String>> {
+    Box::pin(test_panic::during(run_session(session))).await.wrap_err("the monitor cannot use the terminal")
 }

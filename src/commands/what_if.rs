@@ -90,7 +90,7 @@ pub(super) async fn query(
     ellipsis: &str,
 ) -> Outlook {
     session.check(CheckScope::Fencing).await;
-    let effects = session.app.query(kind, questions);
+    let effects = session.app.simulate(kind, questions);
     session.perform(effects);
     let mut progress = ProgressLine { is_enabled: std::io::stderr().is_terminal(), last_message: String::new() };
     let mut cancel = Cancel::default();

@@ -39,7 +39,7 @@ async fn print_explanation(
     session.settle().await;
     session.check(CheckScope::Fencing).await;
     session.catch_up().await;
-    let effects = session.app.query_why(resource);
+    let effects = session.app.explain(resource);
     session.perform(effects);
     while session.app.explanation().is_some_and(|explanation| !explanation.is_over())
         && session.step().await == StepResult::Handled

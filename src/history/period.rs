@@ -11,7 +11,7 @@ use crate::wire::Stamp;
 const MARGIN: Duration = Duration::from_hours(1);
 
 /// `None`: as far as the records go.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Period {
     pub(crate) since: Option<Stamp>,
     pub(crate) until: Option<Stamp>,

@@ -12,7 +12,7 @@ use crate::model::Text;
 use crate::model::agents::{AdvisedAction, AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};
 use crate::wire::Argv;
 
-const PROGRAM: &str = include_str!("agents.sh");
+pub(crate) const PROGRAM: &str = include_str!("agents.sh");
 
 pub(crate) const LIMIT: Duration = Duration::from_secs(20);
 
@@ -29,10 +29,6 @@ pub(crate) fn argv(question: &AgentQuestion) -> Argv {
         AgentQuestion::Installed => program.arg("installed"),
         AgentQuestion::ClusterOptions => program.arg("options"),
     }
-}
-
-pub(crate) fn is_program(argv: &Argv) -> bool {
-    argv.input() == PROGRAM
 }
 
 /// Reads the full names of the agents, one on each line.

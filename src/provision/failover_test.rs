@@ -13,6 +13,8 @@
 mod estimate;
 mod health;
 mod improvements;
+#[doc(hidden)]
+pub mod order;
 mod parts;
 mod steps;
 
@@ -20,6 +22,7 @@ use core::time::Duration;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use self::order::TestOrder;
 use super::{Check, Facts, Level, Section, Spec, Step, Volume, is_recorded};
 use crate::action::intent::Intent;
 use crate::action::{Downtime, FenceAction, Situation, Stopwatch};
@@ -46,19 +49,6 @@ const MAX_WRITE_GAP: Duration = Duration::from_secs(5);
 
 /// How long the writer may take to start.
 const WRITER_START_TIMEOUT: Duration = Duration::from_secs(15);
-
-/// An order of [`FailoverTest`].
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum TestOrder {
-    /// Run an action, with its preview, and pass its end to [`FailoverTest::handle`].
-    Act(Intent),
-    /// Run a step, and pass its end.
-    Run(Box<Step>),
-    /// Read the boot ids of the nodes, and whether the scheduler plans nothing.
-    Check,
-    /// Start the writer on this node, instead of an earlier one.
-    Write(usize),
-}
 
 /// An event for [`FailoverTest::handle`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -276,7 +266,8 @@ impl FailoverTest {
     }
 
     /// Returns the next order, if any. Call it after each event, and about once a second.
-    pub fn poll(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<TestOrder> {
+    #[doc(hidden)]
+    pub fn next_order(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<TestOrder> {
         if self.outcome.is_some() || matches!(self.stage, TestStage::Busy) {
             return None;
         }

@@ -12,7 +12,8 @@ mod drbd_ways;
 mod effect;
 mod erase;
 mod facts;
-mod failover_test;
+#[doc(hidden)]
+pub mod failover_test;
 mod inventory;
 mod job;
 mod medium;
@@ -42,7 +43,7 @@ pub use facts::{
     Parameter, Probe, Unit, facts_argv, host_argv, read_host, read_machine,
 };
 pub(crate) use failover_test::failover_test_estimate;
-pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOrder, TestOutcome, TestPart, writer_argv};
+pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOutcome, TestPart, writer_argv};
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
 pub(crate) use medium::Medium;
 pub use medium::is_image;

@@ -9,7 +9,7 @@ use super::lines::plain;
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::preview::{SummaryLevel, phrase};
 use crate::action::remark::Remark;
-use crate::action::{ActionStep, ActionVerdict, Danger, Headline, OutageTimeline, Preview, RemarkLevel, StepNode};
+use crate::action::{ActionStep, ActionVerdict, Danger, OutageTimeline, Preview, RemarkLevel, StepNode};
 use crate::app::actions::Stage;
 use crate::app::units::millis;
 use crate::app::{App, Line, Tone, action_to_copy};
@@ -37,7 +37,7 @@ pub(super) fn changes_to_json(changes: &[Change]) -> Value {
 fn preview_json(app: &App, plan: Option<&ActionPlan>, preview: &Preview) -> Value {
     let changes_json = |simulation: &Simulation| changes_to_json(simulation.changes.as_deref().unwrap_or_default());
     let nodes = preview.simulation.iter().flat_map(|simulation| &simulation.nodes);
-    let last = plan.and_then(|plan| app.last_similar(&plan.intent));
+    let last = plan.and_then(|plan| app.last_duration(&plan.intent));
     let mut stays_down: BTreeSet<_> = preview.stays_down(app.situation()).into_iter().collect();
     stays_down.extend(plan.into_iter().flat_map(|plan| plan.stopped_by_drbd(app.situation())));
     json!({
@@ -75,13 +75,13 @@ fn verdict_json(verdict: &ActionVerdict, outage: Option<&OutageTimeline>) -> Val
 
 /// The current action as JSON, or the error before its plan.
 pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
-    let stage = app.actions().current().map(|current| &current.stage).filter(|_| error.is_none());
+    let stage = app.actions().current_action().map(|current| &current.stage).filter(|_| error.is_none());
     let plan = stage.and_then(Stage::plan);
     let refusal = if let Some(Stage::Refused { refusal, .. }) = stage { Some(refusal) } else { None };
     let remarks = || plan.into_iter().flat_map(|plan| &plan.remarks);
     let by_preview = remarks().filter(|remark| remark.level == RemarkLevel::Refuse);
     let refused = refusal.into_iter().flat_map(|refusal| &refusal.reasons).chain(by_preview);
-    let refused: Vec<Value> = refused.map(|reason| json!({ "words": reason.words, "helps": reason.helps })).collect();
+    let refused: Vec<Value> = refused.map(|reason| json!({ "words": reason.text, "helps": reason.fix })).collect();
     let state = match stage {
         None => "unknown",
         Some(Stage::Refused { .. }) => "refused",
@@ -130,7 +130,7 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
 /// The worst line of a refusal, a preview or a verdict.
 fn headline(app: &App, stage: &Stage) -> Option<String> {
     match stage {
-        Stage::Refused { refusal, .. } => Some(Headline::of(&refusal.reasons)?.text().to_owned()),
+        Stage::Refused { refusal, .. } => Some(refusal.reasons.first()?.text.clone()),
         Stage::Ready { plan, preview } => Some(app.preview_summary(plan, preview).headline()?.text().to_owned()),
         Stage::Over { verdict, .. } => Some(verdict.headline()),
         Stage::Previewing { .. } | Stage::Running { .. } => None,
@@ -142,7 +142,7 @@ fn difference(line: &ConfigDifference) -> Value {
 }
 
 fn remark(remark: &Remark) -> Value {
-    json!({ "level": remark.level.word(), "words": remark.words, "helps": remark.helps })
+    json!({ "level": remark.level.word(), "words": remark.text, "helps": remark.fix })
 }
 
 fn command(plan: &ActionPlan, step: &ActionStep) -> Value {
@@ -158,7 +158,7 @@ pub fn plan_text(app: &App, width: usize, ascii: bool) -> String {
 pub(crate) fn plan_lines(app: &App, width: usize) -> Vec<Line> {
     let page = action_to_copy(app, width);
     // A refusal and a verdict begin with the action; a preview has it only in the frame of the page.
-    let is_preview = app.actions().current().is_some_and(|current| matches!(current.stage, Stage::Ready { .. }));
+    let is_preview = app.actions().current_action().is_some_and(|current| matches!(current.stage, Stage::Ready { .. }));
     let title = is_preview.then(|| Line::of(Tone::Title, format!("Preview: {}", page.title)));
     // The fixed lines are the keys for the confirmation, which do not work here.
     let lines = page.lines.into_iter().skip(page.fixed).skip_while(|line| line.0.is_empty());
@@ -167,7 +167,7 @@ pub(crate) fn plan_lines(app: &App, width: usize) -> Vec<Line> {
 
 /// The dangers, interruptions and warnings of the current preview, the worst first.
 pub(crate) fn warning_lines(app: &App) -> Vec<Line> {
-    let Some(Stage::Ready { plan, preview }) = app.actions().current().map(|current| &current.stage) else {
+    let Some(Stage::Ready { plan, preview }) = app.actions().current_action().map(|current| &current.stage) else {
         return Vec::new();
     };
     let mut lines = Vec::new();

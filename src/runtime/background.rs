@@ -1,4 +1,4 @@
-//! Runs the background jobs of the monitor. They end with its session.
+//! Runs the slow effects of the monitor. They end with its session.
 
 use core::time::Duration;
 use std::path::PathBuf;
@@ -12,62 +12,70 @@ use super::fleet::Fleet;
 use super::history::{files, read_history, save};
 use super::state::StateDir;
 use super::{Clock, NodePool, edit_input};
-use crate::app::{App, BackgroundJob, BackgroundResult, HistoryState, ReportFormat};
+use crate::app::event::{Effect, Event, ReportRequest};
+use crate::app::{App, HistoryState, ReportFormat};
 use crate::history::{History, Period};
 use crate::report::history::report;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 
-pub(super) struct Background {
+#[derive(Debug)]
+pub(crate) struct Background {
     fleet: Option<Fleet>,
     fleet_reading: JoinSet<()>,
     history_reading: JoinSet<()>,
-    sender: mpsc::UnboundedSender<BackgroundResult>,
-    pub(super) results: mpsc::UnboundedReceiver<BackgroundResult>,
+    sender: mpsc::UnboundedSender<Event>,
+    pub(super) results: mpsc::UnboundedReceiver<Event>,
 }
 
 impl Background {
-    pub(super) fn new(fleet: Option<Fleet>) -> Self {
+    pub(crate) fn new(fleet: Option<Fleet>) -> Self {
         let (sender, results) = mpsc::unbounded_channel();
         Self { fleet, fleet_reading: JoinSet::new(), history_reading: JoinSet::new(), sender, results }
     }
 
-    /// Starts a job, and cancels an earlier reading of its kind.
-    pub(super) fn start(&mut self, job: BackgroundJob, pool: &NodePool, state: &StateDir, clock: Clock) {
+    pub(super) fn cluster_names(&self) -> &[String] {
+        self.fleet.as_ref().map_or(&[], Fleet::names)
+    }
+
+    /// Starts a slow effect, and cancels an earlier reading of its kind. Returns any other effect.
+    pub(super) fn start(&mut self, effect: Effect, pool: &NodePool, state: &StateDir, clock: Clock) -> Option<Effect> {
         let sender = self.sender.clone();
         let send = move |result| drop(sender.send(result));
-        match job {
-            BackgroundJob::ReadClusters => {
-                let Some(fleet) = self.fleet.clone() else { return };
+        match effect {
+            Effect::ReadClusters => {
+                let fleet = self.fleet.clone()?;
                 self.fleet_reading = JoinSet::new();
-                self.fleet_reading.spawn(async move { fleet.read(|one| send(BackgroundResult::Cluster(one))).await });
+                self.fleet_reading.spawn(async move { fleet.read(|one| send(Event::ClusterRead(one))).await });
             }
-            BackgroundJob::ReadHistory(period) => {
+            Effect::ReadHistory(period) => {
                 let nodes = pool.nodes();
                 self.history_reading = JoinSet::new();
                 self.history_reading.spawn(async move {
-                    let progress = |count| send(BackgroundResult::History(HistoryState::Reading(count)));
+                    let progress = |count| send(Event::History(HistoryState::Reading(count)));
                     let state = match read_history(&nodes, period, clock, CONNECT_TIMEOUT, progress).await {
                         Ok(history) => HistoryState::Read(Arc::new(history)),
                         Err(error) => HistoryState::Failed(error.in_one_line()),
                     };
-                    send(BackgroundResult::History(state));
+                    send(Event::History(state));
                 });
             }
-            BackgroundJob::CancelHistory => self.history_reading = JoinSet::new(),
-            BackgroundJob::ReadForEdit(question) => {
+            Effect::CancelHistory => self.history_reading = JoinSet::new(),
+            Effect::ReadForEdit(question) => {
                 let state = state.clone();
                 tokio::task::spawn_blocking(move || {
                     let answer = edit_input::answer(&question, &state);
-                    send(BackgroundResult::ReadForEdit(question, answer));
+                    send(Event::ReadForEdit(question, answer));
                 });
             }
-            BackgroundJob::SaveReport { history, incident, format } => {
+            Effect::SaveReport(ReportRequest { history, incident, format }) => {
                 tokio::task::spawn_blocking(move || {
-                    send(BackgroundResult::Notice(save_report(&history, incident, format)));
+                    send(Event::Notice(save_report(&history, incident, format)));
                 });
             }
+            other => return Some(other),
         }
+        None
     }
 }
 
@@ -91,5 +99,5 @@ pub fn answer_history_from(app: &mut App, path: PathBuf) {
         Ok(records) => HistoryState::Read(Arc::new(History::of(records, Period::default(), TimeZone::UTC))),
         Err(error) => HistoryState::Failed(error.in_one_line()),
     };
-    app.add_result(BackgroundResult::History(state));
+    app.handle(Event::History(state), app.now());
 }

@@ -11,20 +11,23 @@ use crate::app::App;
 use crate::app::event::{Effect, Event, NodeJob};
 use crate::model::Text;
 
+pub use super::released::in_effects::*;
+
 /// Passes an event to the app, and each effect to `perform`. The events that this returns go the same way.
 pub(super) fn dispatch(app: &mut App, event: Event, clock: Clock, mut perform: impl FnMut(Effect) -> Option<Event>) {
-    let mut effects = VecDeque::from(app.update(event, clock.now()));
+    let mut effects = VecDeque::from(app.handle(event, clock.now()));
     while let Some(effect) = effects.pop_front() {
         if let Some(event) = perform(effect) {
-            effects.extend(app.update(event, clock.now()));
+            effects.extend(app.handle(event, clock.now()));
         }
     }
 }
 
-/// Performs an effect. Effects on the terminal or the simulator are returned as `Err`, for the caller.
+/// Performs an effect. Those that only the monitor has, such as effects on the terminal, are returned as `Err`, for the caller.
 ///
 /// A failure is reported to the app as an event, returned or sent later.
-pub fn perform(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<Option<Event>, Box<Effect>> {
+#[doc(hidden)]
+pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<Option<Event>, Box<Effect>> {
     Ok(match effect {
         Effect::Pace { node, headers_only } => {
             pool.order(&node, NodeOrder::Pace(headers_only));
@@ -59,7 +62,16 @@ pub fn perform(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<
         Effect::KeepTime(time) => {
             report_failure(pool, state.write("the list of times", move |state| state.keep_time(&time)))
         }
-        effect @ (Effect::Quit | Effect::Suspend | Effect::Redraw | Effect::Copy(_) | Effect::Inject(_)) => {
+        effect @ (Effect::Quit
+        | Effect::Suspend
+        | Effect::Redraw
+        | Effect::Copy(_)
+        | Effect::Inject(_)
+        | Effect::ReadClusters
+        | Effect::ReadHistory(_)
+        | Effect::CancelHistory
+        | Effect::ReadForEdit(_)
+        | Effect::SaveReport(_)) => {
             return Err(Box::new(effect));
         }
     })

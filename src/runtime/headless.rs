@@ -8,7 +8,7 @@ use tokio::task::{JoinHandle, spawn_blocking};
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep_until, timeout, timeout_at};
 
 use super::clock::{Clock, instant};
-use super::effects::perform;
+use super::effects::carry_out;
 use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::node_task::MonitoredNode;
@@ -94,7 +94,7 @@ impl HeadlessSession {
 
     /// Processes events until the data is complete or `wait` is over.
     pub(crate) async fn gather(&mut self, wait: Duration) {
-        if let Ok(Some(past)) = timeout(STATE_READ_TIMEOUT, self.state.past()).await {
+        if let Ok(Some(past)) = timeout(STATE_READ_TIMEOUT, self.state.load_past()).await {
             self.send(past);
             for warning in timeout(STATE_READ_TIMEOUT, self.state.warnings()).await.unwrap_or_default() {
                 let _ = writeln!(std::io::stderr(), "hatui: {warning}");
@@ -108,7 +108,7 @@ impl HeadlessSession {
         let end = instant() + wait;
         loop {
             let slice = REREAD_WAITING.min(end - instant());
-            once::gather(app, events, *clock, slice, |effect| perform(effect, pool, state).ok().flatten()).await;
+            once::gather_data(app, events, *clock, slice, |effect| carry_out(effect, pool, state).ok().flatten()).await;
             if once::is_complete(app) || instant() >= end {
                 break;
             }
@@ -200,14 +200,14 @@ impl HeadlessSession {
 
     /// Passes an event to the app and performs the effects.
     pub(crate) fn send(&mut self, event: Event) {
-        let effects = self.app.update(event, self.clock.now());
+        let effects = self.app.handle(event, self.clock.now());
         self.perform(effects);
     }
 
     /// Performs effects of the app.
     pub(crate) fn perform(&mut self, effects: Vec<Effect>) {
         for effect in effects {
-            match perform(effect, &mut self.pool, &self.state) {
+            match carry_out(effect, &mut self.pool, &self.state) {
                 Ok(Some(event)) => self.send(event),
                 Ok(None) => {}
                 Err(effect) => self.quit |= *effect == Effect::Quit,
@@ -222,7 +222,7 @@ impl HeadlessSession {
 
     /// Closes the connections.
     pub(crate) async fn stop(self) {
-        self.pool.stop(self.events).await;
+        self.pool.close(self.events).await;
         self.state.finish().await;
     }
 }

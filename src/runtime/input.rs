@@ -6,19 +6,23 @@ use crate::app::event::{Event, Mouse};
 use crate::app::{App, Key};
 use crate::ui::{self, Appearance};
 
+pub use super::released::in_input::*;
+
 /// The event for a terminal event; `None` if hatui does not use it.
-pub fn event(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> {
+#[doc(hidden)]
+pub fn event_of(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> {
     match raw {
         Raw::Key(_) => key(raw).map(Event::Key),
         Raw::Mouse(mouse) => {
             let hit = ui::hits::hit(app, appearance, mouse.column, mouse.row);
             match mouse.kind {
-                MouseEventKind::Down(MouseButton::Left) => Some(Mouse::Click(hit).into()),
-                MouseEventKind::ScrollUp => Some(Mouse::Wheel(hit, -3).into()),
-                MouseEventKind::ScrollDown => Some(Mouse::Wheel(hit, 3).into()),
+                MouseEventKind::Down(MouseButton::Left) => Some(Event::Mouse(Mouse::Click(hit))),
+                MouseEventKind::ScrollUp => Some(Event::Mouse(Mouse::Wheel(hit, -3))),
+                MouseEventKind::ScrollDown => Some(Event::Mouse(Mouse::Wheel(hit, 3))),
                 _ => None,
             }
         }
+        Raw::Paste(text) => Some(Event::Paste(text.clone())),
         Raw::Resize(columns, rows) => Some(Event::Resize { columns: *columns, rows: *rows }),
         _ => None,
     }

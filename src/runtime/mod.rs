@@ -34,6 +34,7 @@ mod unmarked_paste;
 pub(crate) mod user_file;
 
 pub use appearance::{Environment, appearance_for};
+pub(crate) use background::Background;
 #[doc(hidden)]
 pub use background::answer_history_from;
 pub use clock::Clock;
@@ -41,8 +42,7 @@ pub(crate) use home::home_dir;
 pub use node_pool::NodePool;
 #[doc(hidden)]
 pub use provision::{EffectRunner, WizardEnding};
-pub(crate) use screen::run_in;
-pub use screen::{Session, run};
+pub(crate) use screen::{MonitorSession, run_session};
 
 use crate::app::FaultOffer;
 use crate::model::Text;

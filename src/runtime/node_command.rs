@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use super::node_task::nonce;
+use crate::action::native;
 use crate::action::preview::PROGRAM;
 use crate::app::event::NodeJob;
 use crate::observe::{copies_argv, files_argv, logs_argv, preview_argv_within, stored, tool_argv};
@@ -26,12 +27,10 @@ impl NodeCommand {
         let mark = nonce();
         let (argv, nonce) = match job {
             NodeJob::Ask(program) if !program.input().is_empty() => (program, None),
-            NodeJob::Preview(args) => {
-                return Self::of(NodeJob::Ask(Argv::new(NodeJob::PREVIEW).args(args)), limit, query_lane, sudo);
-            }
-            NodeJob::Ask(steps) if steps.program() == NodeJob::PREVIEW => {
-                let argv = preview_argv_within(limit, PROGRAM, &mark, sudo, steps.arguments());
-                (argv.with_payload(steps.payload()), Some(mark))
+            NodeJob::Agents(program) => (program, None),
+            NodeJob::WholeCib => (tool_argv(&native::whole_cib(), sudo), None),
+            NodeJob::Preview { args, patches } => {
+                (preview_argv_within(limit, PROGRAM, &mark, sudo, &args).with_payload(&patches.0), Some(mark))
             }
             NodeJob::Ask(argv) | NodeJob::Change(argv) => (tool_argv(&argv, sudo), None),
             NodeJob::Logs => (logs_argv(&mark), Some(mark)),

@@ -17,7 +17,7 @@ use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
 use crate::app::event::{Event, NodeJob};
-use crate::observe::{FeedOptions, errors_without_secrets, without_secrets};
+use crate::observe::{FeedOptions, errors_without_secrets};
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 
@@ -50,7 +50,8 @@ struct NodeTask {
 
 impl NodePool {
     /// Starts a task for each node. Their events arrive on the returned channel.
-    pub fn start(nodes: Vec<MonitoredNode>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
+    #[doc(hidden)]
+    pub fn connect(nodes: Vec<MonitoredNode>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
         Self::start_with(nodes, clock, ReadMode::Watch)
     }
 
@@ -133,27 +134,13 @@ impl NodePool {
         });
     }
 
-    /// Runs a job on a node, after `first` is written to the journal: without that line, a crash would leave a change that no
-    /// session undoes. `for_action`: it does not wait for commands that only answer a question. The end is always sent to the
-    /// app as an event, without secrets.
-    pub fn run(
-        &self,
-        run: RunId,
-        node: &NodeKey,
-        job: NodeJob,
-        limit: Duration,
-        for_action: bool,
-        first: Option<PendingWrite>,
-    ) {
-        let command = NodeCommand { clean: without_secrets, ..self.command(node, job, limit, for_action) };
-        self.run_command(run, node, command, first);
-    }
-
     pub(super) fn command(&self, node: &NodeKey, job: NodeJob, limit: Duration, for_action: bool) -> NodeCommand {
         let sudo = self.tasks.get(node).is_some_and(|node_task| node_task.options.sudo);
         NodeCommand::of(job, limit, if for_action { Lane::Check } else { Lane::Command }, sudo)
     }
 
+    /// Runs a command on a node, after `first` is written: without that line, a crash would leave a change that no session
+    /// undoes. The end is always sent to the app as an event.
     pub(super) fn run_command(&self, run: RunId, node: &NodeKey, command: NodeCommand, first: Option<PendingWrite>) {
         let node_task = self.tasks.get(node);
         let NodeCommand { argv, lane, limit, nonce, clean } = command;
@@ -210,7 +197,8 @@ impl NodePool {
     /// Stops all node tasks and waits for them, for at most three seconds.
     ///
     /// This closes the standard input of the watchers on the nodes, which ends them, and stops the ssh masters.
-    pub async fn stop(self, mut receiver: mpsc::Receiver<Event>) {
+    #[doc(hidden)]
+    pub async fn close(self, mut receiver: mpsc::Receiver<Event>) {
         for node_task in self.tasks.values() {
             let _ = node_task.stop.send(true);
         }

@@ -79,19 +79,7 @@ impl MonitoredNode {
 }
 
 /// The channel for the events of a node. The receiver adds the time.
-pub type EventSender = mpsc::Sender<Event>;
-
-/// Monitors a node until `stop` is set.
-pub async fn node_task(
-    watched: MonitoredNode,
-    events: EventSender,
-    orders: mpsc::Receiver<NodeOrder>,
-    stop: watch::Receiver<bool>,
-    connecting: Arc<Semaphore>,
-    clock: Clock,
-) {
-    run_node(watched, events, orders, stop, TaskSetup { connecting, clock, read_again: None }).await;
-}
+pub(super) type NodeEvents = mpsc::Sender<Event>;
 
 /// What the tasks of all nodes share.
 #[derive(Debug, Clone)]
@@ -104,7 +92,7 @@ pub(super) struct TaskSetup {
 
 pub(super) async fn run_node(
     watched: MonitoredNode,
-    events: EventSender,
+    events: NodeEvents,
     mut orders: mpsc::Receiver<NodeOrder>,
     mut stop: watch::Receiver<bool>,
     setup: TaskSetup,
@@ -165,7 +153,7 @@ impl Disconnect {
 /// Opens one connection and uses it until it ends.
 async fn attempt(
     watched: &MonitoredNode,
-    events: &EventSender,
+    events: &NodeEvents,
     orders: &mut mpsc::Receiver<NodeOrder>,
     stop: &mut watch::Receiver<bool>,
     setup: &TaskSetup,
@@ -219,7 +207,7 @@ struct WatcherState {
 struct Watchers<'a> {
     watched: &'a MonitoredNode,
     connection: &'a Arc<Connection>,
-    events: &'a EventSender,
+    events: &'a NodeEvents,
     running: BTreeMap<Feed, WatcherState>,
     last_data: Instant,
     failures: &'a mut u32,

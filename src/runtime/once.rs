@@ -11,8 +11,11 @@ use crate::app::App;
 use crate::app::event::{Effect, Event};
 use crate::model::Contact;
 
+pub use super::released::in_once::*;
+
 /// Processes events until the data is complete or `wait` is over. `perform` runs the effects.
-pub async fn gather(
+#[doc(hidden)]
+pub async fn gather_data(
     app: &mut App,
     events: &mut mpsc::Receiver<Event>,
     clock: Clock,
@@ -65,7 +68,7 @@ mod tests {
             key,
             options: FeedOptions::default(),
         });
-        let (_pool, _, mut prompt) = NodePool::start(nodes.into(), clock);
+        let (_pool, _, mut prompt) = NodePool::connect(nodes.into(), clock);
         let (sender, mut events) = mpsc::channel(1000);
         let due = instant() + delay;
         tokio::spawn(async move {
@@ -77,7 +80,7 @@ mod tests {
                 }
             }
         });
-        gather(&mut app, &mut events, clock, WAIT, |_| None).await;
+        gather_data(&mut app, &mut events, clock, WAIT, |_| None).await;
         app
     }
 

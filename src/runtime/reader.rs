@@ -9,7 +9,7 @@ use tokio::sync::{Notify, mpsc};
 use tokio::time::{interval, timeout};
 
 use super::clock::instant;
-use super::node_task::{Disconnect, EventSender, MonitoredNode, NodeOrder, START_TIMEOUT, nonce};
+use super::node_task::{Disconnect, MonitoredNode, NodeEvents, NodeOrder, START_TIMEOUT, nonce};
 use super::runs::RunRequest;
 use crate::app::event::Event;
 use crate::model::Feed;
@@ -31,13 +31,13 @@ pub(crate) enum ReadMode {
 pub(super) struct NodeReader<'a> {
     node: &'a MonitoredNode,
     connection: &'a Arc<Connection>,
-    events: &'a EventSender,
+    events: &'a NodeEvents,
     open: BTreeMap<u32, RunRequest>,
     last_id: u32,
 }
 
 impl<'a> NodeReader<'a> {
-    pub(super) fn new(node: &'a MonitoredNode, connection: &'a Arc<Connection>, events: &'a EventSender) -> Self {
+    pub(super) fn new(node: &'a MonitoredNode, connection: &'a Arc<Connection>, events: &'a NodeEvents) -> Self {
         Self { node, connection, events, open: BTreeMap::new(), last_id: 0 }
     }
 

@@ -13,8 +13,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
 
 use super::background::Background;
 use super::clock::{Clock, instant};
-use super::effects::{dispatch, perform};
-use super::fleet::Fleet;
+use super::effects::{carry_out, dispatch};
 use super::history::PastCluster;
 use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
@@ -36,40 +35,37 @@ const PAST_WAIT: Duration = Duration::from_secs(2);
 
 /// A session of the monitor.
 #[derive(Debug)]
-pub struct Session {
+pub(crate) struct MonitorSession {
     /// The application state.
-    pub app: App,
+    pub(crate) app: App,
     /// The connections to the nodes.
-    pub crew: NodePool,
+    pub(crate) pool: NodePool,
     /// Their events.
-    pub seen: mpsc::Receiver<Event>,
+    pub(crate) events: mpsc::Receiver<Event>,
     /// The simulator, if the cluster is simulated.
-    pub demo: Option<SimulatedCluster>,
+    pub(crate) demo: Option<SimulatedCluster>,
     /// Colours and symbols.
-    pub look: Appearance,
+    pub(crate) appearance: Appearance,
     /// The clock.
-    pub clock: Clock,
+    pub(crate) clock: Clock,
     /// Whether the mouse is used.
-    pub mouse: bool,
+    pub(crate) mouse: bool,
     /// Journal, audit log and times on disk.
-    pub state: StateDir,
+    pub(crate) state: StateDir,
+    /// The slow work, such as reading the history.
+    pub(crate) background: Background,
 }
 
-/// Runs a session until the user quits.
-pub async fn run(session: Session) -> io::Result<()> {
-    run_in(session, None).await.map(drop)
-}
-
-/// Runs the session of one cluster of several. Returns the cluster that the user has switched to.
-pub(crate) async fn run_in(mut session: Session, fleet: Option<Fleet>) -> io::Result<Option<String>> {
-    session.app.set_cluster_names(fleet.as_ref().map_or(&[], Fleet::names));
+/// Runs a session until the user quits. Returns the cluster that the user has switched to.
+pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Option<String>> {
+    session.app.set_cluster_names(session.background.cluster_names());
     let mut guard = TerminalGuard::take(session.mouse)?;
-    let outcome = show(&mut session, &mut guard, Background::new(fleet)).await;
+    let outcome = show(&mut session, &mut guard).await;
     drop(guard);
     for message in session.app.exit_messages() {
         let _ = writeln!(io::stderr(), "hatui: {message}");
     }
-    session.crew.stop(session.seen).await;
+    session.pool.close(session.events).await;
     session.state.finish().await;
     outcome.map(|()| session.app.next_cluster().map(str::to_owned))
 }
@@ -89,7 +85,7 @@ struct Console<'a> {
 type WantedState = Option<(Arc<History>, usize)>;
 
 /// Shows a session, and the recorded states that the user opens from it.
-async fn show(session: &mut Session, guard: &mut TerminalGuard, mut background: Background) -> io::Result<()> {
+async fn show(session: &mut MonitorSession, guard: &mut TerminalGuard) -> io::Result<()> {
     let mut console = Console {
         guard,
         keys: EventStream::new(),
@@ -98,14 +94,14 @@ async fn show(session: &mut Session, guard: &mut TerminalGuard, mut background: 
         is_ending: false,
     };
     let state = session.state.clone();
-    session.crew.send_when_ready(async move { state.past().await });
+    session.pool.send_when_ready(async move { state.load_past().await });
     let state = session.state.clone();
-    session.crew.send_when_ready(async move {
+    session.pool.send_when_ready(async move {
         let warnings = state.warnings().await;
         (!warnings.is_empty()).then(|| Event::Failed(Text::from(warnings.join("; "))))
     });
-    while let Some(wanted) = event_loop(session, &mut console, &mut background).await? {
-        let past = Box::pin(show_past(Some(wanted), session.demo.clone(), session.look, &mut console));
+    while let Some(wanted) = event_loop(session, &mut console).await? {
+        let past = Box::pin(show_past(Some(wanted), session.demo.clone(), session.appearance, &mut console));
         let shown = tokio::select! {
             shown = past => shown,
             () = session.keep_watching() => Ok(()),
@@ -120,43 +116,40 @@ async fn show(session: &mut Session, guard: &mut TerminalGuard, mut background: 
 async fn show_past(
     mut wanted: WantedState,
     demo: Option<SimulatedCluster>,
-    look: Appearance,
+    appearance: Appearance,
     console: &mut Console<'_>,
 ) -> Result<(), String> {
     while let Some((history, position)) = wanted {
         let PastCluster { mut app, node, clock } =
             PastCluster::open(&history, position, demo.as_ref(), None).await.map_err(|error| error.in_one_line())?;
         app.set_nested();
-        let (mut crew, _, mut seen) = NodePool::start(vec![node], clock);
+        let (mut pool, _, mut events) = NodePool::connect(vec![node], clock);
         let state = StateDir::nowhere();
         // An empty screen between two states would hide what has changed.
-        super::once::gather(&mut app, &mut seen, clock, PAST_WAIT, |effect| {
-            perform(effect, &mut crew, &state).ok().flatten()
+        super::once::gather_data(&mut app, &mut events, clock, PAST_WAIT, |effect| {
+            carry_out(effect, &mut pool, &state).ok().flatten()
         })
         .await;
-        let look = Appearance { clock: app.utc_offset_s(), ..look };
-        let mut past = Session {
+        let appearance = Appearance { clock: app.utc_offset_s(), ..appearance };
+        let mut past = MonitorSession {
             app: app.checking(CheckScope::Failover),
-            crew,
-            seen,
+            pool,
+            events,
             demo: None,
-            look,
+            appearance,
             clock,
             mouse: false,
             state,
+            background: Background::new(None),
         };
-        let next = event_loop(&mut past, console, &mut Background::new(None)).await;
-        past.crew.stop(past.seen).await;
+        let next = event_loop(&mut past, console).await;
+        past.pool.close(past.events).await;
         wanted = next.map_err(|error| error.to_string())?;
     }
     Ok(())
 }
 
-async fn event_loop(
-    session: &mut Session,
-    console: &mut Console<'_>,
-    background: &mut Background,
-) -> io::Result<WantedState> {
+async fn event_loop(session: &mut MonitorSession, console: &mut Console<'_>) -> io::Result<WantedState> {
     let Console { guard, keys, interrupts, is_gone, is_ending } = console;
     let mut continued = signal(SignalKind::from_raw(SIGCONT))?;
     let mut tick = interval(Duration::from_secs(1));
@@ -175,7 +168,7 @@ async fn event_loop(
     while !changed.quit {
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
         if changed.draw && !*is_gone && instant() >= due {
-            let failed = guard.terminal.draw(|frame| ui::draw(frame, &session.app, &session.look)).err();
+            let failed = guard.terminal.draw(|frame| ui::draw(frame, &session.app, &session.appearance)).err();
             last_frame = Some(instant());
             changed.draw = false;
             if let Some(error) = failed {
@@ -200,12 +193,8 @@ async fn event_loop(
                 session.handle(Event::Terminate, guard)
             },
             () = sleep_until(due), if changed.draw && !*is_gone => LoopAction::default(),
-            Some(result) = background.results.recv() => {
-                session.app.add_result(result);
-                // A result can start a preview, whose effects leave the app with the next event.
-                LoopAction { draw: true, ..session.handle(Event::Tick, guard) }
-            }
-            event = session.seen.recv() => match event {
+            Some(event) = session.background.results.recv() => session.handle(event, guard),
+            event = session.events.recv() => match event {
                 Some(event) => session.handle(event, guard),
                 None => LoopAction { quit: true, draw: false },
             },
@@ -214,9 +203,6 @@ async fn event_loop(
                 session.handle(Event::Tick, guard)
             }
         };
-        for job in session.app.take_jobs() {
-            background.start(job, &session.crew, &session.state, session.clock);
-        }
         if let Some(wanted) = session.app.take_wanted_state().filter(|_| !*is_ending) {
             return Ok(Some(wanted));
         }
@@ -235,14 +221,14 @@ struct LoopAction {
     draw: bool,
 }
 
-impl Session {
+impl MonitorSession {
     /// Follows the cluster while another session has the screen.
     async fn keep_watching(&mut self) {
         let mut tick = interval(Duration::from_secs(1));
         tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
         loop {
             let event = tokio::select! {
-                Some(event) = self.seen.recv() => event,
+                Some(event) = self.events.recv() => event,
                 _ = tick.tick() => Event::Tick,
             };
             self.send(event);
@@ -253,8 +239,8 @@ impl Session {
     fn send(&mut self, event: Event) -> Vec<Effect> {
         let mut left = Vec::new();
         dispatch(&mut self.app, event, self.clock, |effect| {
-            perform(effect, &mut self.crew, &self.state).unwrap_or_else(|effect| {
-                left.push(*effect);
+            carry_out(effect, &mut self.pool, &self.state).unwrap_or_else(|effect| {
+                left.extend(self.background.start(*effect, &self.pool, &self.state, self.clock));
                 None
             })
         });
@@ -281,18 +267,12 @@ impl Session {
         let ends_line = input::key(&first) == Some(Key::Enter) && self.app.is_typing();
         let ahead = if ends_line { unmarked_paste::keys_after_enter(keys).await } else { Some(Vec::new()) };
         let Some(ahead) = ahead else {
-            self.app.refuse_pasted_lines();
-            return self.handle(Event::Tick, guard);
+            return self.handle(Event::PastedLines, guard);
         };
 
         let mut action = LoopAction::default();
         for raw in core::iter::once(first).chain(ahead) {
-            let event = if let Raw::Paste(text) = &raw {
-                self.app.paste(text);
-                Some(Event::Tick)
-            } else {
-                input::event(&raw, &self.app, &self.look)
-            };
+            let event = input::event_of(&raw, &self.app, &self.appearance);
             if let Some(event) = event.filter(|_| !action.quit) {
                 let next = self.handle(event, guard);
                 action = LoopAction { quit: next.quit, draw: action.draw || next.draw };

@@ -104,7 +104,8 @@ impl StateDir {
 
     /// Reads the times, and what earlier sessions left behind; `None` if the state is not saved. Entries of running sessions
     /// are skipped.
-    pub fn read(&self) -> Option<Event> {
+    #[doc(hidden)]
+    pub fn read_past(&self) -> Option<Event> {
         let directory = self.directory.as_ref()?;
         let mut times = stored_times(directory);
         times.drain(..times.len().saturating_sub(KEPT_TIMES));
@@ -116,7 +117,7 @@ impl StateDir {
         Some(Event::Past { left: left.collect(), times })
     }
 
-    /// A message for each file with lines of a later release, which [`StateDir::read`] leaves out.
+    /// A message for each file with lines of a later release, which [`StateDir::read_past`] leaves out.
     fn newer_formats(&self) -> Vec<String> {
         let Some(directory) = &self.directory else { return Vec::new() };
         let message = |file: LineFile| {
@@ -225,10 +226,10 @@ mod tests {
             state.remember(&entry(cluster, id)).unwrap();
         }
         state.forget(&entry("shop", "hatui-move-a")).unwrap();
-        let Some(Event::Past { left: read, .. }) = next.read() else { panic!("no state") };
+        let Some(Event::Past { left: read, .. }) = next.read_past() else { panic!("no state") };
         assert!(read.is_empty(), "entries of a running session are skipped: {read:?}");
         drop(state);
-        let Some(Event::Past { left: read, .. }) = next.read() else { panic!("no state") };
+        let Some(Event::Past { left: read, .. }) = next.read_past() else { panic!("no state") };
         let read: Vec<_> =
             read.iter().map(|entry| (entry.cluster.as_str(), entry.constraint.as_deref().unwrap())).collect();
         assert_eq!(read, [("shop", "hatui-move-b"), ("other", "hatui-move-a")]);
@@ -251,7 +252,7 @@ mod tests {
         state.forget(&entry("hatui-move-a")).unwrap();
         drop(state);
         let next = StateDir::within(&folder, "night", "desk").unwrap();
-        let Some(Event::Past { left, .. }) = next.read() else { panic!("no state") };
+        let Some(Event::Past { left, .. }) = next.read_past() else { panic!("no state") };
         assert_eq!(left, [entry("hatui-move-b")]);
         let kept = std::fs::read(folder.join("journal.jsonl")).unwrap();
         assert!(kept.starts_with(b"\xff\xfe not ours\n{\"cluster\":\"sh\n"), "unreadable lines are kept");

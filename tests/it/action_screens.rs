@@ -142,7 +142,7 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     type_command(&mut session, "resource move web ha-node-1");
     let Some(Stage::Refused { refusal, .. }) = stage(&session.app) else { panic!("it is not refused") };
     let offline = refusal.clone();
-    assert_eq!(offline.reasons[0].words.as_str(), "ha-node-1 is offline");
+    assert_eq!(offline.reasons[0].text.as_str(), "ha-node-1 is offline");
     let other = |app: &App| !matches!(stage(app), Some(Stage::Refused { refusal, .. }) if *refusal == offline);
     session.until("another word", MINUTE, other).await;
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
@@ -153,7 +153,7 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     // The remarks of an open preview are refreshed.
     let resync_remark = |app: &App| {
         let Some(Stage::Ready { plan, .. }) = stage(app) else { return None };
-        let mut messages = plan.remarks.iter().map(|remark| remark.words.clone());
+        let mut messages = plan.remarks.iter().map(|remark| remark.text.clone());
         messages.find(|messages| messages.contains("disk Inconsistent, SyncTarget"))
     };
     session.until("a resync", MINUTE, |app| resync_remark(app).is_some()).await;

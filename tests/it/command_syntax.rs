@@ -284,7 +284,7 @@ fn a_drbd_name_is_no_option_and_does_not_mean_all_resources() {
         let task = DrbdTask::Disconnect;
         let intent = Intent::Drbd { resource: DrbdName::new(name), node: node("ha-node-1"), task };
         let refusal = plan(&intent, world.situation()).expect_err("refused");
-        assert_eq!(refusal.reasons[0].words, format!("invalid DRBD resource name: {name}"));
+        assert_eq!(refusal.reasons[0].text, format!("invalid DRBD resource name: {name}"));
     }
 }
 
@@ -299,10 +299,10 @@ fn every_command_is_planned_or_refused_in_every_situation() {
                 Err(refusal) => {
                     for reason in &refusal.reasons {
                         assert!(
-                            reason.helps.is_some() || reason.words.starts_with("nothing to do: "),
+                            reason.fix.is_some() || reason.text.starts_with("nothing to do: "),
                             "{}: {command}: {}",
                             world.name,
-                            reason.words
+                            reason.text
                         );
                     }
                 }

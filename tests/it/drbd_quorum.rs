@@ -61,12 +61,12 @@ fn remarks(world: &World, command: &str, changes: &str) -> Vec<Remark> {
 fn is_refused(world: &World, command: &str, changes: &str) -> bool {
     let remarks = remarks(world, command, changes);
     let refusal = remarks.iter().find(|remark| remark.level == RemarkLevel::Refuse);
-    refusal.inspect(|refusal| assert!(refusal.words.contains("store needs"), "{command}: {refusal:?}")).is_some()
+    refusal.inspect(|refusal| assert!(refusal.text.contains("store needs"), "{command}: {refusal:?}")).is_some()
 }
 
 fn answer(world: &World, question: Question) -> Answer {
     let mut app = world.app();
-    let effects = app.query(QueryKind::Matrix, vec![question]);
+    let effects = app.simulate(QueryKind::Matrix, vec![question]);
     answer_all(&mut app, effects);
     app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap()
 }
@@ -85,7 +85,7 @@ fn a_needed_copy_may_leave_only_after_the_demotion() {
         "drbd disconnect store ha-node-2",
     ] {
         assert!(is_refused(&reduced, command, "nothing"), "{command}");
-        let fix = remarks(&reduced, command, "nothing").remove(0).helps.unwrap();
+        let fix = remarks(&reduced, command, "nothing").remove(0).fix.unwrap();
         assert!(fix.contains("ha-node-3") && fix.ends_with(": resource demote disk-clone"), "{fix}");
         assert!(!is_refused(&complete, command, "nothing") && !is_refused(&demoted, command, "nothing"), "{command}");
     }
@@ -122,7 +122,7 @@ fn refusals_follow_the_count_of_drbd() {
 #[test]
 fn unknown_quorum_options_are_a_danger() {
     let first = remarks(&two_copies("", "Outdated"), "node standby ha-node-2", "nothing").remove(0);
-    assert!(first.level == RemarkLevel::Raise && first.words.contains("quorum of store unknown"), "{first:?}");
+    assert!(first.level == RemarkLevel::Raise && first.text.contains("quorum of store unknown"), "{first:?}");
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn the_scheduler_may_stop_a_needed_copy_only_with_a_demotion() {
 fn fencing_a_needed_copy_is_possible_and_announces_the_stop() {
     for node in ["ha-node-1", "ha-node-2"] {
         let first = remarks(&two_copies(REDUNDANCY, "Outdated"), &format!("fence {node}"), "nothing").remove(0);
-        assert!(first.level == RemarkLevel::Raise && first.words.starts_with("disk-clone would stop: "), "{first:?}");
+        assert!(first.level == RemarkLevel::Raise && first.text.starts_with("disk-clone would stop: "), "{first:?}");
     }
 }
 
@@ -169,7 +169,7 @@ async fn pass(session: &mut Session, seconds: u64) {
 /// Plans a command on the simulator, and returns its page after the preview.
 async fn enter(session: &mut Session, command: &str) -> String {
     pass(session, 20).await;
-    for effect in session.app.plan_action(&parse(command, session.app.situation()).unwrap()) {
+    for effect in session.app.preview_action(&parse(command, session.app.situation()).unwrap()) {
         session.perform(effect);
     }
     pass(session, 4).await;

@@ -13,8 +13,8 @@ fn cases() -> impl Iterator<Item = &'static str> {
 }
 
 fn remark(remark: &Remark) -> String {
-    let fix = remark.helps.as_ref().map(|fix| format!(" (fix: {fix})")).unwrap_or_default();
-    format!("{}: {}{fix}", remark.level, remark.words)
+    let fix = remark.fix.as_ref().map(|fix| format!(" (fix: {fix})")).unwrap_or_default();
+    format!("{}: {}{fix}", remark.level, remark.text)
 }
 
 fn xml(element: CibElement<'_>) -> String {

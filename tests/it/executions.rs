@@ -146,7 +146,7 @@ fn failed_step_check_is_retried_after_pause() {
     let intent = parse("node standby ha-node-1", world.situation()).expect("an action");
     let preview = Preview { revision: Some(version(&world)), ..Preview::default() };
     let plan = plan(&intent, world.situation()).expect("a plan").previewed(&preview, world.situation());
-    let (mut execution, mut orders) = Execution::start(plan, &preview, world.situation());
+    let (mut execution, mut orders) = Execution::begin(plan, &preview, world.situation());
     let mut checks = Vec::new();
     for second in 0..10 {
         for order in core::mem::take(&mut orders) {
@@ -173,7 +173,7 @@ fn cancelled_move_removes_constraint_despite_stale_status() {
     let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");
     let preview = Preview { revision: Some(version(&world)), ..Preview::default() };
     let plan = plan(&intent, world.situation()).expect("a plan").previewed(&preview, world.situation());
-    let (mut execution, mut orders) = Execution::start(plan, &preview, world.situation());
+    let (mut execution, mut orders) = Execution::begin(plan, &preview, world.situation());
     let mut ran: Vec<String> = Vec::new();
     while execution.verdict().is_none() {
         let Some(order) = orders.pop() else {

@@ -111,7 +111,7 @@ async fn service_without_another_node_is_a_finding_until_its_fix_has_run() {
     wait(&mut session, "the end of the old answer", |app| status(app)["failover"].is_null()).await;
     wait(&mut session, "the finding", |app| has_finding(app, "no-failover")).await;
     session.press(&[Key::Char('6'), Key::Char('s')]);
-    assert!(session.app.actions().current().is_none(), "its subject is the node that still runs the service");
+    assert!(session.app.actions().current_action().is_none(), "its subject is the node that still runs the service");
     assert!(screen(&mut session, 120, 40).contains("no failover"));
     let answer = answer(&session.app);
     assert_eq!(answer["cause"], "ha-node-2: web is banned there");

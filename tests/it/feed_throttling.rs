@@ -34,7 +34,7 @@ impl Session {
     }
 
     fn update(&mut self, event: Event) {
-        for effect in self.app.update(event, self.at) {
+        for effect in self.app.handle(event, self.at) {
             if let Effect::Pace { node, headers_only } = effect {
                 self.pace_orders.push((node.as_str().to_owned(), headers_only));
             }

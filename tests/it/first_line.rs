@@ -36,7 +36,7 @@ fn each_preview_begins_with_its_worst_line() {
             ["standby ha-node-1", "standby ha-node-2", "fence ha-node-1", "fence ha-node-2", "fence ha-node-2 on"]
         {
             let mut app = world.app();
-            let effects = app.plan_action(&parse(command, world.situation()).unwrap());
+            let effects = app.preview_action(&parse(command, world.situation()).unwrap());
             answer_with(&mut app, effects, reply_with_quorum);
             let Some(Stage::Ready { plan, .. }) = stage(&app) else { continue };
             let text = plan_text(&app, WIDTH, false);
@@ -45,12 +45,12 @@ fn each_preview_begins_with_its_worst_line() {
             let first = text.lines().nth(1).unwrap();
             match plan.remarks.iter().rev().max_by_key(|remark| remark.level) {
                 Some(worst) if worst.level >= RemarkLevel::Raise => {
-                    assert!(first.ends_with(&worst.words) && !text.contains("no service interrupted"), "{context}");
+                    assert!(first.ends_with(&worst.text) && !text.contains("no service interrupted"), "{context}");
                     dangers += 1;
                 }
                 Some(worst) if worst.level == RemarkLevel::Warn => {
                     let is_interruption = first.ends_with(" interrupted") && !first.contains("no service");
-                    assert!(first.ends_with(&worst.words) || is_interruption, "{context}");
+                    assert!(first.ends_with(&worst.text) || is_interruption, "{context}");
                 }
                 _ => {}
             }
@@ -67,7 +67,7 @@ fn each_answer_begins_with_its_worst_reason() {
     for world in worlds() {
         let mut app = world.app();
         let losses = whatif::members(world.situation()).into_iter().take(2).map(|node| Question::NodesDown(vec![node]));
-        let effects = app.query(QueryKind::Matrix, [Question::LinkDown(0)].into_iter().chain(losses).collect());
+        let effects = app.simulate(QueryKind::Matrix, [Question::LinkDown(0)].into_iter().chain(losses).collect());
         answer_all(&mut app, effects);
         let json: Value = serde_json::from_str(&what_if_json(&app, Ok(QueryKind::Matrix))).unwrap();
         let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
@@ -99,7 +99,7 @@ fn the_loss_of_the_last_link_begins_with_the_split() {
         world.apply("links = ['1 ha-node-1 disconnected', '1 ha-node-2 disconnected']");
         world.status(|status| status.options.fencing_enabled = Some(has_fencing));
         let mut app = world.app();
-        app.query(QueryKind::Matrix, vec![Question::LinkDown(0)]);
+        app.simulate(QueryKind::Matrix, vec![Question::LinkDown(0)]);
         let text = what_if_text(&app, QueryKind::Matrix, WIDTH, false);
         assert!(text.starts_with(expected), "{text}");
     }

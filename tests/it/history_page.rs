@@ -151,11 +151,11 @@ fn the_mouse_selects_in_each_panel_and_the_story_is_copied() {
         let row = screen.lines().position(|line| line.contains(target)).unwrap();
         let column = screen.lines().nth(row).unwrap().split(target).next().unwrap().chars().count();
         let hit = ui::hits::hit(&app, &DARK, column as u16, row as u16);
-        app.update(Mouse::Click(hit).into(), app.now());
+        app.handle(Event::Mouse(Mouse::Click(hit)), app.now());
         assert_shown(&mut app, "", wanted);
     }
-    app.update(Mouse::Wheel(ui::hits::hit(&app, &DARK, 5, 20), 3).into(), app.now());
-    let effects = app.update(Event::Key(Key::Char('Y')), app.now());
+    app.handle(Event::Mouse(Mouse::Wheel(ui::hits::hit(&app, &DARK, 5, 20), 3)), app.now());
+    let effects = app.handle(Event::Key(Key::Char('Y')), app.now());
     assert!(
         matches!(&effects[..], [Effect::Copy(text)] if text.contains("ha-node-2 fenced ha-node-1 [")),
         "{effects:?}"

@@ -287,7 +287,7 @@ fn press_keys(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
     let mut effects = Vec::new();
     for key in keys(pressed) {
         let now = app.now();
-        effects = app.update(Event::Key(key), now);
+        effects = app.handle(Event::Key(key), now);
     }
     let screen = screen_text(&painted(app, APPEARANCE, 120, 40));
     (screen.split_whitespace().collect::<Vec<_>>().join(" "), effects)
@@ -318,18 +318,18 @@ fn a_terminal_that_is_too_small_takes_only_quit() {
         let mut app = scene(HEALTHY);
         press_keys(&mut app, "F");
         let now = app.now();
-        app.update(Event::Resize { columns, rows }, now);
+        app.handle(Event::Resize { columns, rows }, now);
         let before = app.screen_state().clone();
-        let clicks = [Hit::Footer(Command::Fence), Hit::Pane(Pane::Events, None)].map(Mouse::Click).map(Event::from);
+        let clicks = [Hit::Footer(Command::Fence), Hit::Pane(Pane::Events, None)].map(Mouse::Click).map(Event::Mouse);
         for event in keys("j2<enter>1<esc>:<tab>").into_iter().map(Event::Key).chain(clicks) {
-            let effects = app.update(event.clone(), now);
+            let effects = app.handle(event.clone(), now);
             assert!(
                 effects.is_empty() && *app.screen_state() == before,
                 "{event:?}: {effects:?}, {:?}",
                 app.screen_state()
             );
         }
-        assert_eq!(app.update(Event::Key(Key::Char('q')), now), [Effect::Quit]);
+        assert_eq!(app.handle(Event::Key(Key::Char('q')), now), [Effect::Quit]);
     }
 }
 
@@ -382,7 +382,7 @@ fn a_paused_display_does_not_change() {
     let mut app = demo(HEALTHY);
     let (before, _) = press_keys(&mut app, "P");
     let later = app.now() + core::time::Duration::from_secs(20);
-    app.update(Event::Tick, later);
+    app.handle(Event::Tick, later);
     let (screen, _) = press_keys(&mut app, "");
     assert!(before.contains("HEALTHY") && screen.contains("HEALTHY"), "{screen}");
     let (screen, _) = press_keys(&mut app, "P");
@@ -472,17 +472,17 @@ fn action_key_is_ignored_for_1_s_after_row_change() {
     press_keys(&mut app, "1/connection lost<enter>");
     assert_eq!(app.selected(), Some(Subject::Node("ha-node-1".into())));
     let now = app.now();
-    app.update(Event::Contact(NodeKey::new("ha-node-1"), Contact::Connected), now);
+    app.handle(Event::Contact(NodeKey::new("ha-node-1"), Contact::Connected), now);
     assert_eq!(app.selected(), None);
     let (screen, effects) = press_keys(&mut app, "m");
     assert!(screen.contains("the selected row just changed") && effects.is_empty(), "{screen}");
     let (screen, _) = press_keys(&mut app, " ");
     assert!(screen.contains("the selected row just changed"), "{screen}");
     // The keys of the footer have moved too: a click may be meant for another one.
-    let click = Event::from(Mouse::Click(Hit::Footer(Command::Quit)));
-    assert_eq!(app.update(click.clone(), now), []);
-    app.update(Event::Tick, now + Duration::from_secs(1));
-    assert_eq!(app.update(click, now), [Effect::Quit]);
+    let click = Event::Mouse(Mouse::Click(Hit::Footer(Command::Quit)));
+    assert_eq!(app.handle(click.clone(), now), []);
+    app.handle(Event::Tick, now + Duration::from_secs(1));
+    assert_eq!(app.handle(click, now), [Effect::Quit]);
     let (screen, _) = press_keys(&mut app, "m");
     assert!(!screen.contains("the selected row just changed"), "{screen}");
 }
@@ -494,11 +494,11 @@ fn action_key_is_ignored_for_1_s_after_marked_rows_vanish() {
     press_keys(&mut app, "1/ l<enter> ");
     assert_eq!(app.selected(), Some(Subject::Node("ha-node-2".into())));
     let now = app.now();
-    app.update(Event::Contact(NodeKey::new("ha-node-1"), Contact::Connected), now);
+    app.handle(Event::Contact(NodeKey::new("ha-node-1"), Contact::Connected), now);
     assert_eq!(app.selected(), Some(Subject::Node("ha-node-2".into())));
     let (screen, effects) = press_keys(&mut app, "s");
     assert!(screen.contains("just changed") && effects.is_empty(), "{screen}");
-    app.update(Event::Tick, now + Duration::from_secs(1));
+    app.handle(Event::Tick, now + Duration::from_secs(1));
     let (screen, _) = press_keys(&mut app, "s");
     assert!(screen.contains("standby ha-node-2"), "{screen}");
 }
@@ -519,10 +519,10 @@ fn fault_key_is_ignored_for_1_s_after_menu_change() {
     press_keys(&mut app, "!");
     let now = app.now();
     let offer = FaultOffer { key: 'k', words: "power off ha-node-2".into(), repairs: false };
-    app.update(Event::Faults(vec![offer]), now);
+    app.handle(Event::Faults(vec![offer]), now);
     let (screen, effects) = press_keys(&mut app, "k");
     assert!(screen.contains("this box just appeared") && effects.is_empty(), "{effects:?}\n{screen}");
-    app.update(Event::Tick, now + Duration::from_secs(1));
+    app.handle(Event::Tick, now + Duration::from_secs(1));
     assert_eq!(press_keys(&mut app, "k").1, [Effect::Inject('k')]);
 }
 
@@ -531,17 +531,17 @@ fn an_error_box_can_be_closed_after_a_second() {
     let mut app = scene(HEALTHY);
     let now = app.now();
     press_keys(&mut app, ":sh");
-    app.update(Event::Failed("the audit cannot be written: no space".into()), now);
+    app.handle(Event::Failed("the audit cannot be written: no space".into()), now);
     for pressed in ["o", "1", "<enter>", "q", "<esc>"] {
         let (screen, _) = press_keys(&mut app, pressed);
         assert!(screen.contains("no space"), "{pressed}: {screen}");
     }
-    app.update(Event::Tick, now + Duration::from_secs(1));
+    app.handle(Event::Tick, now + Duration::from_secs(1));
     let (screen, _) = press_keys(&mut app, "1");
     assert!(screen.contains("no space"), "other keys do not close it: {screen}");
     // Each error has its own box.
-    app.update(Event::Failed("the times cannot be kept".into()), now + Duration::from_secs(1));
-    app.update(Event::Tick, now + Duration::from_secs(2));
+    app.handle(Event::Failed("the times cannot be kept".into()), now + Duration::from_secs(1));
+    app.handle(Event::Tick, now + Duration::from_secs(2));
     let (screen, _) = press_keys(&mut app, "<enter>");
     assert!(!screen.contains("cannot be kept") && screen.contains("no space"), "{screen}");
     let (screen, _) = press_keys(&mut app, "<enter>");
@@ -554,9 +554,9 @@ fn a_repeated_error_has_one_box() {
     let mut app = scene(HEALTHY);
     let now = app.now();
     for second in 0..3 {
-        app.update(Event::Failed("no space left".into()), now + Duration::from_secs(second));
+        app.handle(Event::Failed("no space left".into()), now + Duration::from_secs(second));
     }
-    app.update(Event::Tick, now + Duration::from_secs(4));
+    app.handle(Event::Tick, now + Duration::from_secs(4));
     let (screen, _) = press_keys(&mut app, "<enter>");
     assert!(!screen.contains("no space left"), "{screen}");
 }

@@ -10,7 +10,7 @@ use hatui::app::screen::Overlay;
 use hatui::app::{App, Key, KeyTarget};
 use hatui::model::{Contact, NodeName, ResourceId, Role, Text};
 use hatui::observe::FeedOptions;
-use hatui::runtime::effects::perform;
+use hatui::runtime::effects::carry_out;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
@@ -50,7 +50,7 @@ fn web() -> ResourceId {
 
 /// Previews and confirms an action, without waiting for its result.
 async fn begin(session: &mut Session, intent: &Intent) {
-    for effect in session.app.plan_action(intent) {
+    for effect in session.app.preview_action(intent) {
         session.perform(effect);
     }
     session.confirm(&intent.title()).await;
@@ -67,7 +67,7 @@ fn offers(app: &App) -> Vec<String> {
         Overlay::Choose { title, offers, .. } if title.starts_with("left over") => Some(offers),
         _ => None,
     });
-    offers.into_iter().flatten().map(|offer| offer.words.clone()).collect()
+    offers.into_iter().flatten().map(|offer| offer.label.clone()).collect()
 }
 
 /// Waits until the offer to undo a left-over change is shown and accepts keys.
@@ -235,7 +235,7 @@ async fn a_running_action_is_not_suspended() {
     let folder = Folder::new("suspend");
     let mut session = restarting(&folder).await;
     session.press(&[Key::Esc]);
-    let effects = session.app.update(Event::Key(Key::Ctrl('z')), session.clock.now());
+    let effects = session.app.handle(Event::Key(Key::Ctrl('z')), session.clock.now());
     assert!(!effects.contains(&Effect::Suspend));
     let notice = session.app.screen_state().notice.clone().unwrap_or_default();
     assert!(notice.starts_with("not suspended"), "{notice}");
@@ -244,14 +244,14 @@ async fn a_running_action_is_not_suspended() {
 #[tokio::test(start_paused = true)]
 async fn quitting_before_the_first_command_changes_nothing() {
     let mut session = Session::start("two-nodes").await;
-    for effect in session.app.plan_action(&Intent::Restart(web())) {
+    for effect in session.app.preview_action(&Intent::Restart(web())) {
         session.perform(effect);
     }
     session
         .until("the preview", MINUTE, |app| matches!(stage(app), Some(hatui::app::actions::Stage::Ready { .. })))
         .await;
     let name = stage(&session.app).and_then(hatui::app::actions::Stage::plan).unwrap().confirmation.name.clone();
-    for effect in session.app.confirm_with(&name, true) {
+    for effect in session.app.confirm_action(&name, true) {
         session.perform(effect);
     }
     session.handle(Event::Terminate);
@@ -264,7 +264,7 @@ async fn without_a_journal_entry_the_command_is_not_run() {
     let mut session = Session::start("two-nodes").await;
     session.state = folder.state();
     std::fs::create_dir(folder.0.join("journal.jsonl")).unwrap();
-    for effect in session.app.plan_action(&Intent::Restart(web())) {
+    for effect in session.app.preview_action(&Intent::Restart(web())) {
         session.perform(effect);
     }
     session.run_until_verdict("the restart").await;
@@ -290,8 +290,8 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     });
     let node = NodeKey::new("here");
     let watched = MonitoredNode { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
-    let (mut pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
-    while events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
+    let (mut pool, _, mut events) = NodePool::connect(vec![watched], Clock::start());
+    while !matches!(events.recv().await.unwrap(), Event::Contact(_, Contact::Connected)) {}
     let left = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
     let entry = JournalEntry::new(("shop", Vec::new()), "move web", 1, &left);
     let run = |number: u64, first: Option<JournalEntry>| {
@@ -301,7 +301,7 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     let start = std::time::Instant::now();
     // The order in the journal matters: the entry stays if it is removed before it is written.
     for effect in [Effect::Forget(entry.clone()), run(1, Some(entry)), run(2, None)] {
-        assert_eq!(perform(effect, &mut pool, &state), Ok(None));
+        assert!(matches!(carry_out(effect, &mut pool, &state), Ok(None)));
     }
     assert!(start.elapsed() < Duration::from_secs(4), "the loop waited for the home: {:?}", start.elapsed());
     let mut ended = async || loop {
@@ -316,7 +316,7 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     assert_eq!(ended().await, (RunId(1), Exit::Code(0)));
     assert_eq!(folder.journal().lines().count(), 1);
     home.join().unwrap();
-    pool.stop(events).await;
+    pool.close(events).await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -27,7 +27,7 @@ fn press(app: &mut App, text: &str) -> Vec<Effect> {
     let now = app.now();
     let mut effects = Vec::new();
     for key in keys(text) {
-        effects = app.update(Event::Key(key), now);
+        effects = app.handle(Event::Key(key), now);
     }
     effects
 }
@@ -45,7 +45,7 @@ fn answer(app: &mut App, run: RunId, exit: Exit, stdout: &str) {
     let nonce = Some(NONCE.to_owned());
     let event = Event::Ran { run, exit, stdout: stdout.as_bytes().to_vec(), stderr: Vec::new(), nonce };
     let now = app.now();
-    app.update(event, now);
+    app.handle(event, now);
 }
 
 fn top_page(app: &App) -> Page {
@@ -187,7 +187,7 @@ fn active_drbd_options_are_compared_with_file() {
     let mut app = named(HEALTHY).app();
     press(&mut app, "3\n");
     let now = app.now();
-    let effects = app.update(Event::Tick, now);
+    let effects = app.handle(Event::Tick, now);
     let queries = effects.into_iter().filter_map(|effect| match effect {
         Effect::Run { run, node, job: NodeJob::Ask(argv), .. } => Some((run, node, argv.to_string())),
         _ => None,

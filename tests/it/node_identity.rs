@@ -50,7 +50,7 @@ impl Session {
             .collect();
         let keys: Vec<_> = watched.iter().map(|node| node.key.clone()).collect();
         let app = App::new(ClusterKind::Real, None, &keys, clock.now());
-        let (pool, _, events) = NodePool::start(watched, clock);
+        let (pool, _, events) = NodePool::connect(watched, clock);
         Self { app, pool, events, clock }
     }
 
@@ -65,7 +65,7 @@ impl Session {
                 tick += Duration::from_millis(500);
                 Event::Tick
             };
-            for effect in self.app.update(event, self.clock.now()) {
+            for effect in self.app.handle(event, self.clock.now()) {
                 if let Effect::Dismiss(node, _) = effect {
                     self.pool.dismiss(&node);
                 }
@@ -223,21 +223,21 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     assert_eq!(findings.len(), 1, "{findings:?}");
     let mut app = App::new(ClusterKind::Real, None, &[], now).with_cluster(cluster);
     let mut typed = |text: &str| -> Vec<Effect> {
-        text.chars().map(Key::Char).flat_map(|key| app.update(Event::Key(key), now)).collect()
+        text.chars().map(Key::Char).flat_map(|key| app.handle(Event::Key(key), now)).collect()
     };
     typed(":watch");
     let offers: Vec<_> = completions(&app).into_iter().map(|offer| offer.words).collect();
     assert_eq!(offers.iter().filter(|text| text.starts_with("watch ")).collect::<Vec<_>>(), ["watch ha-node-2"]);
     let mut run_command = |text: &str| -> Vec<Effect> {
-        let mut effects = app.update(Event::Key(Key::Esc), now);
-        effects.extend(text.chars().flat_map(|key| app.update(Event::Key(Key::Char(key)), now)));
-        effects.extend(app.update(Event::Key(Key::Enter), now));
+        let mut effects = app.handle(Event::Key(Key::Esc), now);
+        effects.extend(text.chars().flat_map(|key| app.handle(Event::Key(Key::Char(key)), now)));
+        effects.extend(app.handle(Event::Key(Key::Enter), now));
         effects
     };
     assert_eq!(run_command(":watch far"), []);
     assert_eq!(run_command(":watch box"), []);
     assert_eq!(run_command(":watch ha-node-2"), [Effect::Watch(NodeKey::new("ha-node-2"))]);
     // The node's row changes only when a connection starts: its address may be unknown.
-    app.update(Event::Tick, now);
+    app.handle(Event::Tick, now);
     assert_eq!(app.live().state().node(&NodeName::new("ha-node-2")).unwrap().sight, NodeConnection::NotMonitored);
 }

@@ -128,7 +128,7 @@ fn command_log_shows_end_on_restart_or_lost_connection() {
         Event::Logged(CommandLine { node: NodeKey::new("ha-node-1"), words: command.into(), ended: None })
     };
     for command in ["sh hatui-watch drbd", "sh hatui-watch pacemaker", "sh hatui-watch pacemaker"] {
-        app.update(line(command), app.now());
+        app.handle(line(command), app.now());
     }
     let text = page_text(&show(&app, &Overlay::CommandLog { scroll: 0 }, 78));
     assert!(text.contains("pacemaker (ended: restarted)"), "{text}");
@@ -386,9 +386,9 @@ fn the_log_shows_the_end_of_each_command() {
         let line = CommandLine { node: NodeKey::new("ha-node-1"), words: command.into(), ended };
         Event::Logged(line)
     };
-    app.update(log("sh hatui-watch pacemaker", None), now);
-    app.update(log("crm_node -n", Some((Exit::Code(0), Duration::from_millis(140)))), now + Duration::from_secs(2));
-    app.update(log("drbdadm status", Some((Exit::TimedOut, Duration::from_secs(20)))), now + Duration::from_secs(75));
+    app.handle(log("sh hatui-watch pacemaker", None), now);
+    app.handle(log("crm_node -n", Some((Exit::Code(0), Duration::from_millis(140)))), now + Duration::from_secs(2));
+    app.handle(log("drbdadm status", Some((Exit::TimedOut, Duration::from_secs(20)))), now + Duration::from_secs(75));
     golden!("commands", show(&app, &Overlay::CommandLog { scroll: 0 }, 78));
 }
 
@@ -398,14 +398,14 @@ fn app_with_constraints(payload: &[u8]) -> App {
     let at = Stamp::from_secs(1_800_000_000);
     let mut app = App::new(ClusterKind::Real, None, std::slice::from_ref(&node), at);
     let nonce = "0123456789abcdef".to_owned();
-    app.update(Event::FeedStarted { node: node.clone(), feed: Feed::Pacemaker, nonce: nonce.clone() }, at);
+    app.handle(Event::FeedStarted { node: node.clone(), feed: Feed::Pacemaker, nonce: nonce.clone() }, at);
     let mut bytes =
         format!("@hatui {nonce} hello v=1 feed=pacemaker uid=0 host=ha-node-1 node=ha-node-1 pid=1\n").into_bytes();
     bytes.extend(format!("@hatui {nonce} constraints rc=0 bytes={}\n", payload.len()).into_bytes());
     bytes.extend(payload);
     bytes.push(b'\n');
-    app.update(Event::FeedBytes { node, feed: Feed::Pacemaker, bytes }, at);
-    app.update(Event::Tick, at + Duration::from_millis(1500));
+    app.handle(Event::FeedBytes { node, feed: Feed::Pacemaker, bytes }, at);
+    app.handle(Event::Tick, at + Duration::from_millis(1500));
     app
 }
 
@@ -505,7 +505,7 @@ fn hostile_text_fits_and_has_no_control_characters() {
         words: "x\x1b[2J".into(),
         ended: Some((Exit::NotStarted("\x1b[2J\n".into()), Duration::MAX)),
     };
-    app.update(Event::Logged(line), situation.now);
+    app.handle(Event::Logged(line), situation.now);
     for overlay in overlays(situation.subjects()) {
         for width in [1, 2, 20, 21, 33, 78, 100, 200] {
             assert_fits(&app, &overlay, width, "hostile");

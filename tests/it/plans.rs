@@ -28,8 +28,8 @@ fn level(level: RemarkLevel) -> &'static str {
 }
 
 fn write_remark(text: &mut String, remark: &hatui::action::remark::Remark) {
-    let fix = remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
-    let _ = writeln!(text, "    {}: {}{fix}", level(remark.level), remark.words);
+    let fix = remark.fix.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
+    let _ = writeln!(text, "    {}: {}{fix}", level(remark.level), remark.text);
 }
 
 fn write_step(text: &mut String, number: usize, step: &ActionStep, plan: &ActionPlan) {
@@ -180,11 +180,11 @@ fn every_refusal_has_a_next_step() {
                 Err(refusal) => {
                     assert!(!refusal.reasons.is_empty(), "{situation}: {command}");
                     for reason in &refusal.reasons {
-                        let is_done = reason.words.starts_with("nothing to do: ");
+                        let is_done = reason.text.starts_with("nothing to do: ");
                         assert!(
-                            reason.helps.is_some() || is_done,
+                            reason.fix.is_some() || is_done,
                             "{situation}: {command}: no next step for: {}",
-                            reason.words
+                            reason.text
                         );
                     }
                 }
@@ -218,12 +218,12 @@ fn a_node_that_is_diskless_by_configuration_can_be_promoted_while_it_reaches_a_c
     world.apply("by = [\"ha-node-2\"]\ndrbd.store = { disk = \"Diskless\", client = true }");
     let remarks = plan(&world).expect("a plan").remarks;
     let network = "store on ha-node-2: diskless, reads and writes go over the network";
-    assert!(remarks.iter().any(|remark| remark.words == network), "{remarks:?}");
+    assert!(remarks.iter().any(|remark| remark.text == network), "{remarks:?}");
     world.apply("drbd.store = { connection = \"Connecting\" }");
     let refusal = plan(&world).expect_err("no data");
-    let reason = refusal.reasons.iter().find(|reason| reason.words.contains("diskless")).expect("the reason");
-    assert_eq!(reason.words, "store on ha-node-2: diskless, not connected to an UpToDate copy");
-    assert_eq!(reason.helps.as_deref(), Some("connect it: drbd connect store ha-node-2"));
+    let reason = refusal.reasons.iter().find(|reason| reason.text.contains("diskless")).expect("the reason");
+    assert_eq!(reason.text, "store on ha-node-2: diskless, not connected to an UpToDate copy");
+    assert_eq!(reason.fix.as_deref(), Some("connect it: drbd connect store ha-node-2"));
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn promotion_is_refused_in_likely_split_brain() {
         let world = World::named(situation);
         let intent = parse("resource move store-clone ha-node-2", world.situation()).expect("an action");
         let refusal = plan(&intent, world.situation()).expect_err(situation);
-        let fix = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref());
+        let fix = refusal.reasons.iter().filter_map(|reason| reason.fix.as_deref());
         assert!(
             fix.into_iter().any(|fix| fix.contains("hatui plan drbd resolve store --keep NODE")),
             "{situation}: {refusal:?}"
@@ -263,18 +263,18 @@ fn cleanup_fix_names_the_commands_of_hatui_and_pacemaker() {
     let world = World::named("plans: a resource failed at its threshold");
     let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");
     let refusal = plan(&intent, world.situation()).expect_err("a refusal");
-    let fixes: Vec<&str> = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref()).collect();
+    let fixes: Vec<&str> = refusal.reasons.iter().filter_map(|reason| reason.fix.as_deref()).collect();
     assert!(
         fixes.contains(&"`hatui resource cleanup web-ip ha-node-2`, or: crm_resource --cleanup -r web-ip -N ha-node-2"),
         "{fixes:?}"
     );
     // The key works on the page that names it.
     let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
-    app.plan_action(&intent);
+    app.preview_action(&intent);
     for key in [Key::Char('c'), Key::Down, Key::Down, Key::Enter] {
-        app.update(Event::Key(key), world.now);
+        app.handle(Event::Key(key), world.now);
     }
-    let title = app.actions().current().and_then(|current| current.stage.plan()).map(|plan| plan.title.as_str());
+    let title = app.actions().current_action().and_then(|current| current.stage.plan()).map(|plan| plan.title.as_str());
     assert_eq!(title, Some("clean up failures of web-ip"));
 }
 
@@ -288,7 +288,7 @@ fn a_failed_fencing_without_a_reason_names_the_failed_device() {
     let intent = parse("stonith confirm ha-node-1", world.situation()).expect("an action");
     let remarks = plan(&intent, world.situation()).expect("a plan").remarks;
     let expected = "fencing of ha-node-1 failed: fence device fence-ha-node-1 failed: start on ha-node-2, rc 1 (error)";
-    assert!(remarks.iter().any(|remark| remark.words == expected), "{remarks:?}");
+    assert!(remarks.iter().any(|remark| remark.text == expected), "{remarks:?}");
 }
 
 /// The expiry time of the temporary constraint in a plan.
@@ -324,7 +324,7 @@ fn fencing_a_node_removes_its_votes() {
     let lost_with = |node: &str| {
         let intent = parse(&format!("fence {node}"), world.situation()).expect("an action");
         let plan = plan(&intent, world.situation()).expect("a plan");
-        plan.remarks.iter().any(|remark| remark.words == "quorum lost without this node")
+        plan.remarks.iter().any(|remark| remark.text == "quorum lost without this node")
     };
     assert!(lost_with("ha-node-3") && !lost_with("ha-node-2"));
 }
@@ -366,7 +366,7 @@ fn a_node_with_an_unknown_ring_is_used_only_with_quorum_and_without_another_ring
     assert_eq!(planned.asked.1.as_str(), "ha-node-1");
     let assert_refused = |change: fn(&mut NodeData)| {
         let refusal = plan_with_partial_data("ha-node-1", change).expect_err("a refusal");
-        assert_eq!(refusal.reasons[0].words, "no connected node has a current Pacemaker status");
+        assert_eq!(refusal.reasons[0].text, "no connected node has a current Pacemaker status");
     };
     assert_refused(|node| {
         if let Dc::Node { with_quorum, .. } = &mut node.status.dc {
@@ -383,7 +383,7 @@ fn only_a_node_that_is_offline_and_in_no_membership_can_be_confirmed_as_off() {
     let refused = |world: &World| -> Vec<String> {
         let intent = parse("stonith confirm ha-node-1", world.situation()).expect("words that are understood");
         let refusal = plan(&intent, world.situation()).err();
-        refusal.into_iter().flat_map(|refusal| refusal.reasons).map(|reason| reason.words).collect()
+        refusal.into_iter().flat_map(|refusal| refusal.reasons).map(|reason| reason.text).collect()
     };
     assert!(refused(&world).is_empty(), "{:?}", refused(&world));
     world.apply("by = [\"ha-node-2\"]\nquorum = { members = [\"ha-node-1\", \"ha-node-2\"] }");
@@ -414,39 +414,39 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
             if let Effect::Run { run, for_action, .. } = effect {
                 assert!(for_action, "the preview of an action waits for questions");
                 let (exit, stdout, stderr) = (Exit::Code(1), Vec::new(), b"no".to_vec());
-                app.update(Event::Ran { run, exit, stdout, stderr, nonce: None }, now);
+                app.handle(Event::Ran { run, exit, stdout, stderr, nonce: None }, now);
             }
         }
     };
-    let effects = app.plan_action(&intent);
+    let effects = app.preview_action(&intent);
     fail_previews(&mut app, effects);
     for key in "ha-node-1".chars() {
-        app.update(Event::Key(Key::Char(key)), now);
+        app.handle(Event::Key(Key::Char(key)), now);
     }
-    let stage = |app: &App| app.actions().current().map(|current| current.stage.clone());
+    let stage = |app: &App| app.actions().current_action().map(|current| current.stage.clone());
     let ready = |app: &App| matches!(stage(app), Some(Stage::Ready { plan, .. }) if !plan.refused());
     assert!(ready(&app), "{:?}", stage(&app));
     // The lost node reports again; no fact in the cluster has changed.
-    app.update(Event::Contact(key.clone(), Contact::Connected), now);
+    app.handle(Event::Contact(key.clone(), Contact::Connected), now);
     let Some(Stage::Refused { refusal, .. }) = stage(&app) else { panic!("{:?}", stage(&app)) };
-    assert_eq!(refusal.reasons[0].words, "ha-node-1 still reports to hatui: it is not powered off");
+    assert_eq!(refusal.reasons[0].text, "ha-node-1 still reports to hatui: it is not powered off");
     // A key pressed now was meant for the previous page.
     for key in [Key::Enter, Key::Char('q')] {
-        app.update(Event::Key(key), now);
+        app.handle(Event::Key(key), now);
         assert!(matches!(stage(&app), Some(Stage::Refused { .. })), "{:?}", stage(&app));
     }
     // The node is lost again.
-    let effects = app.update(Event::Contact(key, lost), now);
+    let effects = app.handle(Event::Contact(key, lost), now);
     fail_previews(&mut app, effects);
     assert!(ready(&app), "{:?}", stage(&app));
-    let current = app.actions().current().expect("an action");
+    let current = app.actions().current_action().expect("an action");
     assert_eq!((current.typed.text(), current.stated), ("ha-node-1", false));
     let reason = current.refreshed.as_ref();
     assert!(reason.is_some_and(|reason| reason.contains("possible now")), "{reason:?}");
     // The refreshed plan cannot be confirmed for 1 s, so that the user can see it first.
-    app.update(Event::Key(Key::Tab), now);
-    app.update(Event::Key(Key::Enter), now + Duration::from_millis(999));
+    app.handle(Event::Key(Key::Tab), now);
+    app.handle(Event::Key(Key::Enter), now + Duration::from_millis(999));
     assert!(ready(&app), "{:?}", stage(&app));
-    app.update(Event::Key(Key::Enter), now + Duration::from_secs(1));
+    app.handle(Event::Key(Key::Enter), now + Duration::from_secs(1));
     assert!(matches!(stage(&app), Some(Stage::Running { .. })), "{:?}", stage(&app));
 }

@@ -37,8 +37,8 @@ fn preview_text(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) 
             RemarkLevel::Raise => "raise",
             RemarkLevel::Refuse => "refuse",
         };
-        let fix = remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
-        let _ = writeln!(text, "    {level}: {}{fix}", remark.words);
+        let fix = remark.fix.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
+        let _ = writeln!(text, "    {level}: {}{fix}", remark.text);
     }
     let phrases = |changes: &[hatui::model::Change]| changes.iter().map(phrase).collect::<Vec<_>>().join("; ");
     let _ = writeln!(text, "  first: {}", phrases(preview.changes()));

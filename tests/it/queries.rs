@@ -92,15 +92,18 @@ fn screens_with(typed: &str, answer: fn(&str) -> Option<&'static str>) -> Vec<St
     let mut app = named("two nodes with DRBD 9, healthy").app();
     let now = app.now();
     let events = keys(typed).into_iter().map(Event::Key).chain([Event::Tick]);
-    let mut effects: Vec<_> = events.flat_map(|event| app.update(event, now)).collect();
+    let mut effects: Vec<_> = events.flat_map(|event| app.handle(event, now)).collect();
     let mut screens = Vec::new();
     while let Some(effect) = effects.pop() {
-        let Effect::Run { run, job: NodeJob::Ask(argv), .. } = effect else { continue };
-        let output = answer(&argv.to_string());
+        let Effect::Run { run, job: job @ (NodeJob::Ask(_) | NodeJob::WholeCib | NodeJob::Agents(_)), .. } = effect
+        else {
+            continue;
+        };
+        let output = answer(&job.to_string());
         let exit = Exit::Code(u8::from(output.is_none()));
         let stderr = output.map_or("sudo: a password is required", |_| "").into();
         effects.extend(
-            app.update(Event::Ran { run, exit, stdout: output.unwrap_or("").into(), stderr, nonce: None }, now),
+            app.handle(Event::Ran { run, exit, stdout: output.unwrap_or("").into(), stderr, nonce: None }, now),
         );
         screens.push(screen(&mut app));
         assert!(screens.len() < 10, "a refused command is repeated");

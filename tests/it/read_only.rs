@@ -19,7 +19,7 @@ const HEALTHY: &str = "two nodes with DRBD 9, healthy";
 
 fn send(app: &mut App, event: Event) -> Vec<Effect> {
     let now = app.now();
-    app.update(event, now)
+    app.handle(event, now)
 }
 
 /// A read-only app, with a constraint left over from an earlier session.
@@ -41,7 +41,7 @@ fn render(app: &mut App) -> String {
 /// Asserts that nothing was requested, offered or started, and that the refusal is shown.
 fn assert_refused(app: &mut App, effects: &[Effect], label: &str) {
     assert!(effects.is_empty(), "{label}: {effects:?}");
-    assert!(app.actions().current().is_none() && app.rolling().is_none(), "{label}");
+    assert!(app.actions().current_action().is_none() && app.rolling().is_none(), "{label}");
     let offers = |overlay: &Overlay| matches!(overlay, Overlay::Choose { .. } | Overlay::Action { .. });
     assert!(!app.screen_state().overlays.iter().any(offers), "{label}: {:?}", app.screen_state().overlays);
     assert!(app.screen_state().notice.is_some(), "{label}: nothing is said");
@@ -62,7 +62,7 @@ fn keys_palette_and_clicks_start_no_action() {
             assert_refused(&mut app, &effects, word);
         }
         let mut app = read_only();
-        let effects = send(&mut app, Event::from(Mouse::Click(Hit::Footer(command))));
+        let effects = send(&mut app, Event::Mouse(Mouse::Click(Hit::Footer(command))));
         assert_refused(&mut app, &effects, &format!("a click on {word}"));
         let (mut app, effects) = run_in_palette(word);
         assert_refused(&mut app, &effects, &format!("`{word}` typed"));

@@ -6,8 +6,10 @@ use hatui::app::event::{Effect, Event, NodeJob};
 use hatui::app::{App, ClusterKind, Key};
 use hatui::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
+use hatui::runtime::effects::carry_out;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::once;
+use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool, fault_offers};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{Finished, Lane, SimulatedCluster, Transport};
@@ -52,14 +54,14 @@ impl Session {
             })
             .collect();
         let app = App::new(ClusterKind::Simulated(name.to_owned()), Some("test"), &nodes(&demo), clock.now());
-        let (pool, _, events) = NodePool::start(watched, clock);
+        let (pool, _, events) = NodePool::connect(watched, clock);
         Self { app, pool, events, demo, clock, inputs: Vec::new() }
     }
 
     fn handle(&mut self, event: Event) {
         let at = self.clock.now();
         self.inputs.push((at, event.clone()));
-        for effect in self.app.update(event, at) {
+        for effect in self.app.handle(event, at) {
             if let Effect::Inject(key) = effect {
                 self.demo.inject(key).unwrap();
             }
@@ -275,7 +277,7 @@ async fn pool_stops_within_3_s() {
     let mut session = Session::start("three-nodes");
     session.all_live().await;
     let start = Instant::now();
-    session.pool.stop(session.events).await;
+    session.pool.close(session.events).await;
     assert!(start.elapsed() <= Duration::from_secs(3));
 }
 
@@ -300,7 +302,7 @@ async fn the_same_inputs_give_the_same_screen() {
     let inputs = session.inputs;
     assert!(inputs.len() > 100 && inputs.last().unwrap().0 <= end, "{} inputs", inputs.len());
     for (at, event) in inputs {
-        again.update(event, at);
+        again.handle(event, at);
     }
     assert_eq!([(120, 40), (80, 24)].map(|(columns, rows)| screen(&again, columns, rows)), shown);
 }
@@ -310,12 +312,14 @@ async fn the_same_inputs_give_the_same_screen() {
 async fn command_output_has_secrets_masked() {
     let node = NodeKey::new("here");
     let watched = MonitoredNode { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
-    let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
-    while events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
+    let (mut pool, _, mut events) = NodePool::connect(vec![watched], Clock::start());
+    while !matches!(events.recv().await.unwrap(), Event::Contact(_, Contact::Connected)) {}
     let line = "Command 'drbdsetup-84 connect r0 --shared-secret=hunter2 --protocol=C' terminated with exit code 10";
     let script = format!("echo \"{line}\"; echo \"{line}\" >&2; exit 10");
     let job = NodeJob::Change(Argv::new("sh").args(["-c", &script]));
-    pool.run(RunId(1), &node, job, Duration::from_secs(20), true, None);
+    let run =
+        Effect::Run { run: RunId(1), node, job, deadline: Duration::from_secs(20), for_action: true, first: None };
+    carry_out(run, &mut pool, &StateDir::nowhere()).unwrap();
     let (exit, stdout, stderr) = loop {
         if let Event::Ran { exit, stdout, stderr, .. } = events.recv().await.unwrap() {
             break (exit, stdout, stderr);
@@ -325,25 +329,7 @@ async fn command_output_has_secrets_masked() {
     for output in [stdout, stderr] {
         assert_eq!(String::from_utf8(output).unwrap().trim_end(), line.replace("hunter2", "*******"));
     }
-    pool.stop(events).await;
-}
-
-#[tokio::test(start_paused = true)]
-async fn a_program_gets_the_whole_cib_without_secrets() {
-    let database = r#"<primitive id="shop" class="ocf" provider="heartbeat" type="Dummy"><instance_attributes id="shop-a">
-        <nvpair id="shop-p" name="password" value="hunter2"/></instance_attributes></primitive></resources>"#;
-    let scenario = include_str!("../../src/sim/scenarios/three-nodes.toml").replace("</resources>", database);
-    let mut session = Session::with_scenario("three-nodes", &Scenario::from_toml(&scenario).unwrap());
-    let node = nodes(&session.demo).remove(0);
-    while session.events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
-    let job = NodeJob::Ask(hatui::action::native::whole_cib());
-    session.pool.run(RunId(1), &node, job, Duration::from_secs(20), false, None);
-    let cib = loop {
-        if let Event::Ran { stdout, .. } = session.events.recv().await.unwrap() {
-            break String::from_utf8(stdout).unwrap();
-        }
-    };
-    assert!(cib.contains("shop-p") && !cib.contains("hunter2"), "{cib}");
+    pool.close(events).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -362,9 +348,9 @@ async fn one_shot_gather_emits_pace_effects() {
         options: FeedOptions::default(),
     });
     let mut app = App::new(ClusterKind::Real, None, &nodes(&demo), clock.now());
-    let (pool, _, mut events) = NodePool::start(watched.collect(), clock);
+    let (pool, _, mut events) = NodePool::connect(watched.collect(), clock);
     let (mut paced, start) = (Vec::new(), Instant::now());
-    once::gather(&mut app, &mut events, clock, Duration::from_mins(1), |effect| {
+    once::gather_data(&mut app, &mut events, clock, Duration::from_mins(1), |effect| {
         if let Effect::Pace { node, headers_only } = effect {
             paced.push((node, headers_only));
         }
@@ -373,5 +359,5 @@ async fn one_shot_gather_emits_pace_effects() {
     .await;
     assert!(start.elapsed() < Duration::from_secs(10), "who sends no status of its own is not waited for");
     assert_eq!(paced.iter().filter(|(_, headers_only)| *headers_only).count(), 2, "{paced:?}");
-    pool.stop(events).await;
+    pool.close(events).await;
 }

@@ -118,7 +118,7 @@ async fn other_keys_reach_no_hidden_row() {
     let mut session = on_stage("three-nodes").await;
     snapshot(&mut session, "three-nodes");
     session.press(&"jGFsmct".chars().map(Key::Char).collect::<Vec<_>>());
-    assert!(session.app.actions().current().is_none() && session.app.screen_state().selected.is_empty());
+    assert!(session.app.actions().current_action().is_none() && session.app.screen_state().selected.is_empty());
     assert_eq!(session.app.screen_state().overlays, [Overlay::Stage]);
     session.press(&[Key::Char('S')]);
     assert!(session.app.screen_state().overlays.is_empty());
@@ -128,7 +128,7 @@ async fn other_keys_reach_no_hidden_row() {
 fn every_situation_shows_its_nodes_at_every_size() {
     for world in World::all() {
         let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
-        app.update(Event::Key(Key::Char('S')), world.now);
+        app.handle(Event::Key(Key::Char('S')), world.now);
         for (columns, rows) in [(60, 16), (80, 24), (250, 70)] {
             let screen = screen_text(&painted(&mut app, ASCII, columns, rows));
             let picture: String = screen.lines().skip(2).collect();
@@ -152,7 +152,7 @@ fn five_nodes_are_one_row_and_more_are_tiles() {
             status.members.extend(more);
         });
         let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
-        app.update(Event::Key(Key::Char('S')), world.now);
+        app.handle(Event::Key(Key::Char('S')), world.now);
         let screen = screen_text(&painted(&mut app, ASCII, 80, 24));
         assert_eq!(screen.matches("* online").count(), shown, "{screen}");
         assert_eq!(screen.contains(&format!("+{} more nodes", count - shown)), shown < count, "{screen}");

@@ -130,7 +130,8 @@ async fn answer_and_preview_of_the_demo_come_true() {
     assert_eq!(answer_for_web(&status(&session.app))["cause"], "ha-node-2 lacks /usr/sbin/nginx");
     let keys: Vec<_> = ":node standby ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect();
     session.press(&keys);
-    let warns = |app: &App| format!("{:?}", app.actions().current()).contains("web would not start: ha-node-2 lacks");
+    let warns =
+        |app: &App| format!("{:?}", app.actions().current_action()).contains("web would not start: ha-node-2 lacks");
     session.until("the warning", Duration::from_mins(1), warns).await;
     session.run_on_first_node(Argv::new("crm_standby").args(["-N", "ha-node-1", "-v", "on"]));
     let has_failed = |app: &App| app.live().findings().iter().any(|finding| finding.key.rule == "resource-failed");

@@ -299,28 +299,29 @@ async fn refused_login_is_reported_and_not_retried_soon() {
         transport: sshd.transport("stranger", "known"),
         options: FeedOptions::default(),
     };
-    let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
-    assert_eq!(events.recv().await, Some(Event::Contact(key.clone(), Contact::Connecting)));
+    let (pool, _, mut events) = NodePool::connect(vec![watched], Clock::start());
+    assert!(matches!(events.recv().await, Some(Event::Contact(node, Contact::Connecting)) if node == key));
     let Some(Event::Contact(_, Contact::Refused(error))) = timeout(LIMIT, events.recv()).await.unwrap() else {
         panic!("no refusal")
     };
     assert_eq!(error.kind, ConnectionErrorKind::Login);
     assert!(error.hint.contains("hatui connect ha-node-2"), "{}", error.hint);
     assert!(timeout(Duration::from_secs(3), events.recv()).await.is_err(), "it asks again");
-    pool.stop(events).await;
+    pool.close(events).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn local_member_is_added_without_ssh() {
-    let (pool, _events, mut events) = NodePool::start(Vec::new(), Clock::start());
+    let (pool, _events, mut events) = NodePool::connect(Vec::new(), Clock::start());
     let mut pool = pool.with_defaults(Some("ha-node-1.example.org".to_owned()), None);
     assert!(!pool.watch(&NodeKey::new("ha-node-2")), "nothing tells how to reach it");
     let key = NodeKey::new("ha-node-1");
     assert!(pool.watch(&key));
     for contact in [Contact::Connecting, Contact::Connected] {
-        assert_eq!(timeout(LIMIT, events.recv()).await.unwrap(), Some(Event::Contact(key.clone(), contact)));
+        let event = timeout(LIMIT, events.recv()).await.unwrap();
+        assert!(matches!(&event, Some(Event::Contact(node, now)) if *node == key && *now == contact), "{event:?}");
     }
-    pool.stop(events).await;
+    pool.close(events).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -329,7 +330,7 @@ async fn commands_block_nothing_and_end_with_their_connection() {
     let key = NodeKey::new("ha-node-1");
     let watched =
         MonitoredNode { key: key.clone(), transport: sshd.transport("user", "known"), options: FeedOptions::default() };
-    let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
+    let (pool, _, mut events) = NodePool::connect(vec![watched], Clock::start());
     let (sender, mut contacts) = tokio::sync::mpsc::unbounded_channel();
     let beats = Arc::new(AtomicUsize::new(0));
     let counted = Arc::clone(&beats);
@@ -381,7 +382,7 @@ async fn commands_block_nothing_and_end_with_their_connection() {
     assert_eq!(timeout(LIMIT, contacts.recv()).await.unwrap(), Some(Contact::Connected));
     assert_eq!(run("true", Lane::Action, LIMIT).await.unwrap().exit, Exit::Code(0));
     let (_, closed) = tokio::sync::mpsc::channel(1);
-    pool.stop(closed).await;
+    pool.close(closed).await;
     drop(reader);
     until("no ssh master", LIMIT, || sshd.masters() == 0).await;
 }

@@ -4,6 +4,7 @@
 //! `api/`: a release adds its own.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "tests with files and real processes")]
 
+mod acting;
 mod api;
 mod edits;
 mod screen;

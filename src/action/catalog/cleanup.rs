@@ -3,7 +3,7 @@
 use super::super::change::PreviewStep;
 use super::super::command::native;
 use super::super::expect::{ExpectResult, is_failure_of};
-use super::super::intent::ActionTarget;
+use super::super::operands::ActionTarget;
 use super::{
     ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
     ResourceId, Undo,

@@ -34,7 +34,7 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
         }
         let Some(location) = locations.iter().find(|location| location.id == *id) else {
             let known = locations.iter().map(|location| location.id.as_str());
-            let message = crate::spelling::no_such("location constraint", id, known);
+            let message = crate::action::remark::no_such("location constraint", id, known);
             draft.refuse(message, fix!["see ", Remedy::Pane("findings"), " for left-over constraints"]);
             continue;
         };

@@ -3,7 +3,7 @@
 use super::super::command::native;
 use super::super::danger::Danger;
 use super::super::expect::ExpectResult;
-use super::super::intent::{DrbdTask, list};
+use super::super::operands::{DrbdTask, list};
 use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
     StepNode, Undo, check_drbd_quorum,
@@ -24,7 +24,7 @@ pub(super) fn find_replica<'a>(draft: &mut PlanDraft<'a>, name: &DrbdName) -> Op
     let replica = draft.situation.replica(name);
     if replica.is_none() {
         let message =
-            crate::spelling::no_such("DRBD resource on the connected nodes", name, draft.situation.drbd_names());
+            crate::action::remark::no_such("DRBD resource on the connected nodes", name, draft.situation.drbd_names());
         draft.refuse(message, "connect to its nodes");
     }
     replica

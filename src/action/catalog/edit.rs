@@ -3,18 +3,25 @@
 use super::{PlanDraft, unmanaged_reason};
 use crate::action::change::PreviewStep;
 use crate::action::command::native::{self, TARGET_ROLE};
-use crate::action::editing::PreparedEdit;
+use crate::action::editing::{EditIntent, PreparedEdit, Unprepared};
 use crate::action::expect::Expect;
-use crate::action::intent::{Intent, list};
 use crate::action::journal::TemporaryChange;
+use crate::action::operands::list;
 use crate::action::plan::{ActionPlan, ActionStep, Guard, Undo};
 use crate::action::remark::{Refusal, Remark, RemarkLevel};
 use crate::action::situation::Situation;
 use crate::model::ResourceId;
 
 /// The plan of a change, or why it is not possible now.
-pub(crate) fn plan_edit(edit: &PreparedEdit, situation: Situation<'_>) -> Result<ActionPlan, Refusal> {
-    let mut draft = PlanDraft::new(&Intent::NONE, situation);
+pub(super) fn plan(mut draft: PlanDraft<'_>, intent: &EditIntent) -> Result<ActionPlan, Refusal> {
+    let title = intent.title.clone();
+    let edit = match &intent.prepared {
+        Ok(edit) => edit,
+        Err(Unprepared::Needs(need)) => return Err(Refusal::because(title, need.description(), "")),
+        Err(Unprepared::Refused(reasons)) => return Err(Refusal { title, reasons: reasons.clone() }),
+    };
+
+    let situation = draft.situation;
     draft.about = [edit.changed.as_slice(), &edit.deleted].concat();
     draft.name = draft.about.first().map(ToString::to_string).unwrap_or_default();
     draft.keys = situation.keys(&draft.about.iter().collect::<Vec<_>>());
@@ -27,16 +34,14 @@ pub(crate) fn plan_edit(edit: &PreparedEdit, situation: Situation<'_>) -> Result
         require_stoppable(&mut draft, edit, &running);
     }
     warn_of_later_effect(&mut draft, edit);
+    draft.remarks.extend(intent.checks.iter().cloned());
+
     add_stops(&mut draft, edit);
     draft.change("patch the configuration", edit.patch.clone(), Vec::new());
     add_releases(&mut draft, edit);
     draft.request = draft.preview_request();
     let undo = if edit.record.is_undo() { "make the change again" } else { "hatui undo" };
-    let title = edit.title().to_owned();
-    match draft.finish(Undo::Words(undo.to_owned())) {
-        Ok(plan) => Ok(ActionPlan { title, ..plan }),
-        Err(refusal) => Err(Refusal { title, ..refusal }),
-    }
+    draft.finish(Undo::Words(undo.to_owned()))
 }
 
 fn runs(situation: Situation<'_>, id: &ResourceId) -> bool {

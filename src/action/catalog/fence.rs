@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::super::change::PreviewStep;
 use super::super::command::native;
 use super::super::danger::{Danger, Statement};
-use super::super::intent::FenceAction;
+use super::super::operands::FenceAction;
 use super::super::whatif::{self, Outlook};
 use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo,
@@ -214,7 +214,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
                 fix!["wait until a node reports it; see ", Remedy::Pane("nodes")],
             ),
             Some(reporters) if !reporters.is_empty() => draft.refuse(
-                format!("{node} is still in the Corosync membership of {}", super::super::intent::list(&reporters)),
+                format!("{node} is still in the Corosync membership of {}", super::super::operands::list(&reporters)),
                 format!("fence {node}, or power it off and wait until it has left"),
             ),
             Some(_) => {}

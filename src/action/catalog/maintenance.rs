@@ -1,6 +1,6 @@
 //! Maintenance of nodes, resources and the whole cluster; managed and unmanaged resources.
 
-use super::super::intent::{ActionTarget, Switch};
+use super::super::operands::{ActionTarget, Switch};
 use super::{
     ActionPlan, ConfigChange, Expect, FoundResource, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId,
     Undo, root_id,

@@ -15,9 +15,7 @@ mod stack;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-pub(crate) use edit::plan_edit;
-pub(crate) use stack::open_question;
-pub(super) use stack::{cancel_result, closing_notes, shortfalls};
+pub(super) use stack::{AFTERWARDS, SPLIT_BRAIN, cancel_result, closing_notes, shortfalls};
 
 use super::basis::Basis;
 use super::change::{ConfigChange, PreviewStep};
@@ -26,7 +24,7 @@ use super::drbd_quorum::{Departure, LeavingCopies, agents};
 use super::expect::Expect;
 use super::intent::Intent;
 use super::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo, Wait};
-use super::remark::{Refusal, Remark, RemarkLevel};
+use super::remark::{Refusal, Remark, RemarkLevel, RemarkMessage};
 use super::situation::{FoundResource, Situation};
 use super::whatif::Votes;
 use crate::model::{
@@ -48,7 +46,11 @@ const WAIT: Duration = Duration::from_mins(3);
 /// A [`Refusal`] with all reasons, each with the next step.
 pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Refusal> {
     let title = intent.title();
-    if situation.status().is_none() && drbd_node(intent, situation).is_none() && !intent.is_of_stack() {
+    if situation.status().is_none()
+        && drbd_node(intent, situation).is_none()
+        && !intent.is_of_stack()
+        && !intent.is_edit()
+    {
         let fix = situation.cluster.render(&fix!["wait until a node reports, or see ", Remedy::Pane("nodes")]);
         return Err(Refusal::because(title, "cluster state unknown", fix));
     }
@@ -71,6 +73,7 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Ref
         Intent::Clear(ids) => constraints::clear(draft, ids),
         Intent::Drbd { resource, node, task } => drbd::plan(draft, resource, node, *task),
         Intent::Resolve { resource, keep, snapshot } => resolve::plan(draft, resource, keep, *snapshot),
+        Intent::Edit(edit) => edit::plan(draft, edit),
     }
 }
 
@@ -139,7 +142,7 @@ impl<'a> PlanDraft<'a> {
         }
     }
 
-    fn remark(&mut self, level: RemarkLevel, message: impl Into<String>, fix: impl Into<Fix>) {
+    fn remark(&mut self, level: RemarkLevel, message: impl Into<RemarkMessage>, fix: impl Into<Fix>) {
         let mut remark = Remark::new(level, message);
         let fix = self.situation.cluster.render(&fix.into());
         if !fix.is_empty() {
@@ -170,7 +173,7 @@ impl<'a> PlanDraft<'a> {
         self.situation.cluster.value_against(id, restriction)
     }
 
-    fn refuse(&mut self, message: impl Into<String>, fix: impl Into<Fix>) {
+    fn refuse(&mut self, message: impl Into<RemarkMessage>, fix: impl Into<Fix>) {
         self.remark(RemarkLevel::Refuse, message, fix);
     }
 
@@ -198,7 +201,7 @@ impl<'a> PlanDraft<'a> {
         self.situation.find(id).ok_or_else(|| {
             Refusal::because(
                 self.intent.title(),
-                self.situation.no_such_resource(id),
+                RemarkMessage::unknown_name(self.situation.no_such_resource(id)),
                 self.situation.cluster.render(&fix!["see ", Remedy::Pane("resources")]),
             )
         })
@@ -326,12 +329,12 @@ impl<'a> PlanDraft<'a> {
             let message = if excluded.is_empty() {
                 "no connected node has a current Pacemaker status".to_owned()
             } else {
-                format!("no connected node except {} has a current Pacemaker status", super::intent::list(&excluded))
+                format!("no connected node except {} has a current Pacemaker status", super::operands::list(&excluded))
             };
             let members = self.situation.status().into_iter().flat_map(|status| &status.members);
             let mut running = members.filter(|member| member.state().is_up()).map(|member| &member.name).peekable();
             if !excluded.is_empty() && running.peek().is_some() && running.all(|node| excluded.contains(&node)) {
-                let message = format!("no other node is up: {} cannot act on itself", super::intent::list(&excluded));
+                let message = format!("no other node is up: {} cannot act on itself", super::operands::list(&excluded));
                 self.refuse(message, "start another node first");
             } else {
                 self.refuse(message, fix!["connect one: ", Remedy::Watch("NODE".into())]);
@@ -365,15 +368,15 @@ impl<'a> PlanDraft<'a> {
 }
 
 /// The refusal of a node that does not exist, with the existing ones.
-fn no_such_node(situation: Situation<'_>, node: &NodeName) -> (String, String) {
-    let nodes = super::intent::list(&situation.nodes());
-    (situation.no_such_node(node), format!("choose one of: {nodes}"))
+fn no_such_node(situation: Situation<'_>, node: &NodeName) -> (RemarkMessage, String) {
+    let nodes = super::operands::list(&situation.nodes());
+    (RemarkMessage::unknown_name(situation.no_such_node(node)), format!("choose one of: {nodes}"))
 }
 
 /// Why a node cannot run a resource, with the next step; `None`: it can.
-fn node_obstacle(situation: Situation<'_>, node: &NodeName) -> Option<(String, String)> {
+fn node_obstacle(situation: Situation<'_>, node: &NodeName) -> Option<(RemarkMessage, String)> {
     if situation.member(node).is_some_and(|member| member.shutdown == Some(true) && member.state().is_up()) {
-        return Some((format!("{node} is shutting down"), format!("start {node} again first")));
+        return Some((format!("{node} is shutting down").into(), format!("start {node} again first")));
     }
     let (state_text, fix) = match situation.state(node) {
         None => return Some(no_such_node(situation, node)),
@@ -389,11 +392,11 @@ fn node_obstacle(situation: Situation<'_>, node: &NodeName) -> Option<(String, S
         Some(NodeState::Maintenance) => ("in maintenance", format!("node ready {node}")),
         Some(NodeState::Pending) => ("not a member yet (pending)", "wait until it is online".to_owned()),
         Some(state) if state.is_unclean() => {
-            return Some((format!("{node} is {}", state.word()), "wait until it is fenced".to_owned()));
+            return Some((format!("{node} is {}", state.word()).into(), "wait until it is fenced".to_owned()));
         }
         Some(_) => ("in an unknown state", "wait until a node reports".to_owned()),
     };
-    Some((format!("{node} is {state_text}"), fix))
+    Some((format!("{node} is {state_text}").into(), fix))
 }
 
 /// The id of the whole group or clone that contains the resource.
@@ -430,7 +433,7 @@ fn check_emptied_nodes(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &N
 /// Checks the quorum of a DRBD resource without the copies on these nodes.
 fn check_drbd_quorum(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, nodes: &[NodeName], departure: Departure) {
     if let Some(remark) = (LeavingCopies { situation: draft.situation, replica, nodes, departure }).remark()
-        && draft.remarks.iter().all(|known| known.words != remark.words)
+        && draft.remarks.iter().all(|known| known.text != remark.text)
     {
         // The stop of a service comes before all other remarks of its level.
         draft.remarks.insert(0, remark);

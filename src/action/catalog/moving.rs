@@ -216,8 +216,8 @@ fn check_copies(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeN
     if !found.is_promotable() {
         // The effect of colocations is only in the preview.
         for copy in copies_in_use(situation, &found.serves_on(), to) {
-            let message = format!("{}; resources that need it cannot run there", copy.words);
-            draft.remark(RemarkLevel::Warn, message, copy.helps.unwrap_or_default());
+            let message = format!("{}; resources that need it cannot run there", copy.text);
+            draft.remark(RemarkLevel::Warn, message, copy.fix.unwrap_or_default());
         }
         return;
     }

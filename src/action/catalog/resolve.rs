@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 use super::super::command::native;
 use super::super::danger::Danger;
-use super::super::intent::{DrbdTask, list};
+use super::super::operands::{DrbdTask, list};
 use super::drbd::{find_replica, require_connection, step};
 use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, NodeName, PlanDraft, PreviewRequest,
@@ -295,8 +295,9 @@ fn promote_kept_node(
 ) -> Text {
     let (situation, clone, name) = (draft.situation, root_id(found), &replica.name);
     draft.require_working_cluster();
-    if let Some((message, fix)) = node_obstacle(situation, keep).or_else(|| unmanaged_reason(situation, found, &clone))
-    {
+    if let Some((message, fix)) = node_obstacle(situation, keep) {
+        draft.refuse(message, fix);
+    } else if let Some((message, fix)) = unmanaged_reason(situation, found, &clone) {
         draft.refuse(message, fix);
     }
     if is_consistent(replica, keep) {

@@ -62,7 +62,7 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
         draft.refuse(format!("{root} is disabled (target-role=Stopped)"), format!("resource start {root}"));
     } else if !stopped && let Some(first) = disabled.first() {
         draft.refuse(
-            format!("{id} is enabled, but not {}", super::super::intent::list(&disabled)),
+            format!("{id} is enabled, but not {}", super::super::operands::list(&disabled)),
             format!("resource start {first}"),
         );
     } else if !stopped {

@@ -13,7 +13,7 @@ use crate::observe::{node_program, read_cib};
 use crate::wire::Argv;
 
 /// An element that a change modifies, moves or deletes. Provisioning leaves additions alone.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct OverwrittenElement {
     id: String,
     /// The names of the attributes that lose their values; none: it is moved or deleted.
@@ -115,7 +115,7 @@ mod tests {
         let overwritten: Vec<_> =
             changes(old.root(), new.root()).into_iter().filter_map(OverwrittenElement::of).collect();
         let output = format!("<configuration>\n</configuration>\n{recorded}\n");
-        warnings(&overwritten, output.as_bytes()).into_iter().filter_map(|warning| warning.helps).collect()
+        warnings(&overwritten, output.as_bytes()).into_iter().filter_map(|warning| warning.fix).collect()
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! From the request for a change of the configuration to its patches, and what an undo needs later.
 //!
-//! `EditRequest` → `PreparedEdit` → `catalog/edit.rs` → an ordinary `ActionPlan`.
+//! `EditRequest` → `PreparedEdit` → `Intent::Edit` → `catalog/edit.rs` → an ordinary `ActionPlan`.
 
 pub(crate) mod cluster_file;
 mod prepared;
@@ -11,5 +11,6 @@ mod watchdog;
 
 pub(crate) use prepared::PreparedEdit;
 pub(crate) use record::{EditRecord, EditRecords, PatchResult};
+pub(crate) use request::EditIntent;
 pub(crate) use request::{EditNeed, EditRequest, LocalAnswer, LocalQuestion, Unprepared};
 pub(crate) use undo::UndoRequest;

@@ -17,7 +17,7 @@ use crate::model::listing::{ConfigDifference, differences};
 use crate::model::{CibVersion, Problem, ResourceId, Text};
 use crate::observe::new_problems;
 
-#[derive(Debug)]
+#[derive(Debug, PartialEq, Eq)]
 pub(crate) struct PreparedEdit {
     /// The version of the configuration that it was made for.
     pub(crate) version: CibVersion,
@@ -39,7 +39,7 @@ pub(crate) struct PreparedEdit {
 }
 
 /// The stop of a resource that is to be deleted. Pacemaker would stop a deleted one without its timeouts and its order.
-#[derive(Debug)]
+#[derive(Debug, PartialEq, Eq)]
 pub(in crate::action) struct DeletionStop {
     pub(in crate::action) resource: ResourceId,
     /// Its own target role before.
@@ -89,7 +89,7 @@ impl PreparedEdit {
         })
     }
 
-    pub(in crate::action) fn title(&self) -> &str {
+    pub(crate) fn title(&self) -> &str {
         &self.record.title
     }
 }

@@ -1,5 +1,7 @@
 //! What the operator wants to change, and what must be read before that can be planned.
 
+use std::sync::Arc;
+
 use super::prepared::PreparedEdit;
 use super::record::{EditRecord, EditRecords};
 use super::undo::{SelectedUndo, UndoRequest};
@@ -10,7 +12,16 @@ use crate::model::agents::AgentQuestion;
 use crate::model::cib::CibDocument;
 use crate::model::{Cluster, Text};
 
-/// A change of the configuration. It stands beside `Intent`, which is released and cannot grow.
+/// A change of the configuration as an intent: its request, as far as that is prepared for the present configuration.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct EditIntent {
+    pub(crate) title: String,
+    pub(crate) prepared: Result<Arc<PreparedEdit>, Unprepared>,
+    /// What the checks on the nodes have found so far.
+    pub(crate) checks: Vec<Remark>,
+}
+
+/// A change of the configuration as it was asked for.
 #[derive(Debug, Clone)]
 pub(crate) enum EditRequest {
     Commands(Vec<EditCommand>),

@@ -101,7 +101,7 @@ impl SelectedUndo {
             lines.iter().map(|line| Remark::new(RemarkLevel::Refuse, format!("changed since: {line}"))).collect();
         let older = self.older.as_ref().map(|title| format!("; `undo {}` undoes {title}", self.request.skipped + 2));
         if let Some(last) = reasons.last_mut() {
-            last.helps = Some(format!("set the values that you want with a new change{}", older.unwrap_or_default()));
+            last.fix = Some(format!("set the values that you want with a new change{}", older.unwrap_or_default()));
         }
         Unprepared::Refused(reasons)
     }

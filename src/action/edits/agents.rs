@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 
 use super::editor::{Editor, refusal};
 use super::{Checked, ConfigEdit, EditCommand, EditError, OperationChange, SettingTarget};
+use crate::action::remark::{RemarkMessage, no_such};
 use crate::model::Text;
 use crate::model::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
 use crate::model::cib::{CibBranch, CibDocument};
-use crate::spelling::{NO_SUCH, closest, no_such};
+use crate::spelling::{NO_SUCH, closest};
 
 /// The classes that all schemas allow.
 const CLASSES: [&str; 5] = ["ocf", "systemd", "service", "lsb", "stonith"];
@@ -120,14 +121,12 @@ impl<'a> Editor<'a> {
     }
 
     /// The short names are compared first, because all agents of one provider have similar full names.
-    fn no_such_agent(&self, typed: &str) -> Checked<String> {
+    fn no_such_agent(&self, typed: &str) -> Checked<RemarkMessage> {
         let installed = self.installed()?;
         let short = closest(short_name(typed), installed.iter().copied().map(short_name));
         let similar = installed.into_iter().filter(|name| Some(short_name(name)) == short && *name != typed);
         let meant = similar.min_by_key(|name| strsim::levenshtein(name, &usual_agent_name(typed)));
-        Ok(format!(
-            "{NO_SUCH}agent: {typed}{}",
-            meant.map(|name| format!("; did you mean {name}?")).unwrap_or_default()
-        ))
+        let suggestion = meant.map(|name| format!("; did you mean {name}?")).unwrap_or_default();
+        Ok(RemarkMessage::unknown_name(format!("{NO_SUCH}agent: {typed}{suggestion}")))
     }
 }

@@ -5,11 +5,10 @@ use std::rc::Rc;
 
 use super::values::{Schema, is_id};
 use super::{Checked, ConfigEdit, EditCommand, EditError, EditedCib};
-use crate::action::remark::{Remark, RemarkLevel};
+use crate::action::remark::{Remark, RemarkKind, RemarkLevel, RemarkMessage, no_such};
 use crate::model::ResourceId;
 use crate::model::agents::Agents;
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
-use crate::spelling::no_such;
 
 pub(super) struct Editor<'a> {
     /// Shared, so that a step can read the elements of one revision while it makes the next.
@@ -24,7 +23,7 @@ pub(super) struct Editor<'a> {
 }
 
 /// A refusal after which the command cannot continue.
-pub(super) fn refusal(message: impl Into<String>, fix: impl Into<String>) -> EditError {
+pub(super) fn refusal(message: impl Into<RemarkMessage>, fix: impl Into<String>) -> EditError {
     EditError::Refused(vec![Remark::new(RemarkLevel::Refuse, message).help(fix)])
 }
 
@@ -119,9 +118,9 @@ impl<'a> Editor<'a> {
     }
 
     /// Refuses something that Pacemaker would accept. With `--force` it is a warning.
-    pub(super) fn object(&mut self, message: String, fix: &str) {
+    pub(super) fn object(&mut self, message: impl Into<RemarkMessage>, fix: &str) {
         if self.is_forced {
-            self.warn(message, fix);
+            self.warn(message.into().text, fix);
         } else {
             self.remark(Remark::new(RemarkLevel::Refuse, message).help(format!("{fix}, or add --force")));
         }
@@ -177,9 +176,10 @@ impl<'a> Editor<'a> {
     }
 }
 
+/// In a file, an unknown name is a refusal like any other, and no mistake of the command line.
 fn with_line(remark: Remark, line: Option<usize>) -> Remark {
     match line {
-        Some(line) => Remark { words: format!("line {line}: {}", remark.words), ..remark },
+        Some(line) => Remark { kind: RemarkKind::General, text: format!("line {line}: {}", remark.text), ..remark },
         None => remark,
     }
 }
@@ -194,7 +194,7 @@ pub(super) fn find<'c>(
     let candidates: Vec<_> = document.configuration().tree().filter(|element| is_candidate(*element)).collect();
     candidates.iter().copied().find(|element| element.id() == id).ok_or_else(|| {
         let message = match document.configuration().find(id).filter(|other| other.is_resource()) {
-            Some(other) => format!("{id} is a {}, not a {kind}", other.name()),
+            Some(other) => format!("{id} is a {}, not a {kind}", other.name()).into(),
             None => no_such(kind, id, candidates.iter().map(|element| element.id())),
         };
         refusal(message, SEE_CONFIG)

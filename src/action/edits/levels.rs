@@ -5,6 +5,7 @@ use super::known::LEVEL_TARGET;
 use super::resources::{find_device, require_each_once};
 use super::values::element;
 use super::{Assignment, Checked, LevelTarget, TargetLevels};
+use crate::action::remark::RemarkMessage;
 use crate::model::cib::{CibDocument, CibElement, CibRevision};
 use crate::spelling::NO_SUCH;
 
@@ -80,7 +81,7 @@ impl Editor<'_> {
             .filter(|level| devices.is_empty() || devices_of(*level).eq(devices));
         let revision = CibRevision::default().remove(matching);
         if revision.is_empty() && (index.is_some() || target.is_some() || !devices.is_empty()) {
-            return Err(refusal(format!("{NO_SUCH}fencing level"), SEE_CONFIG));
+            return Err(refusal(RemarkMessage::unknown_name(format!("{NO_SUCH}fencing level")), SEE_CONFIG));
         }
         self.commit_removal(revision);
         Ok(())

@@ -7,12 +7,12 @@ use super::known::{ACTIONS, OPERATION};
 use super::pairs::{SetOwner, holder};
 use super::values::{cib_value, element, require_distinct};
 use super::{AdvisedOperations, Assignment, Checked, EditValue, NewResource, OperationChange, OperationSpec, assigned};
+use crate::action::remark::no_such;
 use crate::model::Role;
 use crate::model::agents::{AdvisedAction, AgentMetadata};
 use crate::model::cib::{CibBranch, CibElement, CibRevision, SetKind};
 use crate::model::units::joined;
 use crate::observe::read_milliseconds;
-use crate::spelling::no_such;
 
 /// This option is a parameter of the operation, and no attribute.
 const CHECK_LEVEL: &str = "OCF_CHECK_LEVEL";

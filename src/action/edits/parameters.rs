@@ -5,11 +5,11 @@ use super::known::{FENCING, META};
 use super::pairs::SetOwner;
 use super::values::{ValueType, invalid_value};
 use super::{Assignment, Checked, EditValue};
+use crate::action::remark::no_such;
 use crate::model::Text;
 use crate::model::agents::{AgentMetadata, AgentParameter, ParameterKind};
 use crate::model::cib::{CibElement, SetKind};
 use crate::model::units::joined;
-use crate::spelling::no_such;
 
 /// The shell library of the OCF agents reads these, and no metadata lists them.
 const TRACING: [&str; 3] = ["trace_ra", "trace_file", "trace_dir"];

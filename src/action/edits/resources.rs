@@ -5,8 +5,9 @@ use super::editor::{Editor, SEE_CONFIG, find, find_resource, is_clone, refusal};
 use super::references::{RESOURCE_ATTRIBUTES, is_constraint};
 use super::values::{cib_value, element};
 use super::{Assignment, Checked, DeletionScope, GroupPosition, NewResource};
+use crate::action::remark::no_such;
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
-use crate::spelling::{closest, no_such};
+use crate::spelling::closest;
 
 fn members_of(outer: CibElement<'_>) -> Vec<CibElement<'_>> {
     outer.children().filter(|child| child.is_resource()).collect()

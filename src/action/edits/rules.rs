@@ -4,8 +4,8 @@ use super::editor::{Editor, refusal};
 use super::known::{DATE_SPEC, DURATION, EXPRESSION, KnownNames, RULE};
 use super::values::{element, invalid_value};
 use super::{Assignment, Checked, NewRule, RuleCondition, assigned};
+use crate::action::remark::no_such;
 use crate::model::cib::CibBranch;
-use crate::spelling::no_such;
 
 /// The attributes that Pacemaker gives each node.
 const BUILT_IN: [&str; 7] = ["#uname", "#id", "#kind", "#is_dc", "#cluster-name", "#site-name", "#role"];

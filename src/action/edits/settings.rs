@@ -5,10 +5,10 @@ use super::known::{KnownNames, META, OPERATION, PROPERTIES};
 use super::pairs::SetOwner;
 use super::values::{ValueType, element, require_distinct};
 use super::{Assignment, Checked, EditError, EditValue, SettingTarget, assigned};
+use crate::action::remark::no_such;
 use crate::model::agents::{AgentParameter, AgentQuestion};
 use crate::model::cib::{CibDocument, CibElement, SetKind, is_true};
 use crate::model::{old_option_name, option_names};
-use crate::spelling::no_such;
 
 /// Pacemaker sets these properties itself.
 const READ_ONLY: [&str; 3] = ["dc-version", "cluster-infrastructure", "have-watchdog"];

@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use super::editor::{Editor, refusal};
 use super::known::{KnownNames, LATER_ADDITIONS, ROLES};
 use super::{Assignment, Checked, EditSecret, EditValue};
+use crate::action::remark::no_such;
 use crate::model::Score;
 use crate::model::cib::{CibBranch, CibDocument, CibValue, is_rule_date, parse_bool};
 use crate::observe::{public_value, read_milliseconds};
-use crate::spelling::{no_such, suggestion};
+use crate::spelling::suggestion;
 
 /// The version of the schema in `validate-with`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

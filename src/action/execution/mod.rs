@@ -13,16 +13,18 @@ use super::catalog::{QUICK, closing_notes, shortfalls};
 use super::command::native;
 use super::editing::{EditRecord, PatchResult};
 use super::headline::WorstFirst;
-use super::intent::{DrbdTask, Intent, list};
+use super::intent::Intent;
 use super::journal::TemporaryChange;
+use super::operands::{DrbdTask, list};
 use super::plan::{ActionPlan, ActionStep, StepNode};
 use super::preview::Preview;
-use super::remark::Remark;
 use super::situation::Situation;
 use super::verdict::{ActionVerdict, NoteLevel};
+use crate::action::headline::Detail;
 use crate::model::{NodeName, NodeState, Text};
 use crate::observe::read_why;
 use crate::steps::{self, GRACE, JobResult, JournalRecord, NEWS, Run, RunTag};
+use crate::wire::released::Lent;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 use checks::StepChecks;
@@ -80,21 +82,15 @@ pub struct Execution {
     began: Stamp,
     /// The node on which a command was running when its result was lost.
     lost_on: Option<NodeName>,
+    pub(super) lent_plan: super::released::LentPlan,
 }
 
 impl Execution {
     /// Starts a plan at `situation.now`.
-    pub fn start(plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> (Self, Vec<ExecutionOrder>) {
-        Self::start_with(plan, preview, None, situation)
-    }
-
-    /// [`Self::start`], with the record of a change of the configuration. It is stored before the patch is sent.
-    pub(crate) fn start_with(
-        mut plan: ActionPlan,
-        preview: &Preview,
-        record: Option<EditRecord>,
-        situation: Situation<'_>,
-    ) -> (Self, Vec<ExecutionOrder>) {
+    #[doc(hidden)]
+    pub fn begin(mut plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> (Self, Vec<ExecutionOrder>) {
+        // The record of an edit is stored before its patch is sent.
+        let record = plan.intent.prepared_edit().map(|edit| edit.record.confirmed_at(situation.now));
         let edit =
             record.zip(plan.patch_step()).map(|(record, step)| RunningEdit::new(record, step, preview, situation));
         if let Some(edit) = &edit
@@ -115,13 +111,21 @@ impl Execution {
         });
         let run = Run::new(steps.collect());
         let verifier = Verifier::new(plan, preview, edit, situation);
-        let mut execution = Self { verifier, run, stage: ExecutionStage::Steps, began: situation.now, lost_on: None };
+        let mut execution = Self {
+            verifier,
+            run,
+            stage: ExecutionStage::Steps,
+            began: situation.now,
+            lost_on: None,
+            lent_plan: Lent::default(),
+        };
         let orders = execution.advance(situation, |run, checks| run.poll(checks));
         (execution, orders)
     }
 
     /// The plan.
-    pub fn plan(&self) -> &ActionPlan {
+    #[doc(hidden)]
+    pub fn action_plan(&self) -> &ActionPlan {
         &self.verifier.plan
     }
 
@@ -167,7 +171,7 @@ impl Execution {
 
     /// The node of the current step.
     fn node(&self, situation: Situation<'_>) -> Option<NodeName> {
-        match &self.plan().steps.get(self.step())?.at {
+        match &self.action_plan().steps.get(self.step())?.at {
             StepNode::Node(name) => Some(name.clone()),
             StepNode::Asked => situation.cluster.views().get(&self.verifier.command_node)?.name().cloned(),
         }
@@ -175,7 +179,7 @@ impl Execution {
 
     /// The steps that took effect.
     fn done(&self) -> impl Iterator<Item = &ActionStep> {
-        self.run.done().filter_map(move |at| self.plan().steps.get(at))
+        self.run.done().filter_map(move |at| self.action_plan().steps.get(at))
     }
 
     /// Takes the result of a command.
@@ -267,7 +271,7 @@ impl Execution {
     /// Translates an order of the runner. Of its journal, only temporary changes are recorded.
     fn translate_order(&self, order: steps::RunOrder<Argv>) -> Option<ExecutionOrder> {
         let leftover_of = |description: &str| {
-            let mut steps = self.plan().steps.iter().filter(|step| step.words == description);
+            let mut steps = self.action_plan().steps.iter().filter(|step| step.words == description);
             steps.find_map(|step| step.leaves.clone())
         };
         match order {
@@ -284,7 +288,7 @@ impl Execution {
 
     fn record_reached(&mut self, situation: Situation<'_>) {
         if self.has_begun() {
-            let last = self.step() + 1 >= self.plan().steps.len();
+            let last = self.step() + 1 >= self.action_plan().steps.len();
             self.verifier.record_reached(last, situation);
         }
     }
@@ -292,7 +296,7 @@ impl Execution {
     fn settle(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
         let ExecutionStage::Settling { since } = self.stage else { return };
         self.record_reached(situation);
-        let missing = missing(&self.plan().expected, situation);
+        let missing = missing(&self.action_plan().expected, situation);
         let mut not_reached = unreached(&self.verifier.predicted, situation);
         not_reached.extend(self.verifier.open_restarts());
         let timed_out = situation.now.since(since) >= self.verifier.timeout(self.step()).max(SETTLE_TIMEOUT);
@@ -305,7 +309,7 @@ impl Execution {
             if !(removed && self.verifier.is_lease_visible(situation)) || situation.now.since(since) >= NEWS {
                 self.conclude(situation, orders);
             }
-        } else if let Some(stuck) = self.verifier.stuck(since, &self.plan().expected, situation) {
+        } else if let Some(stuck) = self.verifier.stuck(since, &self.action_plan().expected, situation) {
             if missing.is_empty() {
                 self.run.notes.push(stuck);
                 self.run.failed = down;
@@ -327,7 +331,7 @@ impl Execution {
 
     /// Ends the action. If it failed, the cause is queried first.
     fn conclude(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
-        let about = self.plan().about.first().cloned().filter(|_| self.run.failed.is_some() && self.has_begun());
+        let about = self.action_plan().about.first().cloned().filter(|_| self.run.failed.is_some() && self.has_begun());
         let query = match &self.verifier.exited {
             Some(daemon) => situation.key_of(&daemon.node).map(|node| (node, daemon.query())),
             None => about
@@ -359,24 +363,24 @@ impl Execution {
     }
 
     /// The notes on an action that has reached its required result.
-    fn notes_of_success(&self, situation: Situation<'_>) -> Vec<Remark<NoteLevel>> {
+    fn notes_of_success(&self, situation: Situation<'_>) -> Vec<Detail<NoteLevel>> {
         // Services that are down come before the other warnings.
         let mut warnings = Vec::from_iter(self.verifier.services.warning());
-        warnings.extend(shortfalls(self.plan(), situation));
+        warnings.extend(shortfalls(self.action_plan(), situation));
         warnings.extend(self.verifier.recovery_without_quorum(situation));
         warnings.extend(self.run.notes.iter().cloned());
-        let mut information = closing_notes(self.plan(), situation);
-        if warnings.is_empty() && matches!(self.plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
+        let mut information = closing_notes(self.action_plan(), situation);
+        if warnings.is_empty() && matches!(self.action_plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
             information.push("no differences".to_owned());
         }
         // The result of an undo can be unknown although the action has succeeded.
         let level = if self.run.unknown { NoteLevel::Unknown } else { NoteLevel::Warning };
-        let warnings = warnings.into_iter().map(|text| Remark::new(level, text));
-        warnings.chain(information.into_iter().map(|text| Remark::new(NoteLevel::Information, text))).collect()
+        let warnings = warnings.into_iter().map(|text| Detail::new(level, text));
+        warnings.chain(information.into_iter().map(|text| Detail::new(NoteLevel::Information, text))).collect()
     }
 
     /// The notes on an action that has failed or was cancelled: the cause, and what is left.
-    fn notes_of_stop(&self, situation: Situation<'_>) -> Vec<Remark<NoteLevel>> {
+    fn notes_of_stop(&self, situation: Situation<'_>) -> Vec<Detail<NoteLevel>> {
         let mut notes: Vec<String> = self.run.failed.iter().map(|failed| self.cause(failed, situation)).collect();
         notes.extend(self.run.notes.iter().cloned());
         if self.has_begun() {
@@ -400,12 +404,12 @@ impl Execution {
             Some(_) => NoteLevel::Failure,
             None => NoteLevel::Cancelled,
         };
-        notes.into_iter().map(|text| Remark::new(level, text)).collect()
+        notes.into_iter().map(|text| Detail::new(level, text)).collect()
     }
 
     /// The commands that were not run, to end a split brain by hand.
     fn remaining_commands(&self) -> Option<String> {
-        let plan = self.plan();
+        let plan = self.action_plan();
         if !matches!(plan.intent, Intent::Resolve { .. }) || !self.has_begun() {
             return None;
         }

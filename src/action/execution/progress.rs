@@ -34,7 +34,7 @@ impl Execution {
             ExecutionStage::Diagnosing { since, .. } => ("query the cause".to_owned(), *since, *since + QUICK, None),
             ExecutionStage::Ended(verdict) => (verdict.outcome.word().to_owned(), now, now, None),
         };
-        let of_stack = cancel_result(&self.plan().intent).filter(|_| self.has_begun());
+        let of_stack = cancel_result(&self.action_plan().intent).filter(|_| self.has_begun());
         let cancel_leaves = cancel.filter(|_| !self.run.is_stopped()).map(|of_step| of_stack.unwrap_or(of_step));
         ExecutionProgress { step: self.step(), words: description, since, until, cancel_leaves }
     }
@@ -47,7 +47,7 @@ impl Execution {
     /// The activity of the current step, its start, its latest end, and the result of a cancel.
     fn progress_of_step(&self, now: Stamp) -> (String, Stamp, Stamp, Option<String>) {
         let at = self.step();
-        let step = self.plan().steps.get(at);
+        let step = self.action_plan().steps.get(at);
         let wait = step.and_then(|step| step.wait.as_ref());
         let stays = "completed steps stay in effect";
         let so_far = if self.has_begun() { stays } else { "nothing was changed" };

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::super::evidence::is_promotion_doubtful;
-use super::super::intent::list;
+use super::super::operands::list;
 use super::super::plan::ActionPlan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
@@ -65,7 +65,7 @@ impl PreviewedServices {
             if on.is_empty() || stopped_by_drbd.contains(&id) || plan.intent.stops_cluster() {
                 continue;
             }
-            let later = preview.later_changes().iter().filter(|_| plan.is_edit());
+            let later = preview.later_changes().iter().filter(|_| plan.intent.is_edit());
             let changes = preview.changes().iter().chain(later).any(|change| change.resource == id && !change.blocked);
             let service =
                 PromisedService { id, is_promoted: on.iter().any(|(_, role)| *role == Role::Promoted), changes };

@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 
 use super::super::basis::BasisChange;
 use super::super::expect::{Expect, ExpectResult, is_failure_of};
-use super::super::intent::{DrbdTask, Intent};
+use super::super::intent::Intent;
 use super::super::lease::Lease;
+use super::super::operands::DrbdTask;
 use super::super::plan::ActionPlan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;

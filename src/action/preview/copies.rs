@@ -16,7 +16,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::intent::{DrbdTask, Intent};
+use crate::action::intent::Intent;
+use crate::action::operands::DrbdTask;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::action::situation::{Situation, is_drbd, progress_suffix};
@@ -40,6 +41,7 @@ fn remark_level(intent: &Intent) -> RemarkLevel {
         | Intent::Stop(_)
         | Intent::Demote(_)
         | Intent::Stack(_)
+        | Intent::Edit(_)
         | Intent::Ban { .. }
         | Intent::Drbd { .. }
         | Intent::Resolve { .. } => RemarkLevel::Raise,

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::{Preview, SummaryLevel};
+use crate::action::headline::Detail;
 use crate::action::plan::ActionPlan;
-use crate::action::remark::Remark;
 use crate::model::{ChangeKind, ResourceId};
 
 /// From the worst to the most harmless.
@@ -57,7 +57,7 @@ impl ResourceEffect {
 }
 
 impl Preview {
-    pub(super) fn edit_effect(&self, plan: &ActionPlan) -> Remark<SummaryLevel> {
+    pub(super) fn edit_effect(&self, plan: &ActionPlan) -> Detail<SummaryLevel> {
         let mut worst: BTreeMap<&ResourceId, ResourceEffect> = BTreeMap::new();
         for change in self.changes().iter().filter(|change| !change.blocked) {
             let effect = ResourceEffect::of(&change.kind);
@@ -74,10 +74,10 @@ impl Preview {
         let interrupts = by_effect.keys().any(|effect| *effect <= ResourceEffect::Other);
         let mut clauses: Vec<_> = by_effect.into_iter().map(|(effect, ids)| clause(effect, ids, plan)).collect();
         if interrupts {
-            return Remark::new(SummaryLevel::Interruption, clauses.join("; "));
+            return Detail::new(SummaryLevel::Interruption, clauses.join("; "));
         }
         clauses.push("interrupts nothing".to_owned());
-        Remark::new(SummaryLevel::NoInterruption, clauses.join("; "))
+        Detail::new(SummaryLevel::NoInterruption, clauses.join("; "))
     }
 }
 

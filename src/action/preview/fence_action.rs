@@ -1,7 +1,8 @@
 //! The action of a fencing that the operator has asked for.
 
 use super::Preview;
-use crate::action::intent::{FenceAction, Intent};
+use crate::action::intent::Intent;
+use crate::action::operands::FenceAction;
 use crate::model::{SimulatedStep, Text};
 
 impl Preview {

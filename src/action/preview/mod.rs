@@ -20,7 +20,8 @@ mod summary;
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::intent::{Intent, Switch, list};
+use super::intent::Intent;
+use super::operands::{Switch, list};
 use super::plan::{ActionPlan, PreviewRequest};
 use super::remark::{Remark, RemarkLevel};
 use super::situation::Situation;
@@ -227,7 +228,8 @@ impl Preview {
     }
 
     /// The remarks that follow from the preview.
-    pub fn remarks(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
+    #[doc(hidden)]
+    pub fn remarks_on(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
         let mut remarks = Vec::new();
         if let Some(why) = &self.missing {
             return vec![missing_remark(plan, why)];
@@ -282,7 +284,7 @@ impl Preview {
                 format!("{} of {} is blocked", change.kind.word(), change.resource),
             ));
         }
-        let returns = self.returns(plan, situation);
+        let returns = self.move_back_refusal(plan, situation);
         let moves = matches!(plan.intent, Intent::Move { .. });
         let others = moves && returns.is_none();
         remarks.extend(returns);
@@ -322,7 +324,7 @@ impl Preview {
 
 /// Only the preview checks a change of the configuration against the cluster's own schema.
 fn missing_remark(plan: &ActionPlan, why: &Text) -> Remark {
-    if plan.is_edit() {
+    if plan.intent.is_edit() {
         return Remark::new(RemarkLevel::Refuse, format!("no preview from the cluster: {why}"));
     }
     Remark::new(RemarkLevel::Raise, format!("no preview from the cluster, only hatui's own checks: {why}"))
@@ -334,11 +336,7 @@ fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
         && let Some(found) = situation.find(resource)
         && let Some(copy) = copies_in_use(situation, &found.serves_on(), to).into_iter().next()
     {
-        return Remark {
-            level: RemarkLevel::Refuse,
-            words: format!("not possible yet: {}", copy.words),
-            helps: copy.helps,
-        };
+        return Remark { level: RemarkLevel::Refuse, text: format!("not possible yet: {}", copy.text), ..copy };
     }
     Remark::new(RemarkLevel::Refuse, "the cluster would not move it: another constraint or score keeps it there")
         .help(format!("move the resource that it runs with, or {}", why_fix(plan, situation)))
@@ -433,12 +431,12 @@ impl ActionPlan {
         let remarks = if matches!(plan.request, PreviewRequest::None(_)) {
             Vec::new()
         } else {
-            preview.remarks(&plan, situation)
+            preview.remarks_on(&plan, situation)
         };
         let mut plan = remarks.into_iter().fold(plan, ActionPlan::with);
         // Keeping the constraint helps only if nothing else refuses the move.
         if plan.remarks.iter().filter(|remark| remark.level == RemarkLevel::Refuse).count() > 1 {
-            let returns = preview.returns(&plan, situation);
+            let returns = preview.move_back_refusal(&plan, situation);
             plan.remarks.retain(|remark| Some(remark) != returns.as_ref());
         }
         plan

@@ -2,8 +2,10 @@
 
 use super::{Preview, interrupted};
 use crate::action::downtime::Downtime;
+use crate::action::headline::Detail;
 use crate::action::headline::{Headline, WorstFirst};
-use crate::action::intent::{Intent, list};
+use crate::action::intent::Intent;
+use crate::action::operands::list;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::action::situation::Situation;
@@ -20,14 +22,14 @@ pub(crate) enum SummaryLevel {
     Refusal,
 }
 
-fn summary_line(remark: &Remark) -> Remark<SummaryLevel> {
+fn summary_line(remark: &Remark) -> Detail<SummaryLevel> {
     let level = match remark.level {
         RemarkLevel::Note => SummaryLevel::Note,
         RemarkLevel::Warn => SummaryLevel::Warning,
         RemarkLevel::Raise => SummaryLevel::Danger,
         RemarkLevel::Refuse => SummaryLevel::Refusal,
     };
-    Remark { level, words: remark.words.clone(), helps: remark.helps.clone() }
+    Detail { level, words: remark.text.clone(), helps: remark.fix.clone() }
 }
 
 impl Preview {
@@ -43,7 +45,7 @@ impl Preview {
             // Warnings do not matter while the action is refused.
             Some(SummaryLevel::Refusal) => lines.retain(|line| line.level == SummaryLevel::Refusal),
             _ if self.missing.is_some() || self.simulation.is_none() => {}
-            _ if plan.is_edit() => lines.push(self.edit_effect(plan)),
+            _ if plan.intent.is_edit() => lines.push(self.edit_effect(plan)),
             // The scheduler may not know the danger, so neither a short downtime nor an undisturbed service is promised.
             Some(SummaryLevel::Danger) => lines.extend(self.interruption(plan, situation, |_| None)),
             _ => {
@@ -60,7 +62,7 @@ impl Preview {
         plan: &ActionPlan,
         situation: Situation<'_>,
         last_downtime: impl Fn(&[ResourceId]) -> Option<Downtime>,
-    ) -> Option<Remark<SummaryLevel>> {
+    ) -> Option<Detail<SummaryLevel>> {
         let down =
             [self.stays_down(situation), self.stays_demoted(situation), plan.stopped_by_drbd(situation)].concat();
         let moves = matches!(plan.intent, Intent::Move { .. } | Intent::Standby(..));
@@ -73,13 +75,13 @@ impl Preview {
                 None => format!("{id} interrupted"),
             })
             .collect();
-        (!texts.is_empty()).then(|| Remark::new(SummaryLevel::Interruption, list(&texts)))
+        (!texts.is_empty()).then(|| Detail::new(SummaryLevel::Interruption, list(&texts)))
     }
 
     /// The line for an active node that is emptied without any effect on the services.
-    fn no_interruption(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Remark<SummaryLevel>> {
+    fn no_interruption(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Detail<SummaryLevel>> {
         let empties = plan.intent.emptied().iter().any(|node| situation.state(node).is_some_and(NodeState::is_up));
         (empties && interrupted(self.changes(), situation).is_empty())
-            .then(|| Remark::new(SummaryLevel::NoInterruption, "no service interrupted"))
+            .then(|| Detail::new(SummaryLevel::NoInterruption, "no service interrupted"))
     }
 }

@@ -1,6 +1,14 @@
 //! The released forms of the items of `action` that have changed.
 
+mod intent;
 mod old_names;
+mod plan;
+mod remark;
+mod rolling;
+
+pub use intent::{Intent, parse};
+pub use plan::{ActionPlan, Undo, plan};
+pub use remark::Refusal;
 
 pub use crate::action::ActionPlan as Plan;
 pub use crate::action::ActionStep as Step;
@@ -22,12 +30,14 @@ pub use crate::action::StepNode as At;
 pub use crate::action::SyntaxError as WordsError;
 pub use crate::action::TemporaryChange as Left;
 pub use crate::action::TimeRange as Moment;
+pub use crate::action::headline::Detail as Remark;
 
 pub(super) mod in_preview {
     pub use crate::action::preview::PreviewStep as Item;
 }
 
 pub(super) mod in_rolling {
+    pub use super::rolling::RollingRequest;
     pub use crate::action::rolling::RollingNode as Stop;
     pub use crate::action::rolling::RollingNodeState as StopState;
     pub use crate::action::rolling::RollingPhase as Phase;
@@ -47,3 +57,6 @@ pub(super) mod in_why {
     pub use crate::action::why::PlacementStatus as Standing;
     pub use crate::action::why::WhyAnswer as Why;
 }
+
+/// The plan that `Execution::plan` lends. The plan of an execution never changes.
+pub(super) type LentPlan = crate::wire::released::Lent<ActionPlan>;

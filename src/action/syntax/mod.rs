@@ -12,7 +12,8 @@ pub(crate) use edit::{
 pub(crate) use request::parse_request;
 pub use to_command::to_command;
 
-use super::intent::{ActionTarget, FenceAction, Intent, StackTask, Switch};
+use super::intent::Intent;
+use super::operands::{ActionTarget, FenceAction, StackTask, Switch};
 use super::situation::Situation;
 use crate::model::{ConnectionState, DrbdName, LeftoverKind, Location, NodeName, ResourceId, Text};
 
@@ -411,7 +412,7 @@ fn only_target_node(resource: &ResourceId, situation: Situation<'_>) -> Result<N
     match others.as_slice() {
         [only] => Ok((*only).clone()),
         [] => Err("no other node is online".to_owned()),
-        several => Err(format!("several possible nodes: {}", super::intent::list(several))),
+        several => Err(format!("several possible nodes: {}", super::operands::list(several))),
     }
 }
 
@@ -422,7 +423,7 @@ fn only_current_node(resource: &ResourceId, situation: Situation<'_>) -> Result<
     match on.as_slice() {
         [only] => Ok(only.clone()),
         [] => Err(format!("{resource} does not run")),
-        several => Err(format!("{resource} runs on several nodes: {}", super::intent::list(several))),
+        several => Err(format!("{resource} runs on several nodes: {}", super::operands::list(several))),
     }
 }
 

@@ -1,7 +1,8 @@
 //! Intents → typed commands.
 
 use super::parse;
-use crate::action::intent::{ActionTarget, FenceAction, Intent, StackTask, Switch};
+use crate::action::intent::Intent;
+use crate::action::operands::{ActionTarget, FenceAction, StackTask, Switch};
 use crate::action::situation::Situation;
 use crate::model::units::joined;
 
@@ -47,6 +48,7 @@ fn spell(intent: &Intent) -> Option<String> {
         Intent::Stack(StackTask::Stop(node)) => format!("cluster stop {node}"),
         Intent::Stack(StackTask::Start(nodes)) => format!("cluster start {}", joined(nodes, " ")),
         Intent::Stack(StackTask::Survive(node)) => format!("cluster survive {node}"),
+        Intent::Edit(_) => return None,
     })
 }
 

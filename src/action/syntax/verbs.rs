@@ -1,6 +1,6 @@
 //! The commands: those of crmsh and pcs, and a few shorter ones.
 
-use super::super::intent::{DrbdTask, FenceAction, Switch};
+use super::super::operands::{DrbdTask, FenceAction, Switch};
 
 /// The action of a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

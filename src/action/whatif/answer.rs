@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::super::headline::{Headline, WorstFirst};
-use super::super::intent::list;
+use super::super::operands::list;
 use super::super::preview::{Preview, promotions};
 use super::super::remark::{Remark, RemarkLevel};
 use super::super::situation::Situation;
@@ -16,6 +16,7 @@ use super::reasons::{
 };
 use super::takeover::{self, Loss};
 use super::{Question, Votes};
+use crate::action::headline::Detail;
 use crate::model::{
     Change, CibVersion, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Takeovers, Text, states,
 };
@@ -57,7 +58,7 @@ impl Outlook {
 }
 
 /// A reason for the answer, with the result by this reason alone. With [`Outlook::Fine`] it is for information only.
-pub type AnswerReason = Remark<Outlook>;
+pub type AnswerReason = Detail<Outlook>;
 
 /// The result for a top-level resource: a primitive, group, clone or bundle.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -305,7 +306,7 @@ impl Assessment {
 /// A remark against a promotion as a reason. A mere warning means that the state of the copy is unknown.
 fn promotion_reason(remark: Remark) -> AnswerReason {
     let level = if remark.level > RemarkLevel::Warn { Outlook::Down } else { Outlook::Unknown };
-    AnswerReason { level, words: remark.words, helps: remark.helps }
+    AnswerReason { level, words: remark.text, helps: remark.fix }
 }
 
 /// A top-level resource in its current state.

@@ -1,7 +1,7 @@
 //! The DRBD copies that remain when nodes are lost. The scheduler does not consider them.
 
 use super::super::drbd_quorum::{Departure, LeavingCopies};
-use super::super::intent::list;
+use super::super::operands::list;
 use super::super::situation::{Situation, is_drbd, progress_suffix};
 use super::{AnswerReason, Outlook};
 use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::super::intent::list;
+use super::super::operands::list;
 use super::super::situation::Situation;
 use super::{Answer, AnswerReason, Outlook, Question, takeover, votes};
 use crate::model::{LinkState, NodeName, Remedy, fix};

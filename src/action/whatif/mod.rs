@@ -24,7 +24,7 @@ pub(super) use votes::Votes;
 
 use super::change::ConfigChange;
 use super::drbd_quorum::Departure;
-use super::intent::list;
+use super::operands::list;
 use super::preview::PreviewStep;
 use super::situation::Situation;
 use crate::model::{

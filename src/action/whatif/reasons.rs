@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::super::intent::list;
+use super::super::operands::list;
 use super::super::preview::phrase;
 use super::super::situation::Situation;
 use super::guests::with_guests;

@@ -1,6 +1,6 @@
 //! Whether a node is safe to reboot: the simulated standby of the node, plus the state of the other nodes, votes and DRBD.
 
-use super::super::intent::list;
+use super::super::operands::list;
 use super::super::preview::{self, phrase};
 use super::super::situation::{Situation, progress_suffix};
 use super::{Answer, AnswerReason, Outlook, Question};

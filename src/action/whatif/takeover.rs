@@ -173,7 +173,7 @@ impl Loss<'_> {
         let own = self.changes.iter().filter(|change| change.resource == disk.id);
         let mut remarks = promotions(own, situation).into_iter().map(|(_, remark)| remark);
         if let Some(remark) = remarks.find(|remark| remark.level > RemarkLevel::Warn) {
-            return Some(obstacle(ObstacleKind::Copies, remark.words, remark.helps));
+            return Some(obstacle(ObstacleKind::Copies, remark.text, remark.fix));
         }
         let is_lost = |node: &NodeName| matches!(self.question, Question::NodesDown(lost) if lost.contains(node));
         let (replica, is_hit) = (situation.replica_of(disk)?, is_lost(root.only_node()?));

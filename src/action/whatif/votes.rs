@@ -1,6 +1,6 @@
 //! The votes that remain when nodes are lost, counted as Corosync does.
 
-use super::super::intent::list;
+use super::super::operands::list;
 use super::super::situation::Situation;
 use super::{AnswerReason, Outlook};
 use crate::model::{Fix, FixReader, NodeName};

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::cause::{Cause, ChainLink, Reason, reason};
 use super::requirements::FATAL_CODE;
-use crate::action::intent::list;
+use crate::action::operands::list;
 use crate::model::{Failure, LeftoverKind, Role, Score, Text, exit_code_label};
 
 impl Reason {

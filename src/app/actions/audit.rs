@@ -138,6 +138,7 @@ pub(super) fn kind(intent: &Intent) -> String {
         Intent::Move { resource, .. } => format!("move {resource}"),
         Intent::Standby(_, on) => format!("standby {on:?}"),
         Intent::Fence(_, how) => format!("fence {}", how.word()),
+        Intent::Edit(_) => "edit".to_owned(),
         other => other.title(),
     }
 }
@@ -149,10 +150,11 @@ impl App {
         self.actions.times.iter().rev().filter(move |time| time.cluster == cluster)
     }
 
-    /// The last successful action of the same kind.
-    pub fn last_similar(&self, intent: &Intent) -> Option<&DurationRecord> {
+    /// The last successful action of the same kind. Edits differ too much to have one.
+    #[doc(hidden)]
+    pub fn last_duration(&self, intent: &Intent) -> Option<&DurationRecord> {
         let kind = kind(intent);
-        self.times().find(|time| time.kind == kind && time.is_measure())
+        self.times().find(|time| time.kind == kind && time.is_measure()).filter(|_| !intent.is_edit())
     }
 
     /// The last downtime of one of these services during a move; `None`: unknown.
@@ -187,8 +189,7 @@ impl Actions {
     fn store_time(&mut self, outage: &OutageTimeline, context: &mut AppContext) {
         let stage = self.current.as_ref().map(|current| &current.stage);
         let plan = stage.and_then(Stage::plan).filter(|plan| outage.by_action && *outage.title == *plan.title);
-        let kind =
-            plan.map(|plan| if plan.is_edit() { "edit".to_owned() } else { kind(&plan.intent) }).unwrap_or_default();
+        let kind = plan.map(|plan| kind(&plan.intent)).unwrap_or_default();
         let mut time = DurationRecord::of(&context.name(), &kind, outage);
         if let Some(Stage::Over { verdict, course: Some(finished), .. }) = stage
             && outage.by_action

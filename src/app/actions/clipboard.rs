@@ -28,7 +28,7 @@ impl App {
 
     /// Whether the page of the action asks for a name or a secret.
     pub(in crate::app) fn action_takes_text(&self) -> bool {
-        match self.actions().current().map(|current| &current.stage) {
+        match self.actions().current_action().map(|current| &current.stage) {
             Some(Stage::Ready { plan, .. }) => !plan.refused() && plan.confirmation.danger > Danger::Confirm,
             _ => matches!(self.edit_need(), Some(EditNeed::Prompt(_))),
         }
@@ -37,9 +37,9 @@ impl App {
     /// Copies the commands of the action on top, one per line; else the page on top, or the details of the selection.
     pub(in crate::app) fn copy(&mut self) {
         let top = self.context.screen.overlays.last();
-        let action = self.actions.current().filter(|_| matches!(top, Some(Overlay::Action { .. })));
+        let action = self.actions.current_action().filter(|_| matches!(top, Some(Overlay::Action { .. })));
         // The commands of a change are of no use without their patches, which can contain secrets.
-        let plan = action.and_then(|current| current.stage.plan()).filter(|plan| !plan.is_edit());
+        let plan = action.and_then(|current| current.stage.plan()).filter(|plan| !plan.intent.is_edit());
         let commands: Vec<String> = plan.into_iter().flat_map(ActionPlan::commands).map(ToString::to_string).collect();
         if commands.iter().any(|command| Text::new(command).as_str() != command) {
             return self.context.notify("not copied: a command contains control characters");

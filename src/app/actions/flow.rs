@@ -4,6 +4,7 @@ use core::time::Duration;
 
 use super::quit::QuitState;
 use super::{Actions, CurrentAction, Stage};
+use crate::action::catalog;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::action::{
@@ -47,7 +48,7 @@ impl Actions {
     /// Plans and previews an action. `reason`: why the preview is refreshed; `typed`: the confirmation typed so far.
     pub(super) fn replan(&mut self, intent: &Intent, reason: Option<Text>, typed: LineEdit, context: &mut AppContext) {
         let mut preview_run = None;
-        let stage = match self.edits.plan(intent, context.situation()) {
+        let stage = match catalog::plan(&self.edits.refreshed(intent), context.situation()) {
             Err(refusal) => Stage::Refused { intent: Box::new(intent.clone()), refusal },
             Ok(plan) => {
                 preview_run = start_preview(&plan, context);
@@ -84,9 +85,9 @@ impl Actions {
                     _ => Preview::of(ended.preview_output()).with_fence_action(&plan.intent),
                 };
                 if self.edits.is_outdated_by(&preview) {
-                    return self.replan(&Intent::NONE, current.refreshed.clone(), LineEdit::default(), context);
+                    return self.replan(&plan.intent.clone(), current.refreshed.clone(), LineEdit::default(), context);
                 }
-                let is_edit = plan.is_edit();
+                let is_edit = plan.intent.is_edit();
                 let stage = ready_stage((**plan).clone(), preview, context.situation());
                 self.set_stage(stage, context);
                 // Its checks on the nodes may have ended meanwhile.
@@ -136,7 +137,7 @@ impl Actions {
 
     fn perform(&mut self, orders: Vec<ExecutionOrder>, context: &mut AppContext) {
         let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
-        let title = execution.plan().title.clone();
+        let title = execution.action_plan().title.clone();
         for order in orders {
             match order {
                 ExecutionOrder::Run { tag, node, argv, deadline, changes } => {
@@ -168,7 +169,7 @@ impl Actions {
         let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let Some(verdict) = execution.verdict().cloned() else { return };
         self.edits.finish(execution);
-        let (plan, has_begun, started_at) = (execution.plan().clone(), execution.has_begun(), execution.began());
+        let (plan, has_begun, started_at) = (execution.action_plan().clone(), execution.has_begun(), execution.began());
         if has_begun && !matches!(verdict.outcome, Outcome::Moved(_)) {
             self.stopwatch.settle(context.now);
         } else {
@@ -202,8 +203,7 @@ impl Actions {
         }
         self.stopwatch.begin(&plan.title, context.now);
         self.shows_commands = !preview.moves_services(plan);
-        let record = self.edits.record(context.now);
-        let (execution, orders) = Execution::start_with((**plan).clone(), preview, record, context.situation());
+        let (execution, orders) = Execution::begin((**plan).clone(), preview, context.situation());
         let stage = Stage::Running { execution: Box::new(execution), preview: preview.clone() };
         self.set_stage(stage, context);
         // The marks were for this action.
@@ -226,7 +226,7 @@ impl Actions {
             Stage::Running { .. } => return self.advance(context, Execution::poll),
             Stage::Previewing { .. } | Stage::Over { .. } => return,
             Stage::Refused { intent, refusal } => {
-                if let Err(fresh) = self.edits.plan(intent, situation) {
+                if let Err(fresh) = catalog::plan(&self.edits.refreshed(intent), situation) {
                     *refusal = fresh;
                     return;
                 }
@@ -241,7 +241,7 @@ impl Actions {
             }
             Stage::Ready { plan: shown, preview } => {
                 let changes = changed_facts(shown, preview, context);
-                let why = match self.edits.plan(&shown.intent, situation) {
+                let why = match catalog::plan(&self.edits.refreshed(&shown.intent), situation) {
                     _ if !changes.is_empty() => format!("preview refreshed: {}", changes.join("; ")),
                     Ok(fresh) => {
                         // Remarks such as the progress of a resync change without a new preview.

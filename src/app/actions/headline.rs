@@ -52,6 +52,7 @@ impl App {
         let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
         let planned = findings.all(|finding| DOWN_RULES.contains(&finding.rule))
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
-        (planned && self.context.paused.is_none()).then(|| format!("{id} down {downtime}: {}", execution.plan().title))
+        (planned && self.context.paused.is_none())
+            .then(|| format!("{id} down {downtime}: {}", execution.action_plan().title))
     }
 }

@@ -53,6 +53,7 @@ pub struct Actions {
     /// Whether the page of the running action shows its commands instead of the stage.
     pub(super) shows_commands: bool,
     times: VecDeque<DurationRecord>,
+    pub(super) lent: super::released::LentAction,
 }
 
 /// The current action.
@@ -118,7 +119,7 @@ impl Stage {
         match self {
             Self::Refused { .. } => None,
             Self::Previewing { plan, .. } | Self::Ready { plan, .. } | Self::Over { plan, .. } => Some(plan),
-            Self::Running { execution, .. } => Some(execution.plan()),
+            Self::Running { execution, .. } => Some(execution.action_plan()),
         }
     }
 
@@ -130,7 +131,8 @@ impl Stage {
 
 impl Actions {
     /// The current action.
-    pub fn current(&self) -> Option<&CurrentAction> {
+    #[doc(hidden)]
+    pub fn current_action(&self) -> Option<&CurrentAction> {
         self.current.as_ref()
     }
 
@@ -161,13 +163,15 @@ impl App {
     }
 
     /// Plans an action and starts its preview.
-    pub fn plan_action(&mut self, intent: &Intent) -> Vec<Effect> {
+    #[doc(hidden)]
+    pub fn preview_action(&mut self, intent: &Intent) -> Vec<Effect> {
         self.begin_action(intent);
         self.take_effects()
     }
 
     /// Confirms the action, for scripts: `typed` is the name to confirm, `stated` confirms the statement of the plan.
-    pub fn confirm_with(&mut self, typed: &str, stated: bool) -> Vec<Effect> {
+    #[doc(hidden)]
+    pub fn confirm_action(&mut self, typed: &str, stated: bool) -> Vec<Effect> {
         if let Some(current) = &mut self.actions.current {
             (current.typed, current.stated) = (LineEdit::new(typed), stated);
         }

@@ -17,13 +17,13 @@ pub struct Offer {
     /// The action.
     pub intent: Intent,
     /// Its label.
-    pub words: String,
+    pub label: String,
     /// A short explanation; may be empty.
     pub doc: String,
 }
 
 fn offer(intent: Intent, label: impl Into<String>, doc: &str) -> Offer {
-    Offer { intent, words: label.into(), doc: doc.to_owned() }
+    Offer { intent, label: label.into(), doc: doc.to_owned() }
 }
 
 /// An offer with the title of the action as its label.

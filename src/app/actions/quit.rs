@@ -95,7 +95,7 @@ impl App {
                 Stage::Running { execution, .. } if !execution.has_begun() => {
                     format!("{title}: cancelled; nothing was changed")
                 }
-                Stage::Running { execution, .. } if execution.plan().intent.is_of_stack() => {
+                Stage::Running { execution, .. } if execution.action_plan().intent.is_of_stack() => {
                     format!("{title}: cancelled, result unknown; nothing is undone: run it again to continue")
                 }
                 Stage::Running { .. } if self.actions.own_leftovers.is_empty() => {

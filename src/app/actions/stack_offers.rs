@@ -21,7 +21,7 @@ impl App {
             let is_for_several = matches!(intent, Intent::Stack(StackTask::Survive(_))) && nodes.len() > 1;
             let title =
                 if is_for_several { "run the cluster on the nodes that are left".to_owned() } else { intent.title() };
-            offers.push(Offer { words: title, intent, doc: doc.to_owned() });
+            offers.push(Offer { label: title, intent, doc: doc.to_owned() });
         };
         if !stopped.is_empty()
             || !is_serving

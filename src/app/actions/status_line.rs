@@ -47,7 +47,7 @@ impl App {
                 (tone, verdict.headline(), None)
             }
             Stage::Refused { refusal, .. } => {
-                let why = refusal.reasons.first().map_or("", |remark| remark.words.as_str());
+                let why = refusal.reasons.first().map_or("", |remark| remark.text.as_str());
                 let refused = if refusal.is_needless() || self.edit_need().is_some() { "" } else { "refused: " };
                 (Tone::Warn, format!("{refused}{why}"), None)
             }

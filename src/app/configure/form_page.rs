@@ -205,7 +205,7 @@ fn checked(sheet: &FormSheet<'_>, listing: &ConfigListing, cluster: &Cluster) ->
     let commands = sheet.commands()?;
     match apply(&commands, &listing.document, &cluster.agents) {
         Err(EditError::Refused(remarks)) if commands.iter().all(|command| command.unread_secret().is_none()) => {
-            Err(joined(remarks.iter().map(|remark| &remark.words), "; "))
+            Err(joined(remarks.iter().map(|remark| &remark.text), "; "))
         }
         _ => Ok(commands),
     }

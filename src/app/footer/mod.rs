@@ -67,7 +67,7 @@ impl App {
         let is_busy = self.paused_since().is_some() || self.actions.is_running();
         match key.command {
             command if !self.has_command(command) => false,
-            Command::Action => self.actions.current().is_some(),
+            Command::Action => self.actions.current_action().is_some(),
             Command::Raw => !self.feeds.raw.is_empty(),
             Command::Logs => self.targets().first().is_some_and(|subject| self.logs_about(subject).is_some()),
             _ if is_action && (is_busy || self.is_read_only()) => false,

@@ -5,11 +5,12 @@ use std::sync::Arc;
 use super::layout::HistoryPanel::{self, CloseUp, List, Story, Timeline};
 use super::list::ENTRY_HEIGHT;
 use super::{DAYS, HistoryEntry, HistoryState, ReportFormat};
+use crate::app::App;
 use crate::app::command::{Command, KeyLabel, KeyPage};
+use crate::app::event::{Effect, ReportRequest};
 use crate::app::navigate::delta;
 use crate::app::pages::history::ReportRow;
 use crate::app::screen::Overlay;
-use crate::app::{App, BackgroundJob};
 
 impl App {
     /// The keys for the footer, the likeliest first.
@@ -44,7 +45,7 @@ impl App {
         match command {
             Command::Back | Command::Quit if is_reading => {
                 self.past.state = None;
-                self.jobs.push(BackgroundJob::CancelHistory);
+                self.context.effects.push(Effect::CancelHistory);
                 return false;
             }
             Command::Refresh | Command::NextPeriod if is_reading => {}
@@ -166,6 +167,8 @@ impl App {
             _ => None,
         };
         let history = self.past.history().map(Arc::clone);
-        self.jobs.extend(history.map(|history| BackgroundJob::SaveReport { history, incident, format }));
+        self.context
+            .effects
+            .extend(history.map(|history| Effect::SaveReport(ReportRequest { history, incident, format })));
     }
 }

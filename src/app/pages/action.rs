@@ -2,10 +2,11 @@
 
 use super::action_edit::{put_differences, put_need};
 use super::{CommandLayout, Line, Page, PageBuilder, Tone, padded};
+use crate::action::Detail;
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::preview::{SummaryLevel, in_order, phrase};
-use crate::action::remark::{Refusal, Remark};
+use crate::action::remark::Refusal;
 use crate::action::{
     self, ActionVerdict, Danger, Execution, OutagePhase, OutageTimeline, Outcome, Preview, PreviewRequest, StepNode,
     TemporaryChange, WorstFirst,
@@ -27,7 +28,9 @@ const KEEP: ActionKeys = &[("Enter", "keep the constraint"), ("Y", "copy")];
 
 /// The page of the current action.
 pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
-    let Some(current) = app.actions().current() else { return Page::placeholder("action", "no action running", width) };
+    let Some(current) = app.actions().current_action() else {
+        return Page::placeholder("action", "no action running", width);
+    };
     let mut page = PageBuilder::with_layout(width, layout);
     let mut fixed = 0;
     let (title, keys): (String, ActionKeys) = match &current.stage {
@@ -62,7 +65,7 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
         }
         Stage::Running { execution, preview } => {
             let keys = running(app, execution, preview, &mut page, layout);
-            (execution.plan().title.clone(), keys)
+            (execution.action_plan().title.clone(), keys)
         }
         Stage::Over { plan, verdict, course: outage } => {
             let undo = undo_now(plan, app);
@@ -83,7 +86,7 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
 
 /// An ended action for a shell: the undo as arguments of `hatui`, and the verdict last. `None`: no action has ended.
 pub(crate) fn result_lines(app: &App, width: usize, hatui: &Argv) -> Option<Vec<Line>> {
-    let Stage::Over { plan, verdict, course } = &app.actions().current()?.stage else { return None };
+    let Stage::Over { plan, verdict, course } = &app.actions().current_action()?.stage else { return None };
     let mut page = PageBuilder::with_layout(width, CommandLayout::Whole);
     // After a success nobody needs the commands again.
     if verdict.outcome != Outcome::Done {
@@ -117,13 +120,13 @@ pub(crate) fn result_lines(app: &App, width: usize, hatui: &Argv) -> Option<Vec<
 fn refused(page: &mut PageBuilder, refusal: &Refusal) {
     if refusal.is_needless() {
         for reason in &refusal.reasons {
-            page.put(Line::plain(reason.words.as_str()));
+            page.put(Line::plain(reason.text.as_str()));
         }
         return;
     }
     page.put(Line::of(Tone::Bad, format!("refused: {}", refusal.title)));
     for reason in &refusal.reasons {
-        remark(page, Tone::Bad, "✗", &reason.words, reason.helps.as_deref());
+        remark(page, Tone::Bad, "✗", &reason.text, reason.fix.as_deref());
     }
 }
 
@@ -135,7 +138,7 @@ fn running(
     page: &mut PageBuilder,
     layout: CommandLayout,
 ) -> ActionKeys {
-    let plan = execution.plan();
+    let plan = execution.action_plan();
     let progress = execution.progress(app.now());
     let total = plan.steps.len();
     let step = (progress.step + 1).min(total);
@@ -167,7 +170,7 @@ fn running(
 
 /// How to undo an ended action now: not by an action that would be refused.
 fn undo_now(plan: &ActionPlan, app: &App) -> Undo {
-    if plan.is_edit() && !app.was_edit_sent() {
+    if plan.intent.is_edit() && !app.was_edit_sent() {
         return Undo::No("the change was not made".to_owned());
     }
     let undo = &plan.undo;
@@ -178,7 +181,7 @@ fn undo_now(plan: &ActionPlan, app: &App) -> Undo {
     }
     match action::catalog::plan(intent, app.situation()) {
         Ok(_) => undo.clone(),
-        Err(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.words).unwrap_or_default()),
+        Err(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.text).unwrap_or_default()),
     }
 }
 
@@ -225,7 +228,7 @@ fn ready(
         let undone = plan.steps.iter().find_map(|step| step.leaves.as_ref());
         page.heading(&match undone {
             Some(TemporaryChange::Constraint { id }) => format!("After temporary constraint {id} is removed:"),
-            _ if plan.is_edit() => "After the deletion:".to_owned(),
+            _ if plan.intent.is_edit() => "After the deletion:".to_owned(),
             _ => "The cluster would then:".to_owned(),
         });
         put_simulation(page, cleared);
@@ -237,7 +240,7 @@ fn ready(
     if let Some(budget) = preview.budget(app.situation()).filter(|budget| !budget.is_zero()) {
         page.heading("Time:");
         page.item(2, Line::plain(format!("operation timeouts on this path: {}", span(budget))));
-        if let Some(last) = app.last_similar(&plan.intent) {
+        if let Some(last) = app.last_duration(&plan.intent) {
             let took = span(core::time::Duration::from_millis(last.took_ms));
             let mut text = format!("last time: {took}");
             if let (Some(downtime), Some(service)) = (last.down, &last.service) {
@@ -256,7 +259,7 @@ impl App {
     }
 }
 
-fn put_summary_line(page: &mut PageBuilder, line: &Remark<SummaryLevel>) {
+fn put_summary_line(page: &mut PageBuilder, line: &Detail<SummaryLevel>) {
     let text = line.words.as_str();
     let fix = line.helps.as_deref();
     match line.level {

@@ -44,7 +44,7 @@ impl NodeQuery for AgentQuery {
             && let Some((node, _)) = whatif::command_node(context.situation())
             && let Some(question) = context.wanted.agents.pop_first()
         {
-            let run = context.run_query(node, NodeJob::Ask(agents::argv(&question)), agents::LIMIT);
+            let run = context.run_query(node, NodeJob::Agents(agents::argv(&question)), agents::LIMIT);
             self.running.insert(run, question);
         }
         ModelChange::None

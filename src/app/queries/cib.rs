@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{CheckScope, ModelChange, NodeQuery};
-use crate::action::{native, whatif};
+use crate::action::whatif;
 use crate::app::context::AppContext;
 use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
@@ -129,18 +129,18 @@ impl CibQuery {
         demand == CibDemand::Waiting && !refusal.sections_at.is_some_and(|version| is_present_epoch(version, context))
     }
 
-    fn start(&mut self, command: Argv, context: &mut AppContext) -> Option<RunId> {
+    fn start(&mut self, job: NodeJob, context: &mut AppContext) -> Option<RunId> {
         let (node, _) = whatif::command_node(context.situation())?;
         self.last = Some(CibRequest { at: context.now, version: context.cib()? });
-        Some(context.run_query(node, NodeJob::Ask(command), TIMEOUT))
+        Some(context.run_query(node, job, TIMEOUT))
     }
 
     fn start_due(&mut self, demand: CibDemand, context: &mut AppContext) {
         if self.is_whole_due(demand, context) {
-            self.whole_run = self.start(native::whole_cib(), context);
+            self.whole_run = self.start(NodeJob::WholeCib, context);
         } else if self.are_sections_due(demand, context) {
             for section in OPEN_SECTIONS {
-                let run = self.start(Argv::new("cibadmin").args(["-Q", "-o", section]), context);
+                let run = self.start(NodeJob::Ask(Argv::new("cibadmin").args(["-Q", "-o", section])), context);
                 self.section_runs.extend(run);
             }
         }

@@ -130,7 +130,7 @@ impl App {
             (Command::Fence, _) => {
                 let drill = |node: &NodeName| Offer {
                     intent: Intent::Fence(node.clone(), FenceAction::Reboot),
-                    words: format!("reboot {node}"),
+                    label: format!("reboot {node}"),
                     doc: "a real fencing, after its preview".to_owned(),
                 };
                 let offers = nodes.into_iter().map(drill).collect();

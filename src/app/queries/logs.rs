@@ -163,7 +163,8 @@ impl App {
     }
 
     /// Reads the logs of one node, or those of all nodes for a resource.
-    pub fn query_logs(&mut self, of: LogSubject) -> Vec<Effect> {
+    #[doc(hidden)]
+    pub fn read_logs(&mut self, of: LogSubject) -> Vec<Effect> {
         self.queries.query_logs(of, &mut self.context);
         self.take_effects()
     }

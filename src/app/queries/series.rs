@@ -152,7 +152,8 @@ impl NodeQuery for SeriesQuery {
 
 impl App {
     /// Runs simulations for these cases, one after the other.
-    pub fn query(&mut self, kind: QueryKind, questions: Vec<Question>) -> Vec<Effect> {
+    #[doc(hidden)]
+    pub fn simulate(&mut self, kind: QueryKind, questions: Vec<Question>) -> Vec<Effect> {
         self.queries.series.start(kind, questions, &mut self.context);
         self.take_effects()
     }

@@ -5,9 +5,9 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
+use crate::action::StackTask;
 use crate::action::intent::Intent;
 use crate::action::remark::Refusal;
-use crate::action::{StackTask, open_question};
 use crate::app::App;
 use crate::app::actions::Stage;
 use crate::app::context::AppContext;
@@ -78,14 +78,14 @@ impl StoredQuery {
     }
 
     /// One question at a time: the next one depends on the answer.
-    fn ask_scheduler(&mut self, task: &StackTask, refusal: &Refusal, context: &mut AppContext) {
+    fn ask_scheduler(&mut self, refusal: &Refusal, context: &mut AppContext) {
         if self.asking.is_empty()
-            && let Some(question) = open_question(task, refusal, context.situation())
+            && let Some(question) = refusal.open_question()
             && let Some(key) = context.situation().key_of(&question.node)
         {
             self.asking.insert(
-                context.run_check(key, NodeJob::Preview(question.args.clone()), context.preview_limit()),
-                question,
+                context.run_check(key, NodeJob::preview_of(question.args.clone()), context.preview_limit()),
+                question.clone(),
             );
         }
     }
@@ -127,31 +127,33 @@ impl App {
     pub(in crate::app) fn poll_stored(&mut self) {
         let is_stopped = || self.context.cluster.connected().all(|(_, view)| view.runs_pacemaker() != Some(true));
         let has_dc = || self.context.cluster.state().status.as_ref().is_some_and(|status| status.dc.name().is_some());
-        let stage = self.actions.current().map(|current| &current.stage);
+        let stage = self.actions.current_action().map(|current| &current.stage);
         let intent = match stage {
             Some(Stage::Refused { intent, .. }) => &**intent,
             Some(Stage::Ready { plan, .. }) => &plan.intent,
-            Some(Stage::Running { execution, .. }) if execution.plan().intent.stops_cluster() && is_stopped() => {
-                &execution.plan().intent
+            Some(Stage::Running { execution, .. })
+                if execution.action_plan().intent.stops_cluster() && is_stopped() =>
+            {
+                &execution.action_plan().intent
             }
             // The election takes long enough for a dead node to return. Later, a reading would lock DRBD's metadata.
             Some(Stage::Running { execution, .. })
-                if matches!(execution.plan().intent, Intent::Stack(StackTask::Survive(_))) && !has_dc() =>
+                if matches!(execution.action_plan().intent, Intent::Stack(StackTask::Survive(_))) && !has_dc() =>
             {
-                &execution.plan().intent
+                &execution.action_plan().intent
             }
             _ => return,
         };
         if let Intent::Stack(task) = intent {
             self.queries.stored.read_disks(task, &mut self.context);
             if let Some(Stage::Refused { refusal, .. }) = stage {
-                self.queries.stored.ask_scheduler(task, refusal, &mut self.context);
+                self.queries.stored.ask_scheduler(refusal, &mut self.context);
             }
         }
     }
 
     fn is_action_refused(&self) -> bool {
-        self.actions.current().is_some_and(|current| matches!(current.stage, Stage::Refused { .. }))
+        self.actions.current_action().is_some_and(|current| matches!(current.stage, Stage::Refused { .. }))
     }
 
     /// Whether the plan of the current action waits for a reading of the nodes.

@@ -65,7 +65,7 @@ impl Explanation {
             && context.cluster.whole_cib().is_some()
             && let Some((key, _)) = whatif::command_node(context.situation())
         {
-            let run = context.run_query(key, NodeJob::Ask(native::whole_cib()), TIMEOUT);
+            let run = context.run_query(key, NodeJob::WholeCib, TIMEOUT);
             self.second_attempt = Some(Box::new(SecondAttempt { run, previewed, evidence }));
         }
     }
@@ -148,7 +148,8 @@ impl App {
     }
 
     /// Explains a resource. The old result stays until the new one is there.
-    pub fn query_why(&mut self, resource: &ResourceId) -> Vec<Effect> {
+    #[doc(hidden)]
+    pub fn explain(&mut self, resource: &ResourceId) -> Vec<Effect> {
         explain(&mut self.queries.why, resource, &mut self.context);
         self.take_effects()
     }

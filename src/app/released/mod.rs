@@ -1,7 +1,10 @@
 //! The released forms of the items of `app` that have changed.
 
+mod action;
 mod command;
+mod event;
 mod mouse;
+mod node_job;
 mod old_names;
 mod screen;
 
@@ -9,6 +12,10 @@ pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
 pub use mouse::{Hit, Mouse};
 pub(super) use screen::StoredScreen;
 pub use screen::{Overlay, Screen, page};
+
+pub use action::{CurrentAction, Offer, Stage};
+pub use event::{Effect, Event};
+pub use node_job::NodeJob;
 
 pub use crate::app::Actions as Acts;
 pub use crate::app::ClusterKind as Source;
@@ -26,3 +33,6 @@ pub use crate::app::Queries as Inquiries;
 pub use crate::app::Query as Inquiry;
 pub use crate::app::QueryKind as Asked;
 pub use crate::app::StatusLine as Aside;
+
+/// What `Actions::current` lends. It is emptied whenever the app returns its effects.
+pub(super) type LentAction = crate::wire::released::Lent<CurrentAction>;

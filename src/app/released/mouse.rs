@@ -92,7 +92,7 @@ impl From<working::Mouse> for Event {
 
 impl Mouse {
     /// The working event on the present screen of an app, which decides whether a pane stands for a panel.
-    pub(in crate::app) fn on_screen_of(self, app: &App) -> working::Mouse {
+    pub(super) fn on_screen_of(self, app: &App) -> working::Mouse {
         let mut mouse = working::Mouse::from(self);
         let (working::Mouse::Click(hit) | working::Mouse::Wheel(hit, _)) = &mut mouse;
 

@@ -81,7 +81,7 @@ impl App {
         let all = [
             (Command::Failover, "failover", can_fail_over),
             (Command::Faults, "break", self.is_simulated()),
-            (Command::Action, "action and its commands", self.actions().current().is_some()),
+            (Command::Action, "action and its commands", self.actions().current_action().is_some()),
             (Command::Times, "times", self.recovery().is_some()),
             (Command::Pause, "pause", true),
             (Command::Back, "back", true),

@@ -2,6 +2,7 @@
 
 mod draft;
 mod old_names;
+mod test_order;
 
 pub use crate::provision::ApplyOutcome as Outcome;
 pub use crate::provision::DrbdCopy as Replica;
@@ -23,3 +24,4 @@ pub use crate::provision::is_tested as is_proved;
 pub use crate::provision::record_failover_test as record_proof;
 pub use draft::Draft;
 pub use draft::adopt;
+pub use test_order::TestOrder;

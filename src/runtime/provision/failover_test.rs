@@ -16,7 +16,8 @@ use crate::app::actions::Stage;
 use crate::app::units::format_seconds;
 use crate::model::Text;
 use crate::observe::tool_path;
-use crate::provision::{FailoverTest, MachineId, Step, TestEvent, TestOrder, writer_argv};
+use crate::provision::failover_test::order::TestOrder;
+use crate::provision::{FailoverTest, MachineId, Step, TestEvent, writer_argv};
 use crate::runtime::Clock;
 use crate::runtime::headless::{self, HeadlessSession};
 use crate::steps::Cancel;
@@ -66,9 +67,9 @@ pub(super) async fn test_failover(
             is_acting = false;
             failover_test.handle(TestEvent::Ended(ended), clock.now());
         }
-        match failover_test.poll(session.app.situation(), session.app.actions().stopwatch()) {
+        match failover_test.next_order(session.app.situation(), session.app.actions().stopwatch()) {
             Some(TestOrder::Act(intent)) => {
-                let effects = session.app.plan_action(&intent);
+                let effects = session.app.preview_action(&intent);
                 session.perform(effects);
                 is_acting = true;
             }
@@ -147,10 +148,10 @@ async fn run(connections: &Connections, step: &Step) -> Result<(), String> {
 
 /// Confirms the previewed action. Returns its result once it has ended.
 fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
-    let name = match &session.app.actions().current()?.stage {
+    let name = match &session.app.actions().current_action()?.stage {
         Stage::Ready { plan, .. } if plan.refused() => {
             let refused = plan.remarks.iter().find(|remark| remark.level == RemarkLevel::Refuse);
-            return Some(Err(refused.map_or_else(String::new, |remark| remark.words.clone())));
+            return Some(Err(refused.map_or_else(String::new, |remark| remark.text.clone())));
         }
         Stage::Ready { plan, .. } => plan.confirmation.name.clone(),
         Stage::Refused { refusal, .. } => return Some(Err(refusal.to_string())),
@@ -164,7 +165,7 @@ fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
         }
         Stage::Previewing { .. } | Stage::Running { .. } => return None,
     };
-    let effects = session.app.confirm_with(&name, true);
+    let effects = session.app.confirm_action(&name, true);
     session.perform(effects);
     None
 }

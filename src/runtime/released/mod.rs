@@ -1,6 +1,9 @@
 //! The released forms of the items of `runtime` that have changed.
 
+mod events;
 mod old_names;
+
+pub use events::{Session, run};
 
 pub use crate::runtime::NodePool as Crew;
 pub use crate::runtime::appearance_for as look_of;
@@ -12,6 +15,7 @@ pub(super) mod in_backoff {
 }
 
 pub(super) mod in_node_task {
+    pub use super::events::{EventSender, node_task};
     pub use crate::runtime::node_task::EventSender as Events;
     pub use crate::runtime::node_task::MonitoredNode as Watched;
     pub use crate::runtime::node_task::NodeOrder as Order;
@@ -34,4 +38,16 @@ pub(super) mod in_state {
 pub(super) mod in_terminal {
     pub use crate::runtime::terminal::TerminalGuard as Guard;
     pub use crate::runtime::terminal::restore as give_back;
+}
+
+pub(super) mod in_effects {
+    pub use super::events::perform;
+}
+
+pub(super) mod in_input {
+    pub use super::events::event;
+}
+
+pub(super) mod in_once {
+    pub use super::events::gather;
 }

@@ -46,9 +46,10 @@ impl StateDir {
         PendingWrite { outcome: self.in_background(write), destination: format!("{file} in {}", self.place()) }
     }
 
-    /// [`StateDir::read`] outside the event loop, without a timeout.
-    pub async fn past(&self) -> Option<Event> {
-        self.in_background(Self::read).await.ok().flatten()
+    /// [`StateDir::read_past`] outside the event loop, without a timeout.
+    #[doc(hidden)]
+    pub async fn load_past(&self) -> Option<Event> {
+        self.in_background(Self::read_past).await.ok().flatten()
     }
 
     /// The messages about lines of a later release, read outside the event loop and without a timeout.

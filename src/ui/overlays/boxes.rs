@@ -66,12 +66,12 @@ pub(super) fn small_content(overlay: &Overlay, room: Rect, scene: &Scene<'_>) ->
 
 /// The menu of actions.
 fn choices(offers: &[Offer], chosen: usize) -> Vec<Line> {
-    let widest = offers.iter().map(|offer| width(&offer.words)).max().unwrap_or(0);
+    let widest = offers.iter().map(|offer| width(&offer.label)).max().unwrap_or(0);
     let line = |(at, offer): (usize, &Offer)| {
         let (cursor, tone) = if at == chosen { (symbols::CURSOR, Tone::Title) } else { (" ", Tone::Plain) };
         let key = if at < 9 { (at + 1).to_string() } else { " ".to_owned() };
-        let gap = " ".repeat(widest.saturating_sub(width(&offer.words)));
-        let line = Line::of(Tone::Accent, cursor).and(Tone::Key, format!("{key} ")).and(tone, offer.words.as_str());
+        let gap = " ".repeat(widest.saturating_sub(width(&offer.label)));
+        let line = Line::of(Tone::Accent, cursor).and(Tone::Key, format!("{key} ")).and(tone, offer.label.as_str());
         line.and(Tone::Dim, format!("{gap}  {}", offer.doc))
     };
     offers.iter().enumerate().map(line).collect()

@@ -38,3 +38,21 @@ impl<T> PartialEq for Lent<T> {
 }
 
 impl<T> Eq for Lent<T> {}
+
+/// Converts the listed variants of an enum to those of its twin, field by field. The arms of other variants follow a `;`.
+macro_rules! convert {
+    ($value:expr, $from:ident => $to:ident:
+        $($variant:ident $(($($item:ident),*))? $({$($field:ident),*})?),* $(; $($other:tt)*)?) => {
+        match $value {
+            $($from::$variant $(($($item),*))? $({$($field),*})? =>
+                $to::$variant $(($($item.into()),*))? $({$($field: $field.into()),*})?,)*
+            $($($other)*)?
+        }
+    };
+}
+pub(crate) use convert;
+
+/// Converts each item of a list.
+pub(crate) fn convert_all<T: Into<U>, U>(items: Vec<T>) -> Vec<U> {
+    items.into_iter().map(Into::into).collect()
+}

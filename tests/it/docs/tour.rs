@@ -49,7 +49,7 @@ impl Monitor {
     }
 
     fn press(&mut self, key: Key) {
-        for effect in self.0.app.update(Event::Key(key), self.0.clock.now()) {
+        for effect in self.0.app.handle(Event::Key(key), self.0.clock.now()) {
             match effect {
                 Effect::Inject(fault) => self.0.demo.press(fault).unwrap(),
                 effect => self.0.perform(effect),

@@ -110,7 +110,7 @@ pub(crate) fn drive(action: &ActionCase, fault: Fault, at: usize) -> Report {
         Fault::NodeMoved => world.apply("nodes = { ha-node-2 = \"unclean\" }"),
         _ => {}
     }
-    let (execution, orders) = Execution::start(plan, &preview, world.situation());
+    let (execution, orders) = Execution::begin(plan, &preview, world.situation());
     let mut run = Run {
         action,
         fault,
@@ -139,8 +139,9 @@ pub(crate) fn drive(action: &ActionCase, fault: Fault, at: usize) -> Report {
     let Run { execution, ran, left, world, ran_on_fence_target, .. } = run;
     let verdict = execution.verdict().expect("a verdict").clone();
     let locations = world.nodes.values().filter_map(|node| node.locations.as_ref()).flatten();
-    let own =
-        |id: &str| execution.plan().steps.iter().any(|step| step.leaves.is_some()) && id.starts_with("hatui-move-");
+    let own = |id: &str| {
+        execution.action_plan().steps.iter().any(|step| step.leaves.is_some()) && id.starts_with("hatui-move-")
+    };
     let foreign = matches!(fault, Fault::LeaseOfAnother | Fault::LeaseOfAnotherLost);
     // The constraint of an earlier move does not count.
     let lease_exists =
@@ -211,7 +212,7 @@ impl Run<'_> {
     /// Applies the effect of a command.
     fn apply_effect(&mut self, number: usize, follows: bool) {
         let effect = self.action.steps[number];
-        let bumps = self.execution.plan().steps[number].bumps;
+        let bumps = self.execution.action_plan().steps[number].bumps;
         let immediate = effect.immediate.replace("{until}", &self.until);
         if bumps > 0 && self.fault != Fault::EpochStays {
             self.world.bump_epoch(bumps);
@@ -223,7 +224,7 @@ impl Run<'_> {
     }
 
     fn run_change(&mut self, tag: RunTag, node: &NodeKey, argv: &Argv) {
-        let plan = self.execution.plan();
+        let plan = self.execution.action_plan();
         let same: Vec<usize> = (0..plan.steps.len()).filter(|at| plan.steps[*at].argv == *argv).collect();
         // Two steps may have the same command: this is the next one.
         let due = self.ran.last().map_or(0, |(last, exit)| last + usize::from(!exit.starts_with("not started")));
@@ -259,7 +260,7 @@ impl Run<'_> {
                 self.resume_at = Some(self.second + 30);
             }
             Fault::LeaseOfAnother | Fault::LeaseOfAnotherLost
-                if self.execution.plan().steps[number].leaves.is_some() =>
+                if self.execution.action_plan().steps[number].leaves.is_some() =>
             {
                 self.world.bump_epoch(1);
                 self.world.apply("locations = [\"hatui-move-web web ha-node-3 INFINITY until=2027-01-15_09:30:00Z\", \"hatui-move-store-clone store-clone ha-node-1 INFINITY until=2027-01-15_09:30:00Z\"]");

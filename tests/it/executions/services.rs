@@ -13,7 +13,7 @@ use crate::support::world::World;
 fn verdict(mut world: World, command: &str, changes: &str, effect: &str) -> ActionVerdict {
     let plan = plan(&parse(command, world.situation()).unwrap(), world.situation()).unwrap();
     let preview = Preview::of(preview_output(changes, &world));
-    let (mut execution, orders) = Execution::start(plan, &preview, world.situation());
+    let (mut execution, orders) = Execution::begin(plan, &preview, world.situation());
     let [ExecutionOrder::Run { tag, .. }] = orders.as_slice() else { panic!("{orders:?}") };
     world.apply(effect);
     execution.ran(*tag, &Exit::Code(0), b"", b"", world.situation());

@@ -17,10 +17,10 @@ fn first_reading(document: &[u8], epoch: u64) -> App {
     for (feed, frames) in
         [(Feed::Corosync, about_node.concat()), (Feed::Pacemaker, frame("document", "rc=0", Some(document)))]
     {
-        app.update(Event::FeedStarted { node: node.clone(), feed, nonce: NONCE.to_owned() }, now);
-        app.update(Event::FeedBytes { node: node.clone(), feed, bytes: [hello(feed, "node-2"), frames].concat() }, now);
+        app.handle(Event::FeedStarted { node: node.clone(), feed, nonce: NONCE.to_owned() }, now);
+        app.handle(Event::FeedBytes { node: node.clone(), feed, bytes: [hello(feed, "node-2"), frames].concat() }, now);
     }
-    app.update(Event::Tick, now);
+    app.handle(Event::Tick, now);
     app
 }
 

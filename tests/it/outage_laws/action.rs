@@ -138,11 +138,11 @@ impl Site {
     }
 
     fn judge_remarks(&mut self, remarks: &[Remark]) {
-        for Remark { level, words, helps } in remarks {
+        for Remark { level, text: words, fix: helps, .. } in remarks {
             let fix = helps.as_ref().map(|fix| format!(" (fix: {fix})")).unwrap_or_default();
             self.note(format!("    {level:?}: {words}{fix}"));
         }
-        for Remark { words, .. } in remarks {
+        for Remark { text: words, .. } in remarks {
             let Some(&volume) = numbered(words, "vol").first() else { continue };
             let Some(proof) = self.proof_of_currency(volume) else { continue };
             if words.contains("Lost: ") || words.contains("may have a newer copy") {
@@ -189,7 +189,7 @@ impl Site {
     fn judge_fencings(&mut self, plan: &ActionPlan, earlier: usize) {
         let phrases = ["the cluster will fence", "side effect on"];
         let remarks = plan.remarks.iter().filter(|remark| remark.level > RemarkLevel::Note);
-        let named = remarks.filter_map(|remark| phrases.iter().find_map(|phrase| remark.words.split_once(phrase)));
+        let named = remarks.filter_map(|remark| phrases.iter().find_map(|phrase| remark.text.split_once(phrase)));
         let mut announced: Vec<_> = named.flat_map(|(_, rest)| nodes_in(rest)).collect();
         let steps = plan.commands().filter(|argv| argv.program() == "stonith_admin");
         announced.extend(steps.flat_map(|argv| nodes_in(&argv.to_string())));
@@ -222,7 +222,7 @@ impl Site {
         volume: usize,
         before: Option<usize>,
     ) -> Option<Vec<usize>> {
-        let mut forecasts = plan.remarks.iter().filter_map(|remark| remark.words.split_once(" will "));
+        let mut forecasts = plan.remarks.iter().filter_map(|remark| remark.text.split_once(" will "));
         if let Some((_, forecast)) = forecasts.find(|(services, _)| numbered(services, "fs").contains(&volume)) {
             let place = forecast.strip_prefix("run on ")?;
             let (place, condition) = place.split_once(", if ").unwrap_or((place, ""));
@@ -232,7 +232,7 @@ impl Site {
             return (!is_unmet).then(|| nodes_in(place));
         }
         let expects_all = plan.expected.contains(&Expect::Stack(StackState::ServicesRun))
-            && !plan.remarks.iter().any(|remark| remark.words.contains("stay down"));
+            && !plan.remarks.iter().any(|remark| remark.text.contains("stay down"));
         let looks_harmless =
             command != "cluster stop" && plan.remarks.iter().all(|remark| remark.level < RemarkLevel::Raise);
         (expects_all || (looks_harmless && before.is_some())).then(|| self.shape.volumes[volume].nodes.clone())

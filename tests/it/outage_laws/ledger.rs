@@ -54,8 +54,8 @@ impl Ledger {
 impl Site {
     /// Gives up what the remarks of a confirmed plan name, and no more.
     pub(super) fn accept(&mut self, remarks: &[Remark]) {
-        self.accept_lost_changes(remarks.iter().map(|remark| remark.words.as_str()));
-        for Remark { words, .. } in remarks {
+        self.accept_lost_changes(remarks.iter().map(|remark| remark.text.as_str()));
+        for Remark { text: words, .. } in remarks {
             let subject = words.split(':').next().unwrap();
             if let [volume] = numbered(subject, "vol")[..] {
                 if words.contains("Lost: ") {

@@ -70,7 +70,7 @@ impl Site {
             let action = Action::preview(self, &command);
             let fixes: Vec<_> = action.shown.remarks.iter().flat_map(|remark| self.fixes(remark)).collect();
             // The same command can be due again as a part of another fix.
-            let is_down = action.shown.remarks.iter().any(|remark| remark.words.contains(" is down on "));
+            let is_down = action.shown.remarks.iter().any(|remark| remark.text.contains(" is down on "));
             if is_down || fixes.iter().any(|fix| matches!(fix, Fix::Shell { .. }) && !tried.contains(fix)) {
                 tried.retain(|fix| !matches!(fix, Fix::Attach { .. }));
             }
@@ -80,7 +80,7 @@ impl Site {
             if by_hand.is_empty() {
                 action.confirm(self, None);
             } else {
-                self.accept_lost_changes(action.shown.remarks.iter().filter_map(|remark| remark.helps.as_deref()));
+                self.accept_lost_changes(action.shown.remarks.iter().filter_map(|remark| remark.fix.as_deref()));
                 action.decline(self);
                 self.fix_by_hand(&by_hand);
                 if nodes_in(&command).iter().any(|node| self.absent().contains(node)) {
@@ -106,7 +106,7 @@ impl Site {
     }
 
     fn fixes(&self, remark: &Remark) -> Vec<Fix> {
-        let text = remark.helps.as_deref().unwrap_or_default();
+        let text = remark.fix.as_deref().unwrap_or_default();
         if text.contains("unmount") || text.contains("umount") {
             return vec![Fix::Unmount];
         }

@@ -74,13 +74,13 @@ impl Workstation {
     }
 
     pub(super) fn stage(&self) -> &Stage {
-        &self.app.actions().current().unwrap().stage
+        &self.app.actions().current_action().unwrap().stage
     }
 
     pub(super) fn enter(&mut self, site: &mut Site, command: &str) -> Shown {
         match parse(command, self.app.situation()) {
             Ok(intent) => {
-                let effects = self.app.plan_action(&intent);
+                let effects = self.app.preview_action(&intent);
                 self.perform(site, effects);
                 self.read(site)
             }
@@ -106,7 +106,7 @@ impl Workstation {
     }
 
     pub(super) fn confirm(&mut self, site: &mut Site, plan: &ActionPlan) {
-        let effects = self.app.confirm_with(&plan.confirmation.name, true);
+        let effects = self.app.confirm_action(&plan.confirmation.name, true);
         self.perform(site, effects);
     }
 
@@ -182,7 +182,7 @@ impl Workstation {
     }
 
     fn handle(&mut self, site: &mut Site, event: Event) {
-        let effects = self.app.update(event, site.now);
+        let effects = self.app.handle(event, site.now);
         self.perform(site, effects);
     }
 
@@ -211,8 +211,9 @@ impl Watcher {
 /// The simulator knows a program by its name, and needs no script.
 fn argv_of(job: NodeJob) -> Argv {
     match job {
-        NodeJob::Ask(argv) | NodeJob::Change(argv) => tool_argv(&argv, false),
-        NodeJob::Preview(args) => preview_argv("", NONCE, false, &args),
+        NodeJob::Ask(argv) | NodeJob::Agents(argv) | NodeJob::Change(argv) => tool_argv(&argv, false),
+        NodeJob::WholeCib => tool_argv(&hatui::action::native::whole_cib(), false),
+        NodeJob::Preview { args, .. } => preview_argv("", NONCE, false, &args),
         NodeJob::Logs => logs_argv(NONCE),
         NodeJob::Copies(name) => copies_argv(NONCE, false, &name),
         NodeJob::Files(volumes) => files_argv(NONCE, &volumes),

@@ -10,7 +10,7 @@ use hatui::app::{App, Key};
 use super::real::{answer_preview, app};
 
 fn ready(app: &App) -> &ActionPlan {
-    let Some(Stage::Ready { plan, .. }) = app.actions().current().map(|current| &current.stage) else {
+    let Some(Stage::Ready { plan, .. }) = app.actions().current_action().map(|current| &current.stage) else {
         panic!("no plan")
     };
     plan
@@ -21,19 +21,19 @@ fn a_move_that_would_return_is_refused_unless_its_constraint_is_kept() {
     let cluster = "banned-cli-ban/node-1";
     let mut app = app(cluster);
     let intent = parse("resource move g-web node-2", app.situation()).unwrap();
-    let effects = app.plan_action(&intent);
+    let effects = app.preview_action(&intent);
     answer_preview(&mut app, cluster, &effects, &[("simulate", "lease-moves"), ("simulate", "lease-ends")]);
     let plan = ready(&app);
     assert!(plan.refused(), "{:?}", plan.remarks);
     let remark = &plan.remarks[0];
-    assert!(remark.words.contains("move vip from node-2 to node-1"), "{remark:?}");
-    let (_, command) = remark.helps.as_ref().unwrap().split_once(": ").unwrap();
+    assert!(remark.text.contains("move vip from node-2 to node-1"), "{remark:?}");
+    let (_, command) = remark.fix.as_ref().unwrap().split_once(": ").unwrap();
     let kept = parse(command, app.situation()).unwrap();
     assert!(matches!(kept, Intent::Move { keep: true, .. }), "{kept:?}");
     // A script cannot bypass the refusal.
-    assert_eq!(app.confirm_with("g-web", true), []);
+    assert_eq!(app.confirm_action("g-web", true), []);
     let now = app.now();
-    let effects = app.update(Event::Key(Key::Enter), now);
+    let effects = app.handle(Event::Key(Key::Enter), now);
     answer_preview(&mut app, cluster, &effects, &[("simulate", "lease-moves")]);
     let plan = ready(&app);
     assert!(plan.intent == kept && !plan.refused(), "{:?}", plan.remarks);

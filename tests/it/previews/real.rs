@@ -87,16 +87,16 @@ fn app_at(cluster: &str, now: Stamp) -> App {
     ];
     let corosync = [hello(Feed::Corosync), frame("quorum rc=0", quorum)];
     for (feed, bytes) in [(Feed::Pacemaker, pacemaker.concat()), (Feed::Corosync, corosync.concat())] {
-        app.update(Event::FeedStarted { node: node.clone(), feed, nonce: NONCE.to_owned() }, now);
-        app.update(Event::FeedBytes { node: node.clone(), feed, bytes: bytes.into_bytes() }, now);
+        app.handle(Event::FeedStarted { node: node.clone(), feed, nonce: NONCE.to_owned() }, now);
+        app.handle(Event::FeedBytes { node: node.clone(), feed, bytes: bytes.into_bytes() }, now);
     }
-    app.update(Event::Tick, now);
+    app.handle(Event::Tick, now);
     app
 }
 
 fn preview_request(effects: &[Effect]) -> (RunId, Vec<String>) {
     let request = effects.iter().find_map(|effect| match effect {
-        Effect::Run { run, job: NodeJob::Preview(args), .. } => Some((*run, args.clone())),
+        Effect::Run { run, job: NodeJob::Preview { args, .. }, .. } => Some((*run, args.clone())),
         _ => None,
     });
     request.unwrap_or_else(|| panic!("the cluster is not asked: {effects:?}"))
@@ -141,7 +141,7 @@ pub(crate) fn answer_preview(app: &mut App, cluster: &str, effects: &[Effect], s
     let stdout = program_output(cluster, &args, simulations).into_bytes();
     let now = app.now();
     let nonce = Some(NONCE.to_owned());
-    app.update(Event::Ran { run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce }, now);
+    app.handle(Event::Ran { run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce }, now);
 }
 
 #[test]
@@ -149,8 +149,8 @@ fn the_output_of_the_real_scheduler_gives_the_golden_previews() {
     for (name, cluster, command, simulations) in ROWS {
         let mut app = app(cluster);
         let intent = parse(command, app.situation()).unwrap_or_else(|error| panic!("{command}: {error}"));
-        let effects = app.plan_action(&intent);
-        if let Some(Stage::Refused { refusal, .. }) = app.actions().current().map(|current| &current.stage) {
+        let effects = app.preview_action(&intent);
+        if let Some(Stage::Refused { refusal, .. }) = app.actions().current_action().map(|current| &current.stage) {
             panic!("{command}: {refusal}");
         }
         answer_preview(&mut app, cluster, &effects, simulations);
@@ -199,7 +199,7 @@ fn if_the_scheduler_aborts_the_last_stage_is_unknown() {
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap();
     let mut app = app_at(cluster, Stamp::from_secs(now.as_secs()));
     let intent = parse("resource move g-web node-3", app.situation()).unwrap();
-    let (_, args) = preview_request(&app.plan_action(&intent));
+    let (_, args) = preview_request(&app.preview_action(&intent));
     for aborts in [false, true] {
         let folder = std::env::temp_dir().join(format!("hatui-previews-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();

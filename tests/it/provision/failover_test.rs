@@ -8,7 +8,8 @@ use std::time::Duration;
 use hatui::app::Key;
 use hatui::app::actions::Stage;
 use hatui::model::{NodeConnection, NodeName};
-use hatui::provision::{FailoverTest, Input, Job, Step, TestEvent, TestOrder, TestOutcome, TestPart, writer_argv};
+use hatui::provision::failover_test::order::TestOrder;
+use hatui::provision::{FailoverTest, Input, Job, Step, TestEvent, TestOutcome, TestPart, writer_argv};
 use hatui::report::{failover_test_json, failover_test_text};
 use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::require_command;
@@ -51,10 +52,10 @@ async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u3
             record += 1;
             test.handle(TestEvent::Wrote(record), now);
         }
-        match test.poll(session.app.situation(), session.app.actions().stopwatch()) {
+        match test.next_order(session.app.situation(), session.app.actions().stopwatch()) {
             Some(TestOrder::Act(intent)) => {
                 is_writing = false;
-                for effect in session.app.plan_action(&intent) {
+                for effect in session.app.preview_action(&intent) {
                     session.perform(effect);
                 }
                 session.run_until_verdict(&intent.title()).await;

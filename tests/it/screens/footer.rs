@@ -28,7 +28,7 @@ fn footer(app: &mut App, columns: u16) -> Vec<String> {
 fn refusal(mut app: App, hint: &str) -> Option<String> {
     let key = if hint.starts_with("Enter ") { Key::Enter } else { Key::Char(hint.chars().next().unwrap()) };
     press(&mut app, &[key]);
-    if let Some(Stage::Refused { refusal, .. }) = app.actions().current().map(|current| &current.stage) {
+    if let Some(Stage::Refused { refusal, .. }) = app.actions().current_action().map(|current| &current.stage) {
         return Some(format!("{refusal:?}"));
     }
     // The plan of a start waits for what the nodes have on their disks.

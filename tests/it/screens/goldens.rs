@@ -165,7 +165,7 @@ fn overlays_match_goldens() {
     for size in SIZES {
         let mut app = demo(LOST);
         let failed = Event::Failed(Text::new("the watcher of ha-node-1 could not be started: no such program"));
-        app.update(failed, app.now());
+        app.handle(failed, app.now());
         golden!("over-failure", app, DARK, size);
     }
 }

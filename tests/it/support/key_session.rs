@@ -8,7 +8,7 @@ use hatui::app::event::{Effect, Event, NodeJob};
 use hatui::app::{App, ClusterKind, Key, KeyTarget};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
-use hatui::runtime::effects::perform;
+use hatui::runtime::effects::carry_out;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
@@ -54,8 +54,8 @@ impl Session {
         });
         let source = ClusterKind::Simulated("a test's".to_owned());
         let app = App::new(source, Some("test"), &demo.nodes(), clock.now());
-        let (pool, _, events) = NodePool::start(watched.collect(), clock);
-        let past = state.read();
+        let (pool, _, events) = NodePool::connect(watched.collect(), clock);
+        let past = state.read_past();
         let mut session =
             Self { app, demo, pool, events, clock, state, quit: false, own_answer: Box::new(|_, _| None) };
         if let Some(past) = past {
@@ -85,7 +85,7 @@ impl Session {
     }
 
     pub(crate) fn handle(&mut self, event: Event) {
-        for effect in self.app.update(event, self.clock.now()) {
+        for effect in self.app.handle(event, self.clock.now()) {
             self.perform(effect);
         }
     }
@@ -97,7 +97,7 @@ impl Session {
             let stdout = output.into_bytes();
             return self.handle(Event::Ran { run: *run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce: None });
         }
-        match perform(effect, &mut self.pool, &self.state) {
+        match carry_out(effect, &mut self.pool, &self.state) {
             Ok(Some(event)) => self.handle(event),
             Ok(None) => {}
             Err(effect) => self.quit |= matches!(*effect, Effect::Quit),
@@ -126,7 +126,11 @@ impl Session {
     pub(crate) async fn until_quit(&mut self, limit: Duration) {
         let start = Instant::now();
         while !self.quit {
-            assert!(start.elapsed() < limit, "waited {limit:?} for its end\n{:#?}", self.app.actions().current());
+            assert!(
+                start.elapsed() < limit,
+                "waited {limit:?} for its end\n{:#?}",
+                self.app.actions().current_action()
+            );
             if let Ok(event) = timeout_at(Instant::now() + Duration::from_millis(500), self.events.recv()).await {
                 self.handle(event.unwrap());
             } else {
@@ -142,7 +146,7 @@ impl Session {
         let mut tick = start;
         while !wanted(&self.app) {
             let rolling_phase = || self.app.rolling().map(|rolling| (rolling.node().cloned(), rolling.phase().clone()));
-            let current = || self.app.actions().current();
+            let current = || self.app.actions().current_action();
             assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{:?}\n{:#?}", rolling_phase(), current());
             if let Ok(event) = timeout_at(tick, self.events.recv()).await {
                 self.handle(event.unwrap());
@@ -198,10 +202,10 @@ impl Session {
 
 /// Whether the page of the action accepts keys again after its last change.
 pub(crate) fn is_page_stable(app: &App) -> bool {
-    app.actions().current().is_some() && app.screen_state().is_stable(KeyTarget::Action, app.now())
+    app.actions().current_action().is_some() && app.screen_state().is_stable(KeyTarget::Action, app.now())
 }
 
 /// The stage of the action on the screen.
 pub(crate) fn stage(app: &App) -> Option<&Stage> {
-    app.actions().current().map(|current| &current.stage)
+    app.actions().current_action().map(|current| &current.stage)
 }

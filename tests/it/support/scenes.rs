@@ -42,7 +42,7 @@ pub(crate) fn demo(start: &str) -> App {
         offer('l', "cut link 0 of ha-node-2", false),
         offer('h', "end the split", true),
     ];
-    app.update(Event::Faults(offers), situation.now);
+    app.handle(Event::Faults(offers), situation.now);
     app
 }
 
@@ -80,16 +80,16 @@ pub(crate) fn with_command_log(mut app: App) -> App {
         ("crm_node -n", ended(Exit::Code(0), 140)),
     ] {
         let line = CommandLine { node: node.clone(), words: command.into(), ended };
-        app.update(Event::Logged(line), now);
+        app.handle(Event::Logged(line), now);
     }
     let nonce = "0123456789abcdef".to_owned();
-    app.update(Event::FeedStarted { node: node.clone(), feed: Feed::Pacemaker, nonce: nonce.clone() }, now);
+    app.handle(Event::FeedStarted { node: node.clone(), feed: Feed::Pacemaker, nonce: nonce.clone() }, now);
     let printed = include_bytes!(
         "../../../parsers/fixtures/pacemaker-2.1.5-namespaces/banned-cli-ban/node-1/cibadmin-constraints.xml"
     );
     let head = format!("@hatui {nonce} constraints rc=0 bytes={}\n", printed.len());
     let bytes = [head.as_bytes(), printed, b"\n"].concat();
-    app.update(Event::FeedBytes { node, feed: Feed::Pacemaker, bytes }, now);
+    app.handle(Event::FeedBytes { node, feed: Feed::Pacemaker, bytes }, now);
     app
 }
 
@@ -116,6 +116,6 @@ pub(crate) fn many(resources: usize) -> App {
 pub(crate) fn press(app: &mut App, keys: &[Key]) {
     for key in keys {
         let now = app.now();
-        app.update(Event::Key(*key), now);
+        app.handle(Event::Key(*key), now);
     }
 }

@@ -38,13 +38,13 @@ macro_rules! golden_text {
 
 fn press(app: &mut App, key: Key) -> Vec<Effect> {
     let now = app.now();
-    app.update(Event::Key(key), now)
+    app.handle(Event::Key(key), now)
 }
 
 fn sized_app(start: &str, (columns, rows): (u16, u16)) -> App {
     let mut app = named(start).app();
     let now = app.now();
-    app.update(Event::Resize { columns, rows }, now);
+    app.handle(Event::Resize { columns, rows }, now);
     app
 }
 
@@ -102,7 +102,7 @@ fn many_services_leave_room_for_the_summary_only() {
     }
     let mut app = situation.app();
     let now = app.now();
-    app.update(Event::Resize { columns: 80, rows: 24 }, now);
+    app.handle(Event::Resize { columns: 80, rows: 24 }, now);
     let effects = press(&mut app, Key::Char('W'));
     answer_all(&mut app, effects);
     press(&mut app, Key::Char('G'));
@@ -154,7 +154,7 @@ fn reboot_answer_reports_downtime_of_moved_service() {
     // A failover takes longer than a move, because of the fencing.
     let times = vec![past("move web to ha-node-2", "move web", 7200), past("ha-node-1 lost", "", 30_000)];
     let now = app.now();
-    app.update(Event::Past { left: Vec::new(), times }, now);
+    app.handle(Event::Past { left: Vec::new(), times }, now);
     assert_contains(&app, "ha-node-1: yes; web down about 7 s");
     let json = what_if_json(&app, Ok(QueryKind::Reboots));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();

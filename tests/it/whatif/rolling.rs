@@ -16,7 +16,7 @@ const THREE: &str = "three nodes, healthy";
 
 fn press(app: &mut App, key: Key) -> Vec<Effect> {
     let now = app.now();
-    app.update(Event::Key(key), now)
+    app.handle(Event::Key(key), now)
 }
 
 fn type_command(app: &mut App, command: &str) -> Vec<Effect> {
@@ -69,7 +69,7 @@ impl Fixture {
 
     fn tick(&mut self) {
         let now = self.app.now();
-        let effects = self.app.update(Event::Tick, now);
+        let effects = self.app.handle(Event::Tick, now);
         if preview_run(&effects).is_some() {
             answer_all(&mut self.app, effects);
         }

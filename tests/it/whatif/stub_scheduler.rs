@@ -14,7 +14,7 @@ pub(crate) const NONCE: &str = "0123456789abcdef";
 /// The preview query among the effects: its run id, and the arguments of the program.
 pub(crate) fn preview_run(effects: &[Effect]) -> Option<(RunId, Vec<String>)> {
     let mut runs = effects.iter().filter_map(|effect| match effect {
-        Effect::Run { run, job: NodeJob::Preview(args), .. } => Some((*run, args.clone())),
+        Effect::Run { run, job: NodeJob::Preview { args, .. }, .. } => Some((*run, args.clone())),
         _ => None,
     });
     let run = runs.next();
@@ -44,7 +44,7 @@ pub(crate) fn answer_with(
 pub(crate) fn finish_run(app: &mut App, run: RunId, stdout: Vec<u8>) -> Vec<Effect> {
     let event = Event::Ran { run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce: Some(NONCE.to_owned()) };
     let now = app.now();
-    app.update(event, now)
+    app.handle(event, now)
 }
 
 pub(crate) fn frame(head: &str, payload: &str) -> String {

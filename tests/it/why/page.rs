@@ -25,7 +25,7 @@ fn frame(head: &str, payload: &str) -> String {
 /// The two queries on the node: the preview program and `crm_resource --why`.
 fn runs(effects: &[Effect]) -> (RunId, RunId) {
     let [
-        Effect::Run { run: preview, job: NodeJob::Preview(args), .. },
+        Effect::Run { run: preview, job: NodeJob::Preview { args, .. }, .. },
         Effect::Run { run: tool, job: NodeJob::Ask(argv), .. },
     ] = effects
     else {
@@ -45,7 +45,7 @@ fn finish_run(app: &mut App, run: RunId, stdout: String) {
         nonce: Some(NONCE.to_owned()),
     };
     let now = app.now();
-    app.update(event, now);
+    app.handle(event, now);
 }
 
 fn press(app: &mut App, keys: &str) -> Vec<Effect> {
@@ -53,7 +53,7 @@ fn press(app: &mut App, keys: &str) -> Vec<Effect> {
     let mut effects = Vec::new();
     for key in keys.chars() {
         let key = if key == '\n' { Key::Enter } else { Key::Char(key) };
-        effects = app.update(Event::Key(key), now);
+        effects = app.handle(Event::Key(key), now);
     }
     effects
 }

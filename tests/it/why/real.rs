@@ -52,9 +52,9 @@ fn app_with(cib: &str, header: &str, status: &str) -> App {
         frame("constraints rc=0", element(cib, "constraints")),
     ];
     let (feed, nonce) = (Feed::Pacemaker, NONCE.to_owned());
-    app.update(Event::FeedStarted { node: node.clone(), feed, nonce }, now);
-    app.update(Event::FeedBytes { node, feed, bytes: frames.concat().into_bytes() }, now);
-    app.update(Event::Tick, now);
+    app.handle(Event::FeedStarted { node: node.clone(), feed, nonce }, now);
+    app.handle(Event::FeedBytes { node, feed, bytes: frames.concat().into_bytes() }, now);
+    app.handle(Event::Tick, now);
     app
 }
 

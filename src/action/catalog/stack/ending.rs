@@ -1,7 +1,7 @@
 //! What the verdict says when a plan for the stack has ended, or was cancelled.
 
-use super::volume::SPLIT_BRAIN;
-use super::{ActionPlan, Expect, Intent, RemarkLevel, Situation, StackState, StackTask, joined, list, survive};
+use super::{ActionPlan, Expect, Intent, Situation, StackState, StackTask, joined, list, survive};
+use crate::action::remark::RemarkKind;
 
 /// What is still wrong after a start. That is no plain success, even if the preview has said so.
 pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>) -> Vec<String> {
@@ -11,10 +11,10 @@ pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>)
     let down = situation.services_down().filter(|down| !down.is_empty());
     let mut shortfalls = Vec::from_iter(down.map(|down| format!("still down: {}", list(&down))));
     // The plan has compared the disks. DRBD reports a split brain only when the copies meet, which can be after this verdict.
-    let dangers = plan.remarks.iter().filter(|remark| remark.level == RemarkLevel::Raise);
-    for split in dangers.filter(|remark| remark.words.ends_with(SPLIT_BRAIN)) {
-        let fix = split.helps.as_deref().unwrap_or_default().trim_start_matches("afterwards: ");
-        shortfalls.push(format!("{}; fix: {fix}", split.words));
+    for remark in &plan.remarks {
+        if let RemarkKind::SplitBrain { fix } = &remark.kind {
+            shortfalls.push(format!("{}; fix: {fix}", remark.text));
+        }
     }
     shortfalls
 }

@@ -71,7 +71,7 @@ impl<'a> Members<'a> {
     pub(super) fn named(&self, draft: &mut PlanDraft<'_>, node: &NodeName) -> Option<ConnectedMember<'a>> {
         if !self.names.contains(node) {
             draft.refuse(
-                crate::spelling::no_such("node", node, self.names.iter().map(|name| name.as_str())),
+                crate::action::remark::no_such("node", node, self.names.iter().map(|name| name.as_str())),
                 format!("choose one of: {}", list(&Vec::from_iter(&self.names))),
             );
         } else if !self.connected.contains_key(node) {

@@ -25,19 +25,18 @@ mod winner;
 
 pub(in crate::action) use ending::{cancel_result, closing_notes, shortfalls};
 use members::{ConnectedMember, Members};
+pub(in crate::action) use volume::{AFTERWARDS, SPLIT_BRAIN};
 
 use super::{ActionPlan, Expect, Intent, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo};
 use crate::action::command::native;
 use crate::action::full_stop::Daemon;
-use crate::action::intent::{StackTask, list};
+use crate::action::operands::{StackTask, list};
+use crate::action::remark::{RemarkKind, RemarkMessage};
 use crate::action::situation::Situation;
 use crate::action::stack_state::StackState;
 use crate::model::NodeName;
 use crate::model::stored::ForecastQuestion;
 use crate::model::units::joined;
-
-/// The start of the refusal of a plan that waits for the scheduler.
-const AWAITS_SCHEDULER: &str = "the scheduler on ";
 
 /// A result that may have to wait for an answer of the scheduler.
 type Answered<T> = Result<T, ForecastQuestion>;
@@ -64,23 +63,14 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, task: &StackTask) -> Result<ActionP
         _ => draft.intent.title(),
     };
     if let Err(question) = fill(&mut draft, &members, task) {
-        let message = format!("{AWAITS_SCHEDULER}{} has not answered yet", question.node);
+        let text = format!("the scheduler on {} has not answered yet", question.node);
+        let message = RemarkMessage { kind: RemarkKind::AwaitsScheduler(Box::new(question)), text };
         return Err(Refusal::because(title, message, "wait for it"));
     }
     match draft.finish(undo(task)) {
         Ok(plan) => Ok(ActionPlan { title, ..plan }),
         Err(refusal) => Err(Refusal { title, ..refusal }),
     }
-}
-
-/// What the scheduler must answer before a refused task can be planned. Any other refusal costs no second planning.
-pub(crate) fn open_question(task: &StackTask, refusal: &Refusal, situation: Situation<'_>) -> Option<ForecastQuestion> {
-    if !refusal.reasons.iter().any(|reason| reason.words.starts_with(AWAITS_SCHEDULER)) {
-        return None;
-    }
-    let mut draft = PlanDraft::new(&Intent::Stack(task.clone()), situation);
-    let members = Members::read(&draft).ok()?;
-    fill(&mut draft, &members, task).err()
 }
 
 fn fill<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, task: &StackTask) -> Answered<()> {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::AFTERWARDS;
 use super::forecast::Prospect;
 use super::lineup::{Lineup, Outset, QdeviceStart};
 use super::volume::{Decision, StartingVolume};
@@ -9,6 +10,7 @@ use super::votes::{self, OwnQuorum};
 use super::{
     Answered, ConnectedMember, Members, PlanDraft, RemarkLevel, StackState, joined, list, primaries, reunion, winner,
 };
+use crate::action::remark::{RemarkKind, RemarkMessage};
 use crate::model::NodeName;
 use crate::model::fixes::quoted;
 
@@ -136,11 +138,9 @@ fn decide(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolum
     let name = volume.name;
     if let Some(split) = volume.split_brain() {
         let Some(user) = volume.user else { return Decision::Hold };
-        draft.remark(
-            RemarkLevel::Raise,
-            split,
-            format!("afterwards: drbd resolve {} --keep {}", quoted(name), quoted(user)),
-        );
+        let fix = format!("drbd resolve {} --keep {}", quoted(name), quoted(user));
+        let message = RemarkMessage { kind: RemarkKind::SplitBrain { fix: fix.clone() }, text: split };
+        draft.remark(RemarkLevel::Raise, message, format!("{AFTERWARDS}{fix}"));
         let is_exposed = volume.parted.iter().any(|node| volume.managed.allows(node));
         let has_joiner = volume.hosts.values().any(|member| !member.runs_pacemaker());
         return if is_exposed && has_joiner { Decision::Shield } else { Decision::Leave };

@@ -14,7 +14,7 @@ use super::votes::{self, OwnQuorum};
 use super::{
     Answered, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, joined, list, native, winner,
 };
-use crate::action::intent::{DrbdTask, FenceAction};
+use crate::action::operands::{DrbdTask, FenceAction};
 use crate::action::stack_state::sign_of_life;
 use crate::model::fixes::quoted;
 use crate::model::survival::{CopyAge, SURVIVAL_OPTION, Survival};

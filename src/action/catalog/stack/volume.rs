@@ -10,7 +10,7 @@ use super::{
     ConnectedMember, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, list, names, native,
     primaries,
 };
-use crate::action::intent::DrbdTask;
+use crate::action::operands::DrbdTask;
 use crate::model::fixes::quoted;
 use crate::model::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
 use crate::model::{DiskState, DrbdName, DrbdRole, NodeName, ResourceId};
@@ -19,7 +19,10 @@ use crate::wire::Argv;
 pub(super) type NodeSet<'a> = BTreeSet<&'a NodeName>;
 
 /// The end of each text that reports a split brain.
-pub(super) const SPLIT_BRAIN: &str = "(split brain)";
+pub(in crate::action) const SPLIT_BRAIN: &str = "(split brain)";
+
+/// The start of a fix that has to wait for the end of the action.
+pub(in crate::action) const AFTERWARDS: &str = "afterwards: ";
 
 const REPAIR: &str = "repair another node, or restore a backup";
 

@@ -54,7 +54,7 @@ impl EditCollection {
             Ok(edited) => Some(Arc::new(edited.document)),
             Err(EditError::Needs(needs)) => return want_agents(&needs, context),
             Err(EditError::Refused(reasons)) => {
-                let reason = reasons.first().map_or("", |reason| reason.words.as_str());
+                let reason = reasons.first().map_or("", |reason| reason.text.as_str());
                 context.notify(format!("the collected changes would be refused: {reason}"));
                 None
             }

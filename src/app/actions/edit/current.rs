@@ -1,15 +1,16 @@
 //! The change behind the current action: it gets what its request needs, and is prepared again for each epoch.
 
+use std::sync::Arc;
+
 use super::checks::NodeChecks;
 use crate::action::editing::{
-    EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, LocalQuestion, PreparedEdit, Unprepared,
+    EditIntent, EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PreparedEdit, Unprepared,
 };
 use crate::action::edits::EditCommand;
-use crate::action::plan::ActionPlan;
-use crate::action::remark::Refusal;
-use crate::action::{Situation, plan_edit};
+use crate::action::intent::Intent;
 use crate::app::LineEdit;
 use crate::app::context::AppContext;
+use crate::app::event::Effect;
 use crate::model::CibVersion;
 use crate::model::agents::AgentQuestion;
 
@@ -18,15 +19,13 @@ pub(super) struct CurrentEdit {
     request: EditRequest,
     /// The collected commands that it sends.
     pub(super) collected: Vec<EditCommand>,
-    pub(super) prepared: Result<PreparedEdit, Unprepared>,
+    pub(super) prepared: Result<Arc<PreparedEdit>, Unprepared>,
     /// The version of the configuration for which it was prepared or refused.
     basis: Option<CibVersion>,
     /// Whether the preview has found another configuration than that of `basis`.
     is_outdated: bool,
     pub(super) was_shown: bool,
     pub(super) checks: NodeChecks,
-    /// The question that the runtime has not taken yet.
-    pub(super) question: Option<LocalQuestion>,
     pub(super) typed_secret: LineEdit,
     /// Its record, once it may have taken effect.
     pub(super) sent: Option<EditRecord>,
@@ -42,7 +41,6 @@ impl CurrentEdit {
             is_outdated: false,
             was_shown: false,
             checks: NodeChecks::default(),
-            question: None,
             typed_secret: LineEdit::default(),
             sent: None,
         }
@@ -52,12 +50,9 @@ impl CurrentEdit {
         if let Err(Unprepared::Needs(need)) = &self.prepared { Some(need) } else { None }
     }
 
-    pub(super) fn plan(&self, situation: Situation<'_>) -> Result<ActionPlan, Refusal> {
-        match &self.prepared {
-            Ok(edit) => Ok(self.checks.remarks().into_iter().fold(plan_edit(edit, situation)?, ActionPlan::with)),
-            Err(Unprepared::Needs(need)) => Err(Refusal::because(self.request.title(), need.description(), "")),
-            Err(Unprepared::Refused(reasons)) => Err(Refusal { title: self.request.title(), reasons: reasons.clone() }),
-        }
+    pub(super) fn intent(&self) -> Intent {
+        let title = self.prepared.as_ref().map_or_else(|_| self.request.title(), |edit| edit.title().to_owned());
+        Intent::Edit(Box::new(EditIntent { title, prepared: self.prepared.clone(), checks: self.checks.remarks() }))
     }
 
     /// Prepares it if that is due; `true`: it needs a new plan.
@@ -73,7 +68,7 @@ impl CurrentEdit {
         if !is_due {
             return false;
         }
-        let prepared = self.request.prepare(&context.cluster, records);
+        let prepared = self.request.prepare(&context.cluster, records).map(Arc::new);
         let has_changed = prepared.is_ok() || prepared.as_ref().err() != self.prepared.as_ref().err();
         self.basis = present;
         self.is_outdated = false;
@@ -81,7 +76,9 @@ impl CurrentEdit {
         match &prepared {
             Ok(edit) => self.checks = NodeChecks::start(edit, context),
             Err(Unprepared::Needs(EditNeed::Agents(needs))) => want_agents(needs, context),
-            Err(Unprepared::Needs(EditNeed::Local(question))) => self.question = Some(question.clone()),
+            Err(Unprepared::Needs(EditNeed::Local(question))) => {
+                context.effects.push(Effect::ReadForEdit(question.clone()))
+            }
             Err(_) => {}
         }
         self.prepared = prepared;
@@ -100,7 +97,6 @@ impl CurrentEdit {
     pub(super) fn provide(&mut self, answer: LocalAnswer, records: &mut EditRecords) {
         let failure = self.request.provide(answer, records).err();
         self.prepared = Err(failure.unwrap_or(Unprepared::Needs(EditNeed::Configuration)));
-        self.question = None;
         self.basis = None;
     }
 }

@@ -5,22 +5,17 @@ mod collection;
 mod current;
 
 use super::{Actions, Stage};
-use crate::action::catalog::plan;
-use crate::action::editing::{
-    EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, LocalQuestion, PatchResult, UndoRequest,
-};
+use crate::action::editing::{EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PatchResult, UndoRequest};
 use crate::action::edits::EditCommand;
 use crate::action::intent::Intent;
-use crate::action::plan::ActionPlan;
-use crate::action::remark::Refusal;
-use crate::action::{Execution, Outcome, Preview, Situation, parse_request};
+use crate::action::{Execution, Outcome, Preview, parse_request};
 use crate::app::context::AppContext;
 use crate::app::event::Effect;
 use crate::app::runs::CommandResult;
 use crate::app::{App, Key, LineEdit};
 use crate::model::Text;
 use crate::model::listing::ConfigDifference;
-use crate::wire::{RunId, Stamp};
+use crate::wire::RunId;
 use collection::EditCollection;
 use current::CurrentEdit;
 
@@ -33,9 +28,9 @@ pub(super) struct Edits {
 }
 
 impl Edits {
-    /// The plan of the current change, or else of the intent.
-    pub(super) fn plan(&self, intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Refusal> {
-        self.current.as_ref().map_or_else(|| plan(intent, situation), |edit| edit.plan(situation))
+    /// The intent as it is now: an edit is prepared again for each epoch.
+    pub(super) fn refreshed(&self, intent: &Intent) -> Intent {
+        self.current.as_ref().filter(|_| intent.is_edit()).map_or_else(|| intent.clone(), CurrentEdit::intent)
     }
 
     pub(super) fn drop_current(&mut self) {
@@ -45,10 +40,6 @@ impl Edits {
     /// Whether the preview has run on another configuration than the one that the patch was made for.
     pub(super) fn is_outdated_by(&mut self, preview: &Preview) -> bool {
         self.current.as_mut().zip(preview.revision).is_some_and(|(edit, version)| edit.outdate_by(version))
-    }
-
-    pub(super) fn record(&self, now: Stamp) -> Option<EditRecord> {
-        Some(self.current.as_ref()?.prepared.as_ref().ok()?.record.confirmed_at(now))
     }
 
     /// Keeps what an ended action has changed, with its secrets.
@@ -73,8 +64,10 @@ impl Edits {
 impl Actions {
     fn start_edit(&mut self, request: EditRequest, collected: Vec<EditCommand>, context: &mut AppContext) {
         if self.may_start(context) {
-            self.edits.current.insert(CurrentEdit::new(request, collected)).advance(&self.edits.records, context);
-            self.replan(&Intent::NONE, None, LineEdit::default(), context);
+            let edit = self.edits.current.insert(CurrentEdit::new(request, collected));
+            edit.advance(&self.edits.records, context);
+            let intent = edit.intent();
+            self.replan(&intent, None, LineEdit::default(), context);
         }
     }
 
@@ -98,7 +91,8 @@ impl Actions {
         }
         if edit.advance(&self.edits.records, context) {
             let reason = edit.was_shown.then(|| Text::new("preview refreshed: configuration changed"));
-            self.replan(&Intent::NONE, reason, LineEdit::default(), context);
+            let intent = edit.intent();
+            self.replan(&intent, reason, LineEdit::default(), context);
         }
     }
 
@@ -199,10 +193,6 @@ impl App {
     /// The secret that is being typed, as stars.
     pub(in crate::app) fn masked_secret(&self) -> LineEdit {
         self.current_edit().map(|edit| edit.typed_secret.masked()).unwrap_or_default()
-    }
-
-    pub(in crate::app) fn take_edit_question(&mut self) -> Option<LocalQuestion> {
-        self.actions.edits.current.as_mut()?.question.take()
     }
 
     /// Takes what was read for a change. The answer for a change that was cancelled meanwhile is dropped.

@@ -3,6 +3,7 @@
 use super::super::lineup::{Lineup, Outset};
 use super::super::volume::{Decision, StartingVolume};
 use super::super::{Hindrance, list, native, winner};
+use crate::action::catalog::AFTERWARDS;
 use crate::model::fixes::quoted;
 use crate::model::stored::STOP_OPTION;
 use crate::model::{Item, NodeName, Text};
@@ -39,7 +40,7 @@ fn with_pacemaker(lineup: &Lineup<'_>, fix: &str) -> String {
     if lineup.leader.member.runs_pacemaker() {
         fix.to_owned()
     } else if lineup.absent.is_empty() {
-        format!("afterwards: {fix}")
+        format!("{AFTERWARDS}{fix}")
     } else {
         format!("run `systemctl start pacemaker` on {}; then: {fix}", lineup.leader.node)
     }

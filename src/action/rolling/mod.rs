@@ -3,7 +3,12 @@
 //!
 //! It only selects the next step: it does not matter who ran a standby, or ended it.
 
-use super::intent::{Intent, Switch};
+#[doc(hidden)]
+pub mod request;
+
+use self::request::RollingRequest as Request;
+use super::intent::Intent;
+use super::operands::Switch;
 use super::situation::{Situation, progress_suffix};
 use super::whatif::{Answer, Outlook};
 use crate::model::{ConnectionState, DiskState, NodeName, NodeState};
@@ -55,19 +60,6 @@ pub enum RollingPhase {
     Done,
     /// The sequence was cancelled; the node that is still in standby, if any.
     Aborted(Option<NodeName>),
-}
-
-/// A request to the caller.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum RollingRequest {
-    /// Nothing.
-    Nothing,
-    /// Ask whether this node is safe to reboot, and pass the answer to [`Rolling::answered`].
-    Check(NodeName),
-    /// Plan this action.
-    Do(Intent),
-    /// The request is refused; the reason.
-    Refuse(String),
 }
 
 /// Rolling maintenance.
@@ -152,7 +144,8 @@ impl Rolling {
     }
 
     /// Continues after an update of the model. `acting`: an action is running, or waits for its confirmation.
-    pub fn poll(&mut self, situation: Situation<'_>, acting: bool) -> RollingRequest {
+    #[doc(hidden)]
+    pub fn advance(&mut self, situation: Situation<'_>, acting: bool) -> Request {
         let Some(node) = self.node().cloned() else {
             if let RollingPhase::Aborted(Some(left)) = &self.phase
                 && situation.is_fresh()
@@ -160,18 +153,18 @@ impl Rolling {
             {
                 self.phase = RollingPhase::Aborted(None);
             }
-            return RollingRequest::Nothing;
+            return Request::Nothing;
         };
         let standby = standby(situation, &node).filter(|_| situation.is_fresh());
         match self.phase {
             // Standby counts, whoever set it.
             RollingPhase::Checking | RollingPhase::Held(_) | RollingPhase::Ready(_) if standby == Some(true) => {
                 self.phase = RollingPhase::Leaving;
-                return self.poll(situation, acting);
+                return self.advance(situation, acting);
             }
             RollingPhase::Checking if !self.check_requested => {
                 self.check_requested = true;
-                return RollingRequest::Check(node);
+                return Request::Check(node);
             }
             RollingPhase::Leaving if standby == Some(true) && situation.is_idle(&node) => {
                 self.phase = RollingPhase::Work;
@@ -179,11 +172,11 @@ impl Rolling {
             // The action was refused or cancelled, or it failed.
             RollingPhase::Leaving if !acting && standby == Some(false) => {
                 self.check_again();
-                return self.poll(situation, acting);
+                return self.advance(situation, acting);
             }
             RollingPhase::Work | RollingPhase::Returning if standby == Some(false) => {
                 self.phase = RollingPhase::Settling(Vec::new());
-                return self.poll(situation, acting);
+                return self.advance(situation, acting);
             }
             RollingPhase::Returning if !acting => self.phase = RollingPhase::Work,
             RollingPhase::Settling(_) => {
@@ -191,13 +184,13 @@ impl Rolling {
                 if missing.is_empty() {
                     self.mark(RollingNodeState::Done, String::new());
                     self.next_stop();
-                    return self.poll(situation, acting);
+                    return self.advance(situation, acting);
                 }
                 self.phase = RollingPhase::Settling(missing);
             }
             _ => {}
         }
-        RollingRequest::Nothing
+        Request::Nothing
     }
 
     /// Takes the answer whether the current node is safe to reboot.
@@ -214,68 +207,69 @@ impl Rolling {
     }
 
     /// Continues, on request of the operator.
-    pub fn proceed(&mut self, situation: Situation<'_>) -> RollingRequest {
+    #[doc(hidden)]
+    pub fn next_step(&mut self, situation: Situation<'_>) -> Request {
         let node = self.node().cloned();
         match (&self.phase, node) {
             (RollingPhase::Held(_), Some(_)) => {
                 self.check_again();
-                self.poll(situation, false)
+                self.advance(situation, false)
             }
             (RollingPhase::Ready(_), Some(node)) => {
                 self.phase = RollingPhase::Leaving;
-                RollingRequest::Do(Intent::Standby(vec![node], Switch::On))
+                Request::Do(Intent::Standby(vec![node], Switch::On))
             }
             (RollingPhase::Work, Some(node)) => match situation.state(&node) {
                 Some(NodeState::Standby | NodeState::StandbyOnFail) if situation.is_fresh() => {
                     self.phase = RollingPhase::Returning;
-                    RollingRequest::Do(Intent::Standby(vec![node], Switch::Off))
+                    Request::Do(Intent::Standby(vec![node], Switch::Off))
                 }
                 _ if !situation.is_fresh() => {
-                    RollingRequest::Refuse("no current Pacemaker status: wait until a node reports".to_owned())
+                    Request::Refuse("no current Pacemaker status: wait until a node reports".to_owned())
                 }
                 Some(state) => {
-                    RollingRequest::Refuse(format!("{node} is {}: wait until it is back in the cluster", state.word()))
+                    Request::Refuse(format!("{node} is {}: wait until it is back in the cluster", state.word()))
                 }
-                None => RollingRequest::Refuse(format!("no such node: {node}")),
+                None => Request::Refuse(format!("no such node: {node}")),
             },
-            (RollingPhase::Aborted(Some(left)), _) => {
-                RollingRequest::Do(Intent::Standby(vec![left.clone()], Switch::Off))
-            }
-            (RollingPhase::Checking, _) => RollingRequest::Refuse("check still running".to_owned()),
+            (RollingPhase::Aborted(Some(left)), _) => Request::Do(Intent::Standby(vec![left.clone()], Switch::Off)),
+            (RollingPhase::Checking, _) => Request::Refuse("check still running".to_owned()),
             (RollingPhase::Settling(_), _) => {
-                RollingRequest::Refuse("continues automatically once the node is healthy again".to_owned())
+                Request::Refuse("continues automatically once the node is healthy again".to_owned())
             }
-            _ => RollingRequest::Nothing,
+            _ => Request::Nothing,
         }
     }
 
     /// Skips the current node, if it is not in standby yet.
-    pub fn skip(&mut self, situation: Situation<'_>) -> RollingRequest {
+    #[doc(hidden)]
+    pub fn skip_node(&mut self, situation: Situation<'_>) -> Request {
         match self.phase {
             RollingPhase::Checking | RollingPhase::Held(_) | RollingPhase::Ready(_) => {
                 let reason = if let RollingPhase::Held(answer) = &self.phase { answer.reasons.first() } else { None };
                 let why = reason.map_or_else(|| "by the operator".to_owned(), |reason| reason.words.clone());
                 self.mark(RollingNodeState::Skipped, why);
                 self.next_stop();
-                self.poll(situation, false)
+                self.advance(situation, false)
             }
-            RollingPhase::Done | RollingPhase::Aborted(_) => RollingRequest::Nothing,
-            _ => RollingRequest::Refuse("already in standby: end standby first, or stop".to_owned()),
+            RollingPhase::Done | RollingPhase::Aborted(_) => Request::Nothing,
+            _ => Request::Refuse("already in standby: end standby first, or stop".to_owned()),
         }
     }
 
     /// Cancels the sequence. A node that is still in standby is reported. `acting`: an action is running.
-    pub fn abort(&mut self, situation: Situation<'_>, acting: bool) -> RollingRequest {
+    #[doc(hidden)]
+    pub fn cancel(&mut self, situation: Situation<'_>, acting: bool) -> Request {
         if matches!(self.phase, RollingPhase::Done | RollingPhase::Aborted(_)) {
-            return RollingRequest::Nothing;
+            return Request::Nothing;
         }
         if acting && matches!(self.phase, RollingPhase::Leaving | RollingPhase::Returning) {
-            return RollingRequest::Refuse("an action is still running: stop it first".to_owned());
+            return Request::Refuse("an action is still running: stop it first".to_owned());
         }
         let left = self.in_standby(situation).cloned();
         self.mark(RollingNodeState::Skipped, "rolling maintenance stopped".to_owned());
         self.phase = RollingPhase::Aborted(left);
-        RollingRequest::Nothing
+        Request::Nothing
     }
 }
 
@@ -323,7 +317,7 @@ fn missing(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
     let moving: Vec<_> =
         situation.primitives().filter(|primitive| primitive.role.is_moving()).map(|primitive| &primitive.id).collect();
     if !moving.is_empty() {
-        missing.push(format!("resources in transition: {}", super::intent::list(&moving)));
+        missing.push(format!("resources in transition: {}", super::operands::list(&moving)));
     }
     missing
 }

@@ -1,0 +1,49 @@
+//! The requests of rolling maintenance as released.
+
+use super::Intent;
+use crate::action::Situation;
+use crate::action::rolling::Rolling;
+use crate::action::rolling::request::RollingRequest as WorkingRequest;
+use crate::model::NodeName;
+use crate::wire::released::convert;
+
+/// A request to the caller.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RollingRequest {
+    /// Nothing.
+    Nothing,
+    /// Ask whether this node is safe to reboot, and pass the answer to [`Rolling::answered`].
+    Check(NodeName),
+    /// Plan this action.
+    Do(Intent),
+    /// The request is refused; the reason.
+    Refuse(String),
+}
+
+impl From<WorkingRequest> for RollingRequest {
+    fn from(request: WorkingRequest) -> Self {
+        convert!(request, WorkingRequest => Self: Nothing, Check(node), Do(intent), Refuse(reason))
+    }
+}
+
+impl Rolling {
+    /// Continues after an update of the model. `acting`: an action is running, or waits for its confirmation.
+    pub fn poll(&mut self, situation: Situation<'_>, acting: bool) -> RollingRequest {
+        self.advance(situation, acting).into()
+    }
+
+    /// Continues, on request of the operator.
+    pub fn proceed(&mut self, situation: Situation<'_>) -> RollingRequest {
+        self.next_step(situation).into()
+    }
+
+    /// Skips the current node, if it is not in standby yet.
+    pub fn skip(&mut self, situation: Situation<'_>) -> RollingRequest {
+        self.skip_node(situation).into()
+    }
+
+    /// Cancels the sequence. A node that is still in standby is reported. `acting`: an action is running.
+    pub fn abort(&mut self, situation: Situation<'_>, acting: bool) -> RollingRequest {
+        self.cancel(situation, acting).into()
+    }
+}

@@ -1,0 +1,223 @@
+//! Events and effects as released, and the released methods that take or return them.
+
+use core::time::Duration;
+
+use super::NodeJob;
+use crate::action::whatif::Question;
+use crate::action::{Intent, JournalEntry};
+use crate::app::event::{Effect as WorkingEffect, Event as WorkingEvent};
+use crate::app::{App, Audit, CommandLine, DurationRecord, FaultOffer, Key, LogSubject, Mouse, QueryKind};
+use crate::model::{Contact, Feed, NodeName, ResourceId, Text};
+use crate::wire::released::convert;
+use crate::wire::{Exit, NodeKey, RunId, Stamp};
+
+/// An event: a key, a change of the terminal, data from a node, the end of a command.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Event {
+    /// A key was pressed.
+    Key(Key),
+    /// A click or the wheel.
+    Mouse(Mouse),
+    /// The new size of the terminal, in cells.
+    Resize {
+        /// Columns.
+        columns: u16,
+        /// Rows.
+        rows: u16,
+    },
+    /// Time passed.
+    Tick,
+    /// The connection to a node changed.
+    Contact(NodeKey, Contact),
+    /// A feed was started; its frames carry this nonce.
+    FeedStarted {
+        /// On which node.
+        node: NodeKey,
+        /// Which feed.
+        feed: Feed,
+        /// The nonce, 16 hexadecimal digits.
+        nonce: String,
+    },
+    /// Output of a feed.
+    FeedBytes {
+        /// On which node.
+        node: NodeKey,
+        /// Which feed.
+        feed: Feed,
+        /// The output, cut at any byte.
+        bytes: Vec<u8>,
+    },
+    /// A feed ended.
+    FeedEnded {
+        /// On which node.
+        node: NodeKey,
+        /// Which feed.
+        feed: Feed,
+        /// How it ended.
+        exit: Exit,
+    },
+    /// The end of a command that the app asked for.
+    Ran {
+        /// The run.
+        run: RunId,
+        /// How it ended.
+        exit: Exit,
+        /// Its standard output, cut to a limit.
+        stdout: Vec<u8>,
+        /// Its standard error, cut to a limit.
+        stderr: Vec<u8>,
+        /// The nonce of its frames, if it prints frames.
+        nonce: Option<String>,
+    },
+    /// The state files of earlier sessions.
+    Past {
+        /// Left-over changes that were not undone.
+        left: Vec<JournalEntry>,
+        /// Durations of failovers and actions, oldest first.
+        times: Vec<DurationRecord>,
+    },
+    /// A command that the runtime ran, for the log of commands.
+    Logged(CommandLine),
+    /// The faults that the demo offers now.
+    Faults(Vec<FaultOffer>),
+    /// A part of hatui failed; the rest keeps running.
+    Failed(Text),
+    /// A signal asks hatui to end.
+    Terminate,
+}
+
+/// An effect: something that the runtime has to do.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Effect {
+    /// End hatui.
+    Quit,
+    /// Suspend hatui; redraw when it resumes.
+    Suspend,
+    /// Clear the terminal and redraw.
+    Redraw,
+    /// Put this into the terminal's clipboard.
+    Copy(String),
+    /// Run a command on a node and report its end.
+    Run {
+        /// Its number.
+        run: RunId,
+        /// The node.
+        node: NodeKey,
+        /// The command.
+        job: NodeJob,
+        /// The time limit.
+        deadline: Duration,
+        /// Whether an action waits for the command: then it is never queued behind read-only queries.
+        for_action: bool,
+        /// The temporary change that the command makes: written to the journal first. If that fails, the command is not run.
+        first: Option<JournalEntry>,
+    },
+    /// Remove an undone change from the journal.
+    Forget(JournalEntry),
+    /// Write a command that changed something to the audit.
+    Audit(Audit),
+    /// Store the duration of a failover or action.
+    KeepTime(DurationRecord),
+    /// Make a node send Pacemaker documents, or headers only.
+    Pace {
+        /// Which node.
+        node: NodeKey,
+        /// Whether headers are enough.
+        headers_only: bool,
+    },
+    /// Break or repair something in the demo.
+    Inject(char),
+    /// Monitor a member that was not named by the user.
+    Watch(NodeKey),
+    /// Stop monitoring a node that belongs to another cluster.
+    Dismiss(NodeKey, NodeName),
+}
+
+impl From<Event> for WorkingEvent {
+    fn from(event: Event) -> Self {
+        convert!(event, Event => Self:
+            Key(key), Mouse(mouse), Resize { columns, rows }, Tick, Contact(node, contact),
+            FeedStarted { node, feed, nonce }, FeedBytes { node, feed, bytes }, FeedEnded { node, feed, exit },
+            Ran { run, exit, stdout, stderr, nonce }, Past { left, times }, Logged(line), Faults(faults),
+            Failed(message), Terminate)
+    }
+}
+
+impl Event {
+    /// `None`: no release has this event. Neither the nodes nor the released functions produce such a one.
+    pub(crate) fn of(event: WorkingEvent) -> Option<Self> {
+        Some(convert!(event, WorkingEvent => Self:
+            Key(key), Resize { columns, rows }, Tick, Contact(node, contact),
+            FeedStarted { node, feed, nonce }, FeedBytes { node, feed, bytes }, FeedEnded { node, feed, exit },
+            Ran { run, exit, stdout, stderr, nonce }, Past { left, times }, Logged(line), Faults(faults),
+            Failed(message), Terminate;
+            WorkingEvent::Mouse(mouse) => mouse.into(),
+            _ => return None))
+    }
+}
+
+impl From<Effect> for WorkingEffect {
+    fn from(effect: Effect) -> Self {
+        convert!(effect, Effect => Self:
+            Quit, Suspend, Redraw, Copy(text), Run { run, node, job, deadline, for_action, first }, Forget(entry),
+            Audit(audit), KeepTime(time), Pace { node, headers_only }, Inject(key), Watch(node), Dismiss(node, name))
+    }
+}
+
+impl Effect {
+    /// An effect that no release has is returned as the error.
+    pub(crate) fn of(effect: WorkingEffect) -> Result<Self, Box<WorkingEffect>> {
+        Ok(convert!(effect, WorkingEffect => Self:
+            Quit, Suspend, Redraw, Copy(text), Run { run, node, job, deadline, for_action, first }, Forget(entry),
+            Audit(audit), KeepTime(time), Pace { node, headers_only }, Inject(key), Watch(node), Dismiss(node, name);
+            newer => return Err(Box::new(newer))))
+    }
+}
+
+impl App {
+    /// Handles an event at the time `at` and returns the effects.
+    pub fn update(&mut self, event: Event, at: Stamp) -> Vec<Effect> {
+        let event = match event {
+            Event::Mouse(mouse) => WorkingEvent::Mouse(mouse.on_screen_of(self)),
+            other => other.into(),
+        };
+        self.released_effects(|app| app.handle(event, at))
+    }
+
+    /// Plans an action and starts its preview.
+    pub fn plan_action(&mut self, intent: &Intent) -> Vec<Effect> {
+        self.released_effects(|app| app.preview_action(&intent.clone().into()))
+    }
+
+    /// Confirms the action, for scripts: `typed` is the name to confirm, `stated` confirms the statement of the plan.
+    pub fn confirm_with(&mut self, typed: &str, stated: bool) -> Vec<Effect> {
+        self.released_effects(|app| app.confirm_action(typed, stated))
+    }
+
+    /// Runs simulations for these cases, one after the other.
+    pub fn query(&mut self, kind: QueryKind, questions: Vec<Question>) -> Vec<Effect> {
+        self.released_effects(|app| app.simulate(kind, questions))
+    }
+
+    /// Explains a resource. The old result stays until the new one is there.
+    pub fn query_why(&mut self, resource: &ResourceId) -> Vec<Effect> {
+        self.released_effects(|app| app.explain(resource))
+    }
+
+    /// Reads the logs of one node, or those of all nodes for a resource.
+    pub fn query_logs(&mut self, of: LogSubject) -> Vec<Effect> {
+        self.released_effects(|app| app.read_logs(of))
+    }
+
+    /// The effects of a call that a release has. The others stay in the app, until hatui's own event loop takes them.
+    fn released_effects(&mut self, call: impl FnOnce(&mut Self) -> Vec<WorkingEffect>) -> Vec<Effect> {
+        let mut released = Vec::new();
+        for effect in call(self) {
+            match Effect::of(effect) {
+                Ok(effect) => released.push(effect),
+                Err(newer) => self.context.effects.push(*newer),
+            }
+        }
+        released
+    }
+}

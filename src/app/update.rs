@@ -1,0 +1,121 @@
+//! The one way into the app: an event in, effects out.
+
+use super::command::remedy_key;
+use super::event::{Effect, Event};
+use super::queries::ModelChange;
+use super::runs::CommandResult;
+use super::screen::Overlay;
+use super::{App, KeyTarget, Subject};
+use crate::action::editing::EditNeed;
+use crate::model::{Feed, FixReader, Observed};
+use crate::wire::{RunId, Stamp};
+
+impl App {
+    /// Handles an event at the time `at` and returns the effects.
+    #[doc(hidden)]
+    pub fn handle(&mut self, event: Event, at: Stamp) -> Vec<Effect> {
+        self.context.now = self.context.now.max(at);
+        if let Event::Contact(node, _)
+        | Event::FeedStarted { node, .. }
+        | Event::FeedBytes { node, .. }
+        | Event::FeedEnded { node, .. } = &event
+            && self.feeds.dismissed.contains(node)
+        {
+            return Vec::new();
+        }
+        // Bytes change the screen only if they decode to new data; every other event may.
+        self.changed |= !matches!(event, Event::FeedBytes { .. } | Event::Logged(_));
+        let (feeds, context) = (&mut self.feeds, &mut self.context);
+        let page = context.screen.filtered_page();
+        match event {
+            Event::Key(key) => self.press(key),
+            Event::Paste(text) => self.paste(&text),
+            Event::PastedLines => self.refuse_pasted_lines(),
+            Event::Mouse(mouse) => self.mouse(mouse),
+            Event::Resize { columns, rows } => {
+                context.screen.size = (columns, rows);
+                context.screen.is_drawn = true;
+                context.cluster.set_reader(if context.read_only {
+                    FixReader::ReadOnlyScreen(remedy_key)
+                } else {
+                    FixReader::Screen(remedy_key)
+                });
+            }
+            Event::Tick => feeds.tick(context),
+            Event::Contact(node, contact) => feeds.observe(node, Observed::Contact(contact), context),
+            Event::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, context),
+            Event::FeedBytes { feed: Feed::Drbd | Feed::Corosync, .. } if context.cluster.is_recorded() => {}
+            Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, context),
+            Event::FeedEnded { node, feed, exit } => feeds.end(node, feed, &exit, context),
+            Event::Ran { run, exit, stdout, stderr, nonce } => {
+                self.on_run_ended(run, &CommandResult { exit, stdout, stderr, nonce });
+            }
+            Event::Past { left, times } => self.actions.load_history(left, times),
+            Event::Logged(line) => context.log(line),
+            Event::Faults(faults) => {
+                // A key may now mean another fault.
+                if self.faults != faults && context.screen.overlays.last() == Some(&Overlay::Faults) {
+                    context.screen.turned.insert(KeyTarget::Box, context.now);
+                }
+                self.faults = faults;
+            }
+            Event::ClusterRead(summary) => self.add_summary(summary),
+            Event::History(state) => self.set_history(state),
+            Event::ReadForEdit(question, answer) => self.answer_edit(&EditNeed::Local(question), answer),
+            Event::Notice(text) => context.notify(text),
+            Event::Failed(message) => {
+                let failure = Overlay::Failure { message: message.to_string() };
+                // On a full disk, each line that cannot be written fails in the same way.
+                if !context.screen.overlays.contains(&failure) {
+                    context.screen.pop_up(failure, context.now);
+                }
+            }
+            Event::Terminate => self.actions.terminate(context),
+        }
+        self.context.screen.follow_filtered_page(page, &mut self.covered_filter);
+        if core::mem::take(&mut self.feeds.stale) {
+            self.changed = true;
+            self.refresh();
+        }
+        self.poll_config();
+        self.take_effects()
+    }
+
+    pub(super) fn take_effects(&mut self) -> Vec<Effect> {
+        self.actions.lent.clear();
+        self.queries.start_wanted(&mut self.context);
+        core::mem::take(&mut self.context.effects)
+    }
+
+    /// Handles the end of a command that hatui ran.
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult) {
+        if self.context.finish_run(run, ended) {
+            self.actions.on_run_ended(run, ended, &mut self.context);
+            self.feeds.stale |= self.queries.on_run_ended(run, ended, &mut self.context) == ModelChange::Changed;
+        }
+    }
+
+    /// Rebuilds the cluster state and lets every part react to it.
+    pub(super) fn refresh(&mut self) {
+        let before = self.marked_or_selected();
+        self.context.cluster.refresh(self.context.now);
+        // The answers follow from the state, and findings from the answers.
+        if self.queries.poll(&mut self.context) == ModelChange::Changed {
+            self.context.cluster.refresh(self.context.now);
+        }
+        let now = self.marked_or_selected();
+        // A resource is the same at any place in the tree.
+        let same = |(before, now): (&Subject, &Subject)| match (before, now) {
+            (Subject::Resource(before), Subject::Resource(now)) => before.id == now.id,
+            _ => before == now,
+        };
+        let unchanged = before.len() == now.len() && before.iter().zip(&now).all(same);
+        if !unchanged && !before.is_empty() {
+            self.context.screen.turned.insert(KeyTarget::Row, self.context.now);
+        }
+        self.feeds.throttle(&mut self.context);
+        self.actions.poll(&mut self.context);
+        self.poll_stored();
+        self.poll_rolling();
+    }
+}

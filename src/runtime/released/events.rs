@@ -1,0 +1,166 @@
+//! The released functions that pass events and effects. A task converts between a released channel and a working one.
+
+use core::time::Duration;
+use std::io;
+use std::sync::Arc;
+
+use crossterm::event::Event as Raw;
+use tokio::sync::{Semaphore, mpsc, watch};
+use tokio::time::timeout_at;
+
+use crate::app::event::Event as WorkingEvent;
+use crate::app::{App, Effect, Event, NodeJob};
+use crate::observe::without_secrets;
+use crate::runtime::clock::{Clock, instant};
+use crate::runtime::node_command::NodeCommand;
+use crate::runtime::node_task::{MonitoredNode, NodeOrder, TaskSetup, run_node};
+use crate::runtime::state::{PendingWrite, StateDir};
+use crate::runtime::{Background, MonitorSession, NodePool, effects, input, once, run_session};
+use crate::transport::SimulatedCluster;
+use crate::ui::Appearance;
+use crate::wire::{NodeKey, RunId};
+
+/// Passes events on, until either channel is closed.
+async fn forward<T, U>(mut from: mpsc::Receiver<T>, to: mpsc::Sender<U>, convert: fn(T) -> Option<U>) {
+    let passing = async {
+        while let Some(event) = from.recv().await {
+            if let Some(event) = convert(event) {
+                let _ = to.send(event).await;
+            }
+        }
+    };
+    tokio::select! {
+        () = passing => {}
+        () = to.closed() => {}
+    }
+}
+
+/// A session of the monitor.
+#[derive(Debug)]
+pub struct Session {
+    /// The application state.
+    pub app: App,
+    /// The connections to the nodes.
+    pub crew: NodePool,
+    /// Their events.
+    pub seen: mpsc::Receiver<Event>,
+    /// The simulator, if the cluster is simulated.
+    pub demo: Option<SimulatedCluster>,
+    /// Colours and symbols.
+    pub look: Appearance,
+    /// The clock.
+    pub clock: Clock,
+    /// Whether the mouse is used.
+    pub mouse: bool,
+    /// Journal, audit log and times on disk.
+    pub state: StateDir,
+}
+
+/// Runs a session until the user quits.
+pub async fn run(session: Session) -> io::Result<()> {
+    let Session { app, crew: pool, seen, demo, look: appearance, clock, mouse, state } = session;
+    let (sender, events) = mpsc::channel(1);
+    tokio::spawn(forward(seen, sender, |event| Some(WorkingEvent::from(event))));
+
+    let background = Background::new(None);
+    run_session(MonitorSession { app, pool, events, demo, appearance, clock, mouse, state, background }).await.map(drop)
+}
+
+impl NodePool {
+    /// Starts a task for each node. Their events arrive on the returned channel.
+    pub fn start(nodes: Vec<MonitoredNode>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
+        let (pool, _, working) = Self::connect(nodes, clock);
+        let (sender, receiver) = mpsc::channel(working.max_capacity());
+        tokio::spawn(forward(working, sender.clone(), Event::of));
+        (pool, sender, receiver)
+    }
+
+    /// Runs a job on a node, after `first` is written to the journal: without that line, a crash would leave a change that no
+    /// session undoes. `for_action`: it does not wait for commands that only answer a question. The end is always sent to the
+    /// app as an event, without secrets.
+    pub fn run(
+        &self,
+        run: RunId,
+        node: &NodeKey,
+        job: NodeJob,
+        limit: Duration,
+        for_action: bool,
+        first: Option<PendingWrite>,
+    ) {
+        let command = NodeCommand { clean: without_secrets, ..self.command(node, job.into(), limit, for_action) };
+        self.run_command(run, node, command, first);
+    }
+
+    /// Stops all node tasks and waits for them, for at most three seconds.
+    ///
+    /// This closes the standard input of the watchers on the nodes, which ends them, and stops the ssh masters.
+    pub async fn stop(self, receiver: mpsc::Receiver<Event>) {
+        // Its task then closes the working channel.
+        drop(receiver);
+        self.close(mpsc::channel(1).1).await;
+    }
+}
+
+impl StateDir {
+    /// Reads the times, and what earlier sessions left behind; `None` if the state is not saved. Entries of running sessions
+    /// are skipped.
+    pub fn read(&self) -> Option<Event> {
+        Event::of(self.read_past()?)
+    }
+
+    /// [`StateDir::read`] outside the event loop, without a timeout.
+    pub async fn past(&self) -> Option<Event> {
+        Event::of(self.load_past().await?)
+    }
+}
+
+/// The channel for the events of a node. The receiver adds the time.
+pub type EventSender = mpsc::Sender<Event>;
+
+/// Monitors a node until `stop` is set.
+pub async fn node_task(
+    watched: MonitoredNode,
+    events: EventSender,
+    orders: mpsc::Receiver<NodeOrder>,
+    stop: watch::Receiver<bool>,
+    connecting: Arc<Semaphore>,
+    clock: Clock,
+) {
+    let (sender, working) = mpsc::channel(1);
+    let setup = TaskSetup { connecting, clock, read_again: None };
+    tokio::join!(run_node(watched, sender, orders, stop, setup), forward(working, events, Event::of));
+}
+
+/// Performs an effect. Effects on the terminal or the simulator are returned as `Err`, for the caller.
+///
+/// A failure is reported to the app as an event, returned or sent later.
+pub fn perform(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<Option<Event>, Box<Effect>> {
+    match effects::carry_out(effect.clone().into(), pool, state) {
+        Ok(event) => Ok(event.and_then(Event::of)),
+        Err(_) => Err(Box::new(effect)),
+    }
+}
+
+/// The event for a terminal event; `None` if hatui does not use it.
+pub fn event(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> {
+    Event::of(input::event_of(raw, app, appearance)?)
+}
+
+/// Processes events until the data is complete or `wait` is over. `perform` runs the effects.
+pub async fn gather(
+    app: &mut App,
+    events: &mut mpsc::Receiver<Event>,
+    clock: Clock,
+    wait: Duration,
+    mut perform: impl FnMut(Effect) -> Option<Event>,
+) {
+    app.require_complete_data();
+    let deadline = instant() + wait;
+    while !once::is_complete(app) {
+        let Ok(Some(event)) = timeout_at(deadline, events.recv()).await else { break };
+        let mut effects = std::collections::VecDeque::from(app.update(event, clock.now()));
+        while let Some(effect) = effects.pop_front() {
+            effects.extend(perform(effect).into_iter().flat_map(|event| app.update(event, clock.now())));
+        }
+    }
+}
