@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use unicode_width::UnicodeWidthStr;
 
 use super::cut;
+use crate::model::phrases::{DO_NOT_FAIL_OVER, NOT_CHECKED};
 use crate::model::{Cluster, NodeRow};
 
 /// Phrases with a shorter form of the same meaning.
@@ -17,13 +18,7 @@ const ABBREVIATIONS: [(&str, &str); 3] =
 const CLAUSE_SEPARATORS: [&str; 5] = ["; ", ", ", ": ", " (", " | "];
 
 /// A clause that begins like this changes the meaning of the one before it, so they stay together.
-const QUALIFIERS: [&str; 5] = [", or ", ", but ", ", not ", ", do not ", " (no "];
-
-/// The start of a warning, which is the last clause to go.
-const PROHIBITION: &str = "do not ";
-
-/// The end of a headline that limits its verdict, and therefore stays.
-const UNCHECKED: &str = "failover not checked";
+const QUALIFIERS: [&str; 4] = [", or ", ", but ", ", not ", " (no "];
 
 /// The first of these forms that fits into `room` columns.
 pub(crate) fn first_fitting<T: AsRef<str>>(forms: impl IntoIterator<Item = T>, room: usize) -> Option<T> {
@@ -102,20 +97,20 @@ fn are_usable(names: &[&str]) -> bool {
 
 /// The forms of a text that lack whole clauses, the longest first.
 fn fewer_clauses(text: &str) -> Vec<String> {
-    if let Some((state, cause)) = text.rsplit_once(&format!("; {UNCHECKED}")) {
-        let forms = fewer_clauses(state).into_iter().map(|form| format!("{form} {UNCHECKED}{cause}"));
+    if let Some((state, cause)) = text.rsplit_once(&format!("; {NOT_CHECKED}")) {
+        let forms = fewer_clauses(state).into_iter().map(|form| format!("{form} {NOT_CHECKED}{cause}"));
         // Where the cause has no room, the state comes before it.
-        let plain = format!("{state}; {UNCHECKED}");
-        let last = if cause.is_empty() { vec![UNCHECKED.to_owned()] } else { fewer_clauses(&plain) };
+        let plain = format!("{state}; {NOT_CHECKED}");
+        let last = if cause.is_empty() { vec![NOT_CHECKED.to_owned()] } else { fewer_clauses(&plain) };
         return forms.chain((!cause.is_empty()).then_some(plain)).chain(last).collect();
     }
     let splits = text.char_indices().rev().filter_map(|(at, _)| text.split_at_checked(at));
     let mut forms: Vec<String> =
         splits.filter(|(kept, rest)| can_end_between(kept, rest)).map(|(kept, _)| format!("{kept} …")).collect();
-    if text.contains(PROHIBITION) {
-        forms.retain(|form| form.contains(PROHIBITION));
+    if text.contains(DO_NOT_FAIL_OVER) {
+        forms.retain(|form| form.contains(DO_NOT_FAIL_OVER));
         let mut rest = forms.last().map_or(text, |form| form.trim_end_matches(" …")).to_owned();
-        while let Some((_, later)) = rest.split_once([':', ',']).filter(|(_, later)| later.contains(PROHIBITION)) {
+        while let Some((_, later)) = rest.split_once([':', ',']).filter(|(_, later)| later.contains(DO_NOT_FAIL_OVER)) {
             rest = later.trim_start().to_owned();
             forms.push(rest.clone());
         }
@@ -126,6 +121,7 @@ fn fewer_clauses(text: &str) -> Vec<String> {
 fn can_end_between(kept: &str, rest: &str) -> bool {
     CLAUSE_SEPARATORS.iter().any(|separator| rest.starts_with(separator))
         && !QUALIFIERS.iter().any(|qualifier| rest.starts_with(qualifier))
+        && !rest.strip_prefix(", ").is_some_and(|clause| clause.starts_with(DO_NOT_FAIL_OVER))
         && kept.matches('(').count() == kept.matches(')').count()
         // A subject such as `store` or `link 0` states nothing.
         && kept.split(' ').filter(|word| word.contains(char::is_alphabetic)).count() > 1

@@ -5,6 +5,7 @@ use super::{
     Cluster, Failovers, Feed, FenceStatus, FindingGroup, Item, NodeName, Primitive, Problem, ResourceId, Rule,
     Severity, Text, Verdict,
 };
+use crate::model::phrases::NOT_CHECKED;
 use crate::wire::Stamp;
 
 /// The verdict in one word for people. If only some data is missing, the cluster is not degraded, but partly monitored.
@@ -34,15 +35,15 @@ pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
         ignored => Text::from(format!("{}; {} ignored", summary(cluster, now), count(ignored, "finding"))),
     };
     if let Some(tool) = cluster.readiness().unusable_tool.as_ref().filter(|_| cluster.state().status.is_some()) {
-        return Text::from(format!("{line}; failover not checked: no usable answer from {tool}"));
+        return Text::from(format!("{line}; {}", tool.description()));
     }
     let failovers = &cluster.readiness().failovers;
     match cluster.verdict() {
         _ if cluster.state().status.is_none() => line,
         _ if cluster.is_recorded() => Text::from(format!("{line}; DRBD and Corosync not recorded")),
-        Verdict::Healthy if *failovers == Failovers::Pending => Text::from(format!("{line}; failover not checked yet")),
+        Verdict::Healthy if *failovers == Failovers::Pending => Text::from(format!("{line}; {NOT_CHECKED} yet")),
         Verdict::Healthy | Verdict::Degraded if failovers.missing().is_some() => {
-            Text::from(format!("{line}; failover not checked"))
+            Text::from(format!("{line}; {NOT_CHECKED}"))
         }
         _ => line,
     }

@@ -37,6 +37,7 @@ mod member;
 mod observation;
 mod options;
 mod pacemaker;
+pub(crate) mod phrases;
 mod placement_rules;
 mod planned_stop;
 mod readiness;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::equipment::Inspection;
+use super::phrases::NOT_CHECKED;
 use super::{FenceSetup, Item, NodeName, PlacementRules, ResourceId, Text};
 
 /// The results of the queries about the next failover.
@@ -34,6 +35,12 @@ impl core::fmt::Display for UnusableTool {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         f.write_str(self.name)?;
         self.version.iter().try_for_each(|version| write!(f, " {version}"))
+    }
+}
+
+impl UnusableTool {
+    pub(crate) fn description(&self) -> String {
+        format!("{NOT_CHECKED}: no usable answer from {self}")
     }
 }
 

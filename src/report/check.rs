@@ -39,7 +39,7 @@ pub(crate) fn result(app: &App, options: &CheckOptions) -> CheckResult {
     let mut text = vec![format!("HATUI {}: {simulated}{}", state(verdict), cut(&headline, FIRST_LINE))];
     // The first line can be cut before it names the tool.
     if let Some(tool) = &cluster.readiness().unusable_tool {
-        text.push(format!("failover not checked: no usable answer from {tool}; see hatui status"));
+        text.push(format!("{}; see hatui status", tool.description()));
     }
     for Finding { key, severity, words, help, .. } in cluster.findings_by_cause().take(LISTED) {
         text.push(format!("{severity}: {words} [{}:{}]", key.rule, key.subject));

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::{current, failover, findings, folded, lines};
 use crate::app::clock::{date, span, time, zone};
 use crate::app::{Branch, CommandLayout, Line, PageBuilder, PageContext, Tone, labels, units};
+use crate::model::phrases::FIX;
 use crate::model::{
     Attention, Cluster, ClusterState, ConnectionState, Feed, Freshness, NodeName, NodeState, ReplicaSet, ReplicaVolume,
     Resync, headline,
@@ -316,7 +317,7 @@ fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
     for row in &context.cluster.state().nodes {
         if !row.sight.is_fresh() && !context.cluster.is_recorded() {
             let (_, description, help) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
-            let help = help.map_or_else(String::new, |help| format!("; fix: {help}"));
+            let help = help.map_or_else(String::new, |help| format!("; {FIX} {help}"));
             lines.push(format!("{}: {description}{help}", row.name));
         }
     }
@@ -326,7 +327,7 @@ fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
         {
             let error = &observed.value;
             let line = format!("{}: {}: {}", context.node_name(key), error.of_tool(tool), error.cause);
-            let help = if error.hint.is_empty() { String::new() } else { format!("; fix: {}", error.hint) };
+            let help = if error.hint.is_empty() { String::new() } else { format!("; {FIX} {}", error.hint) };
             lines.push(format!("{line}{help}"));
         }
         for (feed, observed) in &view.ended {

@@ -13,6 +13,7 @@ use super::super::stack_state::StackState;
 use super::edit::RunningEdit;
 use super::exited::exited_daemon;
 use super::verifier::{Verifier, missing, unreached};
+use crate::model::phrases::FIX;
 use crate::observe::read_revision;
 use crate::steps::{Checks, Gate, JobResult, WaitState};
 use crate::wire::{Argv, NodeKey, Stamp};
@@ -190,6 +191,6 @@ impl Checks<Argv> for StepChecks<'_> {
         let by_hand = self.step(step).map_or_else(String::new, |step| step.argv.to_string());
         // A move is successful even if its constraint stays until it expires. A restart is not if the resource stays stopped.
         let fails = left().any(|left| matches!(left, TemporaryChange::TargetRole { .. }));
-        (format!("not undone: {leftovers}: {why}; fix: {by_hand}"), fails)
+        (format!("not undone: {leftovers}: {why}; {FIX} {by_hand}"), fails)
     }
 }

@@ -7,6 +7,7 @@ use super::super::operands::list;
 use super::super::plan::ActionPlan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
+use crate::model::phrases::FIX;
 use crate::model::{Fix, NodeState, Primitive, Remedy, ResourceId, Role};
 
 /// The instances of each primitive that have not failed.
@@ -83,7 +84,7 @@ impl PreviewedServices {
         let ids: Vec<&ResourceId> = down.map(|service| &service.id).collect();
         let first = ids.first()?;
         let fix = situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())).without_keys());
-        Some(format!("down, against the preview: {}; fix: {fix}", list(&ids)))
+        Some(format!("down, against the preview: {}; {FIX} {fix}", list(&ids)))
     }
 
     /// The warning about an announced stop. Pacemaker may show these services as running for a long time.

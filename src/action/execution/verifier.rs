@@ -15,6 +15,7 @@ use super::super::stack_state::{SERVICES_LIMIT, StackState};
 use super::SETTLE_TIMEOUT;
 use super::edit::RunningEdit;
 use super::services::PreviewedServices;
+use crate::model::phrases::FIX;
 use crate::model::{
     ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text, units,
 };
@@ -267,7 +268,7 @@ impl Verifier {
                     _ => None,
                 },
             )?;
-        Some(format!("{}; fix: {fix}", missing(awaited, situation).join(", ")))
+        Some(format!("{}; {FIX} {fix}", missing(awaited, situation).join(", ")))
     }
 
     /// The target node or the quorum was lost.
@@ -298,7 +299,7 @@ impl Verifier {
         let lacks_quorum = situation.has_quorum() == Some(false) && !situation.cluster.ignores_quorum();
         (is_fencing && lacks_quorum).then(|| {
             format!(
-                "no quorum: no service is recovered; fix: {}",
+                "no quorum: no service is recovered; {FIX} {}",
                 situation.cluster.render(&Fix::start_missing_nodes())
             )
         })

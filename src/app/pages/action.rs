@@ -188,7 +188,7 @@ fn undo_now(plan: &ActionPlan, app: &App) -> Undo {
 fn remark(page: &mut PageBuilder, tone: Tone, sign: &str, text: &str, fix: Option<&str>) {
     page.hanging(Line::of(tone, format!("  {sign} ")), Line::plain(text));
     if let Some(fix) = fix.filter(|fix| !fix.is_empty()) {
-        page.hanging(Line::plain("    "), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
+        page.hanging(Line::plain("    "), Line::fix(fix));
     }
 }
 

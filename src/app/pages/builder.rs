@@ -6,6 +6,7 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use super::{Line, Tone};
 use crate::model::Text;
+use crate::model::phrases::FIX;
 
 /// The width of the labels of fields.
 const LABEL_WIDTH: usize = 15;
@@ -19,6 +20,11 @@ pub(crate) fn columns(text: &str) -> usize {
 }
 
 impl Line {
+    /// A fix behind its label.
+    pub(crate) fn fix(text: impl Into<String>) -> Self {
+        Self::of(Tone::Dim, format!("{FIX} ")).and(Tone::Accent, text)
+    }
+
     /// Its width on a terminal, in columns.
     pub fn columns(&self) -> usize {
         self.0.iter().map(|(_, text)| columns(text)).sum()
@@ -191,7 +197,7 @@ impl PageBuilder {
     /// Puts the lines of a fix, `indent` columns from the left; nothing without lines.
     pub(crate) fn fix(&mut self, indent: usize, lines: &[Text]) {
         for (at, line) in lines.iter().enumerate() {
-            let start = if at == 0 { "fix: " } else { "     " };
+            let start = padded(if at == 0 { FIX } else { "" }, FIX.len() + 1);
             let start = Line::plain(" ".repeat(indent)).and(Tone::Dim, start);
             let line = Line::of(Tone::Accent, line.as_str());
             match self.layout {
@@ -318,7 +324,7 @@ impl PageBuilder {
                     }
                 }
                 bare = false;
-                if word == "fix:" && self.layout == CommandLayout::Whole {
+                if word == FIX && self.layout == CommandLayout::Whole {
                     limit = usize::MAX;
                 }
             }

@@ -162,7 +162,7 @@ pub(super) fn put_reason(reason: &AnswerReason, indent: usize, page: &mut PageBu
     let space = " ".repeat(indent);
     page.hanging(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.words.as_str()));
     if let Some(fix) = reason.helps.as_deref().filter(|fix| !fix.is_empty()) {
-        page.hanging(Line::plain(format!("{space}  ")), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
+        page.hanging(Line::plain(format!("{space}  ")), Line::fix(fix));
     }
 }
 

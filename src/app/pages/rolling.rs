@@ -70,7 +70,7 @@ fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
         RollingPhase::Aborted(Some(left)) => {
             page.heading("Stopped:");
             page.item(2, Line::of(Tone::Warn, format!("▲ {left} still in standby")));
-            page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, format!(":node online {left}")));
+            page.item(4, Line::fix(format!(":node online {left}")));
             &[("Enter", "online")]
         }
         RollingPhase::Checking => {

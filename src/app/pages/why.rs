@@ -58,7 +58,7 @@ fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
     if let Some(node) = &why.fencing {
         page.put(Line::of(Tone::Bad, format!("waits for fencing of {node}")));
         for step in manual_fencing_steps(node).map(|step| cluster.render(&step)) {
-            page.item(2, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, step));
+            page.item(2, Line::fix(step));
         }
     }
     if let Some(missing) = &why.missing {
@@ -216,5 +216,5 @@ fn constraint_line(reason: &Reason) -> Option<Line> {
 }
 
 fn fix_line(cluster: &Cluster, reason: &Reason, node: &NodeName) -> Option<Line> {
-    Some(Line::of(Tone::Dim, "fix: ").and(Tone::Accent, cluster.render(&reason.fix_in_hatui(node)?)))
+    Some(Line::fix(cluster.render(&reason.fix_in_hatui(node)?)))
 }

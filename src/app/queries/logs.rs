@@ -11,6 +11,7 @@ use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{App, ResourcePath, Subject};
+use crate::model::phrases::FIX;
 use crate::model::{DrbdName, LogLine, NodeConnection, NodeName, NodeRow, ResourceId, Text};
 use crate::observe::{LOGS_LIMIT, read_logs};
 use crate::wire::{RunId, Stamp};
@@ -97,7 +98,7 @@ impl NodeQuery for Option<Logs> {
         if !output.denied.is_empty() {
             let units: Vec<&str> = output.denied.iter().map(Text::as_str).collect();
             let units = units.join(", ");
-            let why = format!("no permission to read the log of {units}; fix: join the group systemd-journal");
+            let why = format!("no permission to read the log of {units}; {FIX} join the group systemd-journal");
             logs.missing.push((node.clone(), Text::from(why)));
         }
         logs.lines.retain(|(owner, _)| *owner != node);

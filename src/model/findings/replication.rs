@@ -2,6 +2,7 @@
 
 use super::context::{RuleContext, count, list};
 use super::{RuleOutcome, Severity, copies, critical, raise, raise_after, warning};
+use crate::model::phrases::DO_NOT_FAIL_OVER;
 use crate::model::{
     ConnectionState, DrbdConnection, DrbdRole, Feed, NodeName, Problem, Remedy, ReplicaSet, Rule, Text, Topic, argv,
     fix,
@@ -72,10 +73,10 @@ fn lost_connection(
         };
         if replica.is_split(connection) && !context.cluster.can_reconnect(replica, connection) {
             let title = match (both, connection.split_reported) {
-                (true, true) => format!("DRBD {name}: split brain, do not fail over; both ends StandAlone"),
-                (true, false) => format!("DRBD {name}: split brain likely, do not fail over; both ends StandAlone"),
+                (true, true) => format!("DRBD {name}: split brain, {DO_NOT_FAIL_OVER}; both ends StandAlone"),
+                (true, false) => format!("DRBD {name}: split brain likely, {DO_NOT_FAIL_OVER}; both ends StandAlone"),
                 (false, true) => {
-                    format!("DRBD {name}: split brain, do not fail over; {} StandAlone", standalone_end(connection))
+                    format!("DRBD {name}: split brain, {DO_NOT_FAIL_OVER}; {} StandAlone", standalone_end(connection))
                 }
                 (false, false) => {
                     format!(

@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 
 use super::{digits, put_centred, put_centred_lines};
 use crate::app::{Line, Recovery, RecoveryState, Tone, first_fitting, units};
+use crate::model::phrases::NOT_CHECKED;
 use crate::model::{Item, Takeover};
 use crate::ui::scene::Scene;
 use crate::ui::symbols::{self, Symbols};
@@ -111,6 +112,6 @@ fn outlook(service: &Item, room: u16, scene: &Scene<'_>) -> Option<Line> {
             let room = usize::from(room).saturating_sub(start.columns());
             start.and(Tone::Bad, scene.shortener().fit(&format!("{id} stays down: {}", obstacle.description), room))
         }
-        Some(Takeover::NotChecked(_)) | None => Line::of(Tone::Dim, format!("{id}: failover not checked")),
+        Some(Takeover::NotChecked(_)) | None => Line::of(Tone::Dim, format!("{id}: {NOT_CHECKED}")),
     })
 }

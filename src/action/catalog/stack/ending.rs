@@ -2,6 +2,7 @@
 
 use super::{ActionPlan, Expect, Intent, Situation, StackState, StackTask, joined, list, survive};
 use crate::action::remark::RemarkKind;
+use crate::model::phrases::FIX;
 
 /// What is still wrong after a start. That is no plain success, even if the preview has said so.
 pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>) -> Vec<String> {
@@ -13,7 +14,7 @@ pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>)
     // The plan has compared the disks. DRBD reports a split brain only when the copies meet, which can be after this verdict.
     for remark in &plan.remarks {
         if let RemarkKind::SplitBrain { fix } = &remark.kind {
-            shortfalls.push(format!("{}; fix: {fix}", remark.text));
+            shortfalls.push(format!("{}; {FIX} {fix}", remark.text));
         }
     }
     shortfalls

@@ -125,7 +125,7 @@ fn feeds(context: &PageContext<'_>, view: &View, page: &mut PageBuilder) {
             .and(Tone::Dim, format!(" {}", context.since(report.since)));
         page.item(2, line);
         if !report.value.hint.is_empty() {
-            page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, report.value.hint.to_string()));
+            page.item(4, Line::fix(report.value.hint.to_string()));
         }
     }
     if let Some(stop) = context.cluster.planned_stop().filter(|_| view.runs_pacemaker() == Some(false)) {

@@ -298,7 +298,7 @@ fn put_location(location: &Location, page: &mut PageBuilder) {
             page.item(4, Line::of(Tone::Dim, labels::left_over(left)));
             if left != LeftoverKind::DrbdHandler {
                 let text = format!("u, or :constraint remove {}", location.id);
-                page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, text));
+                page.item(4, Line::fix(text));
             }
         }
     }
