@@ -4,6 +4,15 @@ use std::ffi::{OsStr, OsString};
 use std::os::unix::ffi::OsStrExt as _;
 use std::path::PathBuf;
 
+use super::command::CliCommand;
+
+/// The files of `--from`, and what the command needs of them.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct GivenFiles {
+    pub(crate) paths: Vec<PathBuf>,
+    pub(crate) need: RecordsNeed,
+}
+
 /// What a command needs of its files.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum RecordsNeed {
@@ -18,27 +27,15 @@ pub(crate) enum RecordsNeed {
 }
 
 impl RecordsNeed {
-    pub(super) fn of(command: Option<&str>) -> Self {
+    pub(crate) fn of(command: Option<&CliCommand>) -> Self {
         match command {
             None => Self::Screen,
-            Some("history") => Self::Past,
-            Some("status") => Self::Status,
-            Some("config") => Self::Configuration,
+            Some(CliCommand::History(_)) => Self::Past,
+            Some(CliCommand::Status { .. }) => Self::Status,
+            Some(CliCommand::Config(_)) => Self::Configuration,
             Some(_) => Self::WholeCib,
         }
     }
-}
-
-pub(super) fn option() -> clap::Arg {
-    let help =
-        "Read files in place of a cluster: a CIB, logs, a report, a folder, or - for standard input. Can be repeated";
-    clap::Arg::new("from")
-        .long("from")
-        .value_name("FILE")
-        .value_parser(clap::value_parser!(PathBuf))
-        .action(clap::ArgAction::Append)
-        .global(true)
-        .help(help)
 }
 
 /// Its values in a valid command line. clap drops those before the command if there are more after it.

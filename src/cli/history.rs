@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use super::QueryArgs;
+use super::query::QueryArgs;
 
 /// The options of `hatui history`.
 #[derive(Debug, Clone, Args)]

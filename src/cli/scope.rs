@@ -133,7 +133,7 @@ mod tests {
     use clap::CommandFactory as _;
 
     use super::*;
-    use crate::cli::Cli;
+    use crate::cli::command::Cli;
 
     #[test]
     fn every_command_has_a_scope_of_existing_options() {

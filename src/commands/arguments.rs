@@ -8,7 +8,8 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use super::{action_help, edit_words};
 use crate::action::{action_names, begins_action, group_usage, nearest, usage_with};
 use crate::app::{DETAIL_OPTIONS, shown_by};
-use crate::cli::{Cli, Extras, options_with_value};
+use crate::cli::command::Cli;
+use crate::cli::options_with_value;
 use crate::spelling::closest;
 
 /// The translated command line.
@@ -57,7 +58,7 @@ impl Arguments {
         Cli::is_check(&self.typed)
     }
 
-    pub(super) fn parse(&self) -> Result<(Cli, Extras), clap::Error> {
+    pub(super) fn parse(&self) -> Result<Cli, clap::Error> {
         let mut root = action_help::with_actions_in_help(Cli::command()).mut_subcommands(with_bare_wait);
         if self.lacks_scenario {
             let message = "--demo needs a scenario, as in `--demo two-nodes`; `hatui demo --list` lists them";

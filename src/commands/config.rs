@@ -1,6 +1,5 @@
 //! `hatui config`: prints the configuration.
 
-use core::time::Duration;
 use std::process::ExitCode;
 use std::sync::Arc;
 
@@ -25,7 +24,7 @@ const UNKNOWN: &str = "cannot read the configuration";
 const UNFOLDED: usize = 1 << 16;
 
 pub(super) async fn config(context: &Context, args: &ConfigArgs) -> Result<ExitCode, UserError> {
-    if !context.extras.from.is_empty() {
+    if !context.files.paths.is_empty() {
         return Box::pin(from_files(context, args)).await;
     }
     from_session(context, args, context.session(&args.query, false).await?).await
@@ -45,10 +44,10 @@ async fn from_session(
 /// The status only adds the results of rules, so a file is also listed without it, and without Pacemaker's tools.
 async fn from_files(context: &Context, args: &ConfigArgs) -> Result<ExitCode, UserError> {
     let recorded = RecordedState::read(context)?;
-    if let Ok(past) = recorded.open(context.given_wait()).await {
+    if let Ok(past) = recorded.open(args.query.wait.given()).await {
         let mut session =
             HeadlessSession::start_with(past.app, vec![past.node], past.clock, StateDir::nowhere(), ReadMode::Watch);
-        session.gather(Duration::from_secs(args.query.wait)).await;
+        session.gather(args.query.wait.duration()).await;
         return from_session(context, args, session).await;
     }
     let history = &recorded.history;
@@ -86,7 +85,7 @@ async fn read(session: &mut HeadlessSession, args: &ConfigArgs) -> Result<Config
     require_status(session)?;
     let effects = session.app.read_cib();
     session.perform(effects);
-    session.wait_while(Duration::from_secs(args.query.wait), |app| app.live().current_cib().is_none()).await;
+    session.wait_while(args.query.wait.duration(), |app| app.live().current_cib().is_none()).await;
     let cluster = session.app.live();
     let document = match cluster.cib() {
         CibReading::Whole(document) | CibReading::Partial { document, .. } => Arc::clone(document),
@@ -94,7 +93,7 @@ async fn read(session: &mut HeadlessSession, args: &ConfigArgs) -> Result<Config
             return Err(UserError::unknown(UNKNOWN, why.as_str(), "run `hatui status` to see the state of each node"));
         }
         CibReading::Unread => {
-            return Err(UserError::unknown(UNKNOWN, format!("timeout {} s", args.query.wait), "raise --wait"));
+            return Err(UserError::unknown(UNKNOWN, format!("timeout {} s", args.query.wait.seconds), "raise --wait"));
         }
     };
     with_known_names(ConfigListing::new(document, cluster, session.app.now()), args)

@@ -10,7 +10,8 @@ use std::sync::Arc;
 use super::from_files::RecordedState;
 use super::ignore;
 use crate::app::{App, ClusterKind};
-use crate::cli::{Extras, MonitoringArgs, Options, QueryArgs};
+use crate::cli::query::{QueryArgs, Wait};
+use crate::cli::{GivenFiles, MonitoringArgs, Options};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::observe::FeedOptions;
@@ -36,7 +37,7 @@ const DEMO_START: Stamp = Stamp::from_secs(1_767_621_600);
 #[derive(Debug, Clone)]
 pub struct Context {
     pub(super) options: Options,
-    pub(super) extras: Extras,
+    pub(super) files: GivenFiles,
     pub(super) paths: HostPaths,
     pub(super) environment: Environment,
 }
@@ -89,7 +90,7 @@ impl Context {
             locale: ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().find_map(env_var).unwrap_or_default(),
             background: env_var("COLORFGBG").unwrap_or_default(),
         };
-        Self { options, extras: Extras::default(), paths, environment }
+        Self { options, files: GivenFiles::default(), paths, environment }
     }
 
     /// Whether the output must be ASCII.
@@ -111,7 +112,7 @@ impl Context {
     /// A copy of this context that selects a cluster of `clusters.toml`.
     pub(super) fn with_cluster(&self, cluster: &str) -> Self {
         let options = Options { cluster: Some(cluster.to_owned()), node: Vec::new(), ..self.options.clone() };
-        Self { options, extras: self.extras.clone(), paths: self.paths.clone(), environment: self.environment.clone() }
+        Self { options, files: self.files.clone(), paths: self.paths.clone(), environment: self.environment.clone() }
     }
 
     /// `hatui` with the options that select and reach this cluster. Without them, a printed command could change another one.
@@ -138,12 +139,12 @@ impl Context {
         ProgressLines::new(&self.environment.term, self.is_ascii())
     }
 
-    /// The cluster that the options select.
-    pub(super) async fn cluster(&self) -> Result<SelectedCluster, UserError> {
-        if self.extras.from.is_empty() {
+    /// The cluster that the options select. `limit`: for the scheduler's run on a file.
+    pub(super) async fn cluster(&self, limit: Option<Duration>) -> Result<SelectedCluster, UserError> {
+        if self.files.paths.is_empty() {
             return self.cluster_in(&self.config()?).await;
         }
-        let PastCluster { app, node, clock } = RecordedState::read(self)?.open(self.given_wait()).await?;
+        let PastCluster { app, node, clock } = RecordedState::read(self)?.open(limit).await?;
         let selection = Selection { title: None, nodes: vec![node], read_only: true, ssh: None, host: None };
         Ok(SelectedCluster { app, selection, clock, demo: None })
     }
@@ -165,21 +166,21 @@ impl Context {
     }
 
     /// That cluster, or the scenario of `--demo`.
-    pub(super) async fn cluster_or_scenario(&self, scenario: Option<&str>) -> Result<SelectedCluster, UserError> {
-        match scenario {
+    pub(super) async fn cluster_or_scenario(&self, query: &QueryArgs) -> Result<SelectedCluster, UserError> {
+        match &query.demo {
             Some(scenario) => self.scenario(scenario, 1, DEMO_START),
-            None => self.cluster().await,
+            None => self.cluster(query.wait.given()).await,
         }
     }
 
     /// All clusters of `clusters.toml`.
-    pub(super) fn fleet(&self, wait: Duration) -> Result<Fleet, UserError> {
+    pub(super) fn fleet(&self, wait: Wait) -> Result<Fleet, UserError> {
         let (context, config) = (self.clone(), Arc::new(self.config()?));
-        Ok(Fleet::new(config.clusters.keys().cloned().collect(), wait, move |name| {
+        Ok(Fleet::new(config.clusters.keys().cloned().collect(), wait.duration(), move |name| {
             let (context, config) = (context.with_cluster(name), Arc::clone(&config));
             Box::pin(async move {
                 let mut selected = context.cluster_in(&config).await?;
-                selected.app.limit_queries(context.given_wait());
+                selected.app.limit_queries(wait.given());
                 Ok(selected.read(StateDir::nowhere(), ReadMode::Once))
             })
         }))
@@ -195,7 +196,7 @@ impl Context {
         let ignored = ignore::patterns(&args.ignore)?;
         let mut selected = match &args.demo {
             Some(scenario) => self.scenario(scenario, 1, Clock::start().now())?,
-            None => self.cluster().await?,
+            None => self.cluster(None).await?,
         };
         selected.app.ignore(ignored);
         Ok(selected.read(state, mode))
@@ -240,18 +241,13 @@ impl Context {
         self.open_session(args, false, ReadMode::Once).await
     }
 
-    /// The limit of `--wait`, if it was given.
-    pub(super) fn given_wait(&self) -> Option<Duration> {
-        self.extras.wait.map(Duration::from_secs)
-    }
-
     async fn open_session(
         &self,
         args: &QueryArgs,
         changes: bool,
         mode: ReadMode,
     ) -> Result<HeadlessSession, UserError> {
-        let SelectedCluster { mut app, selection, clock, .. } = self.cluster_or_scenario(args.demo.as_deref()).await?;
+        let SelectedCluster { mut app, selection, clock, .. } = self.cluster_or_scenario(args).await?;
         // `plan --from` changes a copy of a file, and the transport of a file starts nothing else.
         let is_on_file = changes && app.live().is_recorded();
         if is_on_file {
@@ -263,9 +259,9 @@ impl Context {
         }
         // A command that changes nothing needs no journal.
         let state = if changes { self.state(args.demo.is_some() || is_on_file)? } else { StateDir::nowhere() };
-        app.limit_queries(self.given_wait());
+        app.limit_queries(args.wait.given());
         let mut session = HeadlessSession::start_with(app, selection.nodes, clock, state, mode);
-        session.gather(Duration::from_secs(args.wait)).await;
+        session.gather(args.wait.duration()).await;
         Ok(session)
     }
 

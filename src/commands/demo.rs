@@ -15,11 +15,6 @@ use crate::sim::Scenario;
 const PROVISION: &str = "provision";
 
 /// Opens the monitor on a simulated cluster, until the user quits. The wizard builds the cluster first.
-pub async fn demo(context: &Context, scenario: &str, seed: u64) -> Result<ExitCode, UserError> {
-    run_demo(context, scenario, seed).await.map_err(|report| UserError::from_report(&report))
-}
-
-/// [`demo`], with the report of an unexpected error.
 pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> eyre::Result<ExitCode> {
     let target = if scenario == PROVISION {
         let Some(spec) = Box::pin(provision::demo(context)).await? else { return Ok(ExitCode::SUCCESS) };

@@ -16,10 +16,11 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, print_edit_rules, print_rules};
 use super::watch::run_monitor;
 use super::{
-    Context, check, config, connect, events, history, logs, man, metrics, plan, print, run, scenarios, status,
-    test_panic, what_if, why,
+    Context, check, config, connect, events, history, logs, man, metrics, plan, print, scenarios, status, test_panic,
+    what_if, why,
 };
-use crate::cli::{Cli, CliCommand, Extras};
+use crate::cli::command::{Cli, CliCommand};
+use crate::cli::{GivenFiles, RecordsNeed};
 use crate::error::UserError;
 use crate::runtime::{crash, log_file};
 
@@ -34,7 +35,7 @@ pub fn main() -> ExitCode {
 pub fn main_with(arguments: Vec<OsString>, runtime: &mut Builder) -> ExitCode {
     crash::install(is_stderr_coloured());
     let arguments = Arguments::new(arguments);
-    match arguments.parse().map(|(cli, extras)| execute(&arguments, cli, extras, runtime)) {
+    match arguments.parse().map(|cli| execute(&arguments, cli, runtime)) {
         Ok(Ok(code)) => code,
         Ok(Err(error)) if arguments.is_check() => check::report_error(&UserError::from_report(&error)),
         Ok(Err(error)) => ExitCode::from(crash::report_error(error)),
@@ -43,12 +44,7 @@ pub fn main_with(arguments: Vec<OsString>, runtime: &mut Builder) -> ExitCode {
     }
 }
 
-fn execute(
-    arguments: &Arguments,
-    Cli { options, command }: Cli,
-    extras: Extras,
-    runtime: &mut Builder,
-) -> Result<ExitCode> {
+fn execute(arguments: &Arguments, Cli { options, command, from }: Cli, runtime: &mut Builder) -> Result<ExitCode> {
     // `hatui resource` is a usage error, also where no cluster can be reached.
     if let Some(CliCommand::Run { action, .. }) = &command
         && arguments.is_run_implied
@@ -59,7 +55,8 @@ fn execute(
         log_file::start(path)?;
     }
     test_panic::at_start();
-    let context = Context { extras, ..Context::new(options) };
+    let files = GivenFiles { paths: from, need: RecordsNeed::of(command.as_ref()) };
+    let context = Context { files, ..Context::new(options) };
     let runtime = runtime.enable_all().build().wrap_err("cannot start the event loop")?;
     let outcome = runtime.block_on(dispatch(&context, command));
     // A blocked read of the terminal must not delay the exit.
@@ -69,35 +66,33 @@ fn execute(
 
 async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<ExitCode> {
     Ok(match command {
-        None => match &context.extras.config {
-            Some(args) => Box::pin(config::config(context, args)).await?,
-            None => Box::pin(run_monitor(context)).await?,
-        },
+        None => Box::pin(run_monitor(context)).await?,
         Some(CliCommand::Demo { list: true, .. }) => scenarios()?,
         Some(CliCommand::Demo { scenario, seed, .. }) => Box::pin(run_demo(context, &scenario, seed)).await?,
-        Some(CliCommand::Status { how: args, .. }) if context.extras.all => status::all(context, &args).await?,
+        Some(CliCommand::Status { all: true, query, .. }) => status::all(context, &query).await?,
+        Some(CliCommand::Status { line, query, validate, .. }) => {
+            status::status(context, &query, line, validate).await?
+        }
+        Some(CliCommand::Config(args)) => Box::pin(config::config(context, &args)).await?,
         Some(CliCommand::Check(args)) => Box::pin(check::check(context, &args)).await?,
         Some(CliCommand::Metrics(args)) => Box::pin(metrics::metrics(context, &args)).await?,
-        Some(CliCommand::Status { line, how: args }) => status(context, &args, line).await?,
-        Some(CliCommand::Events { follow, how: args }) => events(context, &args, follow).await?,
-        Some(CliCommand::Plan { action, how: args }) => plan(context, &action.words(), &args).await?,
-        Some(CliCommand::Run { action, confirming, how: args }) => {
-            run(context, &action.words(), &args, &confirming).await?
+        Some(CliCommand::Events { follow, query }) => events::events(context, &query, follow).await?,
+        Some(CliCommand::Plan { action, query }) => plan::plan(context, &action.words(), &query).await?,
+        Some(CliCommand::Run { action, confirming, query }) => {
+            plan::run(context, &action.words(), &query, &confirming).await?
         }
-        Some(CliCommand::WhatIf { question, names, how: args }) => what_if(context, question, &names, &args).await?,
-        Some(CliCommand::Why { resource, how: args }) => why(context, &resource, &args).await?,
-        Some(CliCommand::Logs { name, how: args }) => logs(context, &name, &args).await?,
+        Some(CliCommand::WhatIf { question, names, query }) => {
+            what_if::what_if(context, question, &names, &query).await?
+        }
+        Some(CliCommand::Why { resource, query }) => why::why(context, &resource, &query).await?,
+        Some(CliCommand::Logs { name, query }) => logs::logs(context, &name, &query).await?,
         Some(CliCommand::History(args)) => history::history(context, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
         Some(CliCommand::Connect { nodes }) => connect(context, &nodes).await?,
-        Some(CliCommand::Sudoers { user, .. }) if context.extras.edit => {
-            print_edit_rules(&user, context.extras.dialect)?
-        }
-        Some(CliCommand::Sudoers { user, act: true, .. }) => print_rules(&user, Allow::Act, context.extras.dialect)?,
-        Some(CliCommand::Sudoers { user, preview: true, .. }) => {
-            print_rules(&user, Allow::Preview, context.extras.dialect)?
-        }
-        Some(CliCommand::Sudoers { user, .. }) => print_rules(&user, Allow::Watch, context.extras.dialect)?,
+        Some(CliCommand::Sudoers { user, edit: true, dialect, .. }) => print_edit_rules(&user, dialect)?,
+        Some(CliCommand::Sudoers { user, act: true, dialect, .. }) => print_rules(&user, Allow::Act, dialect)?,
+        Some(CliCommand::Sudoers { user, preview: true, dialect, .. }) => print_rules(&user, Allow::Preview, dialect)?,
+        Some(CliCommand::Sudoers { user, dialect, .. }) => print_rules(&user, Allow::Watch, dialect)?,
         Some(CliCommand::Completions { shell }) => {
             let mut text = Vec::new();
             clap_complete::generate(shell, &mut with_actions_as_subcommands(Cli::command()), "hatui", &mut text);

@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use clap::{Arg, Command, CommandFactory as _};
 
 use crate::action::{is_edit, join_command};
-use crate::cli::Cli;
+use crate::cli::command::Cli;
 
 /// The words of an action as one line with the quoting of a shell. A whole action can also be one argument.
 pub(super) fn quoted_line(action: &[String]) -> String {

@@ -3,13 +3,13 @@
 use std::process::ExitCode;
 
 use super::{Context, print, require_status};
-use crate::cli::QueryArgs;
+use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 
 /// Prints the event log and, with `follow`, each new event until an interrupt.
-pub async fn events(context: &Context, args: &QueryArgs, follow: bool) -> Result<ExitCode, UserError> {
+pub(super) async fn events(context: &Context, args: &QueryArgs, follow: bool) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, false).await?;
     let outcome = print_log(&mut session, context, args.json, follow).await;
     session.stop().await;

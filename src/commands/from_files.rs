@@ -44,7 +44,7 @@ pub(super) fn read(context: &Context, paths: &[PathBuf]) -> Result<Records, User
     progress.refresh(&[]);
     let records = records?;
     let cause = contents(records.summary(), records.gaps());
-    let wants_past = matches!(context.extras.need, RecordsNeed::Past | RecordsNeed::Screen);
+    let wants_past = matches!(context.files.need, RecordsNeed::Past | RecordsNeed::Screen);
     if records.summary().found.is_empty() && !records.gaps().is_empty() {
         let fix = "give a complete copy; of a file that is too large, give a part";
         return Err(UserError { cause, ..UserError::usage(format!("cannot read {}", labels(paths)), fix) });
@@ -58,7 +58,7 @@ pub(super) fn read(context: &Context, paths: &[PathBuf]) -> Result<Records, User
         };
         return Err(UserError { cause, ..UserError::usage(what, fix) });
     }
-    if context.extras.need == RecordsNeed::Past && !records.has_past() {
+    if context.files.need == RecordsNeed::Past && !records.has_past() {
         let fix = "give the logs of the nodes, or their folders /var/lib/pacemaker/pengine";
         return Err(UserError::unknown(format!("{} has no history", labels(paths)), cause, fix));
     }
@@ -110,8 +110,8 @@ pub(super) struct RecordedState {
 
 impl RecordedState {
     pub(super) fn read(context: &Context) -> Result<Self, UserError> {
-        let paths = &context.extras.from;
-        let need = context.extras.need;
+        let paths = &context.files.paths;
+        let need = context.files.need;
         let mut records = read(context, paths)?;
         if need != RecordsNeed::Screen {
             records.drop_logs();

@@ -1,6 +1,5 @@
 //! `hatui history`: the incidents of a period.
 
-use core::time::Duration;
 use std::process::ExitCode;
 
 use super::context::state_folder;
@@ -20,7 +19,7 @@ use crate::runtime::state::stored_times;
 
 pub(super) async fn history(context: &Context, args: &HistoryArgs) -> Result<ExitCode, UserError> {
     let history =
-        if context.extras.from.is_empty() { from_nodes(context, args).await? } else { from_paths(context, args)? };
+        if context.files.paths.is_empty() { from_nodes(context, args).await? } else { from_paths(context, args)? };
     let format = match (args.query.json, args.markdown) {
         (true, _) => ReportFormat::Json,
         (_, true) => ReportFormat::Markdown,
@@ -48,19 +47,19 @@ fn show_count(progress: &mut ProgressLines) -> impl FnMut(usize) {
 
 fn from_paths(context: &Context, args: &HistoryArgs) -> Result<History, UserError> {
     let asked = AskedPeriod::parse(args, Clock::start().now())?;
-    let mut records = from_files::read(context, &[&context.extras.from[..], &args.more_files].concat())?;
+    let mut records = from_files::read(context, &[&context.files.paths[..], &args.more_files].concat())?;
     let period = asked.within(&mut records)?;
     Ok(from_files::evaluate(context, records, period))
 }
 
 async fn from_nodes(context: &Context, args: &HistoryArgs) -> Result<History, UserError> {
-    let cluster = context.cluster_or_scenario(args.query.demo.as_deref()).await?;
+    let cluster = context.cluster_or_scenario(&args.query).await?;
     let now = cluster.clock.now();
     let asked = AskedPeriod::parse(args, now)?.near(now)?;
     let day = Period::days_before(asked.until.unwrap_or(now), 1);
     let period = Period { since: asked.since.or(day.since), ..day };
     let (mut progress, mut interrupts) = (context.progress_lines(), Interrupts::listen()?);
-    let wait = Duration::from_secs(args.query.wait);
+    let wait = args.query.wait.duration();
     let history = tokio::select! {
         history = read_history(&cluster.selection.nodes, period, cluster.clock, wait, show_count(&mut progress)) => history,
         _ = interrupts.next() => Err(UserError::unknown("interrupted", "", "a shorter period is read faster: --since 2h")),

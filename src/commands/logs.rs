@@ -4,13 +4,13 @@ use std::io::Write as _;
 use std::process::ExitCode;
 
 use super::{Context, print, require_status};
-use crate::cli::QueryArgs;
+use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 
 /// Prints the latest log lines of a node, or about a resource.
-pub async fn logs(context: &Context, name: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
+pub(super) async fn logs(context: &Context, name: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, false).await?;
     let outcome = print_logs(&mut session, context, name, args.json).await;
     session.stop().await;

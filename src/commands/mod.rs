@@ -23,6 +23,7 @@ mod period;
 mod plan;
 mod provision;
 mod question;
+mod released;
 mod status;
 pub mod sudoers;
 mod test_panic;
@@ -34,19 +35,12 @@ use std::io::{ErrorKind, Write as _};
 
 pub use connect::connect;
 pub use context::Context;
-pub use demo::{demo, scenarios};
+pub use demo::scenarios;
 #[doc(hidden)]
 pub use dispatch::{main, main_with};
-pub use events::events;
-pub use logs::logs;
-pub use plan::{plan, run};
-pub use provision::provision;
-pub use status::status;
-pub use watch::watch;
-pub use what_if::what_if;
-pub use why::why;
+pub use released::*;
 
-use crate::cli::QueryArgs;
+use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::report::JsonError;
 use crate::runtime::headless::HeadlessSession;

@@ -17,7 +17,8 @@ use crate::action::{Outcome, SyntaxError, asks_for_status, group_usage, names_ac
 use crate::app::actions::Stage;
 use crate::app::event::Event;
 use crate::app::{App, CheckScope, CopiesQuery, Key, result_lines};
-use crate::cli::{ConfirmArgs, QueryArgs};
+use crate::cli::ConfirmArgs;
+use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::report;
 use crate::runtime::console::{Console, TerminalConsole};
@@ -28,12 +29,12 @@ use crate::steps::Cancel;
 const NOT_CONFIRMED: &str = "not started: not confirmed";
 
 /// Prints the preview of an action.
-pub async fn plan(context: &Context, action: &[String], args: &QueryArgs) -> Result<ExitCode, UserError> {
+pub(super) async fn plan(context: &Context, action: &[String], args: &QueryArgs) -> Result<ExitCode, UserError> {
     act(context, action, args, None).await
 }
 
 /// Runs an action, if it is confirmed as its plan requires: by options, or by answers on a terminal.
-pub async fn run(
+pub(super) async fn run(
     context: &Context,
     action: &[String],
     args: &QueryArgs,
@@ -311,6 +312,7 @@ mod tests {
 
     use super::*;
     use crate::cli::Options;
+    use crate::cli::query::Wait;
     use crate::runtime::state::StateDir;
     use crate::sim::FaultTarget;
     use crate::transport::SimulatedCluster;
@@ -355,7 +357,7 @@ mod tests {
         let mut session =
             HeadlessSession::start(selected.app, selected.selection.nodes, selected.clock, StateDir::nowhere());
         session.gather(Duration::from_secs(10)).await;
-        let args = QueryArgs { json: false, demo: None, wait: 10 };
+        let args = QueryArgs { json: false, demo: None, wait: Wait { seconds: 10, is_given: false } };
         let mut call = ActionCall { session: &mut session, context: &context, args: &args };
         call.begin_intent("resource stop web", "hatui").await.unwrap();
         let confirming = ConfirmArgs::default();

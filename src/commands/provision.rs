@@ -23,7 +23,8 @@ use failover_test::TestOptions;
 
 use super::context::state_folder;
 use super::{Context, print};
-use crate::cli::{ClusterFile, Provision, UsedDisks};
+use crate::cli::provision::Provision;
+use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{Erasure, Facts, Plan, PlanFn, Request, Spec, Task};
@@ -34,19 +35,14 @@ use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};
 pub(super) use wizard::demo;
 
 /// Runs a task of `hatui provision`; `None`: opens the wizard.
-pub async fn provision(context: &Context, task: Option<&Provision>) -> Result<ExitCode, UserError> {
-    run_provision(context, task).await.map_err(|report| UserError::from_report(&report))
-}
-
-/// [`provision`], with the report of an unexpected error.
 pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -> eyre::Result<ExitCode> {
     match task {
         None => Box::pin(wizard::wizard(context)).await,
         Some(Provision::Init { file }) => Ok(init::init(file)?),
         Some(Provision::Adopt { file }) => Ok(init::adopt_cluster(context, file).await?),
         Some(Provision::Plan { file, out: Some(folder), .. }) => Ok(files::write_all(context, file, folder).await?),
-        Some(Provision::Plan { file, json, disks, .. }) => {
-            let outcome = plan(context, file, *json, disks).await;
+        Some(Provision::Plan { file, json, disks, details, .. }) => {
+            let outcome = plan(context, file, *json, *details, disks).await;
             if let (true, Err(error)) = (*json, &outcome) {
                 print(&provision_error_json(JsonError::of(&error.what, &error.cause, &error.hint)))?;
             }
@@ -70,7 +66,13 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
 }
 
 /// Prints the plan.
-async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDisks) -> Result<ExitCode, UserError> {
+async fn plan(
+    context: &Context,
+    file: &ClusterFile,
+    json: bool,
+    details: bool,
+    disks: &UsedDisks,
+) -> Result<ExitCode, UserError> {
     let provisioning = ProvisionContext::open(context, file, Purpose::Read)?;
     let planner = provisioning.planner(request(Task::Apply, disks)?);
     let planned = provisioning.read_and_plan(&planner).await;
@@ -84,15 +86,15 @@ async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDis
     print(&if json {
         provision_json(&provisioning.spec, &facts, &plan)
     } else {
-        plan_text(context, &provisioning.spec, &facts, &plan)
+        plan_text(context, &provisioning.spec, &facts, &plan, details)
     })?;
     Ok(ExitCode::from(plan.exit_code()))
 }
 
 /// The first screen of a plan, and with `--details` each step.
-fn plan_text(context: &Context, spec: &Spec, facts: &Facts, plan: &Plan) -> String {
+fn plan_text(context: &Context, spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> String {
     let overview = context.render_verbatim(&overview_lines(spec, facts, plan, plan.is_new));
-    match (plan.is_refused() || plan.steps.is_empty(), context.extras.details) {
+    match (plan.is_refused() || plan.steps.is_empty(), details) {
         (true, _) => overview,
         (false, true) => overview + &context.render_verbatim(&step_lines(spec, facts, plan, true)),
         (false, false) => overview + "\nEach step with its commands and files: add --details\n",

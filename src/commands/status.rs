@@ -1,22 +1,26 @@
 //! `hatui status`: the cluster status, printed once.
 
-use core::time::Duration;
 use std::process::ExitCode;
 
 use super::output::terminal_width;
 use super::{Context, print};
 use crate::app::{CheckScope, ClusterSummary, CommandLayout};
-use crate::cli::QueryArgs;
+use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::model::{Text, Verdict};
 use crate::report::{self, TextOptions};
 
 /// Prints the status as text, as JSON or, with `line`, as one line. The verdict determines the exit code.
-pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<ExitCode, UserError> {
+pub(super) async fn status(
+    context: &Context,
+    args: &QueryArgs,
+    line: bool,
+    validate: bool,
+) -> Result<ExitCode, UserError> {
     let mut session = context.single_reading(args).await?;
     session.settle().await;
     session.check(CheckScope::Failover).await;
-    if context.extras.validate {
+    if validate {
         if session.app.is_read_only() {
             session.stop().await;
             let message = "--validate refused: read-only, and an agent's check can create files";
@@ -50,7 +54,7 @@ pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<E
 
 /// Prints a line for each cluster of `clusters.toml`. The worst verdict determines the exit code.
 pub(super) async fn all(context: &Context, args: &QueryArgs) -> Result<ExitCode, UserError> {
-    let fleet = context.fleet(Duration::from_secs(args.wait))?;
+    let fleet = context.fleet(args.wait)?;
     let total = fleet.names().len();
     if total == 0 {
         let path = context.options.config.as_ref().or(context.paths.clusters_file.as_ref());

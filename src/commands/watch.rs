@@ -1,6 +1,5 @@
 //! `hatui` without a command: the full-screen monitor.
 
-use core::time::Duration;
 use std::io::IsTerminal as _;
 use std::process::ExitCode;
 
@@ -10,6 +9,7 @@ use super::context::SelectedCluster;
 use super::{Context, test_panic};
 use crate::app::CheckScope;
 use crate::app::event::Event;
+use crate::cli::query::Wait;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::fleet::Fleet;
@@ -17,18 +17,13 @@ use crate::runtime::state::StateDir;
 use crate::runtime::{Background, MonitorSession, NodePool, run_session, terminal};
 
 /// The longest wait for each cluster of the list.
-const FLEET_WAIT: Duration = Duration::from_secs(10);
+const FLEET_WAIT: Wait = Wait { seconds: 10, is_given: false };
 
 /// Opens the monitor on the selected cluster, until the user quits.
-pub async fn watch(context: &Context) -> Result<ExitCode, UserError> {
-    run_monitor(context).await.map_err(|report| UserError::from_report(&report))
-}
-
-/// [`watch`], with the report of an unexpected error.
 pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
     let mut context = context.clone();
     loop {
-        let (target, fleet) = (context.cluster().await?, context.fleet(FLEET_WAIT)?);
+        let (target, fleet) = (context.cluster(None).await?, context.fleet(FLEET_WAIT)?);
         match show(session(&context, target, Some(fleet))?).await? {
             Some(next) => context = context.with_cluster(&next),
             None => return Ok(ExitCode::SUCCESS),

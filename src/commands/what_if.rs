@@ -7,7 +7,8 @@ use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
 use crate::action::whatif::{self, Outlook, Question};
 use crate::app::{App, CheckScope, CommandLayout, QueryKind};
-use crate::cli::{QueryArgs, WhatIf};
+use crate::cli::WhatIf;
+use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::model::{NodeName, ResourceId};
 use crate::report;
@@ -16,7 +17,7 @@ use crate::runtime::interrupts::Interrupt;
 use crate::steps::Cancel;
 
 /// Prints the answers. The worst outlook determines the exit code.
-pub async fn what_if(
+pub(super) async fn what_if(
     context: &Context,
     question: WhatIf,
     names: &[String],

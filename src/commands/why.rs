@@ -6,14 +6,14 @@ use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
 use crate::action::why::answer::can_explain;
 use crate::app::{CheckScope, CommandLayout};
-use crate::cli::QueryArgs;
+use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::model::ResourceId;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 
 /// Prints why a resource runs on its node, and why not on the others.
-pub async fn why(context: &Context, resource: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
+pub(super) async fn why(context: &Context, resource: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, false).await?;
     let outcome = print_explanation(&mut session, context, &ResourceId::new(resource), args).await;
     session.stop().await;

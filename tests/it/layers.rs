@@ -167,7 +167,7 @@ fn every_folder_of_src_is_a_layer_of_the_table() {
 #[test]
 fn every_command_of_the_command_line_has_a_file() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/commands");
-    for command in hatui::cli::Cli::command().get_subcommands() {
+    for command in hatui::cli::command::Cli::command().get_subcommands() {
         let file = match command.get_name() {
             "run" => "plan.rs".to_owned(),
             // These commands only print static text.

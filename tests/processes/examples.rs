@@ -9,7 +9,7 @@ mod transcript;
 use std::path::{Path, PathBuf};
 
 use clap::CommandFactory as _;
-use hatui::cli::Cli;
+use hatui::cli::command::Cli;
 use transcript::Transcript;
 
 const FENCE: &str = "```";

@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use clap::{CommandFactory as _, Parser as _};
-use hatui::cli::Cli;
+use hatui::cli::command::Cli;
 use hatui_test_harness::terminal::Terminal;
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");

@@ -6,6 +6,7 @@
 
 mod acting;
 mod api;
+mod command_line;
 mod edits;
 mod screen;
 mod stored;

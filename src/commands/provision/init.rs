@@ -78,5 +78,5 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     }
     let (path, command) = (file.display(), plan_command(options.cluster.as_deref(), file));
     print(&format!("{path} written. `{command}` compares the cluster with it.\n\n"))?;
-    super::plan(context, &ClusterFile { file: file.to_owned() }, false, &UsedDisks::default()).await
+    super::plan(context, &ClusterFile { file: file.to_owned() }, false, false, &UsedDisks::default()).await
 }

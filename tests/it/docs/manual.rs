@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use clap::CommandFactory as _;
 use hatui::app::command::KeyPage;
-use hatui::cli::Cli;
+use hatui::cli::command::Cli;
 
 /// The page in roff.
 pub(crate) fn page() -> std::io::Result<String> {

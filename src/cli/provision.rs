@@ -1,0 +1,102 @@
+//! The tasks of `hatui provision`.
+
+use std::path::PathBuf;
+
+use clap::Subcommand;
+
+use super::{ClusterFile, UsedDisks};
+
+/// A task of `hatui provision`.
+#[derive(Debug, Clone, Subcommand)]
+pub enum Provision {
+    /// Write a commented example. Never overwrites a file.
+    Init {
+        /// File to write; `-`: standard output.
+        #[arg(default_value = "cluster.toml", value_name = "FILE")]
+        file: PathBuf,
+    },
+    /// Write the file of a running cluster, and list what will break its next failover. Changes nothing on the nodes.
+    ///
+    /// Name each node with --node, or the cluster with --cluster. Afterwards `plan` shows where the cluster differs from the file. Exit code: that of `plan`. Never overwrites a file.
+    Adopt {
+        /// File to write; `-`: standard output, without the list.
+        #[arg(default_value = "cluster.toml", value_name = "FILE")]
+        file: PathBuf,
+    },
+    /// Print what is wrong and what `apply` would do, and change nothing.
+    ///
+    /// Exit code: 0 nothing to do, 1 steps, drift or a critical finding, 2 refused, 3 a machine cannot be read, 64 wrong file or usage.
+    Plan {
+        /// Cluster file.
+        #[command(flatten)]
+        file: ClusterFile,
+        /// Print JSON, as described in docs/provision-json.md.
+        #[arg(long)]
+        json: bool,
+        /// Write the files of the plan and its parts of the CIB to this directory, without secrets, instead of printing it.
+        /// Existing machines are read for that; machines that hatui makes need no connection.
+        #[arg(long, value_name = "DIR", conflicts_with_all = ["json", "erase", "import"])]
+        out: Option<PathBuf>,
+        /// Disks that are not blank.
+        #[command(flatten)]
+        disks: UsedDisks,
+        /// Also print each step with its commands and files.
+        #[arg(long, conflicts_with_all = ["json", "out"])]
+        details: bool,
+    },
+    /// Do what `plan` prints, after a confirmation.
+    ///
+    /// If this run makes the machines and the file system, it tests the failover at the end, as `test` does.
+    ///
+    /// Exit code: 0 done or nothing to do, 2 refused, failed, cancelled or a critical finding remains, 3 a machine cannot be
+    /// read, 64 not confirmed. After a failover test: that of `test`.
+    Apply {
+        /// Cluster file.
+        #[command(flatten)]
+        file: ClusterFile,
+        /// Do not ask for a confirmation.
+        #[arg(long)]
+        yes: bool,
+        /// Do not test the failover of a new cluster.
+        #[arg(long)]
+        no_proof: bool,
+        /// Disks that are not blank.
+        #[command(flatten)]
+        disks: UsedDisks,
+        /// Rebuild this dead node on a new machine or disk, with the data of the other node. Its old virtual machine is deleted; its data disk after the resync.
+        #[arg(long, value_name = "NODE")]
+        replace: Option<String>,
+    },
+    /// Test the failover: move the service, fence nodes, cut power and links. The service is interrupted several times.
+    ///
+    /// Exit code: 0 proved, 1 proved with warnings, 2 failed or cancelled, 3 cluster status unknown, 64 not confirmed.
+    Test {
+        /// Cluster file.
+        #[command(flatten)]
+        file: ClusterFile,
+        /// Confirm with the name of the cluster.
+        #[arg(long, value_name = "NAME")]
+        confirm: Option<String>,
+        /// Run only these parts, separated by commas. `fence` stands for both fencings.
+        #[arg(long, value_name = "PART", value_delimiter = ',', value_parser = ["move", "fence", "fence-secondary", "fence-primary", "power", "links"])]
+        only: Vec<String>,
+        /// Also write the report to this file, as Markdown.
+        #[arg(long, value_name = "FILE")]
+        report: Option<PathBuf>,
+        /// Print JSON, as described in docs/provision-json.md.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Remove what hatui made. Data stays, unless --delete-data names its volume.
+    Destroy {
+        /// Cluster file.
+        #[command(flatten)]
+        file: ClusterFile,
+        /// Confirm with the name of the cluster.
+        #[arg(long, value_name = "NAME")]
+        confirm: Option<String>,
+        /// Also delete the data of this volume.
+        #[arg(long, value_name = "VOLUME")]
+        delete_data: Vec<String>,
+    },
+}
