@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::AppContext;
 use super::event::Effect;
+use crate::model::observation::{Observation, Observed};
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Item, Observation, Observed, Text, View,
-    cluster_mismatch,
+    ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Item, Text, View, cluster_mismatch,
 };
-use crate::observe::{Decoded, FeedDecoder, RawOutput};
+use crate::observe::decode::Decoded;
+use crate::observe::{FeedDecoder, RawOutput};
 use crate::wire::{Exit, NodeKey};
 
 /// From this many resource instances on, one node per partition sends documents and the others send headers.
@@ -54,7 +55,7 @@ impl Feeds {
 
     /// Handles an observation of a node.
     pub(super) fn observe(&mut self, node: NodeKey, observed: Observed, context: &mut AppContext) {
-        context.cluster.apply(&Observation { node, at: context.now, seen: observed });
+        context.cluster.observe(&Observation { node, at: context.now, seen: observed });
         self.stale = true;
     }
 
@@ -73,11 +74,7 @@ impl Feeds {
     pub(super) fn bytes(&mut self, feed: &(NodeKey, Feed), bytes: &[u8], context: &mut AppContext) {
         let mut decoded = Vec::new();
         if let Some(decoder) = self.decoders.get_mut(feed) {
-            decoder.push(bytes, context.now, |item| decoded.push(item));
-            if let (node, Feed::Pacemaker) = feed {
-                context.cluster.set_last_cib(node, decoder.last_cib());
-                context.cluster.set_status_details(node, decoder.status_details());
-            }
+            decoder.decode(bytes, context.now, |item| decoded.push(item));
         }
         self.apply(decoded, context);
     }
@@ -86,7 +83,7 @@ impl Feeds {
     pub(super) fn end(&mut self, node: NodeKey, feed: Feed, exit: &Exit, context: &mut AppContext) {
         let mut decoded = Vec::new();
         if let Some(mut decoder) = self.decoders.remove(&(node.clone(), feed)) {
-            decoder.finish(context.now, |item| decoded.push(item));
+            decoder.end(context.now, |item| decoded.push(item));
         }
         self.apply(decoded, context);
         self.observe(node, Observed::Ended(feed, Text::from(exit.to_string())), context);
@@ -96,7 +93,7 @@ impl Feeds {
         for item in decoded {
             match item {
                 Decoded::Observed(observation) => {
-                    context.cluster.apply(&observation);
+                    context.cluster.observe(&observation);
                     // A heartbeat changes ages only: the next tick shows them.
                     self.stale |= !matches!(observation.seen, Observed::Beat(_));
                     if let Observed::Pacemaker(_) | Observed::Options(_) | Observed::Quorum(_) = observation.seen {

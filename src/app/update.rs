@@ -7,7 +7,8 @@ use super::runs::CommandResult;
 use super::screen::Overlay;
 use super::{App, KeyTarget, Subject};
 use crate::action::editing::EditNeed;
-use crate::model::{Feed, FixReader, Observed};
+use crate::model::observation::Observed;
+use crate::model::{Feed, FixReader};
 use crate::wire::{RunId, Stamp};
 
 impl App {

@@ -15,9 +15,10 @@ pub const PEERS: usize = 64;
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::observation::{Observation, Observed};
     use crate::model::{
-        ConnectionError, ConnectionErrorKind, Contact, DrbdName, DrbdResource, DrbdStatus, DrbdVolume, Feed,
-        Observation, Observed, Peer, Text, View,
+        ConnectionError, ConnectionErrorKind, Contact, DrbdName, DrbdResource, DrbdStatus, DrbdVolume, Feed, Peer,
+        Text, View,
     };
     use crate::wire::{NodeKey, Stamp};
 
@@ -56,7 +57,7 @@ mod tests {
                 Text::new("links"),
                 error.clone(),
             );
-            view.apply(&Observation { node: NodeKey::new("ha-node-1"), at, seen: observed });
+            view.observe(&Observation { node: NodeKey::new("ha-node-1"), at, seen: observed });
         }
         assert_eq!(view.failing.len(), TOOLS);
         assert!(view.unreadable[&Feed::Corosync].value.contains("more than 64 failing tools"));

@@ -11,16 +11,16 @@ use super::cluster_identity::cluster_name;
 use super::cluster_state::host_names;
 use super::facts::differing;
 use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern, Verdict};
-use super::history;
-use super::planned_stop::{Audience, LastCib, PlannedStop};
+use super::observation::{Observation, Observed};
+use super::planned_stop::{Audience, PlannedStop};
 use super::readiness::Readiness;
 use super::replication_history::ReplicationHistory;
 use super::stored::{Forecasts, StoredReport};
 use super::traffic::Meters;
 use super::{
     ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, FixReader, Freshness,
-    NodeName, Observation, Observed, PerNodeView, Problem, ReplicaSet, Reported, ResourceId, Rule, Text, Topic,
-    Traffic, View, facts_of, per_node,
+    NodeName, PerNodeView, Problem, ReplicaSet, Reported, ResourceId, Rule, Text, Topic, Traffic, View, facts_of,
+    history, per_node,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -292,25 +292,14 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn set_status_details(&mut self, key: &NodeKey, details: &super::StatusDetails) {
-        if let Some(view) = self.views.get_mut(key) {
-            view.details.clone_from(details);
-        }
-    }
-
-    pub(crate) fn set_last_cib(&mut self, key: &NodeKey, cib: Option<LastCib>) {
-        if let Some(view) = self.views.get_mut(key) {
-            view.last_cib = cib;
-        }
-    }
-
     /// The stop by hatui that the cluster is in, as of the last [`refresh`](Self::refresh).
     pub(crate) fn planned_stop(&self) -> Option<&PlannedStop> {
         self.planned_stop.as_ref()
     }
 
     /// Adds an observation. The cluster state changes with the next [`refresh`](Self::refresh).
-    pub fn apply(&mut self, observation: &Observation) {
+    #[doc(hidden)]
+    pub fn observe(&mut self, observation: &Observation) {
         let view = self
             .views
             .entry(observation.node.clone())
@@ -326,7 +315,7 @@ impl Cluster {
             view.hold_back(next, observation.at);
             return;
         }
-        view.apply(observation);
+        view.observe(observation);
         if !matches!(observation.seen, Observed::Beat(_)) {
             self.facts.remove(&observation.node);
         }

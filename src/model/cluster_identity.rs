@@ -83,7 +83,8 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::model::{Contact, Identity, Member, Observation, Observed, PacemakerStatus, QuorumStatus, Voter};
+    use crate::model::observation::{Observation, Observed};
+    use crate::model::{Contact, Identity, Member, PacemakerStatus, QuorumStatus, Voter};
     use crate::wire::NodeKey;
 
     /// The data of a node: name, node list with ids, ring, cluster name.
@@ -123,7 +124,7 @@ mod tests {
         }
         observed.extend(data.cluster.map(|name| Observed::Options(vec![(Text::new("cluster-name"), Text::new(name))])));
         let mut apply =
-            |observed: Observed, at: Stamp| view.apply(&Observation { node: NodeKey::new("x"), at, seen: observed });
+            |observed: Observed, at: Stamp| view.observe(&Observation { node: NodeKey::new("x"), at, seen: observed });
         for observed in observed {
             apply(observed, since);
         }

@@ -49,7 +49,8 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::model::{Cluster, CompletedOperation, FenceEvent, Observation, Observed, ResourceId, Task};
+    use crate::model::observation::{Observation, Observed};
+    use crate::model::{Cluster, CompletedOperation, FenceEvent, ResourceId, Task};
 
     #[test]
     fn event_log_starts_with_cluster_history() {
@@ -83,7 +84,7 @@ mod tests {
         assert!(cluster.log().is_empty());
         let observation = Observation { node: key, at: now, seen: Observed::Pacemaker(Arc::new(status)) };
         for _ in 0..2 {
-            cluster.apply(&observation);
+            cluster.observe(&observation);
             cluster.refresh(now);
         }
         let read = cluster.log().newest_first().filter(|event| event.from_history);

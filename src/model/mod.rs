@@ -34,7 +34,8 @@ pub(crate) mod locations;
 mod log;
 mod logs;
 mod member;
-mod observation;
+#[doc(hidden)]
+pub mod observation;
 mod options;
 mod pacemaker;
 pub(crate) mod phrases;
@@ -77,7 +78,7 @@ pub use ids::*;
 pub use log::{EventLog, LogEvent};
 pub use logs::*;
 pub use member::*;
-pub use observation::*;
+pub use observation::{CibHeader, DrbdMode, Identity, KernelMismatch, Latest};
 pub use pacemaker::*;
 pub use replication::*;
 pub use resource::*;

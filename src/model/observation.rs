@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use super::view::store;
 use super::{
-    CibVersion, ClusterOption, ConnectionError, Contact, CopyReport, DrbdName, DrbdPolicies, DrbdStatus, Feed,
+    CibVersion, ClusterOption, ConnectionError, Contact, CopyReport, DrbdName, DrbdPolicies, DrbdStatus, Feed, LastCib,
     Latencies, Link, Location, NodeAttribute, NodeName, PacemakerStatus, QuorumStatus, ReachablePeers, Relations,
-    Stamped, Text,
+    RunningOperation, Stamped, Text, TicketStates,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -24,7 +24,8 @@ pub struct Observation {
 }
 
 /// Declares the observations. A row is a fact that a feed always sends complete: it becomes a variant of [`Observed`] and a
-/// field of [`Latest`], which keeps the latest value. `View::apply` handles the other variants.
+/// field of [`Latest`], which keeps the latest value. `View::observe` handles the other variants. `Latest` is released and
+/// gains no field, so a new fact is one of those, with a field of `View`.
 macro_rules! facts {
     ($( $(#[$doc:meta])* $feed:ident $field:ident: $fact:ident($type:ty), )+) => {
         /// An observation: data from a node, or the state of the connection to it.
@@ -45,6 +46,12 @@ macro_rules! facts {
             NoPacemaker(ConnectionError),
             /// The duration of the query for the next Pacemaker status, which is as old as the start of the query.
             Took(Duration),
+            /// The tickets in the Pacemaker status.
+            Tickets(TicketStates),
+            /// The operations in the Pacemaker status that have no result yet.
+            RunningOperations(Vec<RunningOperation>),
+            /// The CIB on the disk, while Pacemaker does not run; `None`: the node has none that the user may read.
+            LastCib(Option<LastCib>),
             /// Events of DRBD were lost: its status is unknown until the next one.
             DrbdLost,
             /// How this node is queried for DRBD.
@@ -65,11 +72,13 @@ macro_rules! facts {
         }
 
         impl Observed {
-            /// The feed that it comes from, if any.
+            /// The feed that it is an update of, if any.
             pub(super) fn feed(&self) -> Option<Feed> {
                 match self {
                     $( Self::$fact(_) => Some(Feed::$feed), )+
                     Self::Contact(_) | Self::Ended(..) | Self::Copies(..) => None,
+                    // These come with a status or a failure, which counts as the update.
+                    Self::Tickets(_) | Self::RunningOperations(_) | Self::LastCib(_) => None,
                     Self::Hello(feed, _)
                     | Self::Beat(feed)
                     | Self::ToolFailed(feed, ..)

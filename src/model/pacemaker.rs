@@ -157,16 +157,10 @@ pub struct Failure {
     pub exec_ms: Option<u64>,
 }
 
-/// What the status has beside the released [`PacemakerStatus`].
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct StatusDetails {
-    pub(crate) tickets: Option<super::TicketStates>,
-    pub(crate) running: Vec<RunningOperation>,
-}
-
 /// An operation that has no result yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct RunningOperation {
+#[doc(hidden)]
+pub struct RunningOperation {
     pub(crate) resource: ResourceId,
     pub(crate) node: NodeName,
     /// In seconds since 1970, by the clock of that node.

@@ -6,7 +6,7 @@ use crate::wire::{NodeKey, Stamp};
 
 /// The last CIB of a node on which Pacemaker does not run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct LastCib {
+pub struct LastCib {
     pub(crate) version: CibVersion,
     pub(crate) has_stop_mark: bool,
     /// Its `cib-last-written`.

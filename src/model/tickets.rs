@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::{Cluster, Fix, ResourceId, Text, argv, fix};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum TicketState {
+pub enum TicketState {
     Granted,
     /// Granted, but suspended, so that its resources stop.
     Standby,
@@ -36,7 +36,7 @@ pub(crate) struct TicketFreeze<'a> {
 impl Cluster {
     /// `None`: there is no status. It need not list a ticket that was never granted.
     pub(crate) fn ticket(&self, name: &str) -> Option<TicketState> {
-        Some(self.source()?.details.tickets.as_ref()?.get(name).copied().unwrap_or(TicketState::Revoked))
+        Some(self.source()?.tickets.as_ref()?.get(name).copied().unwrap_or(TicketState::Revoked))
     }
 
     /// The missing ticket that explains why a primitive is blocked; `None`: there is none, or a stop has failed too.

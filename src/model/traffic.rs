@@ -145,7 +145,8 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::model::{self, Cluster, DrbdStatus, Identity, Observation, Observed, Text};
+    use crate::model::observation::{Observation, Observed};
+    use crate::model::{self, Cluster, DrbdStatus, Identity, Text};
 
     #[test]
     fn traffic_rate_is_steady_under_load_and_zero_when_idle() {
@@ -156,7 +157,7 @@ mod tests {
         let identity = Identity { host: Text::new("a"), name: Some(name.clone()), uid: None };
         let apply = |cluster: &mut Cluster, second: u64, observed: Observed| {
             let at = Stamp::from_secs(second);
-            cluster.apply(&Observation { node: key.clone(), at, seen: observed });
+            cluster.observe(&Observation { node: key.clone(), at, seen: observed });
             cluster.refresh(at);
         };
         apply(&mut cluster, 100, Observed::Hello(Feed::Drbd, identity));

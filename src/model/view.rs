@@ -7,10 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::bounds::TOOLS;
+use super::observation::{Observation, Observed};
 use super::status_refresh::MAX_HOLD;
 use super::{
     ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
-    Latencies, Latest, NodeId, NodeName, Observation, Observed, PacemakerStatus, Text,
+    Latencies, Latest, NodeId, NodeName, PacemakerStatus, Text,
 };
 use crate::wire::Stamp;
 
@@ -68,7 +69,8 @@ pub struct View {
     pub(super) last_state_at: BTreeMap<Feed, Stamp>,
     /// Its CIB while Pacemaker does not run.
     pub(super) last_cib: Option<super::LastCib>,
-    pub(super) details: super::StatusDetails,
+    pub(super) tickets: Option<super::TicketStates>,
+    pub(super) running_operations: Vec<super::RunningOperation>,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
     pub latency_trail: BTreeMap<(super::NodeId, u32), Vec<u32>>,
     /// How far its clock is ahead of hatui's, in milliseconds: of the last two reports the one with the smaller delay.
@@ -203,7 +205,8 @@ impl View {
     }
 
     /// Applies an observation of this node.
-    pub fn apply(&mut self, observation: &Observation) {
+    #[doc(hidden)]
+    pub fn observe(&mut self, observation: &Observation) {
         let at = observation.at;
         if matches!(observation.seen, Observed::Hello(..)) {
             self.forget_silent(at);
@@ -218,19 +221,7 @@ impl View {
         match &observation.seen {
             Observed::Contact(contact) if self.contact.value == *contact => {}
             Observed::Contact(contact) => self.contact = Stamped { value: contact.clone(), since: at },
-            Observed::Hello(feed, identity) => {
-                self.host = Some(NodeName::new(&identity.host)).filter(|host| !host.is_empty());
-                self.ended.remove(feed);
-                self.unreadable.remove(feed);
-                // A new watcher reports only the snapshots and the mismatch that exist.
-                self.latest.kernel_mismatch.take_if(|_| *feed == Feed::Corosync);
-                self.latest.snapshots.take_if(|_| *feed == Feed::Corosync);
-                self.clear_failures(*feed, |_, _| true);
-                self.identity = Some(self.identity.take().map_or_else(
-                    || identity.clone(),
-                    |old| Identity { name: identity.name.clone().or(old.name), ..identity.clone() },
-                ));
-            }
+            Observed::Hello(feed, identity) => self.start_feed(*feed, identity),
             Observed::Beat(_) => {}
             Observed::Ended(feed, why) if self.ended.get(feed).is_some_and(|stamped| stamped.value == *why) => {}
             Observed::Ended(feed, why) => {
@@ -261,6 +252,9 @@ impl View {
                 };
                 self.last_clock_report = Some((at, *ahead));
             }
+            Observed::Tickets(tickets) => self.tickets = Some(Arc::clone(tickets)),
+            Observed::RunningOperations(running) => self.running_operations.clone_from(running),
+            Observed::LastCib(cib) => self.last_cib = *cib,
             Observed::DrbdLost => self.latest.drbd = None,
             Observed::DrbdMode(mode) => {
                 self.drbd_mode = Some(*mode);
@@ -304,6 +298,25 @@ impl View {
             }
             fact => self.latest.take(fact, at),
         }
+    }
+
+    /// Drops what the last run of a feed has left.
+    fn start_feed(&mut self, feed: Feed, identity: &Identity) {
+        self.host = Some(NodeName::new(&identity.host)).filter(|host| !host.is_empty());
+        self.ended.remove(&feed);
+        self.unreadable.remove(&feed);
+        // A new watcher reports only the snapshots and the mismatch that exist.
+        self.latest.kernel_mismatch.take_if(|_| feed == Feed::Corosync);
+        self.latest.snapshots.take_if(|_| feed == Feed::Corosync);
+        if feed == Feed::Pacemaker {
+            (self.last_cib, self.tickets) = (None, None);
+            self.running_operations.clear();
+        }
+        self.clear_failures(feed, |_, _| true);
+        self.identity = Some(self.identity.take().map_or_else(
+            || identity.clone(),
+            |old| Identity { name: identity.name.clone().or(old.name), ..identity.clone() },
+        ));
     }
 
     /// The names by node id that this node knows: its own host name, then those of Pacemaker, which count more.
@@ -425,7 +438,11 @@ mod tests {
     use crate::model::{QuorumStatus, ReachablePeers};
 
     fn apply(view: &mut View, second: u64, observed: Observed) {
-        view.apply(&Observation { node: crate::wire::NodeKey::new("a"), at: Stamp::from_secs(second), seen: observed });
+        view.observe(&Observation {
+            node: crate::wire::NodeKey::new("a"),
+            at: Stamp::from_secs(second),
+            seen: observed,
+        });
     }
 
     fn tool_failed(feed: Feed, tool: &str, kind: &str, error_kind: ConnectionErrorKind) -> Observed {

@@ -8,9 +8,10 @@ use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd,
 use super::redact::{cleaned_status, errors_without_secrets, redact};
 use super::{corosync, dependencies, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies, sections};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
+use crate::model::observation::{Observation, Observed};
 use crate::model::{
     CibVersion, ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, LastCib,
-    NodeId, NodeName, Observation, Observed, StatusDetails, Text,
+    NodeId, NodeName, Text,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -59,8 +60,6 @@ pub struct FeedDecoder {
     line_count: u64,
     /// The command that prints these lines.
     stream_command: &'static str,
-    last_cib: Option<LastCib>,
-    details: StatusDetails,
 }
 
 /// The amount of a tool's output to keep for the raw view, in bytes.
@@ -97,14 +96,13 @@ impl FeedDecoder {
             local: None,
             lines: Vec::new(),
             line_count: 0,
-            last_cib: None,
-            details: StatusDetails::default(),
             stream_command: "drbdsetup events2 --full --poll",
         })
     }
 
     /// Decodes bytes, and passes the items to `emit` in order.
-    pub fn push(&mut self, bytes: &[u8], at: Stamp, mut emit: impl FnMut(Decoded)) {
+    #[doc(hidden)]
+    pub fn decode(&mut self, bytes: &[u8], at: Stamp, mut emit: impl FnMut(Decoded)) {
         self.frames.push(bytes);
         let before = self.line_count;
         while let Some(item) = self.frames.next() {
@@ -116,18 +114,9 @@ impl FeedDecoder {
         }
     }
 
-    /// What the last frame `stopped` has reported. It is no observation, because the released [`Observed`] cannot gain a variant.
-    pub(crate) fn last_cib(&self) -> Option<LastCib> {
-        self.last_cib
-    }
-
-    /// What the last status has beside its observation.
-    pub(crate) fn status_details(&self) -> &StatusDetails {
-        &self.details
-    }
-
     /// Ends the stream, and reports an incomplete frame.
-    pub fn finish(&mut self, at: Stamp, mut emit: impl FnMut(Decoded)) {
+    #[doc(hidden)]
+    pub fn end(&mut self, at: Stamp, mut emit: impl FnMut(Decoded)) {
         if let Some(message) = self.frames.finish() {
             emit(self.observation(Observed::Unreadable(self.feed, Text::from(message)), at));
         }
@@ -186,7 +175,7 @@ impl FeedDecoder {
             "ok" => {
                 emit(self.observation(Observed::ToolWorks(self.feed, text("tool", "a tool"), text("kind", "")), at));
             }
-            "stopped" => self.last_cib = last_cib(frame),
+            "stopped" => emit(self.observation(Observed::LastCib(last_cib(frame)), at)),
             "bye" => emit(self.observation(Observed::Ended(self.feed, text("why", "ended")), at)),
             "document" => {
                 if let Some(ms) = frame.number("ms").and_then(|ms| u64::try_from(ms).ok()) {
@@ -195,9 +184,12 @@ impl FeedDecoder {
                 // This comes before the parser, whose errors quote the document.
                 let payload = &cleaned_status(payload);
                 emit(self.raw("crm_mon -1 --output-as=xml", payload, at));
-                self.details.tickets =
-                    super::tickets::states(payload).filter(|_| code == Some(0)).or(self.details.tickets.take());
-                emit(self.document(payload, code, frame.number("recorded").is_some(), at));
+                if let Some(tickets) = super::tickets::states(payload).filter(|_| code == Some(0)) {
+                    emit(self.observation(Observed::Tickets(tickets), at));
+                }
+                for fact in self.document(payload, code, frame.number("recorded").is_some()) {
+                    emit(self.observation(fact, at));
+                }
             }
             // A failed tool without output: the frame `fail` has the reason.
             "cib" | "constraints" | "options" | "attributes" if payload.trim_ascii().is_empty() => {}
@@ -327,24 +319,23 @@ impl FeedDecoder {
     }
 
     /// A recorded status is shown also without a DC and an active node, because no later one will follow.
-    fn document(&mut self, payload: &[u8], code: Option<i64>, is_recorded: bool, at: Stamp) -> Decoded {
+    fn document(&self, payload: &[u8], code: Option<i64>, is_recorded: bool) -> Vec<Observed> {
         let document = match crm_mon::parse(payload) {
             Ok(document) => document,
             // A tool without standard output has failed. The frame `fail` has its error output.
             Err(_) if payload.trim_ascii().is_empty() => {
-                let failure = tool_error("crm_mon", code, b"");
-                return self.observation(Observed::NoPacemaker(failure), at);
+                return vec![Observed::NoPacemaker(tool_error("crm_mon", code, b""))];
             }
-            Err(error) => return self.unreadable(&error, at),
+            Err(error) => return vec![Observed::Unreadable(self.feed, Text::from(error.to_string()))],
         };
         if let Some(status) = document.cluster() {
-            self.details.running = pacemaker::running_operations(status);
+            let running = Observed::RunningOperations(pacemaker::running_operations(status));
             let status = pacemaker::status(status);
             let observed = match pacemaker::starting(&status).filter(|_| !is_recorded) {
                 Some(failure) => Observed::NoPacemaker(failure),
                 None => Observed::Pacemaker(Arc::new(status)),
             };
-            return self.observation(observed, at);
+            return vec![running, observed];
         }
         let status = document.status.as_ref();
         let errors: Vec<_> = status.iter().flat_map(|status| &status.errors).map(AsRef::as_ref).collect();
@@ -359,7 +350,7 @@ impl FeedDecoder {
                 ..failure
             };
         }
-        self.observation(Observed::NoPacemaker(failure), at)
+        vec![Observed::NoPacemaker(failure)]
     }
 
     /// A dump replaces everything, so that old facts do not survive a lost stream.
@@ -536,7 +527,7 @@ mod tests {
             );
             let mut decoder = FeedDecoder::new(NodeKey::new("a"), Feed::Pacemaker, NONCE).unwrap();
             let mut texts = Vec::new();
-            decoder.push(frame.as_bytes(), Stamp::from_secs(1), |item| {
+            decoder.decode(frame.as_bytes(), Stamp::from_secs(1), |item| {
                 texts.push(match item {
                     Decoded::Observed(observation) => format!("{observation:?}"),
                     Decoded::Raw(raw) => String::from_utf8(raw.bytes).unwrap(),

@@ -8,7 +8,8 @@ mod cib;
 mod configuration;
 mod copies;
 mod corosync;
-mod decode;
+#[doc(hidden)]
+pub mod decode;
 mod dependencies;
 mod drbd;
 mod drbd_json;
@@ -44,7 +45,7 @@ pub use answers::{read_parameters, read_revision, read_why};
 #[doc(hidden)]
 pub use cib::{read_cib, read_cib_piece};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};
-pub use decode::{Decoded, FeedDecoder, RawOutput};
+pub use decode::{FeedDecoder, RawOutput};
 pub use drbd_options::read_drbd_options;
 pub use errors::{connection_error, read_permission_hint, sudo_refused, tool_error};
 pub use fence_setup::read_fence_setup;
@@ -75,7 +76,5 @@ pub(crate) use secrecy::public_value;
 pub(crate) use sections::locations;
 pub(crate) use setup::new_problems;
 pub(crate) use skeleton::of as skeleton_of;
-
-pub use crate::model::Observation;
 
 pub use released::*;

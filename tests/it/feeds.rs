@@ -5,11 +5,13 @@ use std::time::Duration;
 
 use crate::support::paint;
 use hatui::app::{App, ClusterKind};
+use hatui::model::observation::{Observation, Observed};
 use hatui::model::{
     Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeConnection, NodeName,
-    NodeState, Observation, Observed, PeerVolume, Severity, Text, Verdict,
+    NodeState, PeerVolume, Severity, Text, Verdict,
 };
-use hatui::observe::{Decoded, FeedDecoder, RawOutput, read_preview};
+use hatui::observe::decode::Decoded;
+use hatui::observe::{FeedDecoder, RawOutput, read_preview};
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{NodeKey, Stamp};
 
@@ -47,9 +49,9 @@ fn decode(feed: Feed, node: &str, bytes: &[u8], piece: usize) -> (Vec<Observatio
         Decoded::Raw(output) => raw.push(output),
     };
     for part in bytes.chunks(piece) {
-        decoder.push(part, at(10), &mut each);
+        decoder.decode(part, at(10), &mut each);
     }
-    decoder.finish(at(10), &mut each);
+    decoder.end(at(10), &mut each);
     (observations, raw)
 }
 
@@ -90,7 +92,7 @@ fn cluster(outputs: &[NodeOutput<'_>]) -> Cluster {
         for (feed, bytes) in feeds {
             for observation in decode(*feed, node, bytes, 1000).0 {
                 assert!(!matches!(observation.seen, Observed::Unreadable(..)), "{node} {feed}: {:?}", observation.seen);
-                cluster.apply(&observation);
+                cluster.observe(&observation);
             }
         }
     }
@@ -146,7 +148,7 @@ fn the_links_to_a_lost_node_are_in_the_log_once() {
     for (feed, bytes) in
         [(Feed::Corosync, corosync("split-2-1", node)), (Feed::Pacemaker, pacemaker("split-2-1", node))]
     {
-        decode(feed, node, &bytes, 1000).0.iter().for_each(|observation| cluster.apply(observation));
+        decode(feed, node, &bytes, 1000).0.iter().for_each(|observation| cluster.observe(observation));
         cluster.refresh(at(10));
     }
     let links = cluster.log().newest_first().filter(|event| event.subject.starts_with("link "));
@@ -220,7 +222,7 @@ fn finding_for_endless_output_names_tool_and_limit() {
     let mut bytes = hello(Feed::Pacemaker, "a");
     bytes.extend(frame("fail", "tool=crm_mon kind=document rc=153", Some(b"")));
     let mut cluster = Cluster::new([NodeKey::new("a")], at(10));
-    decode(Feed::Pacemaker, "a", &bytes, 9).0.iter().for_each(|observation| cluster.apply(observation));
+    decode(Feed::Pacemaker, "a", &bytes, 9).0.iter().for_each(|observation| cluster.observe(observation));
     cluster.refresh(at(10));
     cluster.refresh(at(13));
     let finding = cluster.findings().iter().find(|finding| finding.key.rule == "tool-failed");
@@ -282,7 +284,7 @@ fn before_the_first_election_there_is_no_status() {
              type=\"member\"/></nodes><resources/><status code=\"0\" message=\"OK\"/></pacemaker-result>"
         );
         let bytes = [hello(Feed::Pacemaker, "a"), frame("document", "rc=0", Some(document.as_bytes()))].concat();
-        decode(Feed::Pacemaker, "a", &bytes, 50).0.swap_remove(1).seen
+        decode(Feed::Pacemaker, "a", &bytes, 50).0.pop().unwrap().seen
     };
     let started = decode_status("online=\"false\" unclean=\"true\"");
     assert!(
@@ -316,7 +318,7 @@ fn while_the_dc_collects_the_history_again_no_resource_counts_as_stopped() {
     // Collecting the history takes a moment. If it takes longer, the resources are really stopped.
     let mut cluster = start();
     for observation in &decode_document(&collected) {
-        cluster.apply(observation);
+        cluster.observe(observation);
     }
     cluster.refresh(at(12));
     assert_eq!(stops(&cluster), 0);
@@ -326,7 +328,7 @@ fn while_the_dc_collects_the_history_again_no_resource_counts_as_stopped() {
     let mut cluster = start();
     let standby = String::from_utf8(fixture("pacemaker-2.1.5/node-standby/ha-node-1/crm_mon.xml")).unwrap();
     for observation in &decode_document(&standby) {
-        cluster.apply(observation);
+        cluster.observe(observation);
     }
     cluster.refresh(at(10));
     assert!(stops(&cluster) > 0);
@@ -418,7 +420,7 @@ fn drbd_resources_above_the_limit_are_reported() {
     bytes.extend_from_slice(b"exists -\n");
     let mut cluster = Cluster::new([NodeKey::new("a")], at(0));
     for observation in decode(Feed::Drbd, "a", &bytes, 5000).0 {
-        cluster.apply(&observation);
+        cluster.observe(&observation);
     }
     let view = &cluster.views()[&NodeKey::new("a")];
     assert_eq!(view.drbd.as_ref().unwrap().value.resources.len(), 4096);
@@ -446,7 +448,7 @@ fn a_dump_replaces_the_drbd_status_and_events_change_it() {
     // A new stream: the old status stays until its dump is complete.
     let again = [hello(Feed::Drbd, "alpha"), frame("mode", "mode=poll", Some(b"")), b"exists -\n".to_vec()].concat();
     for observation in decode(Feed::Drbd, "alpha", &again, 30).0 {
-        cluster.apply(&observation);
+        cluster.observe(&observation);
     }
     cluster.refresh(at(11));
     assert!(cluster.state().replicas.is_empty());
@@ -510,7 +512,7 @@ fn drbd_of(mode: &str, kind: &str, payload: &[u8], piece: usize) -> DrbdStatus {
     let mut cluster = Cluster::new([NodeKey::new("alpha")], at(0));
     for observation in decode(Feed::Drbd, "alpha", &bytes, piece).0 {
         assert!(!matches!(observation.seen, Observed::Unreadable(..)), "{:?}", observation.seen);
-        cluster.apply(&observation);
+        cluster.observe(&observation);
     }
     DrbdStatus::clone(&cluster.views()[&NodeKey::new("alpha")].drbd.as_ref().unwrap().value)
 }

@@ -5,9 +5,10 @@ use std::time::Duration;
 
 use hatui::app::event::{Effect, Event};
 use hatui::app::{App, ClusterKind, Key, completions};
+use hatui::model::observation::{Observation, Observed};
 use hatui::model::{
-    Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeConnection, NodeKind, NodeName, Observation,
-    Observed, PacemakerStatus, ResourceId,
+    Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeConnection, NodeKind, NodeName, PacemakerStatus,
+    ResourceId,
 };
 use hatui::observe::FeedOptions;
 use hatui::runtime::node_task::MonitoredNode;
@@ -212,7 +213,7 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     let status = PacemakerStatus { members: members.into(), ..PacemakerStatus::default() };
     let mut cluster = Cluster::new([NodeKey::new("ha-node-1")], now);
     for observed in [Observed::Contact(Contact::Connected), Observed::Pacemaker(Arc::new(status))] {
-        cluster.apply(&Observation { node: NodeKey::new("ha-node-1"), at: now, seen: observed });
+        cluster.observe(&Observation { node: NodeKey::new("ha-node-1"), at: now, seen: observed });
     }
     cluster.refresh(now);
     assert_eq!(cluster.state().node(&NodeName::new("ha-node-2")).unwrap().sight, NodeConnection::NotMonitored);

@@ -6,9 +6,8 @@ use crate::support::world::World;
 use hatui::app::event::Event;
 use hatui::app::screen::Overlay;
 use hatui::app::{App, ClusterKind, Key};
-use hatui::model::{
-    Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Observation, Observed, Text, Verdict, headline,
-};
+use hatui::model::observation::{Observation, Observed};
+use hatui::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict, headline};
 use hatui::wire::{NodeKey, Stamp};
 
 /// The healthy pair with DRBD, after `change` has replaced or dropped each observation. No node reports a cluster node name.
@@ -19,7 +18,7 @@ fn pair(change: impl Fn(Observed) -> Option<Observed>) -> (Cluster, Stamp) {
         node.named = false;
         for observation in node.initial_observations(now) {
             if let Some(seen) = change(observation.seen.clone()) {
-                cluster.apply(&Observation { seen, ..observation });
+                cluster.observe(&Observation { seen, ..observation });
             }
         }
     }
@@ -108,7 +107,7 @@ fn node_that_is_dead_at_the_start_has_one_row() {
     let lost = Observation { node: dead.clone(), at: now, seen: Observed::Contact(lost) };
     for observation in alive.initial_observations(now).into_iter().chain(alive.observations([list], now)).chain([lost])
     {
-        cluster.apply(&observation);
+        cluster.observe(&observation);
     }
     cluster.refresh(now);
     let rows: Vec<_> = cluster.state().nodes.iter().map(|row| (row.name.as_str(), row.key.clone())).collect();

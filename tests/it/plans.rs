@@ -15,7 +15,8 @@ use hatui::action::{ActionStep, Danger, Guard, PreviewRequest, RemarkLevel, Step
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event};
 use hatui::app::{App, ClusterKind, Key};
-use hatui::model::{Cluster, Contact, Dc, Feed, Observed, RingId};
+use hatui::model::observation::Observed;
+use hatui::model::{Cluster, Contact, Dc, Feed, RingId};
 use hatui::wire::{Exit, NodeKey};
 
 fn level(level: RemarkLevel) -> &'static str {
@@ -352,7 +353,7 @@ fn plan_with_partial_data(reporter: &str, change: impl Fn(&mut NodeData)) -> Res
                 observation.at = before;
             }
             if name == reporter || !matches!(observation.seen, Observed::Pacemaker(_) | Observed::Cib(_)) {
-                world.cluster.apply(&observation);
+                world.cluster.observe(&observation);
             }
         }
     }

@@ -6,15 +6,14 @@ mod legibility;
 
 use std::sync::Arc;
 
-use crate::support::hostile;
-use crate::support::paint;
 use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::{SCENES, demo, denied, many, press, scene};
-use crate::support::situations;
 use crate::support::situations::{all, named};
+use crate::support::{hostile, paint, situations};
 use hatui::app::event::Hit;
 use hatui::app::{App, Key, MIN_SIZE, Pane, Subject};
-use hatui::model::{Item, Latency, NodeId, Observed, PacemakerStatus, Primitive, Text};
+use hatui::model::observation::Observed;
+use hatui::model::{Item, Latency, NodeId, PacemakerStatus, Primitive, Text};
 use hatui::ui::{self, Appearance, Symbols, Theme};
 use ratatui::style::{Color, Modifier};
 use unicode_width::UnicodeWidthStr;

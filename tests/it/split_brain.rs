@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
+use hatui::model::observation::{Observation, Observed};
 use hatui::model::{
-    Choice, Cluster, DrbdName, Feed, Generations, Identity, Loss, NodeName, Observation, Observed, Text, proposal,
+    Choice, Cluster, Contact, DrbdName, DrbdStatus, Feed, Generations, Identity, Loss, NodeName, Text, proposal,
 };
-use hatui::model::{Contact, DrbdStatus};
 use hatui::observe::read_copies;
 use hatui::wire::{NodeKey, Stamp};
 use proptest::prelude::*;
@@ -239,7 +239,7 @@ impl World {
                 Observed::Drbd(status.into()),
                 Observed::Copies(store.clone(), report.into()),
             ] {
-                cluster.apply(&Observation { node: NodeKey::new(node), at, seen: observed });
+                cluster.observe(&Observation { node: NodeKey::new(node), at, seen: observed });
             }
         }
         cluster.refresh(at);

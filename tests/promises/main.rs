@@ -8,6 +8,7 @@ mod acting;
 mod api;
 mod command_line;
 mod edits;
+mod observations;
 mod screen;
 mod stored;
 mod surface;

@@ -12,7 +12,8 @@ use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
-use crate::model::{DrbdName, NewFile, NodeName, Observation, Observed, ReplicaSet, Text, View, proposal};
+use crate::model::observation::{Observation, Observed};
+use crate::model::{DrbdName, NewFile, NodeName, ReplicaSet, Text, View, proposal};
 use crate::observe::{COPIES_LIMIT, FILES_LIMIT, LOGS_LIMIT, read_copies, read_files, read_logs};
 use crate::wire::{NodeKey, RunId, Stamp};
 
@@ -175,7 +176,7 @@ impl NodeQuery for Option<CopiesQuery> {
         match result {
             Ok(report) => {
                 let observed = Observed::Copies(copies.name.clone(), Arc::new(report));
-                context.cluster.apply(&Observation { node: key, at: context.now, seen: observed });
+                context.cluster.observe(&Observation { node: key, at: context.now, seen: observed });
             }
             Err(why) => copies.missing.push((node, why)),
         }

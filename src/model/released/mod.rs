@@ -1,6 +1,10 @@
 //! The released forms of the items of `model` that have changed.
 
+mod observation;
 mod old_names;
+
+pub use observation::Observed as Seen;
+pub use observation::{Observation, Observed};
 
 pub use crate::model::BundleReplica as Replica;
 pub use crate::model::ClusterState as Picture;
@@ -15,7 +19,6 @@ pub use crate::model::LEASE_LIFETIME as LEASE_LASTS;
 pub use crate::model::LeftoverKind as LeftOver;
 pub use crate::model::LogEvent as Happening;
 pub use crate::model::NodeConnection as Sight;
-pub use crate::model::Observed as Seen;
 pub use crate::model::Placement as Places;
 pub use crate::model::PreviewOutput as Previewed;
 pub use crate::model::PromotionRisk as Doubt;

@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use hatui::model::units::size;
 use hatui::model::{Cluster, ConnectionState, Equality, Feed, NodeName, ReplicaVolume, Resync};
-use hatui::observe::{Decoded, FeedDecoder};
+use hatui::observe::FeedDecoder;
+use hatui::observe::decode::Decoded;
 use hatui::wire::{NodeKey, Stamp};
 
 use super::{NONCE, fixture, frame, hello};
@@ -75,9 +76,9 @@ impl Replay {
         let Self { nodes, cluster, now, .. } = self;
         for (decoder, sent) in nodes {
             let mut feed_bytes = |bytes: &[u8]| {
-                decoder.push(bytes, *now, |decoded| {
+                decoder.decode(bytes, *now, |decoded| {
                     if let Decoded::Observed(observation) = decoded {
-                        cluster.apply(&observation);
+                        cluster.observe(&observation);
                     }
                 });
             };

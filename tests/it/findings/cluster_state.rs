@@ -5,9 +5,8 @@ use std::time::Duration;
 
 use crate::support::cases::play::{Order, Outcome, play};
 use crate::support::cases::situation::{Case, File};
-use hatui::model::{
-    ConnectionState, DiskState, FactKey, Freshness, NodeConnection, NodeName, NodeState, Observation, Observed, RingId,
-};
+use hatui::model::observation::{Observation, Observed};
+use hatui::model::{ConnectionState, DiskState, FactKey, Freshness, NodeConnection, NodeName, NodeState, RingId};
 use hatui::wire::{NodeKey, Stamp};
 
 /// The result of a situation; `toml` contains only the fields of a case.
@@ -132,7 +131,7 @@ fn an_older_status_never_replaces_a_newer_one() {
             }
         }
         for outcome in [Observed::Took(Duration::from_millis(took)), Observed::Pacemaker(Arc::new(status))] {
-            cluster.apply(&Observation { node: key.clone(), at, seen: outcome });
+            cluster.observe(&Observation { node: key.clone(), at, seen: outcome });
         }
         cluster.refresh(at);
     };
@@ -143,7 +142,7 @@ fn an_older_status_never_replaces_a_newer_one() {
     let key = NodeKey::new("ha-node-1");
     let mut header = outcome.cluster.views()[&key].cib.as_ref().expect("a header").value;
     header.version.num_updates += 1;
-    outcome.cluster.apply(&Observation { node: key, at: times[2], seen: Observed::Cib(header) });
+    outcome.cluster.observe(&Observation { node: key, at: times[2], seen: Observed::Cib(header) });
     outcome.cluster.refresh(times[2]);
     assert_eq!(node_3(&outcome.cluster), NodeState::Standby, "a newer header arrives first");
     let mut later = outcome.cluster.clone();

@@ -4,7 +4,8 @@ use hatui::action::catalog::plan;
 use hatui::action::syntax::parse;
 use hatui::action::{Outcome, RemarkLevel, Situation};
 use hatui::app::actions::Stage;
-use hatui::model::{DrbdName, DrbdPolicies, Observation, Observed, Text};
+use hatui::model::observation::{Observation, Observed};
+use hatui::model::{DrbdName, DrbdPolicies, Text};
 use hatui::wire::Argv;
 
 use super::outage::{assert_in_order, faults};
@@ -17,7 +18,7 @@ fn warns_of_discard(session: &Session, command: &str, values: [&str; 2]) -> bool
     let after_split = [Some(Text::new(values[0])), Some(Text::new(values[1])), None];
     let policies = [(DrbdName::new("store"), DrbdPolicies { after_split, ..DrbdPolicies::default() })];
     let mut cluster = session.app.live().clone();
-    cluster.apply(&Observation {
+    cluster.observe(&Observation {
         node: session.demo.nodes().remove(0),
         at: now,
         seen: Observed::DrbdPolicies(policies.into()),

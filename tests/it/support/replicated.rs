@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use hatui::model::observation::{Observation, Observed};
 use hatui::model::*;
 use hatui::wire::{NodeKey, Stamp};
 
@@ -61,7 +62,7 @@ pub(crate) fn replicated(nodes: u32, volumes: u32, change: impl Fn(u32, &mut Drb
             }
             let identity = Identity { host: Text::new(&node(own)), name: Some(node(own)), uid: Some(0) };
             for observed in [Observed::Hello(Feed::Drbd, identity), Observed::Drbd(Arc::new(status))] {
-                cluster.apply(&Observation { node: NodeKey::new(&node(own)), at, seen: observed });
+                cluster.observe(&Observation { node: NodeKey::new(&node(own)), at, seen: observed });
             }
         }
         cluster.refresh(at);

@@ -6,8 +6,9 @@ use std::time::Duration;
 
 use hatui::app::event::Event;
 use hatui::app::{App, ClusterKind, CommandLine, FaultOffer, Key};
+use hatui::model::observation::Observed;
 use hatui::model::{
-    ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, Observed, PacemakerStatus, Primitive, Role, Text,
+    ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, PacemakerStatus, Primitive, Role, Text,
 };
 use hatui::wire::{Exit, NodeKey};
 

@@ -6,7 +6,8 @@ use std::sync::LazyLock;
 use crate::support::cases::situation::Case;
 use crate::support::cases::{Cache, FINDINGS};
 use hatui::app::{App, ClusterKind, Pane, Subject};
-use hatui::model::{Cluster, Observation, Observed};
+use hatui::model::Cluster;
+use hatui::model::observation::{Observation, Observed};
 use hatui::wire::{NodeKey, Stamp};
 
 /// A cluster after all steps of a situation.
@@ -40,7 +41,7 @@ impl Situation {
     /// Adds data from a node.
     pub(crate) fn observe(&mut self, node: &str, observed: impl IntoIterator<Item = Observed>) {
         for observed in observed {
-            self.cluster.apply(&Observation { node: NodeKey::new(node), at: self.now, seen: observed });
+            self.cluster.observe(&Observation { node: NodeKey::new(node), at: self.now, seen: observed });
         }
         self.cluster.refresh(self.now);
     }

@@ -10,7 +10,8 @@ use crate::support::cases::situation::{Base, Case, Step};
 use crate::support::cases::{Cache, FINDINGS, parse};
 use hatui::action::Situation;
 use hatui::app::{App, ClusterKind};
-use hatui::model::{Cluster, Feed, Item, Observation, Observed, PacemakerStatus};
+use hatui::model::observation::{Observation, Observed};
+use hatui::model::{Cluster, Feed, Item, PacemakerStatus};
 use hatui::wire::{NodeKey, Stamp};
 use std::sync::LazyLock;
 
@@ -86,7 +87,7 @@ impl World {
 
     fn apply_all(&mut self, observations: Vec<Observation>) {
         for observation in observations {
-            self.cluster.apply(&observation);
+            self.cluster.observe(&observation);
         }
         self.cluster.refresh(self.now);
     }

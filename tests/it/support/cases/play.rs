@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use hatui::model::{Cluster, Finding, Observation, headline};
+use hatui::model::observation::Observation;
+use hatui::model::{Cluster, Finding, headline};
 use hatui::wire::{NodeKey, Stamp};
 
 use super::cluster::{healthy_nodes, node_ids};
@@ -49,12 +50,12 @@ fn apply_all(cluster: &mut Cluster, mut batches: Vec<Vec<Observation>>, order: O
         Order::Rotated => batches.rotate_right(1),
     }
     for observation in batches.iter().flatten() {
-        cluster.apply(observation);
+        cluster.observe(observation);
     }
     if order == Order::Twice {
         cluster.refresh(now);
         for observation in batches.iter().flatten() {
-            cluster.apply(observation);
+            cluster.observe(observation);
         }
     }
     cluster.refresh(now);
