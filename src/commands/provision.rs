@@ -27,8 +27,10 @@ use crate::cli::provision::Provision;
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{Erasure, Facts, Plan, PlanFn, Request, Spec, Task};
-use crate::report::{JsonError, overview_lines, provision_error_json, provision_json, step_lines};
+use crate::provision::spec::Spec;
+use crate::provision::{Erasure, Facts, Plan, PlanFn, Request, Task};
+use crate::report::provision::provision_json;
+use crate::report::{JsonError, overview_lines, provision_error_json, step_lines};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};
 

@@ -2,7 +2,7 @@
 
 pub(super) mod describe;
 
-pub(crate) use describe::describe_cluster;
+pub use describe::describe_cluster;
 
 use super::inventory::{COROSYNC_CONF, CorosyncConf};
 use super::{Facts, Probe};

@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 
 use sha2::{Digest as _, Sha256};
 
-use super::{Input, MachineId, Net, Secret, Spec};
+use super::spec::Spec;
+use super::{Input, MachineId, Net, Secret};
 
 pub(super) use details::{
     AptSource, ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, HostUser, Installer, LoginObstacle, MirrorAnswer,

@@ -23,11 +23,13 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use self::order::TestOrder;
-use super::{Check, Facts, Level, Section, Spec, Step, Volume, is_recorded};
+use super::spec::{Spec, Volume};
+use super::{Check, Facts, Level, Section, Step, is_recorded};
 use crate::action::intent::Intent;
 use crate::action::{Downtime, FenceAction, Situation, Stopwatch};
 use crate::model::NodeName;
 use crate::wire::Stamp;
+use crate::wire::released::Lent;
 
 pub(crate) use estimate::failover_test_estimate;
 use improvements::improvements;
@@ -164,12 +166,13 @@ pub struct FailoverTest {
     checks: Vec<Check>,
     is_cancelled: bool,
     outcome: Option<TestOutcome>,
+    pub(super) lent_volume: Lent<super::released::Volume>,
 }
 
 impl FailoverTest {
     /// A failover test with these parts. `facts`: the machines of the finished cluster.
-    #[expect(clippy::needless_pass_by_value, reason = "the signature is public")]
-    pub fn new(spec: Arc<Spec>, facts: Facts, parts: &[TestPart], now: Stamp) -> Self {
+    #[doc(hidden)]
+    pub fn with_parts(spec: &Spec, facts: Facts, parts: &[TestPart], now: Stamp) -> Self {
         let spec = Arc::new(spec.anchored_by(&facts));
         let mut remaining = VecDeque::new();
         for index in 0..spec.volumes.len() {
@@ -199,11 +202,12 @@ impl FailoverTest {
             passed: Vec::new(),
             is_cancelled: false,
             outcome,
+            lent_volume: Lent::default(),
         }
     }
 
     /// The volume that is tested.
-    pub fn volume(&self) -> &Volume {
+    pub(crate) fn tested_volume(&self) -> &Volume {
         &self.spec.volumes[self.volume]
     }
 
@@ -307,7 +311,7 @@ impl FailoverTest {
             self.stage = TestStage::Busy;
             return Ok(Some(TestOrder::Run(power_on)));
         }
-        let volume = &self.volume().name;
+        let volume = &self.tested_volume().name;
         let active = health::active_node(&self.spec, volume, situation)
             .ok_or_else(|| format!("{volume} is Primary on no node"))?;
         if let Some(order) = self.ensure_writer(active, now)? {
@@ -407,12 +411,14 @@ impl FailoverTest {
                 // The writer on the next volume starts first.
                 self.remaining.push_front((volume, test));
                 (self.volume, self.earlier_records, self.records) = (volume, self.records(), Records::default());
+                self.lent_volume.clear();
                 return None;
             }
-            let target = test.target(&self.spec, self.volume(), active);
-            let mut description = test.description(&self.spec, self.volume(), target);
+            let target = test.target(&self.spec, self.tested_volume(), active);
+            let mut description = test.description(&self.spec, self.tested_volume(), target);
             // The downtime of other services on the target is part of the result.
-            let others = self.spec.volumes.iter().filter(|other| test.restarts() && other.name != self.volume().name);
+            let others =
+                self.spec.volumes.iter().filter(|other| test.restarts() && other.name != self.tested_volume().name);
             for other in others.filter(|other| health::active_node(&self.spec, &other.name, situation) == Some(target))
             {
                 description = format!("{description}, with the service of {}", other.name);
@@ -450,7 +456,7 @@ impl FailoverTest {
         let node = NodeName::new(&self.spec.nodes[target].name);
         Ok(match test {
             TestCase::Move => {
-                let service = health::service(&self.spec, &self.facts, self.volume(), situation, active);
+                let service = health::service(&self.spec, &self.facts, self.tested_volume(), situation, active);
                 let resource = service.ok_or("no resource mounts the volume")?;
                 TestOrder::Act(Intent::Move { resource, to: node, keep: false })
             }
@@ -461,7 +467,7 @@ impl FailoverTest {
                 TestOrder::Run(Box::new(step))
             }
             TestCase::Card => {
-                let step = steps::cut_card(&self.spec, &self.facts, self.volume(), target);
+                let step = steps::cut_card(&self.spec, &self.facts, self.tested_volume(), target);
                 TestOrder::Run(Box::new(step.ok_or("no network card has the network of the service address")?))
             }
             TestCase::Links => TestOrder::Run(Box::new(steps::cut_links(&self.spec, &self.facts, target))),

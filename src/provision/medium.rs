@@ -4,7 +4,8 @@
 
 use super::facts::Installer;
 use super::os::Os;
-use super::{Facts, Host, Machine, Machines, Probe, Spec};
+use super::spec::Spec;
+use super::{Facts, Host, Machine, Machines, Probe};
 
 /// The `ID` of each distribution in os-release, which is also in the names of its media, and its title.
 const DISTRIBUTIONS: [(&str, &str); 6] = [

@@ -11,7 +11,8 @@ pub mod draft;
 mod drbd_ways;
 mod effect;
 mod erase;
-mod facts;
+#[doc(hidden)]
+pub mod facts;
 #[doc(hidden)]
 pub mod failover_test;
 mod inventory;
@@ -19,28 +20,30 @@ mod job;
 mod medium;
 mod os;
 mod plain_secrets;
-mod plan;
+#[doc(hidden)]
+pub mod plan;
 mod pool;
 mod released;
 mod session;
 pub(crate) mod signature;
-mod spec;
+#[doc(hidden)]
+pub mod spec;
 pub(crate) mod survey;
 
 pub use adopt::adoption_obstacle;
-pub(crate) use adopt::describe_cluster;
+#[doc(hidden)]
+pub use adopt::describe_cluster;
 pub use apply::{Apply, ApplyOrder, ApplyOutcome, PlanFn, RunningStep};
 pub(crate) use draft::PackagesDraft;
 pub use draft::{
-    CorosyncDraft, DrbdDraft, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft,
-    ServiceDraft, VolumeDraft,
+    CorosyncDraft, DrbdDraft, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft, VolumeDraft,
 };
 pub(crate) use drbd_ways::DrbdWay;
 pub(crate) use effect::StepEffect;
 pub use erase::Erasure;
 pub use facts::{
     Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, HostDetails, KeyPair, Machine, MachineDetails, NewKeys,
-    Parameter, Probe, Unit, facts_argv, host_argv, read_host, read_machine,
+    Parameter, Probe, Unit, read_host, read_machine,
 };
 pub(crate) use failover_test::failover_test_estimate;
 pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOutcome, TestPart, writer_argv};
@@ -49,15 +52,12 @@ pub(crate) use medium::Medium;
 pub use medium::is_image;
 pub(crate) use os::install_hint;
 pub(crate) use plain_secrets::without_plain_secrets;
-pub use plan::{
-    Check, Level, Phase, Plan, PlanState, Section, Step, destroy, expected_host, host_key, is_new_machine, is_recorded,
-    is_tested, plan, plan_erasing, record_failover_test, removal, replace,
-};
+pub use plan::{Check, Level, Phase, Plan, PlanState, Section, Step, is_recorded, is_tested};
 pub(crate) use plan::{Request, Task, Workstation, refused_values};
 pub(crate) use session::{Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 pub use spec::{
-    Agent, Corosync, Failover, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Origin, Sbd, Secret,
-    Service, Spec, SpecError, Value, Volume, size,
+    Agent, Corosync, Failover, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Sbd, Secret, SpecError,
+    Value, size,
 };
 
 pub use released::*;

@@ -1,6 +1,6 @@
 //! The names of hatui's volumes in a libvirt pool.
 
-use super::Spec;
+use super::spec::Spec;
 
 /// The system disk of a machine in the pool.
 pub(super) fn system(node: &str) -> String {

@@ -4,7 +4,8 @@
 
 use std::sync::Arc;
 
-use super::{Apply, ApplyOrder, ApplyOutcome, Facts, Plan, PlanFn, Spec};
+use super::spec::Spec;
+use super::{Apply, ApplyOrder, ApplyOutcome, Facts, Plan, PlanFn};
 use crate::steps::{Cancel, RunTag};
 use crate::wire::{Exit, Stamp};
 

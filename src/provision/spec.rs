@@ -18,7 +18,7 @@ use super::MachineId;
 use crate::input::{self, Mistake};
 
 /// What the cluster shall be.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Spec {
     /// The name of the cluster.
     pub name: String,
@@ -44,6 +44,8 @@ pub struct Spec {
     pub sbd: Option<Sbd>,
     /// The DRBD module; `None`: that of the kernel.
     pub module: Option<Module>,
+    /// Where the nodes get their packages.
+    pub packages: PackageAccess,
     /// The other resources and constraints of an adopted cluster as text, by id.
     pub other: BTreeMap<String, String>,
     /// How the cluster reacts to failures.
@@ -181,7 +183,7 @@ impl Node {
 }
 
 /// A replicated volume.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Volume {
     /// The name of the DRBD resource.
     pub name: String,
@@ -207,9 +209,10 @@ impl Volume {
 }
 
 /// A file system.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Filesystem {
     /// ext4.
+    #[default]
     Ext4,
     /// XFS.
     Xfs,
@@ -277,6 +280,12 @@ pub struct Corosync {
     pub qdevice: Option<IpAddr>,
 }
 
+impl Default for Corosync {
+    fn default() -> Self {
+        Self { udpu: false, token: Duration::from_secs(5), qdevice: None }
+    }
+}
+
 /// One more fence device for each node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fence {
@@ -323,7 +332,7 @@ pub enum ModuleSource {
 
 /// The mirror and the proxy of a site, as URLs without a final slash.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(super) struct PackageAccess {
+pub struct PackageAccess {
     pub(super) mirror: Option<String>,
     pub(super) proxy: Option<String>,
 }
@@ -441,7 +450,7 @@ impl fmt::Display for Net {
 }
 
 /// An invalid value in the cluster file.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct SpecError {
     /// Where: `node.1.address`. Lists count from 0.
     pub key: String,

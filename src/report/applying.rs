@@ -7,18 +7,19 @@ use super::provision::short_description;
 use crate::app::cut;
 use crate::app::units::format_seconds;
 use crate::model::Text;
-use crate::provision::{Apply, Spec};
+use crate::provision::Apply;
+use crate::provision::spec::Spec;
 use crate::wire::Stamp;
 
 /// One line per machine: its current step, the elapsed and the usual time, and the last line of its output. Lines are cut at
 /// `width` columns.
 pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> Vec<String> {
     let machine_ids = spec.machine_ids();
-    let column = machine_ids.iter().map(|place| place.name(spec).len()).max().unwrap_or_default();
+    let column = machine_ids.iter().map(|place| place.name_in(spec).len()).max().unwrap_or_default();
     let running = apply.running();
     let mut lines = Vec::new();
     for place in machine_ids {
-        let mut line = format!("{:column$}  ", place.name(spec));
+        let mut line = format!("{:column$}  ", place.name_in(spec));
         if let Some(current) = running.iter().find(|current| current.step.place == place) {
             let (took, usual) = (now.since(current.since).as_secs(), apply.expected(current.step).as_secs().max(1));
             let _ = write!(

@@ -2,14 +2,16 @@
 //!
 //! Pure: a cluster and a time in, text out. Unknown facts are printed as unknown, never omitted.
 
-mod applying;
+#[doc(hidden)]
+pub mod applying;
 pub(crate) mod check;
 pub(crate) mod config;
 mod current;
 mod events;
 mod exit;
 mod failover;
-mod failover_test;
+#[doc(hidden)]
+pub mod failover_test;
 mod findings;
 pub(crate) mod fleet;
 mod folded;
@@ -23,18 +25,19 @@ mod logs;
 pub mod metrics;
 mod overview;
 mod plan;
-mod provision;
+#[doc(hidden)]
+pub mod provision;
 mod released;
 mod text;
 mod whatif;
 mod why;
 
+pub use applying::applied_text;
 pub(crate) use applying::progress_bar;
-pub use applying::{applied_text, progress_lines};
 pub(crate) use events::event_lines;
 pub use events::events;
 pub use exit::exit_code;
-pub use failover_test::{failover_test_json, failover_test_text, outages_text, passed_lines};
+pub use failover_test::passed_lines;
 pub use json::{VERSION, json};
 pub use json_error::JsonError;
 pub use line::line;
@@ -47,10 +50,7 @@ pub use overview::overview_text;
 pub use plan::{plan_json, plan_text};
 pub(crate) use plan::{plan_lines, warning_lines};
 pub(crate) use provision::step_lines;
-pub use provision::{
-    answer_lines, check_lines, checks_text, provision_error_json, provision_json, provision_lines, provision_summary,
-    provision_text,
-};
+pub use provision::{check_lines, checks_text, provision_error_json};
 pub(crate) use text::status_lines;
 pub use text::{TextOptions, text};
 pub(crate) use whatif::what_if_lines;

@@ -6,9 +6,9 @@ use super::provision::{check_lines, disk_text, headline, text};
 use crate::app::units::count;
 use crate::app::{Line, Tone};
 use crate::model::Text;
-use crate::provision::{
-    Facts, Job, Level, Medium, Phase, Plan, Spec, Step, StepEffect, failover_test_estimate, is_new_machine,
-};
+use crate::provision::plan::is_new_machine;
+use crate::provision::spec::Spec;
+use crate::provision::{Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate};
 
 /// The width of the labels.
 const LABEL: usize = 13;
@@ -84,7 +84,12 @@ fn with_disk(step: &Step) -> String {
 fn formatted_disk(spec: &Spec, step: &Step) -> Option<String> {
     let Job::Erase(disk, _) = &step.job else { return None };
     (disk.size > 0).then(|| {
-        format!("{}: {} ({})", step.place.name(spec), disk.path.trim_start_matches("/dev/disk/by-id/"), disk_text(disk))
+        format!(
+            "{}: {} ({})",
+            step.place.name_in(spec),
+            disk.path.trim_start_matches("/dev/disk/by-id/"),
+            disk_text(disk)
+        )
     })
 }
 
@@ -124,6 +129,6 @@ fn changed(spec: &Spec, plan: &Plan) -> Vec<String> {
     let counts = [(packages.len(), "package"), (files.len(), "file")].into_iter().filter(|(number, _)| *number > 0);
     let counts: Vec<_> =
         counts.map(|(number, noun)| count(number, noun)).chain(["the configuration".to_owned()]).collect();
-    let names: Vec<_> = machines.into_iter().map(|place| place.name(spec)).collect();
+    let names: Vec<_> = machines.into_iter().map(|place| place.name_in(spec)).collect();
     vec![format!("{} of {}", counts.join(", "), names.join(", "))]
 }

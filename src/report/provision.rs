@@ -9,8 +9,9 @@ use super::JsonError;
 use crate::app::units::{count, format_seconds, millis, size};
 use crate::app::{Line, Tone};
 use crate::model::Text;
+use crate::provision::spec::Spec;
 use crate::provision::{
-    Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Spec, Step, StepEffect,
+    Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Step, StepEffect,
     Value as Parameter, failover_test_estimate, install_hint, signature, without_plain_secrets,
 };
 
@@ -55,7 +56,7 @@ pub(crate) fn step_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool)
         for place in spec.machine_ids() {
             let mut steps = of_phase().filter(|step| step.place == place).peekable();
             if steps.peek().is_some() {
-                put(&mut lines, Tone::Accent, &format!("  {}", place.name(spec)));
+                put(&mut lines, Tone::Accent, &format!("  {}", place.name_in(spec)));
             }
             for step in steps {
                 let tone = if let Job::Erase(expected, _) = &step.job { disk_effect(expected).0 } else { Tone::Plain };
@@ -184,7 +185,7 @@ fn share_a_line(one: &Check, other: &Check) -> bool {
 
 /// The description of a step without the name of its machine.
 pub(super) fn short_description<'a>(spec: &Spec, step: &'a Step) -> &'a str {
-    let stripped = step.words.strip_prefix(step.place.name(spec)).and_then(|rest| rest.strip_prefix(": "));
+    let stripped = step.words.strip_prefix(step.place.name_in(spec)).and_then(|rest| rest.strip_prefix(": "));
     stripped.unwrap_or(&step.words)
 }
 
@@ -208,7 +209,7 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
         Job::Write { path, mode, .. } => vec![format!("{path}, mode {mode:04o}")],
         Job::Remove(paths) => vec![format!("$ rm {}", paths.join(" "))],
         Job::Fetch { from, argv, path, mode } => {
-            vec![format!("{path}, mode {mode:04o}: output of `{argv}` on {}", from.name(spec))]
+            vec![format!("{path}, mode {mode:04o}: output of `{argv}` on {}", from.name_in(spec))]
         }
         Job::Await(limit, argv) => {
             vec![format!("until `{argv}` succeeds, at most {}", format_seconds(limit.as_secs()))]
@@ -301,8 +302,8 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
     let step = |step: &Step| {
         json!({
             "phase": step.phase.word(),
-            "node": step.place.node(spec).map(|node| &node.name),
-            "machine": step.place.name(spec),
+            "node": step.place.node_in(spec).map(|node| &node.name),
+            "machine": step.place.name_in(spec),
             "words": step.words,
             "after": step.after,
             "lasts_ms": millis(step.lasts),
@@ -371,7 +372,7 @@ fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {
         Job::Remove(paths) => json!({ "kind": "remove", "paths": paths }),
         Job::Fetch { from, argv, path, mode } => json!({
             "kind": "fetch",
-            "from": from.name(spec),
+            "from": from.name_in(spec),
             "argv": argv.as_slice(),
             "path": path,
             "mode": format!("{mode:04o}"),

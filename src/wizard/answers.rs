@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::fields::Field;
-use crate::provision::draft::Draft;
+use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::survey::is_iso;
-use crate::provision::{FencingDraft, MachinesDraft, NodeDraft, ServiceDraft, VolumeDraft};
+use crate::provision::{FencingDraft, MachinesDraft, NodeDraft, VolumeDraft};
 
 /// The cloud image that is tested.
 const IMAGE: &str = "debian-12-genericcloud-amd64.qcow2";

@@ -1,9 +1,15 @@
 //! The events and effects of the wizard.
 
+use std::sync::Arc;
+
 use crate::app::{FaultOffer, Key};
-use crate::provision::{ApplyOrder, Facts, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{ApplyOrder, Erasure, Facts, Plan};
 use crate::steps::RunTag;
 use crate::wire::Exit;
+
+/// Makes plans; the permissions to erase disks come last.
+pub type WizardPlanFn = Arc<dyn Fn(&Spec, &Facts, &[Erasure]) -> Plan + Send + Sync>;
 
 /// An event.
 #[derive(Debug)]

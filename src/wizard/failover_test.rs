@@ -1,7 +1,8 @@
 //! The failover test in the wizard: its progress, and the keys that start and stop it.
 
+use super::Wizard;
+use super::event::WizardEffect;
 use super::picture::LiveCluster;
-use super::{Wizard, WizardEffect};
 use crate::app::{App, Key, Line, LineEdit, RecoveryState, Tone};
 use crate::provision::{FailoverTest, Session};
 use crate::report::passed_lines;

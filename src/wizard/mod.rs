@@ -9,7 +9,8 @@
 
 mod answers;
 mod choices;
-mod event;
+#[doc(hidden)]
+pub mod event;
 mod failover_test;
 mod fields;
 mod pages;
@@ -21,9 +22,7 @@ mod run;
 mod suggest;
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
-pub use event::{Discovery, WizardEffect, WizardEvent};
 pub(crate) use failover_test::{DowntimeCounter, TestFrame};
 pub use pages::WizardView;
 pub(crate) use pages::{MAX_WIDTH, WizardScreen};
@@ -33,8 +32,9 @@ use crate::app::form::Form;
 use crate::app::{FaultOffer, Key, LineEdit};
 use crate::model::states;
 use crate::provision::draft::Draft;
+use crate::provision::spec::Spec;
 use crate::provision::survey::Survey;
-use crate::provision::{Erasure, Facts, Plan, Session, SessionEvent, SessionStage, Spec, SpecError};
+use crate::provision::{Erasure, Plan, Session, SessionEvent, SessionStage, SpecError};
 use crate::wire::Stamp;
 use answers::{complete, local_machines};
 use failover_test::{TestPageState, TestProgress};
@@ -69,9 +69,6 @@ states! {
     }
 }
 
-/// Makes plans; the permissions to erase disks come last.
-pub type WizardPlanFn = Arc<dyn Fn(&Spec, &Facts, &[Erasure]) -> Plan + Send + Sync>;
-
 /// What happens when the machines were read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 enum AfterRead {
@@ -101,7 +98,7 @@ pub struct Wizard {
     shelved: Option<ShelvedAnswers>,
     /// What was typed for a list that is still being read, from the Space that opens it.
     early_search: String,
-    planner: WizardPlanFn,
+    planner: event::WizardPlanFn,
     /// The name of the cluster file; `None`: simulated machines, and nothing is saved.
     file: Option<String>,
     /// What was saved last; `None`: the user keeps the file as it is.
@@ -120,7 +117,7 @@ pub struct Wizard {
     /// The description whose machines are being read.
     requested: Option<Spec>,
     goal: AfterRead,
-    found: Option<Discovery>,
+    found: Option<event::Discovery>,
     survey: Survey,
     /// The plan for the present answers; `None`: they changed since the machines were read.
     plan: Option<Plan>,
@@ -132,20 +129,21 @@ pub struct Wizard {
     faults: Vec<FaultOffer>,
     size: (u16, u16),
     now: Stamp,
-    effects: Vec<WizardEffect>,
+    effects: Vec<event::WizardEffect>,
 }
 
 impl Wizard {
     /// A new cluster. `libvirt`: whether new virtual machines on this host are proposed. `file`: the name of the cluster file;
     /// `None`: the machines are simulated, and nothing is saved.
-    pub fn new(libvirt: bool, file: Option<String>, planner: WizardPlanFn) -> Self {
+    #[doc(hidden)]
+    pub fn blank(libvirt: bool, file: Option<String>, planner: event::WizardPlanFn) -> Self {
         let machines = libvirt.then(local_machines);
         Self::with(Draft { machines, ..Draft::default() }, BTreeSet::new(), file, planner)
     }
 
     /// Continues with a cluster file, at the first page without an answer.
     #[doc(hidden)]
-    pub fn from_draft(draft: Draft, file: String, planner: WizardPlanFn) -> Self {
+    pub fn from_draft(draft: Draft, file: String, planner: event::WizardPlanFn) -> Self {
         let creates_machines = draft.machines.is_some();
         let answered = [
             (WizardPage::Machines, creates_machines || draft.nodes.iter().any(|node| !node.address.is_empty())),
@@ -166,7 +164,12 @@ impl Wizard {
         wizard
     }
 
-    fn with(mut draft: Draft, answered: BTreeSet<WizardPage>, file: Option<String>, planner: WizardPlanFn) -> Self {
+    fn with(
+        mut draft: Draft,
+        answered: BTreeSet<WizardPage>,
+        file: Option<String>,
+        planner: event::WizardPlanFn,
+    ) -> Self {
         let saved = Some(draft.text());
         complete(&mut draft);
         Self {
@@ -208,7 +211,8 @@ impl Wizard {
     }
 
     /// The description of the cluster, if it is complete.
-    pub fn spec(&self) -> Option<Spec> {
+    #[doc(hidden)]
+    pub fn checked_spec(&self) -> Option<Spec> {
         Spec::from_draft(&self.draft).ok()
     }
 
@@ -218,7 +222,10 @@ impl Wizard {
     }
 
     /// Takes an event at the time `now`, and returns the effects.
-    pub fn update(&mut self, event: WizardEvent, now: Stamp) -> Vec<WizardEffect> {
+    #[doc(hidden)]
+    pub fn handle(&mut self, event: event::WizardEvent, now: Stamp) -> Vec<event::WizardEffect> {
+        use event::WizardEvent;
+
         self.now = now;
         match event {
             WizardEvent::Key(key) => self.press(key),
@@ -288,7 +295,7 @@ impl Wizard {
                     format!("{} stays as it is: the answers are not saved", self.file.as_deref().unwrap_or_default());
             }
             (Some(Dialog::Faults), Key::Char(key)) if self.faults.iter().any(|fault| fault.key == key) => {
-                self.effects.push(WizardEffect::Inject(key));
+                self.effects.push(event::WizardEffect::Inject(key));
             }
             (Some(Dialog::Faults), _) => {}
             (None, Key::Char('!')) if self.is_demo() => self.dialog = Some(Dialog::Faults),
@@ -309,7 +316,7 @@ impl Wizard {
         if self.session.is_some() {
             self.update_session(SessionEvent::Interrupt { is_key: true });
         } else {
-            self.effects.push(WizardEffect::Quit);
+            self.effects.push(event::WizardEffect::Quit);
         }
     }
 
@@ -338,13 +345,13 @@ impl Wizard {
 
     /// The description, once every question is answered.
     pub(crate) fn final_spec(&self) -> Option<Spec> {
-        self.spec().filter(|_| self.page == WizardPage::Review)
+        self.checked_spec().filter(|_| self.page == WizardPage::Review)
     }
 
     /// Saves the answers so far. The parts of later pages are missing in the file, so that the next session continues here.
     fn save(&mut self, overwrite: bool) {
         // A refused answer on another page must not replace a line that works.
-        if self.spec().is_none() {
+        if self.checked_spec().is_none() {
             return;
         }
         let (Some(saved), Some(_)) = (&mut self.saved, &self.file) else { return };
@@ -373,7 +380,7 @@ impl Wizard {
         let text = draft.text();
         if overwrite || text != *saved {
             saved.clone_from(&text);
-            self.effects.push(WizardEffect::Save { text, overwrite });
+            self.effects.push(event::WizardEffect::Save { text, overwrite });
         }
     }
 

@@ -4,13 +4,15 @@ use core::mem::{discriminant, replace, take};
 use std::collections::BTreeSet;
 
 use super::answers::{describe_demo_servers, with_other_kind};
+use super::event::{Discovery, WizardEffect};
 use super::fields::Field;
-use super::{AfterRead, Discovery, Wizard, WizardEffect, WizardPage};
+use super::{AfterRead, Wizard, WizardPage};
 use crate::app::Key;
 use crate::app::form::FormAction;
 use crate::provision::draft::Draft;
+use crate::provision::spec::Spec;
 use crate::provision::survey::{PoolMedium, Survey};
-use crate::provision::{Check, DrbdDraft, Erasure, Level, Section, Spec};
+use crate::provision::{Check, DrbdDraft, Erasure, Level, Section};
 
 /// The answers for the kind of machines that is not chosen. They return with that choice.
 pub(super) struct ShelvedAnswers {
@@ -163,7 +165,7 @@ impl Wizard {
             }
             return;
         }
-        let spec = self.spec();
+        let spec = self.checked_spec();
         let is_known = self.plan.is_some() && self.found.as_ref().map(|found| &found.spec) == spec.as_ref();
         if spec.is_some() && (!is_known || self.checks_here().any(|check| check.level <= Level::Refused)) {
             self.request_facts(AfterRead::Next);
@@ -195,7 +197,7 @@ impl Wizard {
 
     /// Requests the facts of the machines.
     pub(super) fn request_facts(&mut self, goal: AfterRead) {
-        let Some(spec) = self.spec() else { return };
+        let Some(spec) = self.checked_spec() else { return };
         self.goal = goal;
         if self.requested.as_ref() != Some(&spec) {
             self.effects
@@ -222,7 +224,7 @@ impl Wizard {
             return;
         }
         let goal = take(&mut self.goal);
-        let was_edited = self.spec().as_ref() != Some(&found.spec);
+        let was_edited = self.checked_spec().as_ref() != Some(&found.spec);
         if self.survey.pools.is_empty() {
             let pool = Field::Pool.get(&self.draft);
             self.survey.media = (found.images.iter())
@@ -232,7 +234,7 @@ impl Wizard {
         self.found = Some(found.clone());
         self.plan = None;
         self.suggest();
-        let Some(spec) = self.spec().filter(|_| !was_edited) else { return };
+        let Some(spec) = self.checked_spec().filter(|_| !was_edited) else { return };
         if spec.machines.is_some() && (spec.machines != found.spec.machines || spec.nodes != found.spec.nodes) {
             // The host has reported only on the image, the network and the addresses that it was asked about.
             return self.request_facts(goal);

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use super::{AfterRead, Discovery, TestPageState, TestProgress, Wizard, WizardEffect, WizardPage};
+use super::event::{Discovery, WizardEffect};
+use super::{AfterRead, TestPageState, TestProgress, Wizard, WizardPage};
 use crate::app::{Key, LineEdit};
 use crate::provision::{ApplyOutcome, Facts, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 use crate::steps::Cancel;
@@ -32,7 +33,7 @@ impl Wizard {
             return self.update_session(SessionEvent::Read(Box::new(found.facts.clone())));
         }
         self.line = LineEdit::default();
-        self.session = self.spec().map(|spec| {
+        self.session = self.checked_spec().map(|spec| {
             let spec = Arc::new(spec);
             let planner = Arc::clone(&self.planner);
             let erase = self.erase.clone();

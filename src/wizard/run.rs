@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, VecDeque};
 use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::observe::without_secrets;
-use crate::provision::{ApplyOrder, Facts, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{ApplyOrder, Facts};
 use crate::steps::RunTag;
 use crate::wire::Exit;
 
@@ -29,7 +30,7 @@ impl RunOutput {
     /// Remembers the machine of a new step.
     pub(super) fn track(&mut self, order: &ApplyOrder, spec: &Spec) {
         if let ApplyOrder::Run { tag, step, .. } = order {
-            self.running.insert(*tag, (step.place.name(spec).to_owned(), Vec::new()));
+            self.running.insert(*tag, (step.place.name_in(spec).to_owned(), Vec::new()));
         }
     }
 

@@ -24,11 +24,13 @@ mod tutorial;
 
 use crate::support::provision_fixtures;
 use crate::support::provision_fixtures::{blank, existing, facts, golden, libvirt_spec};
-use hatui::provision::{Facts, Probe, Spec, plan};
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Facts, Probe};
 
 /// The plan as the user sees it.
 fn plan_text(spec: &Spec, facts: &Facts) -> String {
-    hatui::report::provision_text(spec, facts, &plan(spec, facts))
+    hatui::report::provision::provision_text(spec, facts, &plan(spec, facts))
 }
 
 #[test]

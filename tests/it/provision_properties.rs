@@ -14,8 +14,10 @@ use std::time::Duration;
 
 use crate::support::provision_fixtures;
 use deployment::{Deployment, End, HOSTS, Interruption, Task};
-use hatui::provision::{Job, Machine, Spec, adopt, plan};
-use hatui::report::provision_text;
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Job, Machine, describe_cluster};
+use hatui::report::provision::provision_text;
 use hatui::sim::machines::{InitialMachine, PriorCluster, SimulatedMachines, StepCompletion, StepFault};
 use hatui::wire::Stamp;
 use proptest::array::uniform2;
@@ -225,8 +227,8 @@ proptest! {
         }
         let mut facts = deployment.read();
         facts.hosts.clear();
-        let draft = adopt(&facts);
-        let spec = Spec::of(&draft);
+        let draft = describe_cluster(&facts);
+        let spec = Spec::from_draft(&draft);
         prop_assert!(spec.is_ok(), "{spec:?}\n{draft:#?}");
         let spec = spec.unwrap();
         let plan = plan(&spec, &facts);

@@ -10,10 +10,13 @@ use crate::support::paint;
 use crate::support::provision_fixtures;
 use hatui::app::{FaultOffer, Key};
 use hatui::provision::draft::Draft;
-use hatui::provision::{ApplyOrder, Facts, Probe, Spec, plan_erasing};
+use hatui::provision::plan::plan_erasing;
+use hatui::provision::spec::Spec;
+use hatui::provision::{ApplyOrder, Facts, Probe};
 use hatui::ui::{Appearance, Symbols, Theme, draw_wizard};
 use hatui::wire::{Exit, Stamp};
-use hatui::wizard::{Discovery, Wizard, WizardEffect, WizardEvent, WizardPage};
+use hatui::wizard::event::{Discovery, WizardEffect, WizardEvent};
+use hatui::wizard::{Wizard, WizardPage};
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 
@@ -49,7 +52,7 @@ impl Session {
     }
 
     fn opened(libvirt: bool) -> Self {
-        Self::with(Wizard::new(libvirt, Some("cluster.toml".to_owned()), Arc::new(plan_erasing)))
+        Self::with(Wizard::blank(libvirt, Some("cluster.toml".to_owned()), Arc::new(plan_erasing)))
     }
 
     /// All questions about machines that exist were answered.
@@ -66,12 +69,12 @@ impl Session {
     }
 
     fn handle(&mut self, event: WizardEvent) {
-        let mut effects = VecDeque::from(self.wizard.update(event, NOW));
+        let mut effects = VecDeque::from(self.wizard.handle(event, NOW));
         while let Some(effect) = effects.pop_front() {
             match effect {
                 WizardEffect::Read { spec, .. } => {
                     let found = report(*spec, self.change);
-                    effects.extend(self.wizard.update(WizardEvent::Found(Box::new(found)), NOW));
+                    effects.extend(self.wizard.handle(WizardEvent::Found(Box::new(found)), NOW));
                 }
                 WizardEffect::Save { text, .. } => self.file = text,
                 effect => self.effects.push_back(effect),
@@ -177,13 +180,13 @@ fn answers_return_with_their_kind_of_machines() {
     session.key(Key::Down);
     session.key(Key::Enter);
     session.text("admin@192.0.2.1 192.0.2.2");
-    let servers = session.wizard.spec().unwrap();
+    let servers = session.wizard.checked_spec().unwrap();
     assert!(servers.machines.is_none() && servers.nodes[0].user == "admin");
     session.key(Key::Esc);
     session.text("n");
-    assert!(session.wizard.spec().unwrap().fences_by_host());
+    assert!(session.wizard.checked_spec().unwrap().fences_by_host());
     session.key(Key::Down);
-    assert_eq!(session.wizard.spec(), Some(servers));
+    assert_eq!(session.wizard.checked_spec(), Some(servers));
 }
 
 #[test]
@@ -207,15 +210,15 @@ fn each_field_is_explained_below_the_picture_at_80x24() {
 fn host_is_read_again_for_a_proposed_image_but_not_while_it_is_typed() {
     for is_typing in [false, true] {
         let mut wizard = Session::opened(true).wizard;
-        let mut found = report(wizard.spec().unwrap(), |_| {});
+        let mut found = report(wizard.checked_spec().unwrap(), |_| {});
         found.images = vec!["noble-server-cloudimg-amd64.img".to_owned()];
-        wizard.update(WizardEvent::Key(Key::Enter), NOW);
+        wizard.handle(WizardEvent::Key(Key::Enter), NOW);
         if is_typing {
-            wizard.update(WizardEvent::Key(Key::Char('x')), NOW);
+            wizard.handle(WizardEvent::Key(Key::Char('x')), NOW);
         }
-        let effects = wizard.update(WizardEvent::Found(Box::new(found)), NOW);
+        let effects = wizard.handle(WizardEvent::Found(Box::new(found)), NOW);
         assert_eq!(matches!(effects[..], [WizardEffect::Read { .. }]), !is_typing);
-        assert_eq!(wizard.spec().unwrap().machines.unwrap().image == "x", is_typing);
+        assert_eq!(wizard.checked_spec().unwrap().machines.unwrap().image == "x", is_typing);
     }
 }
 
@@ -276,7 +279,7 @@ fn going_back_keeps_entered_values() {
     (0..3).for_each(|_| session.key(Key::Esc));
     assert_eq!(session.wizard.page(), WizardPage::Machines);
     session.accept_all();
-    let spec = session.wizard.spec().unwrap();
+    let spec = session.wizard.checked_spec().unwrap();
     assert_eq!(spec.volumes[0].size, Some(7 << 30));
     assert_eq!(spec.volumes[0].service.address.map(|net| net.to_string()).as_deref(), Some("192.168.122.240/24"));
 }
@@ -287,7 +290,7 @@ fn typing_replaces_a_proposed_value() {
     (0..2).for_each(|_| session.key(Key::Enter));
     session.text("7 GiB");
     session.accept_all();
-    assert_eq!(session.wizard.spec().unwrap().volumes[0].size, Some(7 << 30));
+    assert_eq!(session.wizard.checked_spec().unwrap().volumes[0].size, Some(7 << 30));
 }
 
 #[test]
@@ -313,16 +316,21 @@ fn typed_values_are_never_replaced() {
     session.key(Key::Enter);
     assert_eq!(session.wizard.page(), WizardPage::Network);
     assert!(session.shows("10.9.9.1 is not in the libvirt network default"));
-    assert_eq!(session.wizard.spec().unwrap().nodes[0].address.to_string(), "10.9.9.1");
+    assert_eq!(session.wizard.checked_spec().unwrap().nodes[0].address.to_string(), "10.9.9.1");
 
     // An empty value is an answer too.
     let mut session = Session::new(true);
     (0..3).for_each(|_| session.key(Key::Enter));
-    assert!(session.wizard.spec().unwrap().volumes[0].service.address.is_some());
+    assert!(session.wizard.checked_spec().unwrap().volumes[0].service.address.is_some());
     session.key(Key::Ctrl('u'));
     for key in [Key::Esc, Key::Enter, Key::Enter, Key::Esc, Key::Enter] {
         session.key(key);
-        assert_eq!(session.wizard.spec().unwrap().volumes[0].service.address, None, "{}", session.wizard.page());
+        assert_eq!(
+            session.wizard.checked_spec().unwrap().volumes[0].service.address,
+            None,
+            "{}",
+            session.wizard.page()
+        );
     }
     assert_eq!(session.wizard.page(), WizardPage::Review);
 }
@@ -340,7 +348,7 @@ fn saved_draft_resumes_on_same_page() {
     }
     let session = Session::reviewed();
     let draft = Draft::parse(&session.file).unwrap();
-    assert_eq!(Spec::from_draft(&draft).ok(), session.wizard.spec());
+    assert_eq!(Spec::from_draft(&draft).ok(), session.wizard.checked_spec());
     let later = Session::with(Wizard::from_draft(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
     assert_eq!(later.wizard.page(), WizardPage::Review);
 }
@@ -418,7 +426,7 @@ fn a_failed_step_is_shown_and_the_rest_can_be_done_later() {
     session.golden("run-failed");
     // These keys come before the machines have answered.
     let keys = [Key::Enter, Key::Char('y'), Key::Char('e'), Key::Char('s')];
-    let effects: Vec<_> = keys.into_iter().flat_map(|key| session.wizard.update(WizardEvent::Key(key), NOW)).collect();
+    let effects: Vec<_> = keys.into_iter().flat_map(|key| session.wizard.handle(WizardEvent::Key(key), NOW)).collect();
     assert!(session.shows("reading the machines") && !session.shows("steps"));
     let [WizardEffect::Read { spec, .. }] = effects.as_slice() else { panic!("{effects:?}") };
     session.handle(WizardEvent::Found(Box::new(report((**spec).clone(), |_| {}))));
@@ -489,7 +497,7 @@ fn every_size_can_be_drawn() {
 #[test]
 fn fault_keys_work_only_in_demo() {
     for (file, is_demo) in [(None, true), (Some("cluster.toml".to_owned()), false)] {
-        let mut session = Session::with(Wizard::new(true, file, Arc::new(plan_erasing)));
+        let mut session = Session::with(Wizard::blank(true, file, Arc::new(plan_erasing)));
         session.handle(WizardEvent::Faults(vec![FaultOffer { key: 'k', words: "power off a".into(), repairs: false }]));
         session.text("!");
         assert_eq!(session.shows("power off a"), is_demo);
@@ -561,7 +569,7 @@ fn refused_answer_is_not_saved_from_another_page() {
 #[test]
 fn list_that_is_opened_before_the_host_answers_changes_no_field() {
     let mut session = Session::opened(true);
-    let effects = session.wizard.update(WizardEvent::Key(Key::Enter), NOW);
+    let effects = session.wizard.handle(WizardEvent::Key(Key::Enter), NOW);
     let Some(WizardEffect::Read { spec, .. }) = effects.into_iter().last() else { panic!("the host is not read") };
     session.text(" deb");
     session.handle(WizardEvent::Found(Box::new(report(*spec, |_| {}))));

@@ -6,6 +6,7 @@
 
 mod acting;
 mod api;
+mod cluster_file;
 mod command_line;
 mod edits;
 mod observations;

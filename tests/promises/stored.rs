@@ -200,7 +200,9 @@ fn built_cluster(release: &str, change: impl Fn(String) -> String) -> (Spec, Fac
 fn cluster_of_release_0_1_is_upgraded_without_downtime() {
     let (spec, facts) = built_cluster(RELEASE_0_1, |report| report);
     let plan = plan(&spec, &facts);
-    let overview = hatui::report::overview_text(&spec, &facts, &plan, plan.is_new);
+    // The overview is no released function.
+    let working = hatui::provision::spec::Spec::parse(&released(RELEASE_0_1, "cluster.toml")).unwrap();
+    let overview = hatui::report::overview_text(&working, &facts, &plan, plan.is_new);
     let is_harmless = overview.contains("destroys:    nothing") && overview.contains("interrupts:  nothing");
     assert!(plan.exit_code() == 1 && is_harmless && !overview.contains("formats:"), "{overview}");
 }

@@ -15,7 +15,8 @@ use super::prompt::{ask, check_name, not_confirmed};
 use crate::cli::ClusterFile;
 use crate::error::UserError;
 use crate::provision::{Facts, Level, PlanState, Request, Task, TestOutcome, TestPart};
-use crate::report::{checks_text, failover_test_json, failover_test_text, outages_text, overview_text};
+use crate::report::failover_test::{failover_test_json, failover_test_text, outages_text};
+use crate::report::{checks_text, overview_text};
 use crate::runtime::provision::{EndedTest, Purpose, TestRun, TestView};
 use crate::steps::Cancel;
 

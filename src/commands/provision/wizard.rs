@@ -11,10 +11,13 @@ use super::super::watch::run_monitor;
 use super::super::{Context, print};
 use super::{FileText, clusters, provision_folder};
 use crate::error::{UserError, UserErrorKind};
-use crate::provision::{Erasure, Facts, Request, Spec, plan_erasing};
+use crate::provision::plan::plan_erasing;
+use crate::provision::spec::Spec;
+use crate::provision::{Erasure, Facts, Request};
 use crate::runtime::provision::{EffectRunner, LocalHost, WizardEnding, WizardFiles, refuse_read_only, run_wizard};
 use crate::runtime::{Clock, user_file};
-use crate::wizard::{DEMO_SPEED, Wizard, WizardPlanFn};
+use crate::wizard::event::WizardPlanFn;
+use crate::wizard::{DEMO_SPEED, Wizard};
 
 /// The cluster file, in the current directory.
 const FILE: &str = "cluster.toml";
@@ -49,7 +52,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     let appearance = context.appearance(&config, 0);
     let ending =
         run_wizard(&mut wizard, EffectRunner::real(files, clock), appearance).await.wrap_err(TERMINAL_FAILED)?;
-    let Some(spec) = wizard.spec().filter(|_| ending == WizardEnding::Monitor) else {
+    let Some(spec) = wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
         }
@@ -67,7 +70,7 @@ fn open(planner: WizardPlanFn, home: Option<&Path>) -> Result<(Wizard, Option<St
     let text = match user_file::read_text(Path::new(FILE)) {
         Ok(text) => text,
         Err(error) if error.is_missing => {
-            return Ok((Wizard::new(Path::new(LIBVIRT).exists(), Some(FILE.to_owned()), planner), None));
+            return Ok((Wizard::blank(Path::new(LIBVIRT).exists(), Some(FILE.to_owned()), planner), None));
         }
         Err(error) => return Err(UserError::outside(format!("cannot read {FILE}"), error.cause, error.fix)),
     };
@@ -90,9 +93,9 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
     require_terminal()?;
     let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
-    let mut wizard = Wizard::new(true, None, Arc::new(plan_erasing));
+    let mut wizard = Wizard::blank(true, None, Arc::new(plan_erasing));
     let ending = run_wizard(&mut wizard, EffectRunner::simulated(clock), appearance).await.wrap_err(TERMINAL_FAILED)?;
-    Ok(wizard.spec().filter(|_| ending == WizardEnding::Monitor))
+    Ok(wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor))
 }
 
 fn require_terminal() -> Result<(), UserError> {

@@ -8,15 +8,15 @@ use crate::model::cib::{CibDocument, CibElement, SetKind};
 use crate::model::{FenceSetup, NodeName};
 use crate::observe::setup::{constraints_between, mount_of, with_agent};
 use crate::observe::{fence_setup, read_cib};
-use crate::provision::draft::Draft;
+use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::inventory::{ConfiguredResource, CorosyncConf};
+use crate::provision::spec::Spec;
 use crate::provision::{
-    CorosyncDraft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, ServiceDraft, Spec,
-    VolumeDraft,
+    CorosyncDraft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, VolumeDraft,
 };
 
 /// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
-pub(crate) fn describe_cluster(facts: &Facts) -> Draft {
+pub fn describe_cluster(facts: &Facts) -> Draft {
     let with_cib = facts.nodes.iter().filter_map(Probe::read).filter(|machine| machine.cib.is_some());
     let text = with_cib.max_by_key(|machine| machine.online.len()).and_then(|machine| machine.cib.as_deref());
     let document = text.and_then(|text| read_cib(text.as_bytes()).ok());

@@ -14,7 +14,8 @@ use super::{
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::input::value;
 use crate::observe::node_program;
-use crate::provision::{Medium, Net, Spec, os, pool, signature};
+use crate::provision::spec::Spec;
+use crate::provision::{Medium, Net, os, pool, signature};
 use crate::wire::{Argv, Stamp};
 
 /// The program on a machine.
@@ -73,7 +74,7 @@ pub fn host_argv(nonce: &str, spec: &Spec) -> Argv {
 
 /// The environment that `mirror.sh` reads.
 fn mirror_variables(spec: &Spec) -> Vec<String> {
-    let access = &spec.origin.packages;
+    let access = &spec.packages;
     let mirror = access.mirror.iter().map(|url| format!("HATUI_MIRROR={url}"));
     let proxy = access.proxy.iter().map(|url| format!("HATUI_PROXY={url}"));
     mirror.chain(proxy).chain((!spec.is_adopted).then(|| "HATUI_ASKS_MIRROR=yes".to_owned())).collect()

@@ -3,7 +3,8 @@
 use core::time::Duration;
 
 use super::parts::{TestCase, TestPart};
-use crate::provision::{Facts, Spec};
+use crate::provision::Facts;
+use crate::provision::spec::Spec;
 
 /// The time of all parts. Most of it is the wait for nodes that boot.
 pub(crate) fn failover_test_estimate(spec: &Spec, facts: &Facts) -> Duration {

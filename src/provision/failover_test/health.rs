@@ -5,7 +5,8 @@ use crate::model::{
     Freshness, HANDLER_PREFIX, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity,
 };
 use crate::observe::read_cib;
-use crate::provision::{Facts, Probe, Spec, Volume};
+use crate::provision::spec::{Spec, Volume};
+use crate::provision::{Facts, Probe};
 
 /// Whether a node reports the status of the cluster now.
 pub(super) fn is_known(situation: Situation<'_>) -> bool {

@@ -2,7 +2,8 @@
 
 use core::time::Duration;
 
-use crate::provision::{Check, Level, Section, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{Check, Level, Section};
 
 /// What the cluster lacks, whatever the tests show.
 pub(super) fn improvements(spec: &Spec) -> Vec<Check> {

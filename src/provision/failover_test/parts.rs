@@ -2,7 +2,7 @@
 
 use super::steps;
 use crate::model::states;
-use crate::provision::{Spec, Volume};
+use crate::provision::spec::{Spec, Volume};
 
 states! {
     /// A part of the failover test, in this order.

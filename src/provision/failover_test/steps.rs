@@ -7,7 +7,8 @@ use crate::observe::node_program;
 use crate::provision::inventory::{ConfiguredResource, Inventory};
 use crate::provision::plan::service::card;
 use crate::provision::plan::{fencing, machines};
-use crate::provision::{Facts, Input, Job, MachineId, Spec, Step, Volume};
+use crate::provision::spec::{Spec, Volume};
+use crate::provision::{Facts, Input, Job, MachineId, Step};
 use crate::wire::Argv;
 
 /// How long the links are cut, in seconds. It is longer than both nodes need to notice it and to fence each other.

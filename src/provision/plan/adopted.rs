@@ -14,7 +14,8 @@ use crate::model::cib::CibElement;
 use crate::observe::fence_setup;
 use crate::provision::adopt::configured;
 use crate::provision::inventory::Cib;
-use crate::provision::{Spec, adoption_obstacle, describe_cluster};
+use crate::provision::spec::Spec;
+use crate::provision::{adoption_obstacle, describe_cluster};
 
 /// The plan of an adopted cluster: what will break a failover, what differs from the file, and what the file does not contain.
 pub(super) fn check(planner: &mut Planner<'_>) {

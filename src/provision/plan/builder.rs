@@ -3,7 +3,8 @@
 use core::time::Duration;
 
 use super::{Check, Level, Phase, Plan, Section, Step};
-use crate::provision::{Job, MachineId, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{Job, MachineId};
 
 /// A plan in the making. Nothing that was added can be changed, except that a step can wait for more others.
 pub(super) struct PlanBuilder<'a> {
@@ -57,7 +58,7 @@ impl<'a> PlanBuilder<'a> {
     pub(super) fn step(&mut self, place: MachineId, description: String, job: Job, estimate: Duration) -> usize {
         let words = match place {
             MachineId::Host(_) if self.spec.hosts().len() < 2 => description,
-            _ => format!("{}: {description}", place.name(self.spec)),
+            _ => format!("{}: {description}", place.name_in(self.spec)),
         };
         let phase = self.phase;
         let last =

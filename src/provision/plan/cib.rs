@@ -9,7 +9,8 @@ use super::{Level, Planner};
 use crate::model::HANDLER_PREFIX;
 use crate::model::cib::{CibChange, CibDocument, CibElement, CibXml, SetKind, changes};
 use crate::observe::read_cib;
-use crate::provision::{Input, Job, MachineId, Service};
+use crate::provision::spec::Service;
+use crate::provision::{Input, Job, MachineId};
 use crate::wire::Argv;
 
 /// The difference between a part of the configuration and what it shall be.

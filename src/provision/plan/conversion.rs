@@ -3,7 +3,8 @@
 use super::{Level, Planner, module};
 use crate::model::generations::{Generations, Relation, compare};
 use crate::provision::facts::CopyMetadata;
-use crate::provision::{Input, Job, MachineId, Volume};
+use crate::provision::spec::Volume;
+use crate::provision::{Input, Job, MachineId};
 
 /// The nodes whose copy of a volume is still to be converted.
 fn unconverted(planner: &Planner<'_>, volume: &Volume) -> Vec<usize> {

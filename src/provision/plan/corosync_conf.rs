@@ -2,9 +2,9 @@
 
 use core::fmt::Write as _;
 
-use crate::provision::Spec;
 use crate::provision::inventory::{CorosyncConf, Inventory};
 use crate::provision::os::Os;
+use crate::provision::spec::Spec;
 
 /// The known numbers, and for each unknown one the lowest from `first` on that is neither known nor `taken`.
 pub(super) fn assign_numbers(known: &[Option<u32>], first: u32, taken: &[u32]) -> Vec<u32> {

@@ -1,7 +1,8 @@
 //! The disk for a node's copy of the volume.
 
 use super::{Planner, machines};
-use crate::provision::{Disk, Volume};
+use crate::provision::Disk;
+use crate::provision::spec::Volume;
 
 /// The smallest disk for a volume whose size is not given. XFS needs 300 MiB. The partitions of boot loaders, which have no
 /// signature, are smaller.

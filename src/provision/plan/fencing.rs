@@ -10,7 +10,8 @@ pub(super) use checks::check;
 use super::{Level, Planner, cib};
 use crate::model::cib::{CibXml, SetKind};
 use crate::model::{FenceLevel, Version, option_names};
-use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Node, Sbd, Secret, Spec, Value};
+use crate::provision::spec::Spec;
+use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Node, Sbd, Secret, Value};
 use crate::wire::Argv;
 
 /// The key for the libvirt hosts.

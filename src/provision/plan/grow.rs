@@ -5,7 +5,8 @@ use core::time::Duration;
 use super::Planner;
 use super::disks::{choose, gib};
 use super::resource_file::device;
-use crate::provision::{Filesystem, Job, MachineId, Volume};
+use crate::provision::spec::Volume;
+use crate::provision::{Filesystem, Job, MachineId};
 use crate::wire::Argv;
 
 /// Succeeds if a device has at least this size. `drbdadm resize` ends before the other nodes have answered.

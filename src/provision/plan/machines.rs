@@ -31,9 +31,9 @@ pub(super) use set_aside::delete_set_aside;
 use super::{Planner, Section, identity};
 use crate::provision::facts::DomainDetails;
 use crate::provision::os::Os;
+use crate::provision::spec::{Spec, Volume};
 use crate::provision::{
-    Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Net, Node, Spec, Unit,
-    Volume, pool,
+    Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Net, Node, Unit, pool,
 };
 use crate::wire::Argv;
 
@@ -73,8 +73,7 @@ impl<'a> Guest<'a> {
         let domain = found.filter(|domain| domain.cluster.as_ref() == Some(&spec.name));
         let is_made = domain.is_some() && host.volumes.contains_key(&pool::system(name));
         let is_new = !is_made || host.volumes.contains_key(&pool::seed(name));
-        let new_key = facts.fresh.host_keys.get(name).map_or("", |key| &key.public);
-        let host_key = domain.filter(|_| is_made).map_or(new_key, |domain| &domain.host_key);
+        let host_key = key_of(facts, node, is_made);
         Some(Self { spec, machines, host, node, name, found, domain, is_made, is_new, host_key })
     }
 
@@ -142,8 +141,14 @@ fn guests<'a>(spec: &'a Spec, facts: &'a Facts) -> Vec<Guest<'a>> {
 }
 
 /// The public ssh host key that the machine of a node must show; `None`: hatui does not make it.
-pub fn host_key<'a>(spec: &'a Spec, facts: &'a Facts, node: &'a Node) -> Option<&'a str> {
-    Some(Guest::of(spec, facts, node)?.host_key)
+pub fn host_key<'a>(spec: &Spec, facts: &'a Facts, node: &Node) -> Option<&'a str> {
+    Some(key_of(facts, node, Guest::of(spec, facts, node)?.is_made))
+}
+
+fn key_of<'a>(facts: &'a Facts, node: &Node, is_made: bool) -> &'a str {
+    let made = facts.host(node.host).and_then(|host| host.domains.get(&node.name)).filter(|_| is_made);
+    let new_key = facts.fresh.host_keys.get(&node.name).map_or("", |key| &key.public);
+    made.map_or(new_key, |domain| &domain.host_key)
 }
 
 /// Whether hatui makes the machine of a node, and its first boot is not complete.

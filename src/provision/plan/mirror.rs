@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Level, Planner};
 use crate::provision::facts::{AptSource, MirrorAnswer};
-use crate::provision::{Input, Job, Machine, MachineId, Medium, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{Input, Job, Machine, MachineId, Medium};
 use crate::wire::Argv;
 
 /// Where Ubuntu keeps the releases that have ended.
@@ -15,13 +16,13 @@ const PROXY_FILE: &str = "/etc/apt/apt.conf.d/95hatui-proxy";
 /// The mirror that replaces those of the system, by the report of a node or of its host; `None`: they stay.
 pub(super) fn replacement<'a>(spec: &'a Spec, reporter: &Machine) -> Option<&'a str> {
     let has_ended = matches!(reporter.details.mirror, Some(MirrorAnswer::Ended { .. }));
-    spec.origin.packages.mirror.as_deref().or(has_ended.then_some(ARCHIVE))
+    spec.packages.mirror.as_deref().or(has_ended.then_some(ARCHIVE))
 }
 
 /// Prepares apt on a node that is about to get the packages in `due`.
 pub(super) fn steps(planner: &mut Planner<'_>, node_index: usize, due: &[String]) {
     let spec = planner.spec;
-    let access = &spec.origin.packages;
+    let access = &spec.packages;
     let name = Some(spec.nodes[node_index].name.as_str());
     let machine = planner.facts.nodes[node_index].read();
     if let (Some(mirror), Some(machine)) = (&access.mirror, machine)
@@ -63,7 +64,7 @@ fn check_answer(planner: &mut Planner<'_>, node_index: usize, due: &[String]) {
     let reporter = facts.nodes[node_index].read().or_else(|| facts.machine(MachineId::Host(node.host)));
     let Some(answer) = reporter.and_then(|reporter| reporter.details.mirror.as_ref()) else { return };
     let release = Medium::of_machine(&planner.machines[node_index]).title().unwrap_or_default();
-    let own = planner.spec.origin.packages.mirror.as_deref();
+    let own = planner.spec.packages.mirror.as_deref();
     let mirror = own.unwrap_or("the mirror of Ubuntu");
     match answer {
         MirrorAnswer::Ended { supported } => {

@@ -9,7 +9,8 @@ pub(super) use patch_server::set_patch_server;
 pub(super) use versions::agent_refuses_new_modules;
 
 use super::{Planner, Step};
-use crate::provision::{Input, Job, Machine, MachineId, Module, ModuleSource, Spec, os};
+use crate::provision::spec::Spec;
+use crate::provision::{Input, Job, Machine, MachineId, Module, ModuleSource, os};
 use crate::wire::Argv;
 
 const PROGRAM: &str = "/etc/hatui/drbd-module";
@@ -148,7 +149,7 @@ pub(super) fn build(planner: &mut Planner<'_>) {
 /// Fetches the source, through the proxy of the site if there is one.
 fn fetch(planner: &mut Planner<'_>, node_index: usize, version: &str, arguments: &[&str]) {
     let mut argv = command(planner, node_index, arguments);
-    if let Some(proxy) = &planner.spec.origin.packages.proxy {
+    if let Some(proxy) = &planner.spec.packages.proxy {
         argv = Argv::new("env").args(proxy_variables(proxy)).args(argv.as_slice());
     }
     let description = format!("fetch the source of DRBD {version}");

@@ -2,8 +2,8 @@
 
 use super::{Level, Planner, Section, machines};
 use crate::provision::inventory::Inventory;
-use crate::provision::spec::Objected;
-use crate::provision::{Facts, Node, Spec, SpecError, pool};
+use crate::provision::spec::{Objected, Spec};
+use crate::provision::{Facts, Node, SpecError, pool};
 
 /// Adds a check for each objection. Returns whether none is refused.
 pub(super) fn check(planner: &mut Planner<'_>) -> bool {

@@ -4,8 +4,8 @@ use super::{
     Level, Phase, PlanState, Planner, Section, adopted, alert, checks, cluster, conversion, fencing, grow, identity,
     machines, module, objections, qdevice, remove, resource_file, restart, sbd, service, storage, survival, system,
 };
-use crate::provision::Volume;
 use crate::provision::inventory::MachineInventory;
+use crate::provision::spec::Volume;
 
 pub(super) fn steps(planner: &mut Planner<'_>) {
     if planner.inventory.nodes().any(MachineInventory::is_foreign) {

@@ -11,7 +11,8 @@ use super::{Level, Phase, Plan, PlanState, Request, Section, Task, identity};
 use crate::model::DrbdName;
 use crate::provision::inventory::{self, Cib, Inventory};
 use crate::provision::os::Os;
-use crate::provision::{Facts, Job, MachineId, Spec, Volume};
+use crate::provision::spec::{Spec, Volume};
+use crate::provision::{Facts, Job, MachineId};
 use crate::wire::Argv;
 
 /// How many times as long an emulated machine computes.

@@ -4,7 +4,8 @@ use core::ops::Deref;
 
 use super::machines;
 use crate::provision::inventory::COROSYNC_CONF;
-use crate::provision::{Disk, DrbdCopy, Facts, File, Machine, MachineId, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{Disk, DrbdCopy, Facts, File, Machine, MachineId};
 
 /// The machines of the nodes, by index: as read or as hatui will make them, and with the effects of the steps so far.
 pub(super) struct Predicted {

@@ -1,7 +1,8 @@
 //! What is asked of the planner, and the one way from there to a plan.
 
 use super::{Check, Plan, Planner, Workstation, adopted, erase, gaps, machines, phases, record, workstation};
-use crate::provision::{Erasure, Facts, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{Erasure, Facts};
 
 /// The inputs of a plan besides the cluster file and the facts.
 #[derive(Debug, Clone, Default)]

@@ -6,8 +6,9 @@ use core::net::{IpAddr, SocketAddr};
 use super::Planner;
 use super::corosync_conf::assign_numbers;
 use crate::model::DrbdName;
+use crate::provision::Node;
 use crate::provision::inventory::ConfiguredResource;
-use crate::provision::{Node, Volume};
+use crate::provision::spec::Volume;
 
 /// The TCP port of the volume with the minor 0.
 const PORT: u32 = 7788;

@@ -8,7 +8,8 @@ use super::{Level, Planner, cib, corosync_conf, grow, module, resource_file, sbd
 use crate::action::full_stop::{self, Daemon, StopStep};
 use crate::model::stored::StopMarks;
 use crate::provision::inventory::CorosyncConf;
-use crate::provision::{DrbdCopy, Input, Job, MachineId, Volume, os};
+use crate::provision::spec::Volume;
+use crate::provision::{DrbdCopy, Input, Job, MachineId, os};
 
 /// From the stop of the services to their start, in seconds: the usual times of the steps.
 const DOWNTIME: u32 = 100;

@@ -1,7 +1,8 @@
 //! SBD: a watchdog resets a node that has lost its quorum, or that finds a fence message on a shared disk.
 
 use super::{Level, Planner, cluster, erase, fencing};
-use crate::provision::{ExpectedDisk, Job, Machine, MachineId, Sbd, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{ExpectedDisk, Job, Machine, MachineId, Sbd};
 use crate::wire::Argv;
 
 const TIMEOUT: &str = "/etc/systemd/system/sbd.service.d/hatui.conf";

@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 use resources::{configuration, unit_id};
 
 use super::{Level, Planner, cib, fencing, machines, restart};
-use crate::provision::spec::is_system_unit;
-use crate::provision::{Input, Job, Machine, MachineId, Probe, Volume};
+use crate::provision::spec::{Volume, is_system_unit};
+use crate::provision::{Input, Job, Machine, MachineId, Probe};
 use crate::wire::Argv;
 
 /// The name of the part of the CIB for a volume.

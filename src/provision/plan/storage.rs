@@ -10,7 +10,8 @@ use core::time::Duration;
 
 use super::disks::{choose, gib};
 use super::{Level, Planner, erase, machines, module, resource_file, survival};
-use crate::provision::{Disk, DrbdCopy, ExpectedDisk, Filesystem, Job, MachineId, Volume};
+use crate::provision::spec::Volume;
+use crate::provision::{Disk, DrbdCopy, ExpectedDisk, Filesystem, Job, MachineId};
 use crate::wire::Argv;
 
 /// The fence-peer handler: it calls that of drbd-utils, which does not understand Pacemaker 2.1.7 and later.

@@ -7,7 +7,8 @@ use super::{Level, Planner, Section, cluster, identity, mirror, module, networkd
 use crate::format::NODE_RECORD;
 use crate::provision::inventory::{NodeRecord, RECORD, RecordedDisk};
 use crate::provision::os::{KERNEL_MODULE, LIBC, Need, PATCH_TOOLS, RESTART_GUARDS, RestartGuard};
-use crate::provision::{File, Filesystem, Job, Machine, MachineId, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{File, Filesystem, Job, Machine, MachineId};
 
 const HOSTS: &str = "/etc/hosts";
 

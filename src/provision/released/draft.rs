@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::provision::draft::Draft as WorkingDraft;
+use crate::provision::draft::{Draft as WorkingDraft, ServiceDraft as WorkingService};
+use crate::provision::spec::Spec as WorkingSpec;
 use crate::provision::{
-    CorosyncDraft, DrbdDraft, Facts, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft,
-    ServiceDraft, Spec, SpecError, VolumeDraft, describe_cluster,
+    CorosyncDraft, DrbdDraft, Facts, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft, Spec,
+    SpecError, VolumeDraft, describe_cluster,
 };
 
 /// The cluster file, with a field for each of its tables except `[packages]`. Missing values have defaults.
@@ -41,14 +42,15 @@ impl Draft {
         WorkingDraft::from(self.clone()).text()
     }
 
-    fn without_packages(draft: WorkingDraft) -> Self {
+    /// Leaves out what has no field.
+    fn part_of(draft: WorkingDraft) -> Self {
         Self {
             name: draft.name,
             adopted: draft.adopted,
             machines: draft.machines,
             nodes: draft.nodes,
             volumes: draft.volumes,
-            services: draft.services,
+            services: draft.services.into_iter().map(ServiceDraft::part_of).collect(),
             failover: draft.failover,
             corosync: draft.corosync,
             fencing: draft.fencing,
@@ -68,7 +70,7 @@ impl TryFrom<WorkingDraft> for Draft {
             let why = "`Draft` has no field for this table: use `Spec::parse`".to_owned();
             return Err(SpecError { key: "packages".to_owned(), node: String::new(), why });
         }
-        Ok(Self::without_packages(draft))
+        whole(Self::part_of(draft.clone()), &draft, "file")
     }
 }
 
@@ -80,7 +82,7 @@ impl From<Draft> for WorkingDraft {
             machines: draft.machines,
             nodes: draft.nodes,
             volumes: draft.volumes,
-            services: draft.services,
+            services: draft.services.into_iter().map(Into::into).collect(),
             failover: draft.failover,
             corosync: draft.corosync,
             fencing: draft.fencing,
@@ -93,14 +95,65 @@ impl From<Draft> for WorkingDraft {
     }
 }
 
+/// A service that runs on the node with the mounted volume.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(into = "WorkingService", try_from = "WorkingService")]
+pub struct ServiceDraft {
+    /// Its volume; needed if there are several.
+    pub volume: Option<String>,
+    /// The service address with its prefix length: `192.168.122.230/24`.
+    pub address: Option<String>,
+    /// systemd units, in the order of their start.
+    pub units: Vec<String>,
+    /// The packages of these units.
+    pub packages: Vec<String>,
+    /// The timeout for starting and stopping its file system, address and units, in seconds.
+    pub timeout: Option<u32>,
+}
+
+impl ServiceDraft {
+    /// Leaves out what has no field.
+    fn part_of(service: WorkingService) -> Self {
+        let WorkingService { volume, address, units, packages, timeout, .. } = service;
+        Self { volume, address, units, packages, timeout }
+    }
+}
+
+impl TryFrom<WorkingService> for ServiceDraft {
+    type Error = SpecError;
+
+    fn try_from(service: WorkingService) -> Result<Self, SpecError> {
+        whole(Self::part_of(service.clone()), &service, "service")
+    }
+}
+
+impl From<ServiceDraft> for WorkingService {
+    fn from(ServiceDraft { volume, address, units, packages, timeout }: ServiceDraft) -> Self {
+        Self { volume, address, units, packages, timeout }
+    }
+}
+
+/// A released value, unless it has lost something of the working one.
+fn whole<Released: Clone + Into<Working>, Working: PartialEq>(
+    released: Released,
+    working: &Working,
+    key: &str,
+) -> Result<Released, SpecError> {
+    if released.clone().into() == *working {
+        return Ok(released);
+    }
+    let why = "`Draft` has no field for one of its keys: use `Spec::parse`".to_owned();
+    Err(SpecError { key: key.to_owned(), node: String::new(), why })
+}
+
 /// Describes a running cluster as a cluster file.
 pub fn adopt(facts: &Facts) -> Draft {
-    Draft::without_packages(describe_cluster(facts))
+    Draft::part_of(describe_cluster(facts))
 }
 
 impl Spec {
     /// Checks a draft, and reports everything that is wrong.
     pub fn of(draft: &Draft) -> Result<Self, Vec<SpecError>> {
-        Self::from_draft(&draft.clone().into())
+        WorkingSpec::from_draft(&draft.clone().into()).map(Self::from_working)
     }
 }

@@ -1,7 +1,9 @@
 //! The released forms of the items of `provision` that have changed.
 
 mod draft;
+mod functions;
 mod old_names;
+mod spec;
 mod test_order;
 
 pub use crate::provision::ApplyOutcome as Outcome;
@@ -22,6 +24,7 @@ pub use crate::provision::TestOutcome as ProofOutcome;
 pub use crate::provision::TestPart as Part;
 pub use crate::provision::is_tested as is_proved;
 pub use crate::provision::record_failover_test as record_proof;
-pub use draft::Draft;
-pub use draft::adopt;
+pub use draft::{Draft, ServiceDraft, adopt};
+pub use functions::*;
+pub use spec::{Origin, Service, Spec, Volume};
 pub use test_order::TestOrder;

@@ -10,8 +10,8 @@ use super::{
     Volume, objection, options,
 };
 use crate::input::{quoted, value};
-use crate::provision::draft::Draft;
-use crate::provision::{NodeDraft, ServiceDraft};
+use crate::provision::NodeDraft;
+use crate::provision::draft::{Draft, ServiceDraft};
 
 /// Collects the errors of a draft.
 #[derive(Default)]
@@ -146,7 +146,6 @@ impl Spec {
     }
 
     /// Checks a draft, and reports everything that is wrong.
-    #[doc(hidden)]
     pub fn from_draft(draft: &Draft) -> Result<Self, Vec<SpecError>> {
         Self::checked(draft).map_err(|mut errors| {
             for (index, node) in draft.nodes.iter().enumerate() {
@@ -194,8 +193,7 @@ impl Spec {
             checker.report("other", "only for an adopted cluster");
         }
         let failover = Failover::of(draft, checker);
-        origin.packages =
-            draft.packages.as_ref().map(|packages| PackageAccess::of(packages, checker)).unwrap_or_default();
+        let packages = draft.packages.as_ref().map(|packages| PackageAccess::of(packages, checker)).unwrap_or_default();
         origin.is_patch_server_decided = draft.drbd.as_ref().is_some_and(|drbd| drbd.patch_server.is_some());
         if !checker.errors.is_empty() {
             return Err(core::mem::take(&mut checker.errors));
@@ -219,6 +217,7 @@ impl Spec {
             fences,
             sbd,
             module,
+            packages,
             other: draft.other.clone(),
             failover,
             origin,

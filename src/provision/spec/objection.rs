@@ -6,8 +6,8 @@ use std::path::Path;
 
 use super::{Net, SpecError, reserved};
 use crate::input::{quoted, value};
-use crate::provision::draft::Draft;
-use crate::provision::{MachinesDraft, ServiceDraft, VolumeDraft};
+use crate::provision::draft::{Draft, ServiceDraft};
+use crate::provision::{MachinesDraft, VolumeDraft};
 
 /// The units that a node needs for itself. Those of systemd are not listed.
 const SYSTEM_UNITS: &str = "ssh sshd corosync corosync-qdevice corosync-notifyd pacemaker pacemaker_remote pcsd sbd drbd \

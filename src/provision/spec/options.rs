@@ -119,12 +119,13 @@ impl Corosync {
     pub(super) fn of(file: &Draft, checker: &mut Checker) -> Self {
         let draft = file.corosync.clone().unwrap_or_default();
         let transport = checker.choice("corosync.transport", draft.transport.as_deref(), &["knet", "udpu"]);
-        let token = checker.within("corosync.token", draft.token, " milliseconds", 1000..=60_000).unwrap_or(5000);
+        let token = checker.within("corosync.token", draft.token, " milliseconds", 1000..=60_000);
+        let token = token.map_or(Self::default().token, |millis| Duration::from_millis(millis.into()));
         let qdevice = draft.qdevice.and_then(|text| checker.unique_ip("corosync.qdevice", &text));
         if qdevice.is_some() && remaining_nodes(file).count() % 2 == 1 && !file.adopted {
             checker.report("corosync.qdevice", "only for an even number of nodes");
         }
-        Self { udpu: transport == Some("udpu"), token: Duration::from_millis(u64::from(token)), qdevice }
+        Self { udpu: transport == Some("udpu"), token, qdevice }
     }
 }
 

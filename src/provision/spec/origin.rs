@@ -3,7 +3,7 @@
 //!
 //! Node numbers, minors and ports are read from the machines, so that they survive any edit of the file.
 
-use super::{Objection, PackageAccess, Spec};
+use super::{Objection, Spec};
 use crate::provision::Facts;
 use crate::provision::inventory::Inventory;
 
@@ -12,8 +12,6 @@ use crate::provision::inventory::Inventory;
 pub struct Origin {
     /// The values that only a cluster that exists may have.
     pub(in crate::provision) objections: Vec<Objection>,
-    /// The table `[packages]`. It is kept here because [`Spec`] is released, and gains no field.
-    pub(in crate::provision) packages: PackageAccess,
     /// Whether the file has `patch-server`, with either value.
     pub(in crate::provision) is_patch_server_decided: bool,
     /// The volumes that a service names.

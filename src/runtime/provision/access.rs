@@ -8,7 +8,8 @@ use std::path::PathBuf;
 use crate::cli::Options;
 use crate::config::{ClusterConfig, Config, NodeAddress};
 use crate::error::UserError;
-use crate::provision::{Node, Spec};
+use crate::provision::Node;
+use crate::provision::spec::Spec;
 use crate::runtime::select::{ConnectionSettings, HostPaths, read_config};
 
 /// What a command does with the machines.

@@ -19,10 +19,10 @@ use crate::config::NodeAddress;
 use crate::error::UserError;
 use crate::model::{ConnectionError, ConnectionErrorKind, Text};
 use crate::observe::{FeedOptions, connection_error};
-use crate::provision::{
-    Facts, Machine, MachineId, NewKeys, Probe, Spec, facts_argv, host_argv, host_key, is_new_machine, read_host,
-    read_machine,
-};
+use crate::provision::facts::{facts_argv, host_argv};
+use crate::provision::plan::{host_key, is_new_machine};
+use crate::provision::spec::Spec;
+use crate::provision::{Facts, Machine, MachineId, NewKeys, Probe, read_host, read_machine};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::node_task::{MonitoredNode, nonce};
@@ -98,7 +98,7 @@ impl Connections {
         let users = Arc::new(prepare_ssh(ssh_config, &[], paths)?);
         let mut targets = BTreeMap::new();
         for (place, address) in addresses(spec)? {
-            let target = match (address, place.node(spec)) {
+            let target = match (address, place.node_in(spec)) {
                 (None, _) => Endpoint { transport: Transport::Local, sudo: false },
                 (Some(address), None) => Endpoint { sudo: false, ..Endpoint::ssh(address, &users, false) },
                 (Some(address), Some(node)) => {
@@ -136,7 +136,7 @@ impl Connections {
     pub(crate) fn simulated(spec: &Arc<Spec>, machines: &SharedMachines, clock: Clock) -> Self {
         let target =
             |name: &str| Endpoint { transport: Transport::Machine(machines.clone(), name.to_owned()), sudo: false };
-        let name = |place: MachineId| place.node(spec).map_or(HOST, |node| &node.name);
+        let name = |place: MachineId| place.node_in(spec).map_or(HOST, |node| &node.name);
         let targets = spec.machine_ids().into_iter().map(|place| (place, target(name(place)))).collect();
         let new_keys = OnceCell::from(new_keys::simulated(&spec.names()));
         Self {
@@ -268,7 +268,7 @@ impl Connections {
     async fn read_machine(&self, place: MachineId, facts: &Facts, waits: bool) -> Probe<Machine> {
         let spec = self.spec.as_deref();
         if let Some(spec) = spec
-            && let Some(node) = place.node(spec)
+            && let Some(node) = place.node_in(spec)
             && let Some(host) = facts.host(node.host)
         {
             let is_running = host.domains.get(&node.name).is_some_and(|domain| domain.running);
@@ -405,7 +405,7 @@ fn addresses(spec: &Spec) -> Result<Vec<(MachineId, Option<NodeAddress>)>, UserE
         host: address.to_string(),
         port: None,
     };
-    let address = |place: MachineId| match (place, place.node(spec)) {
+    let address = |place: MachineId| match (place, place.node_in(spec)) {
         (_, Some(node)) => {
             node.ssh.as_deref().map_or_else(|| Ok(at(&node.user, node.address)), NodeAddress::parse).map(Some)
         }

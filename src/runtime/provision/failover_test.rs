@@ -74,8 +74,13 @@ pub(super) async fn test_failover(
                 is_acting = true;
             }
             Some(TestOrder::Write(at)) => {
-                let task =
-                    write(Arc::clone(connections), at, failover_test.volume().mount.clone(), events.clone(), clock);
+                let task = write(
+                    Arc::clone(connections),
+                    at,
+                    failover_test.tested_volume().mount.clone(),
+                    events.clone(),
+                    clock,
+                );
                 if let Some(old) = writer.replace(tokio::spawn(task)) {
                     old.abort();
                 }

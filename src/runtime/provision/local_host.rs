@@ -7,7 +7,8 @@ use std::path::Path;
 use sha2::{Digest as _, Sha256};
 
 use crate::input::value::expand_home;
-use crate::provision::{Facts, Plan, Request, Secret, Spec, Workstation};
+use crate::provision::spec::Spec;
+use crate::provision::{Facts, Plan, Request, Secret, Workstation};
 use crate::runtime::select::is_local_host;
 use crate::runtime::user_file::read_bytes;
 

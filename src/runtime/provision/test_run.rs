@@ -9,7 +9,9 @@ use crate::app::clock::rfc3339;
 use crate::app::{App, ClusterKind};
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
-use crate::provision::{Facts, FailoverTest, Spec, TestPart, record_failover_test};
+use crate::provision::plan::record_failover_test;
+use crate::provision::spec::Spec;
+use crate::provision::{Facts, FailoverTest, TestPart};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::state::StateDir;
@@ -45,7 +47,7 @@ impl TestRun {
         let Self { spec, facts, clock, mut view } = self;
         let log = Log::of(&spec.name, folder, clock)?;
         let mut session = connections.monitor(&spec.name, state).await;
-        let mut test = FailoverTest::new(Arc::clone(&spec), facts.clone(), parts, clock.now());
+        let mut test = FailoverTest::with_parts(&spec, facts.clone(), parts, clock.now());
         Box::pin(test_failover(&mut test, &mut session, connections, clock, Some(&log), &mut view)).await;
         let cluster = session.app.live();
         let state = format!("{}: {}", verdict_word(cluster), headline(cluster, session.app.now()));
@@ -68,7 +70,7 @@ impl TestRun {
         let app = App::new(ClusterKind::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
         let mut session = HeadlessSession::start(app, connections.watched(), clock, StateDir::nowhere());
         let parts = [TestPart::Move, TestPart::FenceSecondary, TestPart::FencePrimary];
-        let mut test = FailoverTest::new(spec, facts, &parts, clock.now());
+        let mut test = FailoverTest::with_parts(&spec, facts, &parts, clock.now());
         Box::pin(test_failover(&mut test, &mut session, &connections, clock, None, &mut view)).await;
         session.stop().await;
         Ok(EndedTest { test, state: String::new(), errors: Vec::new() })

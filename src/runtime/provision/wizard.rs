@@ -18,16 +18,19 @@ use crate::app::FaultOffer;
 use crate::cli::Options;
 use crate::error::UserError;
 use crate::provision::draft::Draft;
+use crate::provision::spec::Spec;
 use crate::provision::survey::Survey;
-use crate::provision::{ApplyOrder, PlanState, Request, Spec, Task, TestPart};
-use crate::report::{failover_test_text, overview_text};
+use crate::provision::{ApplyOrder, PlanState, Request, Task, TestPart};
+use crate::report::failover_test::failover_test_text;
+use crate::report::overview_text;
 use crate::runtime::select::HostPaths;
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, user_file};
 use crate::steps::Cancel;
 use crate::transport::SharedMachines;
 use crate::wire::Exit;
-use crate::wizard::{Discovery, TestFrame, Wizard, WizardEffect, WizardEvent};
+use crate::wizard::event::{Discovery, WizardEffect, WizardEvent};
+use crate::wizard::{TestFrame, Wizard};
 
 /// The time between two frames without an event.
 const TICK: Duration = Duration::from_millis(250);
@@ -134,7 +137,7 @@ impl EffectRunner {
         }
         let mut next = Some(first);
         while let Some(event) = next {
-            for effect in wizard.update(event, self.clock.now()) {
+            for effect in wizard.handle(event, self.clock.now()) {
                 if let Some(ending) = self.perform(effect, wizard) {
                     return Some(ending);
                 }

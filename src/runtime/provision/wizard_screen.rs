@@ -11,7 +11,8 @@ use crate::runtime::input;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::terminal::TerminalGuard;
 use crate::ui::{Appearance, draw_wizard};
-use crate::wizard::{Wizard, WizardEvent};
+use crate::wizard::Wizard;
+use crate::wizard::event::WizardEvent;
 
 /// Runs the wizard until the user leaves it.
 pub(crate) async fn run_wizard(

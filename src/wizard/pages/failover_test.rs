@@ -6,7 +6,7 @@ use super::{WizardScreen, chain, paragraph, wrapped};
 use crate::app::units::format_seconds;
 use crate::app::{Line, Tone};
 use crate::provision::TestPart;
-use crate::report::outages_text;
+use crate::report::failover_test::outages_text;
 use crate::steps::Cancel;
 use crate::wizard::Wizard;
 use crate::wizard::failover_test::TestPageState;

@@ -1,6 +1,8 @@
 //! Each page about a task begins with a command and its output. `tests/processes/examples.rs` runs those that take `--demo`.
 
-use hatui::provision::{EXAMPLE, Probe, Spec, plan};
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::provision::{EXAMPLE, Probe};
 use hatui::report::overview_text;
 
 use super::tables::assert_generated;

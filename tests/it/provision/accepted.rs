@@ -3,7 +3,9 @@
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
-use hatui::provision::{Facts, Input, Job, Plan, Probe, Spec, plan};
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Facts, Input, Job, Plan, Probe};
 use hatui_test_harness::require_command;
 
 use crate::support::provision_fixtures::{blank, existing, facts, host, libvirt_spec};

@@ -2,7 +2,9 @@
 
 use std::cell::Cell;
 
-use hatui::provision::{Address, Disk, Facts, Input, Job, Net, Spec, Unit, plan};
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Address, Disk, Facts, Input, Job, Net, Unit};
 use hatui::wire::Argv;
 use hatui_test_harness::require_command;
 use proptest::prelude::*;

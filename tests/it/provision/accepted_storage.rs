@@ -4,7 +4,9 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::process::Command;
 
-use hatui::provision::{Input, Job, MachineId, Plan, Spec, plan};
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Input, Job, MachineId, Plan};
 use hatui_test_harness::require_file;
 
 use super::service::configuration;

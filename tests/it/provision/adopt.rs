@@ -1,6 +1,8 @@
 //! Clusters that hatui did not make: described, and never changed.
 
-use hatui::provision::{Facts, File, Level, Machine, PlanState, Probe, Spec, Unit, adopt, destroy, plan};
+use hatui::provision::plan::{destroy, plan};
+use hatui::provision::spec::Spec;
+use hatui::provision::{Facts, File, Level, Machine, PlanState, Probe, Unit, describe_cluster};
 
 use super::storage::set_copy;
 use crate::findings::cases;
@@ -111,13 +113,13 @@ fn running(old: &str, new: &str) -> Facts {
 }
 
 fn adopted() -> Spec {
-    Spec::parse(&adopt(&running("", "")).text()).unwrap()
+    Spec::parse(&describe_cluster(&running("", "")).text()).unwrap()
 }
 
 #[test]
 fn adopted_cluster_needs_no_change() {
     let facts = running("", "");
-    let text = adopt(&facts).text() + "\n" + &super::plan_text(&adopted(), &facts);
+    let text = describe_cluster(&facts).text() + "\n" + &super::plan_text(&adopted(), &facts);
     assert!(!text.contains("hunter2"));
     golden("adopted", &text);
     let plan = plan(&adopted(), &facts);
@@ -131,7 +133,7 @@ fn file_without_the_values_of_a_template_has_no_drift() {
         <primitive id="job" template="base"/>"#;
     let facts = running("<resources>", with_template);
     let changed = running("<resources>", &with_template.replace(r#"value="1""#, r#"value="2""#));
-    let file = adopt(&facts).text();
+    let file = describe_cluster(&facts).text();
     // Release 0.2.0 found neither an agent nor a parameter.
     let released = file.replace("ocf:pacemaker:Dummy fake=1", ":");
     assert_ne!(file, released);
@@ -147,7 +149,7 @@ fn adopted_file_has_no_secret_of_the_table() {
     let device = running(set, &format!("{set}{}", hatui_test_harness::secrets::pairs()));
     let other = running("<resources>", &format!("<resources>{}", hatui_test_harness::secrets::primitive()));
     for facts in [device, other] {
-        let file = adopt(&facts).text();
+        let file = describe_cluster(&facts).text();
         let text = super::plan_text(&adopted(), &facts) + &file;
         assert!(file.contains("dsn") && !text.contains("hunter"), "{text}");
     }
@@ -155,7 +157,7 @@ fn adopted_file_has_no_secret_of_the_table() {
 
 #[test]
 fn a_secret_under_a_misspelled_name_is_not_copied() {
-    let text = adopt(&running(r#"name="password""#, r#"name="pasword""#)).text();
+    let text = describe_cluster(&running(r#"name="password""#, r#"name="pasword""#)).text();
     assert!(!text.contains("hunter2") && Spec::parse(&text).is_ok(), "{text}");
 }
 
@@ -227,7 +229,10 @@ fn failover_risks_and_drift_are_reported_without_steps() {
         let mut plan = plan(&adopted(), &facts);
         plan.checks.retain(|check| check.level != Level::Note || !check.fix.is_empty());
         assert!(plan.steps.is_empty() && !plan.checks.is_empty(), "{name}");
-        format!("# {name}\n{}", hatui::report::provision_text(&adopted(), &facts, &plan).replace("\n\n", "\n"))
+        format!(
+            "# {name}\n{}",
+            hatui::report::provision::provision_text(&adopted(), &facts, &plan).replace("\n\n", "\n")
+        )
     });
     golden("adopted-mistakes", texts.collect::<Vec<_>>().join("\n"));
 }
@@ -275,7 +280,7 @@ fn a_fix_names_the_option_that_is_in_force() {
 #[test]
 fn shared_bmc_is_critical() {
     let facts = running("10.0.0.12", "10.0.0.11");
-    let plan = plan(&Spec::of(&adopt(&facts)).unwrap(), &facts);
+    let plan = plan(&Spec::from_draft(&describe_cluster(&facts)).unwrap(), &facts);
     assert!(plan.exit_code() == 1 && plan.checks[0].what.contains("the wrong node is fenced"), "{plan:?}");
 }
 

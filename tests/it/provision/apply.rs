@@ -4,11 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use hatui::provision::plan::plan_erasing;
 use hatui::provision::{
     Apply, ApplyOrder, ApplyOutcome, Check, Erasure, ExpectedDisk, Facts, Input, Job, Level, Machine, MachineId, Phase,
-    Plan, PlanFn, Probe, Section, Step, plan_erasing,
+    Plan, PlanFn, Probe, Section, Step,
 };
-use hatui::report::{applied_text, progress_lines, provision_json, provision_text};
+use hatui::report::applied_text;
+use hatui::report::applying::progress_lines;
+use hatui::report::provision::{provision_json, provision_text};
 use hatui::steps::RunTag;
 use hatui::wire::{Argv, Exit, Stamp};
 
@@ -451,7 +454,8 @@ fn a_disk_is_erased_only_with_the_permission_for_its_signatures() {
 
 #[test]
 fn the_example_is_a_valid_file_with_all_its_options() {
-    use hatui::provision::{EXAMPLE, Spec};
+    use hatui::provision::EXAMPLE;
+    use hatui::provision::spec::Spec;
     assert_eq!(Spec::parse(EXAMPLE).unwrap(), libvirt_spec());
     let all: Vec<&str> = EXAMPLE
         .lines()

@@ -2,7 +2,9 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{Facts, File, Machine, Phase, Probe, Spec, Unit, destroy};
+use hatui::provision::plan::destroy;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Facts, File, Machine, Phase, Probe, Unit};
 
 use super::storage::{describe_phase, set_copy, with_files};
 use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};

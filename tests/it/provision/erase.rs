@@ -1,6 +1,8 @@
 //! A permission to erase a disk names one content, and never covers a volume in service.
 
-use hatui::provision::{Erasure, Job, Level, Machine, Plan, Spec, plan_erasing, read_machine};
+use hatui::provision::plan::plan_erasing;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Erasure, Job, Level, Machine, Plan, read_machine};
 use hatui::wire::Stamp;
 
 use super::storage::{set_copy, with_files};

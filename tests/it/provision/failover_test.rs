@@ -2,7 +2,6 @@
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
-use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::app::Key;
@@ -10,7 +9,7 @@ use hatui::app::actions::Stage;
 use hatui::model::{NodeConnection, NodeName};
 use hatui::provision::failover_test::order::TestOrder;
 use hatui::provision::{FailoverTest, Input, Job, Step, TestEvent, TestOutcome, TestPart, writer_argv};
-use hatui::report::{failover_test_json, failover_test_text};
+use hatui::report::failover_test::{failover_test_json, failover_test_text};
 use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::require_command;
 use regex::Regex;
@@ -22,7 +21,7 @@ use crate::support::provision_fixtures::{blank, existing, facts, golden};
 fn failover_test(parts: &[TestPart], now: Stamp) -> FailoverTest {
     let spec = existing();
     let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
-    FailoverTest::new(Arc::new(spec), facts, parts, now)
+    FailoverTest::with_parts(&spec, facts, parts, now)
 }
 
 /// Performs the orders of a failover test on a simulated cluster. Returns the steps.
@@ -134,7 +133,7 @@ fn sbd_alone_has_no_tested_device() {
     let mut spec = existing();
     let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.fencing = None;
-    assert!(!FailoverTest::new(Arc::new(spec), facts, &TestPart::ALL, Stamp::from_secs(0)).has_tested_devices());
+    assert!(!FailoverTest::with_parts(&spec, facts, &TestPart::ALL, Stamp::from_secs(0)).has_tested_devices());
 }
 
 #[tokio::test(start_paused = true)]

@@ -2,9 +2,9 @@
 
 use std::process::Command;
 
-use hatui::provision::{
-    Domain, Facts, Host, Input, Job, Level, MachineId, Net, Phase, Plan, Probe, Spec, plan, removal,
-};
+use hatui::provision::plan::{plan, removal};
+use hatui::provision::spec::Spec;
+use hatui::provision::{Domain, Facts, Host, Input, Job, Level, MachineId, Net, Phase, Plan, Probe};
 use hatui_test_harness::require;
 
 use super::plan_text;

@@ -1,7 +1,9 @@
 //! A secret that a cluster file may have as plain text.
 
-use hatui::provision::{Input, Spec, plan};
-use hatui::report::{provision_json, provision_text};
+use hatui::provision::Input;
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::report::provision::{provision_json, provision_text};
 
 use crate::support::provision_fixtures::{EXISTING, blank, facts};
 

@@ -6,10 +6,10 @@ use std::process::{Command, Stdio};
 use std::thread::sleep;
 use std::time::Duration;
 
-use hatui::provision::{
-    ExpectedDisk, Input, Job, Machine, Net, Service, Spec, Unit, Value, facts_argv, host_argv, plan, read_host,
-    read_machine,
-};
+use hatui::provision::facts::{facts_argv, host_argv};
+use hatui::provision::plan::plan;
+use hatui::provision::spec::{Service, Spec};
+use hatui::provision::{ExpectedDisk, Input, Job, Machine, Net, Unit, Value, read_host, read_machine};
 use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::require_command;
 

@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{
-    Domain, Facts, File, Job, Machine, Phase, Probe, Spec, is_tested, plan, record_failover_test, replace,
-};
+use hatui::provision::plan::{plan, record_failover_test, replace};
+use hatui::provision::spec::Spec;
+use hatui::provision::{Domain, Facts, File, Job, Machine, Phase, Probe, is_tested};
 
 use super::storage::{describe_phase, set_copy, with_files};
 use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};

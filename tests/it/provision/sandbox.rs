@@ -4,7 +4,9 @@
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Child, Command, Stdio};
 
-use hatui::provision::{Job, Machine, Spec, facts_argv, read_machine, step_argv};
+use hatui::provision::facts::facts_argv;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Job, Machine, read_machine, step_argv};
 use hatui::wire::{Argv, Stamp};
 
 pub(crate) const NONCE: &str = "0123456789abcdef";

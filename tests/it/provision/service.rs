@@ -2,7 +2,8 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{Facts, File, Input, Job, Level, Machine, Phase, Plan, Probe, Spec, Unit};
+use hatui::provision::spec::Spec;
+use hatui::provision::{Facts, File, Input, Job, Level, Machine, Phase, Plan, Probe, Unit};
 
 use super::storage::{describe_phase, set_copy, with_files};
 use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};
@@ -22,7 +23,7 @@ fn ready() -> (Spec, [Machine; 2]) {
 
 /// The plan with only those checks that are about the service.
 fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {
-    let mut plan = hatui::provision::plan(spec, &facts(machines));
+    let mut plan = hatui::provision::plan::plan(spec, &facts(machines));
     plan.checks.retain(|check| check.what.contains("service does") || check.what.contains("fstab"));
     plan
 }
@@ -81,7 +82,7 @@ fn a_configured_service_is_only_checked() {
 
 /// How serious it is that the unit does not exist, for each node.
 fn missing(spec: &Spec, facts: &Facts) -> Vec<Level> {
-    let checks = hatui::provision::plan(spec, facts).checks.into_iter();
+    let checks = hatui::provision::plan::plan(spec, facts).checks.into_iter();
     checks.filter(|check| check.what.contains("nginx.service does not exist")).map(|check| check.level).collect()
 }
 
@@ -94,7 +95,7 @@ fn missing_unit_is_refused_unless_package_provides_it() {
     assert_eq!(missing(&spec, &facts(machines.clone())), [Level::Refused; 2]);
     spec.volumes[0].service.packages = vec!["nginx".to_owned()];
     assert!(missing(&spec, &facts(machines.clone())).is_empty());
-    let plan = hatui::provision::plan(&spec, &facts(machines.clone()));
+    let plan = hatui::provision::plan::plan(&spec, &facts(machines.clone()));
     let installs = |job: &Job| matches!(job, Job::Install(names) if names.iter().any(|name| name == "nginx"));
     assert_eq!(plan.steps.iter().filter(|step| installs(&step.job)).count(), 2);
     // What is recorded is purged when the cluster is destroyed.

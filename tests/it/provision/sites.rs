@@ -1,9 +1,9 @@
 //! What only some sites have: other kinds of fencing, a host for each node, DRBD 9, a file system to import. The real tools read
 //! what is written for them.
 
-use hatui::provision::{
-    Erasure, Facts, Input, Job, Level, Machine, MachineId, Net, Plan, Probe, Spec, plan, plan_erasing,
-};
+use hatui::provision::plan::{plan, plan_erasing};
+use hatui::provision::spec::Spec;
+use hatui::provision::{Erasure, Facts, Input, Job, Level, Machine, MachineId, Net, Plan, Probe};
 use hatui::report::checks_text;
 use hatui::wire::Argv;
 use hatui_test_harness::require_command;

@@ -2,13 +2,14 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{Disk, DrbdCopy, File, Input, Job, Machine, MachineId, Phase, Plan, Spec};
+use hatui::provision::spec::Spec;
+use hatui::provision::{Disk, DrbdCopy, File, Input, Job, Machine, MachineId, Phase, Plan};
 
 use crate::support::provision_fixtures::{blank, existing, facts, golden};
 
 /// The plan with only those checks that are about the volume.
 fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {
-    let mut plan = hatui::provision::plan(spec, &facts(machines));
+    let mut plan = hatui::provision::plan::plan(spec, &facts(machines));
     plan.checks.retain(|check| ["store", "disk", "DRBD", "drbd"].iter().any(|word| check.what.contains(word)));
     plan
 }

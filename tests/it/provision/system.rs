@@ -2,8 +2,10 @@
 
 use std::time::Duration;
 
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
 use hatui::provision::{
-    Domain, Facts, File, Input, Job, Machine, MachineId, Net, Phase, Plan, Probe, Secret, Spec, Step, Value, plan,
+    Domain, Facts, File, Input, Job, Machine, MachineId, Net, Phase, Plan, Probe, Secret, Step, Value,
 };
 use hatui::wire::Argv;
 
@@ -191,7 +193,7 @@ fn module_build_installs_libc_headers() {
             crate::support::provision_fixtures::EXISTING
         ))
         .unwrap();
-        let plan = hatui::provision::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
+        let plan = hatui::provision::plan::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
         let installs = |step: &&hatui::provision::Step| matches!(&step.job, Job::Install(packages) if packages.iter().any(|name| name == "libc6-dev"));
         assert_eq!(plan.steps.iter().filter(installs).count(), 2, "{source}");
     }

@@ -2,10 +2,10 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{
-    Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, Spec, facts_argv, host_argv, plan, read_host,
-    read_machine,
-};
+use hatui::provision::facts::{facts_argv, host_argv};
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, read_host, read_machine};
 use hatui::wire::Stamp;
 use hatui_test_harness::require_command;
 

@@ -1,6 +1,9 @@
 //! The inputs of the classic tutorial: an ISO, a release that has ended, and DRBD from source. Also the mirror of a site.
 
-use hatui::provision::{Draft, Input, Job, Level, Machine, Plan, Spec, host_argv, is_image, plan};
+use hatui::provision::facts::host_argv;
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Input, Job, Level, Machine, Plan, is_image};
 use hatui::report::{checks_text, overview_text};
 use hatui_test_harness::require_command;
 
@@ -113,7 +116,6 @@ fn bad_url_is_refused_without_its_password_and_released_draft_loses_no_table() {
         let errors = Spec::parse(&format!("{EXISTING}[packages]\nproxy = '{url}'")).unwrap_err();
         assert!(errors[0].key == "packages.proxy" && !errors[0].why.contains("hunter2"), "{errors:?}");
     }
-    assert_eq!(Draft::parse(SITE).unwrap_err().key, "packages");
 }
 
 #[test]

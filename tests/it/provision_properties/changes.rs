@@ -2,11 +2,14 @@
 
 use std::time::Duration;
 
+use hatui::provision::draft::Draft;
+use hatui::provision::plan::{destroy, plan, plan_erasing, replace};
+use hatui::provision::spec::Spec;
 use hatui::provision::{
-    Apply, ApplyOrder, ApplyOutcome, Draft, Erasure, Facts, File, Job, Level, Machine, Plan, PlanState, Probe, Secret,
-    Spec, Step, adopt, destroy, plan, plan_erasing, replace,
+    Apply, ApplyOrder, ApplyOutcome, Erasure, Facts, File, Job, Level, Machine, Plan, PlanState, Probe, Secret, Step,
+    describe_cluster,
 };
-use hatui::report::{provision_summary, provision_text};
+use hatui::report::provision::{provision_summary, provision_text};
 use hatui::sim::machines::{InitialMachine, PriorCluster, SimulatedMachines, StepCompletion, StepFault};
 use hatui::wire::Exit;
 use proptest::prelude::*;
@@ -238,7 +241,7 @@ pub(super) fn apply_and_check(deployment: &mut Deployment) {
         deployment.history(&end)
     );
     let facts = deployment.read();
-    for spec in [&deployment.spec, &Spec::parse(&adopt(&facts).text()).unwrap()] {
+    for spec in [&deployment.spec, &Spec::parse(&describe_cluster(&facts).text()).unwrap()] {
         let plan = plan(spec, &facts);
         assert!(
             plan.state() == PlanState::Done && spec.volumes.len() == deployment.spec.volumes.len(),
@@ -329,7 +332,7 @@ fn assert_no_loss(before: &str, after: &str, order: u64, disk: Option<usize>, ac
     let disks: Vec<_> = steps
         .iter()
         .filter_map(|step| match &step.job {
-            Job::Erase(blank, _) => Some((step.place.name(&deployment.spec).to_owned(), blank.path.as_str())),
+            Job::Erase(blank, _) => Some((step.place.name_in(&deployment.spec).to_owned(), blank.path.as_str())),
             _ => None,
         })
         .collect();

@@ -3,11 +3,14 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
+use hatui::provision::facts::{facts_argv, host_argv};
+use hatui::provision::plan::{destroy, plan_erasing, replace};
+use hatui::provision::spec::Spec;
 use hatui::provision::{
-    Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Node, Phase, Plan, Probe, Spec, Step,
-    destroy, facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
+    Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Node, Phase, Plan, Probe, Step,
+    read_host, read_machine, step_argv,
 };
-use hatui::report::provision_text;
+use hatui::report::provision::provision_text;
 use hatui::sim::machines::{HOST, SimulatedMachines, StepFault};
 use hatui::wire::{Argv, Exit};
 use sha2::{Digest as _, Sha256};
@@ -221,14 +224,14 @@ impl Deployment {
     /// The machine that answers for a place: a node is reached by its address, whatever its name is.
     fn machine_name(&self, machine: MachineId) -> String {
         let at_address = |node: &Node| self.world.name_at(node.address).unwrap_or("nowhere");
-        machine.node(&self.spec).map_or(machine.name(&self.spec), at_address).to_owned()
+        machine.node_in(&self.spec).map_or(machine.name_in(&self.spec), at_address).to_owned()
     }
 
     /// The names of all machines.
     pub(crate) fn machine_names(&self) -> Vec<String> {
         // A removed virtual machine may be gone.
         let exists = |place: &MachineId| self.spec.machines.is_none() || !matches!(place, MachineId::Leaving(_));
-        self.spec.machine_ids().into_iter().filter(exists).map(|place| place.name(&self.spec).to_owned()).collect()
+        self.spec.machine_ids().into_iter().filter(exists).map(|place| place.name_in(&self.spec).to_owned()).collect()
     }
 
     /// Reads all machines when no step runs any more. A machine that cannot be read may be starting.
@@ -265,8 +268,8 @@ impl Deployment {
         let argv = facts_argv(NONCE, Some(&self.spec));
         for place in self.spec.machine_ids().into_iter().skip(facts.hosts.len()) {
             let (name, now) = (self.machine_name(place), self.world.now());
-            let host = place.node(&self.spec).and_then(|node| facts.host(node.host));
-            let runs = |host: &Host| host.domains.get(place.name(&self.spec)).is_some_and(|domain| domain.running);
+            let host = place.node_in(&self.spec).and_then(|node| facts.host(node.host));
+            let runs = |host: &Host| host.domains.get(place.name_in(&self.spec)).is_some_and(|domain| domain.running);
             let is_off =
                 host.is_some_and(|host| !runs(host) || (self.waits_for_boot && !self.world.is_reachable(&name)));
             facts.add(

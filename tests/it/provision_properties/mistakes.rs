@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-use hatui::provision::{
-    Apply, ApplyOrder, ApplyOutcome, Draft, Facts, File, Input, Job, Level, Plan, PlanState, Spec, destroy, plan,
-    plan_erasing,
-};
-use hatui::report::{checks_text, overview_text, provision_text};
+use hatui::provision::draft::Draft;
+use hatui::provision::plan::{destroy, plan, plan_erasing};
+use hatui::provision::spec::Spec;
+use hatui::provision::{Apply, ApplyOrder, ApplyOutcome, Facts, File, Input, Job, Level, Plan, PlanState};
+use hatui::report::provision::provision_text;
+use hatui::report::{checks_text, overview_text};
 use hatui::sim::machines::{HOST, ReadFault};
 use hatui::wire::{Argv, Exit};
 
@@ -31,7 +32,7 @@ pub(super) fn assert_has(plan: &Plan, level: Level, text: &str) {
 fn plan_after(features: &str, edit: impl FnOnce(&mut Draft)) -> Plan {
     let (mut deployment, mut file) = (Operator::of(features).deployment, draft(features));
     edit(&mut file);
-    deployment.spec = Spec::of(&file).unwrap();
+    deployment.spec = Spec::from_draft(&file).unwrap();
     let facts = deployment.read();
     plan(&deployment.spec, &facts)
 }
@@ -40,7 +41,7 @@ fn plan_after(features: &str, edit: impl FnOnce(&mut Draft)) -> Plan {
 fn written(features: &str, edit: impl FnOnce(&mut Draft)) -> String {
     let (mut deployment, mut file) = (simulate("-", features, 0), draft(features));
     edit(&mut file);
-    let (spec, facts) = (Spec::of(&file).unwrap(), deployment.read());
+    let (spec, facts) = (Spec::from_draft(&file).unwrap(), deployment.read());
     let steps = plan(&spec, &facts).steps;
     steps
         .iter()
@@ -116,7 +117,7 @@ fn removal_by(edit: impl FnOnce(&mut Draft)) -> Plan {
     let (mut deployment, mut file) = (Operator::of("made").deployment, draft("made third"));
     file.nodes.iter_mut().for_each(|node| node.address = node.address.replace(".22", ".12"));
     edit(&mut file);
-    deployment.spec = Spec::of(&file).unwrap();
+    deployment.spec = Spec::from_draft(&file).unwrap();
     let facts = deployment.read();
     destroy(&deployment.spec, &facts, &[])
 }
@@ -178,7 +179,7 @@ fn new_machine_needs_an_address_and_a_gateway_that_work() {
     let (mut deployment, mut file) = (simulate("-", "made", 0), draft("made"));
     "192.168.122.255".clone_into(&mut file.nodes[0].address);
     file.machines.as_mut().unwrap().gateway = Some("10.9.9.9".to_owned());
-    let plan = plan(&Spec::of(&file).unwrap(), &deployment.read());
+    let plan = plan(&Spec::from_draft(&file).unwrap(), &deployment.read());
     assert_has(&plan, Level::Refused, "192.168.122.255 is the address of the network or its broadcast");
     assert_has(&plan, Level::Refused, "the gateway 10.9.9.9 is not in the network");
 }
@@ -267,7 +268,7 @@ fn resource_file_keeps_the_stable_name_that_was_given() {
         (disk.link, disk.aliases) = (String::new(), [stable.to_owned()].into_iter().skip(index).collect());
     }
     (file.nodes[0].disk, file.nodes[1].disk) = (Some(stable.to_owned()), Some("/dev/vdb".to_owned()));
-    let spec = Spec::of(&file).unwrap();
+    let spec = Spec::from_draft(&file).unwrap();
     let plan = plan(&spec, &facts);
     assert!(provision_text(&spec, &facts, &plan).contains(&format!("{stable};")));
     assert_has(&plan, Level::Warning, "store is on /dev/vdb, a name that a reboot can give to another disk");
@@ -327,7 +328,8 @@ fn growth_needs_room_and_is_named_as_final() {
     assert_has(&plan, Level::Refused, "check the unit of `size`");
     let mut deployment = simulate("made", "made larger", 0);
     let facts = deployment.read();
-    let summary = overview_text(&deployment.spec, &facts, &hatui::provision::plan(&deployment.spec, &facts), false);
+    let summary =
+        overview_text(&deployment.spec, &facts, &hatui::provision::plan::plan(&deployment.spec, &facts), false);
     assert!(summary.contains("cannot undo: ha-node-1: enlarge the disk for store to 6.0 GiB"), "{summary}");
 }
 
@@ -383,7 +385,7 @@ fn failover_settings_are_changed_without_downtime() {
     let outages = deployment.world.outages();
     edit(&mut file);
     for file in [file, draft("")] {
-        deployment.spec = Spec::of(&file).unwrap();
+        deployment.spec = Spec::from_draft(&file).unwrap();
         apply_and_check(&mut deployment);
     }
     assert_eq!(deployment.world.outages(), outages);

@@ -9,7 +9,9 @@ use std::fmt::Write as _;
 use std::sync::OnceLock;
 use std::time::Duration;
 
-use hatui::provision::{Draft, Erasure, Job, Level, Spec, Step};
+use hatui::provision::draft::Draft;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Erasure, Job, Level, Step};
 use hatui::report::checks_text;
 use hatui::sim::machines::{HOST, ReadFault, SavedMachine, SurviveRelease};
 use hatui::wire::Argv;
@@ -295,7 +297,7 @@ impl Operator {
         self.assert(self.machines_without_files() == lacking, "law 7: a machine depends on a file of the operator");
         let mut file = self.file.clone();
         round.slip.apply_to(&mut file);
-        self.deployment.spec = Spec::of(&file).unwrap();
+        self.deployment.spec = Spec::from_draft(&file).unwrap();
         let command = match round.command {
             Move::Apply => Command::Apply(Vec::new()),
             Move::RepeatFirst { has_uuids } => Command::Apply(first_permissions(has_uuids)),

@@ -1,6 +1,7 @@
 //! Provisioning meets what `cluster stop` and `cluster survive` have left.
 
-use hatui::provision::{ApplyOutcome, Level, Plan, PlanState, destroy, plan};
+use hatui::provision::plan::{destroy, plan};
+use hatui::provision::{ApplyOutcome, Level, Plan, PlanState};
 use hatui::report::checks_text;
 use hatui::sim::machines::SurviveRelease::{self, WithRecord, WithoutRecord};
 use hatui::wire::Argv;

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui::provision::{Address, Disk, Drbd, Facts, Host, Input, KeyPair, Machine, Net, NewKeys, Probe, Spec, Unit};
+use hatui::provision::spec::Spec;
+use hatui::provision::{Address, Disk, Drbd, Facts, Host, Input, KeyPair, Machine, Net, NewKeys, Probe, Unit};
 
 /// Compares a text with its golden file in `snapshots/provision`.
 pub(crate) fn golden(name: &str, text: impl AsRef<str>) {

@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use hatui::app::Key;
-use hatui::provision::plan_erasing;
+use hatui::provision::plan::plan_erasing;
 use hatui::runtime::{Clock, EffectRunner, WizardEnding};
-use hatui::wizard::{DEMO_SPEED, Wizard, WizardEvent, WizardPage};
+use hatui::wizard::event::WizardEvent;
+use hatui::wizard::{DEMO_SPEED, Wizard, WizardPage};
 
 use super::{NOW, drawn, running_text};
 
@@ -17,7 +18,7 @@ pub(super) struct DemoSession {
 impl DemoSession {
     pub(super) fn start() -> Self {
         let runner = EffectRunner::simulated(Clock::starting_at(NOW).faster(DEMO_SPEED));
-        Self { wizard: Wizard::new(true, None, Arc::new(plan_erasing)), runner }
+        Self { wizard: Wizard::blank(true, None, Arc::new(plan_erasing)), runner }
     }
 
     pub(super) fn key(&mut self, key: Key) -> Option<WizardEnding> {
@@ -92,7 +93,7 @@ async fn lists_have_the_media_networks_and_free_addresses_of_the_host() {
     session.keys(" ");
     assert!(!session.screen().contains("wiki"), "the disk of a machine is offered");
     session.keys("netinst\n");
-    let installer = session.wizard.spec().unwrap().machines.unwrap().installer;
+    let installer = session.wizard.checked_spec().unwrap().machines.unwrap().installer;
     assert_eq!(installer.as_deref(), Some("/srv/pool/debian-13.1.0-amd64-netinst.iso"));
     session.go_to(WizardPage::Network).await;
     session.keys("\t ");

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::NodeName;
 use crate::model::cib::{CibDocument, CibElement};
 use crate::observe::{fence_setup, public_value};
+use crate::provision::Value;
 use crate::provision::adopt::describe::{describe_with, devices_of, parameters};
 use crate::provision::plan::{Level, Planner};
-use crate::provision::{Spec, Value};
+use crate::provision::spec::Spec;
 
 /// The values of a specification that can be compared with the machines, by name.
 fn values(spec: &Spec) -> BTreeMap<String, String> {

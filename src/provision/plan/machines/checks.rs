@@ -5,8 +5,8 @@ use core::net::IpAddr;
 use super::{Guest, first_new, host, installer, login, storage, unfinished};
 use crate::provision::facts::PathContent;
 use crate::provision::plan::{Level, Planner, Section};
-use crate::provision::spec::network_flaw;
-use crate::provision::{MachineId, Machines, Medium, Net, Probe, Spec, pool};
+use crate::provision::spec::{Spec, network_flaw};
+use crate::provision::{MachineId, Machines, Medium, Net, Probe, pool};
 
 /// The fix if a libvirt host cannot be read.
 const LIBVIRT_FIX: &str =
@@ -14,7 +14,7 @@ const LIBVIRT_FIX: &str =
 
 /// The name of a host for a check; `None`: it is the only one.
 pub(super) fn label(spec: &Spec, host_index: usize) -> Option<&str> {
-    (spec.hosts().len() > 1).then(|| MachineId::Host(host_index).name(spec))
+    (spec.hosts().len() > 1).then(|| MachineId::Host(host_index).name_in(spec))
 }
 
 /// Reports the libvirt hosts that cannot be read. Without them nothing is known about their machines.

@@ -3,7 +3,8 @@
 use super::{DataDisk, Guest};
 use crate::format::MACHINE_METADATA;
 use crate::provision::pool::{data, seed, system};
-use crate::provision::{Machines, Node, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{Machines, Node};
 
 /// The XML namespace of hatui's metadata.
 pub(super) const NAMESPACE: &str = "https://hatui.dev/provision";

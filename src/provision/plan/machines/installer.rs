@@ -53,7 +53,7 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         ]);
         let access = PackageAccess {
             mirror: mirror::replacement(guest.spec, &host.machine).map(str::to_owned),
-            proxy: guest.spec.origin.packages.proxy.clone(),
+            proxy: guest.spec.packages.proxy.clone(),
         };
         let (system, job) = if host.details.installer == Some(Installer::Ubuntu) {
             ("Ubuntu", Job::Run(argv.arg("ubuntu"), autoinstall(address, gateway, &access)))

@@ -4,7 +4,8 @@ use core::net::IpAddr;
 
 use super::{Guest, domain, virsh};
 use crate::provision::plan::{Level, Planner, identity};
-use crate::provision::{Facts, Input, MachineId, Node, Probe, Spec};
+use crate::provision::spec::Spec;
+use crate::provision::{Facts, Input, MachineId, Node, Probe};
 
 /// The id of the cluster in the metadata of the machine of a node.
 pub(in crate::provision::plan) fn cluster_id<'a>(spec: &'a Spec, facts: &'a Facts, node: &'a Node) -> Option<&'a str> {

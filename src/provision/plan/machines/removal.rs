@@ -2,7 +2,8 @@
 
 use super::{Guest, checks, domain, fencing, installer, unfinished};
 use crate::provision::plan::{Level, Planner};
-use crate::provision::{Facts, Job, Node, Probe, Spec, pool};
+use crate::provision::spec::Spec;
+use crate::provision::{Facts, Job, Node, Probe, pool};
 
 /// Removes the machines of a cluster, with their disks. The data disks stay, except those of the volumes in `data`.
 pub(in crate::provision::plan) fn remove_all(planner: &mut Planner<'_>, data: &[String]) {

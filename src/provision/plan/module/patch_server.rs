@@ -19,7 +19,7 @@ pub(in crate::provision::plan) fn set_patch_server(planner: &mut Planner<'_>, no
     let Some(module) = spec.module.as_ref().filter(|module| os::is_built(module) && planner.upgrades()) else { return };
     if !module.patch_server {
         forbid(planner, node_index, module);
-    } else if let Some(proxy) = &spec.origin.packages.proxy {
+    } else if let Some(proxy) = &spec.packages.proxy {
         let variables = proxy_variables(proxy).join(" ");
         let text = format!("# Written by hatui. The proxy for the patch server.\nMAKE[0]+=\" {variables}\"\n");
         planner.ensure_file(node_index, DKMS_OVERRIDE, &text);

@@ -4,8 +4,9 @@
 use core::net::IpAddr;
 
 use crate::model::cib::CibXml;
+use crate::provision::Machine;
 use crate::provision::plan::{Planner, cib};
-use crate::provision::{Machine, Volume};
+use crate::provision::spec::Volume;
 
 /// The id of the monitor for a volume, and the name of its node attribute. No name of a volume contains a dot.
 pub(in crate::provision) fn id(volume: &str) -> String {

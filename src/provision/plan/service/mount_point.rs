@@ -1,8 +1,8 @@
 //! What is at the mount point of a volume: files that the volume would hide, or a file system that takes no writes.
 
-use crate::provision::Volume;
 use crate::provision::facts::PathContent;
 use crate::provision::plan::{Level, Planner};
+use crate::provision::spec::Volume;
 
 /// The name of the marker for a mount point that was empty before hatui installed the packages of its service.
 fn marker(volume: &Volume) -> String {

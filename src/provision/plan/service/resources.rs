@@ -2,8 +2,8 @@
 
 use super::{card, mount_point};
 use crate::model::cib::{CibXml, SetKind};
-use crate::provision::Volume;
 use crate::provision::plan::{Planner, cib, module, resource_file, storage};
+use crate::provision::spec::Volume;
 
 pub(super) fn unit_id(volume: &Volume, unit: &str) -> String {
     let name = unit.trim_end_matches(".service");

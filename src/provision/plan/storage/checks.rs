@@ -1,9 +1,9 @@
 //! Why nothing may be written to the disks of a volume.
 
 use super::{NodeCopy, start, uses_drbd9};
+use crate::provision::Erasure;
 use crate::provision::plan::{Planner, grow, replace};
-use crate::provision::spec::reserved;
-use crate::provision::{Erasure, Volume};
+use crate::provision::spec::{Volume, reserved};
 
 /// The prefixes of globally unique disk names. The serial numbers of virtual disks can be the same.
 const WORLD_WIDE: [&str; 3] = ["/dev/disk/by-id/scsi-3", "/dev/disk/by-id/wwn-", "/dev/disk/by-id/nvme-eui."];

@@ -3,7 +3,8 @@
 use core::time::Duration;
 
 use crate::provision::plan::{Level, Planner, resource_file};
-use crate::provision::{Job, MachineId, Volume};
+use crate::provision::spec::Volume;
+use crate::provision::{Job, MachineId};
 use crate::wire::Argv;
 
 /// Succeeds if the copies are connected and all UpToDate.
