@@ -79,6 +79,8 @@ fn no_preview() -> UserError {
 #[cfg(test)]
 #[expect(clippy::disallowed_methods, reason = "a test of files")]
 mod tests {
+    use hatui_test_harness::TempFolder;
+
     use std::path::Path;
 
     use super::*;
@@ -109,7 +111,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn later_session_undoes_a_deletion_with_a_secret_that_was_not_stored() {
-        let folder = std::env::temp_dir().join(format!("hatui-edits-{}", std::process::id()));
+        let folder = TempFolder::new("edits");
         let cluster =
             Context::new(Options::default()).scenario("two-nodes", 1, Stamp::from_secs(1_800_000_000)).unwrap();
         let mut first = previewed(&cluster, &folder, "stonith delete fence-ha-node-1").await;
@@ -130,6 +132,5 @@ mod tests {
         assert!(stage(&second).plan().unwrap().steps[0].argv.payload().contains(r#"name="password" value="hunter2""#));
         std::fs::write(&file, stored + "{\"version\":2}\n").unwrap();
         assert!(plan_text(&previewed(&cluster, &folder, &undo).await.app, 200, false).contains("upgrade hatui"));
-        std::fs::remove_dir_all(folder).unwrap();
     }
 }

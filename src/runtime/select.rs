@@ -352,6 +352,8 @@ pub fn read_config(given: Option<&Path>, paths: &HostPaths) -> Result<Config, Us
 
 #[cfg(test)]
 mod tests {
+    use hatui_test_harness::TempFolder;
+
     use super::*;
 
     #[test]
@@ -365,7 +367,7 @@ mod tests {
         let named = parse_node_list("ha-node-2", "1 ha-node-1 member\n2 ha-node-2 member\n3 ha-node-3 lost\n").unwrap();
         let hosts: Vec<_> = named.iter().map(|node| (node.address.host.as_str(), node.local)).collect();
         assert_eq!(hosts, [("ha-node-1", false), ("ha-node-2", true), ("ha-node-3", false)]);
-        let directory = std::env::temp_dir().join(format!("hatui-select-{}", std::process::id()));
+        let directory = TempFolder::new("select");
         let ssh = Arc::new(SshOptions::prepare(&directory, None, &[]).unwrap());
         let transports: Vec<_> = watched(named, Some(&ssh), FeedOptions::default())
             .into_iter()
@@ -376,7 +378,6 @@ mod tests {
             })
             .collect();
         assert_eq!(transports, ["ha-node-1 by ssh to ha-node-1", "ha-node-2 here", "ha-node-3 by ssh to ha-node-3"]);
-        std::fs::remove_dir_all(directory).unwrap();
         // This host is not in the list.
         assert!(parse_node_list("ha-node-9", "1 ha-node-1 member\n").is_none());
     }

@@ -207,6 +207,8 @@ impl StateDir {
 
 #[cfg(test)]
 mod tests {
+    use hatui_test_harness::TempFolder;
+
     use std::os::unix::fs::PermissionsExt as _;
 
     use super::lines::FULL;
@@ -216,7 +218,7 @@ mod tests {
 
     #[test]
     fn journal_entry_stays_until_undone() {
-        let folder = std::env::temp_dir().join(format!("hatui-state-{}", std::process::id()));
+        let folder = TempFolder::new("state");
         let state = StateDir::within(&folder, "night", "desk").unwrap();
         // Entries of the first session are hidden while it holds its lock.
         let next = StateDir::within(&folder, "night", "desk").unwrap();
@@ -236,12 +238,11 @@ mod tests {
         assert_eq!(folder.join(SESSIONS).read_dir().unwrap().count(), 2, "one session, and the lock for making them");
         let mode = std::fs::metadata(folder.join("journal.jsonl")).unwrap().permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
-        std::fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]
     fn truncated_line_leaves_other_lines_intact() {
-        let folder = std::env::temp_dir().join(format!("hatui-state-cut-{}", std::process::id()));
+        let folder = TempFolder::new("state-cut");
         let state = StateDir::within(&folder, "night", "desk").unwrap();
         let entry = |id: &str| {
             JournalEntry::new(("shop", Vec::new()), "move", 1, &TemporaryChange::Constraint { id: Text::new(id) })
@@ -256,12 +257,11 @@ mod tests {
         assert_eq!(left, [entry("hatui-move-b")]);
         let kept = std::fs::read(folder.join("journal.jsonl")).unwrap();
         assert!(kept.starts_with(b"\xff\xfe not ours\n{\"cluster\":\"sh\n"), "unreadable lines are kept");
-        std::fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]
     fn audit_log_has_user_command_node_and_exit() {
-        let folder = std::env::temp_dir().join(format!("hatui-state-audit-{}", std::process::id()));
+        let folder = TempFolder::new("state-audit");
         let state = StateDir::within(&folder, "night", "desk").unwrap();
         let mut audit = Audit {
             at: crate::wire::Stamp::from_secs(1_800_000_000),
@@ -287,12 +287,11 @@ mod tests {
         assert_eq!(lines.get(1).map(|line| line["exit"].clone()), Some("unknown: hatui ended first".into()));
         let mode = std::fs::metadata(folder.join("audit.jsonl")).unwrap().permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
-        std::fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]
     fn long_files_are_rotated() {
-        let folder = std::env::temp_dir().join(format!("hatui-state-long-{}", std::process::id()));
+        let folder = TempFolder::new("state-long");
         let state = StateDir::within(&folder, "night", "desk").unwrap();
         let length = |name: &str| std::fs::metadata(folder.join(name)).map(|file| file.len()).ok();
         for round in 1..=2 {
@@ -309,6 +308,5 @@ mod tests {
         private_file(&folder.join("audit.jsonl")).unwrap().set_len(FULL).unwrap();
         state.append(AUDIT, &serde_json::json!({})).unwrap();
         assert_eq!(length("audit.jsonl.1"), Some(13), "lines of a later release are not replaced");
-        std::fs::remove_dir_all(folder).unwrap();
     }
 }

@@ -113,12 +113,14 @@ fn sweep(directory: &Path) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
+    use hatui_test_harness::TempFolder;
+
     use super::*;
 
     #[test]
     fn directory_writable_by_others_is_not_used() {
         use std::os::unix::fs::{PermissionsExt as _, symlink};
-        let base = std::env::temp_dir().join(format!("hatui-parents-{}", std::process::id()));
+        let base = TempFolder::new("parents");
         let (runtime, shared) = (base.join("runtime"), base.join("shared"));
         DirBuilder::new().recursive(true).mode(0o700).create(&runtime).unwrap();
         DirBuilder::new().mode(0o700).create(&shared).unwrap();
@@ -137,12 +139,11 @@ mod tests {
         std::fs::remove_dir(&own).unwrap();
         symlink(&runtime, &own).unwrap();
         assert_ne!(choose(uid), own, "a link leads anywhere");
-        std::fs::remove_dir_all(&base).unwrap();
     }
 
     #[test]
     fn only_folders_of_ended_sessions_are_removed() {
-        let directory = std::env::temp_dir().join(format!("hatui-sweep-{}", std::process::id()));
+        let directory = TempFolder::new("sweep");
         let alive = OwnFolder::create(&directory).unwrap();
         let second = OwnFolder::create(&directory).unwrap();
         assert_ne!(alive.path, second.path);
@@ -174,24 +175,22 @@ mod tests {
         drop(alive);
         let fourth = OwnFolder::create(&directory).unwrap();
         assert!(fourth.path == path || !path.exists());
-        std::fs::remove_dir_all(&directory).unwrap();
     }
 
     #[test]
     fn lock_is_released_although_a_child_shares_the_file() {
-        let directory = std::env::temp_dir().join(format!("hatui-shared-{}", std::process::id()));
+        let directory = TempFolder::new("shared");
         let folder = OwnFolder::create(&directory).unwrap();
         let path = folder.path.clone();
         let OwnFolder { _lock: Lock(file), .. } = &folder;
         let _inherited = file.try_clone().unwrap();
         drop(folder);
         assert!(!OwnFolder::is_held(&path));
-        std::fs::remove_dir_all(&directory).unwrap();
     }
 
     #[test]
     fn session_is_ended_only_if_lock_is_free_or_missing() {
-        let directory = std::env::temp_dir().join(format!("hatui-held-{}", std::process::id()));
+        let directory = TempFolder::new("held");
         let held = OwnFolder::create(&directory).unwrap();
         std::fs::create_dir_all(directory.join("cannot-be-opened").join(LOCK)).unwrap();
         std::fs::create_dir_all(directory.join("free")).unwrap();
@@ -200,6 +199,5 @@ mod tests {
         for (name, alive) in [("cannot-be-opened", true), ("free", false), ("gone", false)] {
             assert_eq!(OwnFolder::is_held(&directory.join(name)), alive, "{name}");
         }
-        std::fs::remove_dir_all(&directory).unwrap();
     }
 }

@@ -106,6 +106,8 @@ fn error_message(log: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use hatui_test_harness::TempFolder;
+
     use core::time::Duration;
 
     use super::*;
@@ -114,7 +116,7 @@ mod tests {
     #[tokio::test]
     async fn an_abandoned_login_leaves_nothing() {
         let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
-        let directory = std::env::temp_dir().join(format!("hatui-login-{}", std::process::id()));
+        let directory = TempFolder::new("login");
         let options = Arc::new(SshOptions::prepare(&directory, None, &[]).unwrap());
         let port = Some(silent.local_addr().unwrap().port());
         let target = SshTarget { host: "127.0.0.1".to_owned(), user: None, port, options };
@@ -124,6 +126,5 @@ mod tests {
         let folders = left.filter(|entry| entry.path().is_dir()).count();
         assert_eq!(folders, 0);
         drop(target);
-        std::fs::remove_dir_all(directory).unwrap();
     }
 }

@@ -1,6 +1,5 @@
 //! Temporary changes of an interrupted session: the next session finds and undoes them.
 
-use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use hatui::action::intent::Intent;
@@ -16,17 +15,18 @@ use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
 use hatui::transport::Transport;
 use hatui::wire::{Argv, Exit, NodeKey, RunId};
+use hatui_test_harness::TempFolder;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
 
 const MINUTE: Duration = Duration::from_mins(1);
 
 /// A temporary state folder, removed after the test.
-struct Folder(PathBuf);
+struct Folder(TempFolder);
 
 impl Folder {
     fn new(name: &str) -> Self {
-        Self(std::env::temp_dir().join(format!("hatui-left-{name}-{}", std::process::id())))
+        Self(TempFolder::new(&format!("left-{name}")))
     }
 
     fn state(&self) -> StateDir {
@@ -35,12 +35,6 @@ impl Folder {
 
     fn journal(&self) -> String {
         std::fs::read_to_string(self.0.join("journal.jsonl")).unwrap_or_default()
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.0);
     }
 }
 
@@ -333,11 +327,12 @@ async fn temporary_changes_of_a_running_session_are_not_offered() {
 fn interrupted(signal: &str) -> (Option<i32>, String) {
     use std::io::{BufRead as _, BufReader, Read as _};
     use std::process::{Command, Stdio};
+    let home = TempFolder::new("signal");
     // These tests may run under `nohup`.
     let mut program = Command::new("env")
         .args(["--default-signal=HUP", env!("CARGO_BIN_EXE_hatui")])
         .args(["run", "--demo", "two-nodes", "--yes", "resource restart web"])
-        .env("HOME", std::env::temp_dir())
+        .env("HOME", &home)
         .env("LC_ALL", "C.UTF-8")
         .env_remove("HATUI_CONFIG")
         .stdout(Stdio::piped())
@@ -405,8 +400,7 @@ async fn demotion_persists_until_undo() {
 
 #[test]
 fn unusable_state_folder_is_an_error() {
-    let folder = Folder::new("file");
-    std::fs::write(&folder.0, "").unwrap();
-    assert!(StateDir::within(Path::new(&folder.0), "night", "desk").is_err());
-    std::fs::remove_file(&folder.0).unwrap();
+    let folder = TempFolder::new("file");
+    std::fs::write(folder.join("file"), "").unwrap();
+    assert!(StateDir::within(&folder.join("file"), "night", "desk").is_err());
 }

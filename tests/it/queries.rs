@@ -8,7 +8,7 @@ use hatui::app::{App, CheckScope, Key};
 use hatui::runtime::state::StateDir;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{Argv, Exit};
-use hatui_test_harness::secrets;
+use hatui_test_harness::{TempFolder, secrets};
 
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};
@@ -68,7 +68,7 @@ fn stored_text(folder: &Path) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn undo_of_a_deletion_restores_each_secret_and_stores_none() {
-    let folder = std::env::temp_dir().join(format!("hatui-queries-{}", std::process::id()));
+    let folder = TempFolder::new("queries");
     let mut session = Session::start("two-nodes").await;
     session.state = StateDir::within(&folder, "operator", "desk").unwrap();
     create_vault(&mut session);
@@ -84,7 +84,6 @@ async fn undo_of_a_deletion_restores_each_secret_and_stores_none() {
     for [name, value, _] in secrets::PARAMETERS {
         assert!(cib.contains(value), "{name}: {cib}");
     }
-    std::fs::remove_dir_all(folder).unwrap();
 }
 
 /// Types keys, and answers each command that follows; `None` is a refusal by sudo. Returns the screen after each answer.

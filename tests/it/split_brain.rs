@@ -11,6 +11,7 @@ use hatui::model::{
 };
 use hatui::observe::read_copies;
 use hatui::wire::{NodeKey, Stamp};
+use hatui_test_harness::TempFolder;
 use proptest::prelude::*;
 
 const NONCE: &str = "0123456789abcdef";
@@ -377,8 +378,7 @@ esac",
 
 #[test]
 fn the_program_reads_the_copies_and_prints_no_secrets() {
-    let folder = std::env::temp_dir().join(format!("hatui-copies-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
+    let folder = TempFolder::new("copies");
     for (tool, script) in TOOLS {
         let path = folder.join(tool);
         std::fs::write(&path, format!("#!/bin/sh\n{script}\n")).unwrap();
@@ -391,7 +391,6 @@ fn the_program_reads_the_copies_and_prints_no_secrets() {
         .env("PATH", path)
         .output()
         .unwrap();
-    std::fs::remove_dir_all(&folder).unwrap();
     let text = String::from_utf8(output.stdout).unwrap();
     assert!(output.status.success() && !text.contains("hunter2"), "{text}");
     let report = read_copies(NONCE, text.as_bytes(), &DrbdName::new("store"), Stamp::from_secs(1)).unwrap();

@@ -1,6 +1,5 @@
 //! The durations of actions are saved for their cluster. Only completed actions count for an estimate.
 
-use std::path::PathBuf;
 use std::time::Duration;
 
 use hatui::action::intent::Intent;
@@ -8,23 +7,18 @@ use hatui::app::actions::Stage;
 use hatui::app::{App, DurationRecord, Key};
 use hatui::model::{NodeName, NodeState, ResourceId, Verdict};
 use hatui::runtime::state::StateDir;
+use hatui_test_harness::TempFolder;
 
 use crate::support::key_session::{Session, stage};
 
 const MINUTE: Duration = Duration::from_mins(1);
 
 /// A temporary state folder, removed after the test.
-struct Folder(PathBuf);
+struct Folder(TempFolder);
 
 impl Folder {
     fn state(&self) -> StateDir {
         StateDir::within(&self.0, "night", "desk").unwrap()
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.0);
     }
 }
 
@@ -122,7 +116,7 @@ async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() 
 
 #[tokio::test(start_paused = true)]
 async fn estimate_uses_only_completed_actions_of_this_cluster() {
-    let folder = Folder(std::env::temp_dir().join(format!("hatui-times-{}", std::process::id())));
+    let folder = Folder(TempFolder::new("times"));
     let elsewhere = DurationRecord {
         cluster: "other".to_owned(),
         at: 5,

@@ -4,6 +4,7 @@ use std::io::Read as _;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use hatui_test_harness::TempFolder;
 use hatui_test_harness::terminal::Terminal;
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
@@ -154,10 +155,10 @@ fn the_status_of_a_scenario_is_text_or_json() {
 
 #[test]
 fn errors_have_a_cause_and_a_fix() {
-    let file = std::env::temp_dir().join(format!("hatui-bad-{}.toml", std::process::id()));
+    let folder = TempFolder::new("bad");
+    let file = folder.join("bad.toml");
     std::fs::write(&file, "[cluster.a]\nnodez = []\n").unwrap();
     let (code, _, stderr) = run(&["status", "--config", file.to_str().unwrap(), "--cluster", "a"]);
-    std::fs::remove_file(&file).unwrap();
     assert!(code == 78 && stderr.contains(".toml:2:1") && stderr.contains("fix:"), "{code} {stderr}");
     for (arguments, wanted) in [
         (&["demo", "no-such-scenario"][..], "two-nodes"),

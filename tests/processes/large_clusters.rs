@@ -8,7 +8,7 @@ use hatui::model::{PreviewOutput, ResourceId};
 use hatui::observe::{preview_argv, read_preview};
 use hatui::transport::{Lane, Transport};
 use hatui::wire::{Argv, Exit};
-use hatui_test_harness::require_command;
+use hatui_test_harness::{TempFolder, require_command};
 use tokio::io::AsyncReadExt as _;
 
 const NONCE: &str = "0123456789abcdef";
@@ -21,15 +21,14 @@ fn generated(resources: u32) -> String {
 
 /// The output of the preview program, run as a session runs it.
 async fn preview(cib: &str, items: &str, patch: &str) -> String {
-    let name = format!("hatui-large-{}-{:?}", std::process::id(), std::thread::current().id());
-    let file = std::env::temp_dir().join(name);
+    let folder = TempFolder::new("large");
+    let file = folder.join("cib.xml");
     std::fs::write(&file, cib).unwrap();
     let items: Vec<String> = items.split(' ').map(str::to_owned).collect();
     let program = preview_argv(PROGRAM, NONCE, false, &items);
     let argv = Argv::new("env").arg(format!("CIB_file={}", file.display())).args(program.arguments());
     let connection = Transport::Local.connect(LIMIT).await.unwrap();
     let finished = connection.run_attended(&argv.with_input(PROGRAM).with_payload(patch), Lane::Command, LIMIT).await;
-    std::fs::remove_file(file).unwrap();
     assert_eq!(finished.exit, Exit::Code(0));
     String::from_utf8(finished.stdout).unwrap()
 }

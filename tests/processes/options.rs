@@ -1,10 +1,10 @@
 //! Global options: each one that `--help` lists for a command works there, and `--read-only` stops every change.
 
 use std::os::unix::fs::PermissionsExt as _;
-use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use hatui_test_harness::TempFolder;
 use hatui_test_harness::terminal::Terminal;
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
@@ -32,7 +32,7 @@ const CHANGES: [&str; 4] = [
 ];
 
 /// A home directory with a cluster file, and an ssh that only records its arguments and its configuration.
-struct Workstation(PathBuf);
+struct Workstation(TempFolder);
 
 struct Call {
     code: i32,
@@ -43,7 +43,7 @@ struct Call {
 
 impl Workstation {
     fn new(name: &str, config: &str) -> Self {
-        let home = std::env::temp_dir().join(format!("hatui-options-{name}-{}", std::process::id()));
+        let home = TempFolder::new(&format!("options-{name}"));
         std::fs::create_dir_all(home.join(".config/hatui")).unwrap();
         std::fs::write(home.join(".config/hatui/clusters.toml"), config).unwrap();
         std::fs::write(home.join("cluster.toml"), CLUSTER).unwrap();
@@ -73,12 +73,6 @@ impl Workstation {
         let call = self.hatui(arguments);
         assert_eq!((call.code, call.ssh.as_str()), (code, ""), "{arguments}\n{}", call.output);
         assert!(call.output.contains(message), "{arguments}\n{}", call.output);
-    }
-}
-
-impl Drop for Workstation {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.0);
     }
 }
 

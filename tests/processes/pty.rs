@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 
 use clap::{CommandFactory as _, Parser as _};
 use hatui::cli::command::Cli;
+use hatui_test_harness::TempFolder;
 use hatui_test_harness::terminal::Terminal;
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
@@ -79,7 +80,6 @@ fn after_closing(terminal: &Terminal, file: &Path) -> String {
     loop {
         let text = std::fs::read_to_string(file).unwrap_or_default();
         if text.ends_with('\n') {
-            std::fs::remove_file(file).unwrap();
             return text;
         }
         assert!(start.elapsed() < LIMIT, "no end");
@@ -89,7 +89,8 @@ fn after_closing(terminal: &Terminal, file: &Path) -> String {
 
 #[test]
 fn closed_terminal_causes_no_panic() {
-    let file = std::env::temp_dir().join(format!("hatui-closed-{}", std::process::id()));
+    let folder = TempFolder::new("closed");
+    let file = folder.join("closed");
     let terminal = closable(&format!("trap '' HUP; {HATUI} demo; echo $? >{}", file.display()));
     terminal.wait_for("HEALTHY", 60);
     assert_ne!(after_closing(&terminal, &file), "101\n");
@@ -98,7 +99,8 @@ fn closed_terminal_causes_no_panic() {
 /// The kernel sends SIGHUP and SIGCONT.
 #[test]
 fn temporary_changes_are_undone_after_the_terminal_was_closed() {
-    let file = std::env::temp_dir().join(format!("hatui-undone-{}", std::process::id()));
+    let folder = TempFolder::new("undone");
+    let file = folder.join("undone");
     let mut terminal = closable(&format!("exec {HATUI} demo two-nodes 2>{}", file.display()));
     // Quorum data that came later would refresh the preview.
     terminal.wait_for("quorum yes (2/2)", 60);

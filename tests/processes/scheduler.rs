@@ -10,8 +10,8 @@ use std::process::Command;
 use compare::{Depth, Outcome, compare};
 use hatui::sim::{Scenario, Sim, simulate};
 use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
-use hatui_test_harness::random_cib;
 use hatui_test_harness::require_pacemaker_2_1_5;
+use hatui_test_harness::{TempFolder, random_cib};
 
 /// Generated clusters with a known difference to the real scheduler. The reasons are in the
 /// documentation of `sim::policy`.
@@ -24,12 +24,6 @@ fn begin() -> bool {
     // On Linux this changes only the calling thread, and the threads and programs that it starts.
     rustix::process::nice(19).unwrap();
     require_pacemaker_2_1_5()
-}
-
-fn folder(name: &str) -> PathBuf {
-    let folder = std::env::temp_dir().join(format!("hatui-scheduler-{}-{name}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
-    folder
 }
 
 /// The number of comparisons, and the differences.
@@ -66,12 +60,11 @@ fn generated_clusters_schedule_like_pacemaker() {
         return;
     }
     let count = std::env::var("HATUI_SEEDS").ok().and_then(|count| count.parse().ok()).unwrap_or(50);
-    let folder = folder("made-up");
+    let folder = TempFolder::new("made-up");
     let mut tally = Tally::default();
     for seed in (1..=count).filter(|seed| !KNOWN.contains(seed)) {
         tally.check(&format!("seed {seed}"), &random_cib::cib(seed), &[], &folder);
     }
-    std::fs::remove_dir_all(&folder).unwrap();
     assert!(tally.different.is_empty(), "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
     assert!(tally.unsupported.is_empty() && tally.failed.is_empty(), "{:?}{:?}", tally.unsupported, tally.failed);
     assert!(tally.same + KNOWN.len() >= usize::try_from(count).unwrap());
@@ -163,7 +156,7 @@ fn recorded_clusters_and_variations_schedule_like_pacemaker() {
     }
     let fixtures = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("parsers/fixtures");
     let compare_file = |number: usize, file: &Path| {
-        let folder = folder(&format!("recorded-{number}"));
+        let folder = TempFolder::new(&format!("recorded-{number}"));
         let mut tally = Tally::default();
         let name = file.strip_prefix(&fixtures).unwrap().display().to_string();
         let cib = std::fs::read_to_string(file).unwrap();
@@ -172,7 +165,6 @@ fn recorded_clusters_and_variations_schedule_like_pacemaker() {
         } else {
             with_variations(&mut tally, &name, &cib, &folder);
         }
-        std::fs::remove_dir_all(&folder).unwrap();
         tally
     };
     // One after the other, this test would run on alone after all others.
@@ -232,7 +224,7 @@ fn lab_cluster_and_variations_schedule_like_pacemaker() {
     if !begin() {
         return;
     }
-    let folder = folder("lab");
+    let folder = TempFolder::new("lab");
     let mut tally = Tally::default();
     let fresh = lab_cib();
     tally.check("the set demo, fresh", &fresh, &[], &folder);
@@ -244,7 +236,6 @@ fn lab_cluster_and_variations_schedule_like_pacemaker() {
     assert!(command.env("CIB_shadow_dir", &folder).output().unwrap().status.success());
     let running = std::fs::read_to_string(after).unwrap();
     with_variations(&mut tally, "the set demo", &running, &folder);
-    std::fs::remove_dir_all(&folder).unwrap();
     assert!(tally.different.is_empty(), "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
     assert!(tally.unsupported.is_empty() && tally.failed.is_empty(), "{:?}{:?}", tally.unsupported, tally.failed);
     assert!(tally.same > 100, "{}", tally.same);
@@ -294,7 +285,7 @@ fn commands_change_the_simulated_cluster_as_they_change_a_real_cib() {
     if !begin() {
         return;
     }
-    let folder = folder("commands");
+    let folder = TempFolder::new("commands");
     let (web, files) = (
         lease("nfs", "ha-node-2", "", "2099-11-25 22:00:00Z"),
         lease("files-clone", "ha-node-2", " role=\"Promoted\"", "2099-01-01"),
@@ -343,5 +334,4 @@ fn commands_change_the_simulated_cluster_as_they_change_a_real_cib() {
         assert_eq!(err, String::from_utf8_lossy(&real.stderr), "{args:?}");
         assert_eq!(configuration(&after), configuration(&std::fs::read_to_string(&file).unwrap()), "{args:?}");
     }
-    std::fs::remove_dir_all(&folder).unwrap();
 }

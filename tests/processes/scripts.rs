@@ -2,26 +2,20 @@
 
 use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Stdio};
 
 use hatui::action::Outcome;
+use hatui_test_harness::TempFolder;
 use serde_json::Value;
 
 /// A temporary home directory, removed after the test.
-pub(super) struct Home(pub(super) PathBuf);
+pub(super) struct Home(pub(super) TempFolder);
 
 impl Home {
     pub(super) fn new(name: &str) -> Self {
-        let path = std::env::temp_dir().join(format!("hatui-scripts-{name}-{}", std::process::id()));
-        std::fs::create_dir_all(&path).unwrap();
+        let path = TempFolder::new(&format!("scripts-{name}"));
         Self(path)
-    }
-}
-
-impl Drop for Home {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.0);
     }
 }
 

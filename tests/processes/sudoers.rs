@@ -11,6 +11,7 @@ use hatui::commands::sudoers::{Allow, text as sudoers};
 use hatui::model::{ConnectionErrorKind, DrbdName, NodeName, ResourceId};
 use hatui::observe::{sudo_refused, tool_error};
 use hatui::wire::{Argv, Stamp};
+use hatui_test_harness::TempFolder;
 use regex::Regex;
 
 /// The queries that are run on demand.
@@ -152,7 +153,7 @@ impl Sudo {
 /// The command lines that sudo allows to a user with only these rules. A mount namespace has them for
 /// `/etc/sudoers`, and stand-ins for the tools: this host stays as it is.
 fn allowed(sudo: &Sudo, text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> {
-    let folder = std::env::temp_dir().join(format!("hatui-sudoers-{}-{}", std::process::id(), sudo.dialect));
+    let folder = TempFolder::new("sudoers");
     let at = |name: &str| folder.join(name).display().to_string();
     let put = |name: &str, text: &str, mode: u32| {
         std::fs::write(folder.join(name), text).unwrap();
@@ -177,7 +178,6 @@ fn allowed(sudo: &Sudo, text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> 
     }));
     put("script", &script, 0o600);
     let output = Command::new("unshare").args(["--mount", "sh", &at("script")]).output();
-    std::fs::remove_dir_all(&folder).unwrap();
     let output = output.ok().filter(|output| matches!(output.status.code(), Some(0 | 8)));
     hatui_test_harness::require(output.is_some(), "root, unshare and sudo");
     let output = output?;

@@ -15,39 +15,22 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
 use grammar::{Command, Key, Scope, Tape, read};
-use hatui_test_harness::terminal;
+use hatui_test_harness::{TempFolder, terminal};
 use player::{PlayOptions, Playback, play};
-
-/// A directory that is removed after the test.
-struct Folder(PathBuf);
-
-impl Folder {
-    fn new(name: &str) -> Self {
-        let folder = std::env::temp_dir().join(format!("hatui-tape-{name}-{}", std::process::id()));
-        std::fs::create_dir_all(&folder).unwrap();
-        Self(folder)
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.0);
-    }
-}
 
 fn demo() -> Tape {
     let text = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("demo.tape")).unwrap();
     read(&text).unwrap_or_else(|error| panic!("demo.tape:{error}"))
 }
 
-fn perform(tape: &Tape, name: &str, home: &Folder, pace: u32) -> Playback {
+fn perform(tape: &Tape, name: &str, home: &TempFolder, pace: u32) -> Playback {
     let programs = Path::new(env!("CARGO_BIN_EXE_hatui")).parent().unwrap().to_owned();
-    play(tape, name, &PlayOptions { pace, programs, home: home.0.clone() })
+    play(tape, name, &PlayOptions { pace, programs, home: home.to_path_buf() })
 }
 
 /// The error of a small tape that fails.
 fn failure_message(tape: &str) -> String {
-    let home = Folder::new("fails");
+    let home = TempFolder::new("fails");
     let tape = read(tape).unwrap();
     let failed = catch_unwind(AssertUnwindSafe(|| perform(&tape, "a.tape", &home, 0)));
     let Err(message) = failed else { panic!("the tape did not fail") };
@@ -56,7 +39,7 @@ fn failure_message(tape: &str) -> String {
 
 #[test]
 fn the_demo_tape_runs_to_its_end() {
-    let home = Folder::new("demo");
+    let home = TempFolder::new("demo");
     let recording = std::env::var_os("HATUI_CAST").map(PathBuf::from);
     let mut playback = perform(&demo(), "demo.tape", &home, u32::from(recording.is_some()));
     for screenshot in &playback.screenshots {
@@ -121,11 +104,11 @@ fn keys_reach_shell_and_hidden_parts_are_cut() {
     let tape = "# hatui-player: cols=60 rows=10\nEnv WORD 'it is'\nType 'echo [$WORD'\nSpace\nHide\nType 'hexf'\nLeft\n\
         Backspace\nType 're'\nDelete\nShow\nType \"]\" Ctrl+A Ctrl+E Enter Wait+Screen /(?m)^.it is here.$/ \
         Copy 'echo c\"\"opied' Paste Enter Wait+Screen /(?m)^copied$/ Wait Screenshot a/b.png";
-    let home = Folder::new("keys");
+    let home = TempFolder::new("keys");
     let playback = perform(&read(tape).unwrap(), "keys.tape", &home, 0);
-    let recording = home.0.join("keys.cast");
+    let recording = home.join("keys.cast");
     playback.write(&recording);
-    let screenshot = std::fs::read_to_string(home.0.join("b.cast")).unwrap();
+    let screenshot = std::fs::read_to_string(home.join("b.cast")).unwrap();
     assert!(screenshot.lines().count() == 2 && screenshot.contains("copied"), "{screenshot}");
     let recording = std::fs::read_to_string(recording).unwrap();
     let head: serde_json::Value = serde_json::from_str(recording.lines().next().unwrap()).unwrap();

@@ -16,7 +16,7 @@ use hatui::sim::{Scenario, Sim};
 use hatui::transport::{Connection, Lane, SimulatedCluster, SshOptions, SshTarget, Transport};
 use hatui::wire::{Argv, Exit, NodeKey, Output};
 use hatui_parsers::frame::Nonce;
-use hatui_test_harness::terminal;
+use hatui_test_harness::{TempFolder, terminal};
 use sshd::{Sshd, command, processes_with, started_with};
 use tokio::time::{Instant, sleep, timeout};
 
@@ -166,16 +166,14 @@ async fn cancelled_local_program_is_killed_after_two_seconds() {
         assert!(start.elapsed().as_secs() >= 2, "{:?}", start.elapsed());
     }
     // An action runs to its end, even if its handle is dropped.
-    let done = std::env::temp_dir().join(format!("hatui-done-{}", std::process::id()));
+    let folder = TempFolder::new("done");
+    let done = folder.join("done");
     let begun = done.with_extension("begun");
     let change = format!("touch {}; sleep 3; touch {}", begun.display(), done.display());
     let program = connection.start(&shell(&change), Lane::Action).await.unwrap();
     until("the change to begin", LIMIT, || begun.exists()).await;
     drop(program);
     until("the change done", LIMIT, || done.exists()).await;
-    for file in [done, begun] {
-        std::fs::remove_file(file).unwrap();
-    }
     // Closing the connection kills a command at once, but not an action.
     let command = connection.start(&hangs("hatui-a-command"), Lane::Command).await.unwrap();
     let action = connection.start(&shell("read -r word; : hatui-an-action"), Lane::Action).await.unwrap();
@@ -259,14 +257,13 @@ async fn login_text_without_a_program_is_error_output() {
 async fn configured_connect_timeout_extends_the_deadline() {
     let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let port = Some(silent.local_addr().unwrap().port());
-    let directory = std::env::temp_dir().join(format!("hatui-connect-timeout-{}", std::process::id()));
+    let directory = TempFolder::new("connect-timeout");
     for (value, seconds) in [("45", 55), ("1m30s", 100), ("\"2M\"", 130), ("5", 20), ("0", 610)] {
         let options = [("connecttimeout".to_owned(), value.to_owned())];
         let options = Arc::new(SshOptions::prepare(&directory, None, &options).unwrap());
         let transport = Transport::Ssh(SshTarget { host: "127.0.0.1".to_owned(), user: None, port, options });
         assert_eq!(transport.connect(LIMIT).await.unwrap_err().0, format!("timed out after {seconds} s"));
     }
-    std::fs::remove_dir_all(directory).unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

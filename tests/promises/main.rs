@@ -17,6 +17,8 @@ mod surface;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use hatui_test_harness::TempFolder;
+
 use serde_json::Value;
 
 const RELEASE_0_3: &str = "a49fdaa";
@@ -60,12 +62,11 @@ fn shape(document: &Value) -> BTreeSet<String> {
 }
 
 /// A temporary home directory.
-struct Home(PathBuf);
+struct Home(TempFolder);
 
 impl Home {
     fn new(name: &str) -> Self {
-        let path = std::env::temp_dir().join(format!("hatui-promises-{name}-{}", std::process::id()));
-        std::fs::create_dir_all(&path).unwrap();
+        let path = TempFolder::new(&format!("promises-{name}"));
         Self(path)
     }
 
@@ -79,11 +80,5 @@ impl Home {
         command.args(arguments.split(' ')).current_dir(&self.0).stdin(std::process::Stdio::null());
         command.env_clear().env("PATH", "/usr/bin:/bin").env("HOME", &self.0);
         command
-    }
-}
-
-impl Drop for Home {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.0);
     }
 }

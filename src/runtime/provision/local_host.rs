@@ -79,6 +79,8 @@ pub(crate) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
 
 #[cfg(test)]
 mod tests {
+    use hatui_test_harness::TempFolder;
+
     use super::*;
     use crate::provision::{Level, Machine, Probe};
 
@@ -109,7 +111,8 @@ mod tests {
 
     #[test]
     fn secret_file_is_read_checked_and_hashed() {
-        let path = std::env::temp_dir().join(format!("hatui-secret-{}", std::process::id()));
+        let folder = TempFolder::new("secret");
+        let path = folder.join("secret");
         let secret = Secret::File(path.display().to_string());
         assert!(read_secret(&secret).unwrap_err().starts_with("cannot read the secret "));
         std::fs::write(&path, "\n").unwrap();
@@ -126,6 +129,5 @@ mod tests {
             secret_sums(&Spec::parse(&text).unwrap())[&secret],
             "dc8331bcb2283e89d275a1c2fe66f7bf5ac3163ec1967f149dd7e27906365f0c"
         );
-        std::fs::remove_file(path).unwrap();
     }
 }

@@ -57,14 +57,16 @@ impl Drop for Log {
 
 #[cfg(test)]
 mod tests {
+    use hatui_test_harness::TempFolder;
+
     use super::*;
 
     #[test]
     fn second_open_of_log_fails() {
-        let path = std::env::temp_dir().join(format!("hatui-log-{}", std::process::id()));
+        let folder = TempFolder::new("log");
+        let path = folder.join("log");
         let first = Log::open(&path, Clock::start()).unwrap();
         assert!(Log::open(&path, Clock::start()).is_err());
         drop(first);
-        std::fs::remove_file(path).unwrap();
     }
 }

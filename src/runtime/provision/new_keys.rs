@@ -85,11 +85,13 @@ fn is_key(line: &&str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use hatui_test_harness::TempFolder;
+
     use super::*;
 
     #[tokio::test]
     async fn new_keys_are_distinct_and_leave_no_file() {
-        let directory = std::env::temp_dir().join(format!("hatui-fresh-{}", std::process::id()));
+        let directory = TempFolder::new("fresh");
         let names = ["a".to_owned(), "b".to_owned()];
         let home = directory.join("home");
         std::fs::create_dir_all(home.join(".ssh")).unwrap();
@@ -104,6 +106,5 @@ mod tests {
         assert!(key.starts_with(b"-----BEGIN OPENSSH PRIVATE KEY-----"));
         let left = std::fs::read_dir(directory.join("run")).unwrap().flatten().filter(|entry| entry.path().is_dir());
         assert_eq!(left.count(), 0);
-        std::fs::remove_dir_all(directory).unwrap();
     }
 }

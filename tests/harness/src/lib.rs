@@ -8,6 +8,7 @@
     reason = "code for tests with real processes"
 )]
 
+mod folder;
 pub mod gaps;
 pub mod lab;
 pub mod operator;
@@ -18,6 +19,7 @@ pub mod screen;
 pub mod secrets;
 pub mod terminal;
 
+pub use folder::TempFolder;
 pub use require::{may_skip, require, require_command, require_file, require_pacemaker_2_1_5};
 
 /// The root of the repository.

@@ -1,14 +1,14 @@
 //! The commands of the preview program: none contacts the live daemons, and the copy changes as the cluster would.
 
 use std::os::unix::process::CommandExt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Output};
 
 use hatui::action::catalog::plan;
 use hatui::action::preview::{PROGRAM, PreviewStep};
 use hatui::action::syntax::parse;
 use hatui::action::{PreviewRequest, Situation};
-use hatui_test_harness::require_command;
+use hatui_test_harness::{TempFolder, require_command};
 
 use super::real::{app, executable, tool_path};
 use crate::support::world::World;
@@ -39,13 +39,6 @@ case ${0##*/}:$* in
 esac
 ";
 
-fn folder(name: &str) -> PathBuf {
-    let folder = std::env::temp_dir().join(format!("hatui-{name}-{}", std::process::id()));
-    let _ = std::fs::remove_dir_all(&folder);
-    std::fs::create_dir_all(&folder).unwrap();
-    folder
-}
-
 /// The arguments of the program, and the first command for the cluster.
 fn preview_args(line: &str, situation: Situation<'_>) -> (Vec<String>, Vec<String>) {
     let intent = parse(line, situation).unwrap_or_else(|error| panic!("{line}: {error}"));
@@ -63,7 +56,7 @@ fn run(folder: &Path, items: &[String]) -> Output {
 
 #[test]
 fn a_preview_runs_nothing_that_could_reach_a_daemon() {
-    let folder = folder("stand-ins");
+    let folder = TempFolder::new("stand-ins");
     for tool in TOOLS {
         executable(&folder.join(tool), STUB);
     }
@@ -105,7 +98,6 @@ fn a_preview_runs_nothing_that_could_reach_a_daemon() {
     // For any input.
     let output = run(&folder, &["try", "4", "crm_standby", "-N", "ha-node-1", "-D"].map(ToOwned::to_owned));
     assert_eq!((output.status.code(), calls().as_str()), (Some(64), "cibadmin||-Q\n"));
-    std::fs::remove_dir_all(&folder).unwrap();
 }
 
 #[test]
@@ -116,14 +108,13 @@ fn no_signal_leaves_the_copy() {
         ("cibadmin", "kill 0"),
         ("rm", r#"kill 0; exec /bin/rm "$@""#),
     ] {
-        let folder = folder("signals");
+        let folder = TempFolder::new("signals");
         executable(&folder.join("cibadmin"), STUB);
         executable(&folder.join("mktemp"), "#!/bin/sh\nmkdir \"${0%/*}/copy\"; echo \"${0%/*}/copy\"\n");
         executable(&folder.join(tool), &format!("#!/bin/sh\n: >\"$0.ran\"\n{script}\n"));
         let output = run(&folder, &[]);
         assert!(folder.join(format!("{tool}.ran")).exists(), "{tool}: {output:?}");
         assert!(!folder.join("copy").exists(), "{tool}: {output:?}");
-        std::fs::remove_dir_all(&folder).unwrap();
     }
 }
 
@@ -134,7 +125,7 @@ fn preview_changes_cib_copy_like_real_command() {
     }
     let cluster = "moved-cli-prefer/node-1";
     let app = app(cluster);
-    let folder = folder("same");
+    let folder = TempFolder::new("same");
     let cib = Path::new(env!("CARGO_MANIFEST_DIR"));
     let cib = cib.join(format!("parsers/fixtures/pacemaker-2.1.5-namespaces/{cluster}/cibadmin-Q.xml"));
     let (file, copy) = (folder.join("real.xml"), folder.join("copy.xml"));
@@ -177,5 +168,4 @@ fn preview_changes_cib_copy_like_real_command() {
         }
         let _ = std::fs::remove_file(folder.join("real.xml.sig"));
     }
-    std::fs::remove_dir_all(&folder).unwrap();
 }

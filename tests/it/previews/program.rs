@@ -1,10 +1,11 @@
 //! `hatui plan` and `hatui run` with the demo cluster.
 
-use std::path::PathBuf;
 use std::process::{Command, Output};
 
+use hatui_test_harness::TempFolder;
+
 fn hatui(args: &[&str]) -> Output {
-    let home: PathBuf = std::env::temp_dir().join(format!("hatui-plan-{}", std::process::id()));
+    let home = TempFolder::new("plan");
     Command::new(env!("CARGO_BIN_EXE_hatui"))
         .args(args)
         .env("HOME", &home)

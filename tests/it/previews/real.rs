@@ -15,7 +15,7 @@ use hatui::model::Feed;
 use hatui::observe::read_preview;
 use hatui::report::plan_text;
 use hatui::wire::{Exit, NodeKey, RunId, Stamp};
-use hatui_test_harness::require_command;
+use hatui_test_harness::{TempFolder, require_command};
 
 const NONCE: &str = "0123456789abcdef";
 
@@ -201,8 +201,7 @@ fn if_the_scheduler_aborts_the_last_stage_is_unknown() {
     let intent = parse("resource move g-web node-3", app.situation()).unwrap();
     let (_, args) = preview_request(&app.preview_action(&intent));
     for aborts in [false, true] {
-        let folder = std::env::temp_dir().join(format!("hatui-previews-{}", std::process::id()));
-        std::fs::create_dir_all(&folder).unwrap();
+        let folder = TempFolder::new("previews");
         stubs(&folder, cluster, aborts);
         let path = format!("{}:{}:/usr/sbin:/sbin", folder.display(), std::env::var("PATH").unwrap_or_default());
         let output = Command::new("sh")
@@ -212,7 +211,6 @@ fn if_the_scheduler_aborts_the_last_stage_is_unknown() {
             .env_remove("CIB_file")
             .output()
             .unwrap();
-        std::fs::remove_dir_all(&folder).unwrap();
         let preview = Preview::of(read_preview(NONCE, &output.stdout, None));
         assert_eq!(preview.missing, None, "{aborts}");
         assert!(!preview.changes().is_empty(), "{aborts}");

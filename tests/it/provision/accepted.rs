@@ -1,20 +1,13 @@
 //! The real tools accept what a plan writes.
 
-use std::path::PathBuf;
 use std::process::{Command, Output};
 
 use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
 use hatui::provision::{Facts, Input, Job, Plan, Probe};
-use hatui_test_harness::require_command;
+use hatui_test_harness::{TempFolder, require_command};
 
 use crate::support::provision_fixtures::{blank, existing, facts, host, libvirt_spec};
-
-fn folder(name: &str) -> PathBuf {
-    let folder = std::env::temp_dir().join(format!("hatui-accepted-{}-{name}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
-    folder
-}
 
 fn assert_accepted(output: &Output, what: &str) {
     let errors = String::from_utf8_lossy(&output.stderr);
@@ -60,7 +53,7 @@ fn corosync_accepts_its_configuration() {
     if !require_command(&["unshare", "-m", "-n", "ip", "link"]) || !require_command(&["corosync", "-v"]) {
         return;
     }
-    let folder = folder("corosync");
+    let folder = TempFolder::new("corosync");
     let (encrypted, mut old, mut two_links) = (existing(), existing(), existing());
     old.corosync.udpu = true;
     two_links.nodes[0].link = Some("10.0.0.1".parse().unwrap());
@@ -73,7 +66,6 @@ fn corosync_accepts_its_configuration() {
             Command::new("unshare").args(["-m", "-n", "sh", "-c", COROSYNC, "sh"]).arg(&file).output().unwrap();
         assert_accepted(&output, &text);
     }
-    std::fs::remove_dir_all(folder).unwrap();
 }
 
 #[test]
@@ -81,7 +73,7 @@ fn pacemaker_accepts_its_configuration() {
     if !require_command(&["crm_verify", "--version"]) || !require_command(&["cibadmin", "--version"]) {
         return;
     }
-    let folder = folder("pacemaker");
+    let folder = TempFolder::new("pacemaker");
     let (cib, change) = (folder.join("cib.xml"), folder.join("change.xml"));
     std::fs::write(&cib, Command::new("cibadmin").arg("--empty").output().unwrap().stdout).unwrap();
     let spec = existing();
@@ -96,7 +88,6 @@ fn pacemaker_accepts_its_configuration() {
     let output = Command::new("crm_verify").arg("-V").arg("--xml-file").arg(&cib).output().unwrap();
     assert_accepted(&output, &std::fs::read_to_string(&cib).unwrap());
     assert!(output.stderr.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
-    std::fs::remove_dir_all(folder).unwrap();
 }
 
 #[test]
@@ -124,7 +115,7 @@ fn apt_and_needrestart_accept_their_files() {
     if !require_command(&["apt-config", "dump"]) || !require_command(&["perl", "-v"]) {
         return;
     }
-    let (spec, folder) = (existing(), folder("restarts"));
+    let (spec, folder) = (existing(), TempFolder::new("restarts"));
     let mut machines = [blank(&spec, 0), blank(&spec, 1)];
     for package in ["needrestart", "unattended-upgrades"] {
         machines[0].packages.insert(package.to_owned(), "1-1".to_owned());
@@ -140,5 +131,4 @@ fn apt_and_needrestart_accept_their_files() {
     let program = "our %nrconf; eval do { local (@ARGV, $/) = shift; <> }; die $@ if $@; \
                    exit !grep { 'corosync.service' =~ /$_/ } keys %{$nrconf{override_rc}}";
     assert_accepted(&Command::new("perl").args(["-e", program]).arg(&file).output().unwrap(), "needrestart");
-    std::fs::remove_dir_all(folder).unwrap();
 }

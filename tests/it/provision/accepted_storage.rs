@@ -7,18 +7,17 @@ use std::process::Command;
 use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
 use hatui::provision::{Input, Job, MachineId, Plan};
-use hatui_test_harness::require_file;
+use hatui_test_harness::{TempFolder, require_file};
 
 use super::service::configuration;
 use crate::support::provision_fixtures::{EXISTING, blank, existing, facts};
 
 /// A temporary folder, removed after the test.
-struct Folder(PathBuf);
+struct Folder(TempFolder);
 
 impl Folder {
     fn new(name: &str) -> Self {
-        let path = std::env::temp_dir().join(format!("hatui-storage-{name}-{}", std::process::id()));
-        std::fs::create_dir_all(&path).unwrap();
+        let path = TempFolder::new(&format!("storage-{name}"));
         Self(path)
     }
 
@@ -27,12 +26,6 @@ impl Folder {
         std::fs::write(&path, text).unwrap();
         std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).unwrap();
         path
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.0);
     }
 }
 

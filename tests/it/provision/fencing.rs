@@ -1,10 +1,9 @@
 //! The program on the libvirt host through which nodes fence each other: with the real `fence_virsh`, and attackers.
 
-use hatui_test_harness::require_file;
-use std::fs::{create_dir, create_dir_all, read_to_string, remove_dir_all, set_permissions, write};
+use hatui_test_harness::{TempFolder, require_file};
+use std::fs::{create_dir_all, read_to_string, set_permissions, write};
 use std::io::Write as _;
 use std::os::unix::fs::PermissionsExt;
-use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
 const PROGRAM: &str = include_str!("../../../src/provision/plan/machines/fence.sh");
@@ -21,12 +20,11 @@ esac
 "#;
 
 /// A host with its tools in a folder.
-struct Host(PathBuf);
+struct Host(TempFolder);
 
 impl Host {
     fn new(name: &str) -> Self {
-        let host = Self(std::env::temp_dir().join(format!("hatui-fence-{name}-{}", std::process::id())));
-        create_dir(&host.0).unwrap();
+        let host = Self(TempFolder::new(&format!("fence-{name}")));
         let ssh = "#!/bin/bash\nexec \"${0%/*}/hatui-fence\" serve ha-node-1 ha-node-2\n";
         let quiet = "#!/bin/sh\n";
         let tools = [("hatui-fence", PROGRAM), ("virsh", VIRSH), ("ssh", ssh), ("logger", quiet), ("sleep", quiet)];
@@ -59,12 +57,6 @@ impl Host {
 
     fn virsh_calls(&self) -> String {
         read_to_string(self.0.join("asked")).unwrap()
-    }
-}
-
-impl Drop for Host {
-    fn drop(&mut self) {
-        let _ = remove_dir_all(&self.0);
     }
 }
 

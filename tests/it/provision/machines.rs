@@ -5,7 +5,7 @@ use std::process::Command;
 use hatui::provision::plan::{plan, removal};
 use hatui::provision::spec::Spec;
 use hatui::provision::{Domain, Facts, Host, Input, Job, Level, MachineId, Net, Phase, Plan, Probe};
-use hatui_test_harness::require;
+use hatui_test_harness::{TempFolder, require};
 
 use super::plan_text;
 use crate::support::provision_fixtures::{blank, facts, golden, host, libvirt_spec};
@@ -212,7 +212,8 @@ fn output(tool: &str, arguments: &[&str]) -> Option<String> {
 
 #[test]
 fn seed_iso_is_valid_for_cloud_init() {
-    let image = std::env::temp_dir().join(format!("hatui-seed-{}.iso", std::process::id()));
+    let folder = TempFolder::new("seed");
+    let image = folder.join("seed.iso");
     let image = image.to_str().unwrap();
     let content = seed();
     std::fs::write(image, &content).unwrap();
@@ -227,6 +228,5 @@ fn seed_iso_is_valid_for_cloud_init() {
     let user = content[user..].split(|byte| *byte == 0).next().unwrap();
     let parsed: serde_json::Value = serde_json::from_slice(&user[b"#cloud-config\n".len()..]).unwrap();
     assert_eq!(parsed["ssh_keys"]["ed25519_private"], "PRIVATE host0\n");
-    std::fs::remove_file(image).unwrap();
     golden("machines-user-data", String::from_utf8_lossy(user));
 }

@@ -1,7 +1,7 @@
 //! The real preview program and scheduler on a real CIB. Only `cibadmin -Q` for the live CIB is a stub.
 
 use std::os::unix::fs::PermissionsExt as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
 use hatui::action::preview::PROGRAM;
@@ -10,7 +10,7 @@ use hatui::app::event::Event;
 use hatui::app::{App, ClusterKind, QueryKind};
 use hatui::model::{Feed, NodeName};
 use hatui::wire::{NodeKey, Stamp};
-use hatui_test_harness::require_command;
+use hatui_test_harness::{TempFolder, require_command};
 
 use super::stub_scheduler::{NONCE, answer_with, frame};
 
@@ -21,9 +21,8 @@ fn fixture(name: &str) -> String {
 }
 
 /// A folder with a `cibadmin` that prints a file as the live CIB.
-fn stub() -> PathBuf {
-    let folder = std::env::temp_dir().join(format!("hatui-what-if-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
+fn stub() -> TempFolder {
+    let folder = TempFolder::new("what-if");
     let real = ["/usr/sbin/cibadmin", "/sbin/cibadmin"].into_iter().find(|path| Path::new(path).exists());
     let real = real.unwrap_or("cibadmin");
     let cib = Path::new(env!("CARGO_MANIFEST_DIR")).join(SITUATION).join("cibadmin-Q.xml");
@@ -134,5 +133,4 @@ fn the_real_scheduler_answers_every_question() {
     let reboot = app.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(reboot.outlook, Outlook::Fine, "{:?}", reboot.reasons);
     assert!(reboot.reasons.iter().any(|reason| reason.words.contains("move web-app from node-1")), "{reboot:?}");
-    std::fs::remove_dir_all(&folder).unwrap();
 }

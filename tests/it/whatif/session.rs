@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use hatui::action::rolling::{RollingNodeState, RollingPhase};
 use hatui::app::{App, Key};
+use hatui_test_harness::TempFolder;
 
 use crate::support::key_session::Session;
 
@@ -57,7 +58,7 @@ async fn marks_are_removed_when_the_action_starts() {
 }
 
 fn what_if(args: &[&str]) -> (Option<i32>, String, String) {
-    let home = std::env::temp_dir();
+    let home = TempFolder::new("what-if");
     let output = Command::new(env!("CARGO_BIN_EXE_hatui"))
         .arg("what-if")
         .args(args)

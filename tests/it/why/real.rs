@@ -11,7 +11,7 @@ use hatui::app::{App, ClusterKind};
 use hatui::model::{Feed, ResourceId};
 use hatui::observe::read_preview;
 use hatui::wire::{NodeKey, Stamp};
-use hatui_test_harness::require_pacemaker_2_1_5;
+use hatui_test_harness::{TempFolder, require_pacemaker_2_1_5};
 
 use hatui_test_harness::random_cib;
 
@@ -145,8 +145,7 @@ fn reasons_agree_with_real_scheduler() {
     if !require_pacemaker_2_1_5() {
         return;
     }
-    let folder = std::env::temp_dir().join(format!("hatui-why-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
+    let folder = TempFolder::new("why");
     let results: Vec<(Vec<String>, usize)> = std::thread::scope(|scope| {
         let part = |first: u64| {
             let folder = &folder;
@@ -156,7 +155,6 @@ fn reasons_agree_with_real_scheduler() {
         let parts: Vec<_> = (1..=AT_A_TIME).map(part).collect();
         parts.into_iter().flat_map(|part| part.join().unwrap()).collect()
     });
-    std::fs::remove_dir_all(&folder).unwrap();
     let bad: Vec<&String> = results.iter().flat_map(|(bad, _)| bad).collect();
     assert!(bad.is_empty(), "{} wrong: {bad:#?}", bad.len());
     let checked: usize = results.iter().map(|(_, checked)| checked).sum();

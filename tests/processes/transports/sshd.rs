@@ -1,17 +1,17 @@
 //! A temporary sshd on loopback.
 
 use std::net::TcpListener;
-use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 
 use hatui::transport::{SshOptions, SshTarget, Transport};
+use hatui_test_harness::TempFolder;
 
 use super::LIMIT;
 
 /// A temporary sshd with its own keys; stopped on drop.
 pub(crate) struct Sshd {
-    pub(crate) folder: PathBuf,
+    pub(crate) folder: TempFolder,
     pub(crate) port: u16,
     daemon: Child,
 }
@@ -32,8 +32,7 @@ impl Sshd {
         if !hatui_test_harness::require_file("/usr/sbin/sshd") {
             return None;
         }
-        let folder = std::env::temp_dir().join(format!("hatui-sshd-{name}-{}", std::process::id()));
-        std::fs::create_dir_all(&folder).unwrap();
+        let folder = TempFolder::new(&format!("sshd-{name}"));
         std::fs::create_dir_all("/run/sshd").unwrap_or_default();
         let at = |file: &str| folder.join(file).to_str().unwrap().to_owned();
         for key in ["host", "user", "stranger"] {
@@ -131,7 +130,6 @@ impl Drop for Sshd {
     fn drop(&mut self) {
         self.signal("-KILL");
         let _ = self.daemon.wait();
-        let _ = std::fs::remove_dir_all(&self.folder);
     }
 }
 

@@ -10,6 +10,8 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use hatui_test_harness::TempFolder;
+
 pub(crate) const NONCE: &str = "0123456789abcdef";
 /// In seconds: keepalive, timeout of a tool, and a tenth of the interval of rare queries. On a busy machine a stub can need
 /// seconds to start.
@@ -95,7 +97,7 @@ fn until_with(awaited: impl Fn() -> String, mut met: impl FnMut() -> bool) {
 
 /// A node: a directory with stub tools and the files that drive them.
 pub(crate) struct Node {
-    pub(crate) dir: PathBuf,
+    pub(crate) dir: TempFolder,
     shell: PathBuf,
     /// Constants of the script, and what replaces them.
     settings: Mutex<Vec<[&'static str; 2]>>,
@@ -103,9 +105,7 @@ pub(crate) struct Node {
 
 impl Node {
     fn new(shell: &Path) -> Self {
-        static COUNT: AtomicUsize = AtomicUsize::new(0);
-        let count = COUNT.fetch_add(1, Ordering::Relaxed);
-        let dir = std::env::temp_dir().join(format!("hatui-watcher-{}-{count}-", std::process::id()));
+        let dir = TempFolder::new("watcher");
         let bin = dir.join("bin");
         fs::create_dir_all(&bin).unwrap();
         fs::create_dir(dir.join("shm")).unwrap();
@@ -237,7 +237,7 @@ impl Node {
     }
 
     pub(crate) fn watch_as(&self, feed: &str, sudo: &str, pace: &str, timings: &str) -> Watcher {
-        Watcher::new(self.start(feed, [NONCE, feed, sudo, pace, timings]), self.dir.clone())
+        Watcher::new(self.start(feed, [NONCE, feed, sudo, pace, timings]), self.dir.to_path_buf())
     }
 
     /// The running processes of this node without zombies: pid and command line.
@@ -259,7 +259,6 @@ impl Drop for Node {
         for (pid, _) in self.processes() {
             kill(pid, "KILL");
         }
-        let _ = fs::remove_dir_all(&self.dir);
     }
 }
 

@@ -88,11 +88,14 @@ impl<'a> StartingVolume<'a> {
 #[cfg(test)]
 #[expect(clippy::disallowed_methods, reason = "the scripts run with the real sed")]
 mod tests {
+    use hatui_test_harness::TempFolder;
+
     use super::*;
 
     #[test]
     fn quorum_is_turned_off_once_and_the_file_is_restored_exactly() {
-        let file = std::env::temp_dir().join(format!("hatui-quorum-{}.res", std::process::id()));
+        let folder = TempFolder::new("quorum");
+        let file = folder.join("quorum.res");
         let path = file.to_str().unwrap();
         let run = |argv: Argv| {
             assert!(std::process::Command::new(argv.program()).args(argv.arguments()).status().unwrap().success());
@@ -105,6 +108,5 @@ mod tests {
         assert_eq!([run(turn_off(path)), run(turn_off(path)), run(turn_on(path))], [off, off, before]);
         std::fs::write(path, before.replace("majority", "off")).unwrap();
         assert_eq!(run(set_quorum("majority", path)), before);
-        std::fs::remove_file(path).unwrap();
     }
 }

@@ -1,5 +1,7 @@
 use std::io::Write as _;
 
+use hatui_test_harness::TempFolder;
+
 use super::*;
 
 const CIB: &[u8] = b"<cib epoch='1'><configuration/></cib>";
@@ -21,7 +23,8 @@ fn what_comes_before_a_limit_or_damage_is_read_and_the_rest_is_named() {
     let nested = (0..3).fold(with(&[]), |inner, _| packed(&[("in.tar.gz", &inner)]));
     let mut cut = with(&[]);
     cut.truncate(cut.len() - 4);
-    let path = std::env::temp_dir().join(format!("hatui-archive-{}", std::process::id()));
+    let folder = TempFolder::new("archive");
+    let path = folder.join("archive");
     for (archive, gap) in [
         (with(&[("r/zeros", &vec![0; 300_000])]), "too large when unpacked"),
         (with(&[("r/empty", &[][..]); 11]), "more than 10 entries"),
@@ -39,5 +42,4 @@ fn what_comes_before_a_limit_or_damage_is_read_and_the_rest_is_named() {
         let gaps = format!("{:?}", records.gaps());
         assert!(records.cib_count() == 1 && gaps.contains(gap) && !gaps.contains("hunter2"), "{gap}: {gaps}");
     }
-    std::fs::remove_file(path).unwrap();
 }
