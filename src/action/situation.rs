@@ -300,7 +300,8 @@ impl<'a> Situation<'a> {
 
     /// Whether this is a fence constraint of DRBD that its handler should have removed. That of a survival has its own way out.
     pub(super) fn is_obsolete_drbd_fence(self, constraint: &str) -> bool {
-        self.cluster.state().is_in_sync_for(constraint)
+        let mut locations = self.locations().into_iter().flatten();
+        locations.any(|location| location.id == *constraint && self.cluster.state().is_in_sync_for(location))
             && self.cluster.problems().iter().all(|problem| problem.rule != Rule::Survived)
     }
 

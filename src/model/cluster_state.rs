@@ -153,9 +153,9 @@ impl LinkRow {
 impl ClusterState {
     /// Whether all DRBD copies are connected and UpToDate, among them those that this constraint of DRBD's handler protects. A
     /// DRBD resource that is down on all nodes has no entry.
-    pub(crate) fn is_in_sync_for(&self, fence_constraint: &str) -> bool {
-        let id = format!("{fence_constraint}-");
-        self.replicas.iter().any(|replica| id.starts_with(&format!("{}{}-", super::HANDLER_PREFIX, replica.name)))
+    pub(crate) fn is_in_sync_for(&self, fence_constraint: &super::Location) -> bool {
+        let protected = fence_constraint.fenced_drbd();
+        self.replicas.iter().any(|replica| Some(replica.name.as_str()) == protected)
             && self.replicas.iter().all(ReplicaSet::is_in_sync)
     }
 

@@ -38,6 +38,12 @@ pub struct Location {
 }
 
 impl Location {
+    /// The DRBD resource that this constraint of DRBD's handler protects. Its id ends with that name and the id of the clone.
+    pub(crate) fn fenced_drbd(&self) -> Option<&str> {
+        let names = self.id.strip_prefix(HANDLER_PREFIX)?;
+        Some(names.strip_suffix(&format!("-{}", self.resource.as_ref()?)).unwrap_or(names))
+    }
+
     /// When a temporary constraint expires; `None`: another constraint, one that was kept, or an unreadable time.
     pub fn lease_ends(&self) -> Option<Stamp> {
         let ends = self.ends.as_ref().filter(|_| self.left_by_move() == Some(LeftoverKind::Lease))?;

@@ -39,7 +39,7 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
             continue;
         };
         match location.left_by_move() {
-            Some(LeftoverKind::DrbdHandler) if situation.cluster.state().is_in_sync_for(id) => {
+            Some(LeftoverKind::DrbdHandler) if situation.cluster.state().is_in_sync_for(location) => {
                 draft.note(format!("{id}: set by DRBD's fence-peer handler; all copies are UpToDate again"));
             }
             Some(LeftoverKind::DrbdHandler) => draft.remark(

@@ -95,7 +95,7 @@ fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeK
     // The creation time of a constraint by hatui follows from its expiry.
     let since = location.lease_began().map_or(context.now, |began| began.min(context.now));
     let is_obsolete = if kind == LeftoverKind::DrbdHandler {
-        context.state.is_in_sync_for(&location.id)
+        context.state.is_in_sync_for(location)
     } else {
         location.has_ended(context.now)
     };
