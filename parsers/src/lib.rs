@@ -37,6 +37,8 @@ pub mod crm_mon;
 pub mod drbd_config;
 #[doc(hidden)]
 pub mod drbd_log;
+#[doc(hidden)]
+pub mod drbd_xml;
 mod error;
 pub mod events2;
 pub mod frame;

@@ -2,10 +2,13 @@
 
 mod cib;
 mod copy;
+mod layout;
 mod power;
+#[cfg(test)]
+mod tests;
 
 use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
@@ -13,11 +16,13 @@ pub(crate) use cib::stop_marks;
 pub use power::power_command;
 pub(crate) use power::read_power;
 
+use self::layout::{Layout, SetKey};
 use super::policies::policies;
+use super::setup::CorosyncConf;
 use super::sources::root_program;
 use super::{errors_without_secrets, read_cib_piece};
 use crate::model::cib::CibDocument;
-use crate::model::stored::{PeerSigns, StoredState, StoredVotes, TieRule};
+use crate::model::stored::{PeerSigns, StoredState};
 use crate::model::{DrbdName, NodeName, Text};
 use crate::wire::{Argv, Stamp};
 
@@ -44,6 +49,9 @@ pub(crate) fn read(nonce: &str, output: &[u8], with_peers: bool) -> Result<Store
     while let Some(item) = frames.next() {
         match item {
             Item::Frame(frame) if frame.kind.as_str() == "bye" => {
+                for (resource, _) in report.missing.into_iter().filter(|(_, sets)| !sets.is_empty()) {
+                    report.state.unread.entry(resource).or_insert_with(|| Text::new("no answer from drbdadm get-gi"));
+                }
                 let state = StoredState { peers: with_peers.then_some(report.peers), ..report.state };
                 return Ok(StoredOutput { state, cib: report.cib });
             }
@@ -62,6 +70,8 @@ struct PartialReport {
     peers: PeerSigns,
     /// The first device of each resource: `drbd0`.
     devices: BTreeMap<DrbdName, String>,
+    /// The generation identifiers that count, and have not come yet.
+    missing: BTreeMap<DrbdName, BTreeSet<SetKey>>,
 }
 
 impl PartialReport {
@@ -81,7 +91,7 @@ impl PartialReport {
                 );
             }
             "corosync" => {
-                state.votes = votes(frame);
+                state.votes = CorosyncConf::read(&String::from_utf8_lossy(payload)).votes();
                 state.starts_at_boot = is_yes(frame, "at_boot");
             }
             "drbd" => {
@@ -89,25 +99,14 @@ impl PartialReport {
                     state.files.entry(name).or_default().policies = policies;
                 }
             }
-            "host" => {
-                let file = state.files.entry(resource).or_default();
-                let nodes = if is_yes(frame, "disk") { &mut file.holders } else { &mut file.diskless };
-                nodes.insert(NodeName::new(text(frame, "node")));
-            }
+            "layout" => self.add_layout(resource, frame, payload),
             "file" => {
                 let file = state.files.entry(resource).or_default();
                 file.editable_path = Some(Text::from_bytes(payload)).filter(|path| path.starts_with('/'));
                 file.is_quorum_suspended = is_yes(frame, "suspended");
             }
-            "gi" => {
-                let volume = copy::volume(text(frame, "set"), frame.text("peer").map(NodeName::new));
-                let (number, volume) =
-                    text(frame, "volume").parse().ok().zip(volume).ok_or("unreadable DRBD metadata")?;
-                state.copies.entry(resource).or_default().volumes.entry(number).or_default().push(volume);
-            }
-            "unread" => {
-                drop(state.unread.insert(resource, Text::from_bytes(&errors_without_secrets(payload.to_vec()))));
-            }
+            "gi" => self.add_generations(resource, frame, payload)?,
+            "unread" => drop(state.unread.insert(resource, Text::from_bytes(payload))),
             "mounted" => drop(state.copies.entry(resource).and_modify(|copy| copy.is_mounted = true)),
             "mount" => {
                 drop(state.copies.entry(resource).and_modify(|copy| copy.mounts.push(Text::from_bytes(payload))));
@@ -126,6 +125,37 @@ impl PartialReport {
         }
         Ok(())
     }
+
+    fn add_layout(&mut self, resource: DrbdName, frame: &Frame, xml: &[u8]) {
+        let Some(layout) = Layout::read(xml, text(frame, "own"), is_yes(frame, "disk")) else {
+            self.state.unread.insert(resource, Text::new("no readable answer from drbdadm dump-xml"));
+            return;
+        };
+        let file = self.state.files.entry(resource.clone()).or_default();
+        file.holders = layout.holders;
+        file.diskless = layout.diskless;
+        self.missing.insert(resource, layout.sets);
+    }
+
+    fn add_generations(&mut self, resource: DrbdName, frame: &Frame, answer: &[u8]) -> Result<(), Text> {
+        const UNREADABLE: &str = "unreadable DRBD metadata";
+        let volume = text(frame, "volume").parse().map_err(|_| UNREADABLE)?;
+        let key = SetKey { volume, peer: frame.text("peer").map(NodeName::new) };
+        if !self.missing.get_mut(&resource).is_some_and(|sets| sets.remove(&key)) {
+            return Ok(());
+        }
+
+        let output = String::from_utf8_lossy(answer);
+        let sets = output.split_ascii_whitespace().filter(|word| copy::is_set(word));
+        let sets: Vec<_> =
+            sets.map(|set| copy::volume(set, key.peer.clone())).collect::<Option<_>>().ok_or(UNREADABLE)?;
+        if sets.is_empty() {
+            self.state.unread.insert(resource, Text::from_bytes(&errors_without_secrets(answer.to_vec())));
+        } else {
+            self.state.copies.entry(resource).or_default().volumes.entry(volume).or_default().extend(sets);
+        }
+        Ok(())
+    }
 }
 
 fn text<'a>(frame: &'a Frame, key: &str) -> &'a str {
@@ -138,20 +168,4 @@ fn is_yes(frame: &Frame, key: &str) -> bool {
 
 fn seconds(text: &str) -> Option<Stamp> {
     text.parse::<u32>().ok().map(|seconds| Stamp::from_secs(seconds.into()))
-}
-
-fn votes(frame: &Frame) -> StoredVotes {
-    let tie = if is_yes(frame, "tie_breaker") {
-        TieRule::OneHalf
-    } else if is_yes(frame, "two_node") {
-        TieRule::BothHalves
-    } else {
-        TieRule::Never
-    };
-    StoredVotes {
-        qdevice: is_yes(frame, "qdevice").then(|| text(frame, "device_votes").parse::<u8>().map_or(1, usize::from)),
-        tie,
-        waits_for_all: is_yes(frame, "wait_for_all"),
-        is_weighted: is_yes(frame, "weighted"),
-    }
 }

@@ -1,11 +1,12 @@
+# shellcheck shell=bash
 # Prints what a node has on its disks, also while no daemon runs: hatui-stored NONCE [peers]. Changes nothing. Needs root.
 #   @hatui NONCE cib written=SECONDS bytes=N         the CIB, else its file
-#   @hatui NONCE corosync qdevice=… two_node=… wait_for_all=… tie_breaker=… weighted=… at_boot=… device_votes=N     yes or no, but for the last
+#   @hatui NONCE corosync at_boot=yes|no bytes=N     corosync.conf, without a key
 #   @hatui NONCE drbd bytes=N                        the options for fencing and quorum of each resource
-#   @hatui NONCE host resource=… node=… disk=yes|no  a node of the resource
+#   @hatui NONCE layout resource=… own=… disk=yes|no bytes=N   its XML, without options; the name of this node; whether it has a disk
 #   @hatui NONCE file resource=… suspended=… bytes=N the path of its file, if the quorum options there can be edited
-#   @hatui NONCE gi resource=… volume=N [peer=…] set=…   generation identifiers and flags; with DRBD 9 one set for each peer
-#   @hatui NONCE unread resource=… bytes=N           why its metadata cannot be read
+#   @hatui NONCE gi resource=… volume=N [peer=…] bytes=N   the answer of `drbdadm get-gi`, also an error
+#   @hatui NONCE unread resource=all bytes=N         why the resources are unknown
 #   @hatui NONCE mounted resource=…
 #   @hatui NONCE mount resource=… bytes=N            a mount point of the whole file system; a bound subfolder is none
 # With `peers`, also the signs of life of other nodes:
@@ -16,20 +17,13 @@
 #   @hatui NONCE bye
 set -f
 conf=/etc/corosync/corosync.conf
-is_configured() { if grep -qsE "^[[:space:]]*$1" $conf; then echo yes; else echo no; fi; }
 exec </dev/null
 [ "$UID" = 0 ] || { echo 'needs root' >&2; exit 77; }
 
-votes() {
-  local two_node waits device at_boot=no
-  two_node=$(is_configured 'two_node:[[:space:]]*1') waits=$(is_configured 'wait_for_all:[[:space:]]*1')
-  [ "$(is_configured wait_for_all:)" = yes ] || waits=$two_node
-  device=$(sed -n 's/^[[:space:]]*votes:[[:space:]]*\([0-9]*\).*/\1/p' $conf | head -n 1)
-  [[ -n $device || $(is_configured 'algorithm:[[:space:]]*lms') = no ]] || device=$(($(grep -c '^[[:space:]]*ring0_addr:' $conf) - 1))
+corosync_conf() {
+  local at_boot=no
   ! systemctl is-enabled pacemaker >/dev/null || at_boot=yes
-  say "corosync qdevice=$(is_configured 'device[[:space:]]*\{') two_node=$two_node wait_for_all=$waits \
-tie_breaker=$(is_configured 'auto_tie_breaker:[[:space:]]*1') \
-weighted=$(is_configured 'quorum_votes:[[:space:]]*([02-9]|1[0-9])') at_boot=$at_boot device_votes=${device:-1}"
+  frame "corosync at_boot=$at_boot" "$(grep -avE '^[[:space:]]*key[[:space:]]*:' $conf)"
 }
 
 # The file can be edited if it has this resource alone, and all its quorum options on lines of their own.
@@ -44,37 +38,27 @@ resource_file() { # RESOURCE XML
   frame "file resource=$1 suspended=$suspended" "$file"
 }
 
-generations() { # RESOURCE VOLUME [PEER]
-  local sets set
-  sets=$(drbdadm get-gi "$1${3:+:$3}/$2" 2>&1)
-  [[ $sets =~ [0-9A-F]{16}: ]] || frame "unread resource=$1" "$sets"
-  for set in $sets; do
-    [[ ! $set =~ ^[0-9A-F]{16}:[0-9A-F:]+$ ]] || say "gi resource=$1 volume=$2${3:+ peer=$3} set=$set"
+words_after() { grep -o "$1[^\" ]*\"" | cut -d '"' -f 2 | sort -u; } # PREFIX
+
+# Asks for each volume and each peer that may exist. Which answers count, and whether one is missing, follows from the layout.
+generations() { # RESOURCE XML
+  local volume peer
+  for volume in $(printf '%s\n' "$2" | words_after 'vnr="'); do
+    for peer in '' $(printf '%s\n' "$2" | words_after 'host name="'); do
+      [ "$peer" = "$HOSTNAME" ] ||
+        frame "gi resource=$1 volume=$volume${peer:+ peer=$peer}" "$(drbdadm get-gi "$1${peer:+:$peer}/$volume" 2>&1)"
+    done
   done
 }
 
 metadata() { # RESOURCE
-  local volume volumes xml host disk device root directory details peers=()
-  xml=$(drbdadm dump-xml "$1")
-  while read -r host disk; do
-    say "host resource=$1 node=$host disk=$disk"
-    [[ $host = "$HOSTNAME" || $disk = no ]] || peers+=("$host")
-  done < <(printf '%s\n' "$xml" | awk -F '"' '
-    /<host name="[^" ]*">$/ { host = $2; disk = "no" } /<disk>\// { disk = "yes" }
-    /<\/host>/ && host != "" { if (!seen[host]++) print host, disk; host = "" }')
-  # Only DRBD 9 has more than two hosts, and can be asked for one peer.
-  [[ ${#peers[@]} -gt 0 && $xml = *'<connection>'*'<connection>'* ]] || peers=('')
+  local xml disk=no device root directory details
+  # One of the options is the shared secret.
+  xml=$(drbdadm dump-xml "$1" | grep -avF '<option ')
+  [[ $(drbdadm sh-ll-dev "$1") != */* ]] || disk=yes
+  frame "layout resource=$1 own=$HOSTNAME disk=$disk" "$xml"
   resource_file "$1" "$xml"
-  # A node without a disk for it has none.
-  volumes=$(printf '%s\n' "$xml" | awk -F '"' -v own="$HOSTNAME" '
-    /<host name=/ { is_own = $2 == own } /<\/host>/ { is_own = 0 } /<volume vnr=/ { number = $2 }
-    is_own && /<disk>\// { print number }')
-  # A resource with `floating` names no host.
-  [ -n "$volumes" ] || [[ $(drbdadm sh-ll-dev "$1") != /* ]] ||
-    volumes=$(printf '%s\n' "$xml" | awk -F '"' '/<volume vnr=/ && !seen[$2]++ { print $2 }')
-  for volume in $volumes; do
-    for host in "${peers[@]}"; do generations "$1" "$volume" "$host"; done
-  done
+  [ $disk = no ] || generations "$1" "$xml"
   for device in $(drbdadm sh-dev "$1"); do
     grep -q "^$device " /proc/mounts || continue
     say "mounted resource=$1"
@@ -113,7 +97,7 @@ written=
 # Pacemaker writes this time in the zone of the node, so only the node can convert it.
 [[ ! $cib =~ cib-last-written=\"([^\"]*) ]] || written=$(unset TZ; date -d "${BASH_REMATCH[1]}" +%s)
 [ -z "$cib" ] || frame "cib${written:+ written=$written}" "$cib"
-votes
+corosync_conf
 resources=
 # Also without a CIB: the node that has lost its own can have the newest copy.
 if type -P drbdadm >/dev/null; then

@@ -2,6 +2,8 @@
 # with commas. It changes nothing.
 # Each group of facts is read by a function. All run at the same time, each tool has a time limit, and what cannot be read is
 # reported as `unread`. Frames are described in ../observe/watch/PROTOCOL.md; the kinds are those of `read_machine`.
+# The files before this one share variables with it, and `name=` is an empty value.
+# shellcheck shell=bash disable=SC1007,SC2034,SC2154
 set -f
 nonce=$1 names=${2//,/ } addresses=${3//,/ } units=${4//,/ } packages=${5//,/|} agents=${6//,/ } probed=("${@:10}")
 
@@ -17,7 +19,7 @@ unread() { tell "${2:0:300}" unread what="$1"; }
 # ask TOOL...: runs a tool, and sets said and code. A busy machine can need seconds for it.
 limit=${HATUI_LIMIT:-45}
 ask() {
-  said=$(timeout -k 1 $limit "$@" 2>&1 </dev/null)
+  said=$(timeout -k 1 "$limit" "$@" 2>&1 </dev/null)
   code=$?
   case $code in 124|125|137) said="$1: no answer within $limit s" ;; esac
 }
@@ -213,13 +215,14 @@ storage() {
   drbd
 }
 # The size of a file system in bytes, from its superblock.
+# shellcheck disable=SC2046
 filled() { # DISK SIGNATURES
   case $2 in
     ext4)
-      set -- $(timeout -k 1 $limit od -An -v -tu4 --endian=little -j1024 -N340 "$1")
+      set -- $(timeout -k 1 "$limit" od -An -v -tu4 --endian=little -j1024 -N340 "$1")
       [ $# != 85 ] || said=$((($2 + (${85} << 32)) * (1024 << $7))) ;;
     xfs)
-      set -- $(timeout -k 1 $limit od -An -v -tu4 --endian=big -N16 "$1")
+      set -- $(timeout -k 1 "$limit" od -An -v -tu4 --endian=big -N16 "$1")
       [ $# != 4 ] || said=$(($2 * (($3 << 32) + $4))) ;;
   esac
 }
@@ -237,19 +240,37 @@ modules() {
     say module kernel="$kernel" version="$said"
   done
 }
+# A line for each resource of this machine, about its first volume: NAME, DISK and META-DISK, with tabs.
+lower_disks() { # COMMAND...: drbdadm
+  local resources name lower meta
+  resources=$("$@" sh-resources) || return
+  for name in $resources; do
+    lower=$("$@" sh-ll-dev "$name") || return
+    lower=${lower%%$'\n'*} meta=internal
+    if [ "${lower:-none}" != none ]; then
+      meta=$("$@" sh-md-idx "$name") || return
+      [[ $meta = internal* ]] || meta=$("$@" sh-md-dev "$name") || return
+    fi
+    [ -z "$lower" ] || printf '%s\t%s\t%s\n' "$name" "$lower" "${meta%%$'\n'*}"
+  done
+}
+drbdadm_on() { # FILE VERSION ARGUMENT...
+  { echo 'global { disable-ip-verification; }'; cat "$1"; } |
+    DRBD_DRIVER_VERSION_OVERRIDE=$2 timeout -k 1 "$limit" drbdadm -c - "${@:3}"
+}
 # During a change, resource files can be for another module, or have an address that is gone.
 one_by_one() { # FILE...
   local file version
   for file; do
     for version in 8.4.11 9.0.0 ''; do
       [ -n "$version" ] || return
-      { echo 'global { disable-ip-verification; }'; cat "$file"; } |
-        DRBD_DRIVER_VERSION_OVERRIDE=$version timeout -k 1 $limit drbdadm -c - dump-xml && break
+      ! drbdadm_on "$file" $version dump-xml >/dev/null || break
     done
+    lower_disks drbdadm_on "$file" "$version" || return
   done
 }
 drbd() {
-  local line name= host mine= lower= meta= states=
+  local line name lower meta states=
   first /sys/module/drbd/version
   if [ -z "$said" ]; then
     ask modinfo -F version drbd
@@ -260,27 +281,23 @@ drbd() {
   set -- /etc/drbd.d/*.res
   set -f
   [ -e "$1" ] && has drbdadm || return
-  first /proc/sys/kernel/hostname; host=$said
   # Without the module, drbdsetup would load it.
   if [ -e /proc/drbd ]; then
     ask drbdsetup events2 --now
     [ $code = 0 ] || { unread drbd "$said"; return; }
     states=$said
   fi
+  # Only the exit code counts: this command checks the whole configuration.
   ask drbdadm dump-xml
-  if [ $code != 0 ]; then
+  if [ "$code" = 0 ]; then
+    said=$(lower_disks timeout -k 1 "$limit" drbdadm </dev/null) || { unread drbd 'drbdadm: no list of the disks'; return; }
+  else
     line=$said
     said=$(one_by_one "$@") || { unread drbd "$line"; return; }
     unread configuration-of-DRBD "$line"
   fi
-  while IFS= read -r line; do
-    case $line in *'<host name='*) mine=; [[ $line != *"<host name=\"$host\">"* ]] || mine=1 ;; esac
-    case $mine$line in
-      *'<resource name='*) name=${line#*name=\"} name=${name%%\"*} lower= meta= ;;
-      1*'<disk>'*) [ -n "$lower" ] || { lower=${line#*>} lower=${lower%%<*}; } ;;
-      1*'<meta-disk'*) [ -n "$meta" ] || { meta=${line#*>} meta=${meta%%<*}; } ;;
-      *'</resource>'*) case $lower in '') ;; *) replica "$name" "$lower" "$meta" ;; esac ;;
-    esac
+  while IFS=$'\t' read -r name lower meta; do
+    [ -z "$name" ] || replica "$name" "$lower" "$meta"
   done < <(printf '%s\n' "$said")
 }
 # The first volume of a resource.
@@ -315,21 +332,22 @@ replica() { # NAME DISK META-DISK
     unread "replica-$1" "metadata on another disk: $3"
   fi
   first "/sys/block/drbd${minor%% *}/size"
-  say replica "${@:4}" format=$format peers=$peers new=$new generation=$generation clean=$clean \
+  say replica "${@:4}" format=$format peers=$peers new=$new generation="$generation" clean=$clean \
     filesystem="${filesystem%%,*}" size=$((${said:-0} * 512))
 }
 units() {
-  local line name file= state= wanted= found= enabled active asked=
+  local line name file= state= wanted= aliases= enabled active asked=
   for name in corosync pacemaker drbd chrony systemd-timesyncd multipathd ufw firewalld nftables netfilter-persistent \
     linstor-satellite linstor-controller ssh sbd corosync-qdevice corosync-qnetd $units; do
     asked+=" ${name%.service}.service"
   done
+  # shellcheck disable=SC2086
   ask systemctl show --property Names,LoadState,ActiveState,UnitFileState,WantedBy $asked
   [ $code = 0 ] || { unread units "$said"; return; }
   # An empty line is between two units.
   while read -r line; do
     case $line in
-      Names=*) found=${line#*=} ;;
+      Names=*) aliases=${line#*=} ;;
       LoadState=*) [ "${line#*=}" != not-found ] || file=none ;;
       ActiveState=*) state=${line#*=} ;;
       UnitFileState=*) [ "$file" = none ] || file=${line#*=} ;;
@@ -339,13 +357,13 @@ units() {
         # `generated`: from a script in /etc/init.d.
         case $file,$wanted in enabled*|generated,?*) enabled=yes ;; esac
         # SBD delays its own start.
-        case $state,$found in active,*|reloading,*|activating,sbd.service) active=yes ;; esac
+        case $state,$aliases in active,*|reloading,*|activating,sbd.service) active=yes ;; esac
         # The unit of ufw is active also while the firewall is off.
-        [ "$found" != ufw.service ] || ! grep -qsix 'ENABLED=no' /etc/ufw/ufw.conf || active=no
-        [ "$file" = none ] || for name in $found; do
+        [ "$aliases" != ufw.service ] || ! grep -qsix 'ENABLED=no' /etc/ufw/ufw.conf || active=no
+        [ "$file" = none ] || for name in $aliases; do
           [[ "$asked " != *" $name "* ]] || say unit name="$name" enabled=$enabled active=$active
         done
-        file= state= wanted= found= ;;
+        file= state= wanted= aliases= ;;
     esac
   done < <(printf '%s\n\n' "$said")
 }
@@ -408,7 +426,7 @@ probe() { # PATH
         ask stat -f -c %f -- "$1"
         if [[ -w $1 && $said = [0-9][0-9][0-9]* ]]; then kind=mounted; else kind=unwritable; fi
       fi ;;
-    0,*) if [ -x "$1" ]; then kind=program; else kind=file; fi ;;
+    0,*) if [ -x "$1" ]; then kind=program; else kind='file'; fi ;;
     *'No such file'*|*'Not a directory'*) ;;
     *) unread path "$said"; return ;;
   esac
@@ -478,7 +496,7 @@ pacemaker() {
 agent() { # NAME
   local line name old required agent=$1
   has "$agent" || return
-  said=$(echo action=metadata | timeout -k 1 $limit "$agent" 2>&1)
+  said=$(echo action=metadata | timeout -k 1 "$limit" "$agent" 2>&1)
   case $? in
     0) ;;
     124|125|137) unread agent "$agent: no answer within $limit s"; return ;;

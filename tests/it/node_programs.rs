@@ -170,7 +170,7 @@ set -- sh -c '"$@"; echo "exit $?"' sh "$@""#;
 fn stored_state_has_the_votes_the_metadata_and_the_log() {
     let setup = r#"
 mkdir -p /var/lib/pacemaker/cib /etc/corosync
-echo '  two_node: 1' >/etc/corosync/corosync.conf
+printf '  key: hunter2\n  two_node: 1\n' >/etc/corosync/corosync.conf
 echo '<cib/>' >/var/lib/pacemaker/cib/cib.xml
 stub cibadmin 'exit 102'
 stub journalctl 'case $* in
@@ -189,9 +189,9 @@ esac'"#;
     let argv = node_program("hatui-stored", STORED).args([NONCE, "peers"]);
     let Some(output) = output_after(setup, &argv) else { return };
     for line in [
-        "corosync qdevice=no two_node=yes wait_for_all=yes tie_breaker=no weighted=no at_boot=yes device_votes=1",
+        "corosync at_boot=yes bytes=13\n  two_node: 1",
         "quorum majority;",
-        "gi resource=store volume=3 set=0123456789ABCDEF:0:1",
+        "gi resource=store volume=3 bytes=20\n0123456789ABCDEF:0:1",
         "cib bytes=6",
         "boot ended=1700000000 bytes=73",
     ] {
@@ -210,6 +210,7 @@ resource() { cat <<END
 resource $1 {
   device minor $2; meta-disk internal;
   options {$3}
+  net { cram-hmac-alg sha1; shared-secret hunter2; }
   on $(uname -n) { node-id 0; disk /dev/$1; address 127.0.0.1:778$2; }
   on second { node-id 1; disk /dev/$1; address 127.0.0.2:778$2; }
   on client { node-id 2; disk none; address 127.0.0.3:778$2; }
@@ -228,14 +229,14 @@ stub drbdsetup 'echo 0123456789ABCDEF:$3'"#;
     let Some(output) = has_drbdadm.then(|| output_after(setup, &argv)).flatten() else { return };
     for part in [
         " cib written=1798",
-        " host resource=store node=second disk=yes\n",
-        " host resource=store node=client disk=no\n",
+        " layout resource=store own=",
+        "<host name=\"client\">\n",
         " file resource=store suspended=yes bytes=14\n/etc/store.res\n",
-        " gi resource=store volume=0 peer=second set=0123456789ABCDEF:1\n",
+        " gi resource=store volume=0 peer=second bytes=18\n0123456789ABCDEF:1\n",
     ] {
         assert!(output.contains(part), "{part}\n{output}");
     }
-    assert!(!output.contains("file resource=inline") && !output.contains("peer=client"), "{output}");
+    assert!(!output.contains("file resource=inline") && !output.contains("hunter2"), "{output}");
 }
 
 pub(crate) fn records_after(setup: &str) -> Option<String> {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::findings::setup::Voting;
+use crate::model::stored::{StoredVotes, TieRule};
 use crate::model::units::list;
 
 /// The beginnings of the keys for which each node may have a value of its own.
@@ -16,6 +17,8 @@ pub(crate) struct CorosyncConf {
     pub(crate) options: BTreeMap<String, String>,
     /// The values of each node.
     pub(crate) nodes: Vec<BTreeMap<String, String>>,
+    /// Whether it has the section of a qdevice.
+    has_device: bool,
 }
 
 impl CorosyncConf {
@@ -24,10 +27,11 @@ impl CorosyncConf {
         let mut found = Self::default();
         let mut is_node = false;
         for line in text.lines().map(str::trim).filter(|line| !line.starts_with('#')) {
-            if let Some(section) = line.strip_suffix('{') {
+            if let Some((section, _)) = line.split_once('{').filter(|(section, _)| !section.contains(':')) {
+                found.has_device |= section.trim_end() == "device";
                 is_node = section.trim_end() == "node";
                 found.nodes.extend(is_node.then(BTreeMap::new));
-            } else if line == "}" {
+            } else if line.starts_with('}') {
                 is_node = false;
             } else if let Some((key, value)) = line.split_once(':') {
                 let values = found.nodes.last_mut().filter(|_| is_node).unwrap_or(&mut found.options);
@@ -47,6 +51,40 @@ impl CorosyncConf {
             ("", "1") => Voting::TwoNode,
             ("", _) => Voting::Majority,
             _ => Voting::Qdevice,
+        }
+    }
+
+    /// What the file says about quorum.
+    pub(crate) fn votes(&self) -> StoredVotes {
+        let tie = if self.is_on("auto_tie_breaker") {
+            TieRule::OneHalf
+        } else if self.is_on("two_node") {
+            TieRule::BothHalves
+        } else {
+            TieRule::Never
+        };
+        let waiting_key = if self.options.contains_key("wait_for_all") { "wait_for_all" } else { "two_node" };
+        let mut weights = self.nodes.iter().filter_map(|node| node.get("quorum_votes")).map(|votes| digits(votes));
+
+        StoredVotes {
+            qdevice: self.has_device.then(|| self.device_votes()),
+            tie,
+            waits_for_all: self.is_on(waiting_key),
+            is_weighted: weights.any(|votes| !["", "1"].contains(&votes)),
+        }
+    }
+
+    fn is_on(&self, key: &str) -> bool {
+        self.option(key).starts_with('1')
+    }
+
+    /// With the algorithm `lms`, the default is one vote less than there are nodes.
+    fn device_votes(&self) -> usize {
+        match digits(self.option("votes")) {
+            "" if self.option("algorithm").starts_with("lms") => {
+                self.nodes.iter().filter(|node| node.contains_key("ring0_addr")).count().checked_sub(1).unwrap_or(1)
+            }
+            votes => votes.parse::<u8>().map_or(1, usize::from),
         }
     }
 
@@ -75,4 +113,9 @@ impl CorosyncConf {
         let node = self.nodes.iter().find(|node| node.get("name").is_some_and(|own| own == name))?;
         node.get(key).map(String::as_str)
     }
+}
+
+/// The number at the start of a value. Corosync 2 ignores what follows.
+fn digits(value: &str) -> &str {
+    value.split(|c: char| !c.is_ascii_digit()).next().unwrap_or_default()
 }

@@ -14,6 +14,11 @@ const FLAGS_OF_8: usize = 7;
 /// The states of a connection in which this copy has all data and gets each write.
 const REPLICATING: [&str; 5] = ["Connected", "SyncSource", "PausedSyncS", "VerifyS", "VerifyT"];
 
+/// Whether a word in the answer of `drbdadm get-gi` is a set, and no part of a message.
+pub(super) fn is_set(word: &str) -> bool {
+    word.find(':') == Some(16) && word.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'A'..=b'F' | b':'))
+}
+
 /// A set of `drbdadm get-gi`. DRBD 9 has more flags of its own, and its later versions have two more.
 pub(super) fn volume(set: &str, peer: Option<NodeName>) -> Option<StoredVolume> {
     let flags: Vec<bool> = set.split(':').skip(4).map(|flag| flag == "1").collect();

@@ -56,6 +56,17 @@ pub(in super::super) fn policies(world: &World, node: Ix) -> String {
     text
 }
 
+/// `drbdadm dump-xml`, without options and addresses.
+pub(super) fn xml(disk: &SimDrbd) -> String {
+    let mut text = format!("<resource name=\"{}\">\n", disk.spec.name);
+    for (place, host) in disk.spec.nodes.iter().enumerate() {
+        let _ =
+            writeln!(text, r#"<host name="{host}"><volume vnr="0"><disk>{}</disk></volume></host>"#, disk.spec.backing);
+        text.push_str(&"<connection/>\n".repeat(if disk.has_metadata_of_9() { place } else { 0 }));
+    }
+    text + "</resource>"
+}
+
 /// `drbdsetup show`, without the defaults that `--show-defaults` adds.
 pub(super) fn in_force(world: &World, node: Ix) -> String {
     let text: String = world.disks.iter().filter_map(|disk| Some(shown(world, disk, disk.end_up(node)?))).collect();

@@ -56,10 +56,11 @@ fn state_line(world: &World, node: Ix, kind: &str, name: &str) -> String {
     format!("has\t{kind}\t{}\t{name}\n", if world.lacks(node, name) { "missing" } else { "present" })
 }
 
-fn corosync_conf(world: &World) -> String {
+pub(super) fn corosync_conf(world: &World) -> String {
     let scenario = &world.scenario;
     let device = if scenario.qdevice { "device {\nmodel: net\n}\n" } else { "" };
-    let mut text = format!("quorum {{\ntwo_node: {}\n{device}}}\nnodelist {{\n", u8::from(scenario.two_node));
+    let [two_node, waits] = [scenario.two_node, world.waits_for_all()].map(u8::from);
+    let mut text = format!("quorum {{\ntwo_node: {two_node}\nwait_for_all: {waits}\n{device}}}\nnodelist {{\n");
     for node in &scenario.node {
         let _ = writeln!(text, "node {{\nname: {}\n}}", node.name);
     }

@@ -18,14 +18,8 @@ pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
     if let Some(cib) = world.stored_cib(node) {
         frames.push(with_payload(&format!("cib written={}", world.held_cib(node).change.at.secs()), &cib.to_string()));
     }
-    frames.push(format!(
-        "corosync qdevice={} two_node={} wait_for_all={} weighted=no device_votes={} at_boot={}",
-        yes(scenario.qdevice),
-        yes(scenario.two_node),
-        yes(world.waits_for_all()),
-        u8::from(scenario.qdevice),
-        yes(scenario.starts_at_boot),
-    ));
+    let head = format!("corosync at_boot={}", yes(scenario.starts_at_boot));
+    frames.push(with_payload(&head, &super::equipment::corosync_conf(world)));
     frames.push(with_payload("drbd", &drbd_config::policies(world, node)));
     for (index, disk) in world.disks.iter().enumerate() {
         if let Some(end) = disk.end(node) {
@@ -51,11 +45,12 @@ pub(super) fn power(world: &World, node: Ix, devices: &[&str]) -> ToolOutput {
 fn copy_frames(world: &World, index: usize, end: usize) -> Vec<String> {
     let disk = &world.disks[index];
     let name = &disk.spec.name;
-    let mut frames: Vec<String> =
-        disk.spec.nodes.iter().map(|host| format!("host resource={name} node={host} disk=yes")).collect();
-    for peer in disk.others(end) {
-        let named = if disk.has_metadata_of_9() { format!(" peer={}", disk.spec.nodes[peer]) } else { String::new() };
-        frames.push(format!("gi resource={name} volume=0{named} set={}", identifiers(disk, end, peer)));
+    let own = &disk.spec.nodes[end];
+    let mut frames = vec![with_payload(&format!("layout resource={name} own={own} disk=yes"), &drbd_config::xml(disk))];
+    let sets: Vec<_> = disk.others(end).map(|peer| identifiers(disk, end, peer)).collect();
+    frames.push(with_payload(&format!("gi resource={name} volume=0"), &sets.join("\n")));
+    for (peer, set) in disk.others(end).zip(&sets).filter(|_| disk.has_metadata_of_9()) {
+        frames.push(with_payload(&format!("gi resource={name} volume=0 peer={}", disk.spec.nodes[peer]), set));
     }
     if disk.spec.quorum != QuorumSize::Off {
         let suspended = yes(disk.copies[end].quorum_in_file == QuorumOptions::SwitchedOff);

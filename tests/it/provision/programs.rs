@@ -186,30 +186,7 @@ UnitFileState=disabled
 TEXT
 END
 tool drbdadm <<END
-cat <<'TEXT'
-<config file="/etc/drbd.conf">
-    <common>
-    </common>
-    <resource name="store" conf-file-line="/etc/drbd.d/store.res:1">
-        <host name="other">
-            <volume vnr="0">
-                <device minor="0">/dev/drbd0</device>
-                <disk>/dev/vdb</disk>
-                <meta-disk>internal</meta-disk>
-            </volume>
-            <address family="ipv4" port="7788">10.78.0.12</address>
-        </host>
-        <host name="$(uname -n)">
-            <volume vnr="0">
-                <device minor="0">/dev/drbd0</device>
-                <disk>$2</disk>
-                <meta-disk>internal</meta-disk>
-            </volume>
-            <address family="ipv4" port="7788">10.78.0.11</address>
-        </host>
-    </resource>
-</config>
-TEXT
+case \$1 in sh-resources) echo store ;; sh-ll-dev) echo $2 ;; sh-md-idx) echo internal ;; esac
 END
 mkdir -p /etc/drbd.d
 echo '# a resource' >/etc/drbd.d/store.res
