@@ -178,6 +178,8 @@ pub(super) enum CallResult {
     Ok,
     Promoted,
     NotRunning,
+    /// By the status code in a CIB. A log has its own words.
+    TimedOut,
     Failed(Text),
 }
 
@@ -233,7 +235,7 @@ impl AgentCall {
     }
 
     pub(super) fn is_failure(&self) -> bool {
-        self.task != CallTask::Probe && matches!(self.result, CallResult::NotRunning | CallResult::Failed(_))
+        self.task != CallTask::Probe && !matches!(self.result, CallResult::Ok | CallResult::Promoted)
     }
 }
 

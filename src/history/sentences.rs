@@ -1,10 +1,11 @@
-//! The sentence of each occurrence.
+//! The sentence of each occurrence, and of a cause.
 
 use super::occurrence::{
     AgentCall, AttributeWrite, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, PlannedAction, PlannedVerb,
     SchedulingNews, is_daemon,
 };
-use super::story::Sentence;
+use super::story::{FirstCause, Sentence};
+use crate::model::units::list;
 use crate::model::{NodeName, Text};
 
 impl Occurrence {
@@ -26,13 +27,37 @@ impl Occurrence {
     }
 }
 
+impl FirstCause {
+    pub(crate) fn text(&self) -> String {
+        let clauses = &self.clauses;
+        let mut text = match clauses.asked_to_stop.len() {
+            0 => self.statement.to_string(),
+            1..=3 => stop_text(&list(&clauses.asked_to_stop)),
+            count => stop_text(&format!("{count} nodes")),
+        };
+        text.extend(clauses.is_in_maintenance.then_some(", in maintenance mode"));
+        text.extend(
+            clauses.ran_because.iter().map(|(task, change)| format!("; the {} ran because {change}", task.word())),
+        );
+        text.extend(clauses.has_lost_quorum.then_some("; the cluster lost quorum"));
+        if clauses.ran_twice.is_empty() {
+            return text;
+        }
+        format!("{text}; {} ran on several nodes at once", list(&Vec::from_iter(&clauses.ran_twice)))
+    }
+}
+
+fn stop_text(nodes: &str) -> String {
+    format!("Pacemaker on {nodes} was asked to stop")
+}
+
 fn call_text(AgentCall { resource, node, task, result }: &AgentCall) -> String {
+    let failure = format!("the {} of {resource} failed on {node}", task.word());
     let verb = match (task, result) {
         (CallTask::Probe, CallResult::NotRunning) => "was found stopped",
-        (_, CallResult::NotRunning) => {
-            return format!("the {} of {resource} failed on {node}: not running", task.word());
-        }
-        (_, CallResult::Failed(why)) => return format!("the {} of {resource} failed on {node}: {why}", task.word()),
+        (_, CallResult::NotRunning) => return format!("{failure}: not running"),
+        (_, CallResult::TimedOut) => return format!("{failure}: timed out"),
+        (_, CallResult::Failed(why)) => return format!("{failure}: {why}"),
         (CallTask::Probe | CallTask::Monitor, _) => "was found running",
         (CallTask::Migrate, _) => "arrived by live migration",
         (CallTask::Demote, _) => "was demoted",
@@ -59,7 +84,7 @@ fn node_text(node: &NodeName, news: &NodeNews, reporter: &NodeName) -> String {
         NodeNews::Joined => format!("{node} joined the cluster"),
         NodeNews::Renamed { to } => format!("{node} joined the cluster as {to}"),
         NodeNews::QuorumLost => format!("{node} lost quorum"),
-        NodeNews::Shutdown => format!("Pacemaker on {node} was asked to stop"),
+        NodeNews::Shutdown => stop_text(node.as_str()),
         NodeNews::Started => format!("Pacemaker started on {node}"),
         NodeNews::QuorumGained => format!("{node} has quorum"),
         NodeNews::LeftCleanly => format!("{node} left Corosync without a sign of a failure"),

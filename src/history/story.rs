@@ -1,10 +1,11 @@
 //! An incident in words.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
-use super::occurrence::RecordName;
+use super::occurrence::{CallTask, RecordName};
 use super::{FoldedWarning, ServiceDowntime};
-use crate::model::Text;
+use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
 /// A cause with all that followed from it.
@@ -28,10 +29,25 @@ pub(crate) struct FirstCause {
     pub(crate) kind: IncidentKind,
     /// The node or resource.
     pub(crate) subject: Option<Text>,
-    pub(crate) text: Text,
+    /// What happened first.
+    pub(super) statement: Text,
+    pub(super) clauses: CauseClauses,
     pub(crate) certainty: CauseCertainty,
     /// What shows the cause, or why it is not certain; `None`: a line of the story states it.
     pub(crate) evidence: Option<Text>,
+}
+
+/// What further records add to a cause. [`FirstCause::text`] words it.
+#[derive(Debug, Clone, Default)]
+pub(super) struct CauseClauses {
+    /// The nodes on which Pacemaker was asked to stop.
+    pub(super) asked_to_stop: Vec<NodeName>,
+    pub(super) is_in_maintenance: bool,
+    /// The operation that failed, and the change for which it ran.
+    pub(super) ran_because: Option<(CallTask, Text)>,
+    pub(super) has_lost_quorum: bool,
+    /// The services that ran on both sides of a separation.
+    pub(super) ran_twice: BTreeSet<String>,
 }
 
 /// How well the records support a cause, the weakest first.
@@ -112,8 +128,16 @@ impl Incident {
 
 impl FirstCause {
     /// A cause that a record states.
-    pub(super) fn stated(kind: IncidentKind, subject: Option<&str>, text: Text) -> Self {
-        Self { kind, subject: subject.map(Text::new), text, certainty: CauseCertainty::Certain, evidence: None }
+    pub(super) fn stated(kind: IncidentKind, subject: Option<&str>, statement: Text) -> Self {
+        let subject = subject.map(Text::new);
+        Self {
+            kind,
+            subject,
+            statement,
+            clauses: CauseClauses::default(),
+            certainty: CauseCertainty::Certain,
+            evidence: None,
+        }
     }
 }
 

@@ -156,6 +156,6 @@ fn the_secret_in_a_reason_is_hidden() {
         let line =
             format!("Oct 25 12:00:01.500 a crmd[1]: notice: Result of monitor operation for db on a: error ({reason})");
         let history = history(&["2026-10-25T11:00:00"], &line);
-        assert_eq!(history.incidents[0].cause.text.as_str(), format!("the monitor of db failed on a: error ({shown})"));
+        assert_eq!(history.incidents[0].cause.text(), format!("the monitor of db failed on a: error ({shown})"));
     }
 }

@@ -442,7 +442,7 @@ impl<'a> Uptime<'a> {
 
 /// The time in `Timed Out after 1m30s`; `None`: the operation has not timed out.
 fn expired_timeout(result: &CallResult) -> Option<Duration> {
-    let CallResult::Failed(text) = result else { return None };
+    let CallResult::Failed(text) = result else { return (*result == CallResult::TimedOut).then_some(USUAL_TIMEOUT) };
     let text = text.to_lowercase();
     let stated = text.strip_prefix("timed out")?.strip_prefix(" after ");
     let stated = stated.and_then(|rest| rest.split(' ').next()?.parse::<jiff::SignedDuration>().ok());

@@ -215,7 +215,7 @@ pub(in crate::app) fn period_summary(history: &History) -> Line {
 /// The cause. A doubt stands first, so that it is never cut off.
 pub(crate) fn cause_summary(incident: &Incident) -> String {
     let doubt = if incident.cause.certainty == CauseCertainty::Inferred { "probably: " } else { "" };
-    format!("{doubt}{}", incident.cause.text)
+    format!("{doubt}{}", incident.cause.text())
 }
 
 /// What an incident did to the services.

@@ -125,8 +125,7 @@ impl Narrator<'_> {
         let sentence = change.sentence();
         let incident = &mut self.incidents[id];
         if cause.link == CausalLink::Shown {
-            let text = format!("{}; the {} ran because {}", incident.cause.text, call.task.word(), sentence.text);
-            incident.cause.text = Text::from(text);
+            incident.cause.clauses.ran_because = Some((call.task, sentence.text.clone()));
         }
         incident.began = incident.began.min(sentence.at);
         incident.add_sentence(sentence, false);
@@ -184,12 +183,11 @@ impl Narrator<'_> {
     ) -> IncidentId {
         let began = occurrence.earliest.unwrap_or(occurrence.at);
         self.recent_of(&[IncidentKind::Unknown], began, AT_ONCE).unwrap_or_else(|| {
+            let text = Text::from(format!("cause unknown: {}", occurrence.sentence().text));
             let unknown = FirstCause {
-                kind: IncidentKind::Unknown,
-                subject: Some(call.resource.clone()),
-                text: Text::from(format!("cause unknown: {}", occurrence.sentence().text)),
                 certainty: CauseCertainty::Unknown,
                 evidence: Some(cause.evidence.clone()),
+                ..FirstCause::stated(IncidentKind::Unknown, Some(&call.resource), text)
             };
             self.begin(occurrence.at, unknown)
         })
@@ -198,7 +196,7 @@ impl Narrator<'_> {
     pub(super) fn incident_of_change(&mut self, change: &Occurrence, cause: &CallCause) -> IncidentId {
         let sentence = change.sentence();
         let mut begun = self.of_changes.get(&change.at).into_iter().flatten().copied();
-        if let Some(id) = begun.find(|id| self.incidents[*id].cause.text == sentence.text) {
+        if let Some(id) = begun.find(|id| self.incidents[*id].cause.statement == sentence.text) {
             return id;
         }
         let first = FirstCause {
@@ -245,7 +243,6 @@ impl Narrator<'_> {
     /// A node that returns without a restart still runs what the others have started meanwhile.
     fn read_second_copy(&mut self, finding: &Occurrence, resource: &str) -> IncidentId {
         use IncidentKind::{ActiveTwice, ClusterSplit, DaemonFailed, NodeLost};
-        const SEVERAL: &str = " ran on several nodes at once";
         let at = finding.at;
         let separation = self.recent_of(&[ClusterSplit, DaemonFailed, NodeLost], at, REACTION).filter(|id| {
             let mut since = self.timeline.between(self.incidents[*id].began, at).iter();
@@ -258,9 +255,7 @@ impl Narrator<'_> {
         match self.uptime.service_of(&Text::new(resource)) {
             // A second copy of a fence device does no harm.
             None if known.is_some() => return id,
-            Some(service) if separation.is_some() && !cause.text.ends_with(SEVERAL) => {
-                cause.text = Text::from(format!("{}; {}{SEVERAL}", cause.text, service.id));
-            }
+            Some(service) if separation.is_some() => drop(cause.clauses.ran_twice.insert(service.id.to_string())),
             Some(_) if separation.is_none() && is_of_device => {
                 *cause = FirstCause::stated(ActiveTwice, Some(resource), finding.sentence().text);
             }

@@ -79,7 +79,7 @@ impl Narrator<'_> {
             && incident.story.len() == 1
             && at.since(incident.began) < AT_ONCE
         {
-            incident.cause.text = text.clone();
+            incident.cause.statement = text.clone();
         }
         if kind == ReplicationLost || incident.story.iter().rev().take(50).all(|known| known.text != text) {
             self.add_to_story(id, occurrence);

@@ -143,7 +143,7 @@ impl<'a> Narrator<'a> {
     fn begin(&mut self, at: Stamp, cause: FirstCause) -> IncidentId {
         let before = &self.changes[..self.changes.partition_point(|change| change.at <= at)];
         let recent = before.iter().rev().take_while(|change| at.since(change.at) <= JUST_BEFORE);
-        let others = recent.filter(|change| change.at != at || change.text != cause.text);
+        let others = recent.filter(|change| change.at != at || change.text != cause.statement);
         let mut changes_before: Vec<_> = others.take(MOST_CHANGES).cloned().collect();
         changes_before.reverse();
         self.incidents.push(Incident {

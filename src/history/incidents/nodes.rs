@@ -17,8 +17,6 @@ use crate::wire::Stamp;
 /// The others can pass the token on for a moment after a node has failed.
 const TOKEN_MARGIN: Duration = Duration::from_secs(1);
 
-const QUORUM_TAKEN: &str = "; the cluster lost quorum";
-
 /// Nodes that one command stops follow each other within this time.
 const ONE_STOP: Duration = Duration::from_secs(10);
 
@@ -208,9 +206,10 @@ impl Narrator<'_> {
             self.add_to_shutdown(id, node);
         }
         let incident = with_others.or(after_services).unwrap_or_else(|| {
-            let mode = if self.timeline.is_in_maintenance(at) { ", in maintenance mode" } else { "" };
-            let text = Text::from(format!("{}{mode}", occurrence.sentence().text));
-            let id = self.begin(at, FirstCause::stated(NodeShutdown, Some(node.as_str()), text));
+            let id = self.begin_with(occurrence, NodeShutdown, Some(node.as_str()));
+            let clauses = &mut self.incidents[id].cause.clauses;
+            clauses.is_in_maintenance = self.timeline.is_in_maintenance(at);
+            clauses.asked_to_stop.extend((occurrence.news_of(node) == Some(&NodeNews::Shutdown)).then(|| node.clone()));
             if occurrence.news_of(node) == Some(&NodeNews::LeftCleanly) {
                 self.doubt(id, "Corosync logged no failure, but the request to stop is not in the records".to_owned());
             }
@@ -222,14 +221,9 @@ impl Narrator<'_> {
     /// Names a further node in the cause of a shutdown.
     fn add_to_shutdown(&mut self, id: IncidentId, node: &NodeName) {
         let others = self.away.iter().filter(|(other, absence)| absence.incident == id && *other != node);
-        let others: Vec<_> = others.map(|(other, _)| other.as_str()).collect();
-        let nodes = match others.len() {
-            1..=2 => format!("{} and {node}", others.join(", ")),
-            count => format!("{} nodes", count + 1),
-        };
-        let cause = &mut self.incidents[id].cause;
-        if let Some((_, rest)) = cause.text.split_once(" was asked to stop") {
-            cause.text = Text::from(format!("Pacemaker on {nodes} was asked to stop{rest}"));
+        let asked = &mut self.incidents[id].cause.clauses.asked_to_stop;
+        if !asked.is_empty() {
+            *asked = others.map(|(other, _)| other).chain([node]).cloned().collect();
         }
     }
 
@@ -271,9 +265,7 @@ impl Narrator<'_> {
         });
         let stays = self.absence_of(node).is_none() && !self.leaves_within(node, at, ONE_STOP);
         let cause = &mut self.incidents[id].cause;
-        if stays && cause.kind == NodeShutdown && !cause.text.ends_with(QUORUM_TAKEN) {
-            cause.text = Text::from(format!("{}{QUORUM_TAKEN}", cause.text));
-        }
+        cause.clauses.has_lost_quorum |= stays && cause.kind == NodeShutdown;
         self.past_of(node).last_incident = Some(IncidentMark { id, at });
         self.add_to_story(id, occurrence);
     }
@@ -415,7 +407,7 @@ impl Narrator<'_> {
             let incident = &mut self.incidents[absence.incident];
             incident.add_sentence(occurrence.saying(format!("{node} was back, but its fencing went on")), false);
             if incident.cause.kind == NodeLost && incident.cause.subject.as_deref() == Some(node.as_str()) {
-                incident.cause.text = Text::from(format!("{node} was lost, and was back before it was fenced"));
+                incident.cause.statement = Text::from(format!("{node} was lost, and was back before it was fenced"));
             }
             return;
         }

@@ -9,8 +9,8 @@ use super::super::occurrence::{
 };
 use super::super::story::IncidentKind;
 use super::{ReadInput, enclosing};
+use crate::model::NodeName;
 use crate::model::cib::{CibChange, CibElement};
-use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
 /// What two entries of one operation have in common. A failure has two, and a node that joins reports its entries again.
@@ -60,7 +60,7 @@ fn agent_call(entry: CibElement<'_>) -> Option<AgentCall> {
         ("0", "0" | "190") => CallResult::Ok,
         ("0", "8" | "191") => CallResult::Promoted,
         ("0", "7") => CallResult::NotRunning,
-        ("2", _) => CallResult::Failed(Text::new("timed out")),
+        ("2", _) => CallResult::TimedOut,
         (_, code) => match entry.get("exit-reason") {
             "" => CallResult::failed(&format!("exit code {code}")),
             reason => CallResult::failed(&format!("exit code {code} ({reason})")),

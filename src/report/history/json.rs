@@ -39,7 +39,7 @@ fn incident(incident: &Incident) -> Value {
         "cause": {
             "kind": cause.kind,
             "subject": cause.subject,
-            "text": cause.text,
+            "text": cause.text(),
             "certainty": cause.certainty,
             "evidence": cause.evidence,
         },

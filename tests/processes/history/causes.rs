@@ -300,3 +300,21 @@ fn second_copies_belong_to_the_split_or_the_daemon_that_led_to_them() {
     assert!(history["incidents"][0]["cause"].to_string().contains("db ran on several nodes"), "{history:#}");
     assert_eq!(history["incidents"][1]["redundancy"]["state"], "nodes-back");
 }
+
+#[test]
+fn cause_of_a_split_names_each_service_that_ran_twice() {
+    let log = "\
+2026-03-01T08:00:00Z a crmd[1]: notice: Result of start operation for mail on a: ok
+2026-03-01T08:00:00Z a crmd[1]: notice: Result of start operation for shop on a: ok
+2026-03-01T08:05:00Z a crmd[1]: notice: Node b state is now lost
+2026-03-01T08:05:00Z b crmd[1]: notice: Node a state is now lost
+2026-03-01T08:05:02Z b crmd[1]: notice: Result of start operation for mail on b: ok
+2026-03-01T08:05:02Z b crmd[1]: notice: Result of start operation for shop on b: ok
+2026-03-01T08:06:00Z a crmd[1]: notice: Node b state is now member
+2026-03-01T08:06:01Z a pengine[1]: error: Resource mail is active on 2 nodes (attempting recovery)
+2026-03-01T08:06:01Z a pengine[1]: error: Resource shop is active on 2 nodes (attempting recovery)
+2026-03-01T08:06:02Z a pengine[1]: error: Resource mail is active on 2 nodes (attempting recovery)";
+    let history = super::intake::run(&super::Home::new("ran-twice"), "history|--json|--from|-", log.to_owned()).json();
+    let cause = history["incidents"][0]["cause"]["text"].as_str().unwrap();
+    assert!(cause.ends_with("; mail and shop ran on several nodes at once"), "{history:#}");
+}
