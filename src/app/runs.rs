@@ -78,9 +78,9 @@ impl App {
         self.context.runs.query_limit = limit;
     }
 
-    /// For a command that must answer before all findings are due.
-    pub(crate) fn shorten_delays(&mut self) {
-        self.context.cluster.is_out_of_time = true;
+    /// Shortens the delays, for a command that must answer before all findings are due; or ends that.
+    pub(crate) fn set_out_of_time(&mut self, is_out_of_time: bool) {
+        self.context.cluster.is_out_of_time = is_out_of_time;
     }
 
     pub(crate) fn query_limit(&self) -> Option<Duration> {

@@ -123,7 +123,7 @@ impl HeadlessSession {
         let end = instant() + self.app.query_limit().unwrap_or(LONGEST_DELAY).clamp(SHORT_WAIT, LONGEST_DELAY);
         while needs_more_time(&self.app, began) {
             if instant() >= end {
-                self.app.shorten_delays();
+                self.app.set_out_of_time(true);
                 return self.send(Event::Tick);
             }
             self.pool.read_again();
@@ -250,10 +250,12 @@ pub(crate) async fn read_within(
         session.wait_while(limit, App::is_checking).await;
     };
     if timeout_at(end, reading).await.is_err() {
-        session.app.shorten_delays();
+        session.app.set_out_of_time(true);
         session.time_out_check(limit);
     }
     session.send(Event::Tick);
+    // The findings of this answer are made. A session that goes on has time for the next ones.
+    session.app.set_out_of_time(false);
     Ok(session)
 }
 
@@ -316,6 +318,13 @@ mod tests {
         assert!(instant() - began < 2 * limit);
         let report = crate::report::json(session.app.live(), None, true, session.app.now());
         assert!(report.contains("no simulation: timed out"), "{report}");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn session_that_goes_on_after_a_timeout_has_its_whole_delays() {
+        let session = gathered(None).await;
+        let session = read_within(Duration::ZERO, async { Ok(session) }).await.unwrap();
+        assert!(!session.app.live().is_out_of_time);
     }
 
     #[tokio::test(start_paused = true)]

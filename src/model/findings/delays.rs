@@ -24,14 +24,20 @@ impl Cluster {
     }
 }
 
-/// The delay for a command that is out of time: it reports what has lasted most of the delay, rather than nothing.
-pub(super) fn shortened(delay: Duration) -> Duration {
-    if delay <= LONGEST_DELAY { delay * 2 / 3 } else { delay }
+/// The delay that counts. Nothing passes by waiting in a recording. A command that is out of time reports what has lasted most of
+/// the delay, rather than nothing.
+pub(super) fn in_force(delay: Duration, cluster: &Cluster) -> Duration {
+    if cluster.is_recorded() {
+        Duration::ZERO
+    } else if cluster.is_out_of_time && delay <= LONGEST_DELAY {
+        delay * 2 / 3
+    } else {
+        delay
+    }
 }
 
-/// Whether a resync has made no progress for its delay.
+/// Whether a resync has made no progress for its delay. A recording has only one moment, and so shows no stall.
 pub(super) fn is_stalled(resync: &Resync, cluster: &Cluster, now: Stamp) -> bool {
-    resync.still_since.zip(resync.stalls_at()).is_some_and(|(since, due)| {
-        now >= if cluster.is_out_of_time { since + shortened(due.since(since)) } else { due }
-    })
+    let Some((since, due)) = resync.still_since.zip(resync.stalls_at()) else { return false };
+    !cluster.is_recorded() && now >= since + in_force(due.since(since), cluster)
 }

@@ -147,16 +147,15 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
         }
         results.extend(check(&context));
     }
-    for result in results.iter_mut().filter(|_| cluster.is_out_of_time) {
+    for result in &mut results {
         if let RuleOutcome::Found(_, delay) = result {
-            *delay = super::delays::shortened(*delay);
+            *delay = super::delays::in_force(*delay, cluster);
         }
     }
     if cluster.is_recorded() {
-        // hatui watches no node there, and nothing passes by waiting.
-        results.retain_mut(|result| {
-            let RuleOutcome::Found(finding, wait) = result else { return true };
-            *wait = core::time::Duration::ZERO;
+        // hatui watches no node there.
+        results.retain(|result| {
+            let RuleOutcome::Found(finding, _) = result else { return true };
             !matches!(finding.rule, Rule::NotMonitored | Rule::DataStale | Rule::OwnClock | Rule::OperationSlow)
         });
     }
