@@ -59,7 +59,7 @@ pub(crate) struct MonitorSession {
 /// Runs a session until the user quits. Returns the cluster that the user has switched to.
 pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Option<String>> {
     session.app.set_cluster_names(session.background.cluster_names());
-    let mut guard = TerminalGuard::take(session.mouse)?;
+    let mut guard = TerminalGuard::take(session.mouse)?.marking_pastes()?;
     let outcome = show(&mut session, &mut guard).await;
     drop(guard);
     for message in session.app.exit_messages() {

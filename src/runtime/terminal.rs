@@ -28,14 +28,22 @@ pub struct TerminalGuard {
     /// journal and the audit log would be lost.
     pub terminal: ManuallyDrop<Terminal<CrosstermBackend<Stdout>>>,
     mouse: bool,
+    marks_pastes: bool,
 }
 
 impl TerminalGuard {
-    /// Sets up the terminal.
+    /// Sets up the terminal. Pasted text arrives as keys.
     pub fn take(mouse: bool) -> io::Result<Self> {
         enter(mouse)?;
         let terminal = Terminal::new(CrosstermBackend::new(io::stdout())).inspect_err(|_| restore())?;
-        Ok(Self { terminal: ManuallyDrop::new(terminal), mouse })
+        Ok(Self { terminal: ManuallyDrop::new(terminal), mouse, marks_pastes: false })
+    }
+
+    /// Asks the terminal to send a paste as one event, for a loop that handles it.
+    pub(crate) fn marking_pastes(mut self) -> io::Result<Self> {
+        self.marks_pastes = true;
+        execute!(io::stdout(), EnableBracketedPaste)?;
+        Ok(self)
     }
 
     /// Restores the terminal and stops the process like Ctrl-Z in a shell. Sets the terminal up again when continued.
@@ -43,6 +51,9 @@ impl TerminalGuard {
         restore();
         rustix::process::kill_process(rustix::process::getpid(), rustix::process::Signal::TSTP)?;
         enter(self.mouse)?;
+        if self.marks_pastes {
+            execute!(io::stdout(), EnableBracketedPaste)?;
+        }
         self.clear()
     }
 
@@ -71,7 +82,7 @@ fn enter(mouse: bool) -> io::Result<()> {
     enable_raw_mode()?;
     TAKEN.store(true, Ordering::SeqCst);
     let mut out = io::stdout();
-    execute!(out, EnterAlternateScreen, Hide, EnableBracketedPaste).inspect_err(|_| restore())?;
+    execute!(out, EnterAlternateScreen, Hide).inspect_err(|_| restore())?;
     if mouse {
         execute!(out, EnableMouseCapture).inspect_err(|_| restore())?;
     }

@@ -50,3 +50,23 @@ fn wizard_takes_no_paste_for_a_choice() {
     terminal.wait_for("paste ignored", 60);
     assert!(terminal.screen().contains("Where will the cluster run?"));
 }
+
+/// The test starts itself on a terminal, as that program.
+#[test]
+fn program_with_its_own_loop_gets_a_paste_as_keys() {
+    const IS_PROGRAM: &str = "HATUI_TEST_OWN_LOOP";
+    if std::env::var_os(IS_PROGRAM).is_some() {
+        let _guard = hatui::runtime::terminal::TerminalGuard::take(false).unwrap();
+        println!("terminal taken");
+        crossterm::event::read().unwrap();
+        return;
+    }
+
+    let tests = std::env::current_exe().unwrap();
+    let program = [tests.to_str().unwrap(), "--nocapture", "program_with_its_own_loop"];
+    let mut terminal = Terminal::start(&program, 200, 24, &[(IS_PROGRAM, "yes")]);
+    terminal.wait_for("terminal taken", 60);
+    assert!(!terminal.read(vt100::Screen::bracketed_paste));
+    terminal.keys("q");
+    assert_eq!(terminal.wait_for_exit(10), 0);
+}

@@ -20,7 +20,7 @@ pub(crate) async fn run_wizard(
     mut runner: EffectRunner,
     appearance: Appearance,
 ) -> io::Result<WizardEnding> {
-    let mut guard = TerminalGuard::take(false)?;
+    let mut guard = TerminalGuard::take(false)?.marking_pastes()?;
     let ending = event_loop(wizard, &mut runner, appearance, &mut guard).await;
     drop(guard);
     runner.close().await;
