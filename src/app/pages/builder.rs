@@ -249,21 +249,35 @@ impl PageBuilder {
         self.lines.push(line.clean());
     }
 
-    /// Puts rows with aligned columns; if they do not fit, as running text.
-    pub(crate) fn table(&mut self, indent: usize, rows: Vec<Vec<(Tone, String)>>) {
-        let widest = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(|(_, text)| columns(text)).max();
+    /// The widths of all columns but the last, without first cells wider than `longest_name`; `None`: they do not fit.
+    fn column_widths(&self, indent: usize, rows: &[Vec<(Tone, String)>], longest_name: usize) -> Option<Vec<usize>> {
+        let widest = |at: usize| {
+            let cells = rows.iter().filter_map(|row| row.get(at)).map(|(_, text)| columns(text));
+            cells.filter(|width| at > 0 || *width <= longest_name).max()
+        };
         let mut widths: Vec<usize> = (0..).map_while(widest).collect();
-        let last = widths.pop().unwrap_or(0);
+        let last = widths.pop()?;
         let before = indent + widths.iter().map(|width| width + 2).sum::<usize>();
-        let aligned = before + last.min(16) <= self.width && before <= self.width * 2 / 3;
-        for row in rows {
-            if !aligned {
+        (before + last.min(16) <= self.width && before <= self.width * 2 / 3).then_some(widths)
+    }
+
+    /// Puts rows with aligned columns. If they do not fit, each long name gets a line of its own, or else they are running text.
+    pub(crate) fn table(&mut self, indent: usize, rows: Vec<Vec<(Tone, String)>>) {
+        const LONG_NAME: usize = 30;
+        let widths = [usize::MAX, LONG_NAME].into_iter().find_map(|longest| self.column_widths(indent, &rows, longest));
+        for mut row in rows {
+            let Some(widths) = &widths else {
                 let mut line = Line::default();
                 for (tone, text) in row.into_iter().filter(|(_, text)| !text.is_empty()) {
                     line = line.and(tone, text).then(" ");
                 }
                 self.item(indent, line);
                 continue;
+            };
+            if let Some((tone, name)) = row.first_mut()
+                && widths.first().is_some_and(|width| columns(name) > *width)
+            {
+                self.item(indent + name.len() - name.trim_start().len(), Line::of(*tone, core::mem::take(name)));
             }
             let mut prefix = Line::plain(" ".repeat(indent));
             let mut rest = Line::default();
@@ -273,7 +287,7 @@ impl PageBuilder {
                     None => rest = rest.and(tone, text),
                 }
             }
-            self.wrap(prefix, before, rest);
+            self.wrap(prefix, indent + widths.iter().map(|width| width + 2).sum::<usize>(), rest);
         }
     }
 
@@ -372,6 +386,16 @@ mod tests {
         page.put(Line::plain("web is still down; fix: hatui why web"));
         let lines: Vec<String> = page.into_lines().iter().map(Line::text).collect();
         assert_eq!(lines, ["web is still", "down; fix: hatui why web"]);
+    }
+
+    #[test]
+    fn a_long_name_gets_its_own_line_in_a_table() {
+        let long = format!("  {}", "x".repeat(62));
+        let rows = [["web", "group", ""], [&long, "Started", "a"], ["  ip", "Stopped", ""]];
+        let mut page = PageBuilder::new(80);
+        page.table(2, rows.map(|row| row.map(|cell| (Tone::Plain, cell.to_owned())).into()).into());
+        let lines: Vec<String> = page.into_lines().iter().map(Line::text).collect();
+        assert_eq!(lines, ["  web   group", &format!("  {long}"), "        Started  a", "    ip  Stopped"]);
     }
 
     #[test]
