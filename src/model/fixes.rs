@@ -168,7 +168,7 @@ pub(crate) fn quoted(argument: &str) -> String {
     if argument.contains('\'') && !argument.contains(['"', '$', '`', '\\', '!']) {
         format!("\"{argument}\"")
     } else {
-        Argv::new(argument).to_string()
+        crate::wire::shell_word(argument)
     }
 }
 

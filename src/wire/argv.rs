@@ -106,15 +106,16 @@ impl fmt::Display for Argv {
             if at > 0 {
                 f.write_str(" ")?;
             }
-            let plain = |c: char| c.is_ascii_alphanumeric() || "-_./=:,@%+".contains(c);
-            if !word.is_empty() && word.chars().all(plain) {
-                f.write_str(word)?;
-            } else {
-                write!(f, "'{}'", word.replace('\'', "'\\''"))?;
-            }
+            f.write_str(&shell_word(word))?;
         }
         Ok(())
     }
+}
+
+/// An argument as it is typed into a shell: in single quotes, unless it needs none.
+pub(crate) fn shell_word(word: &str) -> String {
+    let is_plain = !word.is_empty() && word.chars().all(|c| c.is_ascii_alphanumeric() || "-_./=:,@%+".contains(c));
+    if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }
 
 #[cfg(test)]

@@ -10,6 +10,7 @@ use core::fmt;
 use std::sync::Arc;
 
 pub use argv::Argv;
+pub(crate) use argv::shell_word;
 pub use stamp::{Stamp, civil};
 
 /// The address of a node: the host as given by the user, `clusters.toml` or the cluster's node list.

@@ -2,6 +2,7 @@
 
 use super::cause::{Cause, Reason, reason};
 use crate::action::command::native::is_id;
+use crate::model::cib::CibXml;
 use crate::model::findings::{ADD_FENCE_DEVICE, SHOW_HEALTH, drbd_fence_removal, manual_fencing_steps};
 use crate::model::{
     Fix, FixReader, LeftoverKind, NodeName, NodeState, Remedy, ResourceId, Restriction, RestrictionOrigin, argv, fix,
@@ -107,12 +108,20 @@ fn of_node(state: NodeState, node: &NodeName) -> Option<Fix> {
     })
 }
 
+/// A constraint that lets a resource run on a node. `discovery`: its `resource-discovery`.
+fn allowance(id: &ResourceId, node: &NodeName, discovery: Option<&str>) -> Fix {
+    let mut location = CibXml::with_id("rsc_location", &format!("{id}-on-{node}"))
+        .attribute("rsc", id.as_str())
+        .attribute("node", node.as_str())
+        .attribute("score", "0");
+    if let Some(discovery) = discovery {
+        location = location.attribute("resource-discovery", discovery);
+    }
+    fix!["to allow it there: ", argv!["cibadmin", "--create", "-o", "constraints", "--xml-text", location.into_line()]]
+}
+
 /// The fix for what an administrator may have configured on purpose.
 fn of_configuration(cause: &Cause, id: &ResourceId, node: &NodeName) -> Option<Fix> {
-    let allow = |more: &str| {
-        let location = format!("<rsc_location id='{id}-on-{node}' rsc='{id}' node='{node}' score='0'{more}/>");
-        fix!["to allow it there: ", argv!["cibadmin", "--create", "-o", "constraints", "--xml-text", location]]
-    };
     let set = |name: &str, value: usize| Fix::from(argv!["crm_resource", "-r", id, "--meta", "-p", name, "-v", value]);
     Some(match cause {
         Cause::Ban { constraint, origin: Some(LeftoverKind::Ban | LeftoverKind::Lease), .. }
@@ -132,8 +141,8 @@ fn of_configuration(cause: &Cause, id: &ResourceId, node: &NodeName) -> Option<F
         Cause::Named { constraint } => {
             fix!["check its other resources: ", argv!["cibadmin", "-Q", "--xpath", format!("//*[@id='{constraint}']")]]
         }
-        Cause::NotEnabled => allow(""),
-        Cause::Exclusive { .. } => allow(" resource-discovery='exclusive'"),
+        Cause::NotEnabled => allowance(id, node, None),
+        Cause::Exclusive { .. } => allowance(id, node, Some("exclusive")),
         Cause::Instances { limit } => fix!["for one more: ", set("clone-max", limit.saturating_add(1))],
         Cause::ZeroLimit(name) => set(name, 1),
         Cause::Ticket { ticket, .. } if is_id(ticket) => Fix::grant_ticket(ticket),

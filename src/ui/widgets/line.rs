@@ -7,7 +7,7 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
-use crate::app::{Line, Tone};
+use crate::app::{Line, PageBuilder, Tone};
 use crate::model::Text;
 use crate::ui::symbols::CUT;
 use crate::ui::theme::Theme;
@@ -45,17 +45,11 @@ pub(in crate::ui) fn fit(text: &str, room: usize) -> Cow<'_, str> {
 
 /// Wraps `text` into at most `most` lines of `room` columns; the last line is cut if it does not fit.
 pub(in crate::ui) fn wrap(text: &str, room: usize, most: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
     let room = room.max(1);
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(last) if width(last) + 1 + width(word) <= room => {
-                last.push(' ');
-                last.push_str(word);
-            }
-            _ => lines.push(word.to_owned()),
-        }
-    }
+    let words: Vec<_> = text.split(' ').map(|word| fit(word, room)).collect();
+    let mut page = PageBuilder::new(room);
+    page.put(Line::plain(words.join(" ")));
+    let mut lines: Vec<String> = page.into_lines().iter().map(Line::text).collect();
     if lines.len() > most {
         let rest = lines.split_off(most.saturating_sub(1)).join(" ");
         lines.push(rest);

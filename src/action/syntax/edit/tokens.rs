@@ -3,6 +3,7 @@
 use core::str::Chars;
 
 use super::Parsed;
+use crate::wire::shell_word;
 
 /// Reads the commands of a text, one after the other.
 pub(super) struct Tokenizer<'t> {
@@ -99,16 +100,7 @@ pub(crate) fn split_command(text: &str) -> Parsed<Vec<String>> {
 /// An argument as [`split_command`] and a shell read it.
 pub(super) fn quoted(token: &str) -> String {
     match token.split_once('=') {
-        _ if is_plain(token) => token.to_owned(),
-        Some((name, value)) if is_plain(name) => format!("{name}={}", in_quotes(value)),
-        _ => in_quotes(token),
+        Some((name, value)) if shell_word(name) == name && !value.is_empty() => format!("{name}={}", shell_word(value)),
+        _ => shell_word(token),
     }
-}
-
-fn is_plain(text: &str) -> bool {
-    !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || "-_./=:,@%+".contains(c))
-}
-
-fn in_quotes(text: &str) -> String {
-    format!("'{}'", text.replace('\'', r"'\''"))
 }
