@@ -3,6 +3,10 @@
 use core::ops::Add;
 use core::time::Duration;
 
+use jiff::civil::Date;
+
+const EPOCH: Date = Date::constant(1970, 1, 1);
+
 /// A point in time: microseconds since 1970-01-01 00:00 UTC, by the clock of the host that hatui runs on.
 ///
 /// Stamps never go back within a session, even if the clock is set back.
@@ -42,9 +46,10 @@ impl Stamp {
         let (date, time) = text.strip_suffix('Z')?.split_once([' ', 'T'])?;
         let [year, month, day] = numbers(date, '-')?;
         let [hour, minute, second] = numbers(time, ':')?;
-        let is_valid = (1970..=9999).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
-        let is_valid = is_valid && hour < 24 && minute < 60 && second <= 60;
-        is_valid.then(|| Self::from_secs(days_to(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second))
+        let is_valid = year >= 1970 && (1..=31).contains(&day) && hour < 24 && minute < 60 && second <= 60;
+        let month = Date::new(year.try_into().ok()?, month.try_into().ok()?, 1).ok().filter(|_| is_valid)?;
+        let in_month = Duration::from_secs((day - 1) * 86_400 + hour * 3600 + minute * 60 + second);
+        Some(Self::default() + month.duration_since(EPOCH).unsigned_abs() + in_month)
     }
 
     /// The time `span` earlier, not before the epoch.
@@ -60,26 +65,11 @@ impl Stamp {
 }
 
 /// The year, month and day that is `days` days after 1970-01-01 in the Gregorian calendar.
-///
-/// Calculates in eras of 400 years that start in March, so that the leap day is the last day of its year.
 pub fn civil(days: u64) -> (u64, u64, u64) {
-    let days = days.saturating_add(719_468);
-    let (era, day_of_era) = (days / 146_097, days % 146_097);
-    let year_of_era = (day_of_era - day_of_era / 1460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let shifted = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * shifted + 2) / 5 + 1;
-    let month = if shifted < 10 { shifted + 3 } else { shifted - 9 };
-    (year_of_era + era * 400 + u64::from(month <= 2), month, day)
-}
-
-/// The days from 1970-01-01 to a date: the inverse of [`civil`].
-fn days_to(year: u64, month: u64, day: u64) -> u64 {
-    let year = if month <= 2 { year - 1 } else { year };
-    let (era, year_of_era) = (year / 400, year % 400);
-    let day_of_year = (153 * ((month + 9) % 12) + 2) / 5 + day - 1;
-    let day_of_era = year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year;
-    (era * 146_097 + day_of_era).saturating_sub(719_468)
+    // The calendar repeats after 400 years, and that of jiff ends with the year 9999.
+    const DAYS_OF_400_YEARS: u64 = 146_097;
+    let date = EPOCH.saturating_add(Duration::from_hours(days % DAYS_OF_400_YEARS * 24));
+    (date.year() as u64 + days / DAYS_OF_400_YEARS * 400, date.month() as u64, date.day() as u64)
 }
 
 /// Parses three numbers separated by `between`.
@@ -104,6 +94,7 @@ mod tests {
     #[test]
     fn stamp_is_formatted_in_utc() {
         assert_eq!(Stamp::from_secs(1_800_000_000).utc(), "2027-01-15 08:00:00Z");
+        assert_eq!(Stamp::from_secs(253_402_300_800).utc(), "10000-01-01 00:00:00Z");
         assert_eq!(Stamp::from_secs(951_782_400).utc(), "2000-02-29 00:00:00Z");
     }
 
