@@ -5,16 +5,12 @@
 
 mod cast;
 mod grammar;
-mod grammar_tests;
-mod keys;
-mod lexer;
 mod player;
-mod settings;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
-use grammar::{Command, Key, Scope, Tape, read};
+use grammar::{Command, ESCAPE, Tape, read};
 use hatui_test_harness::{TempFolder, terminal};
 use player::{PlayOptions, Playback, play};
 
@@ -69,23 +65,15 @@ fn the_demo_tape_needs_only_hatui_and_no_timing() {
     for (place, command) in commands.iter().enumerate() {
         match command {
             // A terminal sends Escape and the next key like Alt and the key.
-            Command::Press { key: Key::Escape, .. } => {
+            Command::Type(key) if key == ESCAPE => {
                 assert!(matches!(commands.get(place + 1), Some(Command::Wait { .. })), "no Wait after Escape");
-            }
-            // On a full screen, the line of the cursor is arbitrary.
-            Command::Wait { scope, pattern, .. } => {
-                assert!(*scope == Scope::Screen || pattern.is_none(), "{command:?}");
             }
             Command::Screenshot(path) => assert!(path.starts_with("docs/"), "{path}"),
             _ => {}
         }
     }
     let last = commands.iter().rfind(|command| matches!(command, Command::Wait { .. }));
-    assert_eq!(
-        last,
-        Some(&&Command::Wait { scope: Scope::Line, limit: None, pattern: None }),
-        "the tape does not end at the prompt"
-    );
+    assert!(matches!(last, Some(Command::Wait { pattern: None, .. })), "the tape does not end at the prompt");
 }
 
 #[test]
@@ -101,9 +89,15 @@ fn the_readme_shows_the_pictures_of_the_tape() {
 
 #[test]
 fn keys_reach_shell_and_hidden_parts_are_cut() {
-    let tape = "# hatui-player: cols=60 rows=10\nEnv WORD 'it is'\nType 'echo [$WORD'\nSpace\nHide\nType 'hexf'\nLeft\n\
-        Backspace\nType 're'\nDelete\nShow\nType \"]\" Ctrl+A Ctrl+E Enter Wait+Screen /(?m)^.it is here.$/ \
-        Copy 'echo c\"\"opied' Paste Enter Wait+Screen /(?m)^copied$/ Wait Screenshot a/b.png";
+    let tape = r#"# hatui-player: cols=60 rows=10
+Type "echo co''"
+Hide
+Type "pied"
+Show
+Enter
+Wait+Screen /(?m)^copied$/
+Wait
+Screenshot a/b.png"#;
     let home = TempFolder::new("keys");
     let playback = perform(&read(tape).unwrap(), "keys.tape", &home, 0);
     let recording = home.join("keys.cast");
@@ -127,30 +121,30 @@ fn keys_reach_shell_and_hidden_parts_are_cut() {
 #[test]
 fn a_failed_wait_reports_its_place_and_the_screen() {
     let message = failure_message(
-        "Type 'echo on the screen'\nEnter\nWait+Screen /(?m)^on the screen$/\nWait+Screen@200ms /never/",
+        "Type \"echo on the screen\"\nEnter\nWait+Screen /(?m)^on the screen$/\nWait+Screen@200ms /never/",
     );
-    for word in ["a.tape:4:1", "never", "waited 200ms", "the screen was:", "\non the screen\n"] {
+    for word in ["a.tape:4:", "never", "waited 200ms", "the screen was:", "\non the screen\n"] {
         assert!(message.contains(word), "{word:?} is not in {message}");
     }
 }
 
 #[test]
 fn a_wait_fails_when_the_shell_ends() {
-    let message = failure_message("Type exit Enter Wait+Screen@30m /never/");
-    assert!(message.contains("the shell has ended") && message.contains("a.tape:1:17"), "{message}");
+    let message = failure_message("Type \"exit\"\nEnter\nWait+Screen@1800s /never/");
+    assert!(message.contains("the shell has ended") && message.contains("a.tape:3:"), "{message}");
 }
 
 #[test]
 fn a_missing_program_is_reported_first() {
-    let message = failure_message("Require no-such-program\nType x");
+    let message = failure_message("Require no-such-program\nEnter");
     assert!(message.contains("a.tape:1: no-such-program not found"), "{message}");
 }
 
 #[test]
 fn a_wait_without_a_timeout_uses_the_setting() {
     let message =
-        failure_message("Set WaitTimeout 2s\nType 'echo on; sleep 9'\nEnter\nWait+Screen@30s /(?m)^on$/\nWait");
-    assert!(message.contains("waited 2s") && message.contains("a.tape:5:1"), "{message}");
+        failure_message("Set WaitTimeout 2s\nType \"echo on; sleep 9\"\nEnter\nWait+Screen@30s /(?m)^on$/\nWait");
+    assert!(message.contains("waited 2s") && message.contains("a.tape:5:"), "{message}");
 }
 
 /// This test takes as long as the tape, and both mostly wait: here they run in parallel.

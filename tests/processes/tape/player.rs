@@ -9,9 +9,7 @@ use std::time::Instant;
 use regex::Regex;
 
 use super::cast::{self, Cut};
-use super::grammar::{self, Command, ModifiedKey, Scope, Step, Tape};
-use super::keys::{self, Modifiers};
-use super::settings::Setting;
+use super::grammar::{Command, Step, Tape};
 use hatui_test_harness::terminal::Terminal;
 
 /// The options for playing a tape.
@@ -67,46 +65,21 @@ pub(crate) fn rows(screen: &vt100::Screen) -> Vec<String> {
     screen.rows(0, columns).map(|row| row.trim_end().to_owned()).collect()
 }
 
-fn text_in_scope(screen: &vt100::Screen, scope: Scope) -> String {
+/// Whether the screen matches; without a pattern, whether the cursor is at the prompt.
+fn shows(screen: &vt100::Screen, pattern: Option<&Regex>) -> bool {
     let rows = rows(screen);
-    match scope {
-        Scope::Screen => rows.join("\n"),
-        Scope::Line => rows.into_iter().nth(usize::from(screen.cursor_position().0)).unwrap_or_default(),
-    }
-}
-
-/// The current settings, with the defaults of VHS.
-struct Settings {
-    pause: Duration,
-    limit: Duration,
-    pattern: Regex,
-}
-
-impl Default for Settings {
-    fn default() -> Self {
-        let (pause, limit) = (Duration::from_millis(50), Duration::from_secs(15));
-        Self { pause, limit, pattern: Regex::new(">$").unwrap() }
-    }
-}
-
-impl Settings {
-    fn set(&mut self, setting: &Setting) {
-        match setting {
-            Setting::TypingSpeed(pause) => self.pause = *pause,
-            Setting::WaitTimeout(limit) => self.limit = *limit,
-            Setting::WaitPattern(pattern) => self.pattern = pattern.0.clone(),
-            // The shell is checked before the start; the others are for VHS.
-            Setting::Shell(_) | Setting::Number(..) | Setting::Text(..) | Setting::CursorBlink(_) => {}
-        }
+    match pattern {
+        Some(pattern) => pattern.is_match(&rows.join("\n")),
+        None => rows[usize::from(screen.cursor_position().0)].ends_with('>'),
     }
 }
 
 struct Player<'a> {
     name: &'a str,
     pace: u32,
-    settings: Settings,
+    typing_speed: Duration,
+    wait_timeout: Duration,
     terminal: Terminal,
-    clipboard: String,
     hidden: Option<Instant>,
     cuts: Vec<Cut>,
     screenshots: Vec<Screenshot>,
@@ -116,34 +89,32 @@ struct Player<'a> {
 pub(crate) fn play(tape: &Tape, name: &str, options: &PlayOptions) -> Playback {
     let path = format!("{}:{}", options.programs.display(), std::env::var("PATH").unwrap());
     for step in &tape.steps {
-        match &step.command {
-            Command::Require(program) => {
-                let found = std::env::split_paths(&path).any(|folder| folder.join(program).is_file());
-                assert!(found, "{name}:{}: {program} not found in {path}", step.position.line);
-            }
-            Command::Set(Setting::Shell(shell)) => {
-                assert_eq!(shell, "bash", "{name}:{}: only bash is supported", step.position.line);
-            }
-            _ => {}
+        if let Command::Require(program) = &step.command {
+            let found = std::env::split_paths(&path).any(|folder| folder.join(program).is_file());
+            assert!(found, "{name}:{}: {program} not found in {path}", step.line);
         }
     }
     let home = options.home.to_str().unwrap();
     let mut environment = vec![("PATH", path.as_str()), ("HOME", home), ("PS1", "> "), ("XDG_STATE_HOME", home)];
     environment.extend(["XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME"].map(|name| (name, home)));
-    environment.extend(tape.steps.iter().filter_map(|step| match &step.command {
-        Command::Env { name, value } => Some((name.as_str(), value.as_str())),
-        _ => None,
-    }));
     let size = tape.size.unwrap_or((80, 24));
     let shell = ["bash", "--noprofile", "--norc", "--login", "+o", "history"];
     let terminal = Terminal::start(&shell, size.0, size.1, &environment);
-    let (pace, clipboard) = (options.pace, String::new());
-    let (settings, hidden, cuts, screenshots) = (Settings::default(), None, Vec::new(), Vec::new());
-    let mut player = Player { name, pace, settings, terminal, clipboard, hidden, cuts, screenshots };
-    player.wait("the first prompt", Duration::from_secs(20), Scope::Line, &player.settings.pattern);
+    let mut player = Player {
+        name,
+        pace: options.pace,
+        // The defaults of VHS.
+        typing_speed: Duration::from_millis(50),
+        wait_timeout: Duration::from_secs(15),
+        terminal,
+        hidden: None,
+        cuts: Vec::new(),
+        screenshots: Vec::new(),
+    };
+    player.wait("the first prompt", Duration::from_secs(20), None);
     let start = clock();
     for step in &tape.steps {
-        player.step(step, true);
+        player.step(step);
     }
     player.show();
     let Player { terminal, cuts, screenshots, .. } = player;
@@ -164,23 +135,13 @@ impl Player<'_> {
         }
     }
 
-    fn wait(&self, what: &str, limit: Duration, scope: Scope, pattern: &Regex) {
+    fn wait(&self, what: &str, limit: Duration, pattern: Option<&Regex>) {
         let found = Cell::new(false);
         self.terminal.wait_raw(what, limit, |parser, ended, _| {
-            found.set(pattern.is_match(&text_in_scope(parser.screen(), scope)));
+            found.set(shows(parser.screen(), pattern));
             found.get() || ended
         });
         assert!(found.get(), "{what}: the shell has ended; the screen was:\n{}", self.terminal.screen());
-    }
-
-    fn send(&mut self, bytes: &str, pause: Option<Duration>) {
-        self.terminal.keys(bytes);
-        self.sleep(pause.unwrap_or(self.settings.pause));
-    }
-
-    fn press(&mut self, key: &ModifiedKey, modifiers: Modifiers, what: &str) {
-        let bytes = keys::held(key, modifiers);
-        self.send(&bytes.unwrap_or_else(|| panic!("{what}: a terminal has no bytes for this")), None);
     }
 
     fn show(&mut self) {
@@ -189,32 +150,21 @@ impl Player<'_> {
         }
     }
 
-    fn step(&mut self, step: &Step, may_source: bool) {
-        let what = format!("{}:{}:{}: {:?}", self.name, step.position.line, step.position.column, step.command);
+    fn step(&mut self, step: &Step) {
         match &step.command {
-            Command::Type { pause, text } => {
+            Command::Type(text) => {
                 for character in text.chars() {
-                    self.send(&character.to_string(), *pause);
+                    self.terminal.keys(&character.to_string());
+                    self.sleep(self.typing_speed);
                 }
             }
-            Command::Press { key, pause, count } => {
-                for _ in 0..*count {
-                    let application = self.terminal.read(vt100::Screen::application_cursor);
-                    let bytes = keys::plain(*key, application);
-                    self.send(&bytes.unwrap_or_else(|| panic!("{what}: the player has no scrollback")), *pause);
-                }
-            }
-            Command::Ctrl { alt, shift, key } => {
-                self.press(key, Modifiers { ctrl: true, alt: *alt, shift: *shift }, &what);
-            }
-            Command::Alt(key) => self.press(key, Modifiers { alt: true, ..Modifiers::default() }, &what),
-            Command::Shift(key) => self.press(key, Modifiers { shift: true, ..Modifiers::default() }, &what),
             Command::Sleep(pause) => self.sleep(*pause),
-            Command::Wait { scope, limit, pattern } => {
-                let pattern = pattern.as_ref().map_or(&self.settings.pattern, |pattern| &pattern.0);
-                self.wait(&what, limit.unwrap_or(self.settings.limit), *scope, pattern);
+            Command::Wait { limit, pattern } => {
+                let what = format!("{}:{}: {:?}", self.name, step.line, step.command);
+                self.wait(&what, limit.unwrap_or(self.wait_timeout), pattern.as_ref());
             }
-            Command::Set(setting) => self.settings.set(setting),
+            Command::TypingSpeed(pause) => self.typing_speed = *pause,
+            Command::WaitTimeout(limit) => self.wait_timeout = *limit,
             Command::Hide => {
                 self.hidden.get_or_insert_with(clock);
             }
@@ -228,24 +178,8 @@ impl Player<'_> {
                 });
                 self.screenshots.push(screenshot);
             }
-            Command::Copy(text) => self.clipboard.clone_from(text),
-            Command::Paste => {
-                let brackets = self.terminal.read(vt100::Screen::bracketed_paste);
-                let (begin, end) = if brackets { ("\x1b[200~", "\x1b[201~") } else { ("", "") };
-                let bytes = format!("{begin}{}{end}", self.clipboard);
-                self.send(&bytes, None);
-            }
-            Command::Source(path) => {
-                assert!(may_source, "{what}: a sourced tape cannot source another one");
-                let text = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path));
-                let text = text.unwrap_or_else(|error| panic!("{what}: {error}"));
-                let tape = grammar::read(&text).unwrap_or_else(|fault| panic!("{what}: {path}:{fault}"));
-                for step in &tape.steps {
-                    self.step(step, false);
-                }
-            }
             // Handled before the start, or only for VHS.
-            Command::Output(_) | Command::Require(_) | Command::Env { .. } => {}
+            Command::Output(_) | Command::Require(_) | Command::Set => {}
         }
     }
 }
