@@ -5,6 +5,7 @@ mod old_names;
 mod plan;
 mod remark;
 mod rolling;
+mod why;
 
 pub use intent::{Intent, parse};
 pub use plan::{ActionPlan, Undo, plan};
@@ -53,6 +54,7 @@ pub(super) mod in_whatif {
 }
 
 pub(super) mod in_why {
+    pub use super::why::{Cause, NodeAnswer, Reason, WhyAnswer, explain};
     pub use crate::action::why::NodeAnswer as Place;
     pub use crate::action::why::PlacementStatus as Standing;
     pub use crate::action::why::WhyAnswer as Why;

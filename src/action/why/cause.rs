@@ -390,6 +390,6 @@ impl Cause {
     }
 }
 
-pub(super) fn reason(resource: &ResourceId, cause: Cause) -> Reason {
+pub(in crate::action) fn reason(resource: &ResourceId, cause: Cause) -> Reason {
     Reason { resource: resource.clone(), cause, behind: Vec::new() }
 }

@@ -14,7 +14,6 @@ mod fix;
 mod guests;
 mod locations;
 mod promotion;
-mod published;
 mod reasons;
 mod requirements;
 mod settings;
@@ -23,7 +22,6 @@ mod waits;
 
 pub use answer::PlacementStatus;
 pub(super) use exclusion::Exclusions;
-pub use published::{Cause, NodeAnswer, Reason, WhyAnswer, explain};
 
 use super::preview::PreviewStep;
 

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::{ModelChange, NO_NODE, NodeQuery};
 use crate::action::why::answer::{self, FurtherEvidence};
-use crate::action::why::{self, WhyAnswer};
+use crate::action::why::{self};
 use crate::action::{native, whatif};
 use crate::app::command::Command;
 use crate::app::context::AppContext;
@@ -32,7 +32,7 @@ pub struct Explanation {
     /// When it was started.
     pub since: Stamp,
     /// The result; `None`: none yet, or no such resource.
-    pub why: Option<WhyAnswer>,
+    pub why: Option<crate::app::released::WhyAnswer>,
     /// The output of `crm_resource --why`.
     pub settings: Vec<Text>,
     /// The same as `why`, with all that the released type cannot hold.

@@ -36,3 +36,6 @@ pub use crate::app::StatusLine as Aside;
 
 /// What `Actions::current` lends. It is emptied whenever the app returns its effects.
 pub(super) type LentAction = crate::wire::released::Lent<CurrentAction>;
+
+/// The answer in the released field `Explanation::why`.
+pub(super) type WhyAnswer = crate::action::why::WhyAnswer;
