@@ -4,7 +4,7 @@ pub(super) mod describe;
 
 pub use describe::describe_cluster;
 
-use super::inventory::{COROSYNC_CONF, CorosyncConf};
+use super::inventory::COROSYNC_CONF;
 use super::{Facts, Probe};
 use crate::model::HANDLER_PREFIX;
 use crate::model::cib::CibElement;
@@ -23,7 +23,7 @@ pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
                 "use root@HOST, or USER@HOST with sudo without a password".to_owned(),
             ));
         }
-        let (Some(file), Some(_)) = (CorosyncConf::on(machine), &machine.cib) else {
+        let (Some(file), Some(_)) = (machine.corosync_conf(), &machine.cib) else {
             return Some((
                 format!("{name} has no readable corosync.conf or CIB"),
                 format!("on {name}: cibadmin -Q; ls -l {COROSYNC_CONF}"),

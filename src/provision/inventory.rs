@@ -10,7 +10,7 @@ mod resource;
 use std::collections::BTreeMap;
 
 pub(super) use cib::Cib;
-pub(super) use corosync_conf::{COROSYNC_CONF, CorosyncConf};
+pub(super) use corosync_conf::{COROSYNC_CONF, CorosyncConf, is_default_cluster};
 pub(super) use gap::{Gap, UnknownFact};
 pub(super) use record::{NodeRecord, RECORD, RecordedDisk};
 pub(super) use resource::ConfiguredResource;
@@ -90,7 +90,7 @@ impl<'a> Inventory<'a> {
 
     /// `corosync.conf` of each node, unless it is that of the package.
     pub(super) fn corosync_files(&self) -> impl Iterator<Item = &CorosyncConf> {
-        self.nodes().filter_map(|node| node.corosync.as_ref()).filter(|file| !file.is_default())
+        self.nodes().filter_map(|node| node.corosync.as_ref()).filter(|file| !is_default_cluster(file))
     }
 
     /// A DRBD resource, as each node that has it configures it.
@@ -106,13 +106,13 @@ impl<'a> Inventory<'a> {
 
 impl<'a> MachineInventory<'a> {
     fn of(report: &'a Machine) -> Self {
-        let (resources, cib) = (ConfiguredResource::all(report), Cib::parse(report.cib.as_deref()));
+        let (resources, cib) = (report.configured_resources(), Cib::parse(report.cib.as_deref()));
         let gaps = gap::find(report, &cib, &resources);
         let survival = cib.root().and_then(|root| survival::read(root, report.details.admin_epoch));
         Self {
             report,
             record: NodeRecord::of(report),
-            corosync: CorosyncConf::on(report),
+            corosync: report.corosync_conf(),
             resources,
             cib,
             survival,

@@ -113,6 +113,24 @@ impl CorosyncConf {
         let node = self.nodes.iter().find(|node| node.get("name").is_some_and(|own| own == name))?;
         node.get(key).map(String::as_str)
     }
+
+    /// A difference from `other` that a running Corosync cannot reload; `None`: it can reload all.
+    pub(crate) fn change_needing_restart(&self, other: &Self) -> Option<&'static str> {
+        let differs = |key: &str| self.option(key) != other.option(key);
+        // A link can be added and removed.
+        let changes = |key: &str| {
+            let values = |name| self.of_node(name, key).zip(other.of_node(name, key));
+            self.names().filter_map(values).any(|(old, new)| old != new)
+        };
+        let parts = [
+            ("the name of the cluster", differs("cluster_name")),
+            ("the transport of Corosync", differs("transport")),
+            ("the qdevice", differs("host")),
+            ("the number of a node", changes("nodeid")),
+            ("the address of a node", changes("ring0_addr") || changes("ring1_addr")),
+        ];
+        parts.into_iter().find(|(_, is_changed)| *is_changed).map(|(part, _)| part)
+    }
 }
 
 /// The number at the start of a value. Corosync 2 ignores what follows.

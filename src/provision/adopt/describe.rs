@@ -9,7 +9,7 @@ use crate::model::{FenceSetup, NodeName};
 use crate::observe::setup::{constraints_between, mount_of, with_agent};
 use crate::observe::{fence_setup, read_cib};
 use crate::provision::draft::{Draft, ServiceDraft};
-use crate::provision::inventory::{ConfiguredResource, CorosyncConf};
+use crate::provision::inventory::CorosyncConf;
 use crate::provision::spec::Spec;
 use crate::provision::{
     CorosyncDraft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, VolumeDraft,
@@ -26,7 +26,7 @@ pub fn describe_cluster(facts: &Facts) -> Draft {
 /// The cluster file of these machines with this configuration.
 pub(in crate::provision) fn describe_with(facts: &Facts, cib: Option<CibElement<'_>>) -> Draft {
     let machines: Vec<&Machine> = facts.nodes.iter().filter_map(Probe::read).collect();
-    let corosync = machines.iter().find_map(|machine| CorosyncConf::on(machine)).unwrap_or_default();
+    let corosync = machines.iter().find_map(|machine| machine.corosync_conf()).unwrap_or_default();
     let name = Some(corosync.option("cluster_name")).filter(|name| name.starts_with(|c: char| c.is_ascii_alphabetic()));
     let name =
         format!("{:.32}", name.unwrap_or("cluster")).replace(|c: char| !c.is_ascii_alphanumeric() && c != '-', "_");
@@ -152,7 +152,7 @@ fn add_volume(
     let name = drbd.parameter("drbd_resource")?;
     let file = machines
         .iter()
-        .find_map(|machine| ConfiguredResource::on(machine, name))
+        .find_map(|machine| machine.configured_resource(name))
         .filter(|file| !file.has_several_volumes())?;
     let mount = mount_of(cib, &file)?;
     let (clone, group) = (drbd.top_resource(), mount.top_resource());

@@ -4,7 +4,8 @@ use core::fmt::Write as _;
 use core::net::IpAddr;
 
 use crate::observe::node_program;
-use crate::provision::inventory::{ConfiguredResource, Inventory};
+use crate::provision::Machine;
+use crate::provision::inventory::Inventory;
 use crate::provision::plan::service::card;
 use crate::provision::plan::{fencing, machines};
 use crate::provision::spec::{Spec, Volume};
@@ -47,7 +48,7 @@ pub(super) fn power_on(spec: &Spec, facts: &Facts, node_index: usize) -> Option<
 /// after [`CUT_SECONDS`] seconds, even if nobody can reach the node.
 pub(super) fn cut_links(spec: &Spec, facts: &Facts, node_index: usize) -> Step {
     let own = &spec.nodes[node_index];
-    let files = facts.nodes[node_index].read().map(ConfiguredResource::all).unwrap_or_default();
+    let files = facts.nodes[node_index].read().map(Machine::configured_resources).unwrap_or_default();
     let ports: Vec<_> = files.iter().filter_map(|file| file.number(&own.name, "address")).collect();
     let mut rules = String::new();
     let mut drop_all = |own: IpAddr, peer: IpAddr, traffic: &str| {

@@ -3,7 +3,8 @@
 use core::time::Duration;
 
 use super::{Planner, cib, corosync_conf, fencing, qdevice, restart, sbd};
-use crate::provision::inventory::{COROSYNC_CONF, CorosyncConf};
+use crate::provision::inventory::COROSYNC_CONF;
+use crate::provision::inventory::is_default_cluster;
 use crate::provision::{Job, Machine, MachineId, Node};
 use crate::wire::Argv;
 
@@ -85,7 +86,7 @@ fn start_corosync(planner: &mut Planner<'_>) -> Vec<usize> {
 /// Stops the cluster that Debian's packages start, and deletes its CIB. Otherwise its node would stay in the CIB.
 pub(super) fn remove_default(planner: &mut Planner<'_>, node_index: usize) {
     let Some(node) = planner.inventory.node(node_index) else { return };
-    if node.cib.has_resources() || !node.corosync.as_ref().is_some_and(CorosyncConf::is_default) {
+    if node.cib.has_resources() || !node.corosync.as_ref().is_some_and(is_default_cluster) {
         return;
     }
     let runs = node.report.unit("corosync").active || node.report.unit("pacemaker").active;

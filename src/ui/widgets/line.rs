@@ -5,11 +5,11 @@ use std::borrow::Cow;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::Style;
-use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+use unicode_width::UnicodeWidthStr;
 
-use crate::app::{Line, PageBuilder, Tone};
+pub(in crate::ui) use crate::app::pages::cells::fit;
+use crate::app::{Line, PageBuilder};
 use crate::model::Text;
-use crate::ui::symbols::CUT;
 use crate::ui::theme::Theme;
 
 /// The width of a text, in columns.
@@ -20,27 +20,6 @@ pub(in crate::ui) fn width(text: &str) -> usize {
 /// The width of a line, in columns.
 pub(in crate::ui) fn columns(line: &Line) -> u16 {
     u16::try_from(line.columns()).unwrap_or(u16::MAX)
-}
-
-/// `text` in at most `room` columns, with `…` at the end if cut.
-pub(in crate::ui) fn fit(text: &str, room: usize) -> Cow<'_, str> {
-    if width(text) <= room {
-        return Cow::Borrowed(text);
-    }
-    let Some(room) = room.checked_sub(width(CUT)) else { return Cow::Borrowed("") };
-    let mut used = 0;
-    let mut kept = String::new();
-    for c in text.chars() {
-        used += c.width().unwrap_or(0);
-        if used > room {
-            break;
-        }
-        kept.push(c);
-    }
-    // No space before the `…`.
-    kept.truncate(kept.trim_end().len());
-    kept.push_str(CUT);
-    Cow::Owned(kept)
 }
 
 /// Wraps `text` into at most `most` lines of `room` columns; the last line is cut if it does not fit.
@@ -55,27 +34,6 @@ pub(in crate::ui) fn wrap(text: &str, room: usize, most: usize) -> Vec<String> {
         lines.push(rest);
     }
     lines.into_iter().map(|line| fit(&line, room).into_owned()).collect()
-}
-
-impl Line {
-    /// The line with one more column of fixed width; longer text is cut.
-    pub(in crate::ui) fn cell(self, room: usize, tone: Tone, text: &str) -> Self {
-        let fitted = fit(text, room);
-        let pad = room.saturating_sub(width(&fitted));
-        self.and(tone, fitted).space(pad)
-    }
-
-    /// The line with one more column of fixed width, aligned to the right.
-    pub(in crate::ui) fn right(self, room: usize, tone: Tone, text: &str) -> Self {
-        let fitted = fit(text, room);
-        let pad = room.saturating_sub(width(&fitted));
-        self.space(pad).and(tone, fitted)
-    }
-
-    /// The line with empty columns appended.
-    pub(in crate::ui) fn space(self, columns: usize) -> Self {
-        if columns == 0 { self } else { self.and(Tone::Plain, " ".repeat(columns)) }
-    }
 }
 
 /// Writes a text into the first row of `area`, cut to fit; returns the rest of the row.
@@ -125,6 +83,7 @@ pub(in crate::ui) fn put_lines<'a>(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::Tone;
 
     #[test]
     fn cut_text_fits_and_has_an_ellipsis() {

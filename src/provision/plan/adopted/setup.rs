@@ -10,13 +10,13 @@ use crate::model::findings::setup::{
 use crate::model::{FenceSetup, KernelMismatch, NodeName, Text};
 use crate::observe::setup::{self, configured_setup, mount_of, volume_placement, with_agent};
 use crate::provision::Machine;
-use crate::provision::inventory::{ConfiguredResource, CorosyncConf};
+use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::Planner;
 
 pub(super) fn cluster<'a>(planner: &Planner<'_>, cib: CibElement<'_>, fencing: &'a FenceSetup) -> ClusterSetup<'a> {
     let configured = configured_setup(cib, fencing);
     ClusterSetup {
-        voting: planner.machines.iter().find_map(CorosyncConf::on).unwrap_or_default().voting(),
+        voting: planner.machines.iter().find_map(Machine::corosync_conf).unwrap_or_default().voting(),
         nodes: (0..planner.spec.nodes.len()).map(|index| node(planner, index, &configured.nodes)).collect(),
         volumes: volumes(planner, cib),
         ..configured
@@ -28,7 +28,7 @@ fn node(planner: &Planner<'_>, index: usize, configured: &[NodeSetup]) -> NodeSe
     let name = &spec.nodes[index].name;
     let machine = &planner.machines[index];
     let first = &planner.machines[0];
-    let [file, first_file] = [machine, first].map(|machine| CorosyncConf::on(machine).unwrap_or_default());
+    let [file, first_file] = [machine, first].map(|machine| machine.corosync_conf().unwrap_or_default());
     let difference = file.difference(&first_file, authkey(machine) == authkey(first));
     let configured = configured.iter().filter(|node| node.name.as_str() == name);
     let report = planner.facts.nodes[index].read();
@@ -74,7 +74,7 @@ fn faults(planner: &Planner<'_>, index: usize) -> Vec<NodeFault> {
     let name = &planner.spec.nodes[index].name;
     let machine = &planner.machines[index];
     let has_systemd = !machine.units.is_empty();
-    let has_qdevice = CorosyncConf::on(machine).is_some_and(|file| file.option("model") == "net");
+    let has_qdevice = machine.corosync_conf().is_some_and(|file| file.option("model") == "net");
     let has_volumes = planner.spec.volumes_on(index).next().is_some();
     let faults = [
         (NodeFault::Offline, !machine.online.contains(name)),
@@ -126,7 +126,7 @@ fn copy(machine: &Machine, file: &ConfiguredResource, folder: Option<&str>) -> C
     let in_fstab = folder.filter(|folder| machine.fstab_line(folder).is_some_and(|line| !line.contains("noauto")));
     CopySetup {
         node: NodeName::new(&machine.name),
-        has_same_file: ConfiguredResource::on(machine, &file.name).is_some_and(|own| own.has_settings_of(file)),
+        has_same_file: machine.configured_resource(&file.name).is_some_and(|own| own.has_settings_of(file)),
         disk: disk.map(Text::new),
         stable_name: unstable.filter(|found| !found.link.is_empty()).map(|found| Text::new(&found.link)),
         readiness: if disk.is_some() { readiness(machine, file) } else { CopyReadiness::Unknown },
