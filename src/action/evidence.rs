@@ -6,8 +6,8 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::downtime::TimeRange;
 use super::situation::Situation;
+use crate::model::downtime::TimeRange;
 use crate::model::{DrbdRole, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task};
 use crate::wire::Stamp;
 

@@ -10,7 +10,6 @@ mod change;
 mod command;
 mod danger;
 mod dependencies;
-mod downtime;
 mod drbd_quorum;
 pub(crate) mod editing;
 #[doc(hidden)]
@@ -45,10 +44,10 @@ mod verdict;
 pub mod whatif;
 pub mod why;
 
+pub use crate::model::downtime::{Downtime, TimeRange};
 pub use basis::{Basis, BasisChange};
 pub use command::native;
 pub use danger::{Confirmation, Danger, Statement};
-pub use downtime::{Downtime, TimeRange};
 pub use execution::{Execution, ExecutionOrder, ExecutionProgress};
 pub use expect::{Expect, ExpectResult};
 pub(crate) use headline::{Detail, WorstFirst};

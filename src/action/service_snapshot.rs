@@ -3,9 +3,9 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::downtime::TimeRange;
 use super::evidence;
 use super::situation::{Situation, fenced_at};
+use crate::model::downtime::TimeRange;
 use crate::model::{Failure, FenceStatus, Item, NodeName, ResourceId, Role, Text, states};
 use crate::wire::Stamp;
 

@@ -3,10 +3,10 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::downtime::{Downtime, TimeRange};
 use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};
 use super::situation::Situation;
+use crate::model::downtime::{Downtime, TimeRange};
 use crate::model::{Freshness, NodeName, ResourceId, Text, View};
 use crate::wire::Stamp;
 

@@ -9,8 +9,8 @@ use super::occurrence::{NodeNews, OccurrenceKind};
 use super::time_set::TimeSet;
 use super::timeline::Timeline;
 use super::uptime::longest_pause;
-use crate::action::TimeRange;
 use crate::model::NodeName;
+use crate::model::downtime::TimeRange;
 use crate::model::units::list;
 use crate::wire::Stamp;
 

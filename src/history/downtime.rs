@@ -7,7 +7,7 @@ use super::Incident;
 use super::occurrence::Occurrence;
 use super::story::IncidentKind;
 use super::uptime::ServiceKind;
-use crate::action::{Downtime, TimeRange};
+use crate::model::downtime::{Downtime, TimeRange};
 use crate::model::units::millis;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;

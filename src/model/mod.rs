@@ -15,6 +15,7 @@ mod cluster_state;
 mod config;
 mod connection;
 mod corosync;
+pub(crate) mod downtime;
 mod drbd_options;
 pub(crate) mod equipment;
 mod facts;

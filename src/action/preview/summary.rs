@@ -1,7 +1,6 @@
 //! The lines at the top of a preview: its remarks and its effect on the services, in one order.
 
 use super::{Preview, interrupted};
-use crate::action::downtime::Downtime;
 use crate::action::headline::Detail;
 use crate::action::headline::{Headline, WorstFirst};
 use crate::action::intent::Intent;
@@ -9,6 +8,7 @@ use crate::action::operands::list;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::action::situation::Situation;
+use crate::model::downtime::Downtime;
 use crate::model::{NodeState, ResourceId};
 
 /// The kind of a line of the summary, from harmless to bad.

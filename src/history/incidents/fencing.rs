@@ -6,8 +6,8 @@ use super::super::story::IncidentKind::{Fenced, FencedOnRequest, NodeLost, Opera
 use super::super::uptime::Stopped;
 use super::nodes::{Absence, AbsencePhase};
 use super::{AT_ONCE, IncidentId, Narrator, REACTION, SLOW_REACTION};
-use crate::action::TimeRange;
 use crate::model::NodeName;
+use crate::model::downtime::TimeRange;
 
 /// Whether someone other than the scheduler wants the fencing.
 fn is_requested(news: &NodeNews) -> bool {

@@ -6,8 +6,8 @@ use super::super::downtime::{LikelyTime, TimeSpan};
 use super::super::membership::PeerFate;
 use super::super::occurrence::{NodeNews, OccurrenceKind};
 use super::super::timeline::Timeline;
-use crate::action::TimeRange;
 use crate::model::NodeName;
+use crate::model::downtime::TimeRange;
 use crate::wire::Stamp;
 
 /// The others can pass the token on for a moment after a node has failed.
