@@ -1,6 +1,6 @@
 //! What the operator wants to do.
 
-use super::editing::{EditIntent, PreparedEdit};
+use super::edit::prepare::{EditIntent, PreparedEdit};
 use super::operands::{ActionTarget, DrbdTask, FenceAction, StackTask, Switch, list};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 

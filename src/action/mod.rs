@@ -10,13 +10,15 @@ mod change;
 mod command;
 mod danger;
 mod dependencies;
+mod draft;
 mod drbd_quorum;
-pub(crate) mod editing;
 #[doc(hidden)]
-pub mod edits;
+pub mod edit;
 mod evidence;
 mod execution;
 mod expect;
+#[doc(hidden)]
+pub mod forecast;
 pub(crate) mod full_stop;
 mod headline;
 #[doc(hidden)]
@@ -28,7 +30,6 @@ mod operands;
 mod options;
 #[doc(hidden)]
 pub mod plan;
-pub mod preview;
 mod released;
 #[doc(hidden)]
 pub mod remark;
@@ -39,10 +40,7 @@ mod stack_state;
 mod stopwatch;
 #[doc(hidden)]
 pub mod syntax;
-pub(crate) mod validation;
 mod verdict;
-pub mod whatif;
-pub mod why;
 
 pub use crate::model::downtime::{Downtime, TimeRange};
 pub use basis::{Basis, BasisChange};
@@ -50,12 +48,14 @@ pub use command::native;
 pub use danger::{Confirmation, Danger, Statement};
 pub use execution::{Execution, ExecutionOrder, ExecutionProgress};
 pub use expect::{Expect, ExpectResult};
+pub use forecast::preview::Preview;
+pub use forecast::whatif::interrupted;
+pub use forecast::{preview, whatif, why};
 pub(crate) use headline::{Detail, WorstFirst};
 pub use journal::{JournalEntry, TemporaryChange};
 pub use lease::Lease;
 pub use operands::{ActionTarget, DrbdTask, FenceAction, StackTask, Switch};
 pub use plan::{ActionStep, Guard, PreviewRequest, StepNode, Wait};
-pub use preview::Preview;
 pub use remark::RemarkLevel;
 pub use service_snapshot::OutagePhase;
 pub use situation::{RemainingResource, Situation};
@@ -70,7 +70,6 @@ pub(crate) use syntax::{
 };
 pub use syntax::{SyntaxError, completions, nearest};
 pub use verdict::{ActionVerdict, Outcome};
-pub use whatif::interrupted;
 
 pub use crate::steps::RunTag;
 

@@ -4,9 +4,9 @@ use super::command::Command;
 use super::screen::Overlay;
 use super::{App, QueryKind, Subject};
 use crate::action::Situation;
+use crate::action::forecast::whatif::Question;
 use crate::action::rolling::request::RollingRequest;
 use crate::action::rolling::{Rolling, RollingPhase};
-use crate::action::whatif::Question;
 use crate::model::NodeName;
 
 impl App {

@@ -6,7 +6,7 @@ use super::queries::ModelChange;
 use super::runs::CommandResult;
 use super::screen::Overlay;
 use super::{App, KeyTarget, Subject};
-use crate::action::editing::EditNeed;
+use crate::action::edit::prepare::EditNeed;
 use crate::model::observation::Observed;
 use crate::model::{Feed, FixReader};
 use crate::wire::{RunId, Stamp};

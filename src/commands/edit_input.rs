@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::pin::pin;
 
-use crate::action::editing::{EditNeed, LocalAnswer};
+use crate::action::edit::prepare::{EditNeed, LocalAnswer};
 use crate::app::App;
 use crate::app::actions::Stage;
 use crate::app::event::Event;

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::action::whatif::{self, Outlook, Question};
+use crate::action::forecast::whatif::{self, Outlook, Question};
 use crate::app::{App, CheckScope, CommandLayout, QueryKind};
 use crate::cli::WhatIf;
 use crate::cli::query::QueryArgs;

@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::action::why::answer::can_explain;
+use crate::action::forecast::why::answer::can_explain;
 use crate::app::{CheckScope, CommandLayout};
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;

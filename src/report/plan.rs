@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::lines::plain;
+use crate::action::forecast::preview::{SummaryLevel, phrase};
 use crate::action::plan::{ActionPlan, Undo};
-use crate::action::preview::{SummaryLevel, phrase};
 use crate::action::remark::Remark;
 use crate::action::{ActionStep, ActionVerdict, Danger, OutageTimeline, Preview, RemarkLevel, StepNode};
 use crate::app::actions::Stage;

@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::lines::plain;
-use crate::action::why::answer::{NodeAnswer, PlacementStatus};
-use crate::action::why::cause::{ChainLink, Reason};
+use crate::action::forecast::why::answer::{NodeAnswer, PlacementStatus};
+use crate::action::forecast::why::cause::{ChainLink, Reason};
 use crate::app::screen::Overlay;
 use crate::app::{App, CommandLayout, Line, page_with_layout};
 use crate::model::{NodeName, ResourceId};

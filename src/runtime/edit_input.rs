@@ -5,7 +5,7 @@ use std::path::Path;
 use super::provision::read_secret;
 use super::state::StateDir;
 use super::user_file::read_text;
-use crate::action::editing::{LocalAnswer, LocalQuestion};
+use crate::action::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::action::parse_edit_file;
 use crate::format::NewerFormat;
 use crate::provision::Secret;

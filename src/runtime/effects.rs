@@ -6,7 +6,7 @@ use super::clock::Clock;
 use super::node_pool::NodePool;
 use super::node_task::NodeOrder;
 use super::state::{PendingWrite, StateDir};
-use crate::action::editing::PatchResult;
+use crate::action::edit::prepare::PatchResult;
 use crate::app::App;
 use crate::app::event::{Effect, Event, NodeJob};
 use crate::model::Text;

@@ -15,7 +15,7 @@ use super::node_task::MonitoredNode;
 use super::once;
 use super::reader::ReadMode;
 use super::state::StateDir;
-use crate::action::editing::{LocalAnswer, LocalQuestion};
+use crate::action::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::app::event::{Effect, Event};
 use crate::app::{App, CheckScope};
 use crate::error::UserError;

@@ -3,8 +3,8 @@
 use core::time::Duration;
 
 use super::node_task::nonce;
+use crate::action::forecast::preview::PROGRAM;
 use crate::action::native;
-use crate::action::preview::PROGRAM;
 use crate::app::event::NodeJob;
 use crate::observe::{copies_argv, files_argv, logs_argv, preview_argv_within, stored, tool_argv};
 use crate::transport::Lane;

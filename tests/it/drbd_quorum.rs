@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use hatui::action::catalog::plan;
+use hatui::action::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome};
 use hatui::action::remark::Remark;
 use hatui::action::syntax::parse;
-use hatui::action::whatif::{Answer, Outlook, Question, ResourceOutcome};
 use hatui::action::{Preview, RemarkLevel};
 use hatui::app::QueryKind;
 use hatui::model::NodeName;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::support::key_session::Session;
 use crate::support::paint;
-use hatui::action::whatif::Outlook;
+use hatui::action::forecast::whatif::Outlook;
 use hatui::app::{App, CheckScope, Key, QueryKind};
 use hatui::model::Verdict;
 use hatui::ui::{Appearance, Symbols, Theme};

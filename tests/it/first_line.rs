@@ -1,8 +1,8 @@
 //! The first line is the worst line: of each preview and each answer, in each situation, as text and as JSON.
 
 use hatui::action::RemarkLevel;
+use hatui::action::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
 use hatui::action::syntax::parse;
-use hatui::action::whatif::{self, Outlook, Question, ResourceOutcome};
 use hatui::app::actions::Stage;
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;

@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use clap::CommandFactory as _;
-use regex::{Captures, Regex};
 
 /// A layer, the layers of hatui it may import, and the crates.
 struct Layer {
@@ -28,44 +27,30 @@ static LAYERS: LazyLock<Vec<Layer>> = LazyLock::new(|| {
     include_str!("../../ARCHITECTURE.md").lines().filter_map(layer).filter(|layer| layer.name != "parsers/").collect()
 });
 
-/// Crates that an import may begin with; anything else is a module or a word in a comment.
-const CRATES: &[&str] = &[
-    "hatui_parsers",
-    "serde",
-    "serde_json",
-    "toml",
-    "toml_edit",
-    "annotate_snippets",
-    "sha2",
-    "regex_lite",
-    "tokio",
-    "openssh",
-    "openssh_mux_client_error",
-    "thiserror",
-    "ratatui",
-    "crossterm",
-    "clap",
-    "clap_complete",
-    "futures_util",
-    "rustix",
-    "nom",
-    "memchr",
-    "roxmltree",
-    "unicode_width",
-    "similar",
-    "strsim",
-    "base64",
-    "jiff",
-    "color_eyre",
-];
+/// The crates that an import may begin with: all that the two packages depend on.
+static CRATES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+    let manifests = [include_str!("../../Cargo.toml"), include_str!("../../parsers/Cargo.toml")];
+    let tables = manifests.map(|text| text.parse::<toml::Table>().unwrap());
+    let names = tables.iter().flat_map(|table| table["dependencies"].as_table().unwrap().keys());
+    // hatui has modules with this name.
+    names.filter(|name| *name != "log").map(|name| name.replace('-', "_")).collect()
+});
 
-/// The modules of `action`, from the bottom up: each imports only those listed before it.
+/// The modules of `action`, from the bottom up: each imports only those listed before it. The two grammars share their errors and
+/// their suggestions, and `released` converts for all.
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
-    "intent", "command", "full_stop", "lease", "situation", "dependencies", "stack_state", "expect", "change", "basis", "danger",
-    "remark", "edits", "headline", "journal", "plan", "drbd_quorum", "downtime", "evidence", "preview", "why", "whatif", "rolling",
-    "validation", "editing", "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "options", "names", "syntax",
+    "operands", "command", "change", "remark", "edit::apply", "edit::validation", "edit::prepare", "intent", "full_stop", "lease",
+    "situation", "dependencies", "stack_state", "expect", "basis", "danger", "headline", "journal", "plan", "drbd_quorum",
+    "evidence", "forecast::preview", "forecast::why", "forecast::whatif", "rolling", "options", "names", "draft", "edit::plan",
+    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax",
 ];
+
+/// The place in [`ACTION`] of the module that has a path; `None`: it is none of them.
+fn height_in_action(path: &str) -> Option<usize> {
+    let inner = format!("{}::", path.strip_prefix("crate::action::")?);
+    ACTION.iter().position(|names| names.split(' ').any(|name| inner.starts_with(&format!("{name}::"))))
+}
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in std::fs::read_dir(folder).unwrap() {
@@ -116,7 +101,7 @@ fn violations(layer: &Layer, code: &str) -> Vec<String> {
             bad.push(format!("{} may not import {word}", layer.name));
         }
     }
-    for name in CRATES {
+    for name in &*CRATES {
         let used = code.contains(&format!("{name}::")) && segments(code, &format!("{name}::")).next().is_some();
         if used && !layer.crates.iter().any(|own| own == name) && !code.contains(&format!("crate::{name}::")) {
             bad.push(format!("{} may not use the crate {name}", layer.name));
@@ -159,7 +144,7 @@ fn every_folder_of_src_is_a_layer_of_the_table() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_string_lossy().into_owned();
         let known = LAYERS.iter().any(|layer| layer.name == name)
-            || ["lib", "main", "compat", "commands", "runtime"].contains(&name.as_str());
+            || ["lib", "main", "commands", "runtime"].contains(&name.as_str());
         assert!(known, "{name} stands in no row of the table");
     }
 }
@@ -180,20 +165,18 @@ fn every_command_of_the_command_line_has_a_file() {
 
 #[test]
 fn action_modules_have_no_import_cycle() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/action");
-    let mut found = Vec::new();
-    sources(&folder, &mut found);
-    for path in found {
-        let place = path.strip_prefix(&folder).unwrap().with_extension("");
-        let place: Vec<&str> = place.iter().filter_map(std::ffi::OsStr::to_str).filter(|part| *part != "mod").collect();
-        let Some(own) = place.first() else { continue };
-        let at =
-            ACTION.iter().position(|name| name == own).unwrap_or_else(|| panic!("{own} has no place in the order"));
-        let (code, up) = (code(&path), "super::".repeat(place.len()));
-        for name in segments(&code, &up).chain(segments(&code, "crate::action::")).filter(|name| !name.is_empty()) {
-            assert!(ACTION[..=at].contains(&name), "{} may not import {name}", path.display());
-        }
+    let modules = Module::all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    let folders = ["crate::action::edit", "crate::action::forecast"];
+    let inner = modules.iter().filter(|module| module.path.starts_with("crate::action::"));
+    let mut bad = Vec::new();
+    for module in inner.filter(|module| module.released_layer().is_none() && !folders.contains(&module.path.as_str())) {
+        let own = height_in_action(&module.path).unwrap_or_else(|| panic!("{} has no place in the order", module.path));
+        let paths = module.paths().into_iter().filter(|path| path.starts_with("crate::action::"));
+        let upward = paths
+            .filter(|path| !path.contains("::released::") && height_in_action(path).is_none_or(|height| height > own));
+        bad.extend(upward.map(|path| format!("{} may not import {path}", module.path)));
     }
+    assert!(bad.is_empty(), "{bad:#?}");
 }
 
 #[test]
@@ -203,8 +186,8 @@ fn the_parsers_use_nom_memchr_and_roxmltree_and_nothing_else() {
     sources(&src, &mut found);
     for path in found {
         let code = code(&path);
-        for name in CRATES.iter().filter(|name| !["nom", "memchr", "roxmltree"].contains(name)) {
-            assert!(!code.contains(&format!("{name}::")), "{} uses {name}", path.display());
+        for name in CRATES.iter().filter(|name| !["nom", "memchr", "roxmltree"].contains(&name.as_str())) {
+            assert!(segments(&code, &format!("{name}::")).next().is_none(), "{} uses {name}", path.display());
         }
         for word in ["std::fs", "std::env", "std::time", "std::net", "std::process", "std::thread"] {
             assert!(!code.contains(word), "{} uses {word}", path.display());
@@ -227,9 +210,6 @@ fn upward_import_is_detected_in_every_form() {
     assert!(violations(layer, "use crate::wire::Stamp;\nuse serde::Serialize;").is_empty());
 }
 
-/// The only statement that may name `compat`.
-static REEXPORT: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"pub use crate::compat::(\w+)::\*;").unwrap());
-
 /// A source file of either crate.
 struct Module {
     /// `crate::action::why`.
@@ -238,7 +218,6 @@ struct Module {
 }
 
 impl Module {
-    /// The modules below a directory, except `compat`.
     fn all(src: &Path) -> Vec<Self> {
         let mut files = Vec::new();
         sources(src, &mut files);
@@ -246,32 +225,41 @@ impl Module {
             let name = file.strip_prefix(src).unwrap().with_extension("").display().to_string();
             Self { path: format!("crate::{}", name.trim_end_matches("/mod").replace('/', "::")), code: code(file) }
         });
-        modules.filter(|module| !module.path.starts_with("crate::compat")).collect()
+        modules.collect()
     }
 
-    /// The items of `compat` that it re-exports, each behind the name of this module: `why::Place`.
-    fn reexports(&self, compat: &str) -> Vec<String> {
-        static ITEM: LazyLock<Regex> = LazyLock::new(|| {
-            Regex::new(r"\n    pub (?:use [^;]*[ :]|(?:async |const )?(?:struct|enum|type|fn|const) )(\w+)").unwrap()
+    /// The layer whose released items it has; `None`: it is working code.
+    fn released_layer(&self) -> Option<&str> {
+        self.path.split_once("::released")?.0.rsplit("::").next()
+    }
+
+    /// The names of the public items that it defines, or gives to others.
+    fn public_names(&self) -> impl Iterator<Item = &str> {
+        let defined = self.code.lines().filter_map(|line| {
+            let item = line.strip_prefix("pub ")?.trim_start_matches("async ");
+            ["struct ", "enum ", "type ", "fn ", "const "].iter().find_map(|keyword| item.strip_prefix(keyword))
         });
-        let Some(found) = REEXPORT.captures(&self.code) else { return Vec::new() };
-        let block = compat.split(&format!("mod {} {{", &found[1])).nth(1).unwrap().split("\n}").next().unwrap();
-        let name = self.path.rsplit("::").next().unwrap();
-        ITEM.captures_iter(block).map(|item| format!("{name}::{}", &item[1])).collect()
+        let reexports = self.code.lines().filter(|line| line.trim_start().starts_with("pub use "));
+        let renamed = reexports.filter_map(|line| Some(line.split_once(" as ")?.1));
+        defined.chain(renamed).filter_map(|rest| rest.split(|c: char| !c.is_alphanumeric() && c != '_').next())
     }
 
     /// The paths in its code, without braces and without `super`.
-    fn paths(&self) -> BTreeSet<String> {
-        static GROUP: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"([a-zA-Z0-9_:]+)::\{([^{}]*)\}").unwrap());
-        let mut code = REEXPORT.replace_all(&self.code, "").into_owned();
-        while GROUP.is_match(&code) {
-            let flat = GROUP.replace_all(&code, |group: &Captures<'_>| {
-                group[2].split(',').map(|item| format!("{}::{}", &group[1], item.trim())).collect::<Vec<_>>().join(",")
-            });
-            code = flat.into_owned();
+    fn paths(&self) -> Vec<String> {
+        let mut paths = Vec::new();
+        let mut prefixes: Vec<String> = Vec::new();
+        for piece in self.code.split_inclusive(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != ':') {
+            let name = piece.trim_end_matches(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != ':');
+            if piece.ends_with("::{") {
+                prefixes.push(name.to_owned());
+            } else if name.contains("::") || (!name.is_empty() && !prefixes.is_empty()) {
+                paths.push(self.resolve(&(prefixes.concat() + name)));
+            }
+            if piece.ends_with('}') {
+                prefixes.pop();
+            }
         }
-        let names = code.split(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != ':');
-        names.filter(|name| name.contains("::")).map(|path| self.resolve(path)).collect()
+        paths
     }
 
     fn resolve(&self, path: &str) -> String {
@@ -284,46 +272,69 @@ impl Module {
         }
     }
 
-    fn uses_of_compat(&self, reexports: &BTreeSet<String>) -> Vec<String> {
-        let used = self.paths().into_iter().filter(|path| {
-            let names: Vec<_> = path.split("::").collect();
-            // The released function `adopt` has the name of a module.
-            let is_module = path.contains("provision::adopt::");
-            names.contains(&"compat")
-                || (!is_module && names.windows(2).any(|pair| reexports.contains(&pair.join("::"))))
-        });
+    fn uses_of(&self, twins: &Twins) -> Vec<String> {
+        let used = self.paths().into_iter().filter(|path| twins.is_named_by(path));
         used.map(|path| format!("{} uses {path}", self.path)).collect()
+    }
+}
+
+/// The released items that working code must not use, each behind the module that exports it: `action::Intent`.
+struct Twins(BTreeSet<String>);
+
+impl Twins {
+    fn of(modules: &[Module]) -> Self {
+        let mut twins = BTreeSet::new();
+        for module in modules {
+            let Some(layer) = module.released_layer() else { continue };
+            twins.extend(module.public_names().map(|name| format!("{layer}::{name}")));
+
+            // `mod in_why { … }` is exported by the module `why`.
+            for block in module.code.split(" mod in_").skip(1) {
+                let (exporter, items) = block.split("\n}").next().unwrap().split_once(" {").unwrap();
+                let lists = items.split(';').filter_map(|item| item.rsplit("::").next()?.rsplit(" as ").next());
+                let names = lists.flat_map(|list| list.split([',', '{', '}']).map(str::trim));
+                twins.extend(names.filter(|name| !name.is_empty()).map(|name| format!("{exporter}::{name}")));
+            }
+        }
+        // The name of a function can be that of a module too.
+        twins.retain(|twin| !modules.iter().any(|module| module.path.ends_with(&format!("::{twin}"))));
+        Self(twins)
+    }
+
+    /// Working code may name a twin only as the type of a field that keeps it for a released method: `released::LentPlan`.
+    fn is_named_by(&self, path: &str) -> bool {
+        let names: Vec<_> = path.split("::").collect();
+        !names.contains(&"released") && names.windows(2).any(|pair| self.0.contains(&pair.join("::")))
     }
 }
 
 /// The compiler reports the use of a deprecated method.
 #[test]
-fn compat_is_only_reexported() {
-    let mut reexports = BTreeSet::new();
-    for folder in ["parsers/src", "src"] {
-        let src = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
-        let compat = code(&src.join("compat.rs"));
-        let modules = Module::all(&src);
-        reexports.extend(modules.iter().flat_map(|module| module.reexports(&compat)));
-        let bad: Vec<_> = modules.iter().flat_map(|module| module.uses_of_compat(&reexports)).collect();
-        assert!(bad.is_empty(), "{bad:#?}");
+fn only_released_modules_use_released_twins() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let mut modules = Module::all(&root.join("src"));
+    modules.extend(Module::all(&root.join("parsers/src")));
+    let twins = Twins::of(&modules);
+    for twin in ["action::Intent", "app::Event", "why::Cause", "effects::perform", "model::Sight", "skeleton::truth"] {
+        assert!(twins.0.contains(twin), "{twin} is missing in {:?}", twins.0);
     }
-    assert!(reexports.len() > 100, "{reexports:?}");
+
+    let working = modules.iter().filter(|module| module.released_layer().is_none());
+    let bad: Vec<_> = working.flat_map(|module| module.uses_of(&twins)).collect();
+    assert!(bad.is_empty(), "{bad:#?}");
 }
 
 #[test]
-fn use_of_compat_is_detected_also_through_a_released_path() {
-    let compat = "pub(crate) mod action {\n    pub use crate::action::ActionPlan as Plan;\n    pub enum Intent {}\n}";
-    let action = Module { path: "crate::action".to_owned(), code: "pub use crate::compat::action::*;".to_owned() };
-    let reexports = action.reexports(compat).into_iter().collect();
-    assert!(action.uses_of_compat(&reexports).is_empty());
+fn use_of_a_twin_is_detected_in_every_form() {
+    let code = "pub use crate::action::ActionStep as Step;\npub enum Intent {}".to_owned();
+    let twins = Twins::of(&[Module { path: "crate::action::released".to_owned(), code }]);
     for (code, uses) in [
-        ("use crate::compat::model::Sight;", 1),
-        ("use crate::{action::{ActionStep, Plan}, wire};", 1),
+        ("use crate::action::Intent;", 1),
+        ("use crate::{action::{ActionStep, Step}, wire};", 1),
         ("fn f() { super::super::Intent::Stop }", 1),
         ("use crate::action::intent::Intent;", 0),
     ] {
         let module = Module { path: "crate::action::why::cause".to_owned(), code: code.to_owned() };
-        assert_eq!(module.uses_of_compat(&reexports).len(), uses, "{code}");
+        assert_eq!(module.uses_of(&twins).len(), uses, "{code}");
     }
 }

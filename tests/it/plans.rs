@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use crate::support::world::{NodeData, World};
 use hatui::action::catalog::plan;
+use hatui::action::forecast::preview::PreviewStep;
 use hatui::action::plan::{ActionPlan, Undo};
-use hatui::action::preview::PreviewStep;
 use hatui::action::remark::Refusal;
 use hatui::action::syntax::parse;
 use hatui::action::{ActionStep, Danger, Guard, PreviewRequest, RemarkLevel, StepNode, TemporaryChange};

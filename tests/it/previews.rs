@@ -14,8 +14,8 @@ use std::fmt::Write as _;
 
 use crate::support::world::World;
 use hatui::action::catalog::plan;
+use hatui::action::forecast::preview::phrase;
 use hatui::action::plan::ActionPlan;
-use hatui::action::preview::phrase;
 use hatui::action::syntax::parse;
 use hatui::action::{Danger, Preview, RemarkLevel, Situation};
 use hatui::model::{Item, Role};

@@ -10,7 +10,7 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 
-use hatui::action::edits::apply_with_agents;
+use hatui::action::edit::apply::apply_with_agents;
 use hatui::action::parse_edit_file;
 use hatui::model::agents::AgentMetadata;
 use hatui::model::cib::CibXml;

@@ -243,7 +243,7 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
             format!("drbd secondary {} {other}", replica.name),
         );
     }
-    draft.remarks.extend(super::super::preview::chosen_copy_remark(draft.situation, replica, node));
+    draft.remarks.extend(super::super::forecast::preview::chosen_copy_remark(draft.situation, replica, node));
     if replica.connection(node).is_some_and(|state| *state != ConnectionState::Connected) {
         draft.remark(
             RemarkLevel::Raise,

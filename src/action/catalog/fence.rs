@@ -5,8 +5,8 @@ use core::time::Duration;
 use super::super::change::PreviewStep;
 use super::super::command::native;
 use super::super::danger::{Danger, Statement};
+use super::super::forecast::whatif::{self, Outlook};
 use super::super::operands::FenceAction;
-use super::super::whatif::{self, Outlook};
 use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo,
     Votes, warn_of_copies,

@@ -2,9 +2,9 @@
 
 use super::super::command::native;
 use super::super::expect::{is_disabled, is_promotion_disabled};
+use super::super::forecast::preview::{chosen_copy_remark, copies_in_use};
 use super::super::journal::TemporaryChange;
 use super::super::lease::Lease;
-use super::super::preview::{chosen_copy_remark, copies_in_use};
 use super::{
     ActionPlan, ActionStep, ConfigChange, Departure, Expect, FoundResource, Guard, Intent, NodeName, PlanDraft,
     PreviewRequest, PreviewStep, Refusal, RemarkLevel, ResourceId, Text, Undo, check_drbd_quorum, could_run,

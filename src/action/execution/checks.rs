@@ -1,9 +1,9 @@
 //! The checks that the runner needs for the steps of a plan, from the state of the cluster.
 
 use super::super::basis::BasisChange;
-use super::super::catalog::QUICK;
 use super::super::command::native;
-use super::super::editing::PatchResult;
+use super::super::draft::QUICK;
+use super::super::edit::prepare::PatchResult;
 use super::super::expect::{Expect, ExpectResult};
 use super::super::journal::TemporaryChange;
 use super::super::operands::list;

@@ -1,7 +1,7 @@
 //! What only a change of the configuration has to verify: its patch, and restarts, after which all runs where it ran before.
 
-use super::super::editing::{EditRecord, PatchResult};
-use super::super::preview::Preview;
+use super::super::edit::prepare::{EditRecord, PatchResult};
+use super::super::forecast::preview::Preview;
 use super::super::situation::Situation;
 use crate::model::{ChangeKind, CompletedOperation, NodeName, ResourceId, Task};
 

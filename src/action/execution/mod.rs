@@ -9,15 +9,16 @@ mod verifier;
 
 use core::time::Duration;
 
-use super::catalog::{QUICK, closing_notes, shortfalls};
+use super::catalog::{closing_notes, shortfalls};
 use super::command::native;
-use super::editing::{EditRecord, PatchResult};
+use super::draft::QUICK;
+use super::edit::prepare::{EditRecord, PatchResult};
+use super::forecast::preview::Preview;
 use super::headline::WorstFirst;
 use super::intent::Intent;
 use super::journal::TemporaryChange;
 use super::operands::{DrbdTask, list};
 use super::plan::{ActionPlan, ActionStep, StepNode};
-use super::preview::Preview;
 use super::situation::Situation;
 use super::verdict::{ActionVerdict, NoteLevel};
 use crate::action::headline::Detail;

@@ -1,6 +1,7 @@
 //! The progress of an execution, and the result of a cancel.
 
-use super::super::catalog::{QUICK, cancel_result};
+use super::super::catalog::cancel_result;
+use super::super::draft::QUICK;
 use super::{Execution, ExecutionStage, SETTLE_TIMEOUT, Situation};
 use crate::model::Resync;
 use crate::steps::{self, LOST};

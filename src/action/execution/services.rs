@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::super::evidence::is_promotion_doubtful;
+use super::super::forecast::preview::Preview;
 use super::super::operands::list;
 use super::super::plan::ActionPlan;
-use super::super::preview::Preview;
 use super::super::situation::Situation;
 use crate::model::phrases::FIX;
 use crate::model::{Fix, NodeState, Primitive, Remedy, ResourceId, Role};

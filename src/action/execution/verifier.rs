@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use super::super::basis::BasisChange;
 use super::super::expect::{Expect, ExpectResult, is_failure_of};
+use super::super::forecast::preview::Preview;
 use super::super::intent::Intent;
 use super::super::lease::Lease;
 use super::super::operands::DrbdTask;
 use super::super::plan::ActionPlan;
-use super::super::preview::Preview;
 use super::super::situation::Situation;
 use super::super::stack_state::{SERVICES_LIMIT, StackState};
 use super::SETTLE_TIMEOUT;

@@ -34,7 +34,7 @@ pub use crate::action::TimeRange as Moment;
 pub use crate::action::headline::Detail as Remark;
 
 pub(super) mod in_preview {
-    pub use crate::action::preview::PreviewStep as Item;
+    pub use crate::action::forecast::preview::PreviewStep as Item;
 }
 
 pub(super) mod in_rolling {
@@ -46,18 +46,15 @@ pub(super) mod in_rolling {
 }
 
 pub(super) mod in_whatif {
-    pub use crate::action::whatif::AnswerReason as Reason;
-    pub use crate::action::whatif::MatrixRow as Row;
-    pub use crate::action::whatif::ResourceOutcome as Fate;
-    pub use crate::action::whatif::ServiceOutcome as Service;
-    pub use crate::action::whatif::command_node as asked;
+    pub use crate::action::forecast::whatif::{
+        AnswerReason as Reason, MatrixRow as Row, ResourceOutcome as Fate, ServiceOutcome as Service,
+        command_node as asked,
+    };
 }
 
 pub(super) mod in_why {
     pub use super::why::{Cause, NodeAnswer, Reason, WhyAnswer, explain};
-    pub use crate::action::why::NodeAnswer as Place;
-    pub use crate::action::why::PlacementStatus as Standing;
-    pub use crate::action::why::WhyAnswer as Why;
+    pub use crate::action::forecast::why::{NodeAnswer as Place, PlacementStatus as Standing, WhyAnswer as Why};
 }
 
 /// The plan that `Execution::plan` lends. The plan of an execution never changes.

@@ -53,7 +53,7 @@ impl crate::action::Preview {
     }
 }
 
-impl crate::action::preview::PreviewStep {
+impl crate::action::forecast::preview::PreviewStep {
     #[deprecated(since = "0.2.0", note = "use `args`")]
     pub fn words(&self) -> Vec<String> {
         self.args()
@@ -76,7 +76,7 @@ impl crate::action::rolling::Rolling {
     }
 }
 
-impl crate::action::why::Reason {
+impl crate::action::forecast::why::Reason {
     #[deprecated(since = "0.2.0", note = "use `description`")]
     pub fn words(&self) -> String {
         self.description()

@@ -1,7 +1,7 @@
 //! Plans as released, and the released functions that take or return them.
 
 use super::{Intent, Refusal, Remark};
-use crate::action::editing::{EditIntent, EditNeed, Unprepared};
+use crate::action::edit::prepare::{EditIntent, EditNeed, Unprepared};
 use crate::action::intent::Intent as WorkingIntent;
 use crate::action::plan::{ActionPlan as WorkingPlan, Undo as WorkingUndo};
 use crate::action::{

@@ -2,9 +2,9 @@
 
 use core::time::Duration;
 
+use crate::action::forecast::why::answer::{self, PlacementStatus};
+use crate::action::forecast::why::cause;
 use crate::action::situation::Situation;
-use crate::action::why::answer::{self, PlacementStatus};
-use crate::action::why::cause;
 use crate::model::{
     ChangeKind, CibVersion, Count, Failure, LeftoverKind, NodeName, NodeState, PreviewOutput, ResourceId, Role, Score,
     Text,
@@ -234,7 +234,7 @@ impl answer::WhyAnswer {
     }
 }
 
-/// The answer from the output of the preview program to [`question`](crate::action::why::question); `None`: no such resource.
+/// The answer from the output of the preview program to [`question`](crate::action::forecast::why::question); `None`: no such resource.
 pub fn explain(situation: Situation<'_>, id: &ResourceId, previewed: &PreviewOutput) -> Option<WhyAnswer> {
     answer::explain(situation, id, previewed, &answer::FurtherEvidence::default())
         .as_ref()

@@ -7,10 +7,10 @@
 pub mod request;
 
 use self::request::RollingRequest as Request;
+use super::forecast::whatif::{Answer, Outlook};
 use super::intent::Intent;
 use super::operands::Switch;
 use super::situation::{Situation, progress_suffix};
-use super::whatif::{Answer, Outlook};
 use crate::model::{ConnectionState, DiskState, NodeName, NodeState};
 
 pub use super::released::in_rolling::*;

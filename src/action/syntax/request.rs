@@ -1,8 +1,8 @@
 //! The commands that change the configuration: those of pcs and crmsh, `edit FILE` and `undo`.
 
 use super::{LiteralSecrets, SyntaxError, is_edit_in, parse_edit, split_command};
-use crate::action::editing::{EditRequest, UndoRequest};
-use crate::action::edits::SecretSource;
+use crate::action::edit::apply::SecretSource;
+use crate::action::edit::prepare::{EditRequest, UndoRequest};
 use crate::action::situation::Situation;
 
 /// One of hatui's own commands.
@@ -29,7 +29,7 @@ impl OwnVerb {
     }
 }
 
-pub(super) fn has_own_verb(command: &str) -> bool {
+pub(in crate::action) fn has_own_verb(command: &str) -> bool {
     OWN_VERBS.iter().any(|verb| command.split_whitespace().next() == Some(verb.name))
 }
 

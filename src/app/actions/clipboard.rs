@@ -2,7 +2,7 @@
 
 use super::Stage;
 use crate::action::Danger;
-use crate::action::editing::EditNeed;
+use crate::action::edit::prepare::EditNeed;
 use crate::action::plan::ActionPlan;
 use crate::app::command::Command;
 use crate::app::event::Effect;

@@ -3,7 +3,7 @@
 use super::forms::{FormSubject, level_deletion, setting_verb, unsupported};
 use super::rows::RowTarget;
 use super::{ConfigListing, ConfigPage, FormPage, MenuPage};
-use crate::action::edits::EditCommand;
+use crate::action::edit::apply::EditCommand;
 use crate::action::{LiteralSecrets, parse_edit};
 use crate::app::command::Command;
 use crate::app::screen::Overlay;

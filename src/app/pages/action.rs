@@ -3,9 +3,9 @@
 use super::action_edit::{put_differences, put_need};
 use super::{CommandLayout, Line, Page, PageBuilder, Tone, padded};
 use crate::action::Detail;
+use crate::action::forecast::preview::{SummaryLevel, in_order, phrase};
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, Undo};
-use crate::action::preview::{SummaryLevel, in_order, phrase};
 use crate::action::remark::Refusal;
 use crate::action::{
     self, ActionVerdict, Danger, Execution, OutagePhase, OutageTimeline, Outcome, Preview, PreviewRequest, StepNode,

@@ -1,7 +1,7 @@
 //! The parts of the page of an action that only a change of the configuration has.
 
 use super::{Line, PageBuilder, Tone};
-use crate::action::editing::EditNeed;
+use crate::action::edit::prepare::EditNeed;
 use crate::app::App;
 use crate::model::listing::DifferenceKind;
 

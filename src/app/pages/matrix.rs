@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use super::action::moves;
 use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone};
-use crate::action::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome};
+use crate::action::forecast::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome};
 use crate::action::{Downtime, interrupted};
 use crate::app::clock::span;
 use crate::app::units::count;
@@ -131,7 +131,7 @@ fn put_answer(answer: &Answer, page: &mut PageBuilder) {
         let nodes = |nodes: &BTreeSet<NodeName>| {
             if nodes.is_empty() { "nowhere".to_owned() } else { units::joined(nodes, ", ") }
         };
-        let row = |service: &crate::action::whatif::ServiceOutcome| {
+        let row = |service: &crate::action::forecast::whatif::ServiceOutcome| {
             let (tone, then) = match &service.fate {
                 ResourceOutcome::Unchanged => (Tone::Dim, "unchanged".to_owned()),
                 ResourceOutcome::Recovered(on) => (Tone::Good, format!("recovers on {}", nodes(on))),

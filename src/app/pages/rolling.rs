@@ -3,8 +3,8 @@
 use super::matrix::{put_reason, reboot_verdict};
 use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::action::Situation;
+use crate::action::forecast::whatif::{Answer, Outlook};
 use crate::action::rolling::{Rolling, RollingNodeState, RollingPhase};
-use crate::action::whatif::{Answer, Outlook};
 use crate::app::App;
 use crate::model::NodeState;
 

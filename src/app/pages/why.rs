@@ -1,8 +1,8 @@
 //! The why page: why a resource runs where it does, and not on the other nodes.
 
 use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::action::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
-use crate::action::why::cause::{Cause, Reason};
+use crate::action::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
+use crate::action::forecast::why::cause::{Cause, Reason};
 use crate::app::clock::span;
 use crate::app::{App, labels};
 use crate::model::findings::manual_fencing_steps;

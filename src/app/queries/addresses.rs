@@ -3,7 +3,8 @@
 
 use super::cib::{CibRequest, TIMEOUT};
 use super::{CheckScope, ModelChange, NodeQuery};
-use crate::action::{native, whatif};
+use crate::action::forecast::whatif;
+use crate::action::native;
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::{CheckScope, ModelChange, NodeQuery};
-use crate::action::whatif;
+use crate::action::forecast::whatif;
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::event::{Effect, NodeJob};

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery};
-use crate::action::whatif::{self, AnswerReason};
+use crate::action::forecast::whatif::{self, AnswerReason};
 use crate::action::{Situation, native};
 use crate::app::App;
 use crate::app::context::AppContext;

@@ -2,8 +2,8 @@
 
 use super::{ModelChange, NodeQuery};
 use crate::action::catalog::plan;
+use crate::action::forecast::preview::PreviewStep;
 use crate::action::intent::Intent;
-use crate::action::preview::PreviewStep;
 use crate::action::{Preview, PreviewRequest};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;

@@ -4,8 +4,8 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{ModelChange, NO_NODE, NodeQuery, Queries};
-use crate::action::preview::PreviewStep;
-use crate::action::whatif::{self, Matrix, Question};
+use crate::action::forecast::preview::PreviewStep;
+use crate::action::forecast::whatif::{self, Matrix, Question};
 use crate::app::App;
 use crate::app::command::Command;
 use crate::app::context::AppContext;

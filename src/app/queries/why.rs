@@ -3,9 +3,10 @@
 use core::time::Duration;
 
 use super::{ModelChange, NO_NODE, NodeQuery};
-use crate::action::why::answer::{self, FurtherEvidence};
-use crate::action::why::{self};
-use crate::action::{native, whatif};
+use crate::action::forecast::whatif;
+use crate::action::forecast::why;
+use crate::action::forecast::why::answer::{self, FurtherEvidence};
+use crate::action::native;
 use crate::app::command::Command;
 use crate::app::context::AppContext;
 use crate::app::event::{Effect, NodeJob};

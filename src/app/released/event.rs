@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::NodeJob;
-use crate::action::whatif::Question;
+use crate::action::forecast::whatif::Question;
 use crate::action::{Intent, JournalEntry};
 use crate::app::event::{Effect as WorkingEffect, Event as WorkingEvent};
 use crate::app::{App, Audit, CommandLine, DurationRecord, FaultOffer, Key, LogSubject, Mouse, QueryKind};

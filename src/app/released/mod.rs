@@ -38,4 +38,4 @@ pub use crate::app::StatusLine as Aside;
 pub(super) type LentAction = crate::wire::released::Lent<CurrentAction>;
 
 /// The answer in the released field `Explanation::why`.
-pub(super) type WhyAnswer = crate::action::why::WhyAnswer;
+pub(super) type WhyAnswer = crate::action::forecast::why::WhyAnswer;

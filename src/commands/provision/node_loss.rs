@@ -2,7 +2,7 @@
 
 use super::super::what_if::query;
 use super::ProvisionContext;
-use crate::action::whatif::{self, Outlook, Question};
+use crate::action::forecast::whatif::{self, Outlook, Question};
 use crate::app::QueryKind;
 use crate::provision::{Check, Level, Section};
 use crate::runtime::state::StateDir;

@@ -4,7 +4,7 @@ use std::io;
 
 use super::lines::EDITS;
 use super::{PendingWrite, StateDir};
-use crate::action::editing::{EditRecord, PatchResult};
+use crate::action::edit::prepare::{EditRecord, PatchResult};
 use crate::format::NewerFormat;
 use crate::wire::Argv;
 

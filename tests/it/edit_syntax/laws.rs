@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, LazyLock};
 
-use hatui::action::edits::{EditCommand, EditedCib, apply_with_agents};
+use hatui::action::edit::apply::{EditCommand, EditedCib, apply_with_agents};
 use hatui::action::parse_edit_file;
 use hatui::action::remark::Remark;
 use hatui::model::agents::AgentMetadata;

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::{Command, Output};
 
 use hatui::action::catalog::plan;
-use hatui::action::preview::{PROGRAM, PreviewStep};
+use hatui::action::forecast::preview::{PROGRAM, PreviewStep};
 use hatui::action::syntax::parse;
 use hatui::action::{PreviewRequest, Situation};
 use hatui_test_harness::{TempFolder, require_command};

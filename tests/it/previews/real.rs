@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use hatui::action::Preview;
-use hatui::action::preview::PROGRAM;
+use hatui::action::forecast::preview::PROGRAM;
 use hatui::action::syntax::parse;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event, NodeJob};

@@ -4,8 +4,8 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::Command;
 
-use hatui::action::preview::PROGRAM;
-use hatui::action::whatif::{self, Outlook, Question, ResourceOutcome};
+use hatui::action::forecast::preview::PROGRAM;
+use hatui::action::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
 use hatui::app::event::Event;
 use hatui::app::{App, ClusterKind, QueryKind};
 use hatui::model::{Feed, NodeName};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::{Command, Output};
 
-use hatui::action::why::{NodeAnswer, WhyAnswer, explain};
+use hatui::action::forecast::why::{NodeAnswer, WhyAnswer, explain};
 use hatui::app::event::Event;
 use hatui::app::{App, ClusterKind};
 use hatui::model::{Feed, ResourceId};

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use hatui::action::Situation;
-use hatui::action::why::{Reason, explain};
+use hatui::action::forecast::why::{Reason, explain};
 use hatui::model::observation::Observed;
 use hatui::model::{
     Ban, CloneSet, Colocation, Count, FailCount, Group, Item, Location, NodeName, NodeScore, PacemakerStatus,

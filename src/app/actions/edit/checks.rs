@@ -4,9 +4,9 @@ use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::action::RemarkLevel;
-use crate::action::editing::{PreparedEdit, cluster_file};
+use crate::action::edit::prepare::{PreparedEdit, cluster_file};
+use crate::action::edit::validation::ValidationResult;
 use crate::action::remark::Remark;
-use crate::action::validation::ValidationResult;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;

@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use super::current::want_agents;
-use crate::action::editing::EditRequest;
-use crate::action::edits::{self, EditCommand, EditError};
+use crate::action::edit::apply;
+use crate::action::edit::apply::{EditCommand, EditError};
+use crate::action::edit::prepare::EditRequest;
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::model::cib::CibDocument;
@@ -50,7 +51,7 @@ impl EditCollection {
                 command.provide_secret("0".to_owned());
             }
         }
-        self.result = match edits::apply(&commands, &cib, &context.cluster.agents) {
+        self.result = match apply::apply(&commands, &cib, &context.cluster.agents) {
             Ok(edited) => Some(Arc::new(edited.document)),
             Err(EditError::Needs(needs)) => return want_agents(&needs, context),
             Err(EditError::Refused(reasons)) => {

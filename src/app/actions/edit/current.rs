@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use super::checks::NodeChecks;
-use crate::action::editing::{
+use crate::action::edit::apply::EditCommand;
+use crate::action::edit::prepare::{
     EditIntent, EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PreparedEdit, Unprepared,
 };
-use crate::action::edits::EditCommand;
 use crate::action::intent::Intent;
 use crate::app::LineEdit;
 use crate::app::context::AppContext;

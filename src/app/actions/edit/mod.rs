@@ -5,8 +5,10 @@ mod collection;
 mod current;
 
 use super::{Actions, Stage};
-use crate::action::editing::{EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PatchResult, UndoRequest};
-use crate::action::edits::EditCommand;
+use crate::action::edit::apply::EditCommand;
+use crate::action::edit::prepare::{
+    EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PatchResult, UndoRequest,
+};
 use crate::action::intent::Intent;
 use crate::action::{Execution, Outcome, Preview, parse_request};
 use crate::app::context::AppContext;

@@ -2,7 +2,7 @@
 
 use super::explanations::{OF_OPERATIONS, OF_RESOURCES, known_question, with_default};
 use super::sheet::{FormQuestion, FormSheet};
-use crate::action::edits::known::PROPERTIES;
+use crate::action::edit::apply::known::PROPERTIES;
 use crate::app::form::FieldInput;
 use crate::model::Text;
 use crate::model::agents::{AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::action::edits::{EditCommand, SecretSource};
+use crate::action::edit::apply::{EditCommand, SecretSource};
 use crate::action::{LiteralSecrets, SyntaxError, parse_edit};
 use crate::app::configure::ConfigListing;
 use crate::app::form::{FieldChoice, FieldInput, FormField};

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use crate::action::validation::{Validation, ValidationResult};
+use crate::action::edit::validation::{Validation, ValidationResult};
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;

@@ -1,0 +1,118 @@
+//! A change of the configuration: one patch, after the stops of the resources that it deletes.
+
+use crate::action::change::PreviewStep;
+use crate::action::command::native::{self, TARGET_ROLE};
+use crate::action::draft::{PlanDraft, unmanaged_reason};
+use crate::action::edit::prepare::{EditIntent, PreparedEdit, Unprepared};
+use crate::action::expect::Expect;
+use crate::action::journal::TemporaryChange;
+use crate::action::operands::list;
+use crate::action::plan::{ActionPlan, ActionStep, Guard, Undo};
+use crate::action::remark::{Refusal, Remark, RemarkLevel};
+use crate::action::situation::Situation;
+use crate::model::ResourceId;
+
+/// The plan of a change, or why it is not possible now.
+pub(in crate::action) fn plan(mut draft: PlanDraft<'_>, intent: &EditIntent) -> Result<ActionPlan, Refusal> {
+    let title = intent.title.clone();
+    let edit = match &intent.prepared {
+        Ok(edit) => edit,
+        Err(Unprepared::Needs(need)) => return Err(Refusal::because(title, need.description(), "")),
+        Err(Unprepared::Refused(reasons)) => return Err(Refusal { title, reasons: reasons.clone() }),
+    };
+
+    let situation = draft.situation;
+    draft.about = [edit.changed.as_slice(), &edit.deleted].concat();
+    draft.name = draft.about.first().map(ToString::to_string).unwrap_or_default();
+    draft.keys = situation.keys(&draft.about.iter().collect::<Vec<_>>());
+    draft.remarks.extend(edit.problems.iter().map(|problem| Remark::of_problem(problem, situation.cluster)));
+    draft.remarks.extend(edit.notes.iter().cloned());
+    let running: Vec<_> = edit.deleted.iter().filter(|id| runs(situation, id)).collect();
+    if running.is_empty() {
+        require_writable_cluster(&mut draft);
+    } else {
+        require_stoppable(&mut draft, edit, &running);
+    }
+    warn_of_later_effect(&mut draft, edit);
+    draft.remarks.extend(intent.checks.iter().cloned());
+
+    add_stops(&mut draft, edit);
+    draft.change("patch the configuration", edit.patch.clone(), Vec::new());
+    add_releases(&mut draft, edit);
+    draft.request = draft.preview_request();
+    let undo = if edit.record.is_undo() { "make the change again" } else { "hatui undo" };
+    draft.finish(Undo::Words(undo.to_owned()))
+}
+
+fn runs(situation: Situation<'_>, id: &ResourceId) -> bool {
+    situation.find(id).is_some_and(|found| found.parts().iter().any(|part| !part.on.is_empty()))
+}
+
+/// A change can be what ends maintenance or a lack of quorum, so neither refuses it.
+fn require_writable_cluster(draft: &mut PlanDraft<'_>) {
+    if draft.situation.cluster.is_recorded() {
+        return;
+    }
+    draft.require_dc();
+    if draft.situation.has_quorum() == Some(false) || draft.situation.cluster.state().is_partitioned() {
+        let message = "no quorum, or partitioned: when the nodes join, only the CIB with the highest epoch is kept";
+        draft.remark(RemarkLevel::Raise, message, "bring the other nodes online first");
+    }
+}
+
+fn require_stoppable(draft: &mut PlanDraft<'_>, edit: &PreparedEdit, running: &[&ResourceId]) {
+    let situation = draft.situation;
+    draft.require_working_cluster();
+    for id in running {
+        if let Some((message, fix)) = situation.find(id).and_then(|found| unmanaged_reason(situation, &found, id)) {
+            draft.refuse(message, fix);
+        } else if edit.stops.iter().all(|stop| stop.resource != **id) {
+            draft.refuse(format!("{id} is disabled, but still runs"), "wait until it has stopped");
+        }
+    }
+    let has_fencing = situation.status().and_then(|status| status.options.fencing_enabled) != Some(false);
+    let result = if has_fencing { "fences the node" } else { "blocks the resource" };
+    draft.warn(format!("{} must stop before the deletion: a failed stop {result}", list(running)));
+}
+
+/// The scheduler plans nothing for a resource that it does not manage now.
+fn warn_of_later_effect(draft: &mut PlanDraft<'_>, edit: &PreparedEdit) {
+    let situation = draft.situation;
+    for id in edit.changed.iter().filter(|id| runs(situation, id)) {
+        if situation.find(id).is_some_and(|found| found.parts().iter().any(|part| part.managed == Some(false))) {
+            draft.warn(format!("{id} is unmanaged: a changed parameter can restart it once it is managed again"));
+        }
+    }
+}
+
+fn add_stops(draft: &mut PlanDraft<'_>, edit: &PreparedEdit) {
+    if edit.stops.is_empty() {
+        return;
+    }
+    for stop in &edit.stops {
+        let id = &stop.resource;
+        draft.change(format!("stop {id}"), stop.patch.clone(), vec![Expect::ToldToStop(id.clone(), true)]);
+        if let Some(step) = draft.steps.last_mut() {
+            step.leaves = Some(TemporaryChange::TargetRole { resource: id.clone(), before: stop.before.clone() });
+        }
+    }
+    let known = edit.deleted.iter().filter(|id| draft.situation.has_resource(id));
+    let stopped = known.cloned().map(Expect::Stopped).collect();
+    draft.wait(
+        format!("for the stop of {}", list(&edit.deleted)),
+        stopped,
+        "nothing is deleted, and the stop is undone",
+    );
+    draft.on_copy.push(PreviewStep::Plan(Vec::new()));
+}
+
+/// These steps are no patches: they must also work after someone else has raised the epoch.
+fn add_releases(draft: &mut PlanDraft<'_>, edit: &PreparedEdit) {
+    for stop in &edit.stops {
+        let id = &stop.resource;
+        let argv = native::meta(id, TARGET_ROLE, stop.before.as_deref());
+        let started = vec![Expect::ToldToStop(id.clone(), false)];
+        let start = ActionStep::new(format!("if the deletion fails: start {id} again"), argv, Guard::Always, started);
+        draft.steps.push(ActionStep { bumps: 1, releases: true, ..start });
+    }
+}

@@ -1,0 +1,140 @@
+//! The undo of a change: its inverse, applied to the present configuration.
+
+use std::collections::BTreeMap;
+
+use super::prepared::PreparedEdit;
+use super::record::{EditRecord, EditRecords, RecordedEpoch};
+use super::request::{EditNeed, Unprepared};
+use crate::action::edit::apply::{SecretSource, UnreadSecret};
+use crate::action::remark::{Remark, RemarkLevel};
+use crate::model::Text;
+use crate::model::agents::Agents;
+use crate::model::cib::{CibDocument, CibEdit, EditConflict, MissingSecret};
+use crate::model::listing::differences;
+use crate::model::units::joined;
+
+/// `undo [NUMBER] [NAME=SOURCE]…`.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct UndoRequest {
+    /// How many newer changes stay.
+    pub(in crate::action) skipped: usize,
+    /// The sources of secrets, by `NAME` or `RESOURCE.NAME`. Any other secret is asked for.
+    pub(in crate::action) sources: BTreeMap<String, SecretSource>,
+}
+
+/// An undo whose change is selected, so that a refreshed preview is still about the same one.
+#[derive(Debug, Clone)]
+pub(crate) struct SelectedUndo {
+    request: UndoRequest,
+    undone: u64,
+    /// The epoch directly after the change.
+    epoch: Option<RecordedEpoch>,
+    pub(super) title: String,
+    pub(super) inverse: CibEdit,
+    /// The title of the change before it.
+    older: Option<Text>,
+}
+
+impl UndoRequest {
+    pub(super) fn select(&self, records: &EditRecords, cib: &CibDocument) -> Result<SelectedUndo, Unprepared> {
+        let mut changes = records.in_effect(cib).skip(self.skipped);
+        let record = changes.next().ok_or_else(|| {
+            let fix = "undo on the machine and as the user that made the change; `hatui history` lists all changes";
+            Unprepared::because("no change left to undo on this cluster", fix)
+        })?;
+        Ok(SelectedUndo {
+            request: self.clone(),
+            older: changes.next().map(|older| Text::new(&older.title)),
+            ..SelectedUndo::of(record)
+        })
+    }
+}
+
+impl SelectedUndo {
+    pub(super) fn of(record: &EditRecord) -> Self {
+        Self {
+            request: UndoRequest::default(),
+            undone: record.at,
+            epoch: record.epoch,
+            title: format!("undo {}", Text::new(&record.title)),
+            inverse: record.edit.inverted(),
+            older: None,
+        }
+    }
+
+    pub(super) fn prepare(&self, cib: &CibDocument, agents: &Agents) -> Result<PreparedEdit, Unprepared> {
+        let restored = self.inverse.apply(cib).map_err(|conflicts| self.refusal(&conflicts, cib))?;
+        if let Some(MissingSecret { owner, name }) = self.inverse.missing_secret() {
+            let sources = &self.request.sources;
+            let given = sources.get(&format!("{owner}.{name}")).or_else(|| sources.get(name.as_str()));
+            let source = given.cloned().unwrap_or(SecretSource::Prompt);
+            let label = format!("earlier {name} of {owner}");
+            return Err(Unprepared::Needs(EditNeed::of_secret(UnreadSecret { label, source })));
+        }
+        let record = EditRecord::new(self.title.clone(), Some(self.undone), cib, &restored);
+        let mut prepared = PreparedEdit::new(record, cib, &restored, agents)?;
+        if self.epoch != Some(RecordedEpoch::of(prepared.version)) {
+            prepared.notes.extend(self.uncompared_secret());
+        }
+        Ok(prepared)
+    }
+
+    /// A stored change lacks the secrets that it wrote, so a later change of one is no conflict.
+    fn uncompared_secret(&self) -> Option<Remark> {
+        let MissingSecret { owner, name } = self.inverse.inverted().missing_secret()?;
+        let message = format!(
+            "the configuration has changed since, and secrets cannot be compared: a newer {name} of {owner} would be lost"
+        );
+        Some(
+            Remark::new(RemarkLevel::Raise, message).help("check that nobody has set the secrets of this change again"),
+        )
+    }
+
+    fn refusal(&self, conflicts: &[EditConflict], cib: &CibDocument) -> Unprepared {
+        let expected = self.inverse.expectation(cib);
+        let since = differences(expected.configuration(), cib.configuration());
+        let mut lines: Vec<_> = since.iter().filter(|line| line.depth == 0).map(ToString::to_string).collect();
+        if lines.is_empty() {
+            lines.push(joined(conflicts, ", "));
+        }
+        let mut reasons: Vec<_> =
+            lines.iter().map(|line| Remark::new(RemarkLevel::Refuse, format!("changed since: {line}"))).collect();
+        let older = self.older.as_ref().map(|title| format!("; `undo {}` undoes {title}", self.request.skipped + 2));
+        if let Some(last) = reasons.last_mut() {
+            last.fix = Some(format!("set the values that you want with a new change{}", older.unwrap_or_default()));
+        }
+        Unprepared::Refused(reasons)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::observe::read_cib;
+
+    fn cib(epoch: u64, password: &str) -> CibDocument {
+        let xml = format!(
+            "<cib admin_epoch='0' epoch='{epoch}' num_updates='0'><configuration><resources>\
+             <primitive id='bmc' class='stonith' type='fence_ipmilan'><instance_attributes id='set'>\
+             <nvpair id='pair' name='password' value='{password}'/></instance_attributes></primitive>\
+             </resources></configuration></cib>"
+        );
+        read_cib(xml.as_bytes()).unwrap()
+    }
+
+    #[test]
+    fn stored_undo_of_a_secret_is_a_danger_once_the_epoch_has_risen() {
+        let agents = Agents::default();
+        let old = cib(1, "hunter1");
+        let new = cib(1, "hunter2");
+        let record = EditRecord::new(String::new(), None, &old, &new);
+        let Ok(made) = PreparedEdit::new(record, &old, &new, &agents) else { panic!("the change is refused") };
+        let stored = serde_json::to_string(&made.record).unwrap();
+        let mut undo = SelectedUndo::of(&serde_json::from_str::<EditRecord>(&stored).unwrap());
+        undo.inverse.provide_secret("hunter1".to_owned());
+        for (present, level) in [(cib(2, "hunter2"), None), (cib(3, "hunter3"), Some(RemarkLevel::Raise))] {
+            let Ok(prepared) = undo.prepare(&present, &agents) else { panic!("the undo is refused") };
+            assert_eq!(prepared.notes.first().map(|note| note.level), level);
+        }
+    }
+}

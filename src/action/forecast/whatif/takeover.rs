@@ -1,0 +1,259 @@
+//! What becomes of each service when nodes are lost. The scheduler's result holds only if the nodes can be fenced, the others
+//! keep their quorum, and DRBD can promote a copy.
+//!
+//! For each service and node there is one `Takeover`: it recovers on these nodes, it is confined on purpose, it stays
+//! down for this cause, or it is not checked. DRBD's handlers count too. `why/exclusion.rs` follows the scores to the
+//! first cause. The check of the next failover, what-if, safe to reboot and `adopt` all use this code.
+
+use std::collections::BTreeMap;
+
+use super::super::preview::promotions;
+use super::super::why::Exclusions;
+use super::super::why::cause::{Cause, Reason};
+use super::outcome::is_being_stopped;
+use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
+use crate::action::drbd_quorum::LeavingCopies;
+use crate::action::remark::RemarkLevel;
+use crate::action::situation::Situation;
+use crate::model::{
+    Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
+    ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Text, Topic,
+};
+
+/// The loss of nodes, with its simulation.
+pub(super) struct Loss<'a> {
+    pub(super) question: &'a Question,
+    pub(super) situation: Situation<'a>,
+    pub(super) previewed: &'a PreviewOutput,
+    pub(super) changes: &'a [Change],
+    pub(super) votes: &'a Votes,
+}
+
+/// Obstacles by top-level resource.
+type Blocked = BTreeMap<ResourceId, FailoverObstacle>;
+
+fn obstacle(kind: ObstacleKind, description: impl Into<Text>, fix: Option<String>) -> FailoverObstacle {
+    FailoverObstacle { kind, description: description.into(), fix: fix.map(Text::from), disabled: None }
+}
+
+/// Why one of the nodes of a question could not be fenced. A reboot needs no fencing, and without another node nothing is
+/// recovered anyway.
+pub(super) fn fence_obstacle(question: &Question, situation: Situation<'_>) -> Option<FailoverObstacle> {
+    let Question::NodesDown(lost) = question else { return None };
+    lost.iter().find_map(|node| match situation.cluster.fenceability(node, lost) {
+        Fenceability::Impossible(why) if why != FenceObstacle::NoNode => {
+            let description = format!("{node} cannot be fenced: {}", why.description(node));
+            Some(obstacle(ObstacleKind::Fencing, description, Some(situation.cluster.render(&why.fix(node)))))
+        }
+        _ => None,
+    })
+}
+
+/// A reason for each cause that votes and copies do not name themselves.
+pub(super) fn reasons(takeovers: &Takeovers) -> Vec<AnswerReason> {
+    let mut reasons = Vec::new();
+    for (service, takeover) in takeovers {
+        let reason = match takeover {
+            Takeover::Confined => AnswerReason::new(Outlook::Down, format!("{service} is allowed on no other node")),
+            Takeover::Impossible(obstacle) if !matches!(obstacle.kind, ObstacleKind::Quorum | ObstacleKind::Copies) => {
+                as_reason(obstacle, Outlook::Down)
+            }
+            Takeover::On(_) | Takeover::Impossible(_) | Takeover::NotChecked(_) => continue,
+        };
+        if !reasons.contains(&reason) {
+            reasons.push(reason);
+        }
+    }
+    reasons
+}
+
+/// The reason why the fate of a service is unknown.
+pub(super) fn undecided(takeover: &Takeover) -> Option<AnswerReason> {
+    let Takeover::NotChecked(why) = takeover else { return None };
+    Some(AnswerReason::new(Outlook::Unknown, why.to_string()))
+}
+
+pub(super) fn as_reason(obstacle: &FailoverObstacle, level: Outlook) -> AnswerReason {
+    AnswerReason { level, words: obstacle.description.to_string(), helps: obstacle.fix.as_ref().map(Text::to_string) }
+}
+
+impl Loss<'_> {
+    /// The answer for each service that is affected. One that the scheduler would recover in vain is marked as down.
+    /// `missing`: why a recovery is not certain.
+    pub(super) fn judge(&self, services: &mut [ServiceOutcome], missing: Option<&str>) -> Takeovers {
+        if self.question.lost().is_empty() {
+            return Takeovers::new();
+        }
+        let mut blocked: Blocked =
+            services.iter().filter_map(|service| Some((service.id.clone(), self.lack(service)?))).collect();
+        for root in self.situation.status().into_iter().flat_map(|status| &status.resources) {
+            blocked.extend(self.storage_obstacle(root).map(|obstacle| (root.id().clone(), obstacle)));
+        }
+        if let Some(obstacle) = fence_obstacle(self.question, self.situation) {
+            let waiting = services.iter().filter(|service| self.is_hit(service) && self.needs_fencing(&service.id));
+            blocked.extend(waiting.map(|service| (service.id.clone(), obstacle.clone())));
+        }
+        self.situation.add_dependents(&mut blocked);
+        let exclusions = Exclusions::new(self.situation, self.previewed);
+        let mut takeovers = Takeovers::new();
+        for service in services.iter_mut().filter(|service| !service.fence_device) {
+            let obstacle = blocked.remove(&service.id);
+            // DRBD can also stop a service that stays on its node.
+            let lacks_copies = obstacle.as_ref().is_some_and(|obstacle| obstacle.kind == ObstacleKind::Copies);
+            let takeover = match (&service.fate, obstacle) {
+                (ResourceOutcome::Unchanged | ResourceOutcome::Fewer(..), _) if !lacks_copies => continue,
+                // It does not run now either.
+                _ if service.now.is_empty() => continue,
+                _ if self.situation.find(&service.id).is_some_and(|found| is_being_stopped(found.root)) => continue,
+                (ResourceOutcome::Unknown, _) if !self.is_hit(service) => continue,
+                (ResourceOutcome::Down, obstacle) => {
+                    let takeover = match (self.cause(&service.id, &exclusions, obstacle), self.machine_of(service)) {
+                        (Takeover::Confined, Some(machine)) => self.cause(machine, &exclusions, None),
+                        (takeover, _) => takeover,
+                    };
+                    if let Takeover::NotChecked(_) = takeover {
+                        service.fate = ResourceOutcome::Unknown;
+                    }
+                    takeover
+                }
+                (_, Some(obstacle)) => {
+                    service.fate = ResourceOutcome::Down;
+                    Takeover::Impossible(obstacle)
+                }
+                (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes), None) if missing.is_none() => {
+                    Takeover::On(nodes.clone())
+                }
+                _ => Takeover::NotChecked(Text::new(missing.unwrap_or("no simulation"))),
+            };
+            takeovers.insert(service.id.clone(), takeover);
+        }
+        takeovers
+    }
+
+    /// What the next node of a service lacks. The scheduler learns that only when the start fails.
+    fn lack(&self, service: &ServiceOutcome) -> Option<FailoverObstacle> {
+        let (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes)) = &service.fate else { return None };
+        nodes.iter().find_map(|node| self.situation.cluster.lack_on(node, &service.id))
+    }
+
+    /// Whether a service runs only on lost nodes.
+    fn is_hit(&self, service: &ServiceOutcome) -> bool {
+        !service.now.is_empty() && service.now.iter().all(|node| self.is_lost(node))
+    }
+
+    /// The virtual machine in which a service runs. A service that may run only there goes where that machine goes.
+    fn machine_of(&self, service: &ServiceOutcome) -> Option<&ResourceId> {
+        self.situation.status()?.resource_of_guest(service.now.first()?)
+    }
+
+    fn is_lost(&self, node: &NodeName) -> bool {
+        let host = self.situation.status().and_then(|status| status.host_of(node));
+        self.question.lost().contains(host.unwrap_or(node))
+    }
+
+    /// Whether the cluster waits for the fencing before it recovers a resource.
+    fn needs_fencing(&self, root: &ResourceId) -> bool {
+        let parts = self.situation.find(root).map(|found| found.primitives()).unwrap_or_default();
+        parts
+            .iter()
+            .any(|part| !matches!(self.requires(&part.id).or_else(|| self.requires(root)), Some("quorum" | "nothing")))
+    }
+
+    fn requires(&self, id: &ResourceId) -> Option<&str> {
+        match self.situation.cluster.configured_resource(id) {
+            Some(resource) => resource.meta("requires"),
+            None => self.previewed.skeleton.own_meta(id, "requires").map(Text::as_str),
+        }
+    }
+
+    /// Why DRBD would not carry out a promotion of this resource, or would not go on.
+    fn storage_obstacle(&self, root: &Item) -> Option<FailoverObstacle> {
+        let situation = self.situation;
+        let disk = root.primitives().find(|part| part.is_drbd())?;
+        let own = self.changes.iter().filter(|change| change.resource == disk.id);
+        let mut remarks = promotions(own, situation).into_iter().map(|(_, remark)| remark);
+        if let Some(remark) = remarks.find(|remark| remark.level > RemarkLevel::Warn) {
+            return Some(obstacle(ObstacleKind::Copies, remark.text, remark.fix));
+        }
+        let is_lost = |node: &NodeName| matches!(self.question, Question::NodesDown(lost) if lost.contains(node));
+        let (replica, is_hit) = (situation.replica_of(disk)?, is_lost(root.only_node()?));
+        let is_short = |volume: &ReplicaVolume| {
+            let is_known = volume.copies.iter().all(|copy| copy.disk.is_some());
+            let loses_copy = is_hit || volume.copies.iter().any(|copy| is_lost(&copy.node) && !copy.client);
+            is_known && loses_copy && replica.without(volume, self.question.lost()).current.is_empty()
+        };
+        let leaving =
+            LeavingCopies { situation, replica, nodes: self.question.lost(), departure: self.question.departure() };
+        if replica.volumes.iter().any(is_short) || leaving.shortage().is_some() {
+            let fix = "wait until another copy is connected and UpToDate".to_owned();
+            return Some(obstacle(
+                ObstacleKind::Copies,
+                format!("too few UpToDate copies of {} would be left", replica.name),
+                Some(fix),
+            ));
+        }
+        let subject = Topic::from(&replica.name);
+        let hangs =
+            situation.cluster.problems().iter().find(|problem| is_hit && problem.is(Rule::FailoverHangs, &subject))?;
+        let fix = hangs.steps.first().map(|step| situation.cluster.render(step));
+        Some(obstacle(ObstacleKind::Handler, hangs.title.clone(), fix))
+    }
+
+    /// Why the scheduler would leave a service down. If no node is excluded, it waits for the `known` obstacle.
+    fn cause(&self, service: &ResourceId, exclusions: &Exclusions<'_>, known: Option<FailoverObstacle>) -> Takeover {
+        let members = self.situation.status().into_iter().flat_map(|status| &status.members);
+        let others = members.filter(|member| !matches!(member.kind, NodeKind::Guest(_))).map(|member| &member.name);
+        let others: Vec<&NodeName> = others.filter(|node| !self.question.lost().contains(node)).collect();
+        let reasons: Vec<_> = others.iter().map(|node| (*node, exclusions.of(service, node))).collect();
+        let is_intended = |reason: Option<&Reason>| reason.is_some_and(|reason| exclusions.is_intended(reason));
+        let mut unintended: Vec<_> = reasons.into_iter().filter(|(_, reason)| !is_intended(reason.as_ref())).collect();
+        // A node that is only offline is the weakest cause.
+        unintended.sort_by_key(|(_, reason)| reason.as_ref().map_or(2, |reason| u8::from(is_node_state(reason))));
+        let Some((node, reason)) = unintended.into_iter().next() else { return Takeover::Confined };
+        // An agent offers an instance for promotion only once it runs.
+        let is_new = |reason: &Reason| {
+            !self.situation.primitives().any(|part| part.id == reason.resource && part.on.contains(node))
+        };
+        if let Some(new) = reason.as_ref().filter(|reason| reason.cause == Cause::NoPromotionScore && is_new(reason))
+            && known.is_none()
+            && !self.votes.stops_recovery()
+        {
+            let why = format!("{} would first start on {node}: its promotion score there is unknown", new.resource);
+            return Takeover::NotChecked(Text::from(why));
+        }
+        Takeover::Impossible(match reason {
+            _ if self.votes.stops_recovery() => {
+                let votes = self.votes.reason();
+                obstacle(ObstacleKind::Quorum, votes.words, votes.helps)
+            }
+            Some(reason) => {
+                let kind = match reason.cause {
+                    Cause::NoFenceDevice => ObstacleKind::Fencing,
+                    _ if is_node_state(&reason) => ObstacleKind::Nodes,
+                    _ => ObstacleKind::Placement,
+                };
+                let fix = match reason.cause {
+                    // `why` also reads the fail counts that the status lacks.
+                    Cause::Unexplained(_) => Some(Fix::ask_why(service).without_keys()),
+                    _ => reason.fix_in_hatui(node),
+                };
+                let fix = fix.map(|fix| self.situation.cluster.render(&fix));
+                FailoverObstacle {
+                    disabled: (reason.cause == Cause::Stopped).then(|| reason.resource.clone()),
+                    ..obstacle(kind, format!("{node}: {}", reason.description()), fix)
+                }
+            }
+            None => known.unwrap_or_else(|| {
+                obstacle(
+                    ObstacleKind::Placement,
+                    format!("{service} has no other node"),
+                    Some(self.situation.cluster.render(&Fix::ask_why(service).without_keys())),
+                )
+            }),
+        })
+    }
+}
+
+fn is_node_state(reason: &Reason) -> bool {
+    matches!(reason.cause, Cause::Node(_) | Cause::ShuttingDown | Cause::NoConnection(_))
+}
