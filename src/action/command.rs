@@ -162,7 +162,7 @@ pub mod native {
         let rule = CibXml::new("rule")
             .attribute("role", role)
             .attribute("score", "-INFINITY")
-            .attribute("id", &format!("{prefix}-rule-{clone}{}", crate::model::stored::FORCED_MARK))
+            .attribute("id", &format!("{prefix}-rule-{clone}{}", crate::model::outage::stored::FORCED_MARK))
             .children(tests);
         let xml =
             CibXml::new("rsc_location").attribute("rsc", clone.as_str()).attribute("id", id).child(rule).into_line();

@@ -9,7 +9,7 @@ use super::operands::list;
 use super::remark::{Remark, RemarkLevel};
 use super::situation::{Situation, is_drbd};
 use crate::model::fixes::quoted;
-use crate::model::stored::threshold;
+use crate::model::outage::stored::threshold;
 use crate::model::{
     CopyPair, DiskState, Item, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId, Role, VolumeCopy,
 };

@@ -7,7 +7,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::situation::Situation;
-use crate::model::downtime::TimeRange;
+use crate::model::outage::downtime::TimeRange;
 use crate::model::{DrbdRole, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task};
 use crate::wire::Stamp;
 

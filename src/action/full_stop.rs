@@ -5,7 +5,7 @@
 
 use super::command::native;
 use crate::model::cib::CibXml;
-use crate::model::stored::{PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION, StopMarks};
+use crate::model::outage::stored::{PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION, StopMarks};
 use crate::wire::Argv;
 
 /// One change of the cluster options.

@@ -42,7 +42,7 @@ mod stopwatch;
 pub mod syntax;
 mod verdict;
 
-pub use crate::model::downtime::{Downtime, TimeRange};
+pub use crate::model::outage::downtime::{Downtime, TimeRange};
 pub use basis::{Basis, BasisChange};
 pub use command::native;
 pub use danger::{Confirmation, Danger, Statement};

@@ -2,7 +2,7 @@
 
 use core::fmt;
 
-use crate::model::stored::ForecastQuestion;
+use crate::model::outage::stored::ForecastQuestion;
 use crate::model::{Cluster, Problem, Severity, states};
 
 states! {

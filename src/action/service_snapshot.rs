@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::evidence;
 use super::situation::{Situation, fenced_at};
-use crate::model::downtime::TimeRange;
+use crate::model::outage::downtime::TimeRange;
 use crate::model::{Failure, FenceStatus, Item, NodeName, ResourceId, Role, Text, states};
 use crate::wire::Stamp;
 

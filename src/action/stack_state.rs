@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::operands::list;
 use super::situation::Situation;
-use crate::model::stored::{STOP_MARK, StoredState};
+use crate::model::outage::stored::{STOP_MARK, StoredState};
 use crate::model::{
     ConnectionErrorKind, ConnectionState, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeConnection, NodeName,
     NodeState, Relation, ResourceId, View,

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};
 use super::situation::Situation;
-use crate::model::downtime::{Downtime, TimeRange};
+use crate::model::outage::downtime::{Downtime, TimeRange};
 use crate::model::{Freshness, NodeName, ResourceId, Text, View};
 use crate::wire::Stamp;
 

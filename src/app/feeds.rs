@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::AppContext;
 use super::event::Effect;
-use crate::model::observation::{Observation, Observed};
+use crate::model::reports::observation::{Observation, Observed};
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Item, Text, View, cluster_mismatch,
 };

@@ -7,7 +7,7 @@ use super::runs::CommandResult;
 use super::screen::Overlay;
 use super::{App, KeyTarget, Subject};
 use crate::action::edit::prepare::EditNeed;
-use crate::model::observation::Observed;
+use crate::model::reports::observation::Observed;
 use crate::model::{Feed, FixReader};
 use crate::wire::{RunId, Stamp};
 

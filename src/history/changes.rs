@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::story::IncidentKind;
 use crate::model::cib::{CibChange, CibElement, changes};
-use crate::model::stored::{FORCED_MARK, STOP_MARK};
+use crate::model::outage::stored::{FORCED_MARK, STOP_MARK};
 use crate::model::{LeftoverKind, Text};
 
 /// The most differences that a sentence names.

@@ -7,7 +7,7 @@ use super::Incident;
 use super::occurrence::Occurrence;
 use super::story::IncidentKind;
 use super::uptime::ServiceKind;
-use crate::model::downtime::{Downtime, TimeRange};
+use crate::model::outage::downtime::{Downtime, TimeRange};
 use crate::model::units::millis;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;

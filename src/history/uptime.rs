@@ -15,7 +15,7 @@ use super::occurrence::{
     AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, SchedulingNews, end_of_second,
 };
 use super::timeline::Timeline;
-use crate::model::downtime::TimeRange;
+use crate::model::outage::downtime::TimeRange;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 

@@ -5,22 +5,23 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use super::agents::Agents;
 use super::cib::CibStore;
-use super::cluster_identity::cluster_name;
 use super::cluster_state::host_names;
-use super::facts::differing;
+use super::drbd::replication_history::ReplicationHistory;
+use super::drbd::traffic::Meters;
+use super::event_log::history;
 use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern, Verdict};
-use super::observation::{Observation, Observed};
-use super::planned_stop::{Audience, PlannedStop};
+use super::outage::planned_stop::{Audience, PlannedStop};
+use super::outage::stored::{Forecasts, StoredReport};
+use super::pacemaker::agents::Agents;
 use super::readiness::Readiness;
-use super::replication_history::ReplicationHistory;
-use super::stored::{Forecasts, StoredReport};
-use super::traffic::Meters;
+use super::reports::cluster_identity::cluster_name;
+use super::reports::facts::differing;
+use super::reports::observation::{Observation, Observed};
 use super::{
     ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, FixReader, Freshness,
     NodeName, PerNodeView, Problem, ReplicaSet, Reported, ResourceId, Rule, Text, Topic, Traffic, View, facts_of,
-    history, per_node,
+    per_node,
 };
 use crate::wire::{NodeKey, Stamp};
 

@@ -10,7 +10,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::facts::known_name;
+use super::reports::facts::known_name;
 use super::{
     CibVersion, ConnectionError, Contact, Dc, Feed, Freshness, Latency, LinkState, Member, NodeId, NodeKind, NodeName,
     NodeState, PacemakerStatus, Primitive, QuorumStatus, RingId, Text, View,

@@ -5,7 +5,7 @@ use super::{
     Cluster, Failovers, Feed, FenceStatus, FindingGroup, Item, NodeName, Primitive, Problem, ResourceId, Rule,
     Severity, Text, Verdict,
 };
-use crate::model::phrases::NOT_CHECKED;
+use crate::model::values::phrases::NOT_CHECKED;
 use crate::wire::Stamp;
 
 /// The verdict in one word for people. If only some data is missing, the cluster is not degraded, but partly monitored.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::equipment::Inspection;
-use super::phrases::NOT_CHECKED;
+use super::values::phrases::NOT_CHECKED;
 use super::{FenceSetup, Item, NodeName, PlacementRules, ResourceId, Text};
 
 /// The results of the queries about the next failover.

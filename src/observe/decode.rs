@@ -8,7 +8,7 @@ use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd,
 use super::redact::{cleaned_status, errors_without_secrets, redact};
 use super::{corosync, dependencies, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies, sections};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
-use crate::model::observation::{Observation, Observed};
+use crate::model::reports::observation::{Observation, Observed};
 use crate::model::{
     CibVersion, ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, LastCib,
     NodeId, NodeName, Text,

@@ -7,7 +7,7 @@ use regex_lite::Regex;
 use super::location_index::location_index;
 use super::read_cib;
 use crate::model::cib::{CibElement, NodeAttributes, parse_bool};
-use crate::model::locations::LocationIndex;
+use crate::model::pacemaker::locations::LocationIndex;
 use crate::model::{FenceDevice, FenceLevel, FenceSetup, NodeName, ResourceId, Text, is_nonzero};
 
 /// Reads the output of `cibadmin -Q`. No parameter that can be secret is kept.

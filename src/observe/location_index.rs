@@ -3,7 +3,7 @@
 use regex_lite::Regex;
 
 use crate::model::cib::CibElement;
-use crate::model::locations::{LocationIndex, LocationUse};
+use crate::model::pacemaker::locations::{LocationIndex, LocationUse};
 use crate::model::{ResourceId, Role, Score, Text};
 
 pub(crate) fn location_index(cib: CibElement<'_>) -> LocationIndex {

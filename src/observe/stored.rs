@@ -22,7 +22,7 @@ use super::setup::CorosyncConf;
 use super::sources::root_program;
 use super::{errors_without_secrets, read_cib_piece};
 use crate::model::cib::CibDocument;
-use crate::model::stored::{PeerSigns, StoredState};
+use crate::model::outage::stored::{PeerSigns, StoredState};
 use crate::model::{DrbdName, NodeName, Text};
 use crate::wire::{Argv, Stamp};
 

@@ -2,7 +2,7 @@
 
 use crate::model::NodeName;
 use crate::model::cib::CibElement;
-use crate::model::survival::{SURVIVAL_OPTION, Survival};
+use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
 
 /// `root` is the element `configuration`. An unknown `admin_epoch` counts as raised.
 pub(crate) fn read(root: CibElement<'_>, admin_epoch: Option<u64>) -> Option<Survival> {

@@ -16,7 +16,7 @@ pub(super) use record::{NodeRecord, RECORD, RecordedDisk};
 pub(super) use resource::ConfiguredResource;
 
 use super::{Disk, Facts, Machine, MachineId};
-use crate::model::survival::Survival;
+use crate::model::outage::survival::Survival;
 use crate::observe::survival;
 
 /// The machines that were read, without the libvirt hosts.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{current, failover, findings, folded, lines};
 use crate::app::clock::{date, span, time, zone};
 use crate::app::{Branch, CommandLayout, Line, PageBuilder, PageContext, Tone, labels, units};
-use crate::model::phrases::FIX;
+use crate::model::values::phrases::FIX;
 use crate::model::{
     Attention, Cluster, ClusterState, ConnectionState, Feed, Freshness, NodeName, NodeState, ReplicaSet, ReplicaVolume,
     Resync, headline,

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::support::paint;
 use hatui::app::{App, ClusterKind};
-use hatui::model::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{
     Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeConnection, NodeName,
     NodeState, PeerVolume, Severity, Text, Verdict,

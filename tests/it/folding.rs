@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::app::{App, Key, Pane, Subject};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::{Group, Item, NodeName, PacemakerStatus, Primitive, ResourceId, Role};
 
 use crate::support::scenes::press;

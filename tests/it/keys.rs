@@ -10,7 +10,7 @@ use hatui::app::command::Command;
 use hatui::app::event::{Effect, Event, Hit, Mouse};
 use hatui::app::screen::Overlay;
 use hatui::app::{App, FaultOffer, Key, Pane, Subject};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::{Cluster, Contact};
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::NodeKey;

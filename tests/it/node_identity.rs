@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use hatui::app::event::{Effect, Event};
 use hatui::app::{App, ClusterKind, Key, completions};
-use hatui::model::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{
     Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeConnection, NodeKind, NodeName, PacemakerStatus,
     ResourceId,

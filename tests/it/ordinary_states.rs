@@ -6,7 +6,7 @@ use crate::support::world::World;
 use hatui::app::event::Event;
 use hatui::app::screen::Overlay;
 use hatui::app::{App, ClusterKind, Key};
-use hatui::model::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict, headline};
 use hatui::wire::{NodeKey, Stamp};
 

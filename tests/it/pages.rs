@@ -10,7 +10,7 @@ use hatui::app::event::Event;
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
 use hatui::app::{App, ClusterKind, CommandLine, Page, Pane, ResourcePath, Subject, Tone};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::*;
 use hatui::wire::{Exit, NodeKey, Stamp};
 use unicode_width::UnicodeWidthStr;

@@ -15,7 +15,7 @@ use hatui::action::{ActionStep, Danger, Guard, PreviewRequest, RemarkLevel, Step
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event};
 use hatui::app::{App, ClusterKind, Key};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::{Cluster, Contact, Dc, Feed, RingId};
 use hatui::wire::{Exit, NodeKey};
 

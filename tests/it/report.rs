@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::support::hostile;
 use crate::support::situations::{Situation, all, named};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::*;
 use hatui::report::{TextOptions, VERSION, exit_code, json, line, text};
 use serde_json::Value;

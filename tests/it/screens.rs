@@ -12,7 +12,7 @@ use crate::support::situations::{all, named};
 use crate::support::{hostile, paint, situations};
 use hatui::app::event::Hit;
 use hatui::app::{App, Key, MIN_SIZE, Pane, Subject};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::{Item, Latency, NodeId, PacemakerStatus, Primitive, Text};
 use hatui::ui::{self, Appearance, Symbols, Theme};
 use ratatui::style::{Color, Modifier};

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
-use hatui::model::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{
     Choice, Cluster, Contact, DrbdName, DrbdStatus, Feed, Generations, Identity, Loss, NodeName, Text, proposal,
 };

@@ -17,11 +17,11 @@ use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, NodeName, PlanDraft, PreviewRequest,
     PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, node_obstacle, root_id, unmanaged_reason,
 };
+use crate::model::drbd::generations::Relation;
 use crate::model::fixes::quoted;
-use crate::model::generations::Relation;
+use crate::model::units;
 use crate::model::{
     DiskState, DrbdName, DrbdRole, FactKey, LeftoverKind, Location, Loss, Remedy, ReplicaSet, argv, fix, proposal,
-    units,
 };
 
 /// How long a report about the copies is valid.
@@ -310,7 +310,7 @@ fn promote_kept_node(
     draft.about.push(clone.clone());
     draft.keys.extend(situation.keys(&[&clone]));
     let id = existing.map_or_else(
-        || Text::from(crate::model::stored::handler_constraint_id(name, &clone)),
+        || Text::from(crate::model::outage::stored::handler_constraint_id(name, &clone)),
         |location| location.id.clone(),
     );
     // The handler compares the text: it always writes the old name of the role.

@@ -13,7 +13,7 @@ use super::super::stack_state::StackState;
 use super::edit::RunningEdit;
 use super::exited::exited_daemon;
 use super::verifier::{Verifier, missing, unreached};
-use crate::model::phrases::FIX;
+use crate::model::values::phrases::FIX;
 use crate::observe::read_revision;
 use crate::steps::{Checks, Gate, JobResult, WaitState};
 use crate::wire::{Argv, NodeKey, Stamp};

@@ -7,7 +7,7 @@ use super::super::forecast::preview::Preview;
 use super::super::operands::list;
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
-use crate::model::phrases::FIX;
+use crate::model::values::phrases::FIX;
 use crate::model::{Fix, NodeState, Primitive, Remedy, ResourceId, Role};
 
 /// The instances of each primitive that have not failed.

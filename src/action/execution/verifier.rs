@@ -15,9 +15,10 @@ use super::super::stack_state::{SERVICES_LIMIT, StackState};
 use super::SETTLE_TIMEOUT;
 use super::edit::RunningEdit;
 use super::services::PreviewedServices;
-use crate::model::phrases::FIX;
+use crate::model::units;
+use crate::model::values::phrases::FIX;
 use crate::model::{
-    ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text, units,
+    ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text,
 };
 use crate::steps::{NEWS, WaitState};
 use crate::wire::{NodeKey, Stamp};

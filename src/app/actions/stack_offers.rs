@@ -4,8 +4,8 @@ use super::Offer;
 use crate::action::StackTask;
 use crate::action::intent::Intent;
 use crate::app::App;
-use crate::model::stored::STOP_MARK;
-use crate::model::survival::SURVIVAL_OPTION;
+use crate::model::outage::stored::STOP_MARK;
+use crate::model::outage::survival::SURVIVAL_OPTION;
 
 impl App {
     /// What starts something comes first.

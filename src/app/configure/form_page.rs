@@ -8,7 +8,7 @@ use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::form::{FieldChoice, Form, FormAction, FormField};
 use crate::app::{Key, Line, Tone};
 use crate::model::Cluster;
-use crate::model::agents::AgentQuestion;
+use crate::model::pacemaker::agents::AgentQuestion;
 use crate::model::units::joined;
 
 /// The lines of the commands.

@@ -6,8 +6,8 @@ use super::{ConfigView, PageSize};
 use crate::app::form::{FieldChoice, FieldInput, Form, FormAction, FormField};
 use crate::app::{Key, Tone};
 use crate::model::Text;
-use crate::model::agents::{AgentFailure, AgentQuestion, Agents};
 use crate::model::listing::{ConfigKind, EntryKey, ValueKind};
+use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
 
 /// The agents that are listed first, with their purpose. To describe all others, each would have to be run.
 const USUAL_AGENTS: [[&str; 2]; 12] = [

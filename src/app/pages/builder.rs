@@ -6,7 +6,7 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use super::{Line, Tone};
 use crate::model::Text;
-use crate::model::phrases::FIX;
+use crate::model::values::phrases::FIX;
 
 /// The width of the labels of fields.
 const LABEL_WIDTH: usize = 15;

@@ -2,7 +2,7 @@
 
 use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::{App, CopiesQuery, units};
-use crate::model::generations::short;
+use crate::model::drbd::generations::short;
 use crate::model::{
     Choice, CopyReport, DrbdConnection, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse,
     proposal,

@@ -10,7 +10,7 @@ use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::model::Text;
-use crate::model::agents::{AgentFailure, AgentQuestion, Agents};
+use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
 use crate::observe::{agents, read_agent_metadata};
 use crate::wire::{Exit, RunId, Stamp};
 

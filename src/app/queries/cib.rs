@@ -13,8 +13,8 @@ use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
-use crate::model::agents::AgentQuestion;
 use crate::model::cib::{CibReading, CibStore};
+use crate::model::pacemaker::agents::AgentQuestion;
 use crate::model::{CibVersion, Text};
 use crate::observe::{
     configuration_of, is_denied, read_cib, read_cib_sections, read_fail_counts, read_permission_hint,

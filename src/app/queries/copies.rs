@@ -12,7 +12,7 @@ use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
-use crate::model::observation::{Observation, Observed};
+use crate::model::reports::observation::{Observation, Observed};
 use crate::model::{DrbdName, NewFile, NodeName, ReplicaSet, Text, View, proposal};
 use crate::observe::{COPIES_LIMIT, FILES_LIMIT, LOGS_LIMIT, read_copies, read_files, read_logs};
 use crate::wire::{NodeKey, RunId, Stamp};

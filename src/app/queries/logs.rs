@@ -11,7 +11,7 @@ use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{App, ResourcePath, Subject};
-use crate::model::phrases::FIX;
+use crate::model::values::phrases::FIX;
 use crate::model::{DrbdName, LogLine, NodeConnection, NodeName, NodeRow, ResourceId, Text};
 use crate::observe::{LOGS_LIMIT, read_logs};
 use crate::wire::{RunId, Stamp};

@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 use super::App;
 use super::context::AppContext;
 use super::runs::CommandResult;
-use crate::model::agents::AgentQuestion;
+use crate::model::pacemaker::agents::AgentQuestion;
 use crate::wire::RunId;
 
 pub use copies::CopiesQuery;

@@ -13,7 +13,7 @@ use crate::app::actions::Stage;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
-use crate::model::stored::{ForecastQuestion, Forecasts, StoredBasis, StoredReport, StoredState};
+use crate::model::outage::stored::{ForecastQuestion, Forecasts, StoredBasis, StoredReport, StoredState};
 use crate::model::{NodeName, Text};
 use crate::observe::stored;
 use crate::observe::stored::StoredOutput;

@@ -7,7 +7,7 @@ use super::super::uptime::Stopped;
 use super::nodes::{Absence, AbsencePhase};
 use super::{AT_ONCE, IncidentId, Narrator, REACTION, SLOW_REACTION};
 use crate::model::NodeName;
-use crate::model::downtime::TimeRange;
+use crate::model::outage::downtime::TimeRange;
 
 /// Whether someone other than the scheduler wants the fencing.
 fn is_requested(news: &NodeNews) -> bool {

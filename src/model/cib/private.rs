@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{CibDocument, CibElement, SetKind};
-use crate::model::agents::Agents;
+use crate::model::pacemaker::agents::Agents;
 
 /// The secrets of these providers, and of the fence agents, are known by their names. A test compares that with their metadata.
 const KNOWN_PROVIDERS: [&str; 3] = ["heartbeat", "linbit", "pacemaker"];

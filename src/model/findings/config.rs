@@ -17,7 +17,7 @@ pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         results.push(raise(context.with_status_evidence(maintenance_mode(), "maintenance-mode=true")));
     }
     if options.stop_all_resources == Some(true) {
-        let (title, fix) = match context.cluster.option(crate::model::stored::STOP_MARK) {
+        let (title, fix) = match context.cluster.option(crate::model::outage::stored::STOP_MARK) {
             Some(_) if context.primitives().any(|part| !part.on.is_empty() && !part.is_fence_device()) => {
                 ("`cluster stop` is stopping the services", Fix::from(Remedy::StartCluster))
             }

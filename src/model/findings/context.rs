@@ -1,6 +1,6 @@
 //! The data that the rules check, and the queries that several rules share.
 
-use crate::model::options::option_in;
+use crate::model::pacemaker::options::option_in;
 use crate::model::{
     Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Freshness, LinkState, Member, NodeConnection, NodeKind,
     NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, Problem, Text, Topic, View,

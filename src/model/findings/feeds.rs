@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list, span};
 use super::{RuleOutcome, critical, info, raise, raise_after, warning};
-use crate::model::stored::STOP_MARK;
+use crate::model::outage::stored::STOP_MARK;
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, OUTPUT_CUT,
     PERMIT, Problem, Remedy, Rule, Topic, View, argv, fix,

@@ -6,7 +6,7 @@ use core::cmp::Reverse;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::state_macros::states;
+use super::values::state_macros::states;
 use super::{ClusterState, ReplicaSet, Text};
 use crate::wire::Stamp;
 

@@ -2,7 +2,7 @@
 
 use super::context::{RuleContext, count, list};
 use super::{RuleOutcome, Severity, copies, critical, raise, raise_after, warning};
-use crate::model::phrases::DO_NOT_FAIL_OVER;
+use crate::model::values::phrases::DO_NOT_FAIL_OVER;
 use crate::model::{
     ConnectionState, DrbdConnection, DrbdRole, Feed, NodeName, Problem, Remedy, ReplicaSet, Rule, Text, Topic, argv,
     fix,

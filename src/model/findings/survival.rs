@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::RuleContext;
 use super::{RuleOutcome, raise, warning};
-use crate::model::survival::{SURVIVAL_OPTION, Survival};
+use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
 use crate::model::units::joined;
 use crate::model::{DrbdName, Freshness, NodeName, Remedy, Rule, Topic, fix};
 

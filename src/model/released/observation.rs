@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::model::observation::{Observation as WorkingObservation, Observed as WorkingObserved};
+use crate::model::reports::observation::{Observation as WorkingObservation, Observed as WorkingObserved};
 use crate::model::{
     CibHeader, Cluster, ClusterOption, ConnectionError, Contact, CopyReport, DrbdMode, DrbdName, DrbdPolicies,
     DrbdStatus, Feed, Identity, KernelMismatch, Latencies, Link, Location, NodeAttribute, NodeId, PacemakerStatus,

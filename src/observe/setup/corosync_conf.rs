@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::findings::setup::Voting;
-use crate::model::stored::{StoredVotes, TieRule};
+use crate::model::outage::stored::{StoredVotes, TieRule};
 use crate::model::units::list;
 
 /// The beginnings of the keys for which each node may have a value of its own.

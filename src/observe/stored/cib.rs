@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::cib::{CibDocument, CibElement, is_true};
-use crate::model::stored::{
+use crate::model::outage::stored::{
     AgentAttribute, FORCED_MARK, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
     StopMarks, StoredCib, StoredMember, handler_constraint_id,
 };
-use crate::model::survival::SURVIVAL_OPTION;
+use crate::model::outage::survival::SURVIVAL_OPTION;
 use crate::model::{DrbdName, LeftoverKind, NodeName, ResourceId, Text};
 use crate::observe::dependencies::{Followers, followers};
 use crate::observe::fence_setup::fence_setup;

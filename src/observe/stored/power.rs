@@ -1,7 +1,7 @@
 //! The power of the other nodes: what to ask the fence devices of a stored CIB, and their answers.
 
 use crate::model::cib::{CibElement, CibSetting, SetKind};
-use crate::model::stored::PowerReport;
+use crate::model::outage::stored::PowerReport;
 use crate::model::{NodeName, ResourceId};
 use crate::observe::node_program;
 use crate::wire::Argv;

@@ -3,7 +3,7 @@
 use crate::model::HANDLER_PREFIX;
 use crate::model::cib::{CibDocument, CibElement, parse_bool};
 use crate::model::option_name_in_force;
-use crate::model::stored::StopMarks;
+use crate::model::outage::stored::StopMarks;
 use crate::observe::read_cib;
 use crate::observe::stored::stop_marks;
 

@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 
 use super::{digits, put_centred, put_centred_lines};
 use crate::app::{Line, Recovery, RecoveryState, Tone, first_fitting, units};
-use crate::model::phrases::NOT_CHECKED;
+use crate::model::values::phrases::NOT_CHECKED;
 use crate::model::{Item, Takeover};
 use crate::ui::scene::Scene;
 use crate::ui::symbols::{self, Symbols};

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::support::cases::play::{Order, Outcome, play};
 use crate::support::cases::situation::{Case, File};
-use hatui::model::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{ConnectionState, DiskState, FactKey, Freshness, NodeConnection, NodeName, NodeState, RingId};
 use hatui::wire::{NodeKey, Stamp};
 

@@ -4,7 +4,7 @@ use hatui::action::catalog::plan;
 use hatui::action::syntax::parse;
 use hatui::action::{Outcome, RemarkLevel, Situation};
 use hatui::app::actions::Stage;
-use hatui::model::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{DrbdName, DrbdPolicies, Text};
 use hatui::wire::Argv;
 

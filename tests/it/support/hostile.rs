@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::*;
 
 use crate::support::situations::{Situation, named};

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use hatui::app::event::Event;
 use hatui::app::{App, ClusterKind, CommandLine, FaultOffer, Key};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::{
     ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, PacemakerStatus, Primitive, Role, Text,
 };

@@ -7,7 +7,7 @@ use crate::support::cases::situation::Case;
 use crate::support::cases::{Cache, FINDINGS};
 use hatui::app::{App, ClusterKind, Pane, Subject};
 use hatui::model::Cluster;
-use hatui::model::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed};
 use hatui::wire::{NodeKey, Stamp};
 
 /// A cluster after all steps of a situation.

@@ -10,7 +10,7 @@ use crate::support::cases::situation::{Base, Case, Step};
 use crate::support::cases::{Cache, FINDINGS, parse};
 use hatui::action::Situation;
 use hatui::app::{App, ClusterKind};
-use hatui::model::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{Cluster, Feed, Item, PacemakerStatus};
 use hatui::wire::{NodeKey, Stamp};
 use std::sync::LazyLock;

@@ -4,7 +4,7 @@ use hatui::app::event::{Effect, Event};
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
 use hatui::app::{App, DurationRecord, Key, QueryKind};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::{Item, NodeName, Primitive, Role};
 use hatui::report::{what_if_json, what_if_text};
 use hatui::ui::{Appearance, Symbols, Theme};

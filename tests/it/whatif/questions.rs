@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use hatui::app::event::Event;
 use hatui::app::{App, QueryKind};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Text};
 
 use super::stub_scheduler::{NONCE, answer_all, answer_with, finish_run, frame, preview_run};

@@ -6,7 +6,7 @@ use hatui::action::rolling::{Rolling, RollingNodeState, RollingPhase};
 use hatui::app::event::{Effect, Event};
 use hatui::app::screen::Overlay;
 use hatui::app::{App, ClusterKind, Key};
-use hatui::model::observation::Observed;
+use hatui::model::reports::observation::Observed;
 use hatui::model::{Item, PacemakerStatus};
 use hatui::wire::Stamp;
 

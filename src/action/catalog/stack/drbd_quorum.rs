@@ -6,7 +6,7 @@
 use super::volume::StartingVolume;
 use super::{Hindrance, PlanDraft};
 use crate::model::fixes::quoted;
-use crate::model::survival::SUSPENDED_MARK;
+use crate::model::outage::survival::SUSPENDED_MARK;
 use crate::model::{DrbdName, NodeName};
 use crate::wire::Argv;
 

@@ -2,7 +2,7 @@
 
 use super::{ActionPlan, Expect, Intent, Situation, StackState, StackTask, joined, list, survive};
 use crate::action::remark::RemarkKind;
-use crate::model::phrases::FIX;
+use crate::model::values::phrases::FIX;
 
 /// What is still wrong after a start. That is no plain success, even if the preview has said so.
 pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>) -> Vec<String> {

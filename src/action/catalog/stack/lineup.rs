@@ -8,8 +8,8 @@ use super::winner::{self, CibOwner};
 use super::{ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, joined, names, primaries};
 use crate::action::full_stop;
 use crate::action::situation::Situation;
-use crate::model::stored::StoredCib;
-use crate::model::survival::{SURVIVAL_OPTION, Survival};
+use crate::model::outage::stored::StoredCib;
+use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, NodeName};
 
 /// What the plan begins with.

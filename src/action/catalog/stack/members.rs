@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::winner::{self, CibOwner};
 use super::{Daemon, PlanDraft, Refusal, Situation, list};
-use crate::model::stored::{StoredCib, StoredState};
+use crate::model::outage::stored::{StoredCib, StoredState};
 use crate::model::{DrbdName, DrbdResource, NodeName, View};
 use crate::wire::Argv;
 

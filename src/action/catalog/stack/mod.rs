@@ -35,7 +35,7 @@ use crate::action::remark::{RemarkKind, RemarkMessage};
 use crate::action::situation::Situation;
 use crate::action::stack_state::StackState;
 use crate::model::NodeName;
-use crate::model::stored::ForecastQuestion;
+use crate::model::outage::stored::ForecastQuestion;
 use crate::model::units::joined;
 
 /// A result that may have to wait for an answer of the scheduler.

@@ -10,7 +10,7 @@ use super::volume::{Decision, StartingVolume};
 use super::{Expect, Hindrance, PlanDraft, StackState, list, names, native};
 use crate::model::NodeName;
 use crate::model::fixes::quoted;
-use crate::model::survival::SURVIVAL_OPTION;
+use crate::model::outage::survival::SURVIVAL_OPTION;
 
 /// The steps before any other node starts.
 pub(super) fn before_start(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volumes: &[StartingVolume<'_>]) {

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::action::full_stop::{self, StopStep};
 use crate::model::fixes::quoted;
-use crate::model::stored::{STOP_OPTION, StoredCib};
+use crate::model::outage::stored::{STOP_OPTION, StoredCib};
 use crate::model::{NodeName, NodeState, ReplicaSet};
 
 pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>) {

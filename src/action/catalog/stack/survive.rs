@@ -17,7 +17,7 @@ use super::{
 use crate::action::operands::{DrbdTask, FenceAction};
 use crate::action::stack_state::sign_of_life;
 use crate::model::fixes::quoted;
-use crate::model::survival::{CopyAge, SURVIVAL_OPTION, Survival};
+use crate::model::outage::survival::{CopyAge, SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, DrbdRole, NodeName, NodeState};
 use crate::wire::Argv;
 

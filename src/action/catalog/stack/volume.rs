@@ -12,7 +12,7 @@ use super::{
 };
 use crate::action::operands::DrbdTask;
 use crate::model::fixes::quoted;
-use crate::model::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
+use crate::model::outage::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
 use crate::model::{DiskState, DrbdName, DrbdRole, NodeName, ResourceId};
 use crate::wire::Argv;
 

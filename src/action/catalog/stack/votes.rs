@@ -4,8 +4,8 @@ use core::time::Duration;
 
 use super::lineup::{Lineup, Outset};
 use super::{Daemon, Expect, PlanDraft, RemarkLevel, StackState, list};
-pub(super) use crate::model::stored::OwnQuorum;
-use crate::model::stored::TieRule;
+pub(super) use crate::model::outage::stored::OwnQuorum;
+use crate::model::outage::stored::TieRule;
 use crate::wire::Argv;
 
 /// How long a qdevice that has just started may take to get the vote of its server.

@@ -10,7 +10,7 @@ use super::members::CIB_FOLDER;
 use super::{ConnectedMember, PlanDraft, RemarkLevel, list};
 use crate::model::NodeName;
 use crate::model::cib::CibXml;
-use crate::model::stored::{OwnQuorum, StoredCib};
+use crate::model::outage::stored::{OwnQuorum, StoredCib};
 use crate::wire::Argv;
 
 /// What Pacemaker begins with where it has never run.

@@ -6,8 +6,8 @@ use super::editor::{Editor, refusal};
 use super::{Checked, ConfigEdit, EditCommand, EditError, OperationChange, SettingTarget};
 use crate::action::remark::{RemarkMessage, no_such};
 use crate::model::Text;
-use crate::model::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
 use crate::model::cib::{CibBranch, CibDocument};
+use crate::model::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
 use crate::spelling::{NO_SUCH, closest};
 
 /// The classes that all schemas allow.

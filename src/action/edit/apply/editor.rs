@@ -7,8 +7,8 @@ use super::values::{Schema, is_id};
 use super::{Checked, ConfigEdit, EditCommand, EditError, EditedCib};
 use crate::action::remark::{Remark, RemarkKind, RemarkLevel, RemarkMessage, no_such};
 use crate::model::ResourceId;
-use crate::model::agents::Agents;
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
+use crate::model::pacemaker::agents::Agents;
 
 pub(super) struct Editor<'a> {
     /// Shared, so that a step can read the elements of one revision while it makes the next.

@@ -33,8 +33,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::action::remark::Remark;
-use crate::model::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
 use crate::model::cib::{CibDocument, CibElement};
+use crate::model::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
 use crate::model::{ResourceId, Text};
 use editor::Editor;
 

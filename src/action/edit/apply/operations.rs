@@ -9,8 +9,8 @@ use super::values::{cib_value, element, require_distinct};
 use super::{AdvisedOperations, Assignment, Checked, EditValue, NewResource, OperationChange, OperationSpec, assigned};
 use crate::action::remark::no_such;
 use crate::model::Role;
-use crate::model::agents::{AdvisedAction, AgentMetadata};
 use crate::model::cib::{CibBranch, CibElement, CibRevision, SetKind};
+use crate::model::pacemaker::agents::{AdvisedAction, AgentMetadata};
 use crate::model::units::joined;
 use crate::observe::read_milliseconds;
 

@@ -7,8 +7,8 @@ use super::values::{ValueType, invalid_value};
 use super::{Assignment, Checked, EditValue};
 use crate::action::remark::no_such;
 use crate::model::Text;
-use crate::model::agents::{AgentMetadata, AgentParameter, ParameterKind};
 use crate::model::cib::{CibElement, SetKind};
+use crate::model::pacemaker::agents::{AgentMetadata, AgentParameter, ParameterKind};
 use crate::model::units::joined;
 
 /// The shell library of the OCF agents reads these, and no metadata lists them.

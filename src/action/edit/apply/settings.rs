@@ -6,8 +6,8 @@ use super::pairs::SetOwner;
 use super::values::{ValueType, element, require_distinct};
 use super::{Assignment, Checked, EditError, EditValue, SettingTarget, assigned};
 use crate::action::remark::no_such;
-use crate::model::agents::{AgentParameter, AgentQuestion};
 use crate::model::cib::{CibDocument, CibElement, SetKind, is_true};
+use crate::model::pacemaker::agents::{AgentParameter, AgentQuestion};
 use crate::model::{old_option_name, option_names};
 
 /// Pacemaker sets these properties itself.

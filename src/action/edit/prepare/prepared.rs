@@ -12,9 +12,9 @@ use crate::action::edit::apply;
 use crate::action::edit::apply::{Assignment, ConfigEdit, EditCommand, SettingTarget};
 use crate::action::edit::validation::Validation;
 use crate::action::remark::Remark;
-use crate::model::agents::Agents;
 use crate::model::cib::{CibChange, CibDocument, CibEdit, CibElement, SetKind, changes};
 use crate::model::listing::{ConfigDifference, differences};
+use crate::model::pacemaker::agents::Agents;
 use crate::model::{CibVersion, Problem, ResourceId, Text};
 use crate::observe::new_problems;
 

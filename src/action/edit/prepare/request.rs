@@ -9,8 +9,8 @@ use crate::action::edit::apply;
 use crate::action::edit::apply::{EditCommand, EditError, EditSecret, SecretSource, UnreadSecret};
 use crate::action::edit::validation::Validation;
 use crate::action::remark::{Remark, RemarkLevel};
-use crate::model::agents::AgentQuestion;
 use crate::model::cib::CibDocument;
+use crate::model::pacemaker::agents::AgentQuestion;
 use crate::model::{Cluster, Text};
 
 /// A change of the configuration as an intent: its request, as far as that is prepared for the present configuration.

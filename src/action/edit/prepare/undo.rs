@@ -8,9 +8,9 @@ use super::request::{EditNeed, Unprepared};
 use crate::action::edit::apply::{SecretSource, UnreadSecret};
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::model::Text;
-use crate::model::agents::Agents;
 use crate::model::cib::{CibDocument, CibEdit, EditConflict, MissingSecret};
 use crate::model::listing::differences;
+use crate::model::pacemaker::agents::Agents;
 use crate::model::units::joined;
 
 /// `undo [NUMBER] [NAME=SOURCE]…`.

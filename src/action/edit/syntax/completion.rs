@@ -5,8 +5,8 @@ use super::{LiteralSecrets, Operands, split_command};
 use crate::action::edit::apply::known::{ACTIONS, FENCING, KnownNames, META, OPERATION, PROPERTIES, ROLES, ValueType};
 use crate::action::edit::apply::{is_constraint, node_names, usual_agent_name};
 use crate::model::Text;
-use crate::model::agents::{AgentMetadata, AgentQuestion, Agents, ParameterKind};
 use crate::model::cib::{CibDocument, CibElement};
+use crate::model::pacemaker::agents::{AgentMetadata, AgentQuestion, Agents, ParameterKind};
 
 /// A command whose verb is complete.
 struct UnfinishedEdit<'a> {

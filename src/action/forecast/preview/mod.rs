@@ -25,9 +25,10 @@ use crate::action::operands::{Switch, list};
 use crate::action::plan::{ActionPlan, PreviewRequest};
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::action::situation::Situation;
+use crate::model::units;
 use crate::model::{
     Change, ChangeKind, CibVersion, Fix, NodeName, Placement, PreviewOutput, ResourceId, Role, SimulatedStatus,
-    SimulatedStep, Simulation, Skeleton, Text, units,
+    SimulatedStep, Simulation, Skeleton, Text,
 };
 
 pub use crate::action::change::{Owner, PreviewStep};

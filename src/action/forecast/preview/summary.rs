@@ -8,7 +8,7 @@ use crate::action::operands::list;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::action::situation::Situation;
-use crate::model::downtime::Downtime;
+use crate::model::outage::downtime::Downtime;
 use crate::model::{NodeState, ResourceId};
 
 /// The kind of a line of the summary, from harmless to bad.

@@ -3,7 +3,7 @@
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
 use crate::model::cib::RuleInputs;
-use crate::model::locations::LocationScore;
+use crate::model::pacemaker::locations::LocationScore;
 use crate::model::{Ban, Item, LeftoverKind, LocationRule, NodeName, ResourceId, Score, Text};
 
 /// The score of a location constraint, with the resource that it names.

@@ -12,7 +12,7 @@ use crate::app::LineEdit;
 use crate::app::context::AppContext;
 use crate::app::event::Effect;
 use crate::model::CibVersion;
-use crate::model::agents::AgentQuestion;
+use crate::model::pacemaker::agents::AgentQuestion;
 
 #[derive(Debug)]
 pub(super) struct CurrentEdit {

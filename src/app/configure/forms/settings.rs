@@ -5,8 +5,8 @@ use super::sheet::{FormQuestion, FormSheet};
 use crate::action::edit::apply::known::PROPERTIES;
 use crate::app::form::FieldInput;
 use crate::model::Text;
-use crate::model::agents::{AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};
 use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueForce, ValueKind};
+use crate::model::pacemaker::agents::{AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};
 use crate::observe::public_value;
 
 /// The properties that Pacemaker or hatui sets.

@@ -6,9 +6,9 @@ use crate::action::edit::apply::{EditCommand, SecretSource};
 use crate::action::{LiteralSecrets, SyntaxError, parse_edit};
 use crate::app::configure::ConfigListing;
 use crate::app::form::{FieldChoice, FieldInput, FormField};
-use crate::model::agents::{AgentFailure, AgentMetadata, AgentQuestion};
 use crate::model::cib::CibElement;
 use crate::model::listing::ConfigEntry;
+use crate::model::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion};
 use crate::model::{Cluster, Text};
 
 /// Identifies a field while others come and go.

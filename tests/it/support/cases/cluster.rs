@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::model::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::*;
 use hatui::wire::{NodeKey, Stamp};
 

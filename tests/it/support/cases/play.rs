@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::model::observation::Observation;
+use hatui::model::reports::observation::Observation;
 use hatui::model::{Cluster, Finding, headline};
 use hatui::wire::{NodeKey, Stamp};
 

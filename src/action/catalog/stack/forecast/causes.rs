@@ -5,7 +5,7 @@ use super::super::volume::{Decision, StartingVolume};
 use super::super::{Hindrance, list, native, winner};
 use crate::action::catalog::AFTERWARDS;
 use crate::model::fixes::quoted;
-use crate::model::stored::STOP_OPTION;
+use crate::model::outage::stored::STOP_OPTION;
 use crate::model::{Item, NodeName, Text};
 use crate::wire::Argv;
 

@@ -9,7 +9,7 @@ use super::lineup::Lineup;
 use super::volume::StartingVolume;
 use super::{Answered, Expect, PlanDraft, PreviewRequest, RemarkLevel, Situation, StackState, names};
 use crate::action::remark::Remark;
-use crate::model::stored::Forecast;
+use crate::model::outage::stored::Forecast;
 use crate::model::{Item, NodeName, Primitive, Text};
 
 /// The scheduler's answer, or why there is none.

@@ -5,7 +5,7 @@ use super::super::volume::{Decision, StartingVolume};
 use crate::action::change::{Owner, PreviewStep};
 use crate::action::situation::Situation;
 use crate::model::cib::CibXml;
-use crate::model::stored::{ForecastQuestion, STOP_OPTION};
+use crate::model::outage::stored::{ForecastQuestion, STOP_OPTION};
 use crate::model::{NodeName, NodeState};
 
 const ONLINE: [[&str; 2]; 4] = [["in_ccm", "true"], ["crmd", "online"], ["join", "member"], ["expected", "member"]];

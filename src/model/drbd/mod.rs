@@ -1,0 +1,8 @@
+//! What DRBD reports: copies, connections, resyncs and generations.
+
+pub mod generations;
+pub(super) mod options;
+pub(super) mod replication;
+pub(super) mod replication_history;
+pub(super) mod split;
+pub(super) mod traffic;

@@ -1,0 +1,4 @@
+//! The events of this session, and those from before its start.
+
+pub(super) mod events;
+pub(super) mod history;

@@ -1,0 +1,4 @@
+//! The fence devices, and whether they can fence a node.
+
+pub(super) mod fence_setup;
+pub(super) mod fenceability;

@@ -1,0 +1,87 @@
+//! Tells a cluster that `cluster stop` has stopped from one that has crashed.
+
+use crate::model::units::joined;
+use crate::model::{CibVersion, Cluster, ConnectionError, ConnectionErrorKind, Feed, FixReader, Remedy};
+use crate::wire::{NodeKey, Stamp};
+
+/// The last CIB of a node on which Pacemaker does not run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct LastCib {
+    pub(crate) version: CibVersion,
+    pub(crate) has_stop_mark: bool,
+    /// Its `cib-last-written`.
+    pub(crate) written: Option<Stamp>,
+}
+
+/// Who reads the texts about a cluster.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Audience {
+    /// How far local time is ahead of UTC, in seconds.
+    pub(crate) utc_offset_s: i32,
+    pub(crate) reader: FixReader,
+}
+
+impl Audience {
+    /// `at 15:59`; for another day `on 2026-01-05 at 15:59`.
+    fn moment(self, at: Stamp, now: Stamp) -> Option<String> {
+        let local = self.local_time(at);
+        let (day, time) = local.split_once(' ')?;
+        let minute = time.get(..5)?;
+        Some(if self.local_time(now).starts_with(day) {
+            format!("at {minute}")
+        } else {
+            format!("on {day} at {minute}")
+        })
+    }
+
+    fn local_time(self, at: Stamp) -> String {
+        Stamp::from_secs(at.secs().saturating_add_signed(self.utc_offset_s.into())).utc()
+    }
+}
+
+/// A stop of the whole cluster by hatui.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct PlannedStop {
+    /// The node with the newest CIB.
+    pub(crate) source: NodeKey,
+    /// `stopped by hatui at 15:59; O starts it`, or what is missing for that.
+    pub(crate) description: String,
+}
+
+impl PlannedStop {
+    /// There is one if Pacemaker runs on no node that answers, and the newest known CIB has the mark. An older CIB proves
+    /// nothing: its node may have been off while the cluster was started again.
+    pub(in crate::model) fn of(cluster: &Cluster, now: Stamp) -> Option<Self> {
+        let answering = cluster.views().iter().filter(|(_, view)| view.is_fresh(Feed::Pacemaker, now));
+        if answering.clone().any(|(_, view)| view.runs_pacemaker() != Some(false)) || cluster.state().status.is_some() {
+            return None;
+        }
+        let last_cibs = answering.filter_map(|(key, view)| Some((key, view.last_cib?)));
+        let (source, newest) = last_cibs.max_by_key(|(_, cib)| cib.version).filter(|(_, cib)| cib.has_stop_mark)?;
+        let members = cluster
+            .connected()
+            .filter(|(_, view)| view.is_fresh(Feed::Corosync, now) && view.runs_corosync() == Some(true));
+        let members = joined(members.map(|(node, _)| node), ", ");
+        if !members.is_empty() {
+            return Some(Self {
+                source: source.clone(),
+                description: format!("partly stopped: Corosync runs on {members}"),
+            });
+        }
+        let moment = newest.written.and_then(|at| cluster.audience.moment(at, now));
+        let moment = moment.map_or_else(String::new, |moment| format!(" {moment}"));
+        let key = match cluster.audience.reader {
+            FixReader::Screen(key_of) => key_of(&Remedy::StartCluster),
+            FixReader::Shell | FixReader::ReadOnlyScreen(_) => None,
+        };
+        let start = key.as_deref().unwrap_or("`hatui cluster start`");
+        Some(Self { source: source.clone(), description: format!("stopped by hatui{moment}; {start} starts it") })
+    }
+}
+
+impl Cluster {
+    /// Whether an error of a tool only says that a daemon does not run, which a planned stop explains.
+    pub(crate) fn is_due_to_stop(&self, error: &ConnectionError) -> bool {
+        self.planned_stop().is_some() && error.kind == ConnectionErrorKind::NotRunning
+    }
+}

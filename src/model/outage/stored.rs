@@ -1,0 +1,185 @@
+//! What a node has on its disks: read on request, to stop and start a cluster whose daemons cannot be asked.
+//!
+//! A report is valid only as long as the daemons, the configuration and the copies of its node are as they were before it.
+
+mod cib;
+mod copy;
+mod forecast;
+
+use std::collections::BTreeMap;
+
+pub(crate) use cib::{
+    AgentAttribute, FORCED_MARK, HELD, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
+    StopMarks, StoredCib, StoredMember, handler_constraint_id,
+};
+pub(crate) use copy::{DrbdFile, StoredCopy, StoredVolume, threshold};
+pub(crate) use forecast::{Forecast, ForecastQuestion, Forecasts};
+
+use crate::model::{
+    Cluster, ConnectionErrorKind, DiskState, DrbdName, DrbdRole, Feed, NodeName, ResourceId, Text, View,
+};
+use crate::wire::Stamp;
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct StoredState {
+    /// `None`: Pacemaker has never run here.
+    pub(crate) cib: Option<StoredCib>,
+    pub(crate) votes: StoredVotes,
+    pub(crate) starts_at_boot: bool,
+    pub(crate) files: BTreeMap<DrbdName, DrbdFile>,
+    pub(crate) copies: BTreeMap<DrbdName, StoredCopy>,
+    /// The resources whose metadata cannot be read, with the reason.
+    pub(crate) unread: BTreeMap<DrbdName, Text>,
+    /// `None`: not asked.
+    pub(crate) peers: Option<PeerSigns>,
+}
+
+/// What `corosync.conf` says about quorum.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) struct StoredVotes {
+    /// The votes of the qdevice; `None`: there is no qdevice.
+    pub(crate) qdevice: Option<usize>,
+    pub(crate) tie: TieRule,
+    pub(crate) waits_for_all: bool,
+    /// Whether a node has another number of votes than one.
+    pub(crate) is_weighted: bool,
+}
+
+/// Whether exactly half of the votes give quorum.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum TieRule {
+    #[default]
+    Never,
+    /// `auto_tie_breaker`.
+    OneHalf,
+    /// `two_node`.
+    BothHalves,
+}
+
+/// Whether some nodes that start together get quorum without help.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OwnQuorum {
+    Yes,
+    /// If the qdevice or the tie breaker decides for them.
+    Possibly,
+    No,
+}
+
+impl StoredVotes {
+    pub(crate) fn expected(self, nodes: usize) -> usize {
+        nodes + self.qdevice.unwrap_or(0)
+    }
+
+    /// The quorum of `count` nodes of a cluster with `nodes`.
+    pub(crate) fn quorum_of(self, count: usize, nodes: usize) -> OwnQuorum {
+        let needed = if self.tie == TieRule::BothHalves { 1 } else { self.expected(nodes) / 2 + 1 };
+        let may_win = self.expected(count) >= needed || (self.tie == TieRule::OneHalf && 2 * count == nodes);
+        if self.waits_for_all && count < nodes {
+            OwnQuorum::No
+        } else if count >= needed {
+            OwnQuorum::Yes
+        } else if may_win {
+            OwnQuorum::Possibly
+        } else {
+            OwnQuorum::No
+        }
+    }
+}
+
+/// What a node finds of the others.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct PeerSigns {
+    /// The addresses that answer a ping.
+    pub(crate) answering: Vec<Text>,
+    /// The node's own addresses, which other survivors can ping.
+    pub(crate) own_addresses: Vec<Text>,
+    pub(crate) power: Vec<PowerReport>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct PowerReport {
+    pub(crate) node: NodeName,
+    pub(crate) device: ResourceId,
+    /// `None`: the device does not answer.
+    pub(crate) is_on: Option<bool>,
+}
+
+/// A report, or why there is none.
+#[derive(Debug, Clone)]
+pub(crate) struct StoredReport {
+    pub(crate) basis: StoredBasis,
+    pub(crate) at: Stamp,
+    pub(crate) state: Result<StoredState, Text>,
+}
+
+/// The state of a node for which a report is valid.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct StoredBasis {
+    connected_since: Stamp,
+    runs_pacemaker: Option<bool>,
+    epochs: Option<[u64; 2]>,
+    roles: Vec<Option<DrbdRole>>,
+    /// Its own disks, and those of its peers.
+    disks: Vec<Option<DiskState>>,
+}
+
+impl StoredState {
+    /// Why the metadata of a resource cannot be read.
+    pub(crate) fn unread(&self, name: &DrbdName) -> Option<&Text> {
+        self.unread.get(name).or_else(|| self.unread.get(&DrbdName::new("all")))
+    }
+}
+
+impl View {
+    /// Whether Pacemaker runs on this node; `None`: unknown.
+    pub(crate) fn runs_pacemaker(&self) -> Option<bool> {
+        match self.no_status() {
+            Some(ConnectionErrorKind::NotRunning) => Some(false),
+            Some(ConnectionErrorKind::Starting) => Some(true),
+            _ if self.status().is_some() || (self.headers_only && self.cib.is_some()) => Some(true),
+            _ => self.is_not_running(Feed::Pacemaker).then_some(false),
+        }
+    }
+
+    /// Whether Corosync runs on this node; `None`: unknown.
+    pub(crate) fn runs_corosync(&self) -> Option<bool> {
+        if self.quorum.is_some() { Some(true) } else { self.is_not_running(Feed::Corosync).then_some(false) }
+    }
+
+    fn is_not_running(&self, feed: Feed) -> bool {
+        self.failing
+            .iter()
+            .any(|((own, _), failure)| *own == feed && failure.value.kind == ConnectionErrorKind::NotRunning)
+    }
+
+    pub(crate) fn stored_basis(&self) -> StoredBasis {
+        let resources = || self.drbd.iter().flat_map(|status| status.value.resources.values());
+        let own = resources().flat_map(|resource| resource.volumes.values()).map(|volume| volume.disk.clone());
+        let peers = resources().flat_map(|resource| resource.peers.values()).flat_map(|peer| peer.volumes.values());
+        StoredBasis {
+            connected_since: self.contact.since,
+            runs_pacemaker: self.runs_pacemaker(),
+            epochs: self.cib.as_ref().map(|cib| [cib.value.version.admin_epoch, cib.value.version.epoch]),
+            roles: resources().map(|resource| resource.role.clone()).collect(),
+            disks: own.chain(peers.map(|volume| volume.disk.clone())).collect(),
+        }
+    }
+}
+
+impl Cluster {
+    /// The nodes that hatui is connected to.
+    pub(crate) fn connected(&self) -> impl Iterator<Item = (&NodeName, &View)> {
+        let views = self.views().values().filter(|view| view.is_connected());
+        views.filter_map(|view| Some((view.name()?, view)))
+    }
+
+    pub(crate) fn connected_view(&self, node: &NodeName) -> Option<&View> {
+        self.connected().find(|(name, _)| *name == node).map(|(_, view)| view)
+    }
+
+    /// The valid report of a node.
+    pub(crate) fn stored(&self, node: &NodeName) -> Option<&StoredReport> {
+        let basis = self.connected_view(node)?.stored_basis();
+        self.stored.get(node).filter(|report| report.basis == basis)
+    }
+}

@@ -1,0 +1,17 @@
+//! What Pacemaker reports: nodes, resources, constraints, agents and simulations.
+
+#[doc(hidden)]
+pub mod agents;
+pub(super) mod config;
+pub(super) mod guests;
+pub(crate) mod locations;
+pub(super) mod member;
+pub(super) mod options;
+pub(super) mod placement_rules;
+pub(super) mod resource;
+pub(super) mod resource_index;
+pub(super) mod restrictions;
+pub(super) mod simulation;
+pub(super) mod status;
+pub(super) mod tickets;
+pub(super) mod transition;

@@ -1,0 +1,12 @@
+//! The data of each node, with its source and its age.
+
+pub(super) mod cluster_identity;
+pub(super) mod connection;
+pub(super) mod corosync;
+pub(super) mod facts;
+pub(super) mod first_round;
+pub(super) mod logs;
+#[doc(hidden)]
+pub mod observation;
+pub(super) mod status_refresh;
+pub(super) mod view;

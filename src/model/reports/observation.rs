@@ -1,0 +1,187 @@
+//! Observations: the only input of the model.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::view::store;
+use crate::model::{
+    CibVersion, ClusterOption, ConnectionError, Contact, CopyReport, DrbdName, DrbdPolicies, DrbdStatus, Feed, LastCib,
+    Latencies, Link, Location, NodeAttribute, NodeName, PacemakerStatus, QuorumStatus, ReachablePeers, Relations,
+    RunningOperation, Stamped, Text, TicketStates,
+};
+use crate::wire::{NodeKey, Stamp};
+
+/// A fact with its source and the moment when hatui received it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Observation {
+    /// The source: the node that reported it.
+    pub node: NodeKey,
+    /// When hatui received it, by its own clock.
+    pub at: Stamp,
+    /// The fact.
+    pub seen: Observed,
+}
+
+/// Declares the observations. A row is a fact that a feed always sends complete: it becomes a variant of [`Observed`] and a
+/// field of [`Latest`], which keeps the latest value. `View::observe` handles the other variants. `Latest` is released and
+/// gains no field, so a new fact is one of those, with a field of `View`.
+macro_rules! facts {
+    ($( $(#[$doc:meta])* $feed:ident $field:ident: $fact:ident($type:ty), )+) => {
+        /// An observation: data from a node, or the state of the connection to it.
+        #[derive(Debug, Clone, PartialEq, Eq)]
+        pub enum Observed {
+            $( $(#[$doc])* $fact($type), )+
+            /// The connection changed.
+            Contact(Contact),
+            /// A feed started: new data replaces the data of its last run.
+            Hello(Feed, Identity),
+            /// A heartbeat of a feed.
+            Beat(Feed),
+            /// A feed ended, with the reason.
+            Ended(Feed, Text),
+            /// The Pacemaker status.
+            Pacemaker(Arc<PacemakerStatus>),
+            /// No Pacemaker status, with the reason.
+            NoPacemaker(ConnectionError),
+            /// The duration of the query for the next Pacemaker status, which is as old as the start of the query.
+            Took(Duration),
+            /// The tickets in the Pacemaker status.
+            Tickets(TicketStates),
+            /// The operations in the Pacemaker status that have no result yet.
+            RunningOperations(Vec<RunningOperation>),
+            /// The CIB on the disk, while Pacemaker does not run; `None`: the node has none that the user may read.
+            LastCib(Option<LastCib>),
+            /// Events of DRBD were lost: its status is unknown until the next one.
+            DrbdLost,
+            /// How this node is queried for DRBD.
+            DrbdMode(DrbdMode),
+            /// How far the clock of the node is ahead of hatui's, in milliseconds. A delay of the connection makes it
+            /// look slower.
+            Clock(i64),
+            /// The versions of the components (`corosync`, `pacemaker`, `drbd`).
+            Versions(Vec<(Text, Text)>),
+            /// A tool failed: feed, tool, the kind of frame that is missing.
+            ToolFailed(Feed, Text, Text, ConnectionError),
+            /// A tool works again: feed, tool, the kind of frame.
+            ToolWorks(Feed, Text, Text),
+            /// Unreadable output: tool and position.
+            Unreadable(Feed, Text),
+            /// The copies of a DRBD resource, read on request.
+            Copies(DrbdName, Arc<CopyReport>),
+        }
+
+        impl Observed {
+            /// The feed that it is an update of, if any.
+            pub(in crate::model) fn feed(&self) -> Option<Feed> {
+                match self {
+                    $( Self::$fact(_) => Some(Feed::$feed), )+
+                    Self::Contact(_) | Self::Ended(..) | Self::Copies(..) => None,
+                    // These come with a status or a failure, which counts as the update.
+                    Self::Tickets(_) | Self::RunningOperations(_) | Self::LastCib(_) => None,
+                    Self::Hello(feed, _)
+                    | Self::Beat(feed)
+                    | Self::ToolFailed(feed, ..)
+                    | Self::ToolWorks(feed, ..)
+                    | Self::Unreadable(feed, _) => Some(*feed),
+                    Self::Pacemaker(_) | Self::NoPacemaker(_) | Self::Took(_) => Some(Feed::Pacemaker),
+                    Self::Clock(_) | Self::Versions(_) => Some(Feed::Corosync),
+                    Self::DrbdLost | Self::DrbdMode(_) => Some(Feed::Drbd),
+                }
+            }
+        }
+
+        /// The latest value of each fact, with its age; `None`: unknown.
+        #[derive(Debug, Clone, PartialEq, Eq, Default)]
+        pub struct Latest {
+            $( $(#[$doc])* pub $field: Option<Stamped<$type>>, )+
+        }
+
+        impl Latest {
+            /// Stores an observation if it is a fact of the table.
+            pub(in crate::model) fn take(&mut self, observed: &Observed, at: Stamp) {
+                match observed {
+                    $( Observed::$fact(value) => store(&mut self.$field, value.clone(), at), )+
+                    _ => {}
+                }
+            }
+        }
+    };
+}
+
+facts! {
+    /// The version of the CIB.
+    Pacemaker cib: Cib(CibHeader),
+    /// All location constraints.
+    Pacemaker locations: Locations(Vec<Location>),
+    /// All constraints between resources.
+    Pacemaker relations: Relations(Relations),
+    /// All cluster options in the CIB.
+    Pacemaker options: Options(Vec<ClusterOption>),
+    /// All permanent node attributes.
+    Pacemaker node_attributes: NodeAttributes(Vec<NodeAttribute>),
+    /// Quorum and membership.
+    Corosync quorum: Quorum(QuorumStatus),
+    /// The links of this node.
+    Corosync links: Links(Vec<Link>),
+    /// The reachable peers, with their addresses.
+    Corosync reach: Reach(ReachablePeers),
+    /// The latency of the links.
+    Corosync latency: Latency(Latencies),
+    /// The token timeout of Corosync (`runtime.config.totem.token`).
+    Corosync token: Token(Duration),
+    /// The node ids by the addresses in Corosync's node list.
+    Corosync node_list: NodeList(BTreeMap<Text, crate::model::NodeId>),
+    /// The state of `drbd.service` in systemd (`enabled`, `disabled`, `masked`, …).
+    Corosync drbd_service: DrbdService(Text),
+    /// The configuration of all DRBD resources.
+    Corosync drbd_policies: DrbdPolicies(BTreeMap<DrbdName, DrbdPolicies>),
+    /// The LVM snapshots that keep the copy which the end of a split brain has discarded: `GROUP/VOLUME`.
+    Corosync snapshots: Snapshots(Vec<Text>),
+    /// The kernel of the next boot, if it lacks the DRBD that is loaded.
+    Corosync kernel_mismatch: KernelMismatch(Option<KernelMismatch>),
+    /// The DRBD status.
+    Drbd drbd: Drbd(Arc<DrbdStatus>),
+}
+
+/// The identity of the node that a feed runs on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Identity {
+    /// `uname -n`.
+    pub host: Text,
+    /// The cluster node name (`crm_node -n`); `None`: unknown.
+    pub name: Option<NodeName>,
+    /// The user id that the tools run as.
+    pub uid: Option<u32>,
+}
+
+/// The newest kernel of a node, which has no DRBD module, or one of another major version than the loaded one.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct KernelMismatch {
+    /// The release of the kernel, as in `uname -r`.
+    pub kernel: Text,
+    /// The version of the loaded module.
+    pub loaded: Text,
+    /// The version of the module of that kernel; `None`: it has none.
+    pub module: Option<Text>,
+}
+
+/// The header of a CIB.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct CibHeader {
+    /// The version.
+    pub version: CibVersion,
+    /// Whether the partition has quorum.
+    pub have_quorum: Option<bool>,
+}
+
+/// How a node is queried for DRBD.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DrbdMode {
+    /// By events, with statistics on request.
+    Events,
+    /// By regular queries: the installed version has no usable events.
+    Polled,
+    /// No DRBD on this node.
+    Absent,
+}

@@ -1,0 +1,545 @@
+//! The data of one node, kept apart from that of other nodes.
+//!
+//! A failing tool invalidates its earlier data. So does a silence of 6 s once the node is back, because it may have
+//! been fenced. Each watcher has its own freshness: with old DRBD data, a node can still be the source of the status.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::observation::{Observation, Observed};
+use super::status_refresh::MAX_HOLD;
+use crate::model::bounds::TOOLS;
+use crate::model::{
+    ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
+    Latencies, Latest, NodeId, NodeName, PacemakerStatus, Text,
+};
+use crate::wire::Stamp;
+
+/// A value, and since when it has this value.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Stamped<T> {
+    /// The value.
+    pub value: T,
+    /// Since when, by hatui's clock.
+    pub since: Stamp,
+}
+
+/// A failing tool.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ToolFailure {
+    /// The reason.
+    pub value: ConnectionError,
+    /// Since when it fails for this reason, by hatui's clock.
+    pub since: Stamp,
+    /// The kinds of frames that are missing. Other frames may still arrive.
+    missing_frames: BTreeSet<Text>,
+}
+
+/// All data of one node. The latest values ([`Latest`]) are accessible as fields.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct View {
+    /// The connection, and since when it has this state.
+    pub contact: Stamped<Contact>,
+    /// The identity of the node.
+    pub identity: Option<Identity>,
+    /// The host name of its identity.
+    host: Option<NodeName>,
+    /// The last update of each feed.
+    pub updated: BTreeMap<Feed, Stamp>,
+    /// Feeds that ended, with the reason.
+    pub ended: BTreeMap<Feed, Stamped<Text>>,
+    /// Failing tools.
+    pub failing: BTreeMap<(Feed, Text), ToolFailure>,
+    /// The latest unreadable output of each feed.
+    pub unreadable: BTreeMap<Feed, Stamped<Text>>,
+    /// The Pacemaker status, or why there is none.
+    pub pacemaker: Option<Stamped<Result<Arc<PacemakerStatus>, ConnectionError>>>,
+    /// Whether it sends only the CIB header, because another node of its partition sends the status.
+    pub headers_only: bool,
+    /// When the query for the current Pacemaker status began, by hatui's clock.
+    pub looked: Option<Stamp>,
+    /// The duration of the query for the next Pacemaker status.
+    query_duration: Option<core::time::Duration>,
+    /// The Pacemaker status that is held back while the cluster collects it again, and since when.
+    held_status: Option<Stamped<Arc<PacemakerStatus>>>,
+    latest: Latest,
+    /// A record does not get old, however long hatui takes to read it.
+    pub(in crate::model) is_recorded: bool,
+    /// When the last Pacemaker status and the last votes arrived. The times stay when a stopped daemon invalidates the data.
+    pub(in crate::model) last_state_at: BTreeMap<Feed, Stamp>,
+    /// Its CIB while Pacemaker does not run.
+    pub(in crate::model) last_cib: Option<crate::model::LastCib>,
+    pub(in crate::model) tickets: Option<crate::model::TicketStates>,
+    pub(in crate::model) running_operations: Vec<crate::model::RunningOperation>,
+    /// The latest latency averages, oldest first, by peer and link, for a chart.
+    pub latency_trail: BTreeMap<(crate::model::NodeId, u32), Vec<u32>>,
+    /// How far its clock is ahead of hatui's, in milliseconds: of the last two reports the one with the smaller delay.
+    pub clock_ahead_ms: Option<i64>,
+    /// The last report of its clock, and when it arrived.
+    last_clock_report: Option<(Stamp, i64)>,
+    /// How the node is queried for DRBD.
+    pub drbd_mode: Option<DrbdMode>,
+    /// The copies of DRBD resources, read on request.
+    pub copies: BTreeMap<DrbdName, Arc<CopyReport>>,
+    /// Versions of components.
+    pub versions: Vec<(Text, Text)>,
+}
+
+/// How long unreadable output is shown on a feed with several tools.
+const UNREADABLE_SHOWN: core::time::Duration = core::time::Duration::from_secs(10);
+
+/// How many latency averages are kept.
+const TRAIL_LENGTH: usize = 60;
+
+impl core::ops::Deref for View {
+    type Target = Latest;
+
+    fn deref(&self) -> &Latest {
+        &self.latest
+    }
+}
+
+impl View {
+    /// A node without data.
+    pub fn new(contact: Contact, at: Stamp) -> Self {
+        Self { contact: Stamped { value: contact, since: at }, ..Self::default() }
+    }
+
+    /// Its cluster node name, from Pacemaker, or from Corosync if Pacemaker is not running. Without both it is the host name.
+    pub fn name(&self) -> Option<&NodeName> {
+        let by_corosync = || {
+            let quorum = &self.quorum.as_ref()?.value;
+            quorum.members.iter().find(|voter| Some(voter.id) == quorum.local).map(|voter| &voter.name)
+        };
+        let has_no_stack =
+            matches!(self.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing));
+        let by_host = || self.host.as_ref().filter(|_| has_no_stack);
+        self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or_else(by_corosync).or_else(by_host)
+    }
+
+    /// Why there is no Pacemaker status; `None`: there is one, or no answer yet.
+    pub(crate) fn no_status(&self) -> Option<ConnectionErrorKind> {
+        Some(self.pacemaker.as_ref()?.value.as_ref().err()?.kind)
+    }
+
+    pub(in crate::model) fn version_of(&self, component: &str) -> Option<&Text> {
+        self.versions.iter().find(|(known, _)| *known == component).map(|(_, version)| version)
+    }
+
+    /// Whether a component (`pacemaker`, `corosync`) is installed; `None`: no versions reported.
+    pub(crate) fn has_installed(&self, component: &str) -> Option<bool> {
+        (!self.versions.is_empty()).then(|| self.version_of(component).is_some())
+    }
+
+    /// Whether hatui has a connection to the node.
+    pub(crate) fn is_connected(&self) -> bool {
+        self.contact.value == Contact::Connected
+    }
+
+    /// The last update of any feed.
+    pub fn last_update(&self) -> Option<Stamp> {
+        self.updated.values().max().copied()
+    }
+
+    /// The freshness of its data.
+    pub fn freshness(&self, now: Stamp) -> Freshness {
+        self.freshness_since(self.last_update(), now)
+    }
+
+    /// The freshness of the data of a feed.
+    pub fn feed_freshness(&self, feed: Feed, now: Stamp) -> Freshness {
+        self.freshness_since(self.updated.get(&feed).copied(), now)
+    }
+
+    fn freshness_since(&self, update: Option<Stamp>, now: Stamp) -> Freshness {
+        Freshness::of(update.map(|at| if self.is_recorded { now } else { at }), now)
+    }
+
+    /// Whether the data of a feed is current.
+    pub fn is_fresh(&self, feed: Feed, now: Stamp) -> bool {
+        self.feed_freshness(feed, now) <= Freshness::Late
+    }
+
+    /// The Pacemaker status, if there is one.
+    pub fn status(&self) -> Option<&Arc<PacemakerStatus>> {
+        self.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().ok())
+    }
+
+    /// Whether its Pacemaker has not joined the cluster: it is not running, or has found no DC since its start.
+    pub fn is_starting(&self) -> bool {
+        match self.pacemaker.as_ref().map(|stamped| &stamped.value) {
+            Some(Ok(_)) => false,
+            Some(Err(error)) => matches!(error.kind, ConnectionErrorKind::NotRunning | ConnectionErrorKind::Starting),
+            None => self.cib.is_none(),
+        }
+    }
+
+    /// Sets whether it sends only the CIB header from now on. Then its status is dropped, since it gets old.
+    pub fn set_headers_only(&mut self, headers_only: bool) {
+        self.headers_only = headers_only;
+        if headers_only {
+            (self.pacemaker, self.held_status) = (None, None);
+        }
+    }
+
+    /// Since when the cluster collects its status again, for example because a node joins; `None`: it does not. Meanwhile the
+    /// status from before stays.
+    pub fn collected_since(&self) -> Option<Stamp> {
+        self.held_status.as_ref().map(|held| held.since)
+    }
+
+    /// Holds back a status. The last one stays.
+    pub(in crate::model) fn hold_back(&mut self, status: &Arc<PacemakerStatus>, at: Stamp) {
+        self.updated.insert(Feed::Pacemaker, at);
+        self.query_duration = None;
+        let since = self.collected_since().unwrap_or(at);
+        self.held_status = Some(Stamped { value: Arc::clone(status), since });
+    }
+
+    /// Accepts a status that was held back for too long: it is real. Returns whether there was one.
+    pub(in crate::model) fn accept_held(&mut self, now: Stamp) -> bool {
+        let Some(held) = self.held_status.take_if(|held| now.since(held.since) >= MAX_HOLD) else { return false };
+        store(&mut self.pacemaker, Ok(held.value), held.since);
+        self.looked = Some(held.since);
+        true
+    }
+
+    /// Applies an observation of this node.
+    #[doc(hidden)]
+    pub fn observe(&mut self, observation: &Observation) {
+        let at = observation.at;
+        if matches!(observation.seen, Observed::Hello(..)) {
+            self.forget_silent(at);
+        }
+        if let Some(feed) = observation.seen.feed() {
+            self.updated.insert(feed, at);
+            if matches!(observation.seen, Observed::Pacemaker(_) | Observed::Quorum(_)) {
+                self.last_state_at.insert(feed, at);
+            }
+        }
+        self.clear_unreadable(&observation.seen, at);
+        match &observation.seen {
+            Observed::Contact(contact) if self.contact.value == *contact => {}
+            Observed::Contact(contact) => self.contact = Stamped { value: contact.clone(), since: at },
+            Observed::Hello(feed, identity) => self.start_feed(*feed, identity),
+            Observed::Beat(_) => {}
+            Observed::Ended(feed, why) if self.ended.get(feed).is_some_and(|stamped| stamped.value == *why) => {}
+            Observed::Ended(feed, why) => {
+                self.ended.insert(*feed, Stamped { value: why.clone(), since: at });
+            }
+            // This status was sent before the node switched to headers.
+            Observed::Pacemaker(_) | Observed::NoPacemaker(_) if self.headers_only => {}
+            Observed::Pacemaker(status) => {
+                let was_collected = self.held_status.take().is_some();
+                self.clear_failures(Feed::Pacemaker, |tool, _| tool == "crm_mon");
+                let took = self.query_duration.take().unwrap_or_default();
+                store(&mut self.pacemaker, Ok(Arc::clone(status)), at);
+                if was_collected || self.pacemaker.as_ref().is_some_and(|stamped| stamped.since == at) {
+                    self.looked = Some(at.before(took));
+                }
+            }
+            Observed::Took(took) => self.query_duration = Some(*took),
+            Observed::NoPacemaker(error) => {
+                self.held_status = None;
+                store(&mut self.pacemaker, Err(error.clone()), at);
+            }
+            Observed::Clock(ahead) => {
+                let before =
+                    self.last_clock_report.filter(|(reported_at, _)| *reported_at != at).map(|(_, before)| before);
+                self.clock_ahead_ms = match before {
+                    None => Some(self.clock_ahead_ms.map_or(*ahead, |known| known.max(*ahead))),
+                    Some(before) => Some(before.max(*ahead)),
+                };
+                self.last_clock_report = Some((at, *ahead));
+            }
+            Observed::Tickets(tickets) => self.tickets = Some(Arc::clone(tickets)),
+            Observed::RunningOperations(running) => self.running_operations.clone_from(running),
+            Observed::LastCib(cib) => self.last_cib = *cib,
+            Observed::DrbdLost => self.latest.drbd = None,
+            Observed::DrbdMode(mode) => {
+                self.drbd_mode = Some(*mode);
+                // Another query is used now.
+                self.clear_failures(Feed::Drbd, |tool, _| tool == "drbdsetup");
+                if *mode == DrbdMode::Absent {
+                    self.latest.drbd = None;
+                }
+            }
+            Observed::Versions(versions) => self.versions.clone_from(versions),
+            Observed::ToolFailed(feed, tool, _, _)
+                if self.failing.len() >= TOOLS && !self.failing.contains_key(&(*feed, tool.clone())) =>
+            {
+                let message = format!("more than {TOOLS} failing tools: the rest ignored");
+                self.unreadable.insert(*feed, Stamped { value: Text::from(message), since: at });
+            }
+            Observed::ToolFailed(feed, tool, kind, error) => {
+                let new = || ToolFailure { value: error.clone(), since: at, missing_frames: BTreeSet::new() };
+                let failing = self.failing.entry((*feed, tool.clone())).or_insert_with(new);
+                if failing.value != *error {
+                    (failing.value, failing.since) = (error.clone(), at);
+                }
+                if failing.missing_frames.len() < TOOLS {
+                    failing.missing_frames.insert(kind.clone());
+                }
+                self.forget(kind);
+                self.propagate_denied();
+            }
+            Observed::ToolWorks(feed, tool, kind) => {
+                self.clear_failures(*feed, |failed_tool, detail| failed_tool == &**tool && detail == &**kind);
+            }
+            Observed::Unreadable(feed, detail) => {
+                self.unreadable.insert(*feed, Stamped { value: detail.clone(), since: at });
+            }
+            Observed::Copies(name, report) => {
+                self.copies.insert(name.clone(), Arc::clone(report));
+            }
+            Observed::Latency(latencies) => {
+                self.extend_trails(latencies);
+                self.latest.take(&observation.seen, at);
+            }
+            fact => self.latest.take(fact, at),
+        }
+    }
+
+    /// Drops what the last run of a feed has left.
+    fn start_feed(&mut self, feed: Feed, identity: &Identity) {
+        self.host = Some(NodeName::new(&identity.host)).filter(|host| !host.is_empty());
+        self.ended.remove(&feed);
+        self.unreadable.remove(&feed);
+        // A new watcher reports only the snapshots and the mismatch that exist.
+        self.latest.kernel_mismatch.take_if(|_| feed == Feed::Corosync);
+        self.latest.snapshots.take_if(|_| feed == Feed::Corosync);
+        if feed == Feed::Pacemaker {
+            (self.last_cib, self.tickets) = (None, None);
+            self.running_operations.clear();
+        }
+        self.clear_failures(feed, |_, _| true);
+        self.identity = Some(self.identity.take().map_or_else(
+            || identity.clone(),
+            |old| Identity { name: identity.name.clone().or(old.name), ..identity.clone() },
+        ));
+    }
+
+    /// The names by node id that this node knows: its own host name, then those of Pacemaker, which count more.
+    pub(in crate::model) fn names_by_id(&self) -> impl Iterator<Item = (NodeId, &NodeName)> {
+        let own = self.quorum.as_ref().and_then(|quorum| quorum.value.local).zip(self.host.as_ref());
+        let members =
+            self.status().into_iter().flat_map(|status| &status.members).filter(|member| !member.name.is_empty());
+        own.into_iter().chain(members.filter_map(|member| Some((member.id?, &member.name))))
+    }
+
+    /// Names the members that have no name in corosync.conf. Returns whether it named any.
+    pub(in crate::model) fn name_members(&mut self, names: &BTreeMap<NodeId, NodeName>) -> bool {
+        let voters = self.latest.quorum.iter_mut().flat_map(|quorum| &mut quorum.value.members);
+        let mut has_named = false;
+        for voter in voters {
+            let unknown = NodeName::new(&format!("node {}", voter.id));
+            if voter.name.is_empty() || voter.name == unknown {
+                let name = names.get(&voter.id).cloned().unwrap_or(unknown);
+                has_named |= name != voter.name;
+                voter.name = name;
+            }
+        }
+        has_named
+    }
+
+    /// Marks other Pacemaker tools as denied too. Without permission for `crm_mon` there is none for `cibadmin`, which then
+    /// reports no connection (102), as if Pacemaker was stopped.
+    fn propagate_denied(&mut self) {
+        let refused = |failing: &ToolFailure| failing.value.kind == ConnectionErrorKind::Denied;
+        let denied = self.failing.iter().find(|((feed, _), failure)| *feed == Feed::Pacemaker && refused(failure));
+        let Some(hint) = denied.map(|(_, failure)| failure.value.hint.clone()) else { return };
+        for ((feed, _), failure) in &mut self.failing {
+            if *feed == Feed::Pacemaker && failure.value.kind == ConnectionErrorKind::NotRunning {
+                failure.value.kind = ConnectionErrorKind::Denied;
+                failure.value.hint.clone_from(&hint);
+            }
+        }
+    }
+
+    /// Drops unreadable output when complete new data arrives.
+    fn clear_unreadable(&mut self, observed: &Observed, at: Stamp) {
+        match observed {
+            Observed::Pacemaker(_) => self.unreadable.remove(&Feed::Pacemaker),
+            Observed::ToolWorks(Feed::Drbd, ..) => self.unreadable.remove(&Feed::Drbd),
+            // Several tools share this feed: by then the tool has sent new output.
+            Observed::Quorum(_) | Observed::Links(_)
+                if self
+                    .unreadable
+                    .get(&Feed::Corosync)
+                    .is_some_and(|stamped| at.since(stamped.since) >= UNREADABLE_SHOWN) =>
+            {
+                self.unreadable.remove(&Feed::Corosync)
+            }
+            _ => None,
+        };
+    }
+
+    /// Marks tools as working again: `is_recovered` selects them by tool and kind of frame.
+    fn clear_failures(&mut self, feed: Feed, is_recovered: impl Fn(&str, &str) -> bool) {
+        self.failing.retain(|(tool_feed, tool), failing| {
+            failing.missing_frames.retain(|kind| *tool_feed != feed || !is_recovered(tool, kind));
+            !failing.missing_frames.is_empty()
+        });
+    }
+
+    /// Drops the data of feeds without recent updates. The node may have been fenced since, and the start of a feed
+    /// must not make its old data look current.
+    fn forget_silent(&mut self, at: Stamp) {
+        for feed in Feed::ALL {
+            if self.feed_freshness(feed, at) != Freshness::Silent {
+                continue;
+            }
+            match feed {
+                Feed::Pacemaker => (self.pacemaker, self.latest.cib) = (None, None),
+                Feed::Corosync => {
+                    (self.latest.quorum, self.latest.links, self.latest.reach) = (None, None, None);
+                }
+                Feed::Drbd => self.latest.drbd = None,
+            }
+        }
+    }
+
+    /// Drops the data of a failing tool, so that it does not look current.
+    fn forget(&mut self, kind: &str) {
+        match kind {
+            "quorum" => self.latest.quorum = None,
+            "links" => self.latest.links = None,
+            "reach" => self.latest.reach = None,
+            "latency" => self.latest.latency = None,
+            "poll" | "status" | "now" => self.latest.drbd = None,
+            _ => {}
+        }
+    }
+
+    /// Adds the latency averages to the charts.
+    fn extend_trails(&mut self, latencies: &Latencies) {
+        for (key, latency) in latencies {
+            let Some(average) = latency.average_us else { continue };
+            let trail = self.latency_trail.entry(*key).or_default();
+            if trail.len() >= TRAIL_LENGTH {
+                trail.remove(0);
+            }
+            trail.push(average);
+        }
+        self.latency_trail.retain(|key, _| latencies.contains_key(key));
+    }
+}
+
+/// Stores a value. Its age restarts only if the value changes.
+pub(in crate::model) fn store<T: PartialEq>(old: &mut Option<Stamped<T>>, value: T, at: Stamp) {
+    if old.as_ref().is_none_or(|old| old.value != value) {
+        *old = Some(Stamped { value, since: at });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::{QuorumStatus, ReachablePeers};
+
+    fn apply(view: &mut View, second: u64, observed: Observed) {
+        view.observe(&Observation {
+            node: crate::wire::NodeKey::new("a"),
+            at: Stamp::from_secs(second),
+            seen: observed,
+        });
+    }
+
+    fn tool_failed(feed: Feed, tool: &str, kind: &str, error_kind: ConnectionErrorKind) -> Observed {
+        let error_kind = ConnectionError { kind: error_kind, cause: Text::new(tool), hint: Text::new("haclient") };
+        Observed::ToolFailed(feed, Text::new(tool), Text::new(kind), error_kind)
+    }
+
+    #[test]
+    fn a_record_stays_fresh() {
+        for is_recorded in [false, true] {
+            let mut view = View { is_recorded, ..View::default() };
+            apply(&mut view, 1, Observed::Pacemaker(Arc::new(PacemakerStatus::default())));
+            assert_eq!(view.is_fresh(Feed::Pacemaker, Stamp::from_secs(600)), is_recorded);
+            assert!(!view.is_fresh(Feed::Drbd, Stamp::from_secs(1)));
+        }
+    }
+
+    #[test]
+    fn headers_only_node_keeps_no_status() {
+        let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
+        let status = Observed::Pacemaker(Arc::new(PacemakerStatus::default()));
+        apply(&mut view, 1, status.clone());
+        assert!(view.status().is_some());
+        view.set_headers_only(true);
+        assert!(view.status().is_none(), "it would get old and contradict");
+        apply(&mut view, 1, status.clone());
+        assert!(view.status().is_none(), "it was in transit");
+        view.set_headers_only(false);
+        apply(&mut view, 1, status);
+        assert!(view.status().is_some());
+    }
+
+    #[test]
+    fn stale_data_is_dropped_when_feed_restarts() {
+        let name = Some(NodeName::new("ha-node-1"));
+        let hello =
+            |feed: Feed| Observed::Hello(feed, Identity { host: Text::new("a"), name: name.clone(), uid: None });
+        let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
+        for observed in [
+            Observed::Pacemaker(Arc::new(PacemakerStatus::default())),
+            Observed::Quorum(QuorumStatus::default()),
+            Observed::Drbd(Arc::default()),
+        ] {
+            apply(&mut view, 1, observed);
+        }
+        // A short loss of the connection: the feeds restart, and no data is dropped.
+        apply(&mut view, 4, hello(Feed::Corosync));
+        assert!(view.status().is_some() && view.quorum.is_some() && view.drbd.is_some());
+        // The node was off: with the first feed all old data is dropped.
+        apply(&mut view, 30, hello(Feed::Corosync));
+        assert!(view.status().is_none() && view.quorum.is_none() && view.drbd.is_none());
+        assert!(view.is_starting() && view.name().is_some());
+    }
+
+    #[test]
+    fn denied_crm_mon_marks_cibadmin_denied() {
+        let failed = |tool: &str, kind: ConnectionErrorKind| tool_failed(Feed::Pacemaker, tool, "cib", kind);
+        let mut failures =
+            [failed("cibadmin", ConnectionErrorKind::NotRunning), failed("crm_mon", ConnectionErrorKind::Denied)];
+        for _ in 0..2 {
+            let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
+            for observed in &failures {
+                apply(&mut view, 1, observed.clone());
+            }
+            assert!(
+                view.failing.values().all(|failures| failures.value.kind == ConnectionErrorKind::Denied),
+                "{:?}",
+                view.failing
+            );
+            failures.reverse();
+        }
+        // Without a permission problem the kind stays unchanged.
+        let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
+        apply(&mut view, 1, failed("cibadmin", ConnectionErrorKind::NotRunning));
+        assert!(view.failing.values().all(|failures| failures.value.kind == ConnectionErrorKind::NotRunning));
+    }
+
+    #[test]
+    fn tool_failure_is_tracked_per_frame_kind() {
+        let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
+        let failed = |feed: Feed, tool: &str, kind: &str| tool_failed(feed, tool, kind, ConnectionErrorKind::Failed);
+        let works = |feed: Feed, tool: &str, kind: &str| Observed::ToolWorks(feed, Text::new(tool), Text::new(kind));
+        apply(&mut view, 1, Observed::Links(Vec::new()));
+        apply(&mut view, 1, Observed::Reach(ReachablePeers::default()));
+        apply(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "links"));
+        assert!(view.links.is_none() && view.reach.is_some(), "other data stays");
+        apply(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "reach"));
+        apply(&mut view, 1, works(Feed::Corosync, "corosync-cfgtool", "links"));
+        assert!(view.reach.is_none() && view.failing.len() == 1, "one of two works again: {:?}", view.failing);
+        apply(&mut view, 1, works(Feed::Corosync, "corosync-cfgtool", "reach"));
+        assert!(view.failing.is_empty(), "{:?}", view.failing);
+        // Another query for DRBD, or new data.
+        for recovery in [Observed::DrbdMode(DrbdMode::Polled), works(Feed::Drbd, "drbdsetup", "poll")] {
+            apply(&mut view, 1, failed(Feed::Drbd, "drbdsetup", "poll"));
+            assert_eq!(view.failing.len(), 1);
+            apply(&mut view, 1, recovery);
+            assert!(view.failing.is_empty(), "{:?}", view.failing);
+        }
+    }
+}

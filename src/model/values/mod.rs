@@ -1,0 +1,9 @@
+//! Names, text and units, which all other parts use.
+
+pub mod bounds;
+pub(super) mod ids;
+pub(crate) mod phrases;
+pub(super) mod state_macros;
+pub(super) mod text;
+pub mod units;
+pub(super) mod version;
