@@ -1,8 +1,8 @@
 //! The scenario of a cluster that the wizard has built: its nodes and its service, and nothing else.
 
 use super::Scenario;
+use super::pacemaker::xml::Element;
 use super::scenario::{FenceSpec, NodeSpec};
-use super::xml::Element;
 
 const FENCING_MS: u64 = 3200;
 

@@ -1,7 +1,7 @@
 //! Faults and repairs for the menu of the demo.
 
-use super::replication::SimCopy;
-use super::status::{Ix, SimRole};
+use super::drbd::replication::SimCopy;
+use super::pacemaker::status::{Ix, SimRole};
 use super::world::{SimEvent, SimNode, World};
 
 /// A part that can fail and be repaired. Nodes, links and DRBD resources are identified by their index in the scenario.

@@ -1,7 +1,7 @@
 //! The frames of a watcher, by feed. Only changed ones are sent.
 
 use super::answers::{self, drbd};
-use super::status::Ix;
+use super::pacemaker::status::Ix;
 use super::watcher::{FeedKind, STARTUP_DELAY, Watch};
 use super::world::World;
 use crate::wire::{Argv, Stamp};

@@ -6,56 +6,27 @@
 
 mod answers;
 mod built;
-mod cib_files;
-mod config;
-mod data;
-mod drbd_agent;
-mod drbd_links;
-mod drbd_log;
-mod drbd_quorum;
-mod drbd_roles;
-mod drbd_states;
 #[cfg(test)]
-mod drbd_tests;
-mod drbdadm;
-mod edit;
+mod checks;
+mod corosync;
+mod drbd;
 mod faults;
 mod feeds;
-mod fence_peer;
-mod fencing;
-#[cfg(test)]
-mod format_tests;
-mod live_commands;
 pub mod machines;
-mod membership;
-#[cfg(test)]
-mod operator_tests;
 mod outage_faults;
-mod patch;
+mod pacemaker;
 mod policy;
-mod preview;
-mod records;
 mod released;
-mod replication;
-mod resync;
 mod rng;
 mod scenario;
 mod stack;
-#[cfg(test)]
-mod stack_tests;
-mod status;
-#[cfg(test)]
-mod tests;
-mod transition;
 mod truth;
-mod votes;
 mod watcher;
 mod world;
-mod xml;
 
 #[doc(hidden)]
 pub(crate) use built::{BuiltCluster, BuiltNode};
-pub use data::{Acknowledged, CopyTruth};
+pub use drbd::data::{Acknowledged, CopyTruth};
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
 pub(crate) use outage_faults::OutageMenuEntry;
 pub use policy::{SimulateOutput, Unsupported, simulate};

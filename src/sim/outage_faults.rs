@@ -1,7 +1,7 @@
 //! The faults with which the demo rehearses an outage. They are no [`super::FaultTarget`], since that type is released.
 
 use super::Sim;
-use super::status::Ix;
+use super::pacemaker::status::Ix;
 use super::world::World;
 
 /// The volume that is mounted by hand.

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde::de::{Deserializer, Error as _};
 
-use super::drbd_quorum::QuorumSize;
-use super::xml::Element;
+use super::drbd::quorum::QuorumSize;
+use super::pacemaker::xml::Element;
 
 const TWO_NODES: &str = include_str!("scenarios/two-nodes.toml");
 const OUTAGE: &str = include_str!("scenarios/outage.toml");

@@ -1,7 +1,7 @@
 //! `systemctl` for Corosync and Pacemaker.
 
 use super::answers::ToolOutput;
-use super::status::{Ix, Join, NodeStatus};
+use super::pacemaker::status::{Ix, Join, NodeStatus};
 use super::world::{SimEvent, SimNode, World};
 use crate::wire::{Exit, Output, RunId};
 

@@ -1,6 +1,6 @@
 //! For tests: what is really so on the nodes, whatever their tools print, and faults that the demo does not offer.
 
-use super::status::SimRole;
+use super::pacemaker::status::SimRole;
 use super::world::SimEvent;
 use super::{Sim, answers};
 

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::answers::{self, drbd::Object};
-use super::status::Ix;
+use super::pacemaker::status::Ix;
 use super::world::{SimEvent, World};
 use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 

@@ -6,16 +6,16 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::cib_files::CibFile;
+use super::corosync::votes::RingVotes;
+use super::drbd::replication::SimDrbd;
+use super::pacemaker::cib_files::CibFile;
+use super::pacemaker::status::{AgentTask, CibStatus, FenceAttempt, Instance, Ix};
+use super::pacemaker::xml::Element;
 use super::policy::TransitionStep;
-use super::replication::SimDrbd;
 use super::rng::Rng;
 use super::scenario::Scenario;
-use super::status::{AgentTask, CibStatus, FenceAttempt, Instance, Ix};
 use super::truth::FencingTruth;
-use super::votes::RingVotes;
 use super::watcher::SimRun;
-use super::xml::Element;
 use crate::wire::{Output, RunId, Stamp};
 
 /// A planned event.
@@ -189,7 +189,7 @@ pub(super) struct World {
     pub(super) dead: BTreeSet<Ix>,
     pub(super) fencings: Vec<FencingTruth>,
     /// `None`: the nodes keep none.
-    pub(super) records: Option<super::records::SimRecords>,
+    pub(super) records: Option<super::pacemaker::records::SimRecords>,
     queue: BTreeMap<(Stamp, u64), SimEvent>,
     counter: u64,
 }

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-use super::super::status::Ix;
+use super::super::pacemaker::status::Ix;
 use super::super::world::World;
 use super::{ToolOutput, pacemaker, quoted};
 

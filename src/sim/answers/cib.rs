@@ -2,10 +2,10 @@
 
 use core::fmt::Write as _;
 
-use super::super::edit::value;
-use super::super::status::{AgentTask, FinishedOperation, INFINITY, Ix, Join, NodeStatus};
+use super::super::pacemaker::edit::value;
+use super::super::pacemaker::status::{AgentTask, FinishedOperation, INFINITY, Ix, Join, NodeStatus};
+use super::super::pacemaker::xml::Element;
 use super::super::world::{SimPartition, World};
-use super::super::xml::Element;
 use super::time::ctime;
 use super::{ToolOutput, pacemaker, quoted};
 use crate::wire::Stamp;

@@ -2,8 +2,8 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{NO_DATA, SimDiskState, SimDrbd};
-use super::super::status::{Ix, SimRole};
+use super::super::drbd::replication::{NO_DATA, SimDiskState, SimDrbd};
+use super::super::pacemaker::status::{Ix, SimRole};
 use super::super::world::World;
 use super::{ToolOutput, drbd};
 

@@ -3,9 +3,9 @@
 use core::fmt::Write as _;
 use std::collections::BTreeSet;
 
+use super::super::corosync::votes::RingVotes;
+use super::super::pacemaker::status::Ix;
 use super::super::rng::Rng;
-use super::super::status::Ix;
-use super::super::votes::RingVotes;
 use super::super::world::World;
 use super::ToolOutput;
 use super::time::ctime;

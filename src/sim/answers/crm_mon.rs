@@ -3,9 +3,9 @@
 use core::cmp::Reverse;
 use core::fmt::Write as _;
 
-use super::super::status::{FenceState, FinishedOperation, Instance, Ix, Join, NodeStatus};
+use super::super::pacemaker::status::{FenceState, FinishedOperation, Instance, Ix, Join, NodeStatus};
+use super::super::pacemaker::xml::{Element, escaped};
 use super::super::world::{SimPartition, World};
-use super::super::xml::{Element, escaped};
 use super::time::ctime;
 use super::{ToolOutput, document, failed, quoted, shown_partition};
 

@@ -2,8 +2,8 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{SimConnectionState, SimCopy, SimDiskState, SimDrbd, SimPeer, SimResync};
-use super::super::status::Ix;
+use super::super::drbd::replication::{SimConnectionState, SimCopy, SimDiskState, SimDrbd, SimPeer, SimResync};
+use super::super::pacemaker::status::Ix;
 use super::super::world::World;
 
 /// `drbdadm --version`.

@@ -2,10 +2,10 @@
 
 use core::fmt::Write as _;
 
-use super::super::drbd_quorum::{QuorumOptions, QuorumSize};
-use super::super::replication::SimDrbd;
+use super::super::drbd::quorum::{QuorumOptions, QuorumSize};
+use super::super::drbd::replication::SimDrbd;
+use super::super::pacemaker::status::Ix;
 use super::super::scenario::DrbdFencing;
-use super::super::status::Ix;
 use super::super::world::World;
 
 fn names_handler(disk: &SimDrbd) -> bool {

@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 
-use super::super::status::Ix;
+use super::super::pacemaker::status::Ix;
 use super::super::world::World;
 use super::{ToolOutput, drbd_config};
 

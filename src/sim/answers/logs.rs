@@ -3,7 +3,7 @@
 use core::fmt::Write as _;
 use core::time::Duration;
 
-use super::super::status::{FenceState, Ix};
+use super::super::pacemaker::status::{FenceState, Ix};
 use super::super::world::World;
 use super::ToolOutput;
 use super::crm_mon::rc_text;

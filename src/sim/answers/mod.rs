@@ -15,9 +15,9 @@ mod why;
 
 use std::borrow::Cow;
 
-use super::status::{CibStatus, Ix};
+use super::pacemaker::status::{CibStatus, Ix};
+use super::pacemaker::xml::{Element, escaped};
 use super::world::{SimPartition, World};
-use super::xml::{Element, escaped};
 use crate::wire::Argv;
 
 /// The output of a command, its exit code, and its duration in milliseconds.

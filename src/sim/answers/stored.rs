@@ -1,7 +1,7 @@
 //! Output of the program that reads what a node has on its disks.
 
-use super::super::drbd_quorum::{QuorumOptions, QuorumSize};
-use super::super::status::Ix;
+use super::super::drbd::quorum::{QuorumOptions, QuorumSize};
+use super::super::pacemaker::status::Ix;
 use super::super::world::World;
 use super::copies::identifiers;
 use super::drbd::yes;

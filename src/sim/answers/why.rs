@@ -1,7 +1,7 @@
 //! `crm_resource --why -r R [-N NODE] --output-as=xml` of Pacemaker 2.1.5.
 
-use super::super::edit::value;
-use super::super::status::{Ix, SimRole};
+use super::super::pacemaker::edit::value;
+use super::super::pacemaker::status::{Ix, SimRole};
 use super::super::world::World;
 use super::{ToolOutput, document, failed, pacemaker};
 

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::config::ConfigSection;
 use super::machine::{COROSYNC, SimMachine};
 use super::{CommandOutput, SimulatedMachines};
-use crate::sim::xml::Element;
+use crate::sim::pacemaker::xml::Element;
 use crate::wire::Stamp;
 
 /// The time until a daemon has found its peers, and until the first election (`dc-deadtime`).

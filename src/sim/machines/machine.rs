@@ -11,7 +11,7 @@ use super::packages;
 use super::replica::{ActiveResource, CopyData};
 use super::step::DetachedStep;
 use super::{InitialMachine, PriorCluster, ReadFault, StepFault};
-use crate::sim::xml::Element;
+use crate::sim::pacemaker::xml::Element;
 use crate::wire::Stamp;
 
 /// The default configuration of Debian's package: a one-node cluster.

@@ -27,7 +27,7 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::xml::Element;
+use super::pacemaker::xml::Element;
 use crate::wire::{Argv, Exit, Stamp};
 use host::SimHost;
 use machine::{Power, SimDisk, SimMachine};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::replica::CopyData;
 use super::{CommandOutput, SimulatedMachines};
-use crate::sim::xml::Element;
+use crate::sim::pacemaker::xml::Element;
 
 /// The resources of a configuration, without clones and groups around them.
 fn primitives<'a>(element: &'a Element, found: &mut Vec<&'a Element>) {

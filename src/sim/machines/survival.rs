@@ -1,7 +1,7 @@
 //! What `cluster survive` leaves on the only node that came back.
 
 use super::SimulatedMachines;
-use crate::sim::xml::Element;
+use crate::sim::pacemaker::xml::Element;
 
 /// The release whose `cluster survive` ran.
 #[doc(hidden)]

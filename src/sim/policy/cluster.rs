@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) use super::super::status::SimRole;
+pub(super) use super::super::pacemaker::status::SimRole;
 
 /// `INFINITY`: always; negative: never.
 pub(super) const INFINITY: i32 = 1_000_000;

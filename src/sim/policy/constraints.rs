@@ -1,6 +1,6 @@
 //! The constraints of a CIB: location with rules, colocation, order.
 
-use super::super::xml::Element;
+use super::super::pacemaker::xml::Element;
 use super::cluster::{
     INFINITY, NodeIx, RscColocation, RscIx, RscKind, RscLocation, RscOrder, SimRole, WorkingSet, score,
 };

@@ -1,6 +1,6 @@
 //! The status half of a CIB: the states of the nodes, and the states of the resources from their operations.
 
-use super::super::xml::Element;
+use super::super::pacemaker::xml::Element;
 use super::cluster::{NodeIx, RscIx, RscKind, SimRole, WorkingSet, add, score};
 use super::read::{is_true, pairs};
 

@@ -31,7 +31,7 @@ mod scores;
 mod summary;
 mod whatif;
 
-use super::xml::Element;
+use super::pacemaker::xml::Element;
 use graph::ActionTask;
 
 /// The result of `crm_simulate`.

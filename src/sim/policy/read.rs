@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::super::xml::Element;
+use super::super::pacemaker::xml::Element;
 use super::cluster::{
     INFINITY, Meta, Monitor, NoQuorum, PolicyNode, PolicyOptions, Rsc, RscIx, RscKind, SimRole, WorkingSet,
     compare_names, score,

@@ -1,6 +1,6 @@
 //! The output of `crm_simulate --output-as=xml` of Pacemaker 2.1.5.
 
-use super::super::xml::Element;
+use super::super::pacemaker::xml::Element;
 use super::cluster::{INFINITY, NodeIx, RscIx, RscKind, SimRole, WorkingSet};
 use super::graph::{ActionTask, Graph};
 use super::summary::{SummaryLine, changes};

@@ -1,6 +1,6 @@
 //! The execution of a transition: its actions, their order, and the resulting status.
 
-use super::super::xml::Element;
+use super::super::pacemaker::xml::Element;
 use super::cluster::{RscIx, RscKind, SimRole, WorkingSet};
 use super::graph::{Action, ActionTask, Graph, OrderFlags};
 

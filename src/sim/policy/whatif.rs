@@ -1,6 +1,6 @@
 //! The assumptions for a transition: `--node-down`, `--node-fail`, `--op-inject`, `--quorum`.
 
-use super::super::xml::Element;
+use super::super::pacemaker::xml::Element;
 use super::cluster::{add, score};
 use super::run::{mark_down, record};
 

@@ -1,0 +1,7 @@
+//! The tests of the simulator.
+
+mod drbd;
+mod formats;
+mod operator;
+mod stack;
+pub(super) mod world;

@@ -1,0 +1,4 @@
+//! Corosync: memberships and votes.
+
+pub(super) mod membership;
+pub(super) mod votes;

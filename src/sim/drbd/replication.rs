@@ -1,0 +1,440 @@
+//! DRBD: the copies of a disk, and what each of them knows of the others. An end is a copy, by its DRBD node id.
+
+use core::ops::Range;
+use std::collections::BTreeSet;
+
+use super::quorum::QuorumOptions;
+use crate::sim::pacemaker::status::{Ix, SimRole};
+use crate::sim::rng::Rng;
+use crate::sim::scenario::{DrbdSpec, Scenario};
+use crate::sim::world::World;
+use crate::wire::Stamp;
+
+/// The generation of new metadata.
+pub(in crate::sim) const NO_DATA: u64 = 0;
+
+/// The generation with which a scenario begins.
+const FIRST_GENERATION: u64 = 1;
+
+/// The state of a copy, as DRBD names it, from the worst to the best.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+pub(in crate::sim) enum SimDiskState {
+    #[default]
+    Inconsistent,
+    Outdated,
+    /// Complete, but a peer may have newer data.
+    Consistent,
+    UpToDate,
+}
+
+impl SimDiskState {
+    pub(in crate::sim) const fn name(self) -> &'static str {
+        match self {
+            Self::UpToDate => "UpToDate",
+            Self::Consistent => "Consistent",
+            Self::Outdated => "Outdated",
+            Self::Inconsistent => "Inconsistent",
+        }
+    }
+}
+
+/// The connection state on one end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(in crate::sim) enum SimConnectionState {
+    StandAlone,
+    #[default]
+    Connecting,
+    Connected,
+}
+
+impl SimConnectionState {
+    pub(in crate::sim) const fn name(self) -> &'static str {
+        match self {
+            Self::StandAlone => "StandAlone",
+            Self::Connecting => "Connecting",
+            Self::Connected => "Connected",
+        }
+    }
+}
+
+/// What a copy knows of one peer. Amounts are KiB.
+#[derive(Debug, Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent flags of DRBD")]
+pub(in crate::sim) struct SimPeer {
+    pub(in crate::sim) connection: SimConnectionState,
+    /// It was last seen Outdated or worse, or was fenced. Later changes of the peer are not known here.
+    pub(in crate::sim) is_outdated: bool,
+    /// It is absent, and this side has had quorum since then.
+    pub(in crate::sim) is_outvoted: bool,
+    /// Its states when the metadata was last written.
+    pub(in crate::sim) was_connected: bool,
+    pub(in crate::sim) was_up_to_date: bool,
+    /// The connection was made with `--discard-my-data`.
+    pub(in crate::sim) discards: bool,
+    /// The resync was paused by hand on this side.
+    pub(in crate::sim) paused: bool,
+    /// A resync to it stays in `WFBitMapS` until they connect again. DRBD 9.3.3 did so when a copy was forced while
+    /// it was connected to an Outdated one.
+    pub(in crate::sim) is_stalled: bool,
+    /// The last generation that both had, once this side has a newer one.
+    pub(in crate::sim) bitmap: Option<u64>,
+    /// Data that the peer may not have.
+    pub(in crate::sim) ahead: u64,
+    pub(in crate::sim) sent: u64,
+    pub(in crate::sim) received: u64,
+}
+
+/// The copy on one node. Amounts are KiB.
+#[derive(Debug, Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent flags of DRBD")]
+pub(in crate::sim) struct SimCopy {
+    pub(in crate::sim) node: Ix,
+    pub(in crate::sim) up: bool,
+    pub(in crate::sim) primary: bool,
+    pub(in crate::sim) data: SimDiskState,
+    /// One for each end; its own is not used.
+    pub(in crate::sim) peers: Vec<SimPeer>,
+    /// The generation of the data, and the earlier ones.
+    pub(in crate::sim) generation: u64,
+    pub(in crate::sim) past_generations: Vec<u64>,
+    /// It lost its power while Primary: its activity log must be resynced.
+    pub(in crate::sim) crashed: bool,
+    /// `MDF_PRIMARY_IND`: it was Primary or, with DRBD 9, connected to one.
+    pub(in crate::sim) was_written_to: bool,
+    /// It was Primary without quorum, and has had none since.
+    pub(in crate::sim) lost_quorum: bool,
+    /// Since when its fence handler runs.
+    pub(in crate::sim) fences_since: Option<Stamp>,
+    pub(in crate::sim) quorum_in_file: QuorumOptions,
+    pub(in crate::sim) quorum_in_force: QuorumOptions,
+    pub(in crate::sim) is_mounted_by_hand: bool,
+    /// The tracked writes that it has.
+    pub(in crate::sim) records: BTreeSet<u64>,
+    /// The last record of a failover test.
+    pub(in crate::sim) record: u64,
+    pub(in crate::sim) read: u64,
+    pub(in crate::sim) written: u64,
+    /// The LVM snapshots of its disk: `GROUP/VOLUME`.
+    pub(in crate::sim) snapshots: Vec<String>,
+}
+
+impl SimCopy {
+    /// A new disk, in a resource with this many copies.
+    pub(in crate::sim) fn blank(node: Ix, copies: usize) -> Self {
+        Self { node, generation: NO_DATA, peers: vec![SimPeer::default(); copies], ..Self::default() }
+    }
+
+    fn healthy(node: Ix, copies: usize) -> Self {
+        Self {
+            node,
+            up: true,
+            data: SimDiskState::UpToDate,
+            peers: vec![SimPeer { connection: SimConnectionState::Connected, ..SimPeer::default() }; copies],
+            generation: FIRST_GENERATION,
+            read: 786_372,
+            written: 82_652,
+            ..Self::default()
+        }
+    }
+
+    pub(in crate::sim) const fn is_blank(&self) -> bool {
+        self.generation == NO_DATA
+    }
+
+    pub(in crate::sim) fn descends_from(&self, other: &Self) -> bool {
+        self.past_generations.contains(&other.generation)
+    }
+
+    pub(in crate::sim) fn is_standalone(&self) -> bool {
+        self.up && self.peers.iter().any(|peer| peer.connection == SimConnectionState::StandAlone)
+    }
+
+    pub(in crate::sim) fn outdate(&mut self) {
+        self.data = self.data.min(SimDiskState::Outdated);
+    }
+
+    /// What a monitor of the agent finds.
+    pub(in crate::sim) const fn role(&self) -> SimRole {
+        match (self.up, self.primary) {
+            (false, _) => SimRole::Stopped,
+            (true, false) => SimRole::Unpromoted,
+            (true, true) => SimRole::Promoted,
+        }
+    }
+}
+
+/// A running resync or verify between two ends.
+#[derive(Debug, Clone, Copy)]
+pub(in crate::sim) struct SimResync {
+    pub(in crate::sim) source: usize,
+    pub(in crate::sim) target: usize,
+    /// The bitmaps are still being exchanged.
+    pub(in crate::sim) exchanging: bool,
+    /// It is a verify.
+    pub(in crate::sim) verify: bool,
+    pub(in crate::sim) total: u64,
+    pub(in crate::sim) left: u64,
+    /// The rate in KiB/s until the next update.
+    pub(in crate::sim) rate: u64,
+}
+
+impl SimResync {
+    pub(in crate::sim) const fn involves(&self, end: usize) -> bool {
+        self.source == end || self.target == end
+    }
+}
+
+/// The ids under which Pacemaker runs a DRBD resource.
+#[derive(Debug, Clone)]
+pub(in crate::sim) struct DrbdAgentIds {
+    pub(in crate::sim) clone: String,
+    pub(in crate::sim) primitive: String,
+}
+
+/// A DRBD resource with one volume.
+#[derive(Debug, Clone)]
+pub(in crate::sim) struct SimDrbd {
+    pub(in crate::sim) spec: DrbdSpec,
+    pub(in crate::sim) is_84: bool,
+    pub(in crate::sim) agent: Option<DrbdAgentIds>,
+    /// The resource that mounts it.
+    pub(in crate::sim) filesystem: Option<String>,
+    pub(in crate::sim) slow: bool,
+    pub(in crate::sim) copies: Vec<SimCopy>,
+    pub(in crate::sim) resyncs: Vec<SimResync>,
+    /// When a connection was lost last.
+    pub(in crate::sim) lost: Option<Stamp>,
+    /// When a fence handler that waits reads the CIB again.
+    pub(in crate::sim) next_handler_poll: Stamp,
+    pub(in crate::sim) last_generation: u64,
+    pub(in crate::sim) last_record: u64,
+    accounted: Option<Stamp>,
+}
+
+impl SimDrbd {
+    pub(in crate::sim) fn all(scenario: &Scenario) -> Vec<Self> {
+        scenario.drbd.iter().map(|spec| Self::new(scenario, spec)).collect()
+    }
+
+    fn new(scenario: &Scenario, spec: &DrbdSpec) -> Self {
+        let nodes = spec.nodes.iter().filter_map(|name| scenario.node.iter().position(|node| node.name == *name));
+        let device = format!("/dev/drbd{}", spec.minor);
+        let cib = &scenario.configuration;
+        let agent = cib.primitives().find(|(_, member)| member.pair("drbd_resource") == Some(&spec.name));
+        let filesystem = cib.primitives().find(|(_, member)| member.pair("device") == Some(&device));
+        Self {
+            spec: spec.clone(),
+            is_84: scenario.drbd_84,
+            agent: agent
+                .map(|(top, member)| DrbdAgentIds { clone: top.id().to_owned(), primitive: member.id().to_owned() }),
+            filesystem: filesystem.map(|(_, member)| member.id().to_owned()),
+            slow: false,
+            copies: nodes.map(|node| SimCopy::healthy(node, spec.nodes.len())).collect(),
+            resyncs: Vec::new(),
+            lost: None,
+            next_handler_poll: Stamp::default(),
+            last_generation: FIRST_GENERATION,
+            last_record: 0,
+            accounted: None,
+        }
+    }
+
+    /// See [`DrbdSpec::fencing`].
+    pub(in crate::sim) const fn is_lenient(&self) -> bool {
+        self.spec.fencing.is_none()
+    }
+
+    pub(in crate::sim) const fn has_handlers(&self) -> bool {
+        self.spec.has_handlers()
+    }
+
+    pub(in crate::sim) const fn has_metadata_of_9(&self) -> bool {
+        !self.is_84 && !self.is_lenient()
+    }
+
+    pub(in crate::sim) fn ends(&self) -> Range<usize> {
+        0..self.copies.len()
+    }
+
+    pub(in crate::sim) fn others(&self, end: usize) -> impl Iterator<Item = usize> + use<> {
+        self.ends().filter(move |other| *other != end)
+    }
+
+    pub(in crate::sim) fn pairs(&self) -> impl Iterator<Item = [usize; 2]> + use<> {
+        self.ends().flat_map(|second| (0..second).map(move |first| [first, second]))
+    }
+
+    /// Which of the copies is on the node.
+    pub(in crate::sim) fn end(&self, node: Ix) -> Option<usize> {
+        self.copies.iter().position(|copy| copy.node == node)
+    }
+
+    /// Which of the copies is on the node, if DRBD runs there.
+    pub(in crate::sim) fn end_up(&self, node: Ix) -> Option<usize> {
+        self.end(node).filter(|end| self.copies[*end].up)
+    }
+
+    /// Whether an end counts a peer as connected. It does so for a lost one, until the next check of the connection.
+    pub(in crate::sim) fn sees(&self, end: usize, peer: usize) -> bool {
+        self.copies[end].up && self.copies[end].peers[peer].connection == SimConnectionState::Connected
+    }
+
+    pub(in crate::sim) fn connected(&self, a: usize, b: usize) -> bool {
+        self.sees(a, b) && self.sees(b, a)
+    }
+
+    pub(in crate::sim) fn has_connection(&self) -> bool {
+        self.pairs().any(|[a, b]| self.connected(a, b))
+    }
+
+    pub(in crate::sim) fn seen_by(&self, end: usize) -> impl Iterator<Item = usize> {
+        self.others(end).filter(move |peer| self.sees(end, *peer))
+    }
+
+    pub(in crate::sim) fn reached_by(&self, end: usize) -> impl Iterator<Item = usize> {
+        self.others(end).filter(move |peer| self.connected(end, *peer))
+    }
+
+    /// The peers whose disk is `DUnknown`.
+    pub(in crate::sim) fn unknown_to(&self, end: usize) -> impl Iterator<Item = usize> {
+        self.others(end).filter(move |peer| !self.sees(end, *peer) && !self.copies[end].peers[*peer].is_outdated)
+    }
+
+    /// The UpToDate ones among an end and its connected peers.
+    pub(in crate::sim) fn good_copies(&self, end: usize) -> impl Iterator<Item = usize> {
+        core::iter::once(end)
+            .chain(self.reached_by(end))
+            .filter(|copy| self.copies[*copy].data == SimDiskState::UpToDate)
+    }
+
+    pub(in crate::sim) fn has_good_data(&self, end: usize) -> bool {
+        self.good_copies(end).next().is_some()
+    }
+
+    pub(in crate::sim) fn reaches_primary(&self, end: usize) -> bool {
+        self.reached_by(end).any(|peer| self.copies[peer].primary)
+    }
+
+    /// Whether a Secondary knows of a Primary only through a peer, and so misses its writes.
+    pub(in crate::sim) fn is_cut_off(&self, end: usize) -> bool {
+        !self.copies[end].primary
+            && !self.reaches_primary(end)
+            && self.reached_by(end).any(|peer| self.reaches_primary(peer))
+    }
+
+    /// Whether a Primary holds its writes back until its lost peers are fenced.
+    pub(in crate::sim) fn is_suspended(&self, end: usize) -> bool {
+        self.has_handlers() && self.copies[end].primary && self.unknown_to(end).next().is_some()
+    }
+
+    pub(in crate::sim) fn accepts_writes(&self, end: usize) -> bool {
+        self.copies[end].primary && self.has_good_data(end) && self.has_quorum(end) && !self.is_suspended(end)
+    }
+
+    /// The resync or verify between two ends, while they are connected.
+    pub(in crate::sim) fn resync(&self, a: usize, b: usize) -> Option<&SimResync> {
+        self.resyncs.iter().find(|resync| resync.involves(a) && resync.involves(b) && self.connected(a, b))
+    }
+
+    pub(in crate::sim) fn is_target(&self, end: usize) -> bool {
+        self.resyncs.iter().any(|resync| resync.target == end && !resync.verify && self.connected(resync.source, end))
+    }
+
+    /// Whether a copy is being overwritten, or was when a resync broke off.
+    pub(in crate::sim) fn is_incomplete(&self, end: usize) -> bool {
+        self.copies[end].data == SimDiskState::Inconsistent || self.is_target(end)
+    }
+
+    /// Updates the amounts written and resynced since the last call.
+    pub(in crate::sim) fn account(&mut self, now: Stamp) {
+        let since = self.accounted.replace(now).map_or(0, |last| now.since(last).as_millis());
+        let millis = u64::try_from(since).unwrap_or(u64::MAX);
+        for end in self.ends() {
+            if self.accepts_writes(end) {
+                self.account_write(end, self.spec.writes_kib.saturating_mul(millis) / 1000);
+            }
+        }
+        for at in 0..self.resyncs.len() {
+            let resync = self.resyncs[at];
+            if resync.exchanging || !self.progresses(&resync) {
+                continue;
+            }
+            let moved = (resync.rate.saturating_mul(millis) / 1000).min(resync.left);
+            self.resyncs[at].left -= moved;
+            self.copies[resync.source].read += moved;
+            if resync.verify {
+                self.copies[resync.target].read += moved;
+            } else {
+                self.account_transfer(resync.source, resync.target, moved);
+            }
+        }
+    }
+
+    fn account_write(&mut self, end: usize, kib: u64) {
+        self.copies[end].written += kib;
+        for peer in self.others(end) {
+            if self.connected(end, peer) {
+                self.account_transfer(end, peer, kib);
+            } else {
+                let known = &mut self.copies[end].peers[peer];
+                known.ahead = (known.ahead + kib).min(self.spec.size_kib);
+            }
+        }
+    }
+
+    fn account_transfer(&mut self, from: usize, to: usize, kib: u64) {
+        self.copies[from].peers[to].sent += kib;
+        self.copies[to].peers[from].received += kib;
+        self.copies[to].written += kib;
+    }
+
+    /// Whether a resync has its connection, and is not paused. A verify cannot be paused.
+    pub(in crate::sim) fn progresses(&self, resync: &SimResync) -> bool {
+        let is_paused = self.copies[resync.source].peers[resync.target].paused
+            || self.copies[resync.target].peers[resync.source].paused;
+        let is_stalled = self.copies[resync.source].peers[resync.target].is_stalled;
+        self.connected(resync.source, resync.target) && !is_stalled && (resync.verify || !is_paused)
+    }
+
+    /// Aborts the resync between two ends, and returns the amount that is still missing.
+    pub(in crate::sim) fn abort_resync(&mut self, a: usize, b: usize) -> u64 {
+        let found = self.resyncs.iter().position(|resync| resync.involves(a) && resync.involves(b));
+        found.map(|at| self.resyncs.remove(at)).filter(|resync| !resync.verify).map_or(0, |resync| resync.left)
+    }
+
+    pub(in crate::sim) fn next_rate(&self, rng: &mut Rng) -> u64 {
+        (self.rate() / 100 * (90 + rng.below(21))).max(1)
+    }
+
+    /// The resync rate in KiB/s.
+    pub(in crate::sim) const fn rate(&self) -> u64 {
+        if self.slow { self.spec.rate_kib / 8 } else { self.spec.rate_kib }
+    }
+}
+
+impl World {
+    pub(in crate::sim) fn disk_named(&self, name: &str) -> Option<usize> {
+        self.disks.iter().position(|disk| disk.spec.name == name)
+    }
+
+    /// A disk with its current amounts.
+    pub(in crate::sim) fn disk(&mut self, index: usize) -> &mut SimDrbd {
+        let disk = &mut self.disks[index];
+        disk.account(self.now);
+        disk
+    }
+
+    /// Connects all copies in one generation: a scenario begins healthy.
+    pub(in crate::sim) fn connect_at_start(&mut self) {
+        for index in 0..self.disks.len() {
+            for copy in &mut self.disk(index).copies {
+                copy.generation = FIRST_GENERATION;
+                copy.past_generations.clear();
+                for peer in &mut copy.peers {
+                    peer.connection = SimConnectionState::Connected;
+                    peer.bitmap = None;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! The documents that Pacemaker's tools exchange: elements and attributes, without text.
+
+use core::fmt::{self, Write as _};
+
+use roxmltree::{Attribute, Document, Node};
+
+/// An element with its attributes in order and its children.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(in crate::sim) struct Element {
+    pub(in crate::sim) name: String,
+    pub(in crate::sim) attributes: Vec<(String, String)>,
+    pub(in crate::sim) children: Vec<Self>,
+}
+
+impl Element {
+    pub(in crate::sim) fn new(name: &str, attributes: &[(&str, &str)]) -> Self {
+        let own = |(key, value): &(&str, &str)| ((*key).to_owned(), (*value).to_owned());
+        Self { name: name.to_owned(), attributes: attributes.iter().map(own).collect(), children: Vec::new() }
+    }
+
+    pub(in crate::sim) fn with(mut self, child: Self) -> Self {
+        self.children.push(child);
+        self
+    }
+
+    /// The value of an attribute.
+    pub(in crate::sim) fn get(&self, key: &str) -> Option<&str> {
+        self.attributes.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str())
+    }
+
+    pub(in crate::sim) fn id(&self) -> &str {
+        self.get("id").unwrap_or("")
+    }
+
+    pub(in crate::sim) fn set(&mut self, key: &str, value: &str) {
+        match self.attributes.iter_mut().find(|(name, _)| name == key) {
+            Some((_, old)) => value.clone_into(old),
+            None => self.attributes.push((key.to_owned(), value.to_owned())),
+        }
+    }
+
+    /// The first child of this name.
+    pub(in crate::sim) fn child(&self, name: &str) -> Option<&Self> {
+        self.children.iter().find(|child| child.name == name)
+    }
+
+    /// The first child of this name, made if it is not there.
+    pub(in crate::sim) fn child_mut(&mut self, name: &str) -> &mut Self {
+        let index = self.children.iter().position(|child| child.name == name).unwrap_or_else(|| {
+            self.children.push(Self::new(name, &[]));
+            self.children.len() - 1
+        });
+        &mut self.children[index]
+    }
+
+    pub(in crate::sim) fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a Self> + 'a {
+        self.children.iter().filter(move |child| child.name == name)
+    }
+
+    /// The element with this id in the tree, this one included.
+    pub(in crate::sim) fn find_id(&self, id: &str) -> Option<&Self> {
+        if self.get("id") == Some(id) {
+            return Some(self);
+        }
+        self.children.iter().find_map(|child| child.find_id(id))
+    }
+
+    /// Reads a document.
+    pub(in crate::sim) fn parse(text: &str) -> Result<Self, roxmltree::Error> {
+        Document::parse(text).map(|document| Self::from_node(document.root_element()))
+    }
+
+    fn from_node(node: Node<'_, '_>) -> Self {
+        let own = |attribute: Attribute<'_, '_>| (attribute.name().to_owned(), attribute.value().to_owned());
+        Self {
+            name: node.tag_name().name().to_owned(),
+            attributes: node.attributes().map(own).collect(),
+            children: node.children().filter(Node::is_element).map(Self::from_node).collect(),
+        }
+    }
+
+    fn write(&self, f: &mut fmt::Formatter<'_>, level: usize) -> fmt::Result {
+        let (name, indent) = (&self.name, 2 * level);
+        write!(f, "{:indent$}<{name}", "")?;
+        for (key, value) in &self.attributes {
+            write!(f, " {key}=\"{}\"", escaped(value))?;
+        }
+        if self.children.is_empty() {
+            return f.write_str("/>\n");
+        }
+        f.write_str(">\n")?;
+        self.children.iter().try_for_each(|child| child.write(f, level + 1))?;
+        writeln!(f, "{:indent$}</{name}>", "")
+    }
+}
+
+/// As libxml2 writes it for Pacemaker: two spaces a level, one element a line, no declaration.
+impl fmt::Display for Element {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.write(f, 0)
+    }
+}
+
+/// Escaped once, as between double quotes.
+pub(in crate::sim) fn escaped(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for c in text.chars() {
+        match c {
+            '&' => out.push_str("&amp;"),
+            '<' => out.push_str("&lt;"),
+            '>' => out.push_str("&gt;"),
+            '"' => out.push_str("&quot;"),
+            c if c.is_ascii() => out.push(c),
+            c => {
+                let _ = write!(out, "&#x{:X};", u32::from(c));
+            }
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn xml_round_trips() {
+        let text = "<a x=\"1 &lt; 2 &amp; &quot;&#xFC;&quot;\">\n  <b/>\n  <c id=\"7\">\n    <d/>\n  </c>\n</a>\n";
+        let root = Element::parse(text).unwrap();
+        assert_eq!(root.get("x"), Some("1 < 2 & \"ü\""));
+        assert_eq!(root.find_id("7").unwrap().children.len(), 1);
+        assert_eq!(root.to_string(), text);
+    }
+}
