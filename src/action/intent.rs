@@ -11,7 +11,6 @@ pub enum Intent {
     Move {
         /// The primitive, group or clone.
         resource: ResourceId,
-        /// The target node.
         to: NodeName,
         /// Whether the constraint is kept, because the resource would move back without it.
         keep: bool,
@@ -36,7 +35,6 @@ pub enum Intent {
     Demote(ResourceId),
     /// Restore the target role of a resource, after a demotion or an interrupted restart.
     PutBack {
-        /// The resource.
         resource: ResourceId,
         /// Its own target role before, as the cluster spells it; `None`: it had none.
         role: Option<Text>,
@@ -45,9 +43,7 @@ pub enum Intent {
     Manage(ResourceId, Switch),
     /// Ban a resource from a node.
     Ban {
-        /// The resource.
         resource: ResourceId,
-        /// The node.
         node: NodeName,
         /// Whether only the promoted role is banned; else every instance.
         promoted_only: bool,
@@ -56,16 +52,13 @@ pub enum Intent {
     Clear(Vec<Text>),
     /// Run a task of `drbdadm`.
     Drbd {
-        /// The DRBD resource.
         resource: DrbdName,
         /// The node to run it on.
         node: NodeName,
-        /// The task.
         task: DrbdTask,
     },
     /// End the split brain of a DRBD resource: keep the data of one node, and resync the other one from it.
     Resolve {
-        /// The DRBD resource.
         resource: DrbdName,
         /// The node whose data is kept.
         keep: NodeName,

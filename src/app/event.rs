@@ -27,48 +27,30 @@ pub enum Event {
     /// A click or the wheel.
     Mouse(Mouse),
     /// The new size of the terminal, in cells.
-    Resize {
-        /// Columns.
-        columns: u16,
-        /// Rows.
-        rows: u16,
-    },
+    Resize { columns: u16, rows: u16 },
     /// Time passed.
     Tick,
     /// The connection to a node changed.
     Contact(NodeKey, Contact),
     /// A feed was started; its frames carry this nonce.
     FeedStarted {
-        /// On which node.
         node: NodeKey,
-        /// Which feed.
         feed: Feed,
         /// The nonce, 16 hexadecimal digits.
         nonce: String,
     },
     /// Output of a feed.
     FeedBytes {
-        /// On which node.
         node: NodeKey,
-        /// Which feed.
         feed: Feed,
         /// The output, cut at any byte.
         bytes: Vec<u8>,
     },
     /// A feed ended.
-    FeedEnded {
-        /// On which node.
-        node: NodeKey,
-        /// Which feed.
-        feed: Feed,
-        /// How it ended.
-        exit: Exit,
-    },
+    FeedEnded { node: NodeKey, feed: Feed, exit: Exit },
     /// The end of a command that the app asked for.
     Ran {
-        /// The run.
         run: RunId,
-        /// How it ended.
         exit: Exit,
         /// Its standard output, cut to a limit.
         stdout: Vec<u8>,
@@ -198,7 +180,6 @@ pub enum NodeJob {
     Agents(Argv),
     /// The preview program.
     Preview {
-        /// Its arguments.
         args: Vec<String>,
         /// The patches that they name.
         patches: Patches,
@@ -282,13 +263,9 @@ pub enum Effect {
     Copy(String),
     /// Run a command on a node and report its end.
     Run {
-        /// Its number.
         run: RunId,
-        /// The node.
         node: NodeKey,
-        /// The command.
         job: NodeJob,
-        /// The time limit.
         deadline: Duration,
         /// Whether an action waits for the command: then it is never queued behind read-only queries.
         for_action: bool,
@@ -303,7 +280,6 @@ pub enum Effect {
     KeepTime(DurationRecord),
     /// Make a node send Pacemaker documents, or headers only.
     Pace {
-        /// Which node.
         node: NodeKey,
         /// Whether headers are enough.
         headers_only: bool,

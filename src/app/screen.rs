@@ -139,33 +139,19 @@ impl Screen {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Overlay {
     /// The help.
-    Help {
-        /// Lines scrolled.
-        scroll: usize,
-    },
+    Help { scroll: usize },
     /// Details of one row.
-    Details {
-        /// The row.
-        subject: Subject,
-        /// Lines scrolled.
-        scroll: usize,
-    },
+    Details { subject: Subject, scroll: usize },
     /// Raw output of a tool.
     Raw {
         /// The node; if it has no output, the first one that has.
         node: NodeKey,
         /// The index of the output.
         which: usize,
-        /// Lines scrolled.
         scroll: usize,
     },
     /// The per-node view.
-    PerNode {
-        /// Rows scrolled.
-        scroll: usize,
-        /// Whether only differences are shown.
-        only_different: bool,
-    },
+    PerNode { scroll: usize, only_different: bool },
     /// The log of commands that hatui ran.
     CommandLog {
         /// Lines scrolled from the newest.
@@ -177,39 +163,17 @@ pub enum Overlay {
         scroll: usize,
     },
     /// The current action.
-    Action {
-        /// Lines scrolled.
-        scroll: usize,
-    },
+    Action { scroll: usize },
     /// What if nodes are lost or resources fail: one row per case.
-    Matrix {
-        /// The selected row.
-        chosen: usize,
-        /// Rows scrolled.
-        scroll: usize,
-    },
+    Matrix { chosen: usize, scroll: usize },
     /// One case of the matrix in detail.
-    Answer {
-        /// Its row.
-        row: usize,
-        /// Lines scrolled.
-        scroll: usize,
-    },
+    Answer { row: usize, scroll: usize },
     /// Which nodes are safe to reboot.
-    Reboots {
-        /// Lines scrolled.
-        scroll: usize,
-    },
+    Reboots { scroll: usize },
     /// Who can fence whom.
-    Fencing {
-        /// Lines scrolled.
-        scroll: usize,
-    },
+    Fencing { scroll: usize },
     /// Why a resource runs where it does.
-    Why {
-        /// Lines scrolled.
-        scroll: usize,
-    },
+    Why { scroll: usize },
     /// The last log lines of a node or resource.
     Logs {
         /// Lines scrolled; a value past the end means the end.
@@ -217,18 +181,13 @@ pub enum Overlay {
     },
     /// A split brain: the copies side by side, and how to resolve it.
     Copies {
-        /// The DRBD resource.
         name: DrbdName,
         /// The selected node, whose data is to be kept; `None`: the proposed one.
         keep: Option<NodeName>,
-        /// Lines scrolled.
         scroll: usize,
     },
     /// Rolling maintenance.
-    Rolling {
-        /// Lines scrolled.
-        scroll: usize,
-    },
+    Rolling { scroll: usize },
     /// Durations of failovers and actions.
     Times {
         /// Lines scrolled from the newest.
@@ -236,9 +195,7 @@ pub enum Overlay {
     },
     /// A menu of actions.
     Choose {
-        /// The title.
         title: String,
-        /// The actions.
         offers: Vec<Offer>,
         /// The index of the selected one.
         chosen: usize,
@@ -247,7 +204,6 @@ pub enum Overlay {
     Faults,
     /// The command palette.
     Palette {
-        /// The typed text.
         line: LineEdit,
         /// The completions of that text, best first.
         offered: Vec<Completion>,
@@ -255,32 +211,17 @@ pub enum Overlay {
         chosen: Option<usize>,
     },
     /// The input line of the filter.
-    FilterInput {
-        /// The typed text.
-        line: LineEdit,
-    },
+    FilterInput { line: LineEdit },
     /// A part of hatui failed.
-    Failure {
-        /// The error.
-        message: String,
-    },
+    Failure { message: String },
     /// The stage: the cluster as a picture.
     Stage,
     /// All clusters of `clusters.toml`.
-    Clusters {
-        /// Rows scrolled.
-        scroll: usize,
-    },
+    Clusters { scroll: usize },
     /// The incidents of the past.
-    History {
-        /// Rows scrolled.
-        scroll: usize,
-    },
+    History { scroll: usize },
     /// The story of one of them.
-    Incident {
-        /// Rows scrolled.
-        scroll: usize,
-    },
+    Incident { scroll: usize },
     /// The configuration: a list, a menu or a form. `app/configure` has their state, which can contain a password.
     Config,
 }

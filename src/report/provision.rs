@@ -12,7 +12,7 @@ use crate::model::Text;
 use crate::provision::spec::Spec;
 use crate::provision::{
     Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Step, StepEffect,
-    Value as Parameter, failover_test_estimate, install_hint, signature, without_plain_secrets,
+    failover_test_estimate, install_hint, signature, without_plain_secrets,
 };
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -96,39 +96,6 @@ pub(super) fn headline(spec: &Spec, plan: &Plan, test: Option<Duration>) -> Line
     Line::of(Tone::Title, format!("{}: {headline}", spec.name))
 }
 
-/// What a new cluster will be, in short: first the disks whose content is lost.
-pub fn answer_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
-    let mut lines = Vec::new();
-    for (index, node) in spec.nodes.iter().enumerate() {
-        let written = plan.steps.iter().find_map(|step| match &step.job {
-            // The replicated device has no size of its own.
-            Job::Erase(expected, _) if step.place == MachineId::Node(index) && expected.size > 0 => Some(expected),
-            _ => None,
-        });
-        if let Some(expected) = written {
-            let text = format!("Will be formatted: {} on {} ({})", expected.path, node.name, disk_text(expected));
-            put(&mut lines, disk_effect(expected).0, &text);
-        }
-    }
-    for node in &spec.nodes {
-        let device = if let Some(Parameter::Plain(ip)) =
-            spec.fencing.as_ref().and_then(|agent| agent.nodes.get(&node.name)?.get("ip"))
-        {
-            format!(", fence device {ip}")
-        } else {
-            String::new()
-        };
-        put(&mut lines, Tone::Plain, &format!("{}: {}{device}", node.name, node.address));
-    }
-    let address = spec
-        .volumes
-        .first()
-        .and_then(|volume| volume.service.address)
-        .map_or_else(|| "none".to_owned(), |net| net.to_string());
-    put(&mut lines, Tone::Plain, &format!("Service address: {address}"));
-    lines
-}
-
 /// The checks as text, each with its fix.
 pub fn checks_text(checks: &[Check]) -> String {
     text(&check_lines(checks))
@@ -146,7 +113,7 @@ pub(super) fn clean(text: &str) -> String {
 }
 
 /// Adds the lines of a text without what could control the terminal: files and facts come from the machines.
-fn put(lines: &mut Vec<Line>, tone: Tone, text: &str) {
+pub(super) fn put(lines: &mut Vec<Line>, tone: Tone, text: &str) {
     lines.extend(text.lines().map(|line| Line::of(tone, Text::new(&line.replace('\t', "    ")).trim_end())));
 }
 
@@ -274,7 +241,7 @@ pub(super) fn disk_text(expected: &ExpectedDisk) -> String {
 }
 
 /// What a step does to a disk, and how serious that is.
-fn disk_effect(expected: &ExpectedDisk) -> (Tone, String) {
+pub(super) fn disk_effect(expected: &ExpectedDisk) -> (Tone, String) {
     let (tone, effect) = match (expected.signatures.is_empty(), expected.is_kept) {
         (true, _) => (Tone::Warn, "writes to"),
         (false, true) => (Tone::Warn, "keeps the files, and writes to the end of"),

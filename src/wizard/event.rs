@@ -17,12 +17,7 @@ pub enum WizardEvent {
     /// A key was pressed.
     Key(Key),
     /// The size of the terminal, in cells. The first event.
-    Resize {
-        /// Columns.
-        columns: u16,
-        /// Rows.
-        rows: u16,
-    },
+    Resize { columns: u16, rows: u16 },
     /// Time passed.
     Tick,
     /// What the machines report, after [`WizardEffect::Read`].
@@ -33,9 +28,7 @@ pub enum WizardEvent {
     Said(RunTag, Vec<u8>),
     /// The end of a step.
     Ended {
-        /// Its id.
         tag: RunTag,
-        /// Its exit.
         exit: Exit,
         /// The description of the result.
         result: String,
@@ -46,7 +39,6 @@ pub enum WizardEvent {
     Proof {
         /// What was tested, with the measured downtimes.
         lines: Vec<String>,
-        /// Whether it ended.
         is_over: bool,
     },
     /// The cluster file differs from what the wizard read or wrote: it was not saved.
@@ -62,7 +54,6 @@ pub enum WizardEvent {
 pub enum WizardEffect {
     /// Read the machines of a description.
     Read {
-        /// The description.
         spec: Box<Spec>,
         /// Whether the description is complete. Until then, nothing is stored about its machines.
         is_final: bool,
@@ -71,7 +62,6 @@ pub enum WizardEffect {
     Run(ApplyOrder),
     /// Write the cluster file.
     Save {
-        /// Its text.
         text: String,
         /// Whether the user allowed to overwrite what someone else wrote.
         overwrite: bool,

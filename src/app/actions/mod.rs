@@ -75,38 +75,20 @@ pub struct CurrentAction {
 #[derive(Debug, Clone)]
 pub enum Stage {
     /// Refused. It is planned again once the reasons are gone.
-    Refused {
-        /// The intent.
-        intent: Box<Intent>,
-        /// The reasons.
-        refusal: Refusal,
-    },
+    Refused { intent: Box<Intent>, refusal: Refusal },
     /// The preview is running.
     Previewing {
-        /// The plan.
         plan: Box<ActionPlan>,
         /// When the preview started.
         since: Stamp,
     },
     /// The preview is done: the action can be confirmed.
-    Ready {
-        /// The plan.
-        plan: Box<ActionPlan>,
-        /// The preview.
-        preview: Box<Preview>,
-    },
+    Ready { plan: Box<ActionPlan>, preview: Box<Preview> },
     /// The action is running.
-    Running {
-        /// The execution.
-        execution: Box<Execution>,
-        /// The preview.
-        preview: Box<Preview>,
-    },
+    Running { execution: Box<Execution>, preview: Box<Preview> },
     /// The action has ended.
     Over {
-        /// The plan.
         plan: Box<ActionPlan>,
-        /// The verdict.
         verdict: ActionVerdict,
         /// The timeline with the downtimes; `None`: no service was down.
         course: Option<OutageTimeline>,

@@ -1,7 +1,5 @@
 //! Findings as text: for the screen, the reports and users of the library.
 
-use core::time::Duration;
-
 use super::{Rule, Severity, Topic};
 use crate::model::Text;
 use crate::wire::{NodeKey, Stamp};
@@ -50,15 +48,6 @@ pub struct Evidence {
     pub at: Stamp,
     /// The fact, in the words of the tool.
     pub words: Text,
-}
-
-/// The result of a rule for one subject.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum RuleResult {
-    /// Found. Shown once it has lasted this long: many states are normal for a moment.
-    Found(Finding, Duration),
-    /// Not enough data: which data is missing.
-    Unknown(FindingKey, Text),
 }
 
 impl Finding {

@@ -44,7 +44,7 @@ mod unfencing;
 
 pub(crate) use config::drbd_fence_removal;
 pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
-pub use finding::{Evidence, Finding, FindingKey, RuleResult};
+pub use finding::{Evidence, Finding, FindingKey};
 pub(crate) use ignored::{FindingPattern, PatternError};
 pub(crate) use nodes::SHOW_HEALTH;
 pub(crate) use outline::{FindingGroup, FindingOutline, GroupRelation};

@@ -2,6 +2,7 @@
 
 mod observation;
 mod old_names;
+mod rule_result;
 
 pub use observation::Observed as Seen;
 pub use observation::{Observation, Observed};
@@ -36,6 +37,7 @@ pub use crate::model::cluster_mismatch as strangers;
 pub use crate::model::placements_of as places_of;
 
 pub(super) mod in_findings {
+    pub use super::rule_result::RuleResult;
     pub use crate::model::findings::RuleResult as Judgement;
 }
 

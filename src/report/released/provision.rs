@@ -1,7 +1,8 @@
 //! The reports of provisioning for a released [`Spec`].
 
-use crate::app::Line;
-use crate::provision::{Apply, Facts, FailoverTest, Plan, Spec, TestPart};
+use crate::app::{Line, Tone};
+use crate::provision::{Apply, Facts, FailoverTest, Job, MachineId, Plan, Spec, TestPart, Value};
+use crate::report::provision::{disk_effect, disk_text, put};
 use crate::report::{applying, failover_test as test_report, provision};
 use crate::wire::Stamp;
 
@@ -22,7 +23,35 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
 
 /// What a new cluster will be, in short: first the disks whose content is lost.
 pub fn answer_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
-    provision::answer_lines(&spec.working(), plan)
+    let mut lines = Vec::new();
+    for (index, node) in spec.nodes.iter().enumerate() {
+        let written = plan.steps.iter().find_map(|step| match &step.job {
+            // The replicated device has no size of its own.
+            Job::Erase(expected, _) if step.place == MachineId::Node(index) && expected.size > 0 => Some(expected),
+            _ => None,
+        });
+        if let Some(expected) = written {
+            let text = format!("Will be formatted: {} on {} ({})", expected.path, node.name, disk_text(expected));
+            put(&mut lines, disk_effect(expected).0, &text);
+        }
+    }
+    for node in &spec.nodes {
+        let device = if let Some(Value::Plain(ip)) =
+            spec.fencing.as_ref().and_then(|agent| agent.nodes.get(&node.name)?.get("ip"))
+        {
+            format!(", fence device {ip}")
+        } else {
+            String::new()
+        };
+        put(&mut lines, Tone::Plain, &format!("{}: {}{device}", node.name, node.address));
+    }
+    let address = spec
+        .volumes
+        .first()
+        .and_then(|volume| volume.service.address)
+        .map_or_else(|| "none".to_owned(), |net| net.to_string());
+    put(&mut lines, Tone::Plain, &format!("Service address: {address}"));
+    lines
 }
 
 /// The plan as JSON.
