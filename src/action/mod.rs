@@ -2,6 +2,29 @@
 //!
 //! All of it is pure: commands come out as data, their results go in, and time is passed in. So each plan can be tested
 //! quickly with a failure, a timeout, a lost connection and a cancel at each step.
+//!
+//! | part | makes |
+//! |---|---|
+//! | `syntax` | an `Intent` from a typed command |
+//! | `edit` | the intent and the plan of a change of the configuration |
+//! | `catalog` | the plan of each other intent, from a `draft` |
+//! | `forecast` | previews, what-if and why |
+//! | `execution` | the verdict |
+//! | `stopwatch`, `service_snapshot` | the downtimes |
+//! | `drbd_quorum` | whether a running DRBD volume keeps its quorum without some copies |
+//! | `full_stop` | the stop of all services and daemons, also for provisioning |
+//!
+//! The imports among them have no cycle; `tests/it/layers.rs` has their order.
+//!
+//! - **A plan is bound to its preview**: to the CIB epoch and the facts it depends on (`basis.rs`).
+//! - **An execution has two parts.** `steps` runs, retries, cancels and undoes commands. `execution` judges their
+//!   effect by the model.
+//! - **Temporary changes are undone.** Each is in the journal before it is made (`journal.rs`). The constraint of a
+//!   move also expires (`lease.rs`).
+//! - **Start and survive know first, and force last.** Their plan depends on the scheduler's answer, so that answer is
+//!   an input like the disks: the refusal carries the next question, and `app/queries/stored.rs` stores the answer in
+//!   the model. The question is the stored CIB with the status that the nodes will report, including the promotion
+//!   scores that follow from the copies.
 
 mod basis;
 #[doc(hidden)]

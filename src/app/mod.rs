@@ -2,6 +2,23 @@
 //!
 //! Feeds, actions, queries and rolling maintenance own their state and share one `AppContext`. `App` passes events to them and
 //! collects the effects.
+//!
+//! - **One way in** (`update.rs`), and **one table of keys** (`command/table.rs`). Handlers match on commands, never on
+//!   letters.
+//! - **A query has one life cycle** (`queries`): it is polled, starts what is due, and takes its results by `RunId`.
+//!   Other parts ask with `want_cib` and `want_agent`, and find the answer in the model.
+//! - **Pages are text.** `pages` creates lines with tones; the screen and the tests read the same lines.
+//! - **A form only writes commands of pcs** (`configure`), which then go the way of typed ones.
+//! - **The history is a page of panels** (`history`). It computes their places itself, because its keys scroll by them.
+//!   The story is a list of rows (`pages/history.rs`) that the screen, text and Markdown share.
+//! - **The footer asks the planner** (`footer`), so it has no rules of its own about what is refused. It does so while
+//!   it is drawn, for the keys that fit: an update costs nothing.
+//! - **A text that does not fit is shortened** by `shorten.rs`, which drops whole clauses from the end. So write the
+//!   state first.
+//! - **The app needs no layout of the overview.** The pure `ui::hits::hit` converts a mouse position to a pane and row.
+//!   ASCII is a translation of the finished screen.
+//! - **Pasted text is never keys** (`paste.rs`). `runtime/unmarked_paste.rs` recognises lines on a terminal that does
+//!   not mark them.
 
 #[doc(hidden)]
 pub mod actions;

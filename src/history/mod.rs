@@ -2,6 +2,29 @@
 //!
 //! Nodes ([`collect`]) and archives fill [`Records`]. [`timeline`] turns inputs, logs and the fence history into one
 //! sequence of occurrences on one clock. [`incidents`] groups them by their causes, and [`uptime`] follows each service.
+//!
+//! - **The log is the record.** Inputs fill its gaps, and tell the changes of the configuration. No tool runs for an
+//!   input: `crm_mon` on each of 4,000 would take minutes, so the history does not pass through the model.
+//! - **A past state does.** It is a cluster with one node, whose transport runs Pacemaker's tools on a CIB in memory
+//!   (`transport/recorded.rs`). The screen, `status`, `why` and `what-if` are the ordinary ones. `recorded_time.rs`
+//!   makes the tools judge at the time of the record.
+//! - **A cause comes from a run of the scheduler** (`runs.rs`). `inputs` gives each run its differences, by the one
+//!   diff of two CIBs with their status; the log gives its plan and triggers. `causes.rs` finds the run that first
+//!   planned an operation, and says how well the records link the two. A missing record can only lower the
+//!   `CauseCertainty`.
+//! - **A missing record makes a figure vaguer.** `holes.rs` finds the holes in logs, `uptime/signs.rs` ends a downtime
+//!   at any sign that the service ran, and `blind_spots.rs` widens or withdraws each figure that an unrecorded
+//!   operation could change. `measured.rs` prefers the stopwatch, and `totals.rs` adds up.
+//! - **`replication`** says when the redundancy was back, and whether writes were frozen.
+//! - **A wording is one row** in `parsers/src/history/meaning`; the filter on the nodes is made from the same rows.
+//!   `log_reader` reads each line with its neighbours. A warning without a row is kept: `warnings.rs` folds it and
+//!   gives it to an incident.
+//! - **Files are known by content.** `runtime/history/files` unpacks them and finds log lines and XML. After the last
+//!   file, `intake` gives each log to its node. `calendar.rs` has the evidence for year and zone. `intake/pasted.rs`
+//!   joins wrapped lines, and `intake/copies.rs` drops copies.
+//! - **A clock has stretches** (`clocks`), divided by boots and steps, each with its own correction. What cannot be
+//!   corrected, and a line that is cut off, becomes a `RecordDoubt`, which makes the incidents of its time vaguer.
+//! - **Inputs share their lines**, on the wire (`collect.sh`) and in memory (`documents.rs`).
 
 mod asked_time;
 mod blind_spots;

@@ -2,6 +2,25 @@
 //!
 //! No I/O, no clock, no colour. The data of each node is kept apart ([`View`]). The cluster that is shown ([`ClusterState`])
 //! combines the views and keeps the source of each fact. Differences between the views are facts too.
+//!
+//! | question | answered in |
+//! |---|---|
+//! | what does one node report, and how old is it? | `reports` |
+//! | has each node sent all its data? | `reports/first_round.rs` |
+//! | do two nodes belong to one cluster? | `reports/cluster_identity.rs` |
+//! | what is wrong, and how is it fixed? | `findings`, `fixes` |
+//! | will the next failover work? | `readiness.rs`, which `app/queries/failover.rs` fills |
+//! | what does a service need, and does a node have it? | `equipment` |
+//! | what does a large cluster show first? | `attention.rs` |
+//! | which value of the configuration is in force, and where is it set? | `cib/resolver.rs` |
+//! | what do the location constraints give a resource on a node? | `pacemaker/locations.rs` |
+//! | where are `target-role`, `is-managed` and `maintenance` set? | `pacemaker/restrictions.rs` |
+//! | can a node be fenced? | `fencing/fenceability.rs` |
+//! | which DRBD copies are good; is it a split brain? | `cluster_state/copies.rs` |
+//! | what does each choice after a split brain lose? | `drbd/split.rs`, `drbd/generations.rs` |
+//! | was the cluster stopped, or did it crash? | `outage/planned_stop.rs` |
+//! | what has `cluster survive` left? | `outage/survival.rs`: a record in the CIB |
+//! | how long was a service down? | `outage/downtime.rs`, with the times of `action/stopwatch.rs` or `history/uptime.rs` |
 
 mod attention;
 #[doc(hidden)]

@@ -1,6 +1,13 @@
 //! From bytes to observations: the watchers on the nodes, their frames, and the meaning of errors.
 //!
 //! Pure: bytes and times in, [`Observation`]s out. Unreadable data becomes an observation too.
+//!
+//! - **`secrecy.rs` decides what is secret**: by the name, by the agent's metadata, and by the text
+//!   (`redact/free_text.rs`). The history also masks on the node, with the coarser pattern of `parsers/src/history.rs`.
+//! - **Programs on the nodes collect, and Rust interprets.** Those that answer once in frames begin with `prelude.sh`.
+//! - **`dependencies.rs`** says which resource depends on which: it turns all constraints into pairs.
+//! - **The other CIB readers of `hatui-parsers`** are forms of `cib::read` that stay because they are released. hatui
+//!   uses none.
 
 pub(crate) mod agents;
 mod answers;

@@ -3,6 +3,33 @@
 //! `plan(spec, facts)` is a pure function. The first set-up, a resumed one, a repair and a search for differences are the same
 //! call with other facts. `apply` runs the steps of the first phase that has any, reads the machines again, and plans again,
 //! until nothing is left to do.
+//!
+//! `Draft` (the cluster file) → `Spec` (checked); `Facts` (the reports) → `Inventory` (parsed once); both → `Planner` →
+//! `Plan`; a `Session` runs it.
+//!
+//! Planning:
+//!
+//! - **Unknown is a value.** What a machine could not read is a `Gap`, and `plan/gaps.rs` reports each before any task
+//!   begins.
+//! - **Things are known by identity**, not by name or position (`plan/identity.rs`, `spec/origin.rs`).
+//! - **The CIB is merged three ways** (`plan/cib.rs`): only what hatui configured is ever deleted. An adopted cluster
+//!   is only read (`adopt.rs`).
+//! - **Which DRBD copies are good** follows from the reports, not from the model (`plan/storage/checks.rs`).
+//! - **What depends on the operating system** is in `os.rs`. `medium.rs` tells the system of a machine that is still to
+//!   be made.
+//! - **Whether a release has ended** is a fact like any other: the answer of its mirror (`os/mirror.sh`,
+//!   `plan/mirror.rs`).
+//!
+//! Running:
+//!
+//! - **State machines without I/O**: `session.rs`, `apply.rs` and `failover_test.rs`. The command line and the wizard
+//!   only draw them.
+//! - **The confirmed plan is the limit.** What a step destroys is derived from its job (`effect.rs`). A later plan of
+//!   the run may add nothing of that kind, and no downtime (`apply/consent.rs`).
+//! - **On a machine** one step runs at a time, through `step.sh`, and to its end even if hatui is killed.
+//! - **Disks** are written by `Job::Erase` only. One that is not blank needs a permission that names its content
+//!   (`erase.rs`).
+//! - **Read-only** is decided where the machines are opened (`runtime/provision/access.rs`).
 
 mod adopt;
 mod apply;

@@ -1,6 +1,16 @@
 //! Event loop, connections, clock, terminal and files.
 //!
 //! The only layer that waits or reads a clock. It passes events to the app and performs the app's effects.
+//!
+//! - **One answer needs no watchers.** For `status`, `check` and `metrics`, one reader on each node runs the watchers'
+//!   queries once, and takes further questions on the same channel (`reader.rs`). It reads again only while a problem
+//!   may pass, or another node is late.
+//! - **A query ends with its standard input** (`transport/lifeline.rs`), so that neither a timeout nor a killed hatui
+//!   leaves a process.
+//! - **An action never waits for a query**: each kind of command has its own ssh channels (`transport/lanes.rs`).
+//! - **Files** are written on another thread (`state/writer.rs`), so that a hanging home directory does not stop the
+//!   screen.
+//! - **A panic in a task** leaves the screen running; its report waits for the end (`crash.rs`).
 
 mod appearance;
 mod background;

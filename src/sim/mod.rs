@@ -3,6 +3,9 @@
 //! For `hatui demo` and for tests. It shares nothing with the code that reads its output: it must not import the
 //! parsers, the model, or anything else but [`crate::wire`].
 //! It has no clock and no randomness of its own: the same scenario, seed and calls give the same bytes.
+//!
+//! Its scheduler (`policy`) reads a CIB and answers like `crm_simulate`; `tests/processes/scheduler.rs` compares the
+//! two. `answers` has the output of the tools, and `machines` simulates machines that are no cluster yet.
 
 mod answers;
 mod built;

@@ -6,6 +6,12 @@
 //! The `Draft` is saved after each page; from the review on, the wizard draws a `Session`. In the demo,
 //! `transport/machines.rs` stands for the connections, so that the rest is the code for real machines. Its failover
 //! test runs on the simulated cluster of the monitor.
+//!
+//! - **A form stores no value and no question** (`app/form`). Its owner describes the fields for each key, and applies
+//!   the changes.
+//! - **A survey only suggests** (`provision/survey.rs`): it fills the lists, and the plan checks whatever is picked.
+//! - **There is one picture** (`picture`). The answers give its parts; the run and the failover test only set their
+//!   states.
 
 mod answers;
 mod choices;

@@ -15,6 +15,18 @@
 //! | `diff` | how do two documents differ? |
 //! | `edit` | how is that difference sent, stored and undone? |
 //! | `writer` | how is an element written as XML? |
+//!
+//! - **One store** has the document for findings, pages and edits. It is read once for each epoch.
+//! - **One resolver** gives a value with its origin: the element itself, its template, a parent or the defaults. It
+//!   follows `id-ref` and the scores of sets. A rule is evaluated if its inputs are known; otherwise the answer names
+//!   the missing one. `tests/processes/resolver.rs` compares it with Pacemaker.
+//! - **A value is plain, secret or withheld.** No accessor returns a secret: it can only be compared, written, and sent
+//!   to its agent. A withheld one was replaced by stars before it was parsed, as in the history, and the writer refuses
+//!   it.
+//! - **One diff** serves the history, provisioning and edits, and **one writer**, `CibXml`, all XML that Rust gives
+//!   Pacemaker. Only the preview program adds elements itself, to its copy of the CIB on the node.
+//! - **One wording** (`model/listing`) serves `hatui config`, its page and the preview of an edit. What it does not
+//!   know is listed as written.
 
 mod diff;
 mod edit;

@@ -1,6 +1,20 @@
 //! The findings: problems of the cluster, each with its evidence and a fix.
 //!
 //! A rule has three results: found, not found, or unknown. Unknown never counts as healthy.
+//!
+//! - **Logic reads a `Problem`**: a `Rule`, a `Topic`, a severity and the steps of its fix. A `Finding` is its text.
+//!   Screens and reports print that text, and `Cluster::problem` leads back from its key.
+//! - **One function creates the problem for one fault.** `setup` checks the configuration and the files of the nodes,
+//!   and calls the same functions as the rules on the status. `observe/setup` gives it its facts: from a CIB alone for
+//!   an edit, and with the nodes' reports for the monitor and for an adopted cluster. A preview cites a problem with
+//!   `Remark::citing`.
+//! - **The list of findings is flat; readers get its outline.** `causes.rs` names what each can follow from, and
+//!   `outline.rs` selects one cause for each. The headline, `status` and the pane show those groups.
+//! - **The verdict reads only the list** (`Cluster::verdict`), without the findings of `ignored.rs`. `delays.rs` says
+//!   how long one answer waits for a finding with a delay.
+//! - **A `Fix` becomes text when its reader is known** (`model/fixes.rs`). Its parts are advice, commands as lists of
+//!   arguments, and hatui's own ways (`Remedy`): a key on the screen, `hatui …` in a shell. A name from a node enters a
+//!   command only through `argv!`, which quotes it.
 
 use core::cmp::Reverse;
 use core::time::Duration;
