@@ -81,7 +81,7 @@ impl Actions {
             stage => match (command, stage) {
                 (Some(Command::Back | Command::Open), _) => self.drop_current(context),
                 (Some(Command::Undo), Stage::Over { plan, .. }) if plan.intent.is_edit() => {
-                    self.undo_ended_edit(context)
+                    self.undo_ended_edit(context);
                 }
                 (Some(Command::Undo), Stage::Over { plan, .. }) => {
                     if let Undo::By(intent) = plan.undo.clone() {

@@ -89,7 +89,7 @@ impl Actions {
                 }
                 None => continue,
             };
-            offers.push(Offer { intent, label: label, doc: format!("from: {}", entry.title) });
+            offers.push(Offer { intent, label, doc: format!("from: {}", entry.title) });
         }
         // Stopped resources come first.
         offers.sort_by_key(|offer| matches!(offer.intent, Intent::Clear(_)));

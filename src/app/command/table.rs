@@ -5,7 +5,7 @@
 use super::{Command, CommandEntry, HelpGroup, KeyPage, PageKeys};
 use crate::app::Key::{self, BackTab, Char, Ctrl, Enter, Esc, Tab};
 use crate::app::Pane;
-#[expect(clippy::enum_glob_use, reason = "the table names each command")]
+#[allow(clippy::enum_glob_use, reason = "the table names each command")]
 use Command::*;
 
 /// The table of keys.

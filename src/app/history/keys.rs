@@ -50,7 +50,7 @@ impl App {
             }
             Command::Refresh | Command::NextPeriod if is_reading => {}
             Command::Refresh | Command::NextPeriod if self.past.shown.is_some() => {
-                self.context.notify("this needs a live cluster")
+                self.context.notify("this needs a live cluster");
             }
             Command::Refresh => self.open_history(),
             Command::NextPeriod => {

@@ -314,7 +314,7 @@ fn cause_of_a_split_names_each_service_that_ran_twice() {
 2026-03-01T08:06:01Z a pengine[1]: error: Resource mail is active on 2 nodes (attempting recovery)
 2026-03-01T08:06:01Z a pengine[1]: error: Resource shop is active on 2 nodes (attempting recovery)
 2026-03-01T08:06:02Z a pengine[1]: error: Resource mail is active on 2 nodes (attempting recovery)";
-    let history = super::intake::run(&super::Home::new("ran-twice"), "history|--json|--from|-", log.to_owned()).json();
+    let history = super::intake::run(&super::Home::new("ran-twice"), "history|--json|--from|-", log).json();
     let cause = history["incidents"][0]["cause"]["text"].as_str().unwrap();
     assert!(cause.ends_with("; mail and shop ran on several nodes at once"), "{history:#}");
 }

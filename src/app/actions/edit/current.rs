@@ -77,7 +77,7 @@ impl CurrentEdit {
             Ok(edit) => self.checks = NodeChecks::start(edit, context),
             Err(Unprepared::Needs(EditNeed::Agents(needs))) => want_agents(needs, context),
             Err(Unprepared::Needs(EditNeed::Local(question))) => {
-                context.effects.push(Effect::ReadForEdit(question.clone()))
+                context.effects.push(Effect::ReadForEdit(question.clone()));
             }
             Err(_) => {}
         }
