@@ -7,6 +7,7 @@ use hatui::action::remark::Remark;
 use hatui::model::cib::{CibChange, CibDocument, CibElement, CibXml, changes};
 use hatui::observe::read_cib;
 use hatui_test_harness::random_cib::Rng;
+use hatui_test_harness::seeds;
 
 fn cases() -> impl Iterator<Item = &'static str> {
     include_str!("edit_syntax/cases.txt").lines().filter(|line| !line.starts_with('#'))
@@ -106,7 +107,7 @@ fn garbled_commands_keep_the_laws() {
     let lines: Vec<_> = cases().chain(include_str!("../processes/oracles/commands.txt").lines()).collect();
     let odd = ["''", "=", "(", "]", "--", "é", "\u{1b}", "\\", "a:", "x=\u{ffff}"];
     let all: Vec<_> = lines.iter().flat_map(|line| line.split(' ')).collect();
-    for seed in 0..std::env::var("HATUI_SEEDS").map_or(800, |count| count.parse().unwrap()) {
+    for seed in seeds(800) {
         let mut rng = Rng::new(seed);
         let mut tokens: Vec<_> = lines[rng.below(lines.len())].split(' ').collect();
         for _ in 0..rng.below(3) {

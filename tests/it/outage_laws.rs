@@ -16,6 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Mutex;
 
+use hatui_test_harness::first_seed;
 use hatui_test_harness::random_cib::Rng;
 
 use history::Command;
@@ -173,7 +174,7 @@ fn chosen_seeds() -> Option<Range<u64>> {
 fn random_histories_keep_the_laws() {
     let is_long = std::env::var_os("HATUI_LONG").is_some();
     let histories = if is_long { LONG_HISTORIES } else { QUICK_HISTORIES };
-    let Tally { reached, failures } = play_all(chosen_seeds().unwrap_or(0..histories));
+    let Tally { reached, failures } = play_all(chosen_seeds().unwrap_or(first_seed()..first_seed() + histories));
     for (kind, seeds) in &failures {
         println!("{}", Case::random(*seeds.first().unwrap()).shortened(kind).report());
     }

@@ -10,7 +10,7 @@ use std::process::Command;
 use hatui::model::cib::{CibElement, SetKind};
 use hatui::observe::read_cib;
 use hatui_test_harness::random_cib::Rng;
-use hatui_test_harness::require_command;
+use hatui_test_harness::{require_command, seeds};
 use roxmltree::Document;
 
 use super::scripts::Home;
@@ -194,7 +194,7 @@ fn resolver_agrees_with_pacemaker() {
         return;
     }
     let home = Home::new("resolver");
-    for seed in 0..std::env::var("HATUI_SEEDS").map_or(12, |count| count.parse().unwrap()) {
+    for seed in seeds(12) {
         compare(seed, &home.0);
     }
 }

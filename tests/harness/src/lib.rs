@@ -17,10 +17,12 @@ mod require;
 pub mod scenes;
 pub mod screen;
 pub mod secrets;
+mod seeds;
 pub mod terminal;
 
 pub use folder::TempFolder;
 pub use require::{may_skip, require, require_command, require_file, require_pacemaker_2_1_5};
+pub use seeds::{case_count, first_seed, seeds};
 
 /// The root of the repository.
 const REPOSITORY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");

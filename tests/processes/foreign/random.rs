@@ -1,8 +1,8 @@
 //! Status, findings and what-if on random CIBs, compared with `crm_mon` and `crm_simulate`.
 
 use std::collections::BTreeSet;
-use std::ops::Range;
 
+use hatui_test_harness::seeds;
 use roxmltree::{Document, Node};
 use serde_json::Value;
 
@@ -27,10 +27,6 @@ struct Instance {
     id: String,
     role: String,
     node: String,
-}
-
-fn seeds(usual: u64) -> Range<u64> {
-    0..std::env::var("HATUI_SEEDS").map_or(usual, |count| count.parse().unwrap())
 }
 
 impl Instance {

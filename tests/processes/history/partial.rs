@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use hatui::sim::{Fault, FaultTarget, Scenario, Sim};
 use hatui::wire::{Argv, Output, RunId, Stamp};
+use hatui_test_harness::first_seed;
 use hatui_test_harness::random_cib::Rng;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -263,7 +264,7 @@ fn began(truth: &Value) -> i64 {
 #[test]
 fn no_part_of_a_real_report_gives_a_wrong_cause_or_figure() {
     let home = Home::new("history-partial-lab");
-    let mut rng = Rng::new(1);
+    let mut rng = Rng::new(first_seed() + 1);
     let mut violations = Vec::new();
     for (archive, truth) in REPORTS.into_iter().chain([("troubles-2.1.tar.xz", "troubles-2.1.json")]) {
         let truths = truths(truth);
@@ -302,7 +303,7 @@ fn simulated_records(sim: &mut Sim, mut now: Stamp) -> Vec<Record> {
 fn no_part_of_simulated_records_gives_a_wrong_cause_or_figure() {
     const START: u32 = 1_767_225_600;
     let home = Home::new("history-partial-sim");
-    let mut rng = Rng::new(2);
+    let mut rng = Rng::new(first_seed() + 2);
     let mut violations = Vec::new();
     for (what, cause) in [
         (FaultTarget::Power(0), "node-lost"),
