@@ -1,8 +1,10 @@
 //! Changes of the configuration, compared with those that pcs and crmsh make in a file.
 //!
-//! A sample always runs, and the rest with `--ignored`. `HATUI_SEEDS` sets the number of random sequences.
+//! All commands are compared with [`recorded`] answers. The tools themselves answer a sample, and the rest with `--ignored`.
+//! `HATUI_SEEDS` sets the number of random sequences.
 
 mod meaning;
+mod recorded;
 
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -16,7 +18,7 @@ use hatui::model::agents::AgentMetadata;
 use hatui::model::cib::CibXml;
 use hatui::observe::{read_agent_metadata, read_cib_piece};
 use hatui_test_harness::random_cib::Rng;
-use hatui_test_harness::require_command;
+use hatui_test_harness::{require_command, seeds};
 use serde_json::{Value, json};
 
 use super::scripts::Home;
@@ -42,9 +44,14 @@ const AGENTS: [&str; 12] = [
 /// The new CIB, or why the command was refused.
 type Answer = Result<String, String>;
 
+/// An [`Answer`] with the [`meaning()`] of its CIB.
+type Meaning = Result<Vec<String>, String>;
+
+type Agents = BTreeMap<String, Arc<AgentMetadata>>;
+
 struct Oracles {
     server: Child,
-    agents: BTreeMap<String, Arc<AgentMetadata>>,
+    agents: Agents,
     faults: Vec<String>,
     _home: Home,
 }
@@ -55,20 +62,64 @@ fn lines(name: &str) -> Vec<String> {
     std::fs::read_to_string(path).unwrap().lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect()
 }
 
-fn metadata(agent: &str) -> Arc<AgentMetadata> {
-    let output = Command::new("crm_resource").args(["--show-metadata", agent]).output().unwrap();
-    Arc::new(read_agent_metadata(&output.stdout).unwrap())
+fn installed_metadata(agent: &str) -> Vec<u8> {
+    Command::new("crm_resource").args(["--show-metadata", agent]).output().unwrap().stdout
+}
+
+fn agents(names: &[&str], metadata: fn(&str) -> Vec<u8>) -> Agents {
+    names.iter().map(|name| ((*name).to_owned(), Arc::new(read_agent_metadata(&metadata(name)).unwrap()))).collect()
+}
+
+/// The answer of hatui to a file of commands.
+fn edited(file: &str, cib: &str, agents: &Agents) -> Answer {
+    let old = read_cib_piece(cib.as_bytes(), &["cib"]).unwrap();
+    let edited = apply_with_agents(&parse_edit_file(file)?, &old, agents).map_err(|reasons| format!("{reasons:?}"))?;
+    Ok(CibXml::copy_of(edited.document.root()).unwrap().into_text())
+}
+
+/// The command in a line of `commands.txt`.
+fn command_of(line: &str) -> &str {
+    line.trim_start_matches("! ")
+}
+
+fn cib_before(command: &str) -> String {
+    // crmsh only creates a whole topology.
+    if command.contains("fencing_topology") {
+        return edited("stonith level clear", CIB, &Agents::new()).unwrap();
+    }
+    CIB.to_owned()
+}
+
+/// What is wrong with the two answers to a line: both must mean the same, or refuse a line that begins with `! `.
+fn fault(line: &str, own: Meaning, theirs: Meaning) -> Option<String> {
+    if command_of(line) != line {
+        let text = format!("{line}\n  accepted by hatui: {}; by the tool: {}", own.is_ok(), theirs.is_ok());
+        return (own.is_ok() || theirs.is_ok()).then_some(text);
+    }
+
+    let (mut own, theirs) = match (own, theirs) {
+        (Ok(own), Ok(theirs)) => (own, theirs),
+        (own, theirs) => return Some(format!("{line}\n  hatui: {:?}\n  tool: {:?}", own.err(), theirs.err())),
+    };
+    if line.starts_with("crm configure primitive") {
+        // crmsh 4.4 does not add the advised operations.
+        own.retain(|element| !element.contains("/op#") || theirs.contains(element));
+    }
+
+    let only_own: Vec<_> = own.iter().filter(|element| !theirs.contains(element)).collect();
+    let only_theirs: Vec<_> = theirs.iter().filter(|element| !own.contains(element)).collect();
+    (own != theirs).then(|| format!("{line}\n  only hatui: {only_own:#?}\n  only the tool: {only_theirs:#?}"))
 }
 
 impl Oracles {
-    fn start(name: &str, agents: &[&str]) -> Option<Self> {
+    fn start(name: &str, agent_names: &[&str]) -> Option<Self> {
         require_command(&["crm_resource", "--version"]).then_some(())?;
         require_command(&["/usr/bin/python3", "-c", "import pcs, crmsh"]).then_some(())?;
         let home = Home::new(name);
         let mut python = Command::new("/usr/bin/python3");
         python.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/processes/oracles/oracle.py")).arg(&home.0);
         let server = python.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
-        let agents = agents.iter().map(|agent| ((*agent).to_owned(), metadata(agent))).collect();
+        let agents = agents(agent_names, installed_metadata);
         Some(Self { server, agents, faults: Vec::new(), _home: home })
     }
 
@@ -81,50 +132,26 @@ impl Oracles {
     }
 
     fn hatui(&mut self, file: &str, cib: &str) -> Answer {
-        let old = read_cib_piece(cib.as_bytes(), &["cib"]).unwrap();
-        let edited =
-            apply_with_agents(&parse_edit_file(file)?, &old, &self.agents).map_err(|reasons| format!("{reasons:?}"))?;
-        let new = CibXml::copy_of(edited.document.root()).unwrap().into_text();
+        let new = edited(file, cib, &self.agents)?;
         if let Err(error) = self.tool("validate", &new) {
             self.faults.push(format!("{file}: the schema refuses the result: {error}"));
         }
         Ok(new)
     }
 
-    fn compare(&mut self, command: &str, own: &Answer, theirs: &Answer) {
-        let (Ok(own), Ok(theirs)) = (own, theirs) else {
-            let fault = format!("{command}\n  hatui: {:?}\n  tool: {:?}", own.as_ref().err(), theirs.as_ref().err());
-            return self.faults.push(fault);
-        };
-        let mut own = meaning(own);
-        let theirs = meaning(theirs);
-        if command.starts_with("crm configure primitive") {
-            // crmsh 4.4 does not add the advised operations.
-            own.retain(|line| !line.contains("/op#") || theirs.contains(line));
-        }
-        if own != theirs {
-            let only_own: Vec<_> = own.iter().filter(|line| !theirs.contains(line)).collect();
-            let only_theirs: Vec<_> = theirs.iter().filter(|line| !own.contains(line)).collect();
-            self.faults.push(format!("{command}\n  only hatui: {only_own:#?}\n  only the tool: {only_theirs:#?}"));
-        }
+    fn compare(&mut self, line: &str, own: &Answer, theirs: &Answer) {
+        let [own, theirs] = [own, theirs].map(|answer| answer.clone().map(|cib| meaning(&cib)));
+        self.faults.extend(fault(line, own, theirs));
     }
 
-    fn check(&mut self, line: &str) {
-        let command = line.trim_start_matches("! ");
-        // crmsh only creates a whole topology.
-        let cib =
-            if command.contains("fencing_topology") { &self.hatui("stonith level clear", CIB).unwrap() } else { CIB };
-        let own = self.hatui(command, cib);
-        let theirs = self.tool(command, cib);
-        if command == line {
-            self.compare(command, &own, &theirs);
-        } else if own.is_ok() || theirs.is_ok() {
-            self.faults.push(format!(
-                "{command}\n  accepted by hatui: {}; by the tool: {}",
-                own.is_ok(),
-                theirs.is_ok()
-            ));
-        }
+    /// Compares the answers to a line of `commands.txt`, and returns that of the tool.
+    fn check(&mut self, line: &str) -> Answer {
+        let command = command_of(line);
+        let cib = cib_before(command);
+        let own = self.hatui(command, &cib);
+        let theirs = self.tool(command, &cib);
+        self.compare(line, &own, &theirs);
+        theirs
     }
 
     fn finish(mut self) {
@@ -136,11 +163,11 @@ impl Oracles {
 #[test]
 fn a_sample_of_commands_means_the_same_as_in_its_tool() {
     let Some(mut oracles) = Oracles::start("oracle-sample", &AGENTS[..1]) else { return };
-    oracles.check(
-        "pcs resource create x ocf:heartbeat:IPaddr2 ip=192.0.2.2 op monitor interval=30s --group g --before g2",
-    );
-    oracles.check("pcs resource clone ip");
-    oracles.check("crm configure order o Mandatory: [ a b ] c d");
+    oracles
+        .check("pcs resource create x ocf:heartbeat:IPaddr2 ip=192.0.2.2 op monitor interval=30s --group g --before g2")
+        .unwrap();
+    oracles.check("pcs resource clone ip").unwrap();
+    oracles.check("crm configure order o Mandatory: [ a b ] c d").unwrap();
     oracles.finish();
 }
 
@@ -148,8 +175,10 @@ fn a_sample_of_commands_means_the_same_as_in_its_tool() {
 #[ignore = "takes minutes: .ci/run --long oracles"]
 fn all_commands_mean_the_same_as_in_their_tool() {
     let Some(mut oracles) = Oracles::start("oracle-commands", &AGENTS) else { return };
-    for line in lines("commands.txt") {
-        oracles.check(&line);
+    let answers: Vec<_> =
+        lines("commands.txt").iter().map(|line| recorded::paragraph(command_of(line), &oracles.check(line))).collect();
+    if std::env::var_os("HATUI_BLESS").is_some() {
+        recorded::write(&answers);
     }
     oracles.finish();
 }
@@ -206,7 +235,7 @@ fn random_sequences_mean_the_same_as_in_the_tools() {
     let Some(mut oracles) = Oracles::start("oracle-sequences", &AGENTS) else { return };
     let templates = lines("sequences.txt");
     let stricter = lines("stricter.txt");
-    for seed in 0..std::env::var("HATUI_SEEDS").map_or(10, |count| count.parse().unwrap()) {
+    for seed in seeds(10) {
         let mut rng = Rng::new(seed);
         let mut cib = CIB.to_owned();
         let mut accepted = Vec::new();
