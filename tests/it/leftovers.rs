@@ -279,7 +279,8 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     hung.lock().unwrap();
     let (recover, recovers) = std::sync::mpsc::channel::<()>();
     let home = std::thread::spawn(move || {
-        let _ = recovers.recv_timeout(Duration::from_secs(8));
+        // Without a limit, a loop that waits for the home would hang this test.
+        let _ = recovers.recv_timeout(2 * MINUTE);
         drop(hung);
     });
     let node = NodeKey::new("here");
@@ -292,20 +293,20 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
         let job = NodeJob::Ask(Argv::new("true"));
         Effect::Run { run: RunId(number), node: node.clone(), job, deadline: MINUTE, for_action: true, first }
     };
-    let start = std::time::Instant::now();
     // The order in the journal matters: the entry stays if it is removed before it is written.
     for effect in [Effect::Forget(entry.clone()), run(1, Some(entry)), run(2, None)] {
         assert!(matches!(carry_out(effect, &mut pool, &state), Ok(None)));
     }
-    assert!(start.elapsed() < Duration::from_secs(4), "the loop waited for the home: {:?}", start.elapsed());
+    assert!(!home.is_finished(), "the loop waited for the home");
     let mut ended = async || loop {
         if let Event::Ran { run, exit, .. } = events.recv().await.unwrap() {
             break (run, exit);
         }
     };
     assert_eq!(ended().await, (RunId(2), Exit::Code(0)));
-    let early = tokio::time::timeout(Duration::from_millis(500), ended()).await;
-    assert!(early.is_err() && folder.journal().is_empty(), "it ran before it was written down: {early:?}");
+    assert!(matches!(carry_out(run(3, None), &mut pool, &state), Ok(None)));
+    assert_eq!(ended().await, (RunId(3), Exit::Code(0)), "the first command ran before it was written down");
+    assert!(folder.journal().is_empty());
     recover.send(()).unwrap();
     assert_eq!(ended().await, (RunId(1), Exit::Code(0)));
     assert_eq!(folder.journal().lines().count(), 1);

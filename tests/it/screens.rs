@@ -15,6 +15,7 @@ use hatui::app::{App, Key, MIN_SIZE, Pane, Subject};
 use hatui::model::reports::observation::Observed;
 use hatui::model::{Item, Latency, NodeId, PacemakerStatus, Primitive, Text};
 use hatui::ui::{self, Appearance, Symbols, Theme};
+use ratatui::buffer::{Buffer, Cell};
 use ratatui::style::{Color, Modifier};
 use unicode_width::UnicodeWidthStr;
 
@@ -46,13 +47,35 @@ fn every_size_can_be_drawn() {
     }
 }
 
+/// Whether the screen has a box of heavy lines with both sides and all corners.
+fn has_whole_box(buffer: &Buffer) -> bool {
+    let symbol = |x, y| buffer.cell((x, y)).map_or("", Cell::symbol);
+    buffer.area.positions().filter(|corner| symbol(corner.x, corner.y) == "┏").any(|corner| {
+        let Some(right) = (corner.x..buffer.area.width).find(|x| symbol(*x, corner.y) == "┓") else { return false };
+        let mut sides = (corner.y + 1..buffer.area.height).map(|y| [symbol(corner.x, y), symbol(right, y)]);
+        sides.find(|ends| *ends != ["┃", "┃"]) == Some(["┗", "┛"])
+    })
+}
+
 #[test]
 fn every_overlay_fits_every_size() {
     for keys in [":x", "/web", "!", "v", "e", "@", "?", "y"] {
         let mut app = demo("a lost node is UNCLEAN");
+        let mut plain = demo("a lost node is UNCLEAN");
         press(&mut app, &keys.chars().map(Key::Char).collect::<Vec<_>>());
+
         for (columns, rows) in [(1, 1), (12, 3), (60, 16), (80, 24), (131, 17), (250, 80)] {
-            painted(&mut app, DARK, columns, rows);
+            let buffer = painted(&mut app, DARK, columns, rows);
+            let overview = painted(&mut plain, DARK, columns, rows);
+            let context = format!("{keys} at {columns} x {rows}:\n{}", screen_text(&buffer));
+            assert_eq!(paint::row(&buffer, 0), paint::row(&overview, 0), "the header is covered: {context}");
+            if columns < MIN_SIZE.0 || app.screen().overlays.is_empty() {
+                continue;
+            }
+
+            assert!(paint::row(&buffer, rows - 1).contains("Esc"), "no way back: {context}");
+            // The filter is a line in place of the footer.
+            assert!(keys == "/web" || has_whole_box(&buffer), "the box is cut: {context}");
         }
     }
 }

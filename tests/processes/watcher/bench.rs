@@ -145,8 +145,23 @@ impl Node {
 
     /// Gives later watchers another limit: one that a test reaches with little data, or that a busy machine does not reach.
     pub(crate) fn replace_limit(&self, usual: &'static str, new: &'static str) {
-        assert!(script("pacemaker").contains(usual), "the script has no {usual}");
+        assert!(["pacemaker", "corosync"].iter().any(|feed| script(feed).contains(usual)), "no script has {usual}");
         self.settings.lock().unwrap().push([usual, new]);
+    }
+
+    /// Gives later watchers a clock that only [`Self::pass`] advances. They report each turn of their loop.
+    pub(crate) fn stop_clock(&self) {
+        self.put("uptime", "100000\n");
+        self.replace_limit("</proc/uptime", r#"<"$STUB/uptime""#);
+        self.replace_limit("read -r -n 1 -t $left", r#"echo "turn $now" >>"$STUB/calls"; read -r -n 1 -t 0.01"#);
+    }
+
+    /// Advances the stopped clock by hundredths of a second, and waits until the watcher has done what is due.
+    pub(crate) fn pass(&self, time: u32) {
+        let before: u32 = fs::read_to_string(self.dir.join("uptime")).unwrap().trim().parse().unwrap();
+        self.put("uptime", &format!("{}\n", before + time));
+        // The first of these turns may have begun at the earlier time.
+        until("a turn of the watcher", || self.calls(&format!("turn {}", before + time)) >= 2);
     }
 
     pub(crate) fn remove(&self, name: &str) {

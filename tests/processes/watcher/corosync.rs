@@ -117,9 +117,9 @@ fn corosync_log_line_triggers_query() {
         append("Dec 17 [KNET  ] link: host: 2 link: 0 is down\n");
         let keys = format!("logging.logfile (str) = {}\nlogging.to_logfile (str) = yes\n", log.display());
         node.put("corosync-cmapctl.logging..out", &keys);
-        // Only root may query the path of the log.
-        if std::os::unix::fs::MetadataExt::uid(&std::fs::metadata("/proc/self").unwrap()) != 0 {
-            return;
+        // Only root may query the path of the log. The stub answers every user.
+        if !rustix::process::geteuid().is_root() {
+            node.replace_limit(r#"[ "$UID" = 0 ]"#, "true");
         }
         let watcher = node.watch_without_polling("corosync");
         watcher.nth("latency", 1);

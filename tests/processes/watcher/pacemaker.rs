@@ -431,30 +431,33 @@ fn old_crm_mon_gets_legacy_options() {
 #[test]
 fn change_burst_causes_few_queries_and_last_state_is_sent() {
     under_each_shell(|node| {
-        // Some 50 to 150 ms of CPU.
-        node.put("crm_mon.burn", "90000");
+        node.stop_clock();
+        // Each tool takes 50 ms, all of it CPU time.
+        node.replace_limit("took=$((now - began))", "took=5");
+        node.replace_limit("cost=$((${14} + ${15} - used))", "cost=5");
         let watcher = node.watch("pacemaker");
-        until("the waker", || node.daemon_starts() == 1);
-        watcher.wait_for_beats(3);
+        watcher.nth("document", 1);
+        node.pass(200);
+        until("the first document of the daemon", || node.calls("brought") == 1);
+        node.pass(500);
+
         let before = node.calls(STATUS);
-        let start = std::time::Instant::now();
         for change in 2..=101 {
             node.set_document(&format!("change {change}"));
             node.set_cib_updates(change);
             if change % 5 == 0 {
                 node.trigger("draw");
             }
-            std::thread::sleep(Duration::from_millis(20));
+            node.pass(2);
         }
+        // Between two queries is a pause of eight times their CPU time, except for a credit of 1 s. The burst took 2 s.
+        let queries = node.calls(STATUS) - before;
+        assert!(queries <= 8, "{queries} queries");
+
         until("the last change", || {
+            node.pass(10);
             watcher.frames_of("document").last().is_some_and(|last| last.text().contains("change 101"))
         });
-        watcher.wait_for_beats(1);
-        let queries = node.calls(STATUS) - before;
-        // Between two queries is a pause of eight times their CPU time, except for a credit of 1 s. There may be no query at
-        // all: on a slow node the watcher uses the daemon's documents, and the last of them can already have the last change.
-        let took = usize::try_from(start.elapsed().as_millis()).unwrap();
-        assert!(queries <= 8 + took / 200, "{queries} queries in {took} ms");
         let calls = std::fs::read_to_string(node.dir.join("calls")).unwrap();
         let mut at_once = 0;
         for line in calls.lines().filter(|line| line.ends_with(STATUS)) {

@@ -127,6 +127,11 @@ fn a_text_with_many_equals_signs_does_not_count_as_attributes() {
     }
 }
 
+/// The CPU time of this thread. Unlike the clock, it does not depend on the load of the machine.
+fn cpu_seconds() -> i64 {
+    rustix::time::clock_gettime(rustix::time::ClockId::ThreadCPUTime).tv_sec
+}
+
 #[test]
 fn pathological_documents_parse_in_linear_time() {
     // Each of these took quadratic time when the search started again each time.
@@ -141,10 +146,10 @@ fn pathological_documents_parse_in_linear_time() {
         format!("<crm_mon {}/>", numbered(many, "a")),
         format!("<crm_mon {}>{}</crm_mon>", numbered(many, "xmlns:a"), "<a/>".repeat(many)),
     ] {
-        let begin = std::time::Instant::now();
+        let begin = cpu_seconds();
         drop(hatui_parsers::crm_mon::parse(document.as_bytes()));
-        let took = begin.elapsed();
-        assert!(took.as_secs() < 10, "{} bytes took {took:?}: {:.40}…", document.len(), document);
+        let took = cpu_seconds() - begin;
+        assert!(took < 10, "{} bytes took {took} s of CPU: {:.40}…", document.len(), document);
     }
 }
 
