@@ -382,7 +382,7 @@ fn word() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 3000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: hatui_test_harness::case_count(600, 3000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn random_commands_are_harmless(command in proptest::collection::vec(word(), 0..6), which in any::<proptest::sample::Index>()) {

@@ -4,13 +4,19 @@ mod cluster_state;
 mod one_answer;
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use crate::support::cases::play::{Order, play};
+use crate::support::cases::play::{OUTCOMES, Order, Outcome, play};
 use crate::support::cases::situation::{Base, Case};
 
 /// The cases, by file.
 pub(crate) fn cases() -> Vec<(&'static str, Case)> {
     crate::support::cases::FINDINGS.clone()
+}
+
+/// The cases, each with its file and its outcome.
+fn played() -> impl Iterator<Item = (&'static str, Case, Arc<Outcome>)> {
+    cases().into_iter().zip(OUTCOMES.all()).map(|((file, case), outcome)| (file, case, outcome))
 }
 
 fn lines(items: &[String]) -> String {
@@ -21,8 +27,7 @@ fn lines(items: &[String]) -> String {
 #[test]
 fn every_case_has_exactly_its_findings() {
     let mut failures: Vec<String> = Vec::new();
-    for (file, case) in cases() {
-        let outcome = play(&case, Order::Named);
+    for (file, case, outcome) in played() {
         let mut differ = |what: &str, expected: &[String], found: &[String]| {
             if expected != found {
                 let (expected, found) = (lines(expected), lines(found));
@@ -57,8 +62,7 @@ fn every_case_has_exactly_its_findings() {
 
 #[test]
 fn the_order_of_the_nodes_changes_nothing() {
-    for (file, case) in cases() {
-        let first = play(&case, Order::Named);
+    for (file, case, first) in played() {
         for order in [Order::Reversed, Order::Rotated] {
             let other = play(&case, order);
             assert_eq!(first.findings, other.findings, "{file}.toml: {}: {order:?}", case.name);
@@ -69,8 +73,8 @@ fn the_order_of_the_nodes_changes_nothing() {
 
 #[test]
 fn repeated_data_changes_nothing() {
-    for (file, case) in cases() {
-        let (once, twice) = (play(&case, Order::Named), play(&case, Order::Twice));
+    for (file, case, once) in played() {
+        let twice = play(&case, Order::Twice);
         assert_eq!(once.findings, twice.findings, "{file}.toml: {}", case.name);
         assert_eq!(once.log, twice.log, "{file}.toml: {}", case.name);
         assert_eq!(once.since, twice.since, "{file}.toml: {}", case.name);
@@ -136,8 +140,8 @@ fn titles_fit_a_line_of_eighty_columns() {
 
 #[test]
 fn every_finding_has_evidence_or_a_fix() {
-    for (file, case) in cases() {
-        for finding in play(&case, Order::Named).raw {
+    for (file, case, outcome) in played() {
+        for finding in &outcome.raw {
             let has_details = !finding.evidence.is_empty() || !finding.help.is_empty();
             assert!(has_details, "{file}.toml: {}: {} has neither evidence nor fix", case.name, finding.key.rule);
         }

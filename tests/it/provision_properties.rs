@@ -1,6 +1,6 @@
 //! Laws 1 to 5 of provisioning, for random machines, orders and interruptions. `operator` has laws 6 to 10.
 //!
-//! Each run tries 96 situations; with `HATUI_LONG=1`, 12,000.
+//! Each run tries 32 situations, and CI 96; with `HATUI_LONG=1`, 12,000.
 //!
 //! Laws 4 and 5 are checked by the simulated machines after every command.
 
@@ -142,13 +142,14 @@ fn repair(deployment: &mut Deployment, interruption: Interruption) {
 }
 
 fn cases() -> ProptestConfig {
-    cases_of(12, 1500)
+    cases_of(hatui_test_harness::case_count(4, 12), 1500)
 }
 
 pub(crate) fn cases_of(quick: u32, long: u32) -> ProptestConfig {
     let is_long = std::env::var_os("HATUI_LONG").is_some_and(|value| value == "1");
-    // Each commit is tested with the same situations; the long form searches for new ones.
-    let (cases, rng_seed) = if is_long { (long, RngSeed::Random) } else { (quick, RngSeed::Fixed(1)) };
+    // Each commit is tested with the same situations; the long form takes `PROPTEST_RNG_SEED`, or draws a seed.
+    let (cases, rng_seed) =
+        if is_long { (long, ProptestConfig::default().rng_seed) } else { (quick, RngSeed::Fixed(1)) };
     ProptestConfig { cases, rng_seed, failure_persistence: None, max_shrink_iters: 500, ..ProptestConfig::default() }
 }
 

@@ -290,7 +290,7 @@ fn event() -> impl Strategy<Value = Event> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(300))]
+    #![proptest_config(ProptestConfig::with_cases(hatui_test_harness::case_count(50, 300)))]
 
     #[test]
     fn the_only_choice_that_loses_no_acknowledged_write_is_proposed(history in prop::collection::vec(event(), 20..80)) {

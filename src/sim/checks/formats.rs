@@ -96,6 +96,8 @@ fn crm_mon_xml_matches_real_format_under_faults() {
                 }
                 bench.wait(300);
             }
+            // The same document passes the same checks.
+            let mut checked = std::collections::BTreeSet::new();
             for _ in 0..12 {
                 for node in bench.sim.nodes() {
                     let mon = bench
@@ -103,10 +105,12 @@ fn crm_mon_xml_matches_real_format_under_faults() {
                     let cib = bench.start(node.as_str(), &["cibadmin", "-Q"]);
                     bench.wait(150);
                     let (shown, cib) = (bench.printed(mon), bench.printed(cib));
-                    if !shown.is_empty() {
+                    if !shown.is_empty() && checked.insert(shown.clone()) {
                         check_crm_mon(&shown);
                     }
-                    assert!(cib.is_empty() || Element::parse(&cib).unwrap().name == "cib", "{cib}");
+                    if !cib.is_empty() && checked.insert(cib.clone()) {
+                        assert_eq!(Element::parse(&cib).unwrap().name, "cib", "{cib}");
+                    }
                 }
                 bench.wait(2600);
             }

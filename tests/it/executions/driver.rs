@@ -153,7 +153,12 @@ impl Run<'_> {
     /// Advances the time by 1 s.
     fn tick(&mut self) {
         self.second += 1;
-        self.world.advance(1);
+        // A plan that runs for longer waits for a timeout. It is still polled each second.
+        if self.second <= 20 || self.second.is_multiple_of(10) {
+            self.world.advance(1);
+        } else {
+            self.world.idle();
+        }
         if self.resume_at == Some(self.second) {
             self.world.resume();
         }

@@ -2,15 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::support::cases::play::{Order, Outcome, play};
-use crate::support::cases::situation::Case;
+use crate::support::cases::play::{Order, Outcome, Player};
 
 /// Longer than any delay that is waited for.
 const MONITOR_S: u64 = 20;
-
-fn at(case: &Case, second: u64) -> Outcome {
-    play(&Case { at: Some(second), ..case.clone() }, Order::Named)
-}
 
 fn rules(outcome: &Outcome) -> BTreeSet<&'static str> {
     outcome.raw.iter().map(|finding| finding.key.rule).collect()
@@ -26,14 +21,15 @@ fn each_delayed_finding_is_waited_for() {
     let mut delayed = BTreeSet::new();
     for (file, case) in super::cases() {
         let start = case.step.iter().map(|step| step.at).max().unwrap_or(0);
-        let first = at(&case, start);
-        let monitor = at(&case, start + MONITOR_S);
+        let mut player = Player::new(&case, Order::Named);
+        let first = player.until(start);
+        let monitor = player.clone().until(start + MONITOR_S);
         let late = &rules(&monitor) - &rules(&first);
         if late.is_empty() || !has_all_data(&monitor) {
             continue;
         }
 
-        let mut moments = (start..=start + MONITOR_S).map(|second| at(&case, second));
+        let mut moments = (start..=start + MONITOR_S).map(|second| player.until(second));
         let answer = moments.find(|outcome| !outcome.cluster.needs_more_time(first.now, outcome.now)).unwrap();
         assert!(late.is_subset(&rules(&answer)), "{file}.toml: {}: {late:?} in {:?}", case.name, answer.findings);
         delayed.extend(late);
@@ -73,7 +69,10 @@ fn each_delayed_finding_is_waited_for() {
 #[test]
 fn healthy_cluster_is_not_waited_for() {
     let cases = super::cases().into_iter().filter(|(file, case)| *file == "well" && case.step.is_empty());
-    let healthy: Vec<_> = cases.map(|(_, case)| at(&case, 0)).filter(|outcome| outcome.verdict == "HEALTHY").collect();
+    let healthy: Vec<_> = cases
+        .map(|(_, case)| Player::new(&case, Order::Named).until(0))
+        .filter(|outcome| outcome.verdict == "HEALTHY")
+        .collect();
     assert!(!healthy.is_empty());
     assert!(healthy.iter().all(|outcome| !outcome.cluster.needs_more_time(outcome.now, outcome.now)));
 }

@@ -34,9 +34,12 @@ async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u3
     let (mut boots, mut is_lost) = ([0, 0], [false; 2]);
     let (mut is_writing, mut record, mut restored) = (false, 0, None);
     let mut steps = Vec::new();
+    let start = session.clock.now();
     while test.outcome().is_none() {
-        let now = session.clock.now() + Duration::from_millis(500);
-        session.until("half a second", Duration::from_secs(5), |app| app.now() >= now).await;
+        // A test that takes minutes waits for a timeout.
+        let pause = if session.clock.now().since(start) > Duration::from_mins(4) { 5000 } else { 500 };
+        session.pass(Duration::from_millis(pause)).await;
+        let now = session.clock.now();
         for (at, name) in ["ha-node-1", "ha-node-2"].into_iter().enumerate() {
             let row = session.app.live().state().node(&NodeName::new(name));
             let is_off = row.is_some_and(|row| matches!(row.sight, NodeConnection::Lost { .. }));

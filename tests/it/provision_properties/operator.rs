@@ -1,7 +1,7 @@
 //! Laws 6 to 10 of provisioning: an operator makes ordinary mistakes on a cluster that runs, and reads fail.
 //!
 //! The simulated machines judge by the data: after each command, one copy must have every write that the service acknowledged.
-//! Each run tries 50 situations; with `HATUI_LONG=1`, 10,000.
+//! Each run tries 16 situations, and CI 50; with `HATUI_LONG=1`, 10,000.
 
 mod shell;
 
@@ -394,7 +394,7 @@ fn is_final(step: &Step) -> bool {
 }
 
 proptest! {
-    #![proptest_config(super::cases_of(50, 10_000))]
+    #![proptest_config(super::cases_of(hatui_test_harness::case_count(16, 50), 10_000))]
 
     #[test]
     fn laws_6_to_10_hold_for_a_careless_operator(features in select(&CLUSTERS[..]), rounds in vec(round(), 1..4)) {

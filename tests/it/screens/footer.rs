@@ -45,7 +45,11 @@ fn refusal(mut app: App, hint: &str) -> Option<String> {
 fn no_offered_key_is_refused() {
     let situations = all();
     let keys = "([1-6]|1|2)j{0,7}( j?){0,2}(P|||||)";
-    let config = ProptestConfig { cases: 150, failure_persistence: None, ..ProptestConfig::default() };
+    let config = ProptestConfig {
+        cases: hatui_test_harness::case_count(50, 150),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    };
     proptest!(config, |(at in any::<Index>(), keys in keys, is_read_only in prop::bool::weighted(0.1))| {
         let situation = at.get(&situations);
         let mut app = after_keys(situation.app().read_only(is_read_only), &keys);

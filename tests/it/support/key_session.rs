@@ -122,6 +122,15 @@ impl Session {
         }
     }
 
+    /// Lets time pass, with one tick at its end.
+    pub(crate) async fn pass(&mut self, time: Duration) {
+        let end = Instant::now() + time;
+        while let Ok(event) = timeout_at(end, self.events.recv()).await {
+            self.handle(event.unwrap());
+        }
+        self.handle(Event::Tick);
+    }
+
     /// Waits until hatui quits.
     pub(crate) async fn until_quit(&mut self, limit: Duration) {
         let start = Instant::now();
@@ -151,7 +160,9 @@ impl Session {
             if let Ok(event) = timeout_at(tick, self.events.recv()).await {
                 self.handle(event.unwrap());
             } else {
-                tick += Duration::from_millis(500);
+                // Each tick rebuilds the state of the cluster, so a long wait gets fewer.
+                let is_long = start.elapsed() > Duration::from_secs(35);
+                tick += if is_long { start.elapsed() / 20 } else { Duration::from_millis(500) };
                 self.handle(Event::Tick);
             }
         }

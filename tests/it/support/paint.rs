@@ -16,8 +16,9 @@ pub(crate) fn painted(app: &mut App, appearance: Appearance, columns: u16, rows:
     let now: Stamp = app.now();
     app.handle(Event::Resize { columns, rows }, now);
     let mut terminal = Terminal::new(TestBackend::new(columns, rows)).expect("a terminal in memory");
-    terminal.draw(|frame| ui::draw(frame, app, &appearance)).expect("a frame");
-    terminal.backend().buffer().clone()
+    // `Terminal::draw` would also compare each cell with an empty screen, and copy it.
+    ui::draw(&mut terminal.get_frame(), app, &appearance);
+    std::mem::take(terminal.current_buffer_mut())
 }
 
 /// The text of a row.

@@ -1,10 +1,6 @@
 //! The situations of the findings, played to their end, for other tests.
 
-use crate::support::cases::play;
-use std::sync::LazyLock;
-
-use crate::support::cases::situation::Case;
-use crate::support::cases::{Cache, FINDINGS};
+use crate::support::cases::play::{OUTCOMES, Outcome};
 use hatui::app::{App, ClusterKind, Pane, Subject};
 use hatui::model::Cluster;
 use hatui::model::reports::observation::{Observation, Observed};
@@ -19,22 +15,18 @@ pub(crate) struct Situation {
     pub(crate) now: Stamp,
 }
 
-static SITUATIONS: LazyLock<Cache<Situation>> =
-    LazyLock::new(|| Cache::new(FINDINGS.iter().map(|(_, case)| case.clone()), played));
-
-fn played(case: &Case) -> Situation {
-    let outcome = play::play(case, play::Order::Named);
-    Situation { name: case.name.clone(), cluster: outcome.cluster, now: outcome.now }
+fn situation(outcome: &Outcome) -> Situation {
+    Situation { name: outcome.name.clone(), cluster: outcome.cluster.clone(), now: outcome.now }
 }
 
 /// All situations.
 pub(crate) fn all() -> Vec<Situation> {
-    SITUATIONS.all()
+    OUTCOMES.all().iter().map(|outcome| situation(outcome)).collect()
 }
 
 /// The situation whose name starts with this text.
 pub(crate) fn named(start: &str) -> Situation {
-    SITUATIONS.named(start)
+    situation(&OUTCOMES.named(start))
 }
 
 impl Situation {

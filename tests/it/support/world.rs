@@ -127,6 +127,14 @@ impl World {
         }
     }
 
+    /// Advances the time by 1 s, and leaves the state of the cluster as it is: rebuilding it takes most of the time of a test.
+    pub(crate) fn idle(&mut self) {
+        self.now = self.now + Duration::from_secs(1);
+        for beat in self.nodes.values().flat_map(|node| node.beat(self.now)) {
+            self.cluster.observe(&beat);
+        }
+    }
+
     /// Changes the Pacemaker status on all connected nodes.
     pub(crate) fn status(&mut self, change: impl Fn(&mut PacemakerStatus)) {
         let now = self.now;

@@ -1,13 +1,16 @@
 //! Plays a case, second by second.
 
+use std::collections::BTreeMap;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use hatui::model::reports::observation::Observation;
 use hatui::model::{Cluster, Finding, headline};
 use hatui::wire::{NodeKey, Stamp};
 
-use super::cluster::{healthy_nodes, node_ids};
+use super::cluster::{NodeData, healthy_nodes, node_ids};
 use super::situation::{Base, Case};
+use super::{Cache, FINDINGS};
 
 /// The order of the nodes that send data at the same moment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -25,6 +28,7 @@ pub(crate) enum Order {
 /// The results of a case.
 #[derive(Debug)]
 pub(crate) struct Outcome {
+    pub(crate) name: String,
     pub(crate) findings: Vec<String>,
     pub(crate) since: Vec<Stamp>,
     pub(crate) raw: Vec<Finding>,
@@ -35,6 +39,11 @@ pub(crate) struct Outcome {
     pub(crate) cluster: Cluster,
     pub(crate) now: Stamp,
 }
+
+/// The outcomes of [`FINDINGS`], with the nodes in the order of their names.
+pub(crate) static OUTCOMES: LazyLock<Cache<Arc<Outcome>>> = LazyLock::new(|| {
+    Cache::new(FINDINGS.iter().map(|(_, case)| case.clone()), |case| Arc::new(play(case, Order::Named)))
+});
 
 const START: u64 = 1_800_000_000;
 
@@ -63,40 +72,65 @@ fn apply_all(cluster: &mut Cluster, mut batches: Vec<Vec<Observation>>, order: O
 
 /// Plays a case to its end.
 pub(crate) fn play(case: &Case, order: Order) -> Outcome {
-    let mut nodes = healthy_nodes(case);
-    let watched = node_ids(case.base).into_iter().filter(|(_, name)| !case.unwatched.iter().any(|node| node == name));
-    let mut cluster = Cluster::new(watched.map(|(_, name)| NodeKey::new(name)), moment(0));
-    cluster.refresh(moment(0));
-    let has_data = case.base != Base::Unheard;
-    if has_data {
-        let batches = nodes
-            .values()
-            .filter(|data| data.silent.is_empty())
-            .map(|data| data.initial_observations(moment(0)))
-            .collect();
-        apply_all(&mut cluster, batches, order, moment(0));
-    }
     let end = case.at.unwrap_or_else(|| case.step.iter().map(|step| step.at).max().unwrap_or(0));
-    // Long idle times are skipped; the nodes send data again well before the next step.
-    let soon = |second: u64| {
-        case.step.iter().any(|step| step.at <= second + 20 && second < step.at + 70) || second + 20 >= end
-    };
-    for second in (0..=end).filter(|second| soon(*second)) {
-        let now = moment(second);
-        let beats = nodes.values().filter(|_| has_data).map(|data| data.beat(now)).collect();
-        apply_all(&mut cluster, beats, order, now);
-        for step in case.step.iter().filter(|step| step.at == second) {
-            let is_sender = |name: &String| step.by.is_empty() || step.by.contains(name);
-            let senders = nodes.iter_mut().filter(|(name, _)| is_sender(name));
-            let batches = senders.map(|(_, data)| data.step(step, case.base, now)).collect();
-            apply_all(&mut cluster, batches, order, now);
-        }
-    }
-    let now = moment(end);
-    outcome(cluster, now)
+    Player::new(case, order).until(end)
 }
 
-fn outcome(mut cluster: Cluster, now: Stamp) -> Outcome {
+/// A case that has been played up to some second.
+#[derive(Clone)]
+pub(crate) struct Player<'a> {
+    case: &'a Case,
+    order: Order,
+    nodes: BTreeMap<String, NodeData>,
+    cluster: Cluster,
+    next_second: u64,
+}
+
+impl<'a> Player<'a> {
+    pub(crate) fn new(case: &'a Case, order: Order) -> Self {
+        let nodes = healthy_nodes(case);
+        let watched =
+            node_ids(case.base).into_iter().filter(|(_, name)| !case.unwatched.iter().any(|node| node == name));
+        let mut cluster = Cluster::new(watched.map(|(_, name)| NodeKey::new(name)), moment(0));
+        cluster.refresh(moment(0));
+
+        if case.base != Base::Unheard {
+            let senders = nodes.values().filter(|data| data.silent.is_empty());
+            apply_all(
+                &mut cluster,
+                senders.map(|data| data.initial_observations(moment(0))).collect(),
+                order,
+                moment(0),
+            );
+        }
+        Self { case, order, nodes, cluster, next_second: 0 }
+    }
+
+    /// Plays on, up to and including the second `end`.
+    pub(crate) fn until(&mut self, end: u64) -> Outcome {
+        let (case, order) = (self.case, self.order);
+        // Long idle times are skipped; the nodes send data again well before the next step.
+        let soon = |second: u64| {
+            case.step.iter().any(|step| step.at <= second + 20 && second < step.at + 70) || second + 20 >= end
+        };
+        for second in (self.next_second..=end).filter(|second| soon(*second)) {
+            let now = moment(second);
+            let beats = self.nodes.values().filter(|_| case.base != Base::Unheard).map(|data| data.beat(now)).collect();
+            apply_all(&mut self.cluster, beats, order, now);
+            for step in case.step.iter().filter(|step| step.at == second) {
+                let is_sender = |name: &String| step.by.is_empty() || step.by.contains(name);
+                let senders = self.nodes.iter_mut().filter(|(name, _)| is_sender(name));
+                let batches = senders.map(|(_, data)| data.step(step, case.base, now)).collect();
+                apply_all(&mut self.cluster, batches, order, now);
+            }
+        }
+
+        self.next_second = end + 1;
+        outcome(&case.name, self.cluster.clone(), moment(end))
+    }
+}
+
+fn outcome(name: &str, mut cluster: Cluster, now: Stamp) -> Outcome {
     cluster.refresh(now + Duration::from_millis(1));
     let findings = cluster.findings();
     let line = |finding: &Finding| {
@@ -106,6 +140,7 @@ fn outcome(mut cluster: Cluster, now: Stamp) -> Outcome {
         cluster.log().newest_first().map(|it| format!("{} {}: {}", it.severity.word(), it.subject, it.words)).collect();
     log.reverse();
     Outcome {
+        name: name.to_owned(),
         findings: findings.iter().map(line).collect(),
         since: findings.iter().map(|finding| finding.since).collect(),
         raw: findings.to_vec(),
