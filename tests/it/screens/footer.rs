@@ -29,7 +29,8 @@ fn refusal(mut app: App, hint: &str) -> Option<String> {
     let key = if hint.starts_with("Enter ") { Key::Enter } else { Key::Char(hint.chars().next().unwrap()) };
     press(&mut app, &[key]);
     if let Some(Stage::Refused { refusal, .. }) = app.actions().current_action().map(|current| &current.stage) {
-        return Some(format!("{refusal:?}"));
+        // The plan of an edit waits for the configuration, which no node sends here.
+        return Some(format!("{refusal:?}")).filter(|text| !text.contains("reading the configuration"));
     }
     // The plan of a start waits for what the nodes have on their disks.
     if let Some(Overlay::Choose { offers, .. }) = app.screen_state().overlays.last()
