@@ -1,7 +1,7 @@
 # A node of a two-node cluster loses power: fencing, failover, resync, and the move back.
 #
 # The cluster is simulated. The tape waits for text on the screen, never for a time; the pauses are for viewers. Play it with
-# `vhs demo.tape`; tests/processes/tape.rs plays it on the built binary; docs/picture makes the pictures of the README.
+# `vhs demo.tape`; tests/processes/demo/tape.rs plays it on the built binary; docs/picture makes the pictures of the README.
 #
 # hatui-player: cols=120 rows=36
 

@@ -1,5 +1,8 @@
 //! The real binary in a real terminal: `hatui demo`, and that the terminal is always restored.
 
+// The tapes wait for a minute. Tests start in the order of their names, so in this module they run beside all others.
+mod tape;
+
 use std::io::Read as _;
 use std::process::{Command, Stdio};
 use std::time::Duration;

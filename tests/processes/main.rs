@@ -26,7 +26,6 @@ mod scripts;
 mod secrets;
 mod shell;
 mod sudoers;
-mod tape;
 mod transports;
 mod versions;
 mod watcher;
