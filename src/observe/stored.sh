@@ -53,8 +53,8 @@ generations() { # RESOURCE XML
 
 metadata() { # RESOURCE
   local xml disk=no device root directory details
-  # One of the options is the shared secret.
-  xml=$(drbdadm dump-xml "$1" | grep -avF '<option ')
+  # One of the options is the shared secret. drbdadm never closes the element of a `template-file`.
+  xml=$(drbdadm dump-xml "$1" | grep -avF -e '<option ' -e '<template ')
   [[ $(drbdadm sh-ll-dev "$1") != */* ]] || disk=yes
   frame "layout resource=$1 own=$HOSTNAME disk=$disk" "$xml"
   resource_file "$1" "$xml"

@@ -198,6 +198,7 @@ esac'"#;
         assert!(output.contains(&format!(" {line}\n")), "{line}\n{output}");
     }
     assert!(output.ends_with(" bye\n") && !output.contains("hunter2"), "{output}");
+    assert!(!output.contains("<template"), "{output}");
 }
 
 #[test]
@@ -210,6 +211,7 @@ resource() { cat <<END
 resource $1 {
   device minor $2; meta-disk internal;
   options {$3}
+  template-file "/etc/template.inc";
   net { cram-hmac-alg sha1; shared-secret hunter2; }
   on $(uname -n) { node-id 0; disk /dev/$1; address 127.0.0.1:778$2; }
   on second { node-id 1; disk /dev/$1; address 127.0.0.2:778$2; }
@@ -218,6 +220,7 @@ resource $1 {
 }
 END
 }
+echo 'common { net { protocol C; } }' >/etc/template.inc
 resource store 0 '
   quorum off; # hatui-survive: was majority;
 ' >/etc/store.res
