@@ -119,6 +119,14 @@ async fn collected_changes_are_one_patch_and_one_undo() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn preview_warns_that_a_changed_resource_stays_down() {
+    let mut session = Session::start("two-nodes").await;
+    assert_preview(&mut session, "constraint location web avoids ha-node-1 ha-node-2", &["would stay down"]).await;
+    make(&mut session).await;
+    assert_preview(&mut session, "resource update web-ip ip=10.10.0.101", &["web-ip would still not run"]).await;
+}
+
+#[tokio::test(start_paused = true)]
 async fn preview_names_a_new_finding_and_no_typed_secret() {
     let mut session = Session::start("two-nodes").await;
     assert_preview(&mut session, "property set stonith-enabled=false", &["[two-without-fencing]"]).await;

@@ -415,6 +415,7 @@ impl ActionPlan {
         match &self.intent {
             Intent::Move { .. } | Intent::Start(_) | Intent::Restart(_) | Intent::PutBack { .. } => true,
             Intent::Cleanup(_) | Intent::Refresh(_) | Intent::Clear(_) | Intent::Manage(_, Switch::On) => true,
+            Intent::Edit(_) => true,
             Intent::Standby(_, on) | Intent::Maintenance(_, on) => *on == Switch::Off,
             _ => false,
         }
