@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::context::{RuleContext, list};
 use super::{RuleOutcome, Severity, critical, raise, raise_after, unknown, warning};
 use crate::model::{
-    Dc, Fix, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score, Text, Topic, argv, fix,
+    Ban, Dc, Fix, HANDLER_PREFIX, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score, Text,
+    Topic, argv, fix,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -71,7 +72,7 @@ pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some((key, view)) = context.source() else { return Vec::new() };
     let at = view.pacemaker.as_ref().map_or(context.now, |stamped| stamped.since);
     let locations = bans.iter().map(|ban| Location {
-        id: ban.id.clone(),
+        id: constraint_id(ban),
         resource: Some(ban.resource.clone()),
         node: Some(ban.node.clone()),
         score: Some(Score::new(ban.weight)),
@@ -82,6 +83,14 @@ pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         locations.filter_map(|location| left_over_finding(context, &location, key, at)).collect();
     results.push(unknown(Rule::LeftOver, Topic::Cluster, "constraints unknown, except bans"));
     results
+}
+
+/// The status names a ban by its rule. DRBD's handler gives that the id of its constraint, with one more word.
+fn constraint_id(ban: &Ban) -> Text {
+    match ban.id.strip_suffix(&format!("-rule-{}", ban.resource)) {
+        Some(start) if start.starts_with(HANDLER_PREFIX) => Text::from(format!("{start}-{}", ban.resource)),
+        _ => ban.id.clone(),
+    }
 }
 
 fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<RuleOutcome> {
