@@ -4,6 +4,7 @@ use crate::app::{FaultOffer, Key};
 use crate::provision::{ApplyOrder, Facts, Spec};
 use crate::steps::RunTag;
 use crate::wire::Exit;
+use crate::wire::released::convert;
 use crate::wizard::event::{Discovery as WorkingDiscovery, WizardEffect as WorkingEffect, WizardEvent as WorkingEvent};
 
 /// An event.
@@ -94,37 +95,22 @@ pub struct Discovery {
 
 impl WizardEvent {
     pub(super) fn working(self) -> WorkingEvent {
-        match self {
-            Self::Key(key) => WorkingEvent::Key(key),
-            Self::Resize { columns, rows } => WorkingEvent::Resize { columns, rows },
-            Self::Tick => WorkingEvent::Tick,
+        convert!(self, Self => WorkingEvent:
+            Key(key), Resize { columns, rows }, Tick, Read(facts), Said(tag, bytes), Ended { tag, exit, result, last },
+            Proof { lines, is_over }, Differs, Faults(faults), Failed(why);
             Self::Found(found) => {
                 let Discovery { spec, facts, images } = *found;
                 WorkingEvent::Found(Box::new(WorkingDiscovery { spec: spec.working(), facts, images }))
             }
-            Self::Read(facts) => WorkingEvent::Read(facts),
-            Self::Said(tag, bytes) => WorkingEvent::Said(tag, bytes),
-            Self::Ended { tag, exit, result, last } => WorkingEvent::Ended { tag, exit, result, last },
-            Self::Proof { lines, is_over } => WorkingEvent::Proof { lines, is_over },
-            Self::Differs => WorkingEvent::Differs,
-            Self::Faults(faults) => WorkingEvent::Faults(faults),
-            Self::Failed(why) => WorkingEvent::Failed(why),
-        }
+        )
     }
 }
 
 impl WizardEffect {
     pub(super) fn of(effect: WorkingEffect) -> Self {
-        match effect {
-            WorkingEffect::Read { spec, is_final } => {
-                Self::Read { spec: Box::new(Spec::from_working(*spec)), is_final }
-            }
-            WorkingEffect::Run(order) => Self::Run(order),
-            WorkingEffect::Save { text, overwrite } => Self::Save { text, overwrite },
-            WorkingEffect::Prove => Self::Prove,
-            WorkingEffect::Inject(key) => Self::Inject(key),
-            WorkingEffect::Monitor => Self::Monitor,
-            WorkingEffect::Quit => Self::Quit,
-        }
+        convert!(effect, WorkingEffect => Self:
+            Run(order), Save { text, overwrite }, Prove, Inject(key), Monitor, Quit;
+            WorkingEffect::Read { spec, is_final } => Self::Read { spec: Box::new(Spec::from_working(*spec)), is_final },
+        )
     }
 }
