@@ -46,10 +46,10 @@ fn the_lab_uses_the_sudo_rules_that_hatui_prints() {
 #[test]
 fn every_dependency_has_a_reason() {
     let manifest: toml::Table = read("Cargo.toml").parse().unwrap();
-    let architecture = read("ARCHITECTURE.md");
+    let reasons = read("CONTRIBUTING.md");
     for (name, _) in manifest["dependencies"].as_table().unwrap() {
         let own = name == "hatui-parsers";
-        assert!(own || architecture.contains(name.as_str()), "ARCHITECTURE.md gives no reason for {name}");
+        assert!(own || reasons.contains(name.as_str()), "CONTRIBUTING.md gives no reason for {name}");
     }
 }
 
