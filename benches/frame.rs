@@ -86,16 +86,16 @@ fn updates(criterion: &mut Criterion) {
         time(|| app.handle(event, now))
     };
     let times: Vec<f64> = (0..100).map(|_| next(&mut app)).collect();
-    print_times("App::update with a whole document of 1,000 resources, one of them changed", &times);
+    print_times("App::handle with a whole document of 1,000 resources, one of them changed", &times);
     let ticks: Vec<f64> = (0..ROUNDS)
         .map(|second| {
             let now = start() + Duration::from_secs(60 + second);
             time(|| app.handle(Event::Tick, now))
         })
         .collect();
-    print_times("App::update with a tick", &ticks);
+    print_times("App::handle with a tick", &ticks);
     criterion
-        .bench_function("App::update, a whole document of 1,000 resources", |bencher| bencher.iter(|| next(&mut app)));
+        .bench_function("App::handle, a whole document of 1,000 resources", |bencher| bencher.iter(|| next(&mut app)));
 }
 
 criterion_group!(benches, frames, updates);

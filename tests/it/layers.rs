@@ -223,7 +223,9 @@ impl Module {
         sources(src, &mut files);
         let modules = files.iter().map(|file| {
             let name = file.strip_prefix(src).unwrap().with_extension("").display().to_string();
-            Self { path: format!("crate::{}", name.trim_end_matches("/mod").replace('/', "::")), code: code(file) }
+            // In a module within the file, `super` is the file itself.
+            let code = code(file).replace(" {\n    use super::", " {\n    use self::");
+            Self { path: format!("crate::{}", name.trim_end_matches("/mod").replace('/', "::")), code }
         });
         modules.collect()
     }
@@ -311,17 +313,19 @@ impl Twins {
 /// The compiler reports the use of a deprecated method.
 #[test]
 fn only_released_modules_use_released_twins() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut modules = Module::all(&root.join("src"));
-    modules.extend(Module::all(&root.join("parsers/src")));
-    let twins = Twins::of(&modules);
-    for twin in ["action::Intent", "app::Event", "why::Cause", "effects::perform", "model::Sight", "skeleton::truth"] {
-        assert!(twins.0.contains(twin), "{twin} is missing in {:?}", twins.0);
-    }
+    let examples = [
+        ("src", ["action::Intent", "app::Event", "why::Cause", "effects::perform", "model::Sight"].as_slice()),
+        ("parsers/src", &["skeleton::truth"]),
+    ];
+    for (folder, known) in examples {
+        let modules = Module::all(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder));
+        let twins = Twins::of(&modules);
+        assert!(known.iter().all(|twin| twins.0.contains(*twin)), "{:?}", twins.0);
 
-    let working = modules.iter().filter(|module| module.released_layer().is_none());
-    let bad: Vec<_> = working.flat_map(|module| module.uses_of(&twins)).collect();
-    assert!(bad.is_empty(), "{bad:#?}");
+        let working = modules.iter().filter(|module| module.released_layer().is_none());
+        let bad: Vec<_> = working.flat_map(|module| module.uses_of(&twins)).collect();
+        assert!(bad.is_empty(), "{bad:#?}");
+    }
 }
 
 #[test]

@@ -11,7 +11,7 @@ pub(crate) use super::edit::syntax::{
 pub(crate) use request::parse_request;
 pub use to_command::to_command;
 
-use super::edit;
+use super::edit::syntax as edit;
 use super::intent::Intent;
 use super::operands::{ActionTarget, FenceAction, StackTask, Switch};
 use super::situation::Situation;
@@ -104,7 +104,7 @@ pub fn usages() -> Vec<ActionUsage> {
             all.push(ActionUsage { usage: usage(name, args).replace('…', "..."), description });
         }
     }
-    for verb in edit::syntax::edit_verbs() {
+    for verb in edit::edit_verbs() {
         if all.iter().all(|known| known.description != verb.grammar.description) {
             all.push(ActionUsage { usage: verb.usage(), description: verb.grammar.description });
         }
@@ -136,22 +136,21 @@ pub fn nearest(command: &str) -> Option<String> {
     let typed = without_tool(command);
     // A correct beginning is no misspelling: `constraint colocation` lacks `add`, and does not mean `constraint location`.
     let beginning = format!("{} ", typed.get(..2).unwrap_or_default().join(" "));
-    let completed = edit::syntax::edit_verbs().find(|verb| verb.name.starts_with(&beginning));
+    let completed = edit::edit_verbs().find(|verb| verb.name.starts_with(&beginning));
     let near = VERBS.iter().map(|(name, _, args, _)| (*name, usage(name, args)));
-    let near =
-        near.chain(edit::syntax::edit_verbs().map(|verb| (verb.name, verb.usage()))).filter_map(|(name, usage)| {
-            let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
-            let distance = strsim::levenshtein(&own, name);
-            let limit = if completed.is_none() { 2 } else { usize::from(name.starts_with(&beginning)) };
-            (distance <= limit).then_some((distance, usage))
-        });
+    let near = near.chain(edit::edit_verbs().map(|verb| (verb.name, verb.usage()))).filter_map(|(name, usage)| {
+        let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
+        let distance = strsim::levenshtein(&own, name);
+        let limit = if completed.is_none() { 2 } else { usize::from(name.starts_with(&beginning)) };
+        (distance <= limit).then_some((distance, usage))
+    });
     let closest = near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage);
     closest.or_else(|| Some(completed?.usage())).or_else(|| usage_with(typed.first()?))
 }
 
 /// Each spelling of each action, without its arguments.
 pub(crate) fn action_names() -> impl Iterator<Item = &'static str> {
-    let edits = edit::syntax::edit_verbs().map(|verb| verb.name).filter(|name| !is_verb(name));
+    let edits = edit::edit_verbs().map(|verb| verb.name).filter(|name| !is_verb(name));
     VERBS.iter().map(|(name, ..)| *name).chain(edits).chain(request::OWN_VERBS.map(|verb| verb.name))
 }
 
@@ -201,7 +200,7 @@ pub(super) fn is_verb(name: &str) -> bool {
 /// Whether a command changes the configuration with a patch. `property set maintenance-mode=true` alone is another action.
 pub(crate) fn is_edit(command: &str) -> bool {
     let tokens = without_tool(command);
-    edit::syntax::verb_of(command).is_some()
+    edit::verb_of(command).is_some()
         && verb(&tokens).is_none_or(|((_, _, args, _), rest)| {
             args.is_empty() && rest.iter().any(|word| word.contains('=') && !word.starts_with("--"))
         })

@@ -1,6 +1,6 @@
 //! From the request for a change of the configuration to its patches, and what an undo needs later.
 //!
-//! `EditRequest` → `PreparedEdit` → `Intent::Edit` → `catalog/edit.rs` → an ordinary `ActionPlan`.
+//! `EditRequest` → `PreparedEdit` → `Intent::Edit` → `edit/plan.rs` → an ordinary `ActionPlan`.
 
 pub(crate) mod cluster_file;
 mod prepared;
