@@ -13,176 +13,93 @@ pub use table::KEYS;
 use super::{Key, Pane};
 use crate::model::{Remedy, states};
 
-/// A command: what a key or a word in the palette does.
+/// A command: what a key or a word in the palette does. Its rows in [`KEYS`] describe it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Command {
-    /// Focus a pane.
     Focus(Pane),
-    /// The next pane.
     NextPane,
-    /// The previous pane.
     PreviousPane,
-    /// One line up.
     Up,
-    /// One line down.
     Down,
-    /// Close a branch, or go to its parent.
     Left,
-    /// Open a branch.
     Right,
-    /// One page up.
     PageUp,
-    /// One page down.
     PageDown,
-    /// To the first line.
     First,
-    /// To the last line.
     Last,
-    /// Details of the selection.
     Open,
-    /// One step back.
     Back,
-    /// The focused pane on the whole screen.
     Zoom,
-    /// Show only matching lines.
     Filter,
-    /// The next match.
     NextMatch,
-    /// The previous match.
     PreviousMatch,
-    /// Type a command.
     Palette,
-    /// The help.
     Help,
-    /// Mark the selection.
     Mark,
-    /// Pause the display.
     Pause,
-    /// Raw output of a tool.
     Raw,
-    /// The log of commands that hatui ran.
     CommandLog,
-    /// Copy the page to the terminal's clipboard.
     Copy,
-    /// Why a resource runs where it does.
     Why,
-    /// The per-node view: each fact as each node reports it.
     PerNode,
-    /// The last log lines of a node or resource.
     Logs,
-    /// All events.
     Events,
-    /// Move a resource to another node.
     Failover,
-    /// Promote a clone on a node.
     Promote,
-    /// Fence a node.
     Fence,
-    /// Put nodes in standby, or bring them online.
     Standby,
-    /// Start or end maintenance.
     Maintenance,
-    /// Clean up failures.
     Cleanup,
-    /// Start, stop, restart or manage a resource.
     StartStop,
-    /// Remove left-over constraints.
     Unmove,
-    /// Run `drbdadm` commands.
     Drbd,
-    /// The copies of a DRBD resource, side by side.
     Compare,
-    /// The running or last action.
     Action,
-    /// Durations of failovers and actions.
     Times,
-    /// What if nodes are lost, or resources fail.
     Matrix,
-    /// Which nodes are safe to reboot.
     Reboots,
-    /// Show who can fence whom.
     Fencing,
-    /// Rolling maintenance.
     Rolling,
-    /// Undo what an earlier session left over.
     LeftOver,
-    /// Break something in the demo.
     Faults,
-    /// Redraw the screen.
     Redraw,
-    /// Suspend hatui, as the shell's job control does.
     Suspend,
-    /// Quit.
     Quit,
-    /// The stage: the cluster as a picture.
     Stage,
-    /// List all clusters.
     Clusters,
-    /// Stop or start the cluster.
     Stack,
-    /// List the incidents of the past.
     History,
-    /// The recorded state before this one.
     Earlier,
-    /// The recorded state after this one.
     Later,
-    /// Show the configuration.
     Config,
-    /// Edit the selection, or fix a finding.
     Edit,
-    /// Add to the configuration.
     Add,
-    /// Delete the selection.
     Delete,
-    /// Undo the last change; on the result of an action, that action.
     Undo,
-    /// Preview the collected changes.
     Apply,
 
     // The following commands exist only on pages.
-    /// Quit, and not only close the page.
     QuitAtOnce,
-    /// Read or check again what the page shows.
     Refresh,
-    /// Stop what runs on the page.
     Cancel,
-    /// Skip a node of the rolling maintenance.
     Skip,
-    /// The next node.
     NextNode,
-    /// The previous node.
     PreviousNode,
-    /// The output of the next tool.
     NextTool,
-    /// The output of the previous tool.
     PreviousTool,
-    /// Show only differences between the nodes, or all.
     Differences,
-    /// List the newest files of DRBD copies.
     Files,
-    /// Read the next longer period of the history.
     NextPeriod,
-    /// Save the history as Markdown.
     SaveMarkdown,
-    /// Save the history as text.
     SaveText,
-    /// Save the history as JSON.
     SaveJson,
-    /// Change the answer to a confirmation.
     Toggle,
-    /// Choose the answer that runs the action.
     ChooseRun,
-    /// Keep the constraint of a move, or make it temporary.
     KeepConstraint,
-    /// Take an entry of a menu. The position of the key in its row says which.
     Pick,
-    /// Complete the typed command.
     Complete,
-    /// Collect the change of a form.
     Collect,
-    /// Find a field of a form.
     FindField,
-    /// Clear a field of a form.
     ClearField,
 }
 

@@ -1,5 +1,6 @@
 //! The released forms of the items of `action` that have changed.
 
+mod answer;
 mod intent;
 mod old_names;
 mod plan;

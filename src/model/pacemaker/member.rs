@@ -109,26 +109,6 @@ impl NodeState {
 }
 
 impl Member {
-    /// A node of which only the name is known.
-    pub fn named(name: &str) -> Self {
-        Self {
-            name: NodeName::new(name),
-            id: None,
-            kind: NodeKind::Member,
-            online: None,
-            standby: None,
-            standby_on_fail: None,
-            maintenance: None,
-            pending: None,
-            unclean: None,
-            health: None,
-            shutdown: None,
-            expected_up: None,
-            resources_running: None,
-            feature_set: None,
-        }
-    }
-
     /// Its state in one word.
     pub fn state(&self) -> NodeState {
         let is_set = |flag: Option<bool>| flag == Some(true);

@@ -169,25 +169,6 @@ impl Primitive {
         self.role == Role::Started && self.pending.as_deref() == Some(Role::Migrating.word())
     }
 
-    /// A stopped resource with only an id and an agent.
-    pub fn named(id: &str, agent: &str) -> Self {
-        Self {
-            id: ResourceId::new(id),
-            agent: Text::new(agent),
-            role: Role::Stopped,
-            target: None,
-            on: Vec::new(),
-            pending: None,
-            managed: Some(true),
-            blocked: Some(false),
-            failed: Some(false),
-            failure_ignored: Some(false),
-            orphaned: Some(false),
-            maintenance: None,
-            locked_to: None,
-        }
-    }
-
     /// Its problems, in the words used everywhere.
     pub fn problems(&self) -> impl Iterator<Item = &'static str> + use<> {
         [

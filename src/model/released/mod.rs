@@ -1,5 +1,6 @@
 //! The released forms of the items of `model` that have changed.
 
+mod constructors;
 mod observation;
 mod old_names;
 mod rule_result;

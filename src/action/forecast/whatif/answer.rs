@@ -191,7 +191,7 @@ impl Answer {
     }
 
     /// The services that would stay down: a fence device serves nobody.
-    pub(super) fn services_down(&self) -> Vec<&ResourceId> {
+    pub(in crate::action) fn services_down(&self) -> Vec<&ResourceId> {
         let down =
             self.services.iter().filter(|service| service.fate == ResourceOutcome::Down && !service.fence_device);
         down.map(|service| &service.id).collect()
@@ -204,26 +204,6 @@ impl Answer {
             .filter(|service| service.fate == ResourceOutcome::Down)
             .map(|service| &service.id)
             .collect()
-    }
-
-    /// A summary: services that stay down, else the worst reason, else the new nodes of the services.
-    pub fn summary(&self) -> String {
-        let down = self.services_down();
-        if !down.is_empty() {
-            return format!("down: {}", list(&down));
-        }
-        let moved = self.services.iter().filter_map(|service| match &service.fate {
-            ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes) => {
-                Some(format!("{} → {}", service.id, list(&nodes.iter().collect::<Vec<_>>())))
-            }
-            _ => None,
-        });
-        let moved: Vec<String> = moved.collect();
-        match self.outlook {
-            Outlook::Fine if moved.is_empty() => "nothing moves".to_owned(),
-            Outlook::Fine => moved.join(", "),
-            _ => self.headline().to_owned(),
-        }
     }
 }
 
