@@ -29,7 +29,7 @@ impl App {
             targets = targets.into_iter().map(|target| self.subject_of_finding(&target).unwrap_or(target)).collect();
         }
         let is_on_why = matches!(self.screen_state().overlays.last(), Some(Overlay::Why { .. }));
-        let Some(why) = self.explanation().and_then(|shown| shown.why.as_ref()).filter(|_| is_on_why) else {
+        let Some(why) = self.explanation().and_then(|shown| shown.answer.as_ref()).filter(|_| is_on_why) else {
             return targets;
         };
         match command {

@@ -36,7 +36,7 @@ pub struct Explanation {
     pub why: Option<crate::app::released::WhyAnswer>,
     /// The output of `crm_resource --why`.
     pub settings: Vec<Text>,
-    /// The same as `why`, with all that the released type cannot hold.
+    /// The result that hatui reads. `why` is its released copy.
     pub(crate) answer: Option<answer::WhyAnswer>,
     preview_run: Option<RunId>,
     tool_run: Option<RunId>,
@@ -117,7 +117,7 @@ impl NodeQuery for Option<Explanation> {
         let Some(explanation) = self.as_ref().filter(|explanation| explanation.is_over()) else {
             return ModelChange::None;
         };
-        let then = explanation.why.as_ref().and_then(|why| why.revision);
+        let then = explanation.answer.as_ref().and_then(|answer| answer.revision);
         let outdated = explanation.node.is_none() || context.cib().zip(then).is_some_and(|(now, then)| now > then);
         if outdated && context.now.since(explanation.since) >= MIN_INTERVAL {
             let resource = explanation.resource.clone();
