@@ -11,28 +11,7 @@
 //!
 //! # Layers
 //!
-//! The layers, from the bottom up. Each may import only those below it; `tests/it/layers.rs` checks this.
-//!
-//! ```text
-//! wire       node keys, commands, their output, timestamps
-//! format     the versions of stored formats, and deprecated JSON keys (private)
-//! spelling   suggestions for mistyped names (private)
-//! input      reads what people write: encodings, TOML, sizes, durations (private)
-//! model      the state of the cluster, and findings about it
-//! observe    output of the node-side watcher → observations
-//! steps      commands on nodes: run, retried, cancelled, undone
-//! action     changes to the cluster: plan, preview, execution, verdict
-//! provision  from the description of a cluster and the facts of its machines to steps
-//! sim        a simulated cluster that answers commands with tool output
-//! transport  runs commands: over ssh, locally, on the simulated cluster
-//! history    logs and scheduler inputs → incidents
-//! app        the application state: one event in, effects out
-//! report     text and JSON for the command line
-//! wizard     the questions of `hatui provision`, the run and its result
-//! ui         draws the screen
-//! runtime    event loop, connections, clock, terminal, files
-//! commands   the subcommands
-//! ```
+//! Each module is a layer. `ARCHITECTURE.md` has their order, and the ways of a fact and of an action through them.
 
 pub mod action;
 pub mod app;

@@ -6,8 +6,8 @@
 //! | part | makes |
 //! |---|---|
 //! | `syntax` | an `Intent` from a typed command |
-//! | `edit` | the intent and the plan of a change of the configuration |
-//! | `catalog` | the plan of each other intent, from a `draft` |
+//! | `edit` | the intent of a change of the configuration, and its plan when `catalog` asks |
+//! | `catalog` | the plan of each intent; `draft.rs` has the unfinished plan and the checks that many share |
 //! | `forecast` | previews, what-if and why |
 //! | `execution` | the verdict |
 //! | `stopwatch`, `service_snapshot` | the downtimes |

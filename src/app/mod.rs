@@ -17,8 +17,8 @@
 //!   state first.
 //! - **The app needs no layout of the overview.** The pure `ui::hits::hit` converts a mouse position to a pane and row.
 //!   ASCII is a translation of the finished screen.
-//! - **Pasted text is never keys** (`paste.rs`). `runtime/unmarked_paste.rs` recognises lines on a terminal that does
-//!   not mark them.
+//! - **Pasted text is no keys** (`paste.rs`). In a field, `runtime/unmarked_paste.rs` recognises lines on a terminal
+//!   that does not mark them.
 
 #[doc(hidden)]
 pub mod actions;

@@ -1,7 +1,7 @@
 //! The subcommands, one per file, and their shared functions.
 //!
-//! An action on the command line is `run`: `arguments.rs` adds that word before clap reads the arguments. The session
-//! keeps running while `question.rs` asks, so that an answer counts only for the plan that was shown.
+//! An action on the command line is `run`, in `plan.rs`: `arguments.rs` adds that word before clap reads the arguments.
+//! The session keeps running while `question.rs` asks, so that an answer counts only for the plan that was shown.
 
 mod action_help;
 mod arguments;
