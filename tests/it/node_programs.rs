@@ -198,7 +198,6 @@ esac'"#;
         assert!(output.contains(&format!(" {line}\n")), "{line}\n{output}");
     }
     assert!(output.ends_with(" bye\n") && !output.contains("hunter2"), "{output}");
-    assert!(!output.contains("<template"), "{output}");
 }
 
 #[test]
@@ -240,6 +239,7 @@ stub drbdsetup 'echo 0123456789ABCDEF:$3'"#;
         assert!(output.contains(part), "{part}\n{output}");
     }
     assert!(!output.contains("file resource=inline") && !output.contains("hunter2"), "{output}");
+    assert!(!output.contains("<template"), "{output}");
 }
 
 pub(crate) fn records_after(setup: &str) -> Option<String> {
