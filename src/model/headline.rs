@@ -12,11 +12,11 @@ use crate::wire::Stamp;
 pub fn verdict_word(cluster: &Cluster) -> &'static str {
     let verdict = cluster.verdict();
     let actionable = actionable_findings(cluster);
-    let replicated = cluster.out_of_sync().is_none();
+    let is_in_sync = cluster.out_of_sync().is_none();
     if verdict == Verdict::Degraded
         && !actionable.is_empty()
         && actionable.into_iter().all(|finding| finding.rule.is_missing_data())
-        && replicated
+        && is_in_sync
     {
         return "PARTLY MONITORED";
     }
