@@ -23,6 +23,7 @@
 //! | how long was a service down? | `outage/downtime.rs`, with the times of `action/stopwatch.rs` or `history/uptime.rs` |
 
 mod attention;
+pub(crate) mod chain;
 #[doc(hidden)]
 pub mod cib;
 mod cluster;

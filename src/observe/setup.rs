@@ -18,7 +18,7 @@ use crate::model::{FenceSetup, LeftoverKind, MetaAttributes, NodeName, Problem, 
 pub(crate) use corosync_conf::CorosyncConf;
 pub(crate) use drbd_file::ConfiguredResource;
 pub(crate) use inspection::{EquipmentReports, inspect};
-pub(crate) use placement::{constraints_between, mount_of, volume_placement, with_agent};
+pub(crate) use placement::{constraints_between, likely_mount, mount_of, volume_placement, with_agent};
 
 /// The problems that a change of the configuration would bring, the worst first.
 pub(crate) fn new_problems(before: &CibDocument, after: &CibDocument) -> Vec<Problem> {
@@ -47,7 +47,7 @@ pub(crate) fn configured_setup<'a>(cib: CibElement<'_>, fencing: &'a FenceSetup)
         shares_fence_address_with: sharing_outlet(&outlets, &name),
         ..NodeSetup::named(name)
     });
-    let placements = agents.iter().map(|agent| volume_placement(cib, *agent, placement::likely_mount(cib, *agent)));
+    let placements = agents.iter().map(|agent| volume_placement(cib, *agent, likely_mount(cib, *agent)));
     ClusterSetup {
         fencing,
         fencing_option: option_name(cib, "stonith-enabled"),

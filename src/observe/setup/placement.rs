@@ -25,7 +25,7 @@ fn mounted_name(mount: CibElement<'_>) -> Option<&str> {
 }
 
 /// The resource that mounts the volume of a DRBD agent, as far as the CIB shows it. Only DRBD's files have the minor numbers.
-pub(super) fn likely_mount<'c>(cib: CibElement<'c>, agent: CibElement<'c>) -> Option<CibElement<'c>> {
+pub(crate) fn likely_mount<'c>(cib: CibElement<'c>, agent: CibElement<'c>) -> Option<CibElement<'c>> {
     let mut mounts = with_agent(cib, "Filesystem");
     mounts.retain(|mount| mount.parameter("device").is_some_and(|device| device.starts_with("/dev/drbd")));
     let is_only_pair = mounts.len() == 1 && with_agent(cib, "drbd").len() == 1;

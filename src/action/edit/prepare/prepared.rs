@@ -12,11 +12,11 @@ use crate::action::edit::apply;
 use crate::action::edit::apply::{Assignment, ConfigEdit, EditCommand, SettingTarget};
 use crate::action::edit::validation::Validation;
 use crate::action::remark::Remark;
+use crate::model::chain::Chains;
 use crate::model::cib::{CibChange, CibDocument, CibEdit, CibElement, SetKind, changes};
 use crate::model::listing::{ConfigDifference, differences};
-use crate::model::pacemaker::agents::Agents;
-use crate::model::{CibVersion, Problem, ResourceId, Text};
-use crate::observe::new_problems;
+use crate::model::{CibVersion, Cluster, Problem, ResourceId, Text};
+use crate::observe::{chains, new_problems};
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct PreparedEdit {
@@ -27,6 +27,8 @@ pub(crate) struct PreparedEdit {
     /// The primitives with new parameters that their agents can check.
     pub(crate) validations: BTreeMap<ResourceId, Validation>,
     pub(crate) overwritten: Vec<OverwrittenElement>,
+    /// Those of the configuration after it.
+    pub(crate) chains: Chains,
     /// The stops before a deletion. Each raises the epoch by one, and the next patch is bound to that.
     pub(in crate::action) stops: Vec<DeletionStop>,
     pub(in crate::action) patch: ConfigChange,
@@ -53,7 +55,7 @@ impl PreparedEdit {
         mut record: EditRecord,
         old: &CibDocument,
         new: &CibDocument,
-        agents: &Agents,
+        cluster: &Cluster,
     ) -> Result<Self, Unprepared> {
         if record.edit.is_empty() {
             return Err(Unprepared::Refused(vec![Remark::needless("the configuration has this already")]));
@@ -67,7 +69,7 @@ impl PreparedEdit {
         let mut next = version;
         for resource in deleted.iter().rev().filter(|resource| !is_disabled(**resource)) {
             let present = stopped.as_ref().unwrap_or(old);
-            let edited = apply::apply(&[stop_command(resource.id())], present, agents)?.document;
+            let edited = apply::apply(&[stop_command(resource.id())], present, &cluster.agents)?.document;
             let patch = patch_between(present, &edited, next)?;
             stops.push(DeletionStop { resource: ResourceId::new(resource.id()), before: own_role(*resource), patch });
             stopped = Some(edited);
@@ -81,6 +83,7 @@ impl PreparedEdit {
             differences: differences(old.configuration(), new.configuration()),
             validations: BTreeMap::new(),
             overwritten: changes.iter().filter_map(|change| OverwrittenElement::of(*change)).collect(),
+            chains: chains(new.configuration(), cluster),
             stops,
             patch: patch_between(stopped.as_ref().unwrap_or(old), new, next)?,
             deleted: deleted.iter().map(|resource| ResourceId::new(resource.id())).collect(),

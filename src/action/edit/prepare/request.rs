@@ -136,7 +136,7 @@ impl EditRequest {
                 *self = Self::UndoSelected(Box::new(request.select(records, present_cib(cluster)?)?));
                 self.prepare(cluster, records)
             }
-            Self::UndoSelected(undo) => undo.prepare(present_cib(cluster)?, &cluster.agents),
+            Self::UndoSelected(undo) => undo.prepare(present_cib(cluster)?, cluster),
         }
     }
 
@@ -191,7 +191,7 @@ fn prepare_commands(commands: &[EditCommand], cluster: &Cluster) -> Result<Prepa
     }
     let edited = apply::apply(commands, cib, &cluster.agents)?;
     let record = EditRecord::new(title_of(commands), None, cib, &edited.document);
-    let mut prepared = PreparedEdit::new(record, cib, &edited.document, &cluster.agents)?;
+    let mut prepared = PreparedEdit::new(record, cib, &edited.document, cluster)?;
     prepared.notes.extend(edited.notes);
     for id in edited.configured {
         let primitive = edited.document.root().resources().find(|resource| resource.id() == id.as_str());

@@ -7,10 +7,10 @@ use super::record::{EditRecord, EditRecords, RecordedEpoch};
 use super::request::{EditNeed, Unprepared};
 use crate::action::edit::apply::{SecretSource, UnreadSecret};
 use crate::action::remark::{Remark, RemarkLevel};
+use crate::model::Cluster;
 use crate::model::Text;
 use crate::model::cib::{CibDocument, CibEdit, EditConflict, MissingSecret};
 use crate::model::listing::differences;
-use crate::model::pacemaker::agents::Agents;
 use crate::model::units::joined;
 
 /// `undo [NUMBER] [NAME=SOURCE]…`.
@@ -62,7 +62,7 @@ impl SelectedUndo {
         }
     }
 
-    pub(super) fn prepare(&self, cib: &CibDocument, agents: &Agents) -> Result<PreparedEdit, Unprepared> {
+    pub(super) fn prepare(&self, cib: &CibDocument, cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
         let restored = self.inverse.apply(cib).map_err(|conflicts| self.refusal(&conflicts, cib))?;
         if let Some(MissingSecret { owner, name }) = self.inverse.missing_secret() {
             let sources = &self.request.sources;
@@ -72,7 +72,7 @@ impl SelectedUndo {
             return Err(Unprepared::Needs(EditNeed::of_secret(UnreadSecret { label, source })));
         }
         let record = EditRecord::new(self.title.clone(), Some(self.undone), cib, &restored);
-        let mut prepared = PreparedEdit::new(record, cib, &restored, agents)?;
+        let mut prepared = PreparedEdit::new(record, cib, &restored, cluster)?;
         if self.epoch != Some(RecordedEpoch::of(prepared.version)) {
             prepared.notes.extend(self.uncompared_secret());
         }
@@ -124,16 +124,16 @@ mod tests {
 
     #[test]
     fn stored_undo_of_a_secret_is_a_danger_once_the_epoch_has_risen() {
-        let agents = Agents::default();
+        let cluster = Cluster::default();
         let old = cib(1, "hunter1");
         let new = cib(1, "hunter2");
         let record = EditRecord::new(String::new(), None, &old, &new);
-        let Ok(made) = PreparedEdit::new(record, &old, &new, &agents) else { panic!("the change is refused") };
+        let Ok(made) = PreparedEdit::new(record, &old, &new, &cluster) else { panic!("the change is refused") };
         let stored = serde_json::to_string(&made.record).unwrap();
         let mut undo = SelectedUndo::of(&serde_json::from_str::<EditRecord>(&stored).unwrap());
         undo.inverse.provide_secret("hunter1".to_owned());
         for (present, level) in [(cib(2, "hunter2"), None), (cib(3, "hunter3"), Some(RemarkLevel::Raise))] {
-            let Ok(prepared) = undo.prepare(&present, &agents) else { panic!("the undo is refused") };
+            let Ok(prepared) = undo.prepare(&present, &cluster) else { panic!("the undo is refused") };
             assert_eq!(prepared.notes.first().map(|note| note.level), level);
         }
     }

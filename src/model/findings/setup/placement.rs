@@ -3,6 +3,7 @@
 use super::super::config::left_over_constraint;
 use super::super::{info, warning};
 use super::{CopyReadiness, CopySetup};
+use crate::model::chain::{DeviceHolder, VolumeChain};
 use crate::model::{
     Fix, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score, Text, Topic, argv,
 };
@@ -36,20 +37,10 @@ pub(super) fn check(placement: &VolumePlacement, copies: &[CopySetup]) -> Vec<Pr
     let Some(MountSetup { service, colocations, orders }) = &placement.mount else { return problems };
     let clone = &placement.clone;
     if !colocations.iter().any(|colocation| colocation.follows_promotion) {
-        let xml = format!(
-            r#"<rsc_colocation id="{service}-with-{clone}" rsc="{service}" with-rsc="{clone}" with-rsc-role="Promoted" score="INFINITY"/>"#
-        );
-        let title = format!("{service} can start where {clone} is not promoted: no colocation");
-        let edit = argv!["constraint", "colocation", "add", service, "with", "Promoted", clone, "INFINITY"];
-        problems.push(warning(Rule::NoColocation, service, title).help(Fix::edit(edit, creation(&xml))));
+        problems.push(no_colocation(service, clone));
     }
     if !orders.iter().any(|order| order.follows_promotion) {
-        let xml = format!(
-            r#"<rsc_order id="{service}-after-{clone}" first="{clone}" first-action="promote" then="{service}" then-action="start"/>"#
-        );
-        let title = format!("{service} can start before {clone} is promoted: no order");
-        let edit = argv!["constraint", "order", "promote", clone, "then", "start", service];
-        problems.push(warning(Rule::NoOrder, service, title).help(Fix::edit(edit, creation(&xml))));
+        problems.push(no_order(service, clone));
     }
     for (element, all) in [("rsc_colocation", colocations), ("rsc_order", orders)] {
         let Some(first) = all.first().filter(|_| all.iter().all(|constraint| constraint.is_optional)) else { continue };
@@ -61,6 +52,36 @@ pub(super) fn check(placement: &VolumePlacement, copies: &[CopySetup]) -> Vec<Pr
         problems.push(warning(Rule::ConstraintOptional, Topic::Constraint(id.clone()), title).help(fix));
     }
     problems
+}
+
+impl VolumeChain {
+    /// The problem of a holder that is not colocated.
+    pub(crate) fn no_colocation(&self, holder: &DeviceHolder) -> Problem {
+        no_colocation(&holder.service, &self.clone)
+    }
+
+    /// The problem of a holder that is not ordered.
+    pub(crate) fn no_order(&self, holder: &DeviceHolder) -> Problem {
+        no_order(&holder.service, &self.clone)
+    }
+}
+
+fn no_colocation(service: &ResourceId, clone: &ResourceId) -> Problem {
+    let xml = format!(
+        r#"<rsc_colocation id="{service}-with-{clone}" rsc="{service}" with-rsc="{clone}" with-rsc-role="Promoted" score="INFINITY"/>"#
+    );
+    let title = format!("{service} can start where {clone} is not promoted: no colocation");
+    let edit = argv!["constraint", "colocation", "add", service, "with", "Promoted", clone, "INFINITY"];
+    warning(Rule::NoColocation, service, title).help(Fix::edit(edit, creation(&xml)))
+}
+
+fn no_order(service: &ResourceId, clone: &ResourceId) -> Problem {
+    let xml = format!(
+        r#"<rsc_order id="{service}-after-{clone}" first="{clone}" first-action="promote" then="{service}" then-action="start"/>"#
+    );
+    let title = format!("{service} can start before {clone} is promoted: no order");
+    let edit = argv!["constraint", "order", "promote", clone, "then", "start", service];
+    warning(Rule::NoOrder, service, title).help(Fix::edit(edit, creation(&xml)))
 }
 
 /// A service that its locations allow on this node only, or on none.
