@@ -307,6 +307,7 @@ impl<'a> PlanDraft<'a> {
             asked: command_node,
             not_asked: self.excluded_nodes,
             intent: self.intent,
+            forecast: None,
         })
     }
 }

@@ -1,12 +1,15 @@
 //! A plan: the commands in order, the facts that each step relies on, and the expected result.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use super::basis::Basis;
 use super::change::PreviewStep;
 use super::command::native::{self, TARGET_ROLE};
 use super::danger::Confirmation;
 use super::expect::{Expect, concerns};
+use super::forecast::settle::Forecast;
 use super::intent::Intent;
 use super::journal::TemporaryChange;
 use super::remark::{Remark, RemarkLevel};
@@ -41,6 +44,8 @@ pub struct ActionPlan {
     pub asked: (NodeKey, NodeName),
     /// The nodes that must not run the commands.
     pub not_asked: Vec<NodeName>,
+    /// What the operator confirms, and the verdict compares the cluster with; `None`: there is none yet.
+    pub(crate) forecast: Option<Arc<Forecast>>,
 }
 
 /// How to get a preview.
@@ -149,8 +154,16 @@ impl ActionPlan {
         stops.any(|stop| matches!(stop, TemporaryChange::TargetRole { resource, .. } if resource == id))
     }
 
+    /// The names of the consequences that the operator must confirm.
+    pub(crate) fn consequences(&self) -> BTreeSet<String> {
+        self.remarks.iter().filter_map(Remark::consequence).map(ToString::to_string).collect()
+    }
+
     /// What the name to type stands for, if the title has another: that of the copy to keep after a split brain.
-    pub(crate) fn consequence(&self) -> Option<String> {
+    pub(crate) fn meaning_of_name(&self) -> Option<String> {
+        if !self.consequences().is_empty() {
+            return Some("runs only if you confirm the consequence by its name".to_owned());
+        }
         matches!(self.intent, Intent::Resolve { .. })
             .then(|| format!("discards the changes on {}", self.confirmation.name))
     }

@@ -3,7 +3,7 @@
 use core::fmt;
 
 use crate::model::outage::stored::ForecastQuestion;
-use crate::model::{Cluster, Problem, Severity, states};
+use crate::model::{Cluster, NodeName, Problem, Severity, Text, states};
 
 states! {
     /// The level of a remark.
@@ -55,6 +55,30 @@ pub(crate) enum RemarkKind {
     SplitBrain {
         fix: String,
     },
+    /// The status shows the temporary constraint of a move.
+    PendingMove,
+    /// The action is refused, unless the operator confirms this by its name.
+    Consequence(Consequence),
+}
+
+/// Harm that an action does without being asked for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Consequence {
+    /// With the volume or the service.
+    DataLoss(Text),
+    Fencing(NodeName),
+    ClusterExit,
+}
+
+impl fmt::Display for Consequence {
+    /// The name to confirm.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::DataLoss(name) => write!(f, "data-loss:{name}"),
+            Self::Fencing(node) => write!(f, "fence:{node}"),
+            Self::ClusterExit => f.write_str("cluster-exit"),
+        }
+    }
 }
 
 /// What a remark says. A plain text has the general kind.
@@ -87,6 +111,20 @@ impl Remark {
     pub fn new(level: RemarkLevel, message: impl Into<RemarkMessage>) -> Self {
         let RemarkMessage { kind, text } = message.into();
         Self { level, kind, text, fix: None }
+    }
+
+    pub(super) fn of_consequence(consequence: Consequence, text: String) -> Self {
+        Self::new(RemarkLevel::Raise, RemarkMessage { kind: RemarkKind::Consequence(consequence), text })
+    }
+
+    pub(crate) fn consequence(&self) -> Option<&Consequence> {
+        if let RemarkKind::Consequence(consequence) = &self.kind { Some(consequence) } else { None }
+    }
+
+    /// Makes it a remark that needs no confirmation.
+    pub(super) fn reduce_to_warning(&mut self) {
+        self.level = RemarkLevel::Warn;
+        self.kind = RemarkKind::General;
     }
 
     /// Adds the next step.

@@ -35,6 +35,7 @@ mod feeds;
 mod filter_text;
 mod folding;
 mod footer;
+mod forecast;
 pub(crate) mod form;
 mod history;
 mod keys;
@@ -42,6 +43,7 @@ pub(crate) mod labels;
 mod line;
 mod mouse;
 mod navigate;
+mod openers;
 #[doc(hidden)]
 pub mod pages;
 mod palette;

@@ -1,8 +1,10 @@
 //! Confirmation of an action on the command line: `--yes`, `--confirm` and the statements.
 
+use crate::action::plan::ActionPlan;
 use crate::action::{Confirmation, Danger, Statement};
 use crate::cli::ConfirmArgs;
 use crate::error::UserError;
+use crate::model::fixes::quoted;
 
 /// The option that makes a statement.
 fn flag(statement: &Statement) -> &'static str {
@@ -28,6 +30,13 @@ pub(super) fn wrong_name_error(options: &ConfirmArgs, required: &Confirmation) -
     // Either name can be the typo: a ready-made option could confirm the wrong node.
     let message = format!("not started: the action affects {}, but --confirm names {name}", required.name);
     Some(UserError::usage(message, "check which one is meant, and correct the other"))
+}
+
+/// How to insist on a plan with consequences; `None`: it has none, or `--confirm` names them.
+pub(super) fn unconfirmed_consequences(options: Option<&ConfirmArgs>, plan: &ActionPlan) -> Option<String> {
+    let given = options.and_then(|options| options.confirm.as_deref()).unwrap_or_default();
+    let is_refused = !plan.consequences().is_empty() && !plan.confirmation.is_named(given);
+    is_refused.then(|| format!("refused; to run it anyway: --confirm {}", quoted(&plan.confirmation.name)))
 }
 
 /// The missing or wrong confirmation; `None`: the action is confirmed.

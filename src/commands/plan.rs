@@ -3,7 +3,7 @@
 use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
-use super::confirmation::{confirmation_error, is_stated, wrong_name_error};
+use super::confirmation::{confirmation_error, is_stated, unconfirmed_consequences, wrong_name_error};
 use super::edit_input::complete_preview;
 use super::edit_words::quoted_line;
 use super::output::prose_width;
@@ -71,6 +71,11 @@ impl ActionCall<'_> {
             return self.ask_and_run(confirming, &mut console).await;
         }
         let Some(plan) = self.previewed_plan().await? else { return self.print_refusal() };
+        if let Some(notice) = unconfirmed_consequences(confirming, &plan) {
+            let refused = self.print_refusal();
+            let _ = writeln!(std::io::stderr(), "\n{notice}");
+            return refused;
+        }
         let Some(confirming) = confirming else {
             self.print_stage()?;
             return Ok(ExitCode::SUCCESS);

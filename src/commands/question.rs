@@ -66,7 +66,7 @@ impl<'a, C: Console> Dialogue<'a, C> {
             return if is_yes { Ok(()) } else { Err(Unconfirmed::Declined) };
         }
         self.console.show(&format!("{}\n", plan.title));
-        if let Some(consequence) = plan.consequence() {
+        if let Some(consequence) = plan.meaning_of_name() {
             self.console.show(&format!("This {consequence}.\n"));
         }
         let name = self.ask(session, &format!("Type {} to confirm: ", required.name)).await?;

@@ -31,6 +31,7 @@ mod location_index;
 mod logs;
 mod migration;
 mod needs;
+pub(crate) mod openers;
 mod pacemaker;
 mod policies;
 mod preview;

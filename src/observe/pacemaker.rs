@@ -134,7 +134,10 @@ fn monitored(history: &crm_mon::ResourceHistory<'_>) -> Option<(ResourceId, Node
             && operation.interval_ms.is_some_and(|interval| interval > 0)
             && matches!(operation.rc, Some(0 | 8))
     };
-    history.operations.iter().any(is_successful_monitor).then_some(())?;
+    // The history is in the order of the calls, and keeps the monitor of an earlier run.
+    let newest_first = history.operations.iter().rev();
+    let mut of_this_run = newest_first.take_while(|own| !matches!(own.task.as_deref(), Some("start" | "promote")));
+    of_this_run.any(is_successful_monitor).then_some(())?;
     Some((ResourceId::new(history.id.as_ref()?), name(history.node.as_ref())?))
 }
 

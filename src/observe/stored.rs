@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
-pub(crate) use cib::stop_marks;
+pub(crate) use cib::{agent_attribute, stop_marks};
 pub use power::power_command;
 pub(crate) use power::read_power;
 
@@ -108,9 +108,6 @@ impl PartialReport {
             "gi" => self.add_generations(resource, frame, payload)?,
             "unread" => drop(state.unread.insert(resource, Text::from_bytes(payload))),
             "mounted" => drop(state.copies.entry(resource).and_modify(|copy| copy.is_mounted = true)),
-            "mount" => {
-                drop(state.copies.entry(resource).and_modify(|copy| copy.mounts.push(Text::from_bytes(payload))));
-            }
             "minor" => drop(self.devices.insert(resource, format!("drbd{}", text(frame, "number")))),
             "boot" => {
                 let log = String::from_utf8_lossy(payload);

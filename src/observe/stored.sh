@@ -8,7 +8,6 @@
 #   @hatui NONCE gi resource=… volume=N [peer=…] bytes=N   the answer of `drbdadm get-gi`, also an error
 #   @hatui NONCE unread resource=all bytes=N         why the resources are unknown
 #   @hatui NONCE mounted resource=…
-#   @hatui NONCE mount resource=… bytes=N            a mount point of the whole file system; a bound subfolder is none
 # With `peers`, also the signs of life of other nodes:
 #   @hatui NONCE own address=…                       an address of Corosync on this node
 #   @hatui NONCE answers address=…                   another one, which answers a ping
@@ -52,7 +51,7 @@ generations() { # RESOURCE XML
 }
 
 metadata() { # RESOURCE
-  local xml disk=no device root directory details
+  local xml disk=no device
   # One of the options is the shared secret. drbdadm never closes the element of a `template-file`.
   xml=$(drbdadm dump-xml "$1" | grep -avF -e '<option ' -e '<template ')
   [[ $(drbdadm sh-ll-dev "$1") != */* ]] || disk=yes
@@ -60,11 +59,7 @@ metadata() { # RESOURCE
   resource_file "$1" "$xml"
   [ $disk = no ] || generations "$1" "$xml"
   for device in $(drbdadm sh-dev "$1"); do
-    grep -q "^$device " /proc/mounts || continue
-    say "mounted resource=$1"
-    while read -r _ _ _ root directory details; do
-      [[ $root != / || $details != *" - "*" $device "* ]] || frame "mount resource=$1" "${directory//\\040/ }"
-    done </proc/self/mountinfo
+    ! grep -q "^$device " /proc/mounts || say "mounted resource=$1"
   done
 }
 

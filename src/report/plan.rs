@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::JsonError;
 use super::lines::plain;
 use crate::action::forecast::preview::{SummaryLevel, phrase};
+use crate::action::forecast::settle::{Forecast, ForeseenFailure};
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::remark::Remark;
 use crate::action::{ActionStep, ActionVerdict, Danger, OutageTimeline, Preview, RemarkLevel, StepNode};
@@ -55,6 +56,31 @@ fn preview_json(app: &App, plan: Option<&ActionPlan>, preview: &Preview) -> Valu
     })
 }
 
+fn forecast_json(forecast: &Forecast) -> Value {
+    let failures = forecast.failures.iter().map(|ForeseenFailure { resource, task, node, reason, .. }| {
+        json!({ "resource": resource, "operation": task.word(), "node": node, "reason": reason })
+    });
+    let old_copies = forecast.old_copies.iter().map(|old| json!({ "resource": old.name, "node": old.node }));
+    let placements = forecast.placements.iter().map(|(id, places)| {
+        (
+            id.to_string(),
+            places.iter().map(|(node, role)| json!({ "node": node, "role": role.word() })).collect::<Value>(),
+        )
+    });
+
+    json!({
+        "settled": forecast.unsettled.is_none(),
+        "later": changes_to_json(&forecast.later),
+        "deferred": changes_to_json(forecast.deferred_changes()),
+        "interrupted": forecast.interrupted,
+        "down": forecast.down,
+        "fenced": forecast.fenced,
+        "failures": failures.collect::<Value>(),
+        "old_copies": old_copies.collect::<Value>(),
+        "placements": placements.collect::<Value>(),
+    })
+}
+
 fn verdict_json(verdict: &ActionVerdict, outage: Option<&OutageTimeline>) -> Value {
     let now = outage.and_then(|outage| outage.ended).unwrap_or_default();
     let down = outage.into_iter().flat_map(|outage| &outage.down).map(|(id, downtime)| {
@@ -79,7 +105,9 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
     let plan = stage.and_then(Stage::plan);
     let refusal = if let Some(Stage::Refused { refusal, .. }) = stage { Some(refusal) } else { None };
     let remarks = || plan.into_iter().flat_map(|plan| &plan.remarks);
-    let by_preview = remarks().filter(|remark| remark.level == RemarkLevel::Refuse);
+    let is_unconfirmed = matches!(stage, Some(Stage::Ready { .. }));
+    let by_preview = remarks()
+        .filter(|remark| remark.level == RemarkLevel::Refuse || (is_unconfirmed && remark.consequence().is_some()));
     let refused = refusal.into_iter().flat_map(|refusal| &refusal.reasons).chain(by_preview);
     let refused: Vec<Value> = refused.map(|reason| json!({ "words": reason.text, "helps": reason.fix })).collect();
     let state = match stage {
@@ -106,6 +134,7 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
         "refused": refused,
         "danger": confirmation.map(|confirmation| confirmation.danger.word()),
         "confirm": confirmation.filter(|required| required.danger > Danger::Confirm).map(|required| &required.name),
+        "consequences": plan.filter(|plan| !plan.refused()).map(ActionPlan::consequences).unwrap_or_default(),
         "remarks": remarks().map(remark).collect::<Value>(),
         "commands": plan
             .into_iter()
@@ -113,6 +142,7 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
             .collect::<Value>(),
         "differences": app.edit_differences().iter().map(difference).collect::<Value>(),
         "preview": preview,
+        "forecast": plan.and_then(|plan| plan.forecast.as_deref()).map(forecast_json),
         "undo": plan.and_then(|plan| match &plan.undo {
             Undo::By(intent) => Some(intent.title()),
             Undo::Words(description) => Some(description.clone()),
@@ -173,7 +203,7 @@ pub(crate) fn warning_lines(app: &App) -> Vec<Line> {
     let mut lines = Vec::new();
     for line in app.preview_summary(plan, preview).into_lines() {
         let level = match line.level {
-            SummaryLevel::Refusal | SummaryLevel::Danger => RemarkLevel::Raise,
+            SummaryLevel::Refusal | SummaryLevel::Consequence | SummaryLevel::Danger => RemarkLevel::Raise,
             SummaryLevel::Interruption | SummaryLevel::Warning => RemarkLevel::Warn,
             SummaryLevel::NoInterruption | SummaryLevel::Note => continue,
         };

@@ -41,7 +41,7 @@ static CRATES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
     "operands", "command", "change", "remark", "edit::apply", "edit::validation", "edit::prepare", "intent", "full_stop", "lease",
-    "situation", "dependencies", "stack_state", "expect", "basis", "danger", "headline", "journal", "plan", "drbd_quorum",
+    "situation", "dependencies", "stack_state", "expect", "basis", "danger", "headline", "journal", "forecast::settle", "plan", "drbd_quorum",
     "evidence", "forecast::preview", "forecast::why", "forecast::whatif", "rolling", "options", "names", "draft", "edit::plan",
     "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax",
 ];

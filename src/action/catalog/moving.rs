@@ -5,6 +5,7 @@ use super::super::expect::{is_disabled, is_promotion_disabled};
 use super::super::forecast::preview::{chosen_copy_remark, copies_in_use};
 use super::super::journal::TemporaryChange;
 use super::super::lease::Lease;
+use super::super::remark::{RemarkKind, RemarkMessage};
 use super::{
     ActionPlan, ActionStep, ConfigChange, Departure, Expect, FoundResource, Guard, Intent, NodeName, PlanDraft,
     PreviewRequest, PreviewStep, Refusal, RemarkLevel, ResourceId, Text, Undo, check_drbd_quorum, could_run,
@@ -128,7 +129,8 @@ fn expired_lease<'a>(draft: &mut PlanDraft<'a>, lease: &Lease) -> Option<&'a Loc
         return Some(existing);
     }
     let fix = format!("remove it first: constraint remove {}", lease.id);
-    draft.refuse(format!("constraint {} of another hatui move exists", lease.id), fix);
+    let text = format!("constraint {} of another hatui move exists", lease.id);
+    draft.refuse(RemarkMessage { kind: RemarkKind::PendingMove, text }, fix);
     None
 }
 

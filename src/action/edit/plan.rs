@@ -1,16 +1,19 @@
 //! A change of the configuration: one patch, after the stops of the resources that it deletes.
 
+use std::collections::BTreeSet;
+
 use crate::action::change::PreviewStep;
 use crate::action::command::native::{self, TARGET_ROLE};
-use crate::action::draft::{PlanDraft, unmanaged_reason};
+use crate::action::draft::{PlanDraft, QUICK, unmanaged_reason};
 use crate::action::edit::prepare::{EditIntent, PreparedEdit, Unprepared};
-use crate::action::expect::Expect;
+use crate::action::expect::{Expect, concerns};
 use crate::action::journal::TemporaryChange;
-use crate::action::operands::list;
+use crate::action::operands::{ActionTarget, list};
 use crate::action::plan::{ActionPlan, ActionStep, Guard, Undo};
 use crate::action::remark::{Refusal, Remark, RemarkLevel};
 use crate::action::situation::Situation;
-use crate::model::ResourceId;
+use crate::model::{Failure, ResourceId};
+use crate::wire::Stamp;
 
 /// The plan of a change, or why it is not possible now.
 pub(in crate::action) fn plan(mut draft: PlanDraft<'_>, intent: &EditIntent) -> Result<ActionPlan, Refusal> {
@@ -39,6 +42,7 @@ pub(in crate::action) fn plan(mut draft: PlanDraft<'_>, intent: &EditIntent) -> 
     add_stops(&mut draft, edit);
     draft.change("patch the configuration", edit.patch.clone(), Vec::new());
     add_releases(&mut draft, edit);
+    add_cleanups(&mut draft, edit);
     draft.request = draft.preview_request();
     let undo = if edit.record.is_undo() { "make the change again" } else { "hatui undo" };
     draft.finish(Undo::Words(undo.to_owned()))
@@ -115,4 +119,48 @@ fn add_releases(draft: &mut PlanDraft<'_>, edit: &PreparedEdit) {
         let start = ActionStep::new(format!("if the deletion fails: start {id} again"), argv, Guard::Always, started);
         draft.steps.push(ActionStep { bumps: 1, releases: true, ..start });
     }
+}
+
+/// An undo cleans up the failures since its change, because they would keep the resources down.
+fn add_cleanups(draft: &mut PlanDraft<'_>, edit: &PreparedEdit) {
+    let situation = draft.situation;
+    let Some(status) = situation.status() else { return };
+    let mut cleaned = BTreeSet::new();
+    for failure in status.failures.iter().chain(&status.failed_probes) {
+        let id = ResourceId::new(failure.resource.without_instance());
+        if follows_undone_change(failure, edit, situation) && situation.has_resource(&id) && !edit.deleted.contains(&id)
+        {
+            cleaned.insert(id.clone());
+        } else if !edit.reconfigured.contains(&id) || failure.task.as_deref() == Some("stop") {
+            continue;
+        }
+
+        draft.on_copy.push(PreviewStep::Forget(Some(id.clone()), Some(failure.node.clone())));
+        if !situation.primitives().any(|part| part.id == id && part.on.contains(&failure.node)) {
+            draft.on_copy.push(PreviewStep::Lose(id, failure.node.clone()));
+        }
+    }
+
+    for target in cleaned.into_iter().map(ActionTarget::Resource) {
+        let effect = vec![Expect::NoFailures(target.clone())];
+        let step = ActionStep::new(
+            format!("clean up failures of {target}"),
+            native::cleanup(&target),
+            Guard::Holds(Vec::new()),
+            effect,
+        );
+        draft.steps.push(ActionStep { deadline: QUICK * 3, ..step });
+    }
+}
+
+/// Whether a failure came after the change to undo, and is either of a changed resource or keeps its own from a node.
+fn follows_undone_change(failure: &Failure, edit: &PreparedEdit, situation: Situation<'_>) -> bool {
+    let Some((changed_at, second)) = edit.record.undoes.zip(failure.epoch()) else { return false };
+    // The time of a failure is in whole seconds, by a clock that can be two seconds behind.
+    let is_later = situation.cluster.by_clock_of(&failure.node, second + 3) > Stamp::from_micros(changed_at);
+
+    let is_changed = edit.changed.iter().any(|id| concerns(situation, id, &failure.resource));
+    let found = situation.find(&failure.resource);
+    is_later
+        && (is_changed || found.is_some_and(|found| situation.exhausted_fail_count(&found, &failure.node).is_some()))
 }

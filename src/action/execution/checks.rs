@@ -12,6 +12,7 @@ use super::super::situation::Situation;
 use super::super::stack_state::StackState;
 use super::edit::RunningEdit;
 use super::exited::exited_daemon;
+use super::release::Release;
 use super::verifier::{Verifier, missing, unreached};
 use crate::model::values::phrases::FIX;
 use crate::observe::read_revision;
@@ -55,6 +56,42 @@ impl StepChecks<'_> {
         }
     }
 
+    fn wait_state(&mut self, step: usize, since: Stamp) -> WaitState {
+        let (verifier, situation) = (&*self.verifier, self.situation);
+        let Some(wait) = verifier.plan.steps.get(step).and_then(|step| step.wait.as_ref()) else {
+            return WaitState::Over(None);
+        };
+        if situation.now.since(since) < wait.at_least {
+            return WaitState::Not;
+        }
+        let missing = missing(&wait.until, situation);
+        let last = step + 1 == verifier.plan.steps.len();
+        // A later step removes the temporary constraint: the services must have moved by then.
+        if missing.is_empty() && (last || verifier.predicted_first.iter().all(|(_, reached)| *reached)) {
+            return verifier.reached(since, situation);
+        }
+        if let Some(exited) = exited_daemon(verifier.plan.steps.iter().take(step + 1), since, situation) {
+            let message = exited.to_string();
+            self.verifier.exited = Some(exited);
+            return WaitState::Failed(message);
+        }
+        if let Some(stuck) = verifier.stuck(since, &wait.until, situation) {
+            return WaitState::Failed(stuck);
+        }
+        let (at_most, is_reached) = (verifier.timeout(step), missing.is_empty());
+        let timed_out = situation.now.since(verifier.last_sync.map_or(since, |synced| synced.max(since))) >= at_most;
+        if is_reached && (timed_out || verifier.is_idle(since, situation.now)) {
+            WaitState::Over(Some(format!(
+                "not as previewed: {}",
+                list(&unreached(&verifier.predicted_first, situation))
+            )))
+        } else if timed_out {
+            WaitState::Failed(format!("timeout: waited {} s {}; {}", at_most.as_secs(), wait.words, list(&missing)))
+        } else {
+            WaitState::Not
+        }
+    }
+
     /// Whether a step may start that relies on states, and not on the version of the configuration.
     fn states_hold(&self, states: &[Expect], effect: &[Expect]) -> Gate<Argv> {
         for state in states {
@@ -91,6 +128,10 @@ impl Checks<Argv> for StepChecks<'_> {
         if releases && self.verifier.is_lease_foreign(self.situation) {
             let message = "the constraint with this id is not from this action: not removed";
             return Gate::Skip(Some(message.to_owned()));
+        }
+        if let Some(harm) = self.verifier.release.as_ref().filter(|_| releases).and_then(|release| release.harm.clone())
+        {
+            return Gate::Shut(harm);
         }
         if let Some(ActionStep { guard: Guard::Holds(states), effect, .. }) = self.step(step) {
             // Commands for the stack can be repeated. A step that is skipped would also skip its wait.
@@ -142,38 +183,18 @@ impl Checks<Argv> for StepChecks<'_> {
     }
 
     fn waited(&mut self, step: usize, since: Stamp) -> WaitState {
-        let (verifier, situation) = (&*self.verifier, self.situation);
-        let Some(wait) = verifier.plan.steps.get(step).and_then(|step| step.wait.as_ref()) else {
-            return WaitState::Over(None);
-        };
-        if situation.now.since(since) < wait.at_least {
-            return WaitState::Not;
+        if let Some(release) = &self.verifier.release {
+            return release.wait_state(self.situation.now);
         }
-        let missing = missing(&wait.until, situation);
-        let last = step + 1 == verifier.plan.steps.len();
-        // A later step removes the temporary constraint: the services must have moved by then.
-        if missing.is_empty() && (last || verifier.predicted_first.iter().all(|(_, reached)| *reached)) {
-            return verifier.reached(since, situation);
-        }
-        if let Some(exited) = exited_daemon(verifier.plan.steps.iter().take(step + 1), since, situation) {
-            let message = exited.to_string();
-            self.verifier.exited = Some(exited);
-            return WaitState::Failed(message);
-        }
-        if let Some(stuck) = verifier.stuck(since, &wait.until, situation) {
-            return WaitState::Failed(stuck);
-        }
-        let (at_most, is_reached) = (verifier.timeout(step), missing.is_empty());
-        let timed_out = situation.now.since(verifier.last_sync.map_or(since, |synced| synced.max(since))) >= at_most;
-        if is_reached && (timed_out || verifier.is_idle(since, situation.now)) {
-            WaitState::Over(Some(format!(
-                "not as previewed: {}",
-                list(&unreached(&verifier.predicted_first, situation))
-            )))
-        } else if timed_out {
-            WaitState::Failed(format!("timeout: waited {} s {}; {}", at_most.as_secs(), wait.words, list(&missing)))
-        } else {
-            WaitState::Not
+
+        let is_leased =
+            self.step(step).is_some_and(|step| matches!(step.leaves, Some(TemporaryChange::Constraint { .. })));
+        match self.wait_state(step, since) {
+            WaitState::Failed(failure) if is_leased && self.verifier.plan.forecast.is_some() => {
+                self.verifier.release = Some(Release::after(failure, self.situation.now));
+                WaitState::Not
+            }
+            state => state,
         }
     }
 

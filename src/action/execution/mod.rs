@@ -1,10 +1,14 @@
 //! A running plan: [`crate::steps`] runs the commands, and the model shows their effects.
 
+mod awaited;
 mod checks;
+mod deferred;
 mod edit;
 mod exited;
 mod progress;
+mod release;
 mod services;
+mod surprises;
 mod verifier;
 
 use core::time::Duration;
@@ -83,6 +87,8 @@ pub struct Execution {
     began: Stamp,
     /// The node on which a command was running when its result was lost.
     lost_on: Option<NodeName>,
+    /// What the forecast has, and the action has not waited for.
+    still_to_come: Vec<String>,
     pub(super) lent_plan: super::released::LentPlan,
 }
 
@@ -92,8 +98,7 @@ impl Execution {
     pub fn begin(mut plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> (Self, Vec<ExecutionOrder>) {
         // The record of an edit is stored before its patch is sent.
         let record = plan.intent.prepared_edit().map(|edit| edit.record.confirmed_at(situation.now));
-        let edit =
-            record.zip(plan.patch_step()).map(|(record, step)| RunningEdit::new(record, step, preview, situation));
+        let edit = record.zip(plan.patch_step()).map(|(record, step)| RunningEdit { record, step });
         if let Some(edit) = &edit
             && let Some(step) = plan.steps.get_mut(edit.step)
         {
@@ -118,6 +123,7 @@ impl Execution {
             stage: ExecutionStage::Steps,
             began: situation.now,
             lost_on: None,
+            still_to_come: Vec::new(),
             lent_plan: Lent::default(),
         };
         let orders = execution.advance(situation, |run, checks| run.poll(checks));
@@ -290,6 +296,9 @@ impl Execution {
     fn record_reached(&mut self, situation: Situation<'_>) {
         if self.has_begun() {
             let last = self.step() + 1 >= self.action_plan().steps.len();
+            let is_waiting =
+                matches!(self.run.stages().last(), Some(steps::StepStage::Waiting { .. } | steps::StepStage::Over));
+            self.verifier.surprises.track(is_waiting, situation);
             self.verifier.record_reached(last, situation);
         }
     }
@@ -297,9 +306,18 @@ impl Execution {
     fn settle(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
         let ExecutionStage::Settling { since } = self.stage else { return };
         self.record_reached(situation);
-        let missing = missing(&self.action_plan().expected, situation);
+        if let Some(surprise) = self.verifier.surprises.first(self.action_plan(), situation) {
+            self.run.failed = Some(surprise);
+            return self.conclude(situation, orders);
+        }
+        if self.verifier.follow_deferred(situation) {
+            self.stage = ExecutionStage::Settling { since: situation.now };
+            return self.settle(situation, orders);
+        }
+
+        let missing = missing(self.verifier.required(), situation);
         let mut not_reached = unreached(&self.verifier.predicted, situation);
-        not_reached.extend(self.verifier.open_restarts());
+        not_reached.extend(self.verifier.events.open());
         let timed_out = situation.now.since(since) >= self.verifier.timeout(self.step()).max(SETTLE_TIMEOUT);
         let is_idle = self.verifier.is_idle(since, situation.now);
         let down = self.verifier.services.failure(situation);
@@ -307,9 +325,16 @@ impl Execution {
             // An undo and the next move use a constraint with the same id: wait until the status shows that this one is
             // removed.
             let removed = self.done().any(|step| step.releases);
-            if !(removed && self.verifier.is_lease_visible(situation)) || situation.now.since(since) >= NEWS {
+            let is_lease_gone =
+                !(removed && self.verifier.is_lease_visible(situation)) || situation.now.since(since) >= NEWS;
+            if is_lease_gone && let Some(notes) = self.verifier.outlook(situation) {
+                self.still_to_come = notes;
                 self.conclude(situation, orders);
             }
+        } else if self.verifier.awaits_deferred() {
+            // Between two operations of the deferred changes, the status shows only that something is stopped.
+            self.verifier.begin_deferred();
+            self.stage = ExecutionStage::Settling { since: situation.now };
         } else if let Some(stuck) = self.verifier.stuck(since, &self.action_plan().expected, situation) {
             if missing.is_empty() {
                 self.run.notes.push(stuck);
@@ -370,7 +395,9 @@ impl Execution {
         warnings.extend(shortfalls(self.action_plan(), situation));
         warnings.extend(self.verifier.recovery_without_quorum(situation));
         warnings.extend(self.run.notes.iter().cloned());
-        let mut information = closing_notes(self.action_plan(), situation);
+        warnings.extend(self.verifier.surprises.foreseen_failure(self.action_plan()));
+        let mut information = self.still_to_come.clone();
+        information.extend(closing_notes(self.action_plan(), situation));
         if warnings.is_empty() && matches!(self.action_plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
             information.push("no differences".to_owned());
         }

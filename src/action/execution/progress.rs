@@ -30,7 +30,12 @@ impl Execution {
             ExecutionStage::Steps => self.progress_of_step(now),
             ExecutionStage::Settling { since } => {
                 let leaves = "completed steps stay in effect; the result is not checked";
-                ("check the result".to_owned(), *since, *since + timeout.max(SETTLE_TIMEOUT), Some(leaves.to_owned()))
+                let (description, timeout) = if self.verifier.awaits_deferred() {
+                    ("wait for the changes that follow the resync", timeout + super::deferred::BEGIN_LIMIT)
+                } else {
+                    ("check the result", timeout.max(SETTLE_TIMEOUT))
+                };
+                (description.to_owned(), *since, *since + timeout, Some(leaves.to_owned()))
             }
             ExecutionStage::Diagnosing { since, .. } => ("query the cause".to_owned(), *since, *since + QUICK, None),
             ExecutionStage::Ended(verdict) => (verdict.outcome.word().to_owned(), now, now, None),

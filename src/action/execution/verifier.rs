@@ -13,12 +13,16 @@ use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
 use super::super::stack_state::{SERVICES_LIMIT, StackState};
 use super::SETTLE_TIMEOUT;
+use super::awaited::{AwaitedEvents, FirstMonitors, MonitorState};
+use super::deferred::{DeferredChanges, DeferredState};
 use super::edit::RunningEdit;
+use super::release::Release;
 use super::services::PreviewedServices;
+use super::surprises::Surprises;
 use crate::model::units;
 use crate::model::values::phrases::FIX;
 use crate::model::{
-    ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text,
+    ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Skeleton, Text,
 };
 use crate::steps::{NEWS, WaitState};
 use crate::wire::{NodeKey, Stamp};
@@ -37,6 +41,12 @@ pub(super) struct Verifier {
     pub(super) predicted_first: Vec<(Expect, bool)>,
     pub(super) services: PreviewedServices,
     pub(super) edit: Option<RunningEdit>,
+    pub(super) events: AwaitedEvents,
+    pub(super) surprises: Surprises,
+    monitors: FirstMonitors,
+    /// `None`: there are none, or they have begun.
+    deferred: Option<DeferredChanges>,
+    pub(super) release: Option<Release>,
     /// The placements of all resources, and since when they are unchanged.
     idle_since: Option<(Placement, Stamp)>,
     budget: Option<Duration>,
@@ -103,13 +113,27 @@ impl Verifier {
             let placements = placements.filter(|_| !plan.intent.stops_cluster());
             placements.map(|(id, placements)| (Expect::Placed(id, placements), false)).collect()
         };
+
+        let mut monitors = FirstMonitors::default();
+        let forecast = plan.forecast.as_deref().filter(|_| !plan.intent.stops_cluster());
+        if let Some(end) = forecast.and(preview.placements()) {
+            for simulation in preview.simulation.iter().chain(&preview.cleared) {
+                monitors.add(simulation, &preview.skeleton, &end);
+            }
+        }
+
         Self {
+            events: AwaitedEvents::new(&plan, preview, situation),
+            surprises: Surprises::new(&plan, preview, situation),
+            monitors,
+            deferred: forecast.and_then(|forecast| DeferredChanges::of(forecast, situation)),
+            release: None,
             predicted: expectations(preview.placements()),
             predicted_first: expectations(preview.first_placements()),
             services,
             edit,
             idle_since: None,
-            budget: preview.budget(situation).filter(|_| !plan.intent.is_of_stack()),
+            budget: preview.budget_with(forecast, situation).filter(|_| !plan.intent.is_of_stack()),
             command_node: plan.asked.0.clone(),
             revision_step: 0,
             changes: None,
@@ -147,20 +171,62 @@ impl Verifier {
         if !self.syncs(situation).is_empty() {
             self.last_sync = Some(situation.now);
         }
-        if let Some(edit) = &mut self.edit {
-            edit.track_restarts(situation);
-        }
+        self.events.track(situation);
         // Before the last step or a restart, the end state may be reached only because nothing has happened yet.
-        let last = last && self.open_restarts().next().is_none();
+        let last = last && self.events.open().next().is_none();
         let in_the_end = self.predicted.iter_mut().filter(|_| last);
         for (expect, reached) in in_the_end.chain(&mut self.predicted_first) {
             *reached |= expect.holds(situation) == ExpectResult::Yes;
         }
     }
 
-    /// The previewed restarts that have not begun.
-    pub(super) fn open_restarts(&self) -> impl Iterator<Item = String> {
-        self.edit.iter().flat_map(RunningEdit::open_restarts)
+    /// The states that the action must reach. The deferred changes may end them again.
+    pub(super) fn required(&self) -> &[Expect] {
+        let has_deferred = self.plan.forecast.as_ref().is_some_and(|forecast| forecast.deferred.is_some());
+        if has_deferred && self.deferred.is_none() && !self.plan.intent.is_of_stack() {
+            &[]
+        } else {
+            &self.plan.expected
+        }
+    }
+
+    pub(super) fn awaits_deferred(&self) -> bool {
+        self.deferred.as_ref().is_some_and(DeferredChanges::is_awaited)
+    }
+
+    /// Follows the deferred changes from now on, if they have begun; `false`: not at this moment.
+    pub(super) fn follow_deferred(&mut self, situation: Situation<'_>) -> bool {
+        let have_begun = self.deferred.as_ref().is_some_and(|deferred| deferred.have_begun(situation));
+        if have_begun {
+            self.begin_deferred();
+        }
+        have_begun
+    }
+
+    pub(super) fn begin_deferred(&mut self) {
+        let Some((changes, forecast)) = self.deferred.take().zip(self.plan.forecast.as_ref()) else { return };
+        let changed: BTreeSet<_> = forecast.deferred_changes().iter().map(|change| &change.resource).collect();
+        self.predicted.retain(|(state, _)| !matches!(state, Expect::Placed(id, _) if changed.contains(id)));
+        self.predicted.extend(changes.end.into_iter().map(|state| (state, false)));
+        if let Some(deferred) = &forecast.deferred {
+            self.monitors.add(&deferred.simulation, &Skeleton::default(), &forecast.placements);
+        }
+    }
+
+    /// What is still to come once the forecast has come true; `None`: it is near enough to wait for it.
+    pub(super) fn outlook(&mut self, situation: Situation<'_>) -> Option<Vec<String>> {
+        let mut notes = Vec::new();
+        match self.deferred.as_mut().map(|deferred| deferred.state(situation)) {
+            Some(DeferredState::Near) => return None,
+            Some(DeferredState::Far(note)) => notes.push(note),
+            None => {}
+        }
+        match self.monitors.state(situation) {
+            MonitorState::Awaited => return None,
+            MonitorState::Late(note) => notes.push(note),
+            MonitorState::Passed => {}
+        }
+        Some(notes)
     }
 
     /// The resyncs or verifies that the action waits for, unless they are stalled.
@@ -246,6 +312,7 @@ impl Verifier {
         self.lost_target_or_quorum(situation)
             .or_else(|| self.blocked(situation))
             .or_else(|| self.permanent_failure(situation))
+            .or_else(|| self.surprises.first(&self.plan, situation))
             .or_else(|| standalone_again(since, awaited, situation))
             .or_else(|| self.nothing_starts(since, awaited, situation))
     }
@@ -391,7 +458,7 @@ pub(super) fn unreached(predicted: &[(Expect, bool)], situation: Situation<'_>) 
 }
 
 /// A failure as text: `start of web-ip failed on ha-node-2: no such address`.
-fn describe_failure(failure: &Failure) -> String {
+pub(super) fn describe_failure(failure: &Failure) -> String {
     let reason = failure.reason.as_ref().filter(|reason| !reason.is_empty()).or(failure.code_words.as_ref());
     let reason = reason.map_or_else(String::new, |reason| format!(": {reason}"));
     let task = failure.task.as_ref().map_or("an operation", |task| task.as_str());

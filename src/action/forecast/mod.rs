@@ -2,6 +2,7 @@
 //!
 //! | folder | answers |
 //! |---|---|
+//! | `settle` | what do the agents do with the plan of the scheduler, and where does the cluster come to rest? |
 //! | `preview` | what will this action do? |
 //! | `whatif` | what if a node, a link or a resource is lost? `takeover.rs` corrects the scheduler by fencing, votes, DRBD and what the next node lacks |
 //! | `why` | why does a resource not run on a node? The scores decide, the configuration explains them, the transition has the waits |
@@ -11,5 +12,6 @@
 //! scheduler only plans, and `observe/preview/after.rs` derives the resulting state.
 
 pub mod preview;
+pub(crate) mod settle;
 pub mod whatif;
 pub mod why;

@@ -159,6 +159,7 @@ impl From<ActionPlan> for WorkingPlan {
             remarks: convert_all(plan.remarks),
             request: plan.request,
             asked: plan.asked,
+            forecast: None,
             not_asked: plan.not_asked,
         }
     }

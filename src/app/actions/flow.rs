@@ -1,26 +1,23 @@
 //! The stages of an action: intent → preview → confirmation → commands → verdict.
 
-use core::time::Duration;
+use std::sync::Arc;
 
+use super::previewing::PreviewQueries;
 use super::quit::QuitState;
 use super::{Actions, CurrentAction, Stage};
 use crate::action::catalog;
+use crate::action::forecast::settle::ForecastInputs;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::action::{
-    Danger, Execution, ExecutionOrder, JournalEntry, Outcome, Preview, PreviewRequest, RemarkLevel, Situation,
-    StepNode, native,
-};
+use crate::action::{Danger, Execution, ExecutionOrder, JournalEntry, Outcome, Preview, RemarkLevel, Situation};
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
+use crate::app::forecast::ForecastRun;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{KeyTarget, LineEdit};
 use crate::model::Text;
 use crate::wire::RunId;
-
-/// The time limit of a dry run.
-const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
 
 impl Actions {
     /// Plans an action and starts its preview.
@@ -47,19 +44,20 @@ impl Actions {
 
     /// Plans and previews an action. `reason`: why the preview is refreshed; `typed`: the confirmation typed so far.
     pub(super) fn replan(&mut self, intent: &Intent, reason: Option<Text>, typed: LineEdit, context: &mut AppContext) {
-        let mut preview_run = None;
+        *self.queries = PreviewQueries::default();
         let stage = match catalog::plan(&self.edits.refreshed(intent), context.situation()) {
             Err(refusal) => Stage::Refused { intent: Box::new(intent.clone()), refusal },
             Ok(plan) => {
-                preview_run = start_preview(&plan, context);
-                if preview_run.is_some() {
+                *self.queries = PreviewQueries::start(&plan, context);
+                if self.queries.is_running() {
                     Stage::Previewing { plan: Box::new(plan), since: context.now }
                 } else {
                     ready_stage(plan, Preview::default(), context.situation())
                 }
             }
         };
-        self.runs = preview_run.into_iter().map(|run| (run, None)).collect();
+        self.runs.clear();
+        self.release = None;
         // A refreshed preview does not open a closed page: the user may be typing elsewhere.
         if reason.is_none() || context.screen.shows_action() {
             context.screen.open(Overlay::Action { scroll: 0 });
@@ -78,26 +76,32 @@ impl Actions {
             return self.poll(context);
         }
         let Some(current) = &self.current else { return };
+        if let Some(plan) = current.stage.plan() {
+            self.queries.on_run_ended(plan, run, ended, context);
+        }
         match (self.runs.remove(&run), &current.stage) {
-            (Some(None), Stage::Previewing { plan, .. }) => {
-                let preview = match plan.request {
-                    PreviewRequest::DryRun(_) => dry_run(ended),
-                    _ => Preview::of(ended.preview_output()).with_fence_action(&plan.intent),
-                };
+            (_, Stage::Previewing { plan, .. }) if !self.queries.is_running() => {
+                let preview = core::mem::take(&mut self.queries.preview);
                 if self.edits.is_outdated_by(&preview) {
                     return self.replan(&plan.intent.clone(), current.refreshed.clone(), LineEdit::default(), context);
                 }
                 let is_edit = plan.intent.is_edit();
-                let stage = ready_stage((**plan).clone(), preview, context.situation());
+                let plan = ActionPlan { forecast: self.queries.forecast.take().map(Arc::new), ..(**plan).clone() };
+                let stage = ready_stage(plan, preview, context.situation());
                 self.set_stage(stage, context);
                 // Its checks on the nodes may have ended meanwhile.
                 if is_edit {
                     self.poll(context);
                 }
             }
-            (Some(Some(tag)), Stage::Running { .. }) => self.advance(context, |execution, situation| {
+            (Some(tag), Stage::Running { .. }) => self.advance(context, |execution, situation| {
                 execution.ran(tag, &ended.exit, &ended.stdout, &ended.stderr, situation)
             }),
+            (None, Stage::Running { .. }) => {
+                if let Some(settled) = self.release.as_mut().and_then(|own| own.on_run_ended(run, ended, context)) {
+                    self.advance(context, |execution, situation| execution.release_forecast(&settled, situation));
+                }
+            }
             _ => {}
         }
     }
@@ -138,6 +142,13 @@ impl Actions {
     fn perform(&mut self, orders: Vec<ExecutionOrder>, context: &mut AppContext) {
         let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let title = execution.action_plan().title.clone();
+        if self.release.is_none()
+            && let Some(steps) = execution.release_question()
+            && let Some((node, _)) = context.situation().command_node(&[])
+        {
+            self.release = Some(Box::new(ForecastRun::start(node, steps, ForecastInputs::default(), context)));
+        }
+
         for order in orders {
             match order {
                 ExecutionOrder::Run { tag, node, argv, deadline, changes } => {
@@ -146,7 +157,7 @@ impl Actions {
                     } else {
                         context.run_check(node, NodeJob::Ask(argv), deadline)
                     };
-                    self.runs.insert(run, Some(tag));
+                    self.runs.insert(run, tag);
                 }
                 ExecutionOrder::Remember(leftover) => {
                     let nodes = context.members().map(ToString::to_string).collect();
@@ -220,6 +231,8 @@ impl Actions {
             return context.quit();
         }
         self.poll_edit(context);
+        let is_shown = self.current.as_ref().is_some_and(|current| matches!(current.stage, Stage::Ready { .. }));
+        let have_mounts_changed = is_shown && self.queries.have_mounts_changed(context);
         let situation = context.situation();
         let Some(current) = &mut self.current else { return };
         let (intent, why) = match &mut current.stage {
@@ -240,12 +253,16 @@ impl Actions {
                 ((**intent).clone(), "possible now".to_owned())
             }
             Stage::Ready { plan: shown, preview } => {
-                let changes = changed_facts(shown, preview, context);
+                let mut changes = changed_facts(shown, preview, context);
+                if changes.is_empty() && have_mounts_changed {
+                    changes.push("mounts changed".to_owned());
+                }
                 let why = match catalog::plan(&self.edits.refreshed(&shown.intent), situation) {
                     _ if !changes.is_empty() => format!("preview refreshed: {}", changes.join("; ")),
                     Ok(fresh) => {
                         // Remarks such as the progress of a resync change without a new preview.
-                        let fresh = fresh.previewed(preview, situation);
+                        let fresh =
+                            ActionPlan { forecast: shown.forecast.clone(), ..fresh }.previewed(preview, situation);
                         let is_same = fresh.steps == shown.steps && fresh.confirmation == shown.confirmation;
                         if risk(&fresh) == risk(shown) && (is_same || !shown.intent.is_of_stack()) {
                             shown.remarks = fresh.remarks;
@@ -271,35 +288,6 @@ impl Actions {
 fn waits_for_node(plan: &ActionPlan, situation: Situation<'_>) -> bool {
     let excluded: Vec<_> = plan.not_asked.iter().filter(|_| situation.is_delayed()).collect();
     situation.command_node(&excluded).is_none()
-}
-
-/// Starts the preview; `None`: the plan has none.
-fn start_preview(plan: &ActionPlan, context: &mut AppContext) -> Option<RunId> {
-    let source = plan.asked.0.clone();
-    match &plan.request {
-        PreviewRequest::Copy(items) => {
-            Some(context.run_check(source, NodeJob::preview(items), context.preview_limit()))
-        }
-        PreviewRequest::DryRun(argv) => {
-            let dry_run_step = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);
-            let node = match dry_run_step.or(plan.steps.first()).map(|step| &step.at) {
-                Some(StepNode::Node(name)) => context.cluster.state().node(name).and_then(|row| row.key.clone()),
-                _ => None,
-            };
-            Some(context.run_check(node.unwrap_or(source), NodeJob::Ask(argv.clone()), DRY_RUN_TIMEOUT))
-        }
-        PreviewRequest::None(_) => None,
-    }
-}
-
-/// The result of a dry run.
-fn dry_run(ended: &CommandResult) -> Preview {
-    if !ended.exit.success() {
-        let stderr = Text::from_bytes(&ended.stderr);
-        return Preview::missing(format!("dry run of drbdadm failed ({}): {stderr}", ended.exit));
-    }
-    let lines = String::from_utf8_lossy(&ended.stdout);
-    Preview { dry_run: lines.lines().take(40).map(Text::new).collect(), ..Preview::default() }
 }
 
 fn ready_stage(plan: ActionPlan, preview: Preview, situation: Situation<'_>) -> Stage {

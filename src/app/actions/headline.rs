@@ -44,8 +44,9 @@ impl App {
         let (id, downtime) =
             down.map(|(id, service_outage)| (id, service_outage.span(now))).max_by_key(|(_, down)| down.most())?;
         let mut findings = cluster.problems().iter().filter(|finding| finding.severity == Severity::Critical);
+        let deferred = execution.action_plan().forecast.as_ref().map(|own| own.deferred_changes()).unwrap_or_default();
         let interrupts = |item: &Item| {
-            let mut changes = preview.changes().iter().filter(|change| change.kind.interrupts());
+            let mut changes = preview.changes().iter().chain(deferred).filter(|change| change.kind.interrupts());
             changes.any(|change| item.primitives().any(|part| part.id == change.resource))
         };
         let services = self.situation().services_down()?;

@@ -9,6 +9,7 @@ mod keys;
 mod leftovers;
 mod measured;
 mod offers;
+mod previewing;
 mod quit;
 mod stack_offers;
 mod status_line;
@@ -38,8 +39,11 @@ pub struct Actions {
     stopwatch: Stopwatch,
     current: Option<CurrentAction>,
     edits: Box<edit::Edits>,
-    /// The running commands of the current action, with the tag that the execution gave them; the preview has none.
-    runs: BTreeMap<RunId, Option<RunTag>>,
+    /// The running commands of the current action, with the tag that the execution gave them.
+    runs: BTreeMap<RunId, RunTag>,
+    queries: Box<previewing::PreviewQueries>,
+    /// The forecast for the removal of the temporary constraint, after a failure.
+    release: Option<Box<super::forecast::ForecastRun>>,
     /// The number of the current preview.
     plan_number: u64,
     /// Changes left over from earlier sessions.

@@ -6,7 +6,7 @@ use crate::action::Detail;
 use crate::action::forecast::preview::{SummaryLevel, in_order, phrase};
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, Undo};
-use crate::action::remark::Refusal;
+use crate::action::remark::{Refusal, RemarkKind};
 use crate::action::{
     self, ActionVerdict, Danger, Execution, OutagePhase, OutageTimeline, Outcome, Preview, PreviewRequest, StepNode,
     TemporaryChange, WorstFirst,
@@ -181,6 +181,13 @@ fn undo_now(plan: &ActionPlan, app: &App) -> Undo {
     }
     match action::catalog::plan(intent, app.situation()) {
         Ok(_) => undo.clone(),
+        // The status can still show the constraint that this move has removed.
+        Err(refusal)
+            if refusal.reasons.iter().all(|reason| reason.kind == RemarkKind::PendingMove)
+                && app.leftovers().is_empty() =>
+        {
+            undo.clone()
+        }
         Err(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.text).unwrap_or_default()),
     }
 }
@@ -233,6 +240,9 @@ fn ready(
         });
         put_simulation(page, cleared);
     }
+    if let Some(deferred) = plan.forecast.as_ref().and_then(|forecast| forecast.deferred.as_ref()) {
+        changes(page, &format!("Then, {}:", deferred.condition), Some(&deferred.simulation));
+    }
     if refused {
         return;
     }
@@ -263,7 +273,7 @@ fn put_summary_line(page: &mut PageBuilder, line: &Detail<SummaryLevel>) {
     let text = line.words.as_str();
     let fix = line.helps.as_deref();
     match line.level {
-        SummaryLevel::Refusal => remark(page, Tone::Bad, "✗", text, fix),
+        SummaryLevel::Refusal | SummaryLevel::Consequence => remark(page, Tone::Bad, "✗", text, fix),
         SummaryLevel::Danger => remark(page, Tone::Bad, "▲", text, fix),
         SummaryLevel::Interruption => page.item(2, Line::of(Tone::Accent, text)),
         SummaryLevel::Warning => remark(page, Tone::Warn, "▲", text, fix),
@@ -278,7 +288,7 @@ fn confirmation(page: &mut PageBuilder, current: &CurrentAction, plan: &ActionPl
         return 0;
     }
     let confirmation = &plan.confirmation;
-    let consequence = plan.consequence();
+    let consequence = plan.meaning_of_name();
     if let Some(consequence) = &consequence {
         page.verbatim(Line::of(Tone::Bad, format!("  {consequence}")));
     }

@@ -10,6 +10,7 @@ use crate::app::App;
 use crate::app::command::Command;
 use crate::app::context::AppContext;
 use crate::app::event::Effect;
+use crate::app::openers::OpenerReading;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::model::{FindingKey, NodeName, Text};
@@ -62,6 +63,8 @@ pub(in crate::app) struct SeriesQuery {
     running: Option<(RunId, Option<QueryKind>)>,
     /// In a large cluster, the first question runs beside the initial query, which takes as long.
     first: Option<FirstQuestion>,
+    /// It runs beside the initial query.
+    openers: OpenerReading,
 }
 
 #[derive(Debug)]
@@ -92,13 +95,29 @@ impl SeriesQuery {
             *running_kind = None;
         }
         self.first.take_if(|first| first.kind == kind);
+        let may_demote = questions.iter().any(|own| matches!(own, Question::Reboot(_) | Question::ResourceFails(..)));
         let (matrix, findings) = (Matrix::new(questions), findings(context));
         self.all.insert(kind, Query { matrix, since: context.now, node: None, findings });
         self.start_next(context);
+        if may_demote {
+            self.openers = OpenerReading::start(&[], context);
+            self.pass_openers();
+        }
+    }
+
+    fn pass_openers(&mut self) {
+        for query in self.all.values_mut() {
+            query.matrix.openers.clone_from(&self.openers.found);
+        }
+    }
+
+    fn start_reboots(&mut self, context: &mut AppContext) {
+        let questions = whatif::reboots(context.situation(), None).unwrap_or_default();
+        self.start(QueryKind::Reboots, questions, context);
     }
 
     fn start_next(&mut self, context: &mut AppContext) {
-        if self.running.is_some() || self.first.is_some() || self.all.is_empty() {
+        if self.running.is_some() || self.first.is_some() || self.openers.is_running() || self.all.is_empty() {
             return;
         }
         let live = whatif::command_node(context.situation());
@@ -128,11 +147,21 @@ impl SeriesQuery {
 
 impl NodeQuery for SeriesQuery {
     fn poll(&mut self, context: &mut AppContext) -> ModelChange {
+        // An old "yes" must not stay on the screen.
+        let is_shown = matches!(context.screen.overlays.last(), Some(Overlay::Reboots { .. }));
+        let shown = self.all.get(&QueryKind::Reboots).filter(|query| is_shown && !query.matrix.is_cancelled());
+        if shown.is_some_and(|query| query.matrix.is_over() && query.findings != findings(context)) {
+            self.start_reboots(context);
+        }
         self.start_next(context);
         ModelChange::None
     }
 
     fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> ModelChange {
+        if self.openers.on_run_ended(run, ended, context) {
+            self.pass_openers();
+            self.start_next(context);
+        }
         if let Some(FirstQuestion { kind, steps, .. }) = self.first.take_if(|first| first.run == run)
             && let Some(query) = self.all.get_mut(&kind)
         {
@@ -185,8 +214,7 @@ impl App {
     /// Opens the list of nodes that are safe to reboot; always refreshes it.
     pub(in crate::app) fn open_reboots(&mut self) {
         self.context.screen.open(Overlay::Reboots { scroll: 0 });
-        let questions = whatif::reboots(self.situation(), None).unwrap_or_default();
-        self.queries.series.start(QueryKind::Reboots, questions, &mut self.context);
+        self.queries.series.start_reboots(&mut self.context);
     }
 
     /// Runs a command on the matrix; `false`: it has its usual meaning.

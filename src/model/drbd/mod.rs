@@ -1,6 +1,7 @@
 //! What DRBD reports: copies, connections, resyncs and generations.
 
 pub mod generations;
+pub(crate) mod openers;
 pub(super) mod options;
 pub(super) mod replication;
 pub(super) mod replication_history;

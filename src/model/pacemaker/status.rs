@@ -199,7 +199,7 @@ impl Failure {
     }
 
     /// When it happened, in seconds since 1970, by the clock of the node.
-    pub(in crate::model) fn epoch(&self) -> Option<u64> {
+    pub(crate) fn epoch(&self) -> Option<u64> {
         crate::model::cib::printed_time(self.last_change.as_ref()?).filter(|seconds| *seconds > 0)
     }
 

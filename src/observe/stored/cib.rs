@@ -1,6 +1,6 @@
 //! The CIB of one node → what a stop and a start need. No parameter that can be secret is kept.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::model::cib::{CibDocument, CibElement, is_true};
 use crate::model::outage::stored::{
@@ -79,7 +79,7 @@ fn add_hashes(entry: CibElement<'_>, hashes: &mut BTreeSet<u64>) {
     }
 }
 
-fn agent_attribute(primitive: CibElement<'_>) -> Option<AgentAttribute> {
+pub(crate) fn agent_attribute(primitive: CibElement<'_>) -> Option<AgentAttribute> {
     let id = primitive.id();
     let mut attribute = AgentAttribute { primitive: ResourceId::new(id), name: String::new(), value: 1 };
     match primitive.agent() {
@@ -119,14 +119,7 @@ fn managed_drbd(
     });
     let primitive = ResourceId::new(primitive.id());
     let dependents = dependents(root, outer, followers);
-    let filesystems = filesystems(root, &dependents);
-    Some((name, ManagedDrbd { primitive, clone, dependents, filesystems, handler_constraint }))
-}
-
-fn filesystems(root: CibElement<'_>, services: &BTreeSet<ResourceId>) -> BTreeMap<ResourceId, Text> {
-    let services = services.iter().filter_map(|id| root.section("resources")?.find(id.as_str()));
-    let parts = services.flat_map(CibElement::resources).filter(|part| part.agent() == "Filesystem");
-    parts.map(|part| (ResourceId::new(part.id()), Text::new(part.parameter("directory").unwrap_or_default()))).collect()
+    Some((name, ManagedDrbd { primitive, clone, dependents, handler_constraint }))
 }
 
 /// With `--fencing-attribute`, the handler names a value of a node attribute, such as a site, instead of a node.

@@ -154,8 +154,11 @@ async fn run(connections: &Connections, step: &Step) -> Result<(), String> {
 /// Confirms the previewed action. Returns its result once it has ended.
 fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
     let name = match &session.app.actions().current_action()?.stage {
-        Stage::Ready { plan, .. } if plan.refused() => {
-            let refused = plan.remarks.iter().find(|remark| remark.level == RemarkLevel::Refuse);
+        Stage::Ready { plan, .. } if plan.refused() || !plan.consequences().is_empty() => {
+            let refused = plan
+                .remarks
+                .iter()
+                .find(|remark| remark.level == RemarkLevel::Refuse || remark.consequence().is_some());
             return Some(Err(refused.map_or_else(String::new, |remark| remark.text.clone())));
         }
         Stage::Ready { plan, .. } => plan.confirmation.name.clone(),

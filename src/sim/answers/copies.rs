@@ -65,6 +65,18 @@ pub(super) fn uses(world: &World, node: Ix, disk: &SimDrbd) -> Vec<(&'static str
     uses
 }
 
+/// The lines of `/proc/self/mountinfo` about DRBD devices.
+pub(super) fn openers(world: &World, node: Ix) -> ToolOutput {
+    let mut out = String::new();
+    for disk in &world.disks {
+        let minor = disk.spec.minor;
+        for (_, directory) in uses(world, node, disk).into_iter().filter(|(kind, _)| *kind == "mount") {
+            let _ = writeln!(out, "219 26 147:{minor} / {directory} rw,relatime shared:90 - ext4 /dev/drbd{minor} rw");
+        }
+    }
+    ToolOutput::text(out, 8)
+}
+
 /// The copies of a resource on a node.
 pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> ToolOutput {
     let mut out = format!("@hatui {nonce} hello v=1\n");

@@ -108,6 +108,7 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         }
         ("bash", ["--norc", "-c", _, "hatui-power", devices @ ..]) => stored::power(world, node, devices),
         ("bash", [.., "hatui-agents", "metadata", name]) => agents::metadata(world, node, name),
+        ("bash", [.., "hatui-openers"]) => copies::openers(world, node),
         ("bash", [.., "hatui-agents", "installed"]) => agents::installed(world, node),
         ("bash", [.., "hatui-agents", "options"]) => agents::options(),
         ("sh", [.., "hatui-files", nonce, volume]) => copies::files(world, node, nonce, volume),

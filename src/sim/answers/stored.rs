@@ -58,9 +58,6 @@ fn copy_frames(world: &World, index: usize, end: usize) -> Vec<String> {
     }
     if world.is_mounted(index, end) {
         frames.push(format!("mounted resource={name}"));
-        let mounts =
-            super::copies::uses(world, disk.copies[end].node, disk).into_iter().filter(|(kind, _)| *kind == "mount");
-        frames.extend(mounts.map(|(_, directory)| with_payload(&format!("mount resource={name}"), &directory)));
     }
     frames
 }

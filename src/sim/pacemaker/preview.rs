@@ -207,6 +207,13 @@ fn merge(target: &mut Element, update: Element) {
 
 /// Runs a tool on the copy. Returns whether it failed.
 fn run_on_copy(copy: &mut Element, program: &str, args: &[&str], number: usize, writer: &mut FrameWriter) -> bool {
+    if let ["--modify", "--scope", "status", "--xml-text", xml] = args
+        && let Ok(state) = Element::parse(xml)
+    {
+        merge(copy.child_mut("status"), Element::new("status", &[]).with(state));
+        writer.frame(TOOL_MS, &format!("tried n={number} rc=0"), "");
+        return false;
+    }
     let (code, text) = match edit(copy, program, args) {
         Some(edited) => (edited.code, edited.out + &edited.err),
         None => (127, format!("{program}: not found\n")),

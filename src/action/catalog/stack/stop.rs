@@ -125,7 +125,6 @@ fn check_leftovers(draft: &mut PlanDraft<'_>, node: &NodeName, member: Connected
     for name in primaries::outside_pacemaker(draft.situation, node, member) {
         primaries::refuse(draft, name, node);
     }
-    primaries::check_mounts(draft, node, member);
     let configured = member.stored.cib.as_ref().and_then(|cib| cib.members.get(node));
     let is_in_standby = runs_pacemaker && draft.situation.state(node) == Some(NodeState::Standby);
     if is_in_standby && configured.is_some_and(|configured| !configured.is_in_standby) {

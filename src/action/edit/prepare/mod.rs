@@ -3,6 +3,7 @@
 //! `EditRequest` → `PreparedEdit` → `Intent::Edit` → `edit/plan.rs` → an ordinary `ActionPlan`.
 
 pub(crate) mod cluster_file;
+mod members;
 mod prepared;
 mod record;
 mod request;

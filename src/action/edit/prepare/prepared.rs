@@ -36,6 +36,8 @@ pub(crate) struct PreparedEdit {
     pub(in crate::action) deleted: Vec<ResourceId>,
     /// The resources that it creates or changes.
     pub(in crate::action) changed: Vec<ResourceId>,
+    /// The primitives with other parameters. Pacemaker clears their failures by itself.
+    pub(in crate::action) reconfigured: Vec<ResourceId>,
     /// The findings that it would bring.
     pub(in crate::action) problems: Vec<Problem>,
     pub(in crate::action) notes: Vec<Remark>,
@@ -87,9 +89,10 @@ impl PreparedEdit {
             stops,
             patch: patch_between(stopped.as_ref().unwrap_or(old), new, next)?,
             deleted: deleted.iter().map(|resource| ResourceId::new(resource.id())).collect(),
+            reconfigured: changes.iter().filter_map(|change| owner_of_parameter(change.element())).collect(),
             changed: changed_resources(&changes, new),
             problems: new_problems(old, new),
-            notes: super::watchdog::check(old, new)?.into_iter().collect(),
+            notes: super::watchdog::check(old, new).into_iter().chain(super::members::notes(old, new)).collect(),
         })
     }
 
@@ -130,6 +133,11 @@ fn changed_resources(changes: &[CibChange<'_>], new: &CibDocument) -> Vec<Resour
         .filter_map(|change| successors(Some(change.element()), |inner| inner.parent()).find(|one| one.is_resource()));
     let ids: BTreeSet<_> = owners.map(CibElement::id).collect();
     new.root().resources().map(CibElement::id).filter(|id| ids.contains(id)).map(ResourceId::new).collect()
+}
+
+fn owner_of_parameter(element: CibElement<'_>) -> Option<ResourceId> {
+    let set = successors(Some(element), |inner| inner.parent()).find(|one| one.name() == "instance_attributes")?;
+    set.parent().filter(|owner| owner.name() == "primitive").map(|owner| ResourceId::new(owner.id()))
 }
 
 fn is_disabled(resource: CibElement<'_>) -> bool {

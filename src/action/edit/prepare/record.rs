@@ -24,7 +24,7 @@ pub(crate) struct EditRecord {
     nodes: Vec<String>,
     pub(super) title: String,
     /// The change that it undoes.
-    undoes: Option<u64>,
+    pub(in crate::action) undoes: Option<u64>,
     pub(crate) result: PatchResult,
     pub(in crate::action) edit: CibEdit,
     /// The epoch that its patch leads to.

@@ -83,8 +83,23 @@ pub(super) fn remarks<'a>(
     };
     // The copy to keep after a split brain was chosen.
     let chosen = |name: &DrbdName| matches!(&plan.intent, Intent::Resolve { resource, .. } if resource == name);
-    let all = promotions(changes, situation).into_iter();
+    let all = promotions(
+        changes.into_iter().filter(|change| change.kind == ChangeKind::Promote && !is_judged(change, plan, situation)),
+        situation,
+    )
+    .into_iter();
     all.filter(|(name, _)| !name.as_ref().is_some_and(chosen)).map(set_level).collect()
+}
+
+/// Whether the forecast has the remark on this promotion: of a copy that is yet to start, or that is old.
+fn is_judged(change: &Change, plan: &ActionPlan, situation: Situation<'_>) -> bool {
+    let Some((forecast, node)) = plan.forecast.as_ref().zip(change.to.as_ref().or(change.from.as_ref())) else {
+        return false;
+    };
+    let is_consequence = !matches!(plan.intent, Intent::Fence(..) | Intent::Move { .. })
+        && forecast.old_copies.iter().any(|old| old.node == *node);
+    let mut instances = situation.primitives().filter(|part| part.id == change.resource);
+    is_consequence || forecast.later.contains(change) || !instances.any(|part| part.on.contains(node))
 }
 
 /// The remarks against the promotions among these changes, with the DRBD resource if it is known. Their level is the one

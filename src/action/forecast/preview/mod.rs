@@ -7,19 +7,21 @@
 //! would not run on the target; also if it would return, unless the constraint is kept.
 
 mod budget;
+mod consequences;
 mod copies;
 mod edit_effect;
 mod equipment;
 mod fence_action;
-mod interrupted;
 mod move_back;
-mod placement;
 mod quorum;
+mod request;
 mod summary;
 
 use core::time::Duration;
 use std::collections::BTreeSet;
 
+use super::settle::{Forecast, apply_changes};
+use crate::action::danger::Danger;
 use crate::action::intent::Intent;
 use crate::action::operands::{Switch, list};
 use crate::action::plan::{ActionPlan, PreviewRequest};
@@ -28,16 +30,15 @@ use crate::action::situation::Situation;
 use crate::model::units;
 use crate::model::{
     Change, ChangeKind, CibVersion, Fix, NodeName, Placement, PreviewOutput, ResourceId, Role, SimulatedStatus,
-    SimulatedStep, Simulation, Skeleton, Text,
+    SimulatedStep, Simulation, Skeleton, Task, Text,
 };
 
+pub use super::settle::interrupted;
 pub use crate::action::change::{Owner, PreviewStep};
 pub(in crate::action) use copies::{chosen_copy_remark, copies_in_use, promotions};
-pub use interrupted::interrupted;
 pub(crate) use summary::SummaryLevel;
 
 pub use crate::action::released::in_preview::*;
-pub(in crate::action) use placement::apply_changes;
 
 /// The program that runs on a node; its contract is `PROTOCOL.md` beside it.
 pub const PROGRAM: &str =
@@ -156,6 +157,13 @@ impl Preview {
         down
     }
 
+    /// A forecast with the primitives that stay down.
+    pub(crate) fn completed(&self, mut forecast: Forecast, situation: Situation<'_>) -> Forecast {
+        forecast.down = self.stays_down(situation);
+        forecast.down.retain(|id| forecast.placements.get(id).is_some_and(BTreeSet::is_empty));
+        forecast
+    }
+
     /// Primitives that are promoted now, and would run afterwards without a promoted instance.
     fn stays_demoted(&self, situation: Situation<'_>) -> Vec<ResourceId> {
         let mut after = self.final_placements(situation).unwrap_or_default();
@@ -228,6 +236,20 @@ impl Preview {
         Some(sum)
     }
 
+    /// That duration with the deferred changes, and with the operations that fail by their timeout.
+    pub(crate) fn budget_with(&self, forecast: Option<&Forecast>, situation: Situation<'_>) -> Option<Duration> {
+        let mut sum = self.budget(situation)?;
+        let Some(forecast) = forecast else { return Some(sum) };
+        if let Some(deferred) = &forecast.deferred {
+            sum += budget::stage_timeout(&deferred.simulation, &self.skeleton, situation.fencing_limit())?;
+        }
+        for failure in forecast.failures.iter().filter(|failure| failure.task == Task::Stop) {
+            sum +=
+                self.skeleton.timeout(&failure.resource, "demote") + self.skeleton.timeout(&failure.resource, "stop");
+        }
+        Some(sum)
+    }
+
     /// The remarks that follow from the preview.
     #[doc(hidden)]
     pub fn remarks_on(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
@@ -239,7 +261,9 @@ impl Preview {
         remarks.extend(quorum::remarks(plan, self.changes(), situation));
         for (node, task, reason) in &simulation.nodes {
             let is_intended = plan.intent.victim() == Some(node);
-            if !is_intended {
+            let is_told = plan.forecast.as_ref().is_some_and(|forecast| forecast.fenced.contains(node))
+                && consequences::is_healthy(node, situation);
+            if !is_intended && !is_told {
                 let why = reason.as_ref().map_or_else(String::new, |reason| format!(": {reason}"));
                 remarks.push(Remark::new(RemarkLevel::Raise, format!("side effect on {node}: {task}{why}")));
             }
@@ -266,7 +290,11 @@ impl Preview {
         }
         if !unintended.is_empty() {
             let names = list(&unintended);
-            remarks.push(Remark::new(RemarkLevel::Raise, format!("{names} would stay down")));
+            // In maintenance only the forecast knows this, and a fencing needs no stronger confirmation for it.
+            let is_unmanaged = matches!(plan.intent, Intent::Fence(..))
+                && situation.primitives().all(|part| part.managed == Some(false));
+            let level = if is_unmanaged { RemarkLevel::Warn } else { RemarkLevel::Raise };
+            remarks.push(Remark::new(level, format!("{names} would stay down")));
         }
         let mut demoted = self.stays_demoted(situation);
         demoted.retain(|id| !matches!(plan.intent, Intent::Demote(_)) || !plan.is_about(id, situation));
@@ -303,6 +331,8 @@ impl Preview {
         }
         if let Some(why) = &self.then_unknown {
             remarks.push(last_step_remark(plan, why));
+        } else {
+            remarks.extend(consequences::unsettled(plan));
         }
         // A restart promotes in its second stage.
         let cleared = self.cleared.as_ref().filter(|_| !moves).and_then(|cleared| cleared.changes.as_deref());
@@ -333,6 +363,9 @@ fn missing_remark(plan: &ActionPlan, why: &Text) -> Remark {
 
 /// The refusal of a move that would not bring its resource to the target.
 fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
+    if let Some(failure) = plan.forecast.as_ref().and_then(|forecast| forecast.failures.first()) {
+        return Remark::new(RemarkLevel::Refuse, failure.to_string()).help(situation.cluster.render(&failure.fix));
+    }
     if let Intent::Move { resource, to, .. } = &plan.intent
         && let Some(found) = situation.find(resource)
         && let Some(copy) = copies_in_use(situation, &found.serves_on(), to).into_iter().next()
@@ -435,13 +468,30 @@ impl ActionPlan {
         } else {
             preview.remarks_on(&plan, situation)
         };
-        let mut plan = remarks.into_iter().fold(plan, ActionPlan::with);
+        let foreseen: Vec<_> =
+            plan.forecast.iter().flat_map(|forecast| consequences::remarks(&plan, forecast, situation)).collect();
+        let mut plan = foreseen.into_iter().chain(remarks).fold(plan, ActionPlan::with);
+        plan.require_consequences();
         // Keeping the constraint helps only if nothing else refuses the move.
         if plan.remarks.iter().filter(|remark| remark.level == RemarkLevel::Refuse).count() > 1 {
             let returns = preview.move_back_refusal(&plan, situation);
             plan.remarks.retain(|remark| Some(remark) != returns.as_ref());
         }
         plan
+    }
+
+    /// Makes the names of the consequences the confirmation. The node whose data is discarded must still be named.
+    fn require_consequences(&mut self) {
+        let mut names = self.consequences();
+        if names.is_empty() {
+            return;
+        }
+        if matches!(self.intent, Intent::Resolve { .. } | Intent::Drbd { .. }) {
+            names.insert(self.confirmation.name.clone());
+        } else {
+            self.confirmation.danger = Danger::Name;
+        }
+        self.confirmation.name = units::joined(&names, " ");
     }
 
     /// Whether a remark refuses the plan.

@@ -19,6 +19,8 @@ pub(crate) enum SummaryLevel {
     Warning,
     Interruption,
     Danger,
+    /// A danger that must be confirmed by its name.
+    Consequence,
     Refusal,
 }
 
@@ -26,10 +28,19 @@ fn summary_line(remark: &Remark) -> Detail<SummaryLevel> {
     let level = match remark.level {
         RemarkLevel::Note => SummaryLevel::Note,
         RemarkLevel::Warn => SummaryLevel::Warning,
+        RemarkLevel::Raise if remark.consequence().is_some() => SummaryLevel::Consequence,
         RemarkLevel::Raise => SummaryLevel::Danger,
         RemarkLevel::Refuse => SummaryLevel::Refusal,
     };
     Detail { level, words: remark.text.clone(), helps: remark.fix.clone() }
+}
+
+/// The services that stop when a copy has caught up.
+fn deferred_interruption(plan: &ActionPlan, situation: Situation<'_>) -> Option<Detail<SummaryLevel>> {
+    let forecast = plan.forecast.as_ref()?;
+    let effect = forecast.deferred_effect(situation)?;
+    let interrupts = forecast.deferred_changes().iter().any(|change| change.kind.interrupts() && !change.blocked);
+    Some(Detail::new(if interrupts { SummaryLevel::Interruption } else { SummaryLevel::Note }, effect))
 }
 
 impl Preview {
@@ -41,17 +52,25 @@ impl Preview {
         last_downtime: impl Fn(&[ResourceId]) -> Option<Downtime>,
     ) -> WorstFirst<SummaryLevel> {
         let mut lines: Vec<_> = plan.remarks.iter().map(summary_line).collect();
+        lines.extend(deferred_interruption(plan, situation));
         match Headline::of(&lines).map(Headline::level) {
             // Warnings do not matter while the action is refused.
             Some(SummaryLevel::Refusal) => lines.retain(|line| line.level == SummaryLevel::Refusal),
             _ if self.missing.is_some() || self.simulation.is_none() => {}
             _ if plan.intent.is_edit() => lines.push(self.edit_effect(plan)),
             // The scheduler may not know the danger, so neither a short downtime nor an undisturbed service is promised.
-            Some(SummaryLevel::Danger) => lines.extend(self.interruption(plan, situation, |_| None)),
+            Some(SummaryLevel::Danger | SummaryLevel::Consequence) => {
+                lines.extend(self.interruption(plan, situation, |_| None))
+            }
             _ => {
                 lines.extend(self.interruption(plan, situation, last_downtime));
                 lines.extend(self.no_interruption(plan, situation));
             }
+        }
+
+        let is_harmful = plan.forecast.as_ref().is_some_and(|forecast| !forecast.interrupted.is_empty());
+        if is_harmful || !plan.consequences().is_empty() {
+            lines.retain(|line| line.level != SummaryLevel::NoInterruption);
         }
         WorstFirst::new(lines)
     }
@@ -67,6 +86,15 @@ impl Preview {
             [self.stays_down(situation), self.stays_demoted(situation), plan.stopped_by_drbd(situation)].concat();
         let moves = matches!(plan.intent, Intent::Move { .. } | Intent::Standby(..));
         let mut services = interrupted(self.changes(), situation);
+        for root in plan.forecast.iter().flat_map(|forecast| &forecast.interrupted).filter_map(|id| situation.find(id))
+        {
+            let parts = root.primitives();
+            if parts.iter().all(|part| part.managed == Some(false) && !part.is_drbd())
+                && services.iter().all(|(id, _)| id != root.root.id())
+            {
+                services.push((root.root.id().clone(), parts.iter().map(|part| part.id.clone()).collect()));
+            }
+        }
         services.retain(|(_, parts)| !parts.iter().any(|part| down.contains(part)));
         let texts: Vec<String> = services
             .iter()

@@ -4,6 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::super::preview::{Preview, promotions};
+use super::super::settle::{Forecast, ForecastInputs};
 use super::guests::{on_hosts, with_guests};
 use super::outcome::{outcome, placements_after, serving};
 use super::reasons::{
@@ -16,6 +17,7 @@ use crate::action::headline::{Detail, Headline, WorstFirst};
 use crate::action::operands::list;
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::action::situation::Situation;
+use crate::model::drbd::openers::Openers;
 use crate::model::{
     Change, CibVersion, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Takeovers, Text, states,
 };
@@ -219,6 +221,7 @@ impl Assessment {
         question: Question,
         previewed: &PreviewOutput,
         skeleton: &Skeleton,
+        openers: &Openers,
         situation: Situation<'_>,
     ) -> Self {
         let mut preview = Preview::of(previewed.clone());
@@ -226,7 +229,25 @@ impl Assessment {
             preview.skeleton = skeleton.clone();
         }
         let votes = Votes::without(situation, question.lost());
-        let loss = Loss { question: &question, situation, previewed, changes: preview.changes(), votes: &votes };
+        let lost: &[NodeName] = if let Question::NodesDown(nodes) = &question { nodes } else { &[] };
+        let inputs = ForecastInputs {
+            cib: situation.cluster.whole_cib().cloned(),
+            openers: openers.clone(),
+            ..ForecastInputs::default()
+        };
+        let forecast = preview
+            .simulation
+            .as_ref()
+            .map(|first| Forecast::of_first_round(first, lost, inputs, situation))
+            .unwrap_or_default();
+        let loss = Loss {
+            question: &question,
+            situation,
+            previewed,
+            changes: preview.changes(),
+            votes: &votes,
+            forecast: &forecast,
+        };
         let (None, Some(simulation)) = (&preview.missing, &preview.simulation) else {
             let why = preview.missing.as_deref().unwrap_or("no output from crm_simulate");
             let mut answer =
@@ -234,7 +255,6 @@ impl Assessment {
             let takeovers = loss.judge(&mut answer.services, Some(&format!("no simulation: {why}")));
             return Self { answer: answer.with(takeover::reasons(&takeovers)), takeovers };
         };
-        let lost: &[NodeName] = if let Question::NodesDown(nodes) = &question { nodes } else { &[] };
         let placed = situation.placements();
         let after = on_hosts(situation, placements_after(simulation, &placed, lost));
         let now = on_hosts(situation, placed);
@@ -263,6 +283,7 @@ impl Assessment {
         reasons.extend(fewer_instances(&services, &now, &after, &question, situation));
         reasons.extend(blocked(&changes, &with_guests(situation, lost)));
         reasons.extend(promotion_reasons);
+        reasons.extend(loss.foreseen_reasons());
         if let Question::ResourceFails(id, node) = &question {
             reasons.extend(unhandled_failure(id, node, simulation));
         }

@@ -4,6 +4,7 @@ use super::super::preview::PreviewStep;
 use super::reasons::pending_changes;
 use super::{Answer, AnswerMethod, Outlook, Question};
 use crate::action::situation::Situation;
+use crate::model::drbd::openers::Openers;
 use crate::model::{CibVersion, PreviewOutput, Skeleton, Text};
 use crate::observe::skeleton_of;
 
@@ -37,6 +38,8 @@ pub struct Matrix {
     /// Whether the configuration changed between questions.
     config_changed: bool,
     cancelled: bool,
+    /// What keeps the DRBD devices open.
+    pub(crate) openers: Openers,
 }
 
 impl Matrix {
@@ -50,6 +53,7 @@ impl Matrix {
             revision: None,
             config_changed: false,
             cancelled: false,
+            openers: Openers::new(),
         }
     }
 
@@ -101,7 +105,8 @@ impl Matrix {
                 // The first question can be answered before the initial query.
                 let skeleton = self.skeleton.as_ref().unwrap_or(&previewed.skeleton);
                 if let Some(row) = self.rows.get_mut(at) {
-                    row.answer = Some(super::build_answer(&row.question, &previewed, skeleton, situation));
+                    row.answer =
+                        Some(super::build_answer(&row.question, &previewed, skeleton, &self.openers, situation));
                 }
             }
         }

@@ -27,6 +27,7 @@ use crate::action::change::ConfigChange;
 use crate::action::drbd_quorum::Departure;
 use crate::action::operands::list;
 use crate::action::situation::Situation;
+use crate::model::drbd::openers::Openers;
 use crate::model::{
     Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton, Takeovers,
 };
@@ -133,7 +134,8 @@ pub(crate) fn loss_arguments(situation: Situation<'_>, node: &NodeName) -> Vec<S
 
 /// What becomes of each service if a node is lost, from the output for [`loss_arguments`].
 pub(crate) fn takeovers(situation: Situation<'_>, node: &NodeName, previewed: &PreviewOutput) -> Takeovers {
-    Assessment::of(Question::NodesDown(vec![node.clone()]), previewed, &previewed.skeleton, situation).takeovers
+    Assessment::of(Question::NodesDown(vec![node.clone()]), previewed, &previewed.skeleton, &Openers::new(), situation)
+        .takeovers
 }
 
 /// What [`takeovers`] depends on and the CIB does not contain. While it stays the same, so do they.
@@ -334,9 +336,10 @@ fn build_answer(
     question: &Question,
     previewed: &PreviewOutput,
     skeleton: &Skeleton,
+    openers: &Openers,
     situation: Situation<'_>,
 ) -> Answer {
-    let answer = Assessment::of(question.clone(), previewed, skeleton, situation).answer;
+    let answer = Assessment::of(question.clone(), previewed, skeleton, openers, situation).answer;
     match question {
         Question::Reboot(node) => reboot::add_reasons(answer, node, situation),
         _ => answer,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::super::preview::apply_changes;
+use super::super::settle::apply_changes;
 use super::ResourceOutcome;
 use crate::model::{Change, ChangeKind, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
 

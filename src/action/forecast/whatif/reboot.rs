@@ -3,8 +3,19 @@
 use super::super::preview::{self, phrase};
 use super::{Answer, AnswerReason, Outlook, Question};
 use crate::action::operands::list;
+use crate::action::remark::Remark;
 use crate::action::situation::{Situation, progress_suffix};
-use crate::model::{NodeName, NodeState, ResourceId};
+use crate::model::{NodeName, NodeState, ResourceId, Rule};
+
+/// The findings whose fault takes effect when their node boots.
+const BOOT_RULES: [Rule; 6] = [
+    Rule::MountInFstab,
+    Rule::UnitEnabled,
+    Rule::DrbdService,
+    Rule::DrbdNextKernel,
+    Rule::DrbdFileMissing,
+    Rule::CorosyncConfDiffers,
+];
 
 /// The services that are interrupted by the standby before a reboot, each with its primitives; those that stay down are left out.
 pub fn interrupted(answer: &Answer, situation: Situation<'_>) -> Vec<(ResourceId, Vec<ResourceId>)> {
@@ -24,6 +35,7 @@ pub(super) fn add_reasons(answer: Answer, node: &NodeName, situation: Situation<
     check_other_nodes(node, situation, &mut reasons);
     check_unmanaged(node, situation, &mut reasons);
     check_replication(node, situation, &mut reasons);
+    check_next_boot(node, situation, &mut reasons);
     let answer = answer.with(reasons);
     // The scheduler ignores DRBD's state: what it would promote may fail. Its changes are shown only if the reboot is safe.
     if answer.outlook >= Outlook::Unknown {
@@ -119,5 +131,14 @@ fn check_replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Ve
             );
             reasons.push(AnswerReason::new(Outlook::Degraded, message).help("wait for the resync"));
         }
+    }
+}
+
+fn check_next_boot(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+    let problems = situation.cluster.problems().iter();
+    for problem in problems.filter(|problem| BOOT_RULES.contains(&problem.rule) && problem.subject.host() == Some(node))
+    {
+        let remark = Remark::of_problem(problem, situation.cluster);
+        reasons.push(AnswerReason { level: Outlook::Degraded, words: remark.text, helps: remark.fix });
     }
 }

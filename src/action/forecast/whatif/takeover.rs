@@ -8,6 +8,7 @@
 use std::collections::BTreeMap;
 
 use super::super::preview::promotions;
+use super::super::settle::{Forecast, ForeseenFailure};
 use super::super::why::Exclusions;
 use super::super::why::cause::{Cause, Reason};
 use super::outcome::is_being_stopped;
@@ -17,7 +18,7 @@ use crate::action::remark::RemarkLevel;
 use crate::action::situation::Situation;
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
-    ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Text, Topic,
+    ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Task, Text, Topic,
 };
 
 /// The loss of nodes, with its simulation.
@@ -27,6 +28,7 @@ pub(super) struct Loss<'a> {
     pub(super) previewed: &'a PreviewOutput,
     pub(super) changes: &'a [Change],
     pub(super) votes: &'a Votes,
+    pub(super) forecast: &'a Forecast,
 }
 
 /// Obstacles by top-level resource.
@@ -86,6 +88,10 @@ impl Loss<'_> {
         }
         let mut blocked: Blocked =
             services.iter().filter_map(|service| Some((service.id.clone(), self.lack(service)?))).collect();
+        for failure in self.forecast.failures.iter().filter(|failure| failure.task != Task::Stop) {
+            let root = self.situation.find(&failure.resource).map(|found| found.root.id().clone());
+            blocked.extend(root.map(|root| (root, self.failure_obstacle(failure))));
+        }
         for root in self.situation.status().into_iter().flat_map(|status| &status.resources) {
             blocked.extend(self.storage_obstacle(root).map(|obstacle| (root.id().clone(), obstacle)));
         }
@@ -128,6 +134,20 @@ impl Loss<'_> {
             takeovers.insert(service.id.clone(), takeover);
         }
         takeovers
+    }
+
+    /// A reason for each operation that must fail, and for each check that lacks its data.
+    pub(super) fn foreseen_reasons(&self) -> Vec<AnswerReason> {
+        let failures =
+            self.forecast.failures.iter().map(|failure| as_reason(&self.failure_obstacle(failure), Outlook::Down));
+        failures.chain(self.forecast.unchecked.iter().map(|text| AnswerReason::new(Outlook::Fine, text))).collect()
+    }
+
+    fn failure_obstacle(&self, failure: &ForeseenFailure) -> FailoverObstacle {
+        let has_fencing = self.situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
+        let description =
+            if failure.task == Task::Stop && has_fencing { failure.fencing() } else { failure.to_string() };
+        obstacle(ObstacleKind::Placement, description, Some(self.situation.cluster.render(&failure.fix)))
     }
 
     /// What the next node of a service lacks. The scheduler learns that only when the start fails.

@@ -82,8 +82,6 @@ pub(crate) struct ManagedDrbd {
     pub(crate) clone: ResourceId,
     /// The top-level resources that constraints tie to it, also through others.
     pub(crate) dependents: BTreeSet<ResourceId>,
-    /// The `Filesystem` resources among them, with their mount points.
-    pub(crate) filesystems: BTreeMap<ResourceId, Text>,
     pub(crate) handler_constraint: Option<HandlerConstraint>,
 }
 

@@ -23,8 +23,6 @@ pub(crate) struct StoredCopy {
     /// For each volume; with DRBD 9 one for each peer.
     pub(crate) volumes: BTreeMap<u32, Vec<StoredVolume>>,
     pub(crate) is_mounted: bool,
-    /// Where a whole file system of it is mounted.
-    pub(crate) mounts: Vec<Text>,
     /// The last moment at which it is known to have been connected.
     pub(crate) replicated_until: Option<Stamp>,
 }

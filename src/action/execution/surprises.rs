@@ -1,0 +1,149 @@
+//! What happens during an action although its forecast does not have it: a fencing, a failure, a stop, or a loop of failures.
+//!
+//! Only records count. A resource that merely looks stopped is no surprise, because all do while a new DC collects their history.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::super::forecast::preview::Preview;
+use super::super::forecast::settle::Instance;
+use super::super::intent::Intent;
+use super::super::plan::ActionPlan;
+use super::super::situation::Situation;
+use super::verifier::describe_failure;
+use crate::model::values::phrases::FIX;
+use crate::model::{CompletedOperation, Failure, Fix, NodeName, NodeState, ResourceId, Task, Text};
+
+/// How often what had failed before must fail again to count as a loop. The action may be what ends that loop.
+const LOOP_LENGTH: usize = 3;
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(super) struct Surprises {
+    /// The nodes that must not be fenced, each with its last fencing.
+    spared_nodes: BTreeMap<NodeName, Option<Text>>,
+    /// Whether the scheduler has said what becomes of the resources.
+    watches_resources: bool,
+    /// The primitives that the forecast changes.
+    changed: BTreeSet<ResourceId>,
+    /// The instances that must keep running.
+    spared: BTreeSet<Instance>,
+    earlier_operations: Vec<CompletedOperation>,
+    earlier_failures: Vec<Failure>,
+    /// The failures since the action began, oldest first.
+    failures: Vec<Failure>,
+    /// How many of them came before its last command had ended.
+    early_failures: usize,
+}
+
+impl Surprises {
+    pub(super) fn new(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> Self {
+        let Some((forecast, status)) = plan.forecast.as_ref().zip(situation.status()) else { return Self::default() };
+        let changes = preview.changes().iter().chain(preview.later_changes()).chain(forecast.deferred_changes());
+        let mut changed: BTreeSet<_> = changes.map(|change| change.resource.clone()).collect();
+        changed.extend(plan.stopped_by_drbd(situation));
+
+        let up = status.members.iter().filter(|member| member.state().is_up()).map(|member| &member.name);
+        let spared_nodes = up.filter(|node| !forecast.fenced.contains(*node) && plan.intent.victim() != Some(node));
+        // The recovery of a resource that keeps failing stops others too.
+        let is_calm = !status.primitives().any(|part| part.has_failed() || part.role.is_moving());
+        let is_certain = is_calm && forecast.unsettled.is_none() && forecast.failures.is_empty();
+        let unchanged = status.primitives().filter(|part| {
+            is_certain && !part.is_fence_device() && !changed.contains(&ResourceId::new(part.id.without_instance()))
+        });
+
+        Self {
+            spared_nodes: spared_nodes.map(|node| (node.clone(), situation.last_fenced(node))).collect(),
+            // A stop of the stack, and the end of a split brain, must not be left half done for a failed monitor.
+            watches_resources: preview.missing.is_none()
+                && !matches!(plan.intent, Intent::Stack(_) | Intent::Resolve { .. } | Intent::Drbd { .. }),
+            spared: unchanged.flat_map(|part| part.on.iter().map(|node| Instance::new(&part.id, node))).collect(),
+            changed,
+            earlier_operations: status.operations.clone(),
+            earlier_failures: status.failures.clone(),
+            ..Self::default()
+        }
+    }
+
+    /// Keeps the failures, because the status has only the last one of each instance.
+    pub(super) fn track(&mut self, are_commands_over: bool, situation: Situation<'_>) {
+        for failure in
+            situation.status().filter(|_| self.watches_resources).into_iter().flat_map(|status| &status.failures)
+        {
+            if !self.earlier_failures.iter().chain(&self.failures).any(|known| is_same(known, failure)) {
+                self.failures.push(failure.clone());
+            }
+        }
+        if !are_commands_over {
+            self.early_failures = self.failures.len();
+        }
+    }
+
+    /// The first surprise, with its cause and the next step.
+    pub(super) fn first(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<String> {
+        if !situation.is_fresh() {
+            return None;
+        }
+        self.fencing(situation).or_else(|| self.failure(plan, situation)).or_else(|| self.stop(situation))
+    }
+
+    /// The primitives that have failed as their forecast said.
+    pub(super) fn foreseen_failure(&self, plan: &ActionPlan) -> Option<String> {
+        let forecast = plan.forecast.as_ref()?;
+        let failure = self.failures.iter().find(|failure| forecast.fails(&failure.resource))?;
+        Some(format!("as previewed: {}", describe_failure(failure)))
+    }
+
+    fn fencing(&self, situation: Situation<'_>) -> Option<String> {
+        let (node, _) = self.spared_nodes.iter().find(|(node, before)| {
+            situation.state(node) == Some(NodeState::UncleanOnline)
+                || situation.being_fenced().contains(node)
+                || (situation.last_fenced(node) > **before && !situation.state(node).is_some_and(NodeState::is_up))
+        })?;
+        let cause = self.failures.iter().rfind(|failure| failure.node == *node);
+        let cause = cause.map_or_else(String::new, |failure| format!(": {}", describe_failure(failure)));
+        Some(format!("{node} is fenced, against the preview{cause}; {FIX} hatui history"))
+    }
+
+    fn failure(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<String> {
+        let forecast = plan.forecast.as_ref()?;
+        self.failures.iter().find_map(|failure| {
+            let id = &failure.resource;
+            let part = situation.primitives().find(|part| failure.is_of(&part.id))?;
+            let is_own = plan.is_about(&part.id, situation);
+            let is_harmless = part.failure_ignored == Some(true) || (part.is_fence_device() && !is_own);
+            if is_harmless || forecast.fails(id) || forecast.fenced.contains(&failure.node) {
+                return None;
+            }
+
+            let fix = why(&part.id, situation);
+            if !self.earlier_failures.iter().any(|earlier| is_same_operation(earlier, failure)) {
+                return Some(format!("against the preview: {}; {fix}", describe_failure(failure)));
+            }
+            let repeats = self.failures.iter().skip(self.early_failures).filter(|own| is_same_operation(own, failure));
+            let is_loop = repeats.count() >= LOOP_LENGTH && (is_own || self.changed.contains(&part.id));
+            is_loop.then(|| format!("{id} keeps failing: {}; {fix}", describe_failure(failure)))
+        })
+    }
+
+    fn stop(&self, situation: Situation<'_>) -> Option<String> {
+        // A stop after a failure is its recovery, and the failure has been judged.
+        let status = situation.status().filter(|_| self.watches_resources && self.failures.is_empty())?;
+        let CompletedOperation { resource, node, task, .. } = status.operations.iter().find(|done| {
+            matches!(done.task, Task::Stop | Task::Demote)
+                && self.spared.contains(&Instance::new(&done.resource, &done.node))
+                && !self.earlier_operations.contains(done)
+        })?;
+        Some(format!("against the preview: {} of {resource} on {node}; {}", task.word(), why(resource, situation)))
+    }
+}
+
+fn why(resource: &ResourceId, situation: Situation<'_>) -> String {
+    format!("{FIX} {}", situation.cluster.render(&Fix::ask_why(resource).without_keys()))
+}
+
+fn is_same_operation(one: &Failure, other: &Failure) -> bool {
+    one.resource == other.resource && one.node == other.node && one.task == other.task
+}
+
+fn is_same(one: &Failure, other: &Failure) -> bool {
+    is_same_operation(one, other) && one.last_change == other.last_change
+}

@@ -1,0 +1,87 @@
+//! The remarks that follow from the forecast: fencings, lost writes and operations that must fail.
+
+use std::collections::BTreeSet;
+
+use crate::action::forecast::settle::{Forecast, ForeseenFailure, OldCopy, WaitingCopy};
+use crate::action::intent::Intent;
+use crate::action::operands::list;
+use crate::action::plan::{ActionPlan, PreviewRequest};
+use crate::action::remark::{Consequence, Remark, RemarkLevel};
+use crate::action::situation::Situation;
+use crate::model::{DrbdName, NodeName, NodeState};
+
+pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situation<'_>) -> Vec<Remark> {
+    // The copy to keep after a split brain was chosen.
+    let old_copies = forecast.old_copies.iter();
+    let unchosen =
+        old_copies.filter(|old| !matches!(&plan.intent, Intent::Resolve { resource, .. } if *resource == old.name));
+    let mut remarks: Vec<_> = unchosen.map(|old| lost_writes(old, situation)).collect();
+
+    let unasked =
+        forecast.fenced.iter().filter(|node| plan.intent.victim() != Some(node) && is_healthy(node, situation));
+    remarks.extend(unasked.map(|node| fencing(node, forecast.cause_of_fencing(node), situation)));
+    if matches!(plan.intent, Intent::Fence(..)) {
+        // A node that hangs must be fenced, whatever follows.
+        remarks.iter_mut().for_each(Remark::reduce_to_warning);
+    }
+
+    let mut told = BTreeSet::new();
+    for failure in &forecast.failures {
+        let is_told =
+            forecast.fenced.contains(&failure.node) && forecast.cause_of_fencing(&failure.node) == Some(failure);
+        if !is_told && told.insert(&failure.resource) {
+            remarks
+                .push(Remark::new(RemarkLevel::Warn, failure.to_string()).help(situation.cluster.render(&failure.fix)));
+        }
+    }
+
+    remarks.extend(forecast.waiting_copies.iter().map(|copy| waiting(copy, situation)));
+    remarks.extend(forecast.unchecked.iter().map(|text| Remark::new(RemarkLevel::Note, text.as_str())));
+    remarks
+}
+
+/// The warning that the cluster may do more than the preview shows.
+pub(super) fn unsettled(plan: &ActionPlan) -> Option<Remark> {
+    let why = plan.forecast.as_ref()?.unsettled.as_ref().filter(|_| matches!(plan.request, PreviewRequest::Copy(_)))?;
+    Some(Remark::new(RemarkLevel::Warn, format!("further changes unknown: {why}")))
+}
+
+/// Whether a fencing of this node is neither due anyway, nor the restart of a guest.
+pub(super) fn is_healthy(node: &NodeName, situation: Situation<'_>) -> bool {
+    let is_guest = situation.status().is_some_and(|status| status.host_of(node).is_some());
+    situation.state(node).is_some_and(NodeState::is_up) && !is_guest
+}
+
+fn fencing(node: &NodeName, cause: Option<&ForeseenFailure>, situation: Situation<'_>) -> Remark {
+    let consequence = Consequence::Fencing(node.clone());
+    let Some(failure) = cause else {
+        let remark = Remark::of_consequence(consequence, format!("{node} would be fenced"));
+        return remark.help(format!("first repair and clean up what has failed on {node}"));
+    };
+    Remark::of_consequence(consequence, failure.fencing()).help(situation.cluster.render(&failure.fix))
+}
+
+fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
+    let loss = if old.is_certain { "data would be lost" } else { "data may be lost" };
+    Remark::of_consequence(Consequence::DataLoss(old.name.as_str().into()), format!("{loss}: {old}"))
+        .help(way_to_newer_copy(&old.name, &old.newer, situation))
+}
+
+fn waiting(WaitingCopy { name, node, awaited }: &WaitingCopy, situation: Situation<'_>) -> Remark {
+    let mut remark =
+        Remark::new(RemarkLevel::Warn, format!("DRBD does not promote {name} on {node} without {}", list(awaited)));
+    remark.fix = awaited.first().map(|other| way_to_newer_copy(name, other, situation));
+    remark
+}
+
+fn way_to_newer_copy(name: &DrbdName, newer: &NodeName, situation: Situation<'_>) -> String {
+    let replica = situation.replica(name);
+    match situation.state(newer) {
+        Some(NodeState::Standby) => format!("first: node online {newer}"),
+        Some(state) if !state.is_up() => format!("first repair {newer}, then: cluster start {newer}"),
+        _ => match replica.zip(replica.and_then(|replica| replica.split())) {
+            Some((replica, connection)) => situation.cluster.render(&replica.way_out_of_split_brain(connection)),
+            None => format!("first connect {name} to {newer}, and wait for the resync"),
+        },
+    }
+}

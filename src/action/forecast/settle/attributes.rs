@@ -1,0 +1,214 @@
+//! The node attributes that agents set once they run: at once, and after a copy has caught up.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::copies::{Copies, CopyStanding};
+use super::rounds::set_attribute;
+use super::transition::{Instance, Transition, nodes_of, running_on};
+use super::{Forecast, ForecastInputs};
+use crate::action::change::PreviewStep;
+use crate::action::command::native;
+use crate::action::situation::Situation;
+use crate::model::chain::VolumeChain;
+use crate::model::cib::CibElement;
+use crate::model::{NodeName, Placement, ResourceId, Role};
+use crate::observe::stored::agent_attribute;
+
+/// Stands for the promotion score of an unknown agent. It is so low that only a constraint moves the promoted role there.
+const LEAST_SCORE: &str = "1";
+
+/// What the agents have set in the rounds so far.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Attributes {
+    standings: BTreeMap<Instance, CopyStanding>,
+    /// The instances of other agents that have started.
+    started: BTreeSet<Instance>,
+    /// Those of them that have joined a promoted instance, and may need time before they can take over.
+    joined: BTreeSet<Instance>,
+}
+
+/// What the agents have to go by.
+#[derive(Clone, Copy)]
+pub(super) struct AgentContext<'a> {
+    pub(super) volumes: &'a [VolumeChain],
+    pub(super) inputs: &'a ForecastInputs,
+    pub(super) situation: Situation<'a>,
+}
+
+/// What changes in the CIB when the copies have caught up.
+#[derive(Debug, Clone, Default)]
+pub(super) struct CatchUp {
+    pub(super) steps: Vec<PreviewStep>,
+    pub(super) conditions: BTreeSet<String>,
+    pub(super) has_unknown_agent: bool,
+}
+
+impl<'a> AgentContext<'a> {
+    /// Whether a transition starts or promotes a copy that only the disks tell about.
+    pub(super) fn needs_disks(self, transition: &Transition) -> bool {
+        self.copies(&transition.after).any(|copies| {
+            nodes_of(&transition.started, copies.primitive).any(|node| copies.is_new(node))
+                || nodes_of(&transition.promoted, copies.primitive).any(|node| !copies.is_current(node))
+        })
+    }
+
+    fn copies<'p>(self, placement: &'p Placement) -> impl Iterator<Item = Copies<'p>>
+    where
+        'a: 'p,
+    {
+        self.volumes.iter().filter_map(move |volume| {
+            Some(Copies {
+                name: volume.name.as_ref()?,
+                primitive: &volume.primitive,
+                running: running_on(placement, &volume.primitive),
+                disks: self.inputs.disks.as_ref(),
+                situation: self.situation,
+            })
+        })
+    }
+
+    fn configured(self, id: &ResourceId) -> Option<CibElement<'a>> {
+        self.inputs.cib.as_ref()?.root().section("resources")?.find(id)
+    }
+
+    fn set_score(self, id: &ResourceId, node: &NodeName, score: &str) -> Option<PreviewStep> {
+        set_attribute(self.situation, node, &format!("master-{id}"), score)
+    }
+
+    fn set_standing(self, id: &ResourceId, node: &NodeName, standing: CopyStanding) -> Option<PreviewStep> {
+        self.set_score(
+            id,
+            node,
+            standing.score(self.configured(id).and_then(|own| own.parameter("adjust_master_score"))),
+        )
+    }
+
+    /// Whether the promotion score of an UpToDate copy is still that from before its resync. The next monitor raises it.
+    fn has_low_score(self, id: &ResourceId, node: &NodeName) -> bool {
+        let name = format!("master-{id}");
+        let low =
+            CopyStanding::CatchingUp.score(self.configured(id).and_then(|own| own.parameter("adjust_master_score")));
+        let mut attributes = self.situation.status().into_iter().flat_map(|status| &status.attributes);
+        attributes.any(|(owner, own, value)| owner == node && *own == *name && *value == *low)
+    }
+}
+
+impl Attributes {
+    /// What the agents set after a transition. Adds the copies that are old or wait to the forecast.
+    pub(super) fn after(
+        &mut self,
+        transition: &Transition,
+        context: AgentContext<'_>,
+        forecast: &mut Forecast,
+    ) -> Vec<PreviewStep> {
+        let mut steps = Vec::new();
+        for copies in context.copies(&transition.after) {
+            let has_start = nodes_of(&transition.started, copies.primitive).any(|node| copies.is_new(node));
+            for node in &copies.running {
+                let instance = Instance::new(copies.primitive, node);
+                let is_promoted = transition.promoted.contains(&instance);
+                if (has_start || is_promoted) && (copies.is_new(node) || !copies.is_good(node)) {
+                    steps.extend(self.new_score(&copies, node, has_start, context, forecast));
+                }
+
+                if is_promoted && self.standings.get(&instance) != Some(&CopyStanding::Unusable) {
+                    let old = copies.old_copy(node).filter(|old| !forecast.old_copies.contains(old));
+                    forecast.old_copies.extend(old);
+                }
+            }
+        }
+
+        for instance in &transition.started {
+            steps.extend(self.of_other_agent(instance, transition, context));
+        }
+        steps
+    }
+
+    /// Without a start, a running copy has its score already, unless it loses its peer.
+    fn new_score(
+        &mut self,
+        copies: &Copies<'_>,
+        node: &NodeName,
+        has_start: bool,
+        context: AgentContext<'_>,
+        forecast: &mut Forecast,
+    ) -> Option<PreviewStep> {
+        let Some(standing) = copies.standing(node) else {
+            let name = copies.name;
+            forecast.unchecked.insert(format!("promotion of {name} on {node} not checked: its disk cannot be read"));
+            return None;
+        };
+        let is_unusable = standing == CopyStanding::Unusable;
+        if !(has_start || is_unusable)
+            || self.standings.insert(Instance::new(copies.primitive, node), standing) == Some(standing)
+        {
+            return None;
+        }
+
+        forecast.waiting_copies.extend(copies.waiting(node).filter(|_| is_unusable && has_start));
+        context.set_standing(copies.primitive, node, standing)
+    }
+
+    fn of_other_agent(
+        &mut self,
+        instance: &Instance,
+        transition: &Transition,
+        context: AgentContext<'_>,
+    ) -> Option<PreviewStep> {
+        let Instance { resource, node } = instance;
+        let is_promotable = instance.role_in(&transition.after) == Some(&Role::Unpromoted);
+        let attribute =
+            context.configured(resource).filter(|own| !own.top_resource().is_promotable()).and_then(agent_attribute);
+        if (!is_promotable && attribute.is_none()) || context.volumes.iter().any(|volume| volume.primitive == *resource)
+        {
+            return None;
+        }
+
+        // The copy of the CIB still has the attributes of an instance that restarts.
+        let runs_now = context.situation.primitives().any(|part| part.id == *resource && part.on.contains(node));
+        if runs_now || !self.started.insert(instance.clone()) {
+            return None;
+        }
+        if let Some(attribute) = attribute {
+            return set_attribute(context.situation, node, &attribute.name, &attribute.value.to_string());
+        }
+        if transition.after.get(resource)?.iter().any(|(_, role)| *role == Role::Promoted) {
+            self.joined.insert(instance.clone());
+            return None;
+        }
+        context.set_score(resource, node, LEAST_SCORE)
+    }
+
+    /// What changes when the copies that run in this placement have caught up: their scores, and DRBD's fence constraint.
+    pub(super) fn catch_up(&self, placement: &Placement, context: AgentContext<'_>) -> CatchUp {
+        let mut catch_up = CatchUp::default();
+        for copies in context.copies(placement) {
+            let is_connected = context.inputs.connected.as_ref() == Some(copies.name);
+            for node in copies.running.iter().filter(|node| self.catches_up(&copies, node, is_connected, context)) {
+                catch_up.conditions.insert(format!("after the resync of {}", copies.name));
+                catch_up.steps.extend(context.set_standing(copies.primitive, node, CopyStanding::Complete));
+
+                let is_resynced = is_connected || !copies.is_good(node);
+                let locations = context.situation.locations().into_iter().flatten();
+                let fences = locations.filter(|own| is_resynced && own.fenced_drbd() == Some(copies.name.as_str()));
+                catch_up.steps.extend(fences.map(|own| PreviewStep::Try(native::remove_constraint(&own.id))));
+            }
+        }
+
+        for Instance { resource, node } in self.joined.iter().filter(|instance| instance.role_in(placement).is_some()) {
+            catch_up.conditions.insert(format!("once {resource} can be promoted on {node}"));
+            catch_up.steps.extend(context.set_score(resource, node, LEAST_SCORE));
+            catch_up.has_unknown_agent = true;
+        }
+        catch_up
+    }
+
+    fn catches_up(&self, copies: &Copies<'_>, node: &NodeName, is_connected: bool, context: AgentContext<'_>) -> bool {
+        match self.standings.get(&Instance::new(copies.primitive, node)) {
+            Some(standing) => *standing == CopyStanding::CatchingUp,
+            None if is_connected => !copies.is_current(node),
+            None if copies.is_good(node) => context.has_low_score(copies.primitive, node),
+            None => copies.is_resync_target(node) && copies.standing(node) == Some(CopyStanding::CatchingUp),
+        }
+    }
+}

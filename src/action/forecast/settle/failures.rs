@@ -1,0 +1,229 @@
+//! The operations of a transition that must fail, by what is known of their agents. Of other agents hatui assumes success.
+
+use std::collections::BTreeSet;
+
+use super::transition::{Instance, Transition, nodes_of};
+use super::{ForecastInputs, ForeseenFailure};
+use crate::action::situation::Situation;
+use crate::model::chain::{AgentFault, Chains, DeviceHolder, VolumeChain};
+use crate::model::drbd::openers::{Opener, OpenerKind};
+use crate::model::{Fix, NodeName, Placement, Problem, Task, Text, argv, fix};
+use crate::observe::configuration_of;
+
+/// `OCF_ERR_CONFIGURED`: after it, the cluster tries no other node.
+const NOT_CONFIGURED: u8 = 6;
+
+/// One transition, with all that decides about its operations.
+pub(super) struct Operations<'a> {
+    pub(super) transition: &'a Transition,
+    pub(super) before: &'a Placement,
+    pub(super) chains: &'a Chains,
+    /// The chains before an edit, which explain what is mounted now.
+    pub(super) present: &'a Chains,
+    pub(super) inputs: &'a ForecastInputs,
+    pub(super) situation: Situation<'a>,
+}
+
+pub(super) struct FailedStart {
+    pub(super) failure: ForeseenFailure,
+    pub(super) elsewhere: Elsewhere,
+}
+
+/// What becomes of a start on the other nodes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Elsewhere {
+    MayWork,
+    FailsToo,
+    NotTried,
+}
+
+struct FailureCause {
+    reason: Text,
+    fix: Fix,
+}
+
+impl FailureCause {
+    fn of_problem(problem: &Problem) -> Self {
+        let reason = Text::from(format!("{} [{}]", problem.title, problem.rule));
+        Self { reason, fix: problem.steps.first().cloned().unwrap_or_default() }
+    }
+
+    fn of_fault(fault: &AgentFault) -> Self {
+        Self { reason: fault.reason.clone(), fix: fault.fix.clone() }
+    }
+
+    fn failing(self, task: Task, instance: Instance) -> ForeseenFailure {
+        let Instance { resource, node } = instance;
+        ForeseenFailure { resource, task, node, reason: self.reason, fix: self.fix.without_keys() }
+    }
+}
+
+impl Operations<'_> {
+    /// DRBD cannot demote a device that is open. The cluster then tries to stop it, which fails for the same reason.
+    pub(super) fn failed_stops(&self) -> Vec<ForeseenFailure> {
+        let mut failures = Vec::new();
+        for volume in &self.chains.volumes {
+            for node in self.releasing_nodes(volume) {
+                let cause = self.staying_holder(volume, node).or_else(|| self.use_by_hand(volume, node));
+                failures.extend(cause.map(|cause| cause.failing(Task::Stop, Instance::new(&volume.primitive, node))));
+            }
+        }
+
+        for fault in self.chains.faults.iter().filter(|fault| fault.fails_stop) {
+            for node in nodes_of(&self.transition.stopped, &fault.resource).filter(|node| applies_on(fault, node)) {
+                failures.push(FailureCause::of_fault(fault).failing(Task::Stop, Instance::new(&fault.resource, node)));
+            }
+        }
+        failures
+    }
+
+    pub(super) fn failed_starts(&self) -> Vec<FailedStart> {
+        let mut starts: Vec<_> = self.chains.faults.iter().flat_map(|fault| self.starts_with(fault)).collect();
+        for volume in &self.chains.volumes {
+            for holder in &volume.holders {
+                let nodes = nodes_of(&self.transition.started, &holder.primitive);
+                starts.extend(nodes.filter_map(|node| self.start_on_secondary(volume, holder, node)));
+            }
+        }
+        starts
+    }
+
+    /// The nodes on which a mount by hand would matter, and is unknown.
+    pub(super) fn unchecked(&self) -> impl Iterator<Item = String> {
+        let nodes = self.chains.volumes.iter().flat_map(|volume| self.releasing_nodes(volume));
+        nodes.filter_map(|node| {
+            let why = self.inputs.openers.get(node)?.as_ref().err()?;
+            Some(format!("mounts on {node} not checked: {why}"))
+        })
+    }
+
+    fn releasing_nodes(&self, volume: &VolumeChain) -> BTreeSet<&NodeName> {
+        let Transition { stopped, demoted, .. } = self.transition;
+        nodes_of(stopped, &volume.primitive).chain(nodes_of(demoted, &volume.primitive)).collect()
+    }
+
+    fn starts_with(&self, fault: &AgentFault) -> Vec<FailedStart> {
+        let Transition { started, promoted, monitored, .. } = self.transition;
+        let id = &fault.resource;
+        let monitored = nodes_of(monitored, id).filter(|_| fault.fails_monitor);
+        let nodes: BTreeSet<_> = nodes_of(started, id).chain(nodes_of(promoted, id)).chain(monitored).collect();
+
+        let elsewhere = match fault.node {
+            _ if fault.exit_code == NOT_CONFIGURED => Elsewhere::NotTried,
+            None => Elsewhere::FailsToo,
+            Some(_) => Elsewhere::MayWork,
+        };
+        let starts = nodes.into_iter().filter(|node| applies_on(fault, node)).map(|node| {
+            let instance = Instance::new(id, node);
+            let is_promotion = promoted.contains(&instance) && !started.contains(&instance);
+            let task = if is_promotion { Task::Promote } else { Task::Start };
+            FailedStart { failure: FailureCause::of_fault(fault).failing(task, instance), elsewhere }
+        });
+        starts.collect()
+    }
+
+    fn start_on_secondary(&self, volume: &VolumeChain, holder: &DeviceHolder, node: &NodeName) -> Option<FailedStart> {
+        let copy = Instance::new(&volume.primitive, node);
+        let stays_secondary = !copy.is_promoted_in(&self.transition.after);
+        let problem = if stays_secondary && !holder.is_colocated {
+            volume.no_colocation(holder)
+        } else if !holder.is_ordered && (stays_secondary || self.transition.promoted.contains(&copy)) {
+            volume.no_order(holder)
+        } else {
+            return None;
+        };
+
+        let failure = FailureCause::of_problem(&problem).failing(Task::Start, Instance::new(&holder.primitive, node));
+        Some(FailedStart { failure, elsewhere: Elsewhere::MayWork })
+    }
+
+    /// A resource on the device that does not stop in time. The agent retries, so a stop beside the demotion is in time.
+    fn staying_holder(&self, volume: &VolumeChain, node: &NodeName) -> Option<FailureCause> {
+        volume.holders.iter().find_map(|holder| {
+            let instance = Instance::new(&holder.primitive, node);
+            instance.role_in(self.before)?;
+
+            let problem = if self.transition.stopped.contains(&instance) {
+                self.stops_after_demotion(volume, holder).then(|| volume.no_order(holder))?
+            } else if !holder.is_colocated {
+                volume.no_colocation(holder)
+            } else if !holder.is_ordered {
+                volume.no_order(holder)
+            } else {
+                return Some(self.unmanaged_holder(holder));
+            };
+            Some(FailureCause::of_problem(&problem))
+        })
+    }
+
+    fn unmanaged_holder(&self, holder: &DeviceHolder) -> FailureCause {
+        let service = &holder.service;
+        let parts = self.situation.find(service).map(|found| found.primitives()).unwrap_or_default();
+        let is_in_maintenance = self
+            .inputs
+            .cib
+            .as_ref()
+            .and_then(|cib| cib.root().find(service))
+            .is_some_and(|own| own.resources().any(|part| crate::model::cib::is_true(part.meta("maintenance"))));
+
+        let fix = if is_in_maintenance {
+            format!("first: resource maintenance {service} off").into()
+        } else if parts.iter().any(|part| part.blocked == Some(true) && part.has_failed()) {
+            Fix::cleanup(service).after_repair()
+        } else {
+            format!("first: resource manage {service}").into()
+        };
+        FailureCause { reason: format!("{} is unmanaged, and keeps the device open", holder.primitive).into(), fix }
+    }
+
+    /// Whether an order has the wrong direction, so that the stop waits for the demotion.
+    fn stops_after_demotion(&self, volume: &VolumeChain, holder: &DeviceHolder) -> bool {
+        let Some(cib) = self.inputs.cib.as_ref().filter(|_| !holder.is_ordered) else { return false };
+        let orders = configuration_of(cib).rules.of_promotions.orders.concat();
+        orders
+            .iter()
+            .any(|order| order.then == volume.clone && [&holder.service, &holder.primitive].contains(&&order.first))
+    }
+
+    fn use_by_hand(&self, volume: &VolumeChain, node: &NodeName) -> Option<FailureCause> {
+        let name = volume.name.as_ref()?;
+        let reported = self.inputs.openers.get(node)?.as_ref().ok()?;
+        let openers: Vec<_> = reported.iter().filter(|opener| opener.resource == *name).collect();
+        let present = self.present.volumes.iter().find(|own| own.primitive == volume.primitive).unwrap_or(volume);
+        let Opener { kind, place, .. } = self.unexplained(&openers, present, node)?;
+
+        Some(match kind {
+            OpenerKind::Mount => FailureCause {
+                reason: format!("{name} is mounted at {place} outside Pacemaker").into(),
+                fix: fix![format!("end that work; then on {node}: "), argv!["umount", place]],
+            },
+            OpenerKind::MappedDevice => FailureCause {
+                reason: format!("{name} is in use by /dev/mapper/{place} outside Pacemaker").into(),
+                fix: format!("end that work; then deactivate that device on {node}").into(),
+            },
+        })
+    }
+
+    /// An opener that no running resource accounts for.
+    fn unexplained<'o>(&self, openers: &[&'o Opener], volume: &VolumeChain, node: &NodeName) -> Option<&'o Opener> {
+        let running: Vec<_> = self.situation.primitives().filter(|part| part.on.contains(node)).collect();
+        if volume.holders.is_empty() {
+            // An agent that hatui does not know may have opened it.
+            let are_known = running
+                .iter()
+                .all(|part| part.is_drbd() || part.is_fence_device() || part.has_address() || part.measures_its_node());
+            return openers.first().copied().filter(|_| are_known);
+        }
+
+        let holders = volume.holders.iter().filter(|holder| running.iter().any(|part| part.id == holder.primitive));
+        let directories: Option<Vec<&Text>> = holders.map(|holder| holder.directory.as_ref()).collect();
+        // The number decides, because a configured directory can be a symbolic link.
+        let directories = directories.filter(|directories| openers.len() > directories.len())?;
+        let mut others = openers.iter().copied();
+        others.find(|opener| directories.iter().all(|own| own.trim_end_matches('/') != opener.place.as_str()))
+    }
+}
+
+fn applies_on(fault: &AgentFault, node: &NodeName) -> bool {
+    fault.node.as_ref().is_none_or(|own| own == node)
+}

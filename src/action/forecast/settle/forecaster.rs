@@ -1,0 +1,320 @@
+//! Examines the answer of the scheduler round by round, and asks again when an agent would change the course.
+
+use std::collections::BTreeSet;
+
+use super::attributes::{AgentContext, Attributes, CatchUp};
+use super::failures::{Elsewhere, FailedStart, Operations};
+use super::rounds::{NODE_DOWN, NODE_FAIL, Round, RoundKind, append, fail_start};
+use super::transition::Transition;
+use super::{Deferred, Forecast, ForecastInputs, interrupted};
+use crate::action::change::PreviewStep;
+use crate::action::situation::Situation;
+use crate::model::chain::{Chains, VolumeChain};
+use crate::model::units::joined;
+use crate::model::{NodeName, NodeState, Placement, PreviewOutput, Simulation, Task, Text};
+use crate::observe::chains;
+
+/// The most runs of the preview program after the first one.
+const MOST_FURTHER_RUNS: usize = 4;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum ForecastNeed {
+    /// A run of the preview program, for [`Forecaster::answered`].
+    Simulation(Vec<PreviewStep>),
+    /// The disks of the nodes, in [`ForecastInputs::disks`].
+    Disks,
+}
+
+/// A forecast in the making.
+#[derive(Debug, Clone)]
+pub(crate) struct Forecaster {
+    pub(crate) inputs: ForecastInputs,
+    /// The rounds that `output` answers.
+    answered: Vec<Round>,
+    output: PreviewOutput,
+    /// The rounds as they should be, by what has been examined.
+    wanted: Vec<Round>,
+    further_runs: usize,
+    /// The number of examined rounds.
+    examined: usize,
+    /// The placement after these rounds.
+    placement: Placement,
+    lost: BTreeSet<NodeName>,
+    present: Chains,
+    chains: Chains,
+    attributes: Attributes,
+    catch_up: CatchUp,
+    forecast: Forecast,
+}
+
+/// A finished forecast, with one simulation for each requested stage. That simulation includes the reactions to its stage.
+#[derive(Debug, Clone)]
+pub(crate) struct Settled {
+    pub(crate) output: PreviewOutput,
+    pub(crate) forecast: Forecast,
+}
+
+impl Forecast {
+    /// What the agents do with one plan of the scheduler, after the loss of some nodes.
+    pub(in crate::action) fn of_first_round(
+        simulation: &Simulation,
+        lost: &[NodeName],
+        inputs: ForecastInputs,
+        situation: Situation<'_>,
+    ) -> Self {
+        let mut forecaster =
+            Forecaster::new(&[PreviewStep::Plan(Vec::new())], PreviewOutput::default(), inputs, situation);
+        forecaster.lost.extend(lost.iter().cloned());
+        forecaster.inputs.disks.get_or_insert_default();
+        forecaster.examine(simulation, situation);
+        forecaster.forecast
+    }
+}
+
+impl Forecaster {
+    /// Begins with the output of the preview program for these steps.
+    pub(crate) fn new(
+        steps: &[PreviewStep],
+        output: PreviewOutput,
+        inputs: ForecastInputs,
+        situation: Situation<'_>,
+    ) -> Self {
+        let present = match &inputs.cib {
+            Some(cib) => chains(cib.configuration(), situation.cluster),
+            None => Chains { volumes: volumes_in_status(situation), ..Chains::default() },
+        };
+        let mut chains = inputs.new_chains.clone().unwrap_or_else(|| present.clone());
+        // A deleted volume is stopped first.
+        let kept: BTreeSet<_> = chains.volumes.iter().map(|volume| volume.primitive.clone()).collect();
+        chains.volumes.extend(present.volumes.iter().filter(|volume| !kept.contains(&volume.primitive)).cloned());
+
+        let rounds = Round::requested_by(steps);
+        let lost = situation.nodes().into_iter().filter(|node| situation.state(node).is_some_and(NodeState::is_gone));
+        Self {
+            forecast: Forecast { unsettled: defect(&output, rounds.len()), ..Forecast::default() },
+            inputs,
+            answered: rounds.clone(),
+            output,
+            wanted: rounds,
+            further_runs: 0,
+            examined: 0,
+            placement: situation.placements(),
+            lost: lost.filter(|node| situation.is_member(node)).cloned().collect(),
+            present,
+            chains,
+            attributes: Attributes::default(),
+            catch_up: CatchUp::default(),
+        }
+    }
+
+    /// Goes on as far as the answers allow; `None`: it is ready for [`Self::finish`].
+    pub(crate) fn advance(&mut self, situation: Situation<'_>) -> Option<ForecastNeed> {
+        while let Some(simulation) = self.next_simulation() {
+            if !self.examine(&simulation, situation) {
+                return Some(ForecastNeed::Disks);
+            }
+            if self.further_runs == MOST_FURTHER_RUNS && self.wanted != self.answered {
+                self.give_up(format!("still changing after {} rounds", self.answered.len()));
+            }
+            if self.forecast.unsettled.is_some() {
+                self.wanted.clone_from(&self.answered);
+            }
+            if self.wanted != self.answered {
+                self.further_runs += 1;
+                return Some(ForecastNeed::Simulation(self.wanted.iter().flat_map(Round::all_steps).collect()));
+            }
+        }
+        None
+    }
+
+    /// Takes the output of the run that was asked for. If it is incomplete, the earlier one counts.
+    pub(crate) fn answered(&mut self, output: PreviewOutput) {
+        if let Some(why) = defect(&output, self.wanted.len()) {
+            return self.give_up(why);
+        }
+        // The plan stays bound to the first version, for which the earlier rounds were examined.
+        self.output.simulations = output.simulations;
+        self.answered.clone_from(&self.wanted);
+    }
+
+    /// Asks the scheduler no more.
+    pub(crate) fn give_up(&mut self, why: impl Into<Text>) {
+        self.forecast.unsettled.get_or_insert_with(|| why.into());
+        self.wanted.clone_from(&self.answered);
+    }
+
+    pub(crate) fn finish(self, situation: Situation<'_>) -> Settled {
+        let Self { mut output, mut forecast, catch_up, .. } = self;
+        let mut deferred: Option<Simulation> = None;
+        for (round, simulation) in self.answered.iter().zip(core::mem::take(&mut output.simulations)) {
+            let changes = simulation.changes.as_deref().unwrap_or_default();
+            forecast.interrupted.extend(interrupted(changes, situation).into_iter().map(|(id, _)| id));
+            match (round.kind, output.simulations.last_mut(), &mut deferred) {
+                (RoundKind::Deferred, _, Some(earlier)) => append(earlier, simulation),
+                (RoundKind::Deferred, _, None) => deferred = Some(simulation),
+                (RoundKind::Reaction, Some(stage), _) => {
+                    forecast.later.extend(changes.iter().cloned());
+                    append(stage, simulation);
+                }
+                _ => output.simulations.push(simulation),
+            }
+        }
+
+        forecast.deferred = deferred.filter(has_effect).map(|simulation| Deferred {
+            condition: joined(&catch_up.conditions, " and "),
+            is_certain: !catch_up.has_unknown_agent,
+            simulation,
+        });
+        // No change shows the end of an unmanaged service on a fenced node.
+        for node in forecast.fenced.iter().filter(|node| situation.state(node).is_some_and(NodeState::is_up)) {
+            let services = situation.status().into_iter().flat_map(|status| status.services_only_on(node));
+            let unmanaged = services.filter(|service| service.primitives().any(|part| part.managed == Some(false)));
+            forecast.interrupted.extend(unmanaged.map(|service| service.id().clone()));
+        }
+        forecast.placements = self.placement;
+        Settled { output, forecast }
+    }
+
+    fn next_simulation(&self) -> Option<Simulation> {
+        let simulations = &self.output.simulations;
+        let has_start = simulations.iter().take(self.examined).all(|earlier| !earlier.status_stays);
+        match simulations.get(self.examined).filter(|next| next.changes.is_some() && has_start) {
+            None if self.examined == 0 => {
+                Some(Simulation { changes: Some(self.inputs.assumed.clone()), ..Simulation::default() })
+            }
+            next => next.cloned(),
+        }
+    }
+
+    /// Examines the next round, and changes the wanted rounds; `false`: that needs the disks first.
+    fn examine(&mut self, simulation: &Simulation, situation: Situation<'_>) -> bool {
+        let round = self.answered.get(self.examined).cloned().unwrap_or(Round::new(RoundKind::Requested, Vec::new()));
+        let killed: BTreeSet<_> = round.nodes_after(NODE_FAIL).chain(simulation.fenced_nodes().cloned()).collect();
+        self.lost.extend(killed.iter().cloned().chain(round.nodes_after(NODE_DOWN)));
+        let transition = Transition::of(simulation, &self.placement, &self.lost);
+        let context = AgentContext { volumes: &self.chains.volumes, inputs: &self.inputs, situation };
+        if self.inputs.disks.is_none() && context.needs_disks(&transition) {
+            return false;
+        }
+
+        let operations = Operations {
+            transition: &transition,
+            before: &self.placement,
+            chains: &self.chains,
+            present: &self.present,
+            inputs: &self.inputs,
+            situation,
+        };
+        let mut stops = operations.failed_stops();
+        let mut starts = operations.failed_starts();
+        self.forecast.unchecked.extend(operations.unchecked());
+
+        // Nothing of the plan follows a failed stop, so the round is planned again with that failure.
+        let is_fencing_on = situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
+        if self.forecast.unsettled.is_some() && is_fencing_on {
+            self.forecast.fenced.extend(stops.iter().map(|stop| stop.node.clone()));
+        }
+        stops.retain(|stop| !self.forecast.failures.contains(stop));
+        self.forecast.failures.extend(stops.iter().cloned());
+        if let Some(again) =
+            self.wanted.get_mut(self.examined).filter(|_| !stops.is_empty() && self.forecast.unsettled.is_none())
+        {
+            for stop in stops {
+                again.events.extend(["--op-inject".to_owned(), format!("{}_stop_0@{}=1", stop.resource, stop.node)]);
+            }
+            return true;
+        }
+
+        let kind = if round.kind == RoundKind::Deferred { RoundKind::Deferred } else { RoundKind::Reaction };
+        let mut reaction = Round::new(kind, self.attributes.after(&transition, context, &mut self.forecast));
+        // The scheduler leaves unmanaged resources on a lost node. The fencing erases them.
+        for node in killed
+            .iter()
+            .filter(|node| situation.is_member(node) && !situation.still_on(node).iter().all(|own| own.managed))
+        {
+            reaction.events.extend([NODE_DOWN.to_owned(), node.to_string()]);
+        }
+        starts.retain(|start| !self.forecast.failures.contains(&start.failure));
+        self.forecast.fenced.extend(killed);
+        self.placement = transition.after;
+        self.examined += 1;
+
+        self.add_reactions(reaction, starts, situation);
+        if kind != RoundKind::Deferred {
+            self.plan_catch_up(situation);
+        }
+        true
+    }
+
+    fn add_reactions(&mut self, mut reaction: Round, starts: Vec<FailedStart>, situation: Situation<'_>) {
+        let mut then = Round::new(reaction.kind, Vec::new());
+        for FailedStart { failure, elsewhere } in starts {
+            let others =
+                situation.nodes().into_iter().filter(|node| **node != failure.node && !self.lost.contains(*node));
+            let on_others = others.filter_map(|node| fail_start(situation, &failure.resource, node));
+            match elsewhere {
+                Elsewhere::NotTried => reaction.steps.extend(on_others),
+                Elsewhere::FailsToo if failure.task == Task::Start => then.steps.extend(on_others),
+                Elsewhere::FailsToo | Elsewhere::MayWork => {}
+            }
+            reaction.steps.extend(fail_start(situation, &failure.resource, &failure.node));
+            self.forecast.failures.push(failure);
+        }
+
+        let mut position = self.examined.min(self.wanted.len());
+        for mut round in [reaction, then] {
+            let so_far = self.wanted.iter().take(position + 1).filter(|own| own.kind == round.kind);
+            let known: Vec<_> = so_far.flat_map(|own| &own.steps).collect();
+            round.steps.retain(|step| !known.contains(&step));
+            if !round.is_empty() {
+                self.wanted.insert(position, round);
+                position += 1;
+            }
+        }
+    }
+
+    /// Makes the last round the one after the resyncs. That waits for the last other round, unless a run is due anyway.
+    fn plan_catch_up(&mut self, situation: Situation<'_>) {
+        let is_last = self.wanted.get(self.examined).is_none_or(|next| next.kind == RoundKind::Deferred);
+        if !is_last && self.wanted == self.answered {
+            return;
+        }
+
+        let context = AgentContext { volumes: &self.chains.volumes, inputs: &self.inputs, situation };
+        self.catch_up = self.attributes.catch_up(&self.placement, context);
+        self.wanted.retain(|round| round.kind != RoundKind::Deferred);
+        if !self.catch_up.steps.is_empty() {
+            self.wanted.push(Round::new(RoundKind::Deferred, self.catch_up.steps.clone()));
+        }
+    }
+}
+
+/// Why an output does not answer this many rounds.
+fn defect(output: &PreviewOutput, rounds: usize) -> Option<Text> {
+    let simulations = &output.simulations;
+    let has_plans = simulations.len() == rounds && simulations.iter().all(|round| round.changes.is_some());
+    let has_states = simulations.iter().rev().skip(1).all(|round| !round.status_stays);
+    let lack = (!has_plans || !has_states).then(|| Text::new("crm_simulate printed no resulting state"));
+    output.failed.clone().or(lack)
+}
+
+fn has_effect(simulation: &Simulation) -> bool {
+    !simulation.nodes.is_empty() || simulation.changes.iter().flatten().any(|change| !change.blocked)
+}
+
+/// The volumes without their users, for a configuration that cannot be read.
+fn volumes_in_status(situation: Situation<'_>) -> Vec<VolumeChain> {
+    let clones =
+        situation.status().into_iter().flat_map(|status| &status.resources).filter(|root| root.is_promotable());
+    let volumes = clones.filter_map(|clone| {
+        let agent = clone.primitives().find(|part| part.is_drbd())?;
+        let name = situation.replica_of(agent).map_or_else(|| agent.id.as_str().into(), |replica| replica.name.clone());
+        Some(VolumeChain {
+            primitive: agent.id.clone(),
+            clone: clone.id().clone(),
+            name: Some(name),
+            holders: Vec::new(),
+        })
+    });
+    volumes.collect()
+}

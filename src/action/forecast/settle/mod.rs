@@ -1,0 +1,185 @@
+//! The forecast: the cluster after it has settled, and the way there.
+//!
+//! The scheduler plans one transition, and assumes that each agent succeeds. A cluster then goes on:
+//!
+//! ```text
+//! present state + the change ─► scheduler ─► what agents and DRBD do with that plan ─┐
+//!                                   ▲                                                │ until nothing changes
+//!                                   └──── new scores, known failures, fencings ◄─────┘
+//! ```
+//!
+//! | file | answers |
+//! |---|---|
+//! | `forecaster` | which round comes next? A state machine without I/O; `app/forecast.rs` runs what it asks for |
+//! | `rounds` | how is a reaction written into the copy of the CIB, and how do rounds become one simulation? |
+//! | `transition` | what does one round start, promote and stop, and where? |
+//! | `failures` | which of these operations must fail? |
+//! | `attributes` | which scores and attributes do the agents set? |
+//! | `copies` | what state does a DRBD copy reach, and does an old copy serve? |
+//!
+//! - **Nothing stays on a node between two runs**, so each run repeats the rounds before. To keep their number low, a run also
+//!   has the rounds that are known to follow.
+//! - **The checks of the data need no scheduler.** Without its answer, they judge the changes that the caller assumes.
+//! - **A what-if ends at its first failure**, because that is its answer: see [`Forecast::of_first_round`].
+
+mod attributes;
+mod copies;
+mod failures;
+mod forecaster;
+mod interrupted;
+mod placement;
+mod rounds;
+mod transition;
+
+use core::fmt;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use crate::action::situation::Situation;
+use crate::model::chain::Chains;
+use crate::model::cib::CibDocument;
+use crate::model::drbd::openers::Openers;
+use crate::model::outage::stored::StoredState;
+use crate::model::units::joined;
+use crate::model::{Change, ChangeKind, DrbdName, Fix, NodeName, Placement, ResourceId, Simulation, Task, Text};
+
+pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
+pub use interrupted::interrupted;
+pub(in crate::action) use placement::apply_changes;
+pub(in crate::action) use transition::Instance;
+
+/// What a forecast needs beside the state of the cluster.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ForecastInputs {
+    /// `None`: it cannot be read.
+    pub(crate) cib: Option<Arc<CibDocument>>,
+    /// The chains after a change of the configuration; `None`: they stay as they are.
+    pub(crate) new_chains: Option<Chains>,
+    pub(crate) openers: Openers,
+    /// The disks of the nodes that could be read; `None`: not asked yet.
+    pub(crate) disks: Option<BTreeMap<NodeName, StoredState>>,
+    /// The DRBD resource whose copies the action connects.
+    pub(crate) connected: Option<DrbdName>,
+    /// The nodes that the action fences. They may hang, so nothing is read there.
+    pub(crate) victims: Vec<NodeName>,
+    /// What the action probably does, in case the scheduler gives no answer.
+    pub(crate) assumed: Vec<Change>,
+}
+
+/// What happens beyond the plan of the scheduler.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct Forecast {
+    /// Why the cluster was not followed to its end.
+    pub(crate) unsettled: Option<Text>,
+    /// The changes of the rounds after the first one, without the deferred ones.
+    pub(crate) later: Vec<Change>,
+    pub(crate) deferred: Option<Deferred>,
+    pub(crate) failures: Vec<ForeseenFailure>,
+    pub(crate) fenced: BTreeSet<NodeName>,
+    pub(crate) old_copies: Vec<OldCopy>,
+    pub(crate) waiting_copies: Vec<WaitingCopy>,
+    /// The checks that lack their data, each as a sentence.
+    pub(crate) unchecked: BTreeSet<String>,
+    /// The top-level resources that stop on the way.
+    pub(crate) interrupted: BTreeSet<ResourceId>,
+    /// The primitives that run now or should run, and do not in the end.
+    pub(crate) down: Vec<ResourceId>,
+    /// The end, after the deferred changes.
+    pub(crate) placements: Placement,
+}
+
+/// The changes that come only when a copy has caught up.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Deferred {
+    /// `after the resync of store`.
+    pub(crate) condition: String,
+    /// Whether hatui knows the agents that decide about it.
+    pub(crate) is_certain: bool,
+    pub(crate) simulation: Simulation,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ForeseenFailure {
+    pub(crate) resource: ResourceId,
+    pub(crate) task: Task,
+    pub(crate) node: NodeName,
+    pub(crate) reason: Text,
+    pub(crate) fix: Fix,
+}
+
+/// A DRBD copy that is promoted without writes that another copy has, or may have.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct OldCopy {
+    pub(crate) name: DrbdName,
+    pub(crate) node: NodeName,
+    pub(crate) newer: NodeName,
+    pub(crate) is_certain: bool,
+}
+
+/// A DRBD copy that runs, and that DRBD does not promote without these nodes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct WaitingCopy {
+    pub(crate) name: DrbdName,
+    pub(crate) node: NodeName,
+    pub(crate) awaited: Vec<NodeName>,
+}
+
+impl Forecast {
+    pub(crate) fn deferred_changes(&self) -> &[Change] {
+        self.deferred.as_ref().and_then(|deferred| deferred.simulation.changes.as_deref()).unwrap_or_default()
+    }
+
+    /// The deferred changes in one line: `web interrupted after the resync of store: moves to ha-node-1`.
+    pub(in crate::action) fn deferred_effect(&self, situation: Situation<'_>) -> Option<String> {
+        let condition = &self.deferred.as_ref()?.condition;
+        let mut changes: Vec<_> = self.deferred_changes().iter().filter(|change| !change.blocked).collect();
+        if changes.iter().any(|change| change.kind == ChangeKind::Move) {
+            changes.retain(|change| change.kind == ChangeKind::Move);
+        }
+
+        let roots = changes
+            .iter()
+            .map(|change| situation.find(&change.resource).map_or(&change.resource, |found| found.root.id()));
+        let services = joined(roots.collect::<BTreeSet<_>>(), ", ");
+        let arrivals = changes.iter().filter(|change| !matches!(change.kind, ChangeKind::Stop | ChangeKind::Demote));
+        let nodes = joined(
+            arrivals.filter_map(|change| change.to.as_ref().or(change.from.as_ref())).collect::<BTreeSet<_>>(),
+            ", ",
+        );
+        Some(if changes.iter().any(|change| change.kind.interrupts()) {
+            format!("{services} interrupted {condition}: moves to {nodes}")
+        } else {
+            format!("{services} started on {nodes} {condition}")
+        })
+    }
+
+    /// Whether an operation of this primitive is known to fail.
+    pub(crate) fn fails(&self, resource: &ResourceId) -> bool {
+        self.failures.iter().any(|failure| failure.resource.as_str() == resource.without_instance())
+    }
+
+    /// The failed stop for which a node is fenced.
+    pub(crate) fn cause_of_fencing(&self, node: &NodeName) -> Option<&ForeseenFailure> {
+        self.failures.iter().find(|failure| failure.task == Task::Stop && failure.node == *node)
+    }
+}
+
+impl ForeseenFailure {
+    /// The fencing that follows a failed stop, with its cause.
+    pub(in crate::action) fn fencing(&self) -> String {
+        format!("{} would be fenced, because {} cannot stop: {}", self.node, self.resource, self.reason)
+    }
+}
+
+impl fmt::Display for ForeseenFailure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} of {} fails on {}: {}", self.task.word(), self.resource, self.node, self.reason)
+    }
+}
+
+impl fmt::Display for OldCopy {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let lacks = if self.is_certain { "lacks" } else { "may lack" };
+        write!(f, "{} is promoted on {}, whose copy {lacks} the last writes of {}", self.name, self.node, self.newer)
+    }
+}

@@ -1,0 +1,91 @@
+//! The rounds of a forecast as steps of the preview program, and their results as one simulation.
+
+use crate::action::change::PreviewStep;
+use crate::action::situation::Situation;
+use crate::model::cib::CibXml;
+use crate::model::{NodeName, ResourceId, Simulation};
+use crate::wire::Argv;
+
+pub(super) const NODE_FAIL: &str = "--node-fail";
+pub(super) const NODE_DOWN: &str = "--node-down";
+
+/// One run of the scheduler.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Round {
+    pub(super) kind: RoundKind,
+    /// The changes of the copy before it.
+    pub(super) steps: Vec<PreviewStep>,
+    /// The arguments of `crm_simulate`.
+    pub(super) events: Vec<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum RoundKind {
+    /// It follows a command of the action.
+    Requested,
+    /// It follows from the round before.
+    Reaction,
+    /// It follows when the copies have caught up.
+    Deferred,
+}
+
+impl Round {
+    pub(super) fn new(kind: RoundKind, steps: Vec<PreviewStep>) -> Self {
+        Self { kind, steps, events: Vec::new() }
+    }
+
+    pub(super) fn requested_by(steps: &[PreviewStep]) -> Vec<Self> {
+        let stages = steps.split_inclusive(|step| matches!(step, PreviewStep::Plan(_)));
+        let rounds = stages.filter_map(|stage| {
+            let (PreviewStep::Plan(events), before) = stage.split_last()? else { return None };
+            Some(Self { kind: RoundKind::Requested, steps: before.to_vec(), events: events.clone() })
+        });
+        rounds.collect()
+    }
+
+    pub(super) fn all_steps(&self) -> impl Iterator<Item = PreviewStep> {
+        self.steps.iter().cloned().chain([PreviewStep::Plan(self.events.clone())])
+    }
+
+    /// The nodes that follow this option among its events.
+    pub(super) fn nodes_after(&self, option: &str) -> impl Iterator<Item = NodeName> {
+        self.events.array_windows().filter(move |[own, _]| own == option).map(|[_, node]| NodeName::new(node))
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.steps.is_empty() && self.events.is_empty()
+    }
+}
+
+/// Sets a transient attribute of a node; `None`: the status lacks the id of that node.
+pub(super) fn set_attribute(situation: Situation<'_>, node: &NodeName, name: &str, value: &str) -> Option<PreviewStep> {
+    let id = if situation.is_member(node) { situation.member(node)?.id?.to_string() } else { node.to_string() };
+
+    // With the id that Pacemaker gives it, the pair replaces the present value.
+    let set = format!("status-{id}");
+    let pair = CibXml::with_id("nvpair", &format!("{set}-{name}").replace(['#', ':'], "."));
+    let pairs =
+        CibXml::with_id("instance_attributes", &set).child(pair.attribute("name", name).attribute("value", value));
+    let state = CibXml::with_id("node_state", &id).child(CibXml::with_id("transient_attributes", &id).child(pairs));
+
+    let command = Argv::new("cibadmin").args(["--modify", "--scope", "status", "--xml-text"]).arg(state.into_line());
+    Some(PreviewStep::Try(command))
+}
+
+/// Sets the fail count that a failed start leaves. Before Pacemaker 3, `--op-inject` would only count to 1.
+pub(super) fn fail_start(situation: Situation<'_>, resource: &ResourceId, node: &NodeName) -> Option<PreviewStep> {
+    set_attribute(situation, node, &format!("fail-count-{resource}#start_0"), "INFINITY")
+}
+
+/// Adds a later round to a simulation.
+pub(super) fn append(simulation: &mut Simulation, next: Simulation) {
+    if let Some(changes) = &mut simulation.changes {
+        // What is still blocked is in the next plan again.
+        changes.retain(|change| !change.blocked);
+        changes.extend(next.changes.into_iter().flatten());
+    }
+    simulation.steps = simulation.steps.take().zip(next.steps).map(|(first, then)| [first, then].concat());
+    simulation.nodes.extend(next.nodes);
+    simulation.after = next.after;
+    simulation.status_stays = next.status_stays;
+}

@@ -1,0 +1,108 @@
+//! The queries behind the preview of the current action.
+
+use core::time::Duration;
+
+use crate::action::forecast::settle::Forecast;
+use crate::action::plan::ActionPlan;
+use crate::action::{Preview, PreviewRequest, StepNode, native};
+use crate::app::context::AppContext;
+use crate::app::event::NodeJob;
+use crate::app::forecast::ForecastRun;
+use crate::app::openers::OpenerReading;
+use crate::app::runs::CommandResult;
+use crate::model::Text;
+use crate::model::drbd::openers::Openers;
+use crate::wire::{Argv, RunId};
+
+/// The time limit of a dry run.
+const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// How often the mounts are read again while a preview is shown. A mount leaves no trace in the cluster.
+const MOUNT_INTERVAL: Duration = Duration::from_secs(10);
+
+#[derive(Debug, Default)]
+pub(super) struct PreviewQueries {
+    dry_run: Option<RunId>,
+    running: Option<ForecastRun>,
+    pub(super) preview: Preview,
+    pub(super) forecast: Option<Forecast>,
+    /// The mounts for which the forecast was made.
+    openers: Openers,
+    last_reading: OpenerReading,
+}
+
+impl PreviewQueries {
+    pub(super) fn start(plan: &ActionPlan, context: &mut AppContext) -> Self {
+        let mut queries = Self::default();
+        if let PreviewRequest::DryRun(argv) = &plan.request {
+            queries.dry_run = Some(start_dry_run(plan, argv, context));
+        }
+        if let Some(steps) = plan.forecast_steps(context.situation()) {
+            let inputs = plan.forecast_inputs(context.situation());
+            queries.running = Some(ForecastRun::start(plan.asked.0.clone(), steps, inputs, context));
+        }
+        queries
+    }
+
+    pub(super) fn is_running(&self) -> bool {
+        self.dry_run.is_some() || self.running.is_some()
+    }
+
+    pub(super) fn on_run_ended(
+        &mut self,
+        plan: &ActionPlan,
+        run: RunId,
+        ended: &CommandResult,
+        context: &mut AppContext,
+    ) {
+        self.last_reading.on_run_ended(run, ended, context);
+        if self.dry_run.take_if(|own| *own == run).is_some() {
+            self.preview = dry_run(ended);
+        }
+
+        let Some(running) = &mut self.running else { return };
+        let Some(settled) = running.on_run_ended(run, ended, context) else { return };
+        if let PreviewRequest::Copy(_) = plan.request {
+            self.preview = Preview::of(settled.output).with_fence_action(&plan.intent);
+        }
+        self.forecast = Some(self.preview.completed(settled.forecast, context.situation()));
+        self.last_reading = core::mem::take(&mut running.openers);
+        self.openers.clone_from(&self.last_reading.found);
+        self.running = None;
+    }
+
+    /// Whether something was mounted or unmounted since the forecast. Starts the next reading if it is due.
+    pub(super) fn have_mounts_changed(&mut self, context: &mut AppContext) -> bool {
+        if self.openers.is_empty() || self.last_reading.is_running() {
+            return false;
+        }
+        let mut read = self.last_reading.found.iter().filter(|(_, now)| now.is_ok());
+        if read.any(|(node, now)| self.openers.get(node).is_some_and(|before| before != now)) {
+            return true;
+        }
+
+        if context.now.since(self.last_reading.since) >= MOUNT_INTERVAL {
+            self.last_reading = OpenerReading::start(&[], context);
+        }
+        false
+    }
+}
+
+fn start_dry_run(plan: &ActionPlan, argv: &Argv, context: &mut AppContext) -> RunId {
+    let dry_run_step = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);
+    let node = match dry_run_step.or(plan.steps.first()).map(|step| &step.at) {
+        Some(StepNode::Node(name)) => context.cluster.state().node(name).and_then(|row| row.key.clone()),
+        _ => None,
+    };
+    context.run_check(node.unwrap_or_else(|| plan.asked.0.clone()), NodeJob::Ask(argv.clone()), DRY_RUN_TIMEOUT)
+}
+
+/// The result of a dry run.
+fn dry_run(ended: &CommandResult) -> Preview {
+    if !ended.exit.success() {
+        let stderr = Text::from_bytes(&ended.stderr);
+        return Preview::missing(format!("dry run of drbdadm failed ({}): {stderr}", ended.exit));
+    }
+    let lines = String::from_utf8_lossy(&ended.stdout);
+    Preview { dry_run: lines.lines().take(40).map(Text::new).collect(), ..Preview::default() }
+}

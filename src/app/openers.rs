@@ -1,0 +1,50 @@
+//! Reads what keeps DRBD's devices open. Only a Primary is asked, because a Secondary cannot be mounted.
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::context::AppContext;
+use super::event::NodeJob;
+use super::runs::CommandResult;
+use crate::model::drbd::openers::Openers;
+use crate::model::{NodeName, ReplicaSet, Text};
+use crate::observe::openers;
+use crate::wire::{RunId, Stamp};
+
+const TIMEOUT: Duration = Duration::from_secs(5);
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct OpenerReading {
+    pub(super) since: Stamp,
+    running: BTreeMap<RunId, NodeName>,
+    pub(super) found: Openers,
+}
+
+impl OpenerReading {
+    pub(super) fn start(spared: &[NodeName], context: &mut AppContext) -> Self {
+        let mut reading = Self { since: context.now, ..Self::default() };
+        let primaries = context.cluster.state().replicas.iter().flat_map(ReplicaSet::primaries);
+
+        for node in primaries.filter(|node| !spared.contains(node)).cloned().collect::<BTreeSet<_>>() {
+            if let Some(key) = context.situation().key_of(&node) {
+                reading.running.insert(context.run_check(key, NodeJob::Ask(openers::argv()), TIMEOUT), node);
+            } else {
+                reading.found.insert(node, Err(Text::new("not connected")));
+            }
+        }
+        reading
+    }
+
+    pub(super) fn is_running(&self) -> bool {
+        !self.running.is_empty()
+    }
+
+    /// Takes the result of a command; `false`: it is none of its own.
+    pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) -> bool {
+        let Some(node) = self.running.remove(&run) else { return false };
+        let view = context.cluster.connected_view(&node).filter(|_| ended.exit.success());
+        let found = view.map(|view| openers::read(&ended.stdout, view)).ok_or_else(|| ended.error_message().into());
+        self.found.insert(node, found);
+        true
+    }
+}
