@@ -137,6 +137,7 @@ fn program_output(cluster: &str, args: &[String], simulations: &[(&str, &str)]) 
 
 /// Answers the app's preview request with recorded output.
 pub(crate) fn answer_preview(app: &mut App, cluster: &str, effects: &[Effect], simulations: &[(&str, &str)]) {
+    crate::whatif::stub_scheduler::answer_side_queries(app, effects);
     let (run, args) = preview_request(effects);
     let stdout = program_output(cluster, &args, simulations).into_bytes();
     let now = app.now();

@@ -34,11 +34,21 @@ pub(crate) fn answer_with(
 ) -> Vec<Vec<String>> {
     let mut queries = Vec::new();
     while let Some((run, args)) = preview_run(&effects) {
+        answer_side_queries(app, &effects);
         let stdout = reply(app, &args);
         queries.push(args);
         effects = finish_run(app, run, stdout);
     }
     queries
+}
+
+/// Answers what a forecast reads beside the scheduler: nothing is mounted by hand, and the configuration is unknown.
+pub(crate) fn answer_side_queries(app: &mut App, effects: &[Effect]) {
+    for effect in effects {
+        if let Effect::Run { run, job: NodeJob::WholeCib | NodeJob::Ask(_), .. } = effect {
+            finish_run(app, *run, Vec::new());
+        }
+    }
 }
 
 pub(crate) fn finish_run(app: &mut App, run: RunId, stdout: Vec<u8>) -> Vec<Effect> {
