@@ -95,6 +95,8 @@ async def run_on(replica: Replica, words: list[str], options: Options) -> str:
             replica.demote()
         case ["outdate", _]:
             replica.outdate()
+        case ["invalidate", _]:
+            replica.invalidate()
         case ["lab-open", _]:
             if not replica.is_primary:
                 raise RefusedError(1, "mount(2) system call failed: Wrong medium type.")

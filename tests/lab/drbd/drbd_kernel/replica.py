@@ -130,6 +130,16 @@ class Replica:
             raise self.refusal(17, "(-2) Need access to UpToDate data")
         self.state = DiskState.Outdated
 
+    def invalidate(self) -> None:
+        if self.connection in (Connection.SyncSource, Connection.SyncTarget):
+            raise self.refusal(11, "(-8) Can not start OV/resync since it is already active")
+        if self.peer and self.peer.state == DiskState.UpToDate:
+            self.peer.start_resync(self)
+        elif self.peer or self.is_primary:
+            raise self.refusal(17, "(-2) Need access to UpToDate data")
+        else:
+            self.state = DiskState.Inconsistent
+
     async def promote(self, *, force: bool) -> None:
         if self.is_primary:
             return
