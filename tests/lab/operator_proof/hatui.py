@@ -1,0 +1,107 @@
+"""Runs hatui as an operator's script would."""
+
+import json
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import time
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from incident_proof import lab
+
+from . import nodes
+
+LIMIT_SECONDS = 90
+CLUSTER_CHANGED = 4
+TIMED_OUT = (124, 137, -9)
+ATTEMPTS = 3
+STATE = lab.DIRECTORY / "operator-state"
+FIX = re.compile(r"(?:^|hatui |: |`)((?:resource|node|cluster|drbd|constraint|property|stonith) [\w =./@-]+|undo)(?:$|[`,;(])")
+Json = dict[str, Any]
+
+
+@dataclass
+class Answer:
+    arguments: list[str]
+    exit_code: int
+    seconds: float
+    document: Json
+    stderr: str
+
+    @property
+    def has_run(self) -> bool:
+        verdict = self.document.get("verdict")
+        return self.exit_code in TIMED_OUT or bool(verdict and verdict["outcome"] != "not started")
+
+    def printed_fixes(self) -> list[str]:
+        remarks = self.document.get("refused", []) + self.document.get("remarks", [])
+        texts = [remark["helps"] for remark in remarks]
+        texts += [finding["help"] for finding in self.document.get("findings") or []]
+        texts += [failover["fix"] for failover in self.document.get("failover") or []]
+        texts += (self.document.get("verdict") or {}).get("notes", [])
+        return [fix.strip() for text in texts for line in (text or "").splitlines() for fix in FIX.findall(line)]
+
+
+@dataclass
+class Action:
+    preview: Answer
+    result: Answer
+
+
+@dataclass
+class Hatui:
+    program: Path
+    answers: list[Answer] = field(default_factory=list)
+    result_has_forecast: bool = False
+
+    def forget(self) -> None:
+        self.answers.clear()
+        shutil.rmtree(STATE, ignore_errors=True)
+        STATE.mkdir()
+
+    def ask(self, *arguments: str) -> Answer:
+        enter = ["nsenter", f"--net={nodes.process_of('switch')}/ns/net", "timeout", "-k", "10", str(LIMIT_SECONDS)]
+        login = ["--ssh-config", str(lab.DIRECTORY / "ssh/config"), "--node", ",".join(nodes.NODES)]
+        began = time.monotonic()
+        result = subprocess.run(
+            [*enter, str(self.program), *login, *arguments, "--json"],
+            env=os.environ | {"XDG_STATE_HOME": str(STATE), "XDG_CONFIG_HOME": str(STATE)},
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+        document = json.loads(result.stdout) if result.stdout.startswith("{") else {}
+        self.answers.append(Answer(list(arguments), result.returncode, time.monotonic() - began, document, result.stderr))
+        return self.answers[-1]
+
+    def act(self, command: str, *, insist: bool) -> Action:
+        words = shlex.split(command)
+        if words[0] == "edit":
+            (STATE / "changes").write_text(command.removeprefix("edit ").replace("; ", "\n"))
+            words = ["edit", str(STATE / "changes")]
+        for _ in range(ATTEMPTS):
+            action = self.preview_and_run(words, insist=insist)
+            if action.result.exit_code != CLUSTER_CHANGED:
+                break
+        return action
+
+    def preview_and_run(self, words: list[str], *, insist: bool) -> Action:
+        # These commands can lack a simulation, and then only `plan` prints what they announce.
+        needs_plan = not self.result_has_forecast or words[0] in ("cluster", "drbd")
+        first = self.ask("plan", *words) if needs_plan else self.ask("run", "--yes", *words)
+        consequences = first.document.get("consequences") or []
+        is_wanted = insist if consequences else first.document.get("state") == "ready"
+        if first.has_run or not is_wanted:
+            return Action(first, first)
+        names = filter(None, [first.document["confirm"], *consequences])
+        options = [word for name in names for word in ("--confirm", name)]
+        if first.document["danger"] == "statement":
+            options += ["--i-know-what-this-does", "--seen-powered-off"]
+        result = self.ask("run", "--yes", *options, *words)
+        self.result_has_forecast |= result.has_run and bool(result.document.get("forecast"))
+        return Action(first, result)

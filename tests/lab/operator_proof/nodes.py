@@ -1,0 +1,65 @@
+"""The two nodes, reached without the program `lab`, which is too slow for polling."""
+
+import subprocess
+from pathlib import Path
+
+from incident_proof import lab
+
+NODES = lab.NODES[:2]
+ENVIRONMENT = {"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C"}
+COMMAND_SECONDS = 30
+
+
+def text_of(path: Path) -> str:
+    try:
+        return path.read_text(errors="replace")
+    except OSError:
+        return ""
+
+
+def process_of(name: str) -> Path | None:
+    """The folder in /proc of a node that is on, or of the switch."""
+    recorded = text_of(lab.DIRECTORY / f"run/{name}.pid").split()
+    if not recorded:
+        return None
+    pid, start_time = recorded
+    fields = text_of(Path("/proc", pid, "stat")).rpartition(") ")[2].split()
+    return Path("/proc", pid) if fields[19:20] == [start_time] else None
+
+
+def powered() -> list[str]:
+    return [node for node in NODES if process_of(node)]
+
+
+def proc_file(name: str, path: str) -> str:
+    process = process_of(name)
+    return text_of(process / path) if process else ""
+
+
+def runs_pacemaker(node: str) -> bool:
+    return "@crmd" in proc_file(node, "net/unix") or "@pacemakerd" in proc_file(node, "net/unix")
+
+
+def has_own_address(node: str) -> bool:
+    return f"10.77.0.1{node[-1]}\n" in proc_file(node, "net/fib_trie")
+
+
+def mount_points(node: str) -> list[str]:
+    return [line.split()[1] for line in proc_file(node, "mounts").splitlines() if line.startswith("/dev/drbd0 ")]
+
+
+def attempt(node: str, script: str, stdin: str = "") -> str | None:
+    """The output of a script; `None`: it has failed, or the node is off."""
+    process = process_of(node)
+    if not process:
+        return None
+    enter = ["nsenter", "-t", process.name, "-m", "-u", "-i", "-n", "-p"]
+    command = [*enter, "timeout", str(COMMAND_SECONDS), "sh", "-ec", script]
+    result = subprocess.run(command, input=stdin, env=ENVIRONMENT, capture_output=True, text=True, check=False)
+    return None if result.returncode else result.stdout
+
+
+def ask_cluster(script: str, stdin: str = "") -> str | None:
+    """Runs a script on the first node with Pacemaker."""
+    node = next(filter(runs_pacemaker, NODES), None)
+    return attempt(node, script, stdin) if node else None

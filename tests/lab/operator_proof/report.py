@@ -1,0 +1,78 @@
+"""The lines of a run, the files of each breach, and the summary."""
+
+import json
+import time
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+
+from .hatui import Answer
+from .kinds import Kinds
+from .laws import Breach
+from .steps import Episode, Step
+from .truth import Truth
+
+
+@dataclass
+class Played:
+    step: Step
+    seconds: float
+    answers: list[Answer]
+    truth: Truth
+    breaches: list[Breach]
+    cib_before: str
+    log: str
+
+
+@dataclass
+class Report:
+    folder: Path
+    kinds: Kinds
+    began: float = field(default_factory=time.monotonic)
+    steps: list[Step] = field(default_factory=list)
+    effective: list[Step] = field(default_factory=list)
+    changing: int = 0
+    breached: list[int] = field(default_factory=list)
+
+    @property
+    def seconds(self) -> float:
+        return time.monotonic() - self.began
+
+    def add(self, episode: Episode, played: Played) -> None:
+        """Counts the last step of an episode."""
+        step = episode[-1]
+        self.steps.append(step)
+        self.changing += played.truth.is_change
+        if step.is_event or any(answer.has_run for answer in played.answers):
+            self.effective.append(step)
+        with (self.folder / "all.steps").open("a") as file:
+            file.write(f"\n{step}\n" if len(episode) == 1 else f"{step}\n")
+        line = f"{len(self.steps):3} {played.seconds:5.1f} s {'*' if played.truth.is_change else ' '} {played.step}"
+        for last in played.answers[-1:]:
+            headline = last.document.get("headline") or last.document.get("outlook") or last.stderr.partition("\n")[0]
+            line += f" -> exit {last.exit_code}: {headline}"
+        print(line, flush=True)
+        if played.breaches:
+            self.breached.append(len(self.steps))
+            self.save(episode, played)
+
+    def save(self, episode: Episode, played: Played) -> None:
+        folder = self.folder / f"breach-{len(self.steps):03}"
+        folder.mkdir(exist_ok=True)
+        lines = [f"# {breach}".replace("\n", " ") for breach in played.breaches] + list(map(str, episode))
+        (folder / "replay.steps").write_text("\n".join(lines) + "\n")
+        (folder / "hatui.json").write_text(json.dumps([asdict(answer) for answer in played.answers], indent=1))
+        (folder / "truth.json").write_text(json.dumps(asdict(played.truth), indent=1, default=sorted))
+        (folder / "cib-before.xml").write_text(played.cib_before)
+        (folder / "cluster.log").write_text(played.log)
+        print(f"BREACH {folder}", *lines, sep="\n      ", flush=True)
+
+    def summary(self) -> str:
+        count = len(self.steps)
+        wanted = self.kinds.missing_in([])
+        missing = self.kinds.missing_in(self.steps)
+        never_run = self.kinds.missing_in(self.effective) - missing
+        return (
+            f"{count} steps in {self.seconds:.0f} s, {self.changing} changed the cluster\n"
+            f"kinds: {len(wanted - missing)} of {len(wanted)}; drawn but never run: {', '.join(sorted(never_run)) or 'none'}\n"
+            f"steps with a breach: {len(self.breached)}; steps since the last: {count - max(self.breached, default=0)}"
+        )

@@ -1,0 +1,73 @@
+#!/usr/bin/env python3
+"""Lets a random operator work with hatui on a lab of its own in HATUI_LAB_DIR. Exits with 1 after a breach."""
+
+import argparse
+import os
+import shutil
+import signal
+import sys
+import tempfile
+from pathlib import Path
+
+from incident_proof import lab
+from operator_proof.baseline import Baseline
+from operator_proof.draw import draw, require_all_kinds
+from operator_proof.hatui import Hatui
+from operator_proof.kinds import Kinds
+from operator_proof.player import Player
+from operator_proof.report import Report
+from operator_proof.steps import read_script
+
+MOST_MINUTES = 30
+
+
+def parse_arguments() -> argparse.Namespace:
+    common = argparse.ArgumentParser(add_help=False)
+    common.add_argument("hatui", type=Path)
+    common.add_argument("--suite", default=os.environ.get("HATUI_LAB_SUITE", "host"), help="the Debian of the nodes")
+    common.add_argument("--out", type=Path, help="the folder for the steps and breaches; default: a temporary one")
+    common.add_argument("--minutes", type=float, default=MOST_MINUTES - 2, help="no step begins after this time")
+    parser = argparse.ArgumentParser(description=__doc__)
+    modes = parser.add_subparsers(dest="mode", required=True)
+    play = modes.add_parser("play", parents=[common], help="draw the steps")
+    play.add_argument("--seed", type=int, required=True)
+    play.add_argument("--steps", type=int, default=150)
+    replay = modes.add_parser("replay", parents=[common], help="take the steps from files")
+    replay.add_argument("scripts", nargs="+", help="a file, or a name from operator_proof/scripts")
+    replay.set_defaults(steps=sys.maxsize)
+    arguments = parser.parse_args()
+    if arguments.minutes > MOST_MINUTES:
+        parser.error(f"--minutes: at most {MOST_MINUTES}")
+    return arguments
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    if lab.is_up():
+        sys.exit(f"a lab runs in {lab.DIRECTORY}: set another HATUI_LAB_DIR")
+    kinds = Kinds.listed_by(arguments.hatui.resolve())
+    require_all_kinds(kinds)
+    if arguments.mode == "play":
+        episodes = draw(kinds, arguments.seed)
+    else:
+        episodes = iter([episode for name in arguments.scripts for episode in read_script(name)])
+    report = Report(arguments.out or Path(tempfile.mkdtemp(prefix="hatui-operator-")), kinds)
+    report.folder.mkdir(parents=True, exist_ok=True)
+    (report.folder / "all.steps").write_text("")
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    with tempfile.TemporaryDirectory() as folder:
+        # A build beside the run must not replace the program.
+        hatui = Hatui(Path(shutil.copy(arguments.hatui, f"{folder}/hatui")))
+        try:
+            Player(hatui, Baseline(arguments.suite), report, arguments.steps, arguments.minutes * 60).play(episodes)
+        finally:
+            print(report.summary(), flush=True)
+            lab.run("down")
+    return 1 if report.breached else 0
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main())
+    except lab.LabError as error:
+        sys.exit(f"the lab has failed: {error}")
