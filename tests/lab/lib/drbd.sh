@@ -10,7 +10,7 @@ layer_drbd() {
   for name in $(node_names); do
     install -D "$(system_of "$name")/usr/sbin/drbdmeta" "$(disks)/$name/upper/usr/lib/drbd/real/drbdmeta"
   done
-  install "$LAB_HOME"/drbd/{drbdsetup,drbdmeta,mount.tmpfs} "$root/usr/sbin/"
+  install "$LAB_HOME"/drbd/{drbdsetup,drbdmeta,logger,mount.tmpfs} "$root/usr/sbin/"
   install "$LAB_HOME/drbd/drbdsetup" "$root/usr/lib/drbd/drbdsetup-84"
   # Without the versions of this host's symbols, so that an older C library loads it too.
   cc -D_GNU_SOURCE -fno-builtin -shared -fPIC -nostdlib -o "$root/usr/lib/drbd/proc-drbd.so" "$LAB_HOME/drbd/proc-drbd.c" \
