@@ -11,6 +11,7 @@ from .settling import settle
 from .state import State, read_configuration, read_state
 
 TOKEN_MS = 3000
+REPAIR_SECONDS = 20
 SERVICES = ("store", "web-fs", "web-ip", "web-app", "batch")
 OPERATIONS = {
     "store-stop": {"timeout": "8s"},
@@ -94,7 +95,8 @@ class Baseline:
         state = read_state()
         configuration = read_configuration()
         is_reachable = all(map(nodes.has_own_address, state.powered))
-        if not state.dc or not is_reachable or "hatui-survived" in configuration:
+        is_promotable = len(state.powered) == len(nodes.NODES) or state.serving("store")
+        if not state.dc or not is_promotable or not is_reachable or "hatui-survived" in configuration:
             return None
         is_edited = essence(configuration) != essence(self.configuration)
         for node in state.powered:
@@ -109,8 +111,8 @@ class Baseline:
         for node, copy in state.copies.items():
             if copy.connection == "StandAlone":
                 nodes.attempt(node, "drbdadm connect store")
-        settled = settle()
+        settled = settle(REPAIR_SECONDS)
         if settled and settled.has_failures:
             nodes.ask_cluster("crm_resource --cleanup")
-            return settle()
+            return settle(REPAIR_SECONDS)
         return settled

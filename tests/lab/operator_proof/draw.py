@@ -43,7 +43,7 @@ def templates() -> list[Episode]:
 
 
 def disturbed(episode: Episode, position: int, command: str) -> Episode:
-    """After a foreign step, the later ones are no longer known to be harmless or careless."""
+    """After a foreign step, the later ones lose the marks that expect something."""
     unknowable = next((step.unknowable for step in episode[:position] if step.unknowable), None)
     rest = [replace(step, marks=step.marks & {Mark.INSIST}) for step in episode[position:]]
     return [*episode[:position], Step(command, unknowable=unknowable), *rest]

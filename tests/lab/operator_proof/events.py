@@ -39,6 +39,11 @@ def unmount(node: str) -> None:
         nodes.attempt(node, "umount /mnt")
 
 
+def drbd_up(resource: str) -> None:
+    for node in nodes.powered():
+        nodes.attempt(node, f"drbdadm up {resource}")
+
+
 def split_brain(node: str) -> None:
     """A Secondary begins a generation of its own."""
     nodes.attempt(node, "for task in disconnect 'primary --force' secondary connect; do drbdadm $task store; done")
@@ -84,6 +89,7 @@ EVENTS: dict[str, Callable[[str], None]] = {
     "blackout": blackout,
     "mount": mount,
     "unmount": unmount,
+    "drbd-up": drbd_up,
     "split-brain": split_brain,
     "drbd-fencing": set_drbd_fencing,
     "maintenance": set_maintenance,

@@ -33,16 +33,19 @@ class Answer:
     stderr: str
 
     @property
+    def verdict(self) -> Json:
+        return (self.document.get("verdict") or {}) if self.arguments[0] == "run" else {}
+
+    @property
     def has_run(self) -> bool:
-        verdict = self.document.get("verdict")
-        return self.exit_code in TIMED_OUT or bool(verdict and verdict["outcome"] != "not started")
+        return self.exit_code in TIMED_OUT or self.verdict.get("outcome") not in (None, "not started")
 
     def printed_fixes(self) -> list[str]:
         remarks = self.document.get("refused", []) + self.document.get("remarks", [])
         texts = [remark["helps"] for remark in remarks]
         texts += [finding["help"] for finding in self.document.get("findings") or []]
         texts += [failover["fix"] for failover in self.document.get("failover") or []]
-        texts += (self.document.get("verdict") or {}).get("notes", [])
+        texts += self.verdict.get("notes", [])
         return [fix.strip() for text in texts for line in (text or "").splitlines() for fix in FIX.findall(line)]
 
 
@@ -64,7 +67,8 @@ class Hatui:
         STATE.mkdir()
 
     def ask(self, *arguments: str) -> Answer:
-        enter = ["nsenter", f"--net={nodes.process_of('switch')}/ns/net", "timeout", "-k", "10", str(LIMIT_SECONDS)]
+        nodes.update_routes()
+        enter = [*nodes.in_switch_network(), "timeout", "-k", "10", str(LIMIT_SECONDS)]
         login = ["--ssh-config", str(lab.DIRECTORY / "ssh/config"), "--node", ",".join(nodes.NODES)]
         began = time.monotonic()
         result = subprocess.run(

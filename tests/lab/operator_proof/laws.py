@@ -107,7 +107,7 @@ def is_excused(step: Step, result: Answer, truth: Truth) -> bool:
     """Whether only the resource that the step marks as unknowable has failed, and the result says so."""
     if not step.unknowable or {failure.resource for failure in truth.failures} != {step.unknowable}:
         return False
-    notes = (result.document.get("verdict") or {}).get("notes", [])
+    notes = result.verdict.get("notes", [])
     return result.exit_code != 0 and any(step.unknowable in note for note in notes)
 
 
@@ -122,6 +122,9 @@ def judge_action(step: Step, action: Action, truth: Truth) -> list[Breach]:
         breaches.append(Breach(Law.EARNED, verdict))
     if Mark.CARELESS in step.marks and result.has_run and not objections(action.preview.document):
         breaches.append(Breach(Law.ANNOUNCED, "no objection to a careless change"))
+    down = [name for name in truth.after.primitives if not truth.after.serving(name)]
+    if Mark.RESTORES in step.marks and down:
+        breaches.append(Breach(Law.EARNED, f"not restored: {', '.join(down)}"))
     return breaches + [Breach(Law.CALM, text) for text in false_alarms(step, action, truth)]
 
 

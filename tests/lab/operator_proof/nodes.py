@@ -40,12 +40,27 @@ def runs_pacemaker(node: str) -> bool:
     return "@crmd" in proc_file(node, "net/unix") or "@pacemakerd" in proc_file(node, "net/unix")
 
 
+def address_of(node: str) -> str:
+    return f"10.77.0.1{node[-1]}"
+
+
 def has_own_address(node: str) -> bool:
-    return f"10.77.0.1{node[-1]}\n" in proc_file(node, "net/fib_trie")
+    return f"{address_of(node)}\n" in proc_file(node, "net/fib_trie")
 
 
 def mount_points(node: str) -> list[str]:
     return [line.split()[1] for line in proc_file(node, "mounts").splitlines() if line.startswith("/dev/drbd0 ")]
+
+
+def in_switch_network() -> list[str]:
+    return ["nsenter", f"--net={process_of('switch')}/ns/net"]
+
+
+def update_routes() -> None:
+    """Lets ssh to a node without power fail at once, instead of after its timeout."""
+    routes = (f"{address_of(node)} dev mgmt" if process_of(node) else f"unreachable {address_of(node)}" for node in NODES)
+    lines = (f"route replace {route}" for route in routes)
+    subprocess.run([*in_switch_network(), "ip", "-batch", "-"], input="\n".join(lines), text=True, check=True)
 
 
 def attempt(node: str, script: str, stdin: str = "") -> str | None:

@@ -21,6 +21,8 @@ def is_idle(state: State) -> bool:
 
 def is_complete(state: State) -> bool:
     """Whether Pacemaker has noticed all that has happened to the nodes and to DRBD."""
+    if state.waits_for_quorum and state.online == state.with_pacemaker:
+        return True
     if state.is_pending or state.online != state.with_pacemaker or (state.online and not state.dc):
         return False
     if any(copy.is_suspended or copy.connection.startswith("Sync") for copy in state.copies.values()):
@@ -29,13 +31,13 @@ def is_complete(state: State) -> bool:
     return state.is_replicated or not state.copies or drbd_age > SCORE_SECONDS
 
 
-def settle() -> State | None:
+def settle(seconds: float = LIMIT_SECONDS) -> State | None:
     """The final state; `None`: the cluster does not come to rest."""
     journal = Journal()
     began = time.monotonic()
     unchanged_since = began
     previous = None
-    while time.monotonic() - began < LIMIT_SECONDS and len(journal.failures()) < FAILURES_OF_A_LOOP:
+    while time.monotonic() - began < seconds and len(journal.failures()) < FAILURES_OF_A_LOOP:
         state = read_state()
         current = (state, journal.transitions())
         if current != previous:

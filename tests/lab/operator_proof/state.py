@@ -44,6 +44,7 @@ class State:
     scores: list[str] = field(default_factory=list)
     has_failures: bool = False
     is_pending: bool = False
+    waits_for_quorum: bool = False
 
     def placement(self, primitive: str) -> Placement:
         return self.primitives[primitive].placement if primitive in self.primitives else {}
@@ -71,6 +72,7 @@ def read_state() -> State:
     state = State(powered, list(filter(nodes.runs_pacemaker, powered)), read_copies(), mounts)
     status = ElementTree.fromstring(nodes.ask_cluster("crm_mon -1 --inactive --output-as=xml") or "<none/>")
     state.dc = next((dc.get("name") for dc in status.iter("current_dc")), None)
+    state.waits_for_quorum = bool(status.findall(".//current_dc[@with_quorum='false']"))
     state.online = sorted(node.attrib["name"] for node in status.findall("nodes/node[@online='true']"))
     state.scores = [score.attrib["value"] for score in status.findall(".//attribute[@name='master-store']")]
     state.has_failures = bool(status.findall("failures/*") or status.findall(".//*[@fail-count]"))

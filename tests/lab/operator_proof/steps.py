@@ -13,6 +13,7 @@ UNKNOWABLE = "unknowable="
 class Mark(Enum):
     HARMLESS = "harmless"
     CARELESS = "careless"
+    RESTORES = "restores"
     INSIST = "insist"
 
 
