@@ -120,6 +120,9 @@ pub struct ActionArgs {
     /// All nodes, with `cluster stop` and `cluster start`. This is the default there.
     #[arg(long = "all")]
     all_nodes: bool,
+    /// Do not wait for a running resync, with `cluster stop` of all nodes.
+    #[arg(long)]
+    no_wait: bool,
 }
 
 impl ActionArgs {
@@ -132,6 +135,7 @@ impl ActionArgs {
             ("--force", self.force),
             ("--off", self.off),
             ("--all", self.all_nodes),
+            ("--no-wait", self.no_wait),
         ];
         let flags = flags.into_iter().filter(|(_, is_given)| *is_given).map(|(flag, _)| flag.to_owned());
         self.words.into_iter().chain(keep).chain(flags).collect()

@@ -1,7 +1,7 @@
 //! What the operator wants to do.
 
 use super::edit::prepare::{EditIntent, PreparedEdit};
-use super::operands::{ActionTarget, DrbdTask, FenceAction, StackTask, Switch, list};
+use super::operands::{ActionTarget, DrbdTask, FenceAction, ResyncAtStop, StackTask, Switch, list};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 
 /// What the operator wants to do.
@@ -97,7 +97,7 @@ impl Intent {
     }
 
     pub(crate) fn stops_cluster(&self) -> bool {
-        *self == Self::Stack(StackTask::StopAll)
+        matches!(self, Self::Stack(StackTask::StopAll(_)))
     }
 
     /// The action as an imperative phrase: `move web to ha-node-2`.
@@ -131,7 +131,8 @@ impl Intent {
             Self::Clear(ids) => format!("remove constraint {}", list(ids)),
             Self::Drbd { resource, node, task } => format!("drbd {} {resource} on {node}", task.word()),
             Self::Resolve { resource, keep, .. } => format!("end the split brain of {resource}, keep {keep}"),
-            Self::Stack(StackTask::StopAll) => "stop the whole cluster".to_owned(),
+            Self::Stack(StackTask::StopAll(ResyncAtStop::Await)) => "stop the whole cluster".to_owned(),
+            Self::Stack(StackTask::StopAll(ResyncAtStop::Interrupt)) => "stop the whole cluster at once".to_owned(),
             Self::Stack(StackTask::Stop(node)) => format!("stop the cluster stack on {node}"),
             Self::Stack(StackTask::Start(nodes)) if nodes.is_empty() => "start the whole cluster".to_owned(),
             Self::Stack(StackTask::Start(nodes)) => format!("start the cluster stack on {}", list(nodes)),

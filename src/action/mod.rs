@@ -49,7 +49,8 @@ pub mod intent;
 mod journal;
 mod lease;
 mod names;
-mod operands;
+#[doc(hidden)]
+pub mod operands;
 mod options;
 #[doc(hidden)]
 pub mod plan;
@@ -77,7 +78,7 @@ pub use forecast::{preview, whatif, why};
 pub(crate) use headline::{Detail, WorstFirst};
 pub use journal::{JournalEntry, TemporaryChange};
 pub use lease::Lease;
-pub use operands::{ActionTarget, DrbdTask, FenceAction, StackTask, Switch};
+pub use operands::{ActionTarget, DrbdTask, FenceAction, Switch};
 pub use plan::{ActionStep, Guard, PreviewRequest, StepNode, Wait};
 pub use remark::RemarkLevel;
 pub use service_snapshot::OutagePhase;

@@ -6,13 +6,22 @@ use crate::model::{NodeName, ResourceId, states};
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum StackTask {
     /// Stop the services, then the stack on all nodes.
-    StopAll,
+    StopAll(ResyncAtStop),
     /// Stop the stack on one node. Its services move.
     Stop(NodeName),
     /// Start the stack on these nodes; none: on all.
     Start(Vec<NodeName>),
     /// Run the services on this node, and on each other one that is connected, because the rest is dead.
     Survive(NodeName),
+}
+
+/// What a stop of the whole cluster does about a running resync.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ResyncAtStop {
+    /// The services run until it has ended.
+    Await,
+    /// Its target stays Inconsistent until the next start.
+    Interrupt,
 }
 
 /// On or off.

@@ -1,10 +1,11 @@
 //! The states that a stop and a start pass through. Most are read from single nodes: there is no cluster status then.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::operands::list;
 use super::situation::Situation;
-use crate::model::outage::stored::{STOP_MARK, StoredState};
+use crate::model::outage::stored::{STOP_MARK, StoredCopy, StoredState};
 use crate::model::{
     ConnectionErrorKind, ConnectionState, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeConnection, NodeName,
     NodeState, Relation, ResourceId, View,
@@ -51,6 +52,8 @@ pub enum StackState {
     InSync(DrbdName, Vec<NodeName>),
     /// The cluster has quorum, and so the step that would give it is left out.
     EnoughVotes,
+    /// Each connected node has been asked for the present metadata of a DRBD resource.
+    CopiesRead(DrbdName),
 }
 
 /// Why a state does not hold, or is unknown.
@@ -81,6 +84,7 @@ impl StackState {
             Self::ServicesRun => "all services run".to_owned(),
             Self::NoPrimary(node) => format!("no DRBD resource is Primary on {node}"),
             Self::CopiesEqual(name) => format!("the copies of {name} are equal"),
+            Self::CopiesRead(name) => format!("the metadata of {name} is read"),
             Self::Silent(node) => format!("{node} shows no sign of life"),
             Self::ServicesUp(_) => "the services run".to_owned(),
             Self::RunsOn(id, node) => format!("{id} runs on {node}"),
@@ -142,17 +146,15 @@ impl StackState {
                 None => Ok(()),
             },
             Self::CopiesEqual(name) => {
-                let mut copies = Vec::new();
-                for (node, _) in cluster.connected() {
-                    let state = cluster.stored(node).and_then(|report| report.state.as_ref().ok());
-                    let state = state.filter(|state| !state.unread.contains_key(name)).ok_or_else(unknown)?;
-                    copies.extend(state.copies.get(name).map(|copy| (node, copy)));
-                }
-                let ((first, own), others) = copies.split_first().ok_or_else(unknown)?;
-                others.iter().try_for_each(|(node, copy)| {
+                let mut copies = stored_copies(situation, name).ok_or_else(unknown)?;
+                let (first, own) = copies.pop_first().ok_or_else(unknown)?;
+                copies.iter().try_for_each(|(node, copy)| {
                     let relation = own.relation(copy);
                     require(relation == Relation::Equal, || format!("{name}: {}", relation.explain(first, node)))
                 })
+            }
+            Self::CopiesRead(_) => {
+                cluster.connected().all(|(node, _)| cluster.stored(node).is_some()).then_some(()).ok_or_else(unknown)
             }
             Self::Silent(node) => sign_of_life(situation, node).map_or(Ok(()), |sign| Err(Unmet::Differs(sign))),
             Self::ServicesUp(ids) => {
@@ -199,6 +201,20 @@ impl Situation<'_> {
             Some(_) => None,
         })
     }
+}
+
+/// The copies of a DRBD resource on the connected nodes; `None`: one of these nodes is not read.
+pub(super) fn stored_copies<'a>(
+    situation: Situation<'a>,
+    name: &DrbdName,
+) -> Option<BTreeMap<&'a NodeName, &'a StoredCopy>> {
+    let mut copies = BTreeMap::new();
+    for (node, _) in situation.cluster.connected() {
+        let report = situation.cluster.stored(node)?;
+        let state = report.state.as_ref().ok().filter(|state| !state.unread.contains_key(name))?;
+        copies.extend(state.copies.get(name).map(|copy| (node, copy)));
+    }
+    Some(copies)
 }
 
 /// Whether a node reports its copy, and those of this many peers, as UpToDate.

@@ -5,8 +5,9 @@ use std::sync::OnceLock;
 use crate::support::world::World;
 use hatui::action::catalog::plan;
 use hatui::action::intent::Intent;
+use hatui::action::operands::{ResyncAtStop, StackTask};
 use hatui::action::syntax::parse;
-use hatui::action::{ActionTarget, DrbdTask, FenceAction, StackTask, Switch, SyntaxError, completions};
+use hatui::action::{ActionTarget, DrbdTask, FenceAction, Switch, SyntaxError, completions};
 use hatui::model::{DrbdName, NodeName, ResourceId, Text};
 use proptest::prelude::*;
 
@@ -35,8 +36,9 @@ fn table() -> Vec<(&'static str, Intent)> {
     let (on, off) = (Switch::On, Switch::Off);
     let one = || vec![node("ha-node-1")];
     vec![
-        ("cluster stop", Intent::Stack(StackTask::StopAll)),
-        ("pcs cluster stop --all", Intent::Stack(StackTask::StopAll)),
+        ("cluster stop", Intent::Stack(StackTask::StopAll(ResyncAtStop::Await))),
+        ("pcs cluster stop --all", Intent::Stack(StackTask::StopAll(ResyncAtStop::Await))),
+        ("cluster stop --no-wait", Intent::Stack(StackTask::StopAll(ResyncAtStop::Interrupt))),
         ("cluster stop ha-node-1", Intent::Stack(StackTask::Stop(node("ha-node-1")))),
         ("cluster start", Intent::Stack(StackTask::Start(Vec::new()))),
         ("cluster start ha-node-1", Intent::Stack(StackTask::Start(one()))),

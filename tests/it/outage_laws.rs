@@ -58,6 +58,7 @@ impl Breach {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Reached {
     Stopped,
+    StoppedDuringResync,
     Started,
     SurviveBegun,
     Survived,
@@ -87,7 +88,8 @@ impl Reached {
         Self::FencedAsAnnounced,
         Self::WritesGivenUp,
     ];
-    const RARE: [Self; 10] = [
+    const RARE: [Self; 11] = [
+        Self::StoppedDuringResync,
         Self::ChangesGivenUp,
         Self::ProvenCurrent,
         Self::SeveralSurvived,
@@ -251,4 +253,19 @@ fn two_halves_are_not_both_current() {
     shape.volumes[0].protection = shape::Protection::QuorumAndRedundancy;
     let history = [Die(vec![0, 1, 2, 3]), Boot(vec![1, 3]), Recover, Die(vec![1, 3]), Boot(vec![0, 2]), Recover];
     assert_lawful(&shape, &history, Reached::WritesGivenUp);
+}
+
+#[test]
+fn start_and_survive_use_only_the_copy_that_a_stop_during_a_resync_has_named() {
+    for (returning, expected) in [
+        (vec![0, 1], "vol0: the newest copy is on n0"),
+        (vec![0], "the copy of vol0 on n0 is current"),
+        (vec![1], "only n0 can have a complete copy"),
+    ] {
+        let history = [Occurrence::StopDuringResync { volume: 0 }, Die(vec![0, 1]), Boot(returning), Recover];
+        let site = play(&Shape::plain(2, &[0, 1]), &history, 1);
+        let log = site.log.join("\n");
+        assert!(site.breach.is_none() && log.contains(expected), "{expected}\n{log}\n{:?}", site.breach);
+        assert_eq!(log.matches("the only complete copy of vol0 is on n0").count(), 2, "preview and verdict\n{log}");
+    }
 }

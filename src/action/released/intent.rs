@@ -1,7 +1,8 @@
-//! `Intent` as released, without edits.
+//! `Intent` as released: without edits, and with a stop that always waits for a resync.
 
 use crate::action::intent::Intent as WorkingIntent;
-use crate::action::{ActionTarget, DrbdTask, FenceAction, Situation, StackTask, Switch, SyntaxError, syntax};
+use crate::action::operands::{ResyncAtStop, StackTask as WorkingTask};
+use crate::action::{ActionTarget, DrbdTask, FenceAction, Situation, Switch, SyntaxError, syntax};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::wire::released::convert;
 
@@ -132,11 +133,44 @@ impl From<WorkingIntent> for Intent {
     }
 }
 
+/// What is done to Pacemaker and Corosync.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum StackTask {
+    /// Stop the services, then the stack on all nodes.
+    StopAll,
+    /// Stop the stack on one node. Its services move.
+    Stop(NodeName),
+    /// Start the stack on these nodes; none: on all.
+    Start(Vec<NodeName>),
+    /// Run the services on this node, and on each other one that is connected, because the rest is dead.
+    Survive(NodeName),
+}
+
+impl From<StackTask> for WorkingTask {
+    fn from(task: StackTask) -> Self {
+        convert!(task, StackTask => Self: Stop(node), Start(nodes), Survive(node);
+            StackTask::StopAll => Self::StopAll(ResyncAtStop::Await))
+    }
+}
+
+impl From<WorkingTask> for StackTask {
+    fn from(task: WorkingTask) -> Self {
+        convert!(task, WorkingTask => Self: Stop(node), Start(nodes), Survive(node);
+            WorkingTask::StopAll(_) => Self::StopAll)
+    }
+}
+
 /// Parses a typed command.
 ///
 /// # Errors
 ///
 /// [`SyntaxError::NoAction`] for an unknown command, [`SyntaxError::Wrong`] for wrong arguments.
 pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxError> {
-    syntax::parse(command, situation).map(Into::into)
+    match syntax::parse(command, situation)? {
+        WorkingIntent::Stack(WorkingTask::StopAll(ResyncAtStop::Interrupt)) => Err(SyntaxError::Wrong {
+            what: "unknown option: --no-wait".to_owned(),
+            usage: "cluster stop [NODE]".to_owned(),
+        }),
+        intent => Ok(intent.into()),
+    }
 }

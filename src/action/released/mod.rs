@@ -8,7 +8,7 @@ mod remark;
 mod rolling;
 mod why;
 
-pub use intent::{Intent, parse};
+pub use intent::{Intent, StackTask, parse};
 pub use plan::{ActionPlan, Undo, plan};
 pub use remark::Refusal;
 

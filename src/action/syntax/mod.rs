@@ -13,7 +13,7 @@ pub use to_command::to_command;
 
 use super::edit::syntax as edit;
 use super::intent::Intent;
-use super::operands::{ActionTarget, FenceAction, StackTask, Switch};
+use super::operands::{ActionTarget, FenceAction, ResyncAtStop, StackTask, Switch};
 use super::situation::Situation;
 use crate::model::{ConnectionState, DrbdName, LeftoverKind, Location, NodeName, ResourceId, Text};
 
@@ -229,6 +229,7 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
     let usage_error = |what: String| SyntaxError::Wrong { what, usage: usage(name, args) };
     // Options of pcs and crmsh. `--force` and `--wait` have no effect here.
     let (mut off, mut promoted, mut snapshot) = (false, false, true);
+    let mut resync = ResyncAtStop::Await;
     let knows_roles =
         matches!(verb, Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Demote | Verb::Ban | Verb::ClearOf);
     let mut operands: Vec<&str> = Vec::new();
@@ -240,6 +241,7 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
             "--keep" if *verb == Verb::Resolve => {}
             "--no-snapshot" if *verb == Verb::Resolve => snapshot = false,
             "--all" if matches!(verb, Verb::StopStack | Verb::StartStack) && has_only_options => {}
+            "--no-wait" if *verb == Verb::StopStack && has_only_options => resync = ResyncAtStop::Interrupt,
             "--force" | "--wait" | "force" => {}
             option if option.starts_with("--") => return Err(usage_error(format!("unknown option: {option}"))),
             "to" | "on" if matches!(verb, Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Drbd(_)) => {}
@@ -272,7 +274,7 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
                 .map_err(usage_error)?
         }
         Verb::Start => Intent::Start(resource(0).ok_or_else(missing)?),
-        Verb::StopStack => Intent::Stack(node(0).map_or(StackTask::StopAll, StackTask::Stop)),
+        Verb::StopStack => Intent::Stack(node(0).map_or(StackTask::StopAll(resync), StackTask::Stop)),
         Verb::StartStack => Intent::Stack(StackTask::Start(nodes())),
         Verb::Survive => {
             // All connected nodes survive. A named one that is not among them is passed on, so that the plan refuses it.

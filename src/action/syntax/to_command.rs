@@ -2,7 +2,7 @@
 
 use super::parse;
 use crate::action::intent::Intent;
-use crate::action::operands::{ActionTarget, FenceAction, StackTask, Switch};
+use crate::action::operands::{ActionTarget, FenceAction, ResyncAtStop, StackTask, Switch};
 use crate::action::situation::Situation;
 use crate::model::units::joined;
 
@@ -44,7 +44,8 @@ fn spell(intent: &Intent) -> Option<String> {
         Intent::Drbd { resource, node, task } => format!("drbd {} {resource} {node}", task.word()),
         Intent::Resolve { resource, keep, snapshot: true } => format!("drbd resolve {resource} --keep {keep}"),
         Intent::Resolve { resource, keep, .. } => format!("drbd resolve {resource} --keep {keep} --no-snapshot"),
-        Intent::Stack(StackTask::StopAll) => "cluster stop".to_owned(),
+        Intent::Stack(StackTask::StopAll(ResyncAtStop::Await)) => "cluster stop".to_owned(),
+        Intent::Stack(StackTask::StopAll(ResyncAtStop::Interrupt)) => "cluster stop --no-wait".to_owned(),
         Intent::Stack(StackTask::Stop(node)) => format!("cluster stop {node}"),
         Intent::Stack(StackTask::Start(nodes)) => format!("cluster start {}", joined(nodes, " ")),
         Intent::Stack(StackTask::Survive(node)) => format!("cluster survive {node}"),

@@ -1,8 +1,8 @@
 //! The menu that stops and starts the cluster. It needs no cluster status.
 
 use super::Offer;
-use crate::action::StackTask;
 use crate::action::intent::Intent;
+use crate::action::operands::{ResyncAtStop, StackTask};
 use crate::app::App;
 use crate::model::outage::stored::STOP_MARK;
 use crate::model::outage::survival::SURVIVAL_OPTION;
@@ -40,7 +40,10 @@ impl App {
             offer(StackTask::Stop((*node).clone()), "its services move if another node can run them");
         }
         if !running.is_empty() {
-            offer(StackTask::StopAll, "services first; then it is safe to power off");
+            offer(StackTask::StopAll(ResyncAtStop::Await), "services first; then it is safe to power off");
+            if cluster.state().replicas.iter().any(|replica| replica.resyncs().next().is_some()) {
+                offer(StackTask::StopAll(ResyncAtStop::Interrupt), "without waiting for the resync");
+            }
         }
         offers
     }

@@ -5,8 +5,8 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
-use crate::action::StackTask;
 use crate::action::intent::Intent;
+use crate::action::operands::StackTask;
 use crate::action::remark::Refusal;
 use crate::app::App;
 use crate::app::actions::Stage;

@@ -16,6 +16,9 @@ use super::{Law, Reached};
 /// The operator kills an action that takes longer. Nothing in these clusters takes half as long.
 const PATIENCE: Duration = Duration::from_mins(4);
 
+/// The commands that stop all services.
+const STOPS: [&str; 2] = ["cluster stop", "cluster stop --no-wait"];
+
 /// An action that waits for its confirmation.
 pub(super) struct Action {
     command: String,
@@ -107,6 +110,7 @@ impl Action {
                 site.note(format!("    {}: {:.300}", verdict.outcome.word(), verdict.notes.join("; ")));
                 if matches!(verdict.outcome, Outcome::Done | Outcome::DoneWithWarnings) {
                     site.count_success(&self.command);
+                    site.judge_complete_copies(&verdict.notes);
                 }
             }
             _ => site.note("    no end: killed".to_owned()),
@@ -120,7 +124,7 @@ impl Site {
         let is_survive = command.contains("survive");
         let has_quorum = self.shape.volumes.iter().any(|volume| volume.protection != Protection::FenceHandler);
         let kinds = [
-            (command == "cluster stop", Reached::Stopped),
+            (STOPS.contains(&command), Reached::Stopped),
             (command.contains("start"), Reached::Started),
             (command.contains("resolve"), Reached::SplitResolved),
             (is_survive, Reached::Survived),
@@ -130,6 +134,23 @@ impl Site {
             (is_survive && has_quorum, Reached::SurvivedWithDrbdQuorum),
         ];
         self.reached.extend(kinds.into_iter().filter(|(is_so, _)| *is_so).map(|(_, kind)| kind));
+    }
+
+    /// Each copy that the verdict of a stop calls complete has every write.
+    fn judge_complete_copies(&mut self, notes: &[String]) {
+        for note in notes.iter().filter(|note| note.contains("complete cop")) {
+            let volume = numbered(note, "vol")[0];
+            for copy in self.present_copies(volume) {
+                let is_filling = copy.disk == "Inconsistent";
+                self.reached.extend(is_filling.then_some(Reached::StoppedDuringResync));
+                if nodes_in(note).contains(&copy.node) && (is_filling || !self.ledger.is_complete(volume, &copy)) {
+                    self.fail(
+                        Law::Writes,
+                        format!("vol{volume} on n{} is not complete, against the verdict", copy.node),
+                    );
+                }
+            }
+        }
     }
 
     /// The nodes to which the Primary replicates.
@@ -234,7 +255,7 @@ impl Site {
         let expects_all = plan.expected.contains(&Expect::Stack(StackState::ServicesRun))
             && !plan.remarks.iter().any(|remark| remark.text.contains("stay down"));
         let looks_harmless =
-            command != "cluster stop" && plan.remarks.iter().all(|remark| remark.level < RemarkLevel::Raise);
+            !STOPS.contains(&command) && plan.remarks.iter().all(|remark| remark.level < RemarkLevel::Raise);
         (expects_all || (looks_harmless && before.is_some())).then(|| self.shape.volumes[volume].nodes.clone())
     }
 }

@@ -30,6 +30,10 @@ pub(super) enum Occurrence {
         volume: usize,
     },
     Unmount,
+    /// A Secondary gets a full resync, and the operator stops the cluster without waiting for it.
+    StopDuringResync {
+        volume: usize,
+    },
     /// The operator confirms whatever the preview says.
     Run(Command, Option<Interruption>),
     /// The operator runs `cluster start`, and follows the fixes until the services run.
@@ -72,6 +76,8 @@ pub(super) fn random(rng: &mut Rng, shape: &Shape) -> Vec<Occurrence> {
         }
         if rng.once_in(4) {
             history.push(run(rng, shape, Command::Stop));
+        } else if rng.once_in(5) {
+            history.push(Occurrence::StopDuringResync { volume: rng.below(shape.volumes.len()) });
         }
         if !rng.once_in(5) {
             let others: Vec<_> = all.iter().copied().filter(|node| !returning.contains(node)).collect();

@@ -56,6 +56,7 @@ impl Site {
             }
             Occurrence::MountByHand { volume } => self.mount_by_hand(volume),
             Occurrence::Unmount => self.unmount(),
+            Occurrence::StopDuringResync { volume } => self.stop_during_resync(volume),
             Occurrence::Run(..) if self.present().is_empty() => return,
             Occurrence::Run(command, interruption) => {
                 let text = self.text_of(command);
@@ -83,6 +84,17 @@ impl Site {
         let name = format!("change{}", self.log.len());
         self.shell(node, &format!("crm_attribute -t crm_config -n {name} -v 1"));
         self.ledger.changes.insert(format!("options-{name}"));
+    }
+
+    fn stop_during_resync(&mut self, volume: usize) {
+        let primary = self.sim.copies(volume).into_iter().find(|copy| copy.is_primary && copy.disk == "UpToDate");
+        let Some(target) = primary.and_then(|copy| copy.connected.into_iter().next()) else { return };
+        self.sim.inject(&Fault { what: FaultTarget::Resync(volume), repairs: false });
+        self.shell(target, &format!("drbdadm invalidate vol{volume}"));
+        self.pass(Duration::from_secs(2));
+
+        Action::preview(self, "cluster stop --no-wait").confirm(self, None);
+        self.sim.inject(&Fault { what: FaultTarget::Resync(volume), repairs: true });
     }
 
     /// As provisioning does it: only for a dead node, and beside a cluster that serves without it.

@@ -4,6 +4,7 @@ use hatui::action::catalog::plan;
 use hatui::action::syntax::parse;
 use hatui::action::{Outcome, RemarkLevel, Situation};
 use hatui::app::actions::Stage;
+use hatui::app::command::Command;
 use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{DrbdName, DrbdPolicies, Text};
 use hatui::wire::Argv;
@@ -66,4 +67,20 @@ async fn mark_of_an_outdated_peer_is_no_proof_beside_an_inconsistent_copy() {
     pass(&mut session, 2).await;
     faults(&mut session, "KCab").await;
     assert_in_order(&enter(&mut session, "cluster survive ha-node-1").await, &["files on ha-node-2 is possibly old"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn stop_that_waits_for_a_resync_names_the_stop_that_does_not() {
+    let mut session = Session::start("two-nodes").await;
+    complete(&mut session, "resource move web ha-node-2").await;
+    session.run_on_first_node(Argv::new("drbdadm").args(["invalidate", "store"]));
+    pass(&mut session, 2).await;
+    assert_in_order(&enter(&mut session, "cluster stop").await, &["until the resync", "cluster stop --no-wait"]);
+    assert_eq!(session.app.offers_of(Command::Stack).last().unwrap().label, "stop the whole cluster at once");
+
+    let result = complete(&mut session, "cluster stop --no-wait").await;
+    assert_in_order(&result, &["the only complete copy of store is on ha-node-2", "safe to power off"]);
+    let refusal = enter(&mut session, "cluster start ha-node-1").await;
+    assert_in_order(&refusal, &["refused", "the newest copy of store is on ha-node-2"]);
+    complete(&mut session, "cluster start").await;
 }

@@ -1,6 +1,8 @@
 //! What the verdict says when a plan for the stack has ended, or was cancelled.
 
-use super::{ActionPlan, Expect, Intent, Situation, StackState, StackTask, joined, list, survive};
+use super::{
+    ActionPlan, Expect, Intent, ResyncAtStop, Situation, StackState, StackTask, joined, list, resync, survive,
+};
 use crate::action::remark::RemarkKind;
 use crate::model::values::phrases::FIX;
 
@@ -25,11 +27,11 @@ pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>)
 pub(in crate::action) fn cancel_result(intent: &Intent) -> Option<String> {
     let Intent::Stack(task) = intent else { return None };
     let result = match task {
-        StackTask::StopAll => {
-            "services may stop and stay down, and it is not safe to power off; to continue: cluster stop; \
-                               to run them again: cluster start"
-                .to_owned()
-        }
+        StackTask::StopAll(at_stop) => format!(
+            "services may stop and stay down, and it is not safe to power off; to continue: cluster stop{}; \
+             to run them again: cluster start",
+            if *at_stop == ResyncAtStop::Interrupt { " --no-wait" } else { "" }
+        ),
         StackTask::Stop(node) => format!(
             "{node} still leaves the cluster, and is not safe to power off; to continue: cluster stop {node}; \
              to bring it back: cluster start {node}"
@@ -52,12 +54,15 @@ pub(in crate::action) fn closing_notes(plan: &ActionPlan, situation: Situation<'
     let states =
         || plan.expected.iter().filter_map(|expect| if let Expect::Stack(state) = expect { Some(state) } else { None });
     match &plan.intent {
-        Intent::Stack(StackTask::StopAll | StackTask::Stop(_)) => {
-            let equal =
-                states().filter(|state| matches!(state, StackState::CopiesEqual(_))).map(StackState::description);
+        Intent::Stack(StackTask::StopAll(_) | StackTask::Stop(_)) => {
+            let copies = states().filter_map(|state| match state {
+                StackState::CopiesEqual(_) => Some(state.description()),
+                StackState::CopiesRead(name) => Some(resync::after_stop(name, situation)),
+                _ => None,
+            });
             let stopped =
                 states().filter_map(|state| if let StackState::Corosync(node, _) = state { Some(node) } else { None });
-            equal.chain([format!("safe to power off: {}", list(&stopped.collect::<Vec<_>>()))]).collect()
+            copies.chain([format!("safe to power off: {}", list(&stopped.collect::<Vec<_>>()))]).collect()
         }
         Intent::Stack(StackTask::Survive(_)) => survive::next_steps(situation),
         _ => Vec::new(),

@@ -14,6 +14,7 @@ mod forecast;
 mod lineup;
 mod members;
 mod primaries;
+mod resync;
 mod reunion;
 mod start;
 mod steps;
@@ -30,7 +31,7 @@ pub(in crate::action) use volume::{AFTERWARDS, SPLIT_BRAIN};
 use super::{ActionPlan, Expect, Intent, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo};
 use crate::action::command::native;
 use crate::action::full_stop::Daemon;
-use crate::action::operands::{StackTask, list};
+use crate::action::operands::{ResyncAtStop, StackTask, list};
 use crate::action::remark::{RemarkKind, RemarkMessage};
 use crate::action::situation::Situation;
 use crate::action::stack_state::StackState;
@@ -77,7 +78,7 @@ fn fill<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, task: &StackTask) 
     draft.request =
         PreviewRequest::None("no preview from the scheduler: the plan follows the disks of the nodes".to_owned());
     match task {
-        StackTask::StopAll => stop::all(draft, members),
+        StackTask::StopAll(resync) => stop::all(draft, members, *resync),
         StackTask::Stop(node) => stop::one(draft, members, node),
         StackTask::Start(nodes) => start::plan(draft, members, nodes)?,
         StackTask::Survive(node) => survive::plan(draft, members, node)?,
@@ -87,11 +88,11 @@ fn fill<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, task: &StackTask) 
 
 fn undo(task: &StackTask) -> Undo {
     Undo::By(Intent::Stack(match task {
-        StackTask::StopAll => StackTask::Start(Vec::new()),
+        StackTask::StopAll(_) => StackTask::Start(Vec::new()),
         StackTask::Stop(node) => StackTask::Start(vec![node.clone()]),
         StackTask::Start(nodes) => match nodes.as_slice() {
             [node] => StackTask::Stop(node.clone()),
-            _ => StackTask::StopAll,
+            _ => StackTask::StopAll(ResyncAtStop::Await),
         },
         StackTask::Survive(_) => return Undo::No("the services write to this copy".to_owned()),
     }))

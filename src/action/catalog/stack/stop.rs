@@ -5,17 +5,18 @@
 
 use super::super::{ConfigChange, Danger, Votes, warn_of_copies};
 use super::{
-    ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, joined, list, names, primaries,
+    ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, ResyncAtStop, StackState, joined, list, names,
+    primaries, resync,
 };
 use crate::action::full_stop::{self, StopStep};
 use crate::model::fixes::quoted;
 use crate::model::outage::stored::{STOP_OPTION, StoredCib};
-use crate::model::{NodeName, NodeState, ReplicaSet};
+use crate::model::{NodeName, NodeState};
 
-pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
+pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: ResyncAtStop) {
     draft.danger = Danger::Name;
     draft.name = joined(members.connected.keys(), " ");
-    stop_everything(draft, members);
+    stop_everything(draft, members, at_stop);
     if !members.running(Daemon::Pacemaker).is_empty() {
         draft.on_copy.push(ConfigChange::cluster_switch(STOP_OPTION, true).on_copy);
         draft.request = draft.preview_request();
@@ -28,7 +29,7 @@ pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
 }
 
 /// Stops the services, and then the stack on all connected nodes.
-fn stop_everything(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
+fn stop_everything(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: ResyncAtStop) {
     let situation = draft.situation;
     let mut nodes: Vec<_> = members.connected.iter().map(|(node, member)| (*node, *member)).collect();
     // Each DC that leaves costs an election.
@@ -44,7 +45,7 @@ fn stop_everything(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
         check_leftovers(draft, node, *member);
     }
     if !members.running(Daemon::Pacemaker).is_empty() {
-        stop_services(draft, members);
+        stop_services(draft, members, at_stop);
     }
     for daemon in Daemon::STOP_ORDER {
         for (node, member) in &nodes {
@@ -145,7 +146,7 @@ fn warn_of_tickets(draft: &mut PlanDraft<'_>, cib: Option<&StoredCib>) {
     }
 }
 
-fn stop_services(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
+fn stop_services(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: ResyncAtStop) {
     let situation = draft.situation;
     require_order(draft);
     let cib = members.running_cib();
@@ -162,7 +163,7 @@ fn stop_services(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
         if step == StopStep::StopServices {
             for replica in replicas.iter().filter(|replica| cib.is_some_and(|cib| cib.drbd.contains_key(&replica.name)))
             {
-                wait_for_equal_copies(draft, replica);
+                resync::before_stop(draft, replica, at_stop);
             }
         }
         draft.add_stop_step(step);
@@ -170,27 +171,6 @@ fn stop_services(draft: &mut PlanDraft<'_>, members: &Members<'_>) {
     let demoted = members.connected.keys().map(|node| Expect::Stack(StackState::NoPrimary((*node).clone())));
     draft.wait_for("", demoted);
     draft.wait_long_for(StackState::ServicesStopped);
-}
-
-/// Lets a resync end while the services still run. Copies that are apart stay unequal.
-fn wait_for_equal_copies(draft: &mut PlanDraft<'_>, replica: &ReplicaSet) {
-    let name = &replica.name;
-    let targets: Vec<_> = replica.resyncs().filter(|resync| !resync.is_paused()).map(|resync| &resync.target).collect();
-    if targets.is_empty() && !replica.is_in_sync() {
-        if let Some(primary) = replica.primaries().next() {
-            let message = format!("the copies of {name} stay unequal: the next start needs {primary}");
-            draft.remark(RemarkLevel::Raise, message, "connect them, and wait for the resync");
-        }
-        return;
-    }
-    if !targets.is_empty() {
-        draft.note(format!("the services run until the resync of {name} has ended"));
-        draft.wait_for(
-            "until the copies are equal",
-            targets.into_iter().map(|node| Expect::DrbdSynced(name.clone(), node.clone())),
-        );
-    }
-    draft.expected.push(Expect::Stack(StackState::CopiesEqual(name.clone())));
 }
 
 fn await_stop<'n>(draft: &mut PlanDraft<'_>, nodes: impl IntoIterator<Item = &'n NodeName>) {

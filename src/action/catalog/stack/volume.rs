@@ -258,7 +258,13 @@ impl<'a> StartingVolume<'a> {
                 format!("the copy of {name} on {nodes} is Inconsistent: its resync had not ended")
             }
         };
-        Some(Hindrance::new(cause, REPAIR))
+        let fix = match self.unseen.as_slice() {
+            [only] if unread.is_none() => {
+                format!("only {only} can have a complete copy; repair it, or restore a backup")
+            }
+            _ => REPAIR.to_owned(),
+        };
+        Some(Hindrance::new(cause, fix))
     }
 
     /// The change of the handler's constraint that the decision needs.
