@@ -84,3 +84,16 @@ async fn stop_that_waits_for_a_resync_names_the_stop_that_does_not() {
     assert_in_order(&refusal, &["refused", "the newest copy of store is on ha-node-2"]);
     complete(&mut session, "cluster start").await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn start_of_a_running_node_with_a_split_brain_is_not_needless() {
+    let mut survived = super::survivor_of_a_disconnection("ha-node-2").await;
+    complete(&mut survived, "cluster survive ha-node-1").await;
+    faults(&mut survived, "p").await;
+    for mut session in [survived, Session::start("split-brain").await] {
+        for start in ["cluster start ha-node-2", "cluster start"] {
+            let refusal = enter(&mut session, start).await;
+            assert_in_order(&refusal, &["refused", "split brain", "drbd resolve store --keep ha-node-1"]);
+        }
+    }
+}

@@ -9,7 +9,6 @@ use super::lineup::Lineup;
 use super::volume::{Decision, StartingVolume};
 use super::{Expect, Hindrance, PlanDraft, StackState, list, names, native};
 use crate::model::NodeName;
-use crate::model::fixes::quoted;
 use crate::model::outage::survival::SURVIVAL_OPTION;
 
 /// The steps before any other node starts.
@@ -72,11 +71,7 @@ fn end_on_volume(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &Starti
     let has_source = volume.user.is_some()
         || volume.keeper(&volume.running).is_some_and(|node| !volume.needs_force(node, &volume.running));
     if !volume.parted.is_empty() {
-        let fix = format!(
-            "drbd resolve {} --keep {}; then: cluster start",
-            quoted(name),
-            quoted(volume.user.map_or("NODE", NodeName::as_str))
-        );
+        let fix = format!("{}; then: cluster start", volume.resolve_command());
         return Err(Hindrance::new(format!("{stays}: its copies have a split brain"), fix));
     }
     let (synced, missing): (Vec<_>, Vec<_>) =

@@ -12,7 +12,6 @@ use super::{
 };
 use crate::action::remark::{RemarkKind, RemarkMessage};
 use crate::model::NodeName;
-use crate::model::fixes::quoted;
 
 pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &[NodeName]) -> Answered<()> {
     let nodes = nodes_to_start(draft, members, named);
@@ -57,16 +56,30 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     lineup.release_services(draft);
     prospect.await_services(draft, &lineup, &volumes, &conditions);
     for staying in reunion::after_start(draft, &lineup, &volumes) {
-        let level = if draft.steps.is_empty() && named.is_empty() { RemarkLevel::Refuse } else { RemarkLevel::Warn };
+        let level =
+            if draft.steps.is_empty() && lineup.absent.is_empty() { RemarkLevel::Refuse } else { RemarkLevel::Warn };
         draft.remark(level, staying.cause, staying.fix);
     }
     if draft.steps.is_empty() && (named.is_empty() || !lineup.absent.is_empty()) {
         prospect.report_down(draft, &lineup, &volumes, RemarkLevel::Refuse);
     }
     if draft.steps.is_empty() && !draft.is_refused() {
-        draft.refuse_needless(&format!("Corosync and Pacemaker run on {}", lineup.names()));
+        refuse_without_steps(draft, &lineup, &volumes);
     }
     Ok(())
+}
+
+/// A node whose stack has started at boot needs no step, but it is not back while its copy has a split brain.
+fn refuse_without_steps(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volumes: &[StartingVolume<'_>]) {
+    for volume in volumes {
+        if let Some(split) = volume.split_brain() {
+            let fix = volume.defect(lineup).map_or_else(|| volume.resolve_command(), |defect| defect.fix);
+            draft.refuse(split, fix);
+        }
+    }
+    if !draft.is_refused() {
+        draft.refuse_needless(&format!("Corosync and Pacemaker run on {}", lineup.names()));
+    }
 }
 
 /// The nodes that are to run in the end.
@@ -137,8 +150,10 @@ fn check_absent(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) -> Vec<String> {
 fn decide(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<'_>) -> Decision {
     let name = volume.name;
     if let Some(split) = volume.split_brain() {
-        let Some(user) = volume.user else { return Decision::Hold };
-        let fix = format!("drbd resolve {} --keep {}", quoted(name), quoted(user));
+        if volume.user.is_none() {
+            return Decision::Hold;
+        }
+        let fix = volume.resolve_command();
         let message = RemarkMessage { kind: RemarkKind::SplitBrain { fix: fix.clone() }, text: split };
         draft.remark(RemarkLevel::Raise, message, format!("{AFTERWARDS}{fix}"));
         let is_exposed = volume.parted.iter().any(|node| volume.managed.allows(node));

@@ -205,6 +205,11 @@ impl<'a> StartingVolume<'a> {
         })
     }
 
+    /// The command that ends a split brain, and keeps the copy in use.
+    pub(super) fn resolve_command(&self) -> String {
+        format!("drbd resolve {} --keep {}", quoted(self.name), quoted(self.user.map_or("NODE", NodeName::as_str)))
+    }
+
     /// Says that DRBD may end a split brain by itself when the copies meet; `None`: its options keep them apart.
     pub(super) fn automatic_discard(&self) -> Option<Hindrance> {
         let name = self.name;
