@@ -91,7 +91,9 @@ impl PartialReport {
                 );
             }
             "corosync" => {
-                state.votes = CorosyncConf::read(&String::from_utf8_lossy(payload)).votes();
+                state.corosync_conf = String::from_utf8_lossy(payload).into_owned();
+                state.authkey_sum = frame.text("sum").map(Text::new);
+                state.votes = CorosyncConf::read(&state.corosync_conf).votes();
                 state.starts_at_boot = is_yes(frame, "at_boot");
             }
             "drbd" => {

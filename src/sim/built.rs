@@ -132,7 +132,13 @@ impl BuiltCluster<'_> {
 impl BuiltNode {
     fn spec(&self) -> NodeSpec {
         let replication = self.addresses.last().cloned().unwrap_or_default();
-        NodeSpec { name: self.name.clone(), addresses: self.addresses.clone(), replication, lacks: Vec::new() }
+        NodeSpec {
+            name: self.name.clone(),
+            addresses: self.addresses.clone(),
+            replication,
+            lacks: Vec::new(),
+            config_version: None,
+        }
     }
 
     fn fence_device(&self) -> FenceSpec {

@@ -81,6 +81,8 @@ pub(super) struct NodeSpec {
     /// The programs, files and units that it does not have.
     #[serde(default)]
     pub(super) lacks: Vec<String>,
+    /// That of its `corosync.conf`.
+    pub(super) config_version: Option<u64>,
 }
 
 /// A fence device and the node that it can fence.

@@ -47,6 +47,12 @@ impl World {
     }
 
     pub(super) fn start_corosync(&mut self, node: Ix) {
+        // It exits when it meets a member with a newer file.
+        let members = self.scenario.node.iter().zip(&self.machines).filter(|(_, machine)| machine.corosync);
+        let newest = members.filter_map(|(spec, _)| spec.config_version).max();
+        if self.scenario.node[node].config_version.is_some_and(|own| Some(own) < newest) {
+            return;
+        }
         let machine = &mut self.machines[node];
         machine.corosync = true;
         machine.has_joined = false;

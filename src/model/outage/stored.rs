@@ -25,6 +25,10 @@ pub(crate) struct StoredState {
     /// `None`: Pacemaker has never run here.
     pub(crate) cib: Option<StoredCib>,
     pub(crate) votes: StoredVotes,
+    /// `corosync.conf`, without a key. It is only compared, and never shown.
+    pub(crate) corosync_conf: String,
+    /// The checksum of Corosync's `authkey`; `None`: there is none, or it is not read.
+    pub(crate) authkey_sum: Option<Text>,
     pub(crate) starts_at_boot: bool,
     pub(crate) files: BTreeMap<DrbdName, DrbdFile>,
     pub(crate) copies: BTreeMap<DrbdName, StoredCopy>,

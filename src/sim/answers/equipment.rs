@@ -26,7 +26,7 @@ impl World {
 
 pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
     let mut text = "node\tuid\t0\n".to_owned();
-    for line in corosync_conf(world).lines() {
+    for line in corosync_conf(world, node).lines() {
         let _ = writeln!(text, "text\tcorosync\t{line}");
     }
     if world.disks.iter().any(|disk| disk.end(node).is_some()) {
@@ -56,7 +56,7 @@ fn state_line(world: &World, node: Ix, kind: &str, name: &str) -> String {
     format!("has\t{kind}\t{}\t{name}\n", if world.lacks(node, name) { "missing" } else { "present" })
 }
 
-pub(super) fn corosync_conf(world: &World) -> String {
+pub(super) fn corosync_conf(world: &World, own: Ix) -> String {
     let scenario = &world.scenario;
     let device = if scenario.qdevice { "device {\nmodel: net\n}\n" } else { "" };
     let [two_node, waits] = [scenario.two_node, world.waits_for_all()].map(u8::from);
@@ -64,7 +64,8 @@ pub(super) fn corosync_conf(world: &World) -> String {
     for node in &scenario.node {
         let _ = writeln!(text, "node {{\nname: {}\n}}", node.name);
     }
-    text + "}\n"
+    let totem = scenario.node[own].config_version.map(|version| format!("totem {{\nconfig_version: {version}\n}}\n"));
+    text + "}\n" + &totem.unwrap_or_default()
 }
 
 /// `crm_resource --validate`. The simulated agents check addresses, and the paths that the node lacks.

@@ -19,7 +19,7 @@ pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
         frames.push(with_payload(&format!("cib written={}", world.held_cib(node).change.at.secs()), &cib.to_string()));
     }
     let head = format!("corosync at_boot={}", yes(scenario.starts_at_boot));
-    frames.push(with_payload(&head, &super::equipment::corosync_conf(world)));
+    frames.push(with_payload(&head, &super::equipment::corosync_conf(world, node)));
     frames.push(with_payload("drbd", &drbd_config::policies(world, node)));
     for (index, disk) in world.disks.iter().enumerate() {
         if let Some(end) = disk.end(node) {

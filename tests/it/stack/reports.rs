@@ -7,6 +7,7 @@ use hatui::action::Outcome;
 use hatui::app::Key;
 use hatui::app::actions::Stage;
 use hatui::report::plan_text;
+use hatui::sim::Scenario;
 use hatui::wire::Argv;
 
 use super::outage::{assert_in_order, faults};
@@ -113,5 +114,20 @@ fn survival_by_release_0_2_needs_its_rule_and_a_raised_admin_epoch() {
         world.apply(&format!("admin_epoch = {admin_epoch}\nbans = {bans:?}"));
         let finding = world.situation().cluster.findings().iter().find(|finding| finding.key.rule == "survived");
         assert_eq!(finding.map(|finding| finding.words.as_str()), expected, "{admin_epoch} {bans:?}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_warns_of_an_older_corosync_conf() {
+    let scenario = include_str!("../../../src/sim/scenarios/two-nodes.toml")
+        .replace("name = \"ha-node-1\"\n", "name = 'ha-node-1'\nconfig_version = 10\n")
+        .replace("name = \"ha-node-2\"\n", "name = 'ha-node-2'\nconfig_version = 9\n");
+    let mut session = Session::start_in(&Scenario::from_toml(&scenario).unwrap()).await;
+    for (stop, start) in [("cluster stop ha-node-2", "cluster start ha-node-2"), ("cluster stop", "cluster start")] {
+        complete(&mut session, stop).await;
+        assert_in_order(
+            &enter(&mut session, start).await,
+            &["corosync.conf (config_version) of ha-node-2 differs", "exits", "from ha-node-1 to ha-node-2"],
+        );
     }
 }

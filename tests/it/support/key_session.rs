@@ -37,8 +37,12 @@ pub(crate) struct Session {
 impl Session {
     /// Starts a session on a new cluster. Returns when all nodes have sent data.
     pub(crate) async fn start(scenario: &str) -> Self {
+        Self::start_in(&Scenario::named(scenario).unwrap()).await
+    }
+
+    pub(crate) async fn start_in(scenario: &Scenario) -> Self {
         let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
-        let sim = Sim::new(&Scenario::named(scenario).unwrap(), 7, clock.now());
+        let sim = Sim::new(scenario, 7, clock.now());
         let demo = SimulatedCluster::new(sim, move || clock.now());
         let mut session = Self::on(demo, clock, StateDir::nowhere());
         session.until_live().await;

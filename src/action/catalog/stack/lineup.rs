@@ -117,6 +117,7 @@ impl<'a> Lineup<'a> {
 
     /// Starts Corosync on all nodes, then Pacemaker, and waits until they have joined.
     pub(super) fn start_daemons(&self, draft: &mut PlanDraft<'_>, qdevice: QdeviceStart) {
+        super::corosync_files::compare(draft, self);
         let mut nodes: Vec<_> = self.nodes.iter().map(|(node, member)| (*node, *member)).collect();
         // The first node may act on its CIB before the others have joined.
         nodes.sort_by_key(|(node, _)| *node != self.leader.node);

@@ -8,6 +8,7 @@
 //! (`forecast`).
 
 mod age;
+mod corosync_files;
 mod drbd_quorum;
 mod ending;
 mod forecast;
