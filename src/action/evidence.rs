@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::situation::Situation;
 use crate::model::outage::downtime::TimeRange;
-use crate::model::{DrbdRole, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task};
+use crate::model::{DrbdRole, FenceEvent, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task};
 use crate::wire::Stamp;
 
 /// The longest interval between two reports of a node: that of the heartbeats.
@@ -109,14 +109,19 @@ pub(super) fn outage_in_gap(
     let stopped = last(&[Task::Stop, Task::Demote], before).map(|(began, _)| TimeRange::between(began, began + SECOND));
     let fenced = || {
         let matching = status.fencing.iter().flatten().filter(|event| before.contains(&event.target));
-        let done = matching.filter(|event| event.status == FenceStatus::Success).filter_map(|event| {
-            let by = event.delegate.as_ref().unwrap_or(&event.target);
-            Some(situation.cluster.by_clock_of(by, event.completed_epoch?))
-        });
+        let done = matching
+            .filter(|event| event.status == FenceStatus::Success)
+            .filter_map(|event| fencing_time(situation, event));
         done.filter(|done| *done >= gap_start).min().map(|done| TimeRange::between(gap_start, done + SECOND))
     };
     let from = stopped.or_else(fenced).unwrap_or_else(|| TimeRange::between(gap_start, recovery.latest));
     Some((from, recovery))
+}
+
+/// The end of a fencing, by the clock of this host.
+pub(super) fn fencing_time(situation: Situation<'_>, event: &FenceEvent) -> Option<Stamp> {
+    let by = event.delegate.as_ref().unwrap_or(&event.target);
+    Some(situation.cluster.by_clock_of(by, event.completed_epoch?))
 }
 
 /// Whether an instance that the status shows as Promoted may only have attempted it.

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::evidence;
-use super::situation::{Situation, fenced_at};
+use super::situation::Situation;
 use crate::model::outage::downtime::TimeRange;
 use crate::model::{Failure, FenceStatus, Item, NodeName, ResourceId, Role, Text, states};
 use crate::wire::Stamp;
@@ -31,6 +31,19 @@ states! {
     }
 }
 
+/// How far the times of one fencing can differ: each node notes its own, by its own clock.
+const FENCING_TIME_ERROR: Duration = Duration::from_secs(3);
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct SeenFailure {
+    resource: ResourceId,
+    node: NodeName,
+    task: Option<Text>,
+    at: Option<Text>,
+    /// The time between the last successful monitor and the failed one.
+    window: Duration,
+}
+
 /// One observation.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct ServiceSnapshot {
@@ -39,9 +52,9 @@ pub(super) struct ServiceSnapshot {
     /// The services that should run.
     pub(super) wanted: BTreeSet<ResourceId>,
     lost: BTreeSet<NodeName>,
-    fenced: BTreeMap<NodeName, Text>,
-    /// The failures, each with the time between the last successful monitor and the failed one.
-    failed: BTreeSet<(ResourceId, NodeName, Option<Text>, Duration)>,
+    /// The end of the last fencing of each node; `None`: the history has no time.
+    fenced: BTreeMap<NodeName, Option<Stamp>>,
+    failed: BTreeSet<SeenFailure>,
     pub(super) monitored: BTreeSet<(ResourceId, NodeName)>,
     promotable: BTreeSet<ResourceId>,
     /// The position of each service in the status, where a group has the order in which it starts.
@@ -74,12 +87,36 @@ impl ServiceSnapshot {
         }
     }
 
-    /// The events since an earlier observation.
-    pub(super) fn marks_since(&self, before: &Self) -> Vec<(OutagePhase, Text)> {
+    /// Keeps the known fencings. A node that has just joined reports none of them, and then reports them again.
+    pub(super) fn keep_fencings(&mut self, before: &Self) {
+        for (node, &known) in &before.fenced {
+            let last = self.fenced.entry(node.clone()).or_default();
+            if *last <= known.map(|at| at + FENCING_TIME_ERROR) {
+                *last = known;
+            }
+        }
+    }
+
+    /// The services whose stop, or demotion if they have roles, has failed since an earlier observation.
+    pub(super) fn failed_stops_since<'a>(&'a self, before: &'a Self) -> impl Iterator<Item = &'a ResourceId> {
+        let stops = self.failed.difference(&before.failed).filter(|failure| {
+            failure.task.as_deref() == Some(if self.promotable.contains(&failure.resource) { "demote" } else { "stop" })
+        });
+        stops.map(|failure| &failure.resource)
+    }
+
+    /// Whether a service should run, and does not.
+    pub(super) fn is_down(&self, id: &ResourceId) -> bool {
+        self.wanted.contains(id) && self.serving.get(id).is_some_and(BTreeSet::is_empty)
+    }
+
+    /// The events since an earlier observation. A fencing before `earliest` is only new in the history.
+    pub(super) fn marks_since(&self, before: &Self, earliest: Stamp) -> Vec<(OutagePhase, Text)> {
         let mut marks: Vec<(OutagePhase, Text)> = Vec::new();
         let name = |node: &NodeName| Text::new(node.as_str());
         let id = |resource: &ResourceId| Text::new(resource.as_str());
-        let failed: BTreeSet<&ResourceId> = self.failed.difference(&before.failed).map(|(id, ..)| id).collect();
+        let failed: BTreeSet<&ResourceId> =
+            self.failed.difference(&before.failed).map(|failure| &failure.resource).collect();
         marks.extend(failed.into_iter().map(|resource| (OutagePhase::Failed, id(resource))));
         marks.extend(self.lost.difference(&before.lost).map(|node| (OutagePhase::Lost, name(node))));
         for resource in before.in_start_order(before.serving.keys()).rev() {
@@ -90,7 +127,7 @@ impl ServiceSnapshot {
             }
         }
         for (node, done) in &self.fenced {
-            if before.fenced.get(node) != Some(done) {
+            if before.fenced.get(node) != Some(done) && done.is_none_or(|at| at + FENCING_TIME_ERROR >= earliest) {
                 marks.push((OutagePhase::Fenced, name(node)));
             }
         }
@@ -136,8 +173,11 @@ impl ServiceSnapshot {
         if !(now.is_empty() || all_lost && on.is_disjoint(now)) {
             return None;
         }
-        let window =
-            self.failed.difference(&before.failed).filter(|(failed, ..)| failed == id).map(|failure| failure.3);
+        let window = self
+            .failed
+            .difference(&before.failed)
+            .filter(|failure| failure.resource == *id)
+            .map(|failure| failure.window);
         let from = match (gap_start, window.max()) {
             (Some(gap_start), _) if all_lost && evidence::is_lost_before(situation, &lost, gap_start) => {
                 evidence::loss_time(situation, &lost, gap_start)
@@ -158,11 +198,9 @@ impl Situation<'_> {
     /// The services that should run and do not, each by the id of its whole group or clone; `None`: no current status.
     pub fn services_down(&self) -> Option<Vec<ResourceId>> {
         let snapshot = observe(*self).filter(|_| self.is_fresh())?;
-        let is_down =
-            |id: &ResourceId| snapshot.wanted.contains(id) && snapshot.serving.get(id).is_some_and(BTreeSet::is_empty);
         let has_down = |item: &&Item| {
             let mut down = false;
-            item.each_primitive(&mut |primitive| down |= is_down(&primitive.id));
+            item.each_primitive(&mut |primitive| down |= snapshot.is_down(&primitive.id));
             down
         };
         Some(self.status()?.resources.iter().filter(has_down).map(|item| item.id().clone()).collect())
@@ -212,17 +250,18 @@ pub(super) fn observe(situation: Situation<'_>) -> Option<ServiceSnapshot> {
             }
         });
     }
-    for event in status.fencing.iter().flatten() {
-        // Newest first.
-        if event.status == FenceStatus::Success {
-            snapshot.fenced.entry(event.target.clone()).or_insert_with(|| fenced_at(event));
-        }
+    for event in status.fencing.iter().flatten().filter(|event| event.status == FenceStatus::Success) {
+        let last = snapshot.fenced.entry(event.target.clone()).or_default();
+        *last = evidence::fencing_time(situation, event).max(*last);
     }
-    let failure = |failure: &Failure| {
-        let (id, node) = (failure.resource.clone(), failure.node.clone());
-        (id, node, failure.last_change.clone(), detection_window(failure))
-    };
-    snapshot.failed = status.failures.iter().map(failure).collect();
+    let failures = status.failures.iter().map(|failure| SeenFailure {
+        resource: failure.resource.clone(),
+        node: failure.node.clone(),
+        task: failure.task.clone(),
+        at: failure.last_change.clone(),
+        window: detection_window(failure),
+    });
+    snapshot.failed = failures.collect();
     snapshot.monitored.clone_from(&status.monitored);
     Some(snapshot)
 }
@@ -240,7 +279,7 @@ mod tests {
             promotable: BTreeSet::from([ResourceId::new("store")]),
             ..ServiceSnapshot::default()
         };
-        let marks = all_on("b").marks_since(&all_on("a"));
+        let marks = all_on("b").marks_since(&all_on("a"), Stamp::default());
         let subjects: Vec<_> = marks.iter().map(|(_, subject)| subject.as_str()).collect();
         assert_eq!(subjects, ["app", "ip", "fs", "store", "store", "fs", "ip", "app"]);
     }

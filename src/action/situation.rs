@@ -467,7 +467,7 @@ impl<'a> Situation<'a> {
 }
 
 /// The end time of a fencing, as in the history; a constant if the history has no time.
-pub(super) fn fenced_at(event: &FenceEvent) -> Text {
+fn fenced_at(event: &FenceEvent) -> Text {
     let by_epoch = || event.completed_epoch.map(|epoch| Text::from(epoch.to_string()));
     event.completed.clone().or_else(by_epoch).unwrap_or_else(|| Text::new("at some time"))
 }

@@ -112,6 +112,14 @@ impl OutageTimeline {
         }
     }
 
+    /// Removes the mark of a stop that has failed. The status shows a stop from its beginning.
+    fn retract_stop(&mut self, id: &ResourceId) {
+        let last = self.marks.iter().rposition(|mark| mark.of == id.as_str() && mark.phase != OutagePhase::Failed);
+        if let Some(position) = last.filter(|position| self.marks[*position].phase == OutagePhase::Stopped) {
+            self.marks.remove(position);
+        }
+    }
+
     fn has(&self, phase: OutagePhase) -> bool {
         self.marks.iter().any(|mark| mark.phase == phase)
     }
@@ -226,6 +234,9 @@ const TAKEOVER_DELAY: Duration = Duration::from_millis(900);
 /// The maximum delay between the first report after a gap and a changed status.
 const CATCH_UP_DELAY: Duration = Duration::from_secs(10);
 
+/// The maximum delay between a fencing and the first status that has it: the election of a DC can lie between.
+const FENCING_REPORT_DELAY: Duration = Duration::from_mins(1);
+
 /// The stopwatch.
 #[derive(Debug, Clone, Default)]
 pub struct Stopwatch {
@@ -239,6 +250,8 @@ pub struct Stopwatch {
     /// A gap without reports: the last report before it, and the first after it. Kept until the next status.
     gap: Option<(Stamp, Stamp)>,
     running: Option<OutageTimeline>,
+    /// Whether an action has begun, and has no verdict yet.
+    is_acting: bool,
     finished: Vec<OutageTimeline>,
     /// Outages that ended or changed, for the next call of [`Self::take_news`].
     updates: Vec<OutageTimeline>,
@@ -281,6 +294,7 @@ impl Stopwatch {
 
     /// Starts the outage of an action. All events from now on belong to it.
     pub fn begin(&mut self, title: &str, at: Stamp) {
+        self.is_acting = true;
         if let Some(mut outage) = self.running.take() {
             if let Some(snapshot) = &self.before {
                 outage.drop_unwanted(snapshot);
@@ -296,6 +310,7 @@ impl Stopwatch {
 
     /// Ends the outage of an action, unless a service is still down. The first successful monitor may still be added.
     pub fn settle(&mut self, at: Stamp) {
+        self.is_acting = false;
         if let (Some(outage), Some(snapshot)) = (&mut self.running, &self.before) {
             outage.drop_unwanted(snapshot);
         }
@@ -308,6 +323,7 @@ impl Stopwatch {
 
     /// Drops the outage of an action that was not started. Services that went down meanwhile get their own.
     pub fn abandon(&mut self) {
+        self.is_acting = false;
         let Some(mut outage) = self.running.take_if(|outage| outage.by_action) else { return };
         outage.marks.retain(|mark| mark.phase != OutagePhase::Command);
         if let (Some(first), false) = (outage.marks.first(), outage.down.is_empty()) {
@@ -343,6 +359,7 @@ impl Stopwatch {
         self.confirmed = situation.cluster.source().and_then(View::last_update).unwrap_or(self.reported);
         if let Some(before) = &self.before {
             snapshot.drop_doubtful_promotions(before, situation);
+            snapshot.keep_fencings(before);
         }
         // The status is as old as the start of its query. The duration of the query must not count as downtime.
         let (now, at) = (situation.now, situation.status_at().max(self.observed_at));
@@ -430,7 +447,11 @@ impl Stopwatch {
         gap_start: Option<Stamp>,
         situation: Situation<'_>,
     ) {
-        let marks = snapshot.marks_since(before);
+        let earliest = match &self.running {
+            Some(outage) if outage.by_action => outage.began,
+            _ => gap_start.unwrap_or(at).before(FENCING_REPORT_DELAY),
+        };
+        let marks = snapshot.marks_since(before, earliest);
         let stopped: Vec<DownService<'_>> = before
             .serving
             .iter()
@@ -455,6 +476,9 @@ impl Stopwatch {
         for (phase, subject) in marks {
             outage.mark(phase, &subject, at);
         }
+        for id in snapshot.failed_stops_since(before) {
+            outage.retract_stop(id);
+        }
         for DownService { id, from, back, lost } in stopped {
             let service = outage.down.entry(id.clone()).or_insert_with(|| ServiceOutage::since(from, lost.clone()));
             service.stop_again(from, lost);
@@ -474,7 +498,10 @@ impl Stopwatch {
                 service.back.get_or_insert(TimeRange::between(gap_start.unwrap_or_else(|| by.before(late)), by));
             }
         }
-        outage.note_health(snapshot, at);
+        // An action can also start services that were down before it.
+        if !(self.is_acting && snapshot.wanted.iter().any(|id| snapshot.is_down(id))) {
+            outage.note_health(snapshot, at);
+        }
         let needless = self.running.take_if(|outage| has_dropped && outage.down.is_empty());
         if let Some(outage) = needless.filter(|outage| outage.by_action) {
             self.end(outage, at);

@@ -630,3 +630,54 @@ fn a_restart_counts_as_downtime_although_the_resource_is_disabled() {
     stopwatch.settle(world.now);
     assert_eq!(stopwatch.over()[0].longest(world.now).map(|(_, downtime)| seconds(downtime)).as_deref(), Some("3 s"));
 }
+
+/// The events of an action during which the cluster goes through these states. The first one is that before the action.
+fn events_of_action(states: &[&str]) -> Vec<String> {
+    let mut world = World::named("two nodes with DRBD 9, healthy");
+    let mut stopwatch = Stopwatch::default();
+    for (position, state) in states.iter().enumerate() {
+        if position == 1 {
+            stopwatch.begin("act", world.now);
+        }
+        world.apply(state);
+        world.status(|status| set_monitored(status, &["web-fs", "web-ip", "store"], "ha-node-1"));
+        advance(&mut stopwatch, &mut world, 2);
+    }
+    let marks = stopwatch.latest().unwrap().marks.iter().skip(1);
+    marks.map(|mark| format!("{} {}", mark.phase.word(), mark.of)).collect()
+}
+
+#[test]
+fn services_are_running_only_after_the_last_start_of_an_action() {
+    let events = events_of_action(&[
+        "resources = { 'web/web-ip' = 'Stopped' }",
+        "resources = { 'web/web-fs' = 'Stopped' }",
+        "resources = { 'web/web-fs' = 'Started ha-node-1' }",
+        "resources = { 'web/web-ip' = 'Started ha-node-1' }",
+    ]);
+    assert_eq!(events, ["stopped web-fs", "started web-fs", "started web-ip", "healthy web-fs"]);
+}
+
+#[test]
+fn failed_demotion_is_no_demotion() {
+    let events = events_of_action(&[
+        "failures = []",
+        "resources = { 'store-clone+/store' = ['Stopping ha-node-1', 'Unpromoted ha-node-2'] }",
+        "failures = ['store ha-node-1 demote 1 error']",
+    ]);
+    assert_eq!(events, ["failed store"]);
+}
+
+#[test]
+fn each_fencing_of_an_action_is_one_event() {
+    // An earlier one, the first one by the clocks of two nodes, and the second one in both orders.
+    let histories: [&[i64]; 9] = [&[], &[-60], &[4], &[5], &[], &[4], &[12, 4], &[4, 12], &[12, 4]];
+    let now = World::named("two nodes with DRBD 9, healthy").now.secs();
+    let states = histories.map(|seconds| {
+        let events = seconds
+            .iter()
+            .map(|at| format!("reboot ha-node-2 success by ha-node-1 at {}", now.saturating_add_signed(*at)));
+        format!("fencing = {:?}", events.collect::<Vec<_>>())
+    });
+    assert_eq!(events_of_action(&states.each_ref().map(String::as_str)), ["fenced ha-node-2"; 2]);
+}
