@@ -1,8 +1,9 @@
 //! The released commands and their table, which is a part of the working one.
 
-use crate::app::command as working;
+use crate::app::command::{self as working, Command as WorkingCommand};
 use crate::app::{App, Key, Offer, Pane};
 use crate::model::states;
+use crate::wire::released::convert;
 
 /// A command: what a key or a word in the palette does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -196,35 +197,29 @@ impl Command {
     }
 }
 
-macro_rules! same_commands {
-    ($($name:ident)+) => {
-        impl Command {
-            /// `None`: the command is newer than the release.
-            pub(super) const fn of_working(command: working::Command) -> Option<Self> {
-                match command {
-                    working::Command::Focus(pane) => Some(Self::Focus(pane)),
-                    $(working::Command::$name => Some(Self::$name),)+
-                    _ => None,
-                }
-            }
-        }
-
-        impl From<Command> for working::Command {
-            fn from(command: Command) -> Self {
-                match command {
-                    Command::Focus(pane) => Self::Focus(pane),
-                    $(Command::$name => Self::$name,)+
-                }
-            }
-        }
-    };
+impl Command {
+    /// `None`: the command is newer than the release.
+    pub(super) const fn of_working(command: WorkingCommand) -> Option<Self> {
+        Some(convert!(command, WorkingCommand => Self:
+            NextPane, PreviousPane, Up, Down, Left, Right, PageUp, PageDown, First, Last, Open, Back, Zoom, Filter,
+            NextMatch, PreviousMatch, Palette, Help, Mark, Pause, Raw, CommandLog, Copy, Why, PerNode, Logs, Events,
+            Failover, Promote, Fence, Standby, Maintenance, Cleanup, StartStop, Unmove, Drbd, Compare, Action,
+            Times, Matrix, Reboots, Fencing, Rolling, LeftOver, Faults, Redraw, Suspend, Quit, Stage, Clusters,
+            Stack, History, Earlier, Later;
+            WorkingCommand::Focus(pane) => Self::Focus(pane),
+            _ => return None))
+    }
 }
 
-same_commands! {
-    NextPane PreviousPane Up Down Left Right PageUp PageDown First Last Open Back Zoom Filter NextMatch
-    PreviousMatch Palette Help Mark Pause Raw CommandLog Copy Why PerNode Logs Events Failover Promote Fence Standby
-    Maintenance Cleanup StartStop Unmove Drbd Compare Action Times Matrix Reboots Fencing Rolling LeftOver Faults
-    Redraw Suspend Quit Stage Clusters Stack History Earlier Later
+impl From<Command> for WorkingCommand {
+    fn from(command: Command) -> Self {
+        convert!(command, Command => Self: Focus(pane),
+            NextPane, PreviousPane, Up, Down, Left, Right, PageUp, PageDown, First, Last, Open, Back, Zoom, Filter,
+            NextMatch, PreviousMatch, Palette, Help, Mark, Pause, Raw, CommandLog, Copy, Why, PerNode, Logs, Events,
+            Failover, Promote, Fence, Standby, Maintenance, Cleanup, StartStop, Unmove, Drbd, Compare, Action,
+            Times, Matrix, Reboots, Fencing, Rolling, LeftOver, Faults, Redraw, Suspend, Quit, Stage, Clusters,
+            Stack, History, Earlier, Later)
+    }
 }
 
 impl App {

@@ -4,10 +4,10 @@ use core::ops::{Deref, DerefMut};
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::app::screen as working;
+use crate::app::screen::{self as working, Overlay as WorkingOverlay};
 use crate::app::{App, Completion, KeyTarget, LineEdit, MIN_SIZE, Offer, Page, Pane, ResourcePath, Subject, pages};
 use crate::model::{DrbdName, NodeName};
-use crate::wire::released::Lent;
+use crate::wire::released::{Lent, convert, convert_all};
 use crate::wire::{NodeKey, Stamp};
 
 /// The state of the screen.
@@ -241,60 +241,35 @@ impl Overlay {
     }
 }
 
-macro_rules! same_overlays {
-    ($($name:ident $({ $($field:ident),+ })?,)+) => {
-        impl Overlay {
-            /// `None`: the page is newer than the release.
-            fn of_working(overlay: working::Overlay) -> Option<Self> {
-                Some(match overlay {
-                    $(working::Overlay::$name $({ $($field),+ })? => Self::$name $({ $($field),+ })?,)+
-                    working::Overlay::Choose { title, offers, chosen } => {
-                        Self::Choose { title, offers: offers.into_iter().map(Into::into).collect(), chosen }
-                    }
-                    working::Overlay::Failure { message } => Self::Failure { words: message },
-                    working::Overlay::Config => return None,
-                })
-            }
-        }
-
-        impl From<Overlay> for working::Overlay {
-            fn from(overlay: Overlay) -> Self {
-                match overlay {
-                    $(Overlay::$name $({ $($field),+ })? => Self::$name $({ $($field),+ })?,)+
-                    Overlay::Choose { title, offers, chosen } => {
-                        Self::Choose { title, offers: offers.into_iter().map(Into::into).collect(), chosen }
-                    }
-                    Overlay::Failure { words } => Self::Failure { message: words },
-                }
-            }
-        }
-    };
+impl Overlay {
+    /// `None`: the page is newer than the release.
+    fn of_working(overlay: WorkingOverlay) -> Option<Self> {
+        Some(convert!(overlay, WorkingOverlay => Self:
+            Help { scroll }, Details { subject, scroll }, Raw { node, which, scroll },
+            PerNode { scroll, only_different }, CommandLog { scroll }, Events { scroll }, Action { scroll },
+            Matrix { chosen, scroll }, Answer { row, scroll }, Reboots { scroll }, Fencing { scroll },
+            Why { scroll }, Logs { scroll }, Copies { name, keep, scroll }, Rolling { scroll }, Times { scroll },
+            Faults, Palette { line, offered, chosen }, FilterInput { line }, Stage, Clusters { scroll },
+            History { scroll }, Incident { scroll };
+            WorkingOverlay::Choose { title, offers, chosen } =>
+                Self::Choose { title, offers: convert_all(offers), chosen },
+            WorkingOverlay::Failure { message } => Self::Failure { words: message },
+            WorkingOverlay::Config => return None))
+    }
 }
 
-same_overlays! {
-    Help { scroll },
-    Details { subject, scroll },
-    Raw { node, which, scroll },
-    PerNode { scroll, only_different },
-    CommandLog { scroll },
-    Events { scroll },
-    Action { scroll },
-    Matrix { chosen, scroll },
-    Answer { row, scroll },
-    Reboots { scroll },
-    Fencing { scroll },
-    Why { scroll },
-    Logs { scroll },
-    Copies { name, keep, scroll },
-    Rolling { scroll },
-    Times { scroll },
-    Faults,
-    Palette { line, offered, chosen },
-    FilterInput { line },
-    Stage,
-    Clusters { scroll },
-    History { scroll },
-    Incident { scroll },
+impl From<Overlay> for WorkingOverlay {
+    fn from(overlay: Overlay) -> Self {
+        convert!(overlay, Overlay => Self:
+            Help { scroll }, Details { subject, scroll }, Raw { node, which, scroll },
+            PerNode { scroll, only_different }, CommandLog { scroll }, Events { scroll }, Action { scroll },
+            Matrix { chosen, scroll }, Answer { row, scroll }, Reboots { scroll }, Fencing { scroll },
+            Why { scroll }, Logs { scroll }, Copies { name, keep, scroll }, Rolling { scroll }, Times { scroll },
+            Faults, Palette { line, offered, chosen }, FilterInput { line }, Stage, Clusters { scroll },
+            History { scroll }, Incident { scroll };
+            Overlay::Choose { title, offers, chosen } => Self::Choose { title, offers: convert_all(offers), chosen },
+            Overlay::Failure { words } => Self::Failure { message: words })
+    }
 }
 
 impl From<&working::Screen> for Screen {

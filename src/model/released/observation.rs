@@ -10,6 +10,7 @@ use crate::model::{
     DrbdStatus, Feed, Identity, KernelMismatch, Latencies, Link, Location, NodeAttribute, NodeId, PacemakerStatus,
     QuorumStatus, ReachablePeers, Relations, Text, View,
 };
+use crate::wire::released::convert;
 use crate::wire::{NodeKey, Stamp};
 
 /// A fact with its source and the moment when hatui received it.
@@ -91,32 +92,25 @@ pub enum Observed {
     Copies(DrbdName, Arc<CopyReport>),
 }
 
-/// Defines the conversions from and to the working variants with the same names.
-macro_rules! same_variants {
-    ($( $variant:ident $( ($($value:ident),+) )? ),+ $(,)?) => {
-        impl Observed {
-            fn of(observed: WorkingObserved) -> Option<Self> {
-                match observed {
-                    $( WorkingObserved::$variant $( ($($value),+) )? => Some(Self::$variant $( ($($value),+) )?), )+
-                    _ => None,
-                }
-            }
+impl Observed {
+    fn of(observed: WorkingObserved) -> Option<Self> {
+        Some(convert!(observed, WorkingObserved => Self:
+            Cib(a), Locations(a), Relations(a), Options(a), NodeAttributes(a), Quorum(a), Links(a), Reach(a),
+            Latency(a), Token(a), NodeList(a), DrbdService(a), DrbdPolicies(a), Snapshots(a), KernelMismatch(a),
+            Drbd(a), Contact(a), Hello(a, b), Beat(a), Ended(a, b), Pacemaker(a), NoPacemaker(a), Took(a), DrbdLost,
+            DrbdMode(a), Clock(a), Versions(a), ToolFailed(a, b, c, d), ToolWorks(a, b, c), Unreadable(a, b),
+            Copies(a, b);
+            _ => return None))
+    }
 
-            fn working(self) -> WorkingObserved {
-                match self {
-                    $( Self::$variant $( ($($value),+) )? => WorkingObserved::$variant $( ($($value),+) )?, )+
-                }
-            }
-        }
-    };
-}
-
-same_variants! {
-    Cib(a), Locations(a), Relations(a), Options(a), NodeAttributes(a), Quorum(a), Links(a), Reach(a),
-    Latency(a), Token(a), NodeList(a), DrbdService(a), DrbdPolicies(a), Snapshots(a), KernelMismatch(a),
-    Drbd(a), Contact(a), Hello(a, b), Beat(a), Ended(a, b), Pacemaker(a), NoPacemaker(a), Took(a),
-    DrbdLost, DrbdMode(a), Clock(a), Versions(a), ToolFailed(a, b, c, d), ToolWorks(a, b, c),
-    Unreadable(a, b), Copies(a, b),
+    fn working(self) -> WorkingObserved {
+        convert!(self, Self => WorkingObserved:
+            Cib(a), Locations(a), Relations(a), Options(a), NodeAttributes(a), Quorum(a), Links(a), Reach(a),
+            Latency(a), Token(a), NodeList(a), DrbdService(a), DrbdPolicies(a), Snapshots(a), KernelMismatch(a),
+            Drbd(a), Contact(a), Hello(a, b), Beat(a), Ended(a, b), Pacemaker(a), NoPacemaker(a), Took(a), DrbdLost,
+            DrbdMode(a), Clock(a), Versions(a), ToolFailed(a, b, c, d), ToolWorks(a, b, c), Unreadable(a, b),
+            Copies(a, b))
+    }
 }
 
 impl Observation {
