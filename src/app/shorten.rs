@@ -131,7 +131,7 @@ fn can_end_between(kept: &str, rest: &str) -> bool {
 fn whole_words(text: &str, room: usize) -> String {
     let starts = text.rmatch_indices(' ').filter_map(|(at, _)| text.get(..at));
     let forms = starts.map(|start| format!("{} …", start.trim_end_matches([',', ';', ' '])));
-    first_fitting(forms, room).unwrap_or_else(|| cut(text, room))
+    first_fitting(forms, room).unwrap_or_else(|| cut(text, room).into_owned())
 }
 
 #[cfg(test)]

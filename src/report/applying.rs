@@ -40,7 +40,7 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
     if let Some((why, since)) = apply.held() {
         lines.push(format!("waiting for {}: {}", format_seconds(now.since(since).as_secs()), Text::new(why)));
     }
-    lines.into_iter().map(|line| cut(&line, width)).collect()
+    lines.into_iter().map(|line| cut(&line, width).into_owned()).collect()
 }
 
 /// A bar for the whole run, with the time that is left; `None`: no step has run yet, or the run has ended.

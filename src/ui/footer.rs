@@ -9,7 +9,7 @@ use super::panes::summary;
 use super::scene::Scene;
 use super::symbols;
 use super::theme::ScreenPart;
-use super::widgets::line::{after, columns, fit, put, put_line, width};
+use super::widgets::line::{after, columns, cut, put, put_line, width};
 use crate::app::command::Command;
 use crate::app::screen::Overlay;
 use crate::app::{Line, Pane, StatusLine, Tone, clock, first_fitting, units};
@@ -176,7 +176,7 @@ pub(super) fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         rest = after(rest, columns(&line).saturating_add(2).min(rest.width));
     }
     if !filter.is_empty() {
-        let shown = fit(filter, usize::from(rest.width / 2));
+        let shown = cut(filter, usize::from(rest.width / 2));
         let line = Line::of(Tone::Key, format!(" {} filter ", symbols::MARK))
             .and(Tone::Title, format!("\"{shown}\""))
             .and(Tone::Dim, "  n next  N previous  / change  Esc clear");

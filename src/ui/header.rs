@@ -6,7 +6,7 @@ use ratatui::layout::Rect;
 use super::scene::Scene;
 use super::symbols;
 use super::theme::ScreenPart;
-use super::widgets::line::{after, fit, put, put_line, width};
+use super::widgets::line::{after, cut, put, put_line, width};
 use crate::app::{Branch, ClusterKind, Line, RecoveryState, Tone, clock, labels};
 use crate::model::{Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Rule, Severity, verdict_word};
 
@@ -71,7 +71,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     };
     let banners_width: usize = banners.iter().map(|(_, text)| width(text) + 1).sum();
     let room = usize::from(area.width).saturating_sub(banners_width);
-    let name = fit(name(scene), room.saturating_sub(width(&clock)) / 3);
+    let name = cut(name(scene), room.saturating_sub(width(&clock)) / 3);
     let start = Line::of(Tone::Title, format!(" {name}  ")).and(tone, format!("{sign} {word}  "));
     let room = room.saturating_sub(start.columns() + 1);
     // A problem matters more than the time of day.
@@ -155,7 +155,7 @@ fn copies(scene: &Scene<'_>) -> Line {
     let others = scene.state.replicas.iter().filter(|other| other.equality() != Equality::Equal).count() - 1;
     let others = if others > 0 { format!(" (+{others} more)") } else { String::new() };
     let text = labels::divergence(replica, scene.now).unwrap_or_default();
-    Line::of(Tone::Dim, format!("{}: ", fit(&replica.name, MAX_NAME_WIDTH))).and(Tone::Warn, format!("{text}{others}"))
+    Line::of(Tone::Dim, format!("{}: ", cut(&replica.name, MAX_NAME_WIDTH))).and(Tone::Warn, format!("{text}{others}"))
 }
 
 /// The downtime of the last outage, once it is over.

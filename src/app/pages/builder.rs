@@ -2,6 +2,8 @@
 //!
 //! It removes control characters from all text, so that no page can send terminal commands.
 
+use std::borrow::Cow;
+
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use super::{Line, Tone};
@@ -82,19 +84,19 @@ pub(crate) fn split(text: &str, width: usize) -> (&str, &str) {
 }
 
 /// `text` in at most `width` columns, with `…` at the end if cut.
-pub(crate) fn cut(text: &str, width: usize) -> String {
-    let (all, rest) = split(text, width);
-    if rest.is_empty() {
-        return all.to_owned();
+pub(crate) fn cut(text: &str, width: usize) -> Cow<'_, str> {
+    // No character has more columns than bytes.
+    if text.len() <= width || split(text, width).1.is_empty() {
+        return Cow::Borrowed(text);
     }
-    let (start, _) = split(text, width.saturating_sub(1));
-    if width == 0 { String::new() } else { format!("{start}…") }
+    let Some(room) = width.checked_sub(1) else { return Cow::Borrowed("") };
+    Cow::Owned(format!("{}…", split(text, room).0.trim_end()))
 }
 
 /// `text` in at most `width` columns, with `…` in the middle if cut: for names with the same beginning.
 pub(crate) fn cut_middle(text: &str, width: usize) -> String {
     if split(text, width).1.is_empty() || width < 3 {
-        return cut(text, width);
+        return cut(text, width).into_owned();
     }
     let (start, rest) = split(text, width / 2);
     format!("{start}…{}", tail(rest, width - 1 - columns(start)))
@@ -103,7 +105,7 @@ pub(crate) fn cut_middle(text: &str, width: usize) -> String {
 /// `text` in at most `width` columns, with `…` at the front if cut.
 pub(crate) fn cut_front(text: &str, width: usize) -> String {
     if split(text, width).1.is_empty() || width == 0 {
-        return cut(text, width);
+        return cut(text, width).into_owned();
     }
     format!("…{}", tail(text, width - 1))
 }
@@ -117,7 +119,7 @@ fn tail(text: &str, width: usize) -> &str {
 
 /// `content` in exactly `width` columns: cut, or padded with spaces.
 pub(crate) fn padded(content: &str, width: usize) -> String {
-    let mut text = cut(content, width);
+    let mut text = cut(content, width).into_owned();
     text.extend(core::iter::repeat_n(' ', width.saturating_sub(columns(&text))));
     text
 }

@@ -13,7 +13,7 @@ use crate::wire::{NodeKey, Stamp};
 mod action;
 mod action_edit;
 mod builder;
-pub(crate) mod cells;
+mod cells;
 mod clusters;
 mod commands;
 mod copies;

@@ -67,7 +67,7 @@ pub(crate) async fn run_steps(
         orders = session.handle(event, clock.now());
         if let Some(width) = lines.width() {
             let mut shown = progress_lines(session.spec(), session.apply(), clock.now(), width);
-            shown.extend(progress_bar(session.apply(), clock.now()).map(|bar| cut(&bar, width)));
+            shown.extend(progress_bar(session.apply(), clock.now()).map(|bar| cut(&bar, width).into_owned()));
             lines.refresh(&shown);
         }
     }

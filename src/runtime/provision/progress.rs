@@ -42,7 +42,7 @@ impl ProgressLines {
     /// Shows one line until the next refresh, only on a terminal.
     pub(crate) fn status(&mut self, line: &str) {
         if let Some(width) = self.width() {
-            self.refresh(&[crate::app::cut(line, width)]);
+            self.refresh(&[crate::app::cut(line, width).into_owned()]);
         }
     }
 

@@ -41,7 +41,7 @@ impl TestView {
         let current = [test.to_owned()].into_iter().chain(waiting).map(|line| Text::new(&line).to_string());
         // The report at the end has the passed tests.
         match lines.width() {
-            Some(width) => lines.refresh(&current.map(|line| cut(&line, width)).collect::<Vec<_>>()),
+            Some(width) => lines.refresh(&current.map(|line| cut(&line, width).into_owned()).collect::<Vec<_>>()),
             None if is_new => lines.print(&format!("{test} …")),
             None => {}
         }

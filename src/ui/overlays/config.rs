@@ -8,13 +8,13 @@ use crate::app::{ConfigView, Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::theme::ScreenPart;
 use crate::ui::widgets::input::draw_input;
-use crate::ui::widgets::line::{after, fit, put_lines};
+use crate::ui::widgets::line::{after, cut, put_lines};
 
 /// Draws the page; returns the place of the text cursor.
 pub(super) fn draw(buffer: &mut Buffer, body: Rect, view: &ConfigView, scene: &Scene<'_>) -> Option<Position> {
     let place = if view.place.is_empty() { Line::default() } else { Line::of(Tone::Dim, format!(" {} ", view.place)) };
     let room = usize::from(boxes::inside(body).width).saturating_sub(place.columns() + 1);
-    let title = Line::of(Tone::Key, format!(" {} ", fit(&view.title, room)));
+    let title = Line::of(Tone::Key, format!(" {} ", cut(&view.title, room)));
     let inside = boxes::draw(buffer, body, (&title, &place), scene);
     put_lines(buffer, inside, &view.lines, scene);
     for row in inside.rows().take(view.selected.end).skip(view.selected.start) {

@@ -9,7 +9,7 @@ use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::theme::ScreenPart;
 use crate::ui::widgets::frame::{frame, put_on_frame};
-use crate::ui::widgets::line::{fit, put, put_lines};
+use crate::ui::widgets::line::{cut, put, put_lines};
 
 /// Draws the page, and returns its keys; `None`: no history is read.
 pub(super) fn draw(buffer: &mut Buffer, body: Rect, scene: &Scene<'_>) -> Option<KeyLabels> {
@@ -27,7 +27,7 @@ fn draw_panel(buffer: &mut Buffer, area: Rect, panel: &PanelView, scene: &Scene<
         return;
     }
     let tone = if panel.is_focused { Tone::Key } else { Tone::Title };
-    let title = Line::of(tone, format!(" {} ", fit(&panel.title, inside.width.into())));
+    let title = Line::of(tone, format!(" {} ", cut(&panel.title, inside.width.into())));
     frame(buffer, (area, true), scene.frame(panel.is_focused), (&title, &Line::default()), scene);
     let position = match panel.position.as_str() {
         "" => Line::default(),

@@ -7,7 +7,7 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use unicode_width::UnicodeWidthStr;
 
-pub(in crate::ui) use crate::app::pages::cells::fit;
+pub(in crate::ui) use crate::app::cut;
 use crate::app::{Line, PageBuilder};
 use crate::model::Text;
 use crate::ui::theme::Theme;
@@ -25,7 +25,7 @@ pub(in crate::ui) fn columns(line: &Line) -> u16 {
 /// Wraps `text` into at most `most` lines of `room` columns; the last line is cut if it does not fit.
 pub(in crate::ui) fn wrap(text: &str, room: usize, most: usize) -> Vec<String> {
     let room = room.max(1);
-    let words: Vec<_> = text.split(' ').map(|word| fit(word, room)).collect();
+    let words: Vec<_> = text.split(' ').map(|word| cut(word, room)).collect();
     let mut page = PageBuilder::new(room);
     page.put(Line::plain(words.join(" ")));
     let mut lines: Vec<String> = page.into_lines().iter().map(Line::text).collect();
@@ -33,7 +33,7 @@ pub(in crate::ui) fn wrap(text: &str, room: usize, most: usize) -> Vec<String> {
         let rest = lines.split_off(most.saturating_sub(1)).join(" ");
         lines.push(rest);
     }
-    lines.into_iter().map(|line| fit(&line, room).into_owned()).collect()
+    lines.into_iter().map(|line| cut(&line, room).into_owned()).collect()
 }
 
 /// Writes a text into the first row of `area`, cut to fit; returns the rest of the row.
@@ -44,7 +44,7 @@ pub(in crate::ui) fn put(buffer: &mut Buffer, area: Rect, text: &str, style: Sty
     // Control characters are replaced.
     let is_plain = text.is_ascii() && !text.bytes().any(|byte| byte.is_ascii_control());
     let text = if is_plain { Cow::Borrowed(text) } else { Cow::Owned(Text::new(text).to_string()) };
-    let fitted = fit(&text, usize::from(area.width));
+    let fitted = cut(&text, usize::from(area.width));
     let (end, _) = buffer.set_stringn(area.x, area.y, &fitted, usize::from(area.width), style);
     after(area, end.saturating_sub(area.x))
 }
@@ -87,11 +87,11 @@ mod tests {
 
     #[test]
     fn cut_text_fits_and_has_an_ellipsis() {
-        assert_eq!(fit("ha-node-1", 9), "ha-node-1");
-        assert_eq!(fit("ha-node-1", 5), "ha-n…");
-        assert_eq!(fit("so long", 4), "so…");
-        assert_eq!(fit("日本語", 5), "日本…");
-        assert_eq!(fit("x", 0), "");
+        assert_eq!(cut("ha-node-1", 9), "ha-node-1");
+        assert_eq!(cut("ha-node-1", 5), "ha-n…");
+        assert_eq!(cut("so long", 4), "so…");
+        assert_eq!(cut("日本語", 5), "日本…");
+        assert_eq!(cut("x", 0), "");
     }
 
     #[test]

@@ -61,7 +61,7 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, page: &mut Pa
 
 /// A value in its column.
 fn value_cell(value: &str) -> String {
-    if value.is_empty() { "none".to_owned() } else { cut(value, MAX_VALUE_WIDTH) }
+    if value.is_empty() { "none".to_owned() } else { cut(value, MAX_VALUE_WIDTH).into_owned() }
 }
 
 /// The node, volume or peer that all rows have in common: `on ha-node-1`, `volume 1`.

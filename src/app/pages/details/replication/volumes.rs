@@ -109,12 +109,12 @@ fn ranges(numbers: &[u32]) -> String {
         }
     }
     let text = |(start, end): (u32, u32)| if start == end { start.to_string() } else { format!("{start}-{end}") };
-    cut(&units::joined(ranges.into_iter().map(text), ", "), MAX_COLUMN_WIDTH)
+    cut(&units::joined(ranges.into_iter().map(text), ", "), MAX_COLUMN_WIDTH).into_owned()
 }
 
 fn role(replica: &ReplicaSet, node: &NodeName) -> (Tone, String) {
     let (tone, word) = labels::state(replica.roles.get(node), labels::drbd_role_tone, DrbdRole::word);
-    (tone, cut(&word, MAX_COLUMN_WIDTH))
+    (tone, cut(&word, MAX_COLUMN_WIDTH).into_owned())
 }
 
 /// Whether only a peer reports the state of a copy.
@@ -131,7 +131,7 @@ fn cell(replica: &ReplicaSet, copy: Option<&VolumeCopy>) -> (Tone, String) {
         Some(DiskState::UpToDate) if replica.may_be_old(&copy.node) => Tone::Warn,
         _ => tone,
     };
-    (tone, cut(&word, MAX_COLUMN_WIDTH - 1) + if is_from_peer(copy) { "*" } else { "" })
+    (tone, cut(&word, MAX_COLUMN_WIDTH - 1).into_owned() + if is_from_peer(copy) { "*" } else { "" })
 }
 
 /// Explains the state of a copy. Without a connection, `UpToDate` does not mean that it is the newest copy.
