@@ -3,7 +3,7 @@
 //! Handlers match on commands, never on letters. The help, the palette, the footer, the fixes and the manual take their keys
 //! from the table. Only the editing keys of text fields and forms are not in it.
 //!
-//! To add a key: give it a [`Command`] and a row in `command/table.rs`, and handle it in `App::run`, or in the handler of
+//! To add a key: give it a [`Command`] and a row in `command/table.rs`, and handle it in `App::run_global`, or in the handler of
 //! its page.
 
 mod table;

@@ -91,6 +91,17 @@ impl App {
         if self.is_config_on_top() && (self.run_on_config(command) || affects_rows(command)) {
             return;
         }
+        self.run_global(command);
+    }
+
+    /// Gives a command its usual meaning. The match names each command, so that a new one needs an arm.
+    fn run_global(&mut self, command: Command) {
+        use Command::{
+            Cancel, ChooseRun, ClearField, Collect, Complete, Differences, Files, FindField, KeepConstraint, NextNode,
+            NextPeriod, NextTool, Pick, PreviousNode, PreviousTool, QuitAtOnce, Refresh, SaveJson, SaveMarkdown,
+            SaveText, Skip, Toggle,
+        };
+
         let screen = &mut self.context.screen;
         match command {
             Command::Focus(pane) => {
@@ -172,7 +183,9 @@ impl App {
                 self.run_config_command(command);
             }
             // The commands of single pages.
-            _ => {}
+            QuitAtOnce | Refresh | Cancel | Skip | NextNode | PreviousNode | NextTool | PreviousTool | Differences
+            | Files | NextPeriod | SaveMarkdown | SaveText | SaveJson | Toggle | ChooseRun | KeepConstraint | Pick
+            | Complete | Collect | FindField | ClearField => {}
         }
     }
 
