@@ -159,3 +159,26 @@ fn the_secret_in_a_reason_is_hidden() {
         assert_eq!(history.incidents[0].cause.text(), format!("the monitor of db failed on a: error ({shown})"));
     }
 }
+
+/// db moves to the DC b, which then dies with all its records.
+#[test]
+fn last_start_on_a_dead_dc_belongs_to_a_move_only_if_it_follows_at_once() {
+    let stopped = utc("2026-10-20T10:00:00").secs();
+    for (pause, is_in_story) in [(2, true), (60, false)] {
+        let cib = format!(
+            "<cib epoch='1' dc-uuid='1' execution-date='{}'><configuration><nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes>\
+             <resources><primitive id='db'/></resources></configuration><status><node_state id='1' uname='a'/><node_state id='2' uname='b'>\
+             <lrm><lrm_resources><lrm_resource id='db'><lrm_rsc_op operation='start' call-id='9' rc-code='0' op-status='0' interval='0' \
+             last-rc-change='{}' exec-time='5'/></lrm_resource></lrm_resources></lrm></node_state></status></cib>",
+            stopped + 100,
+            stopped + pause
+        );
+        let mut records = Records::default();
+        records.add_cib(None, "pe-input-0.bz2", &cib, None);
+        let stop = "2026-10-20T10:00:00.100+00:00 a crmd[1]: notice: Result of stop operation for db on a: ok";
+        records.add_log_line(&NodeName::new("a"), "log", stop);
+        let history = History::of(records, Period::default(), berlin());
+        let story = &history.incidents[0].story;
+        assert_eq!(story.iter().any(|sentence| sentence.text.contains("started on b")), is_in_story, "{story:#?}");
+    }
+}

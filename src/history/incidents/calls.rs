@@ -45,6 +45,7 @@ impl Narrator<'_> {
             _ if self.uptime.service_of(&call.resource).is_none() => None,
             (None, _) if self.has_new_downtime() => Some(self.read_found_stopped(occurrence, call)),
             (None, _) => owner.filter(|_| self.uptime.downtime_of(&call.resource) != downtime),
+            (Some(_), Some(id)) if self.may_be_later_restart(id, occurrence, call) => None,
             (Some(cause), Some(id)) => {
                 self.add_remedy(id, cause);
                 Some(id)
@@ -65,6 +66,22 @@ impl Narrator<'_> {
             self.timeline.members.iter().all(|member| self.timeline.has_log(member, self.incidents[later].began));
         (earlier.cause.kind.is_fault() && later > owner && active.since(earlier.ended()) > REACTION && !has_all_logs)
             .then_some(later)
+    }
+
+    /// An input has only the last start of a resource. After a pause of which no log and no run tells, that start can have
+    /// replaced the one that ended the downtime of `owner`.
+    fn may_be_later_restart(&self, owner: IncidentId, occurrence: &Occurrence, call: &AgentCall) -> bool {
+        let paused = self.incidents[owner].story.last().map_or(occurrence.at, |last| last.at);
+        let began = occurrence.earliest.unwrap_or(occurrence.at);
+        occurrence.is_from_input()
+            && began.since(paused) > REACTION
+            && !self.timeline.has_log(&call.node, began)
+            && self
+                .timeline
+                .runs
+                .until(occurrence.at)
+                .last()
+                .is_none_or(|run| run.at < self.incidents[owner].began.before(REACTION))
     }
 
     fn cause_of(&mut self, occurrence: &Occurrence, call: &AgentCall) -> CallCause {
