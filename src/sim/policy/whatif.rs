@@ -1,4 +1,4 @@
-//! The assumptions for a transition: `--node-down`, `--node-fail`, `--op-inject`, `--quorum`.
+//! The assumptions for a transition: `--node-up`, `--node-down`, `--node-fail`, `--op-inject`, `--quorum`.
 
 use super::super::pacemaker::xml::Element;
 use super::cluster::{add, score};
@@ -20,6 +20,15 @@ pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Eleme
     let (mut operations, mut quorum) = (Vec::new(), None);
     while let Some(word) = args.next() {
         match word {
+            "--node-up" | "-u" => {
+                let name = args.next().unwrap_or_default();
+                let state = state(cib, name).ok_or(AssumptionError::NoSuchNode)?;
+                for (key, value) in [("in_ccm", "true"), ("crmd", "online"), ("join", "member"), ("expected", "member")]
+                {
+                    state.set(key, value);
+                }
+                modifications.children.push(Element::new("modify_node", &[("action", "Online"), ("node", name)]));
+            }
             "--node-down" | "-d" => {
                 let name = args.next().unwrap_or_default();
                 mark_down(state(cib, name).ok_or(AssumptionError::NoSuchNode)?);

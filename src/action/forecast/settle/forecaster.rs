@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::attributes::{AgentContext, Attributes, CatchUp};
 use super::failures::{Elsewhere, FailedStart, Operations};
-use super::rounds::{NODE_DOWN, NODE_FAIL, Round, RoundKind, append, fail_start};
+use super::rounds::{NODE_DOWN, NODE_FAIL, NODE_UP, Round, RoundKind, append, fail_start};
 use super::transition::Transition;
 use super::{Deferred, Forecast, ForecastInputs, interrupted};
 use crate::action::change::PreviewStep;
@@ -190,6 +190,7 @@ impl Forecaster {
     fn examine(&mut self, simulation: &Simulation, situation: Situation<'_>) -> bool {
         let round = self.answered.get(self.examined).cloned().unwrap_or(Round::new(RoundKind::Requested, Vec::new()));
         let killed: BTreeSet<_> = round.nodes_after(NODE_FAIL).chain(simulation.fenced_nodes().cloned()).collect();
+        self.lost.retain(|node| round.nodes_after(NODE_UP).all(|joined| joined != *node));
         self.lost.extend(killed.iter().cloned().chain(round.nodes_after(NODE_DOWN)));
         let transition = Transition::of(simulation, &self.placement, &self.lost);
         let context = AgentContext { volumes: &self.chains.volumes, inputs: &self.inputs, situation };

@@ -46,6 +46,7 @@ use crate::model::{Change, ChangeKind, DrbdName, Fix, NodeName, Placement, Resou
 pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
 pub use interrupted::interrupted;
 pub(in crate::action) use placement::apply_changes;
+pub(crate) use rounds::NODE_UP;
 pub(in crate::action) use transition::Instance;
 
 /// What a forecast needs beside the state of the cluster.

@@ -8,6 +8,7 @@ use crate::wire::Argv;
 
 pub(super) const NODE_FAIL: &str = "--node-fail";
 pub(super) const NODE_DOWN: &str = "--node-down";
+pub(crate) const NODE_UP: &str = "--node-up";
 
 /// One run of the scheduler.
 #[derive(Debug, Clone, PartialEq, Eq)]
