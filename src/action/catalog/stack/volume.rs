@@ -205,6 +205,11 @@ impl<'a> StartingVolume<'a> {
         })
     }
 
+    /// The command that ends a split brain, and keeps the copy in use.
+    pub(super) fn resolve_command(&self) -> String {
+        format!("drbd resolve {} --keep {}", quoted(self.name), quoted(self.user.map_or("NODE", NodeName::as_str)))
+    }
+
     /// Says that DRBD may end a split brain by itself when the copies meet; `None`: its options keep them apart.
     pub(super) fn automatic_discard(&self) -> Option<Hindrance> {
         let name = self.name;
@@ -258,7 +263,13 @@ impl<'a> StartingVolume<'a> {
                 format!("the copy of {name} on {nodes} is Inconsistent: its resync had not ended")
             }
         };
-        Some(Hindrance::new(cause, REPAIR))
+        let fix = match self.unseen.as_slice() {
+            [only] if unread.is_none() => {
+                format!("only {only} can have a complete copy; repair it, or restore a backup")
+            }
+            _ => REPAIR.to_owned(),
+        };
+        Some(Hindrance::new(cause, fix))
     }
 
     /// The change of the handler's constraint that the decision needs.
