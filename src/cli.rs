@@ -148,8 +148,8 @@ pub struct ConfirmArgs {
     /// Run the action without a question. Without this option, hatui asks on a terminal, and elsewhere only shows the preview.
     #[arg(long)]
     pub yes: bool,
-    /// Confirm a dangerous action with the name that its preview asks for, such as the node to fence. Quote several names. A
-    /// wrong name is always refused.
+    /// Confirm a dangerous action with the name that its preview asks for, such as the node to fence, or a consequence such as
+    /// `data-loss:store`. Quote several names. A wrong name is always refused.
     #[arg(long, value_name = "NAME")]
     pub confirm: Option<String>,
     /// Confirm that you have checked, on site or by iLO/IPMI, that the node is off; required by `stonith confirm`. If the node

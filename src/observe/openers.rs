@@ -25,16 +25,23 @@ pub(crate) fn read(output: &[u8], view: &View) -> Vec<Opener> {
 
 fn opener(line: &str, minors: &BTreeMap<u32, &DrbdName>) -> Option<Opener> {
     if let Some(path) = line.strip_prefix("/sys/block/drbd") {
-        let resource = (*minors.get(&path.split_once('/')?.0.parse().ok()?)?).clone();
-        return Some(Opener { resource, kind: OpenerKind::MappedDevice, place: Text::new(path.split_once(':')?.1) });
+        let minor = path.split_once('/')?.0.parse().ok()?;
+        let resource = (*minors.get(&minor)?).clone();
+        return Some(Opener {
+            resource,
+            minor,
+            kind: OpenerKind::MappedDevice,
+            place: Text::new(path.split_once(':')?.1),
+        });
     }
 
     let (mount, file_system) = line.split_once(" - ")?;
     let [_, _, device, "/", directory, ..] = mount.split(' ').collect::<Vec<_>>()[..] else { return None };
     // Btrfs has device numbers of its own.
     let minor = device.strip_prefix(MAJOR).or_else(|| file_system.split(' ').nth(1)?.strip_prefix("/dev/drbd"))?;
-    let resource = (*minors.get(&minor.parse().ok()?)?).clone();
-    Some(Opener { resource, kind: OpenerKind::Mount, place: Text::from(directory.replace("\\040", " ")) })
+    let minor = minor.parse().ok()?;
+    let resource = (*minors.get(&minor)?).clone();
+    Some(Opener { resource, minor, kind: OpenerKind::Mount, place: Text::from(directory.replace("\\040", " ")) })
 }
 
 #[cfg(test)]

@@ -97,6 +97,15 @@ impl SimulatedCluster {
         Ok(offer)
     }
 
+    /// Lets a test read or change the simulation behind hatui's back.
+    #[doc(hidden)]
+    pub fn with_sim<T>(&self, work: impl FnOnce(&mut Sim) -> T) -> T {
+        self.shared.advance();
+        let result = work(&mut self.shared.lock().sim);
+        self.shared.changed.notify_one();
+        result
+    }
+
     /// The entries of the menu that follow those of [`Self::faults`].
     pub(crate) fn outage_faults(&self) -> Vec<OutageMenuEntry> {
         self.shared.lock().sim.outage_faults()

@@ -23,6 +23,7 @@ mod fencing;
 mod findings;
 mod first_line;
 mod folding;
+mod forecast;
 mod history_page;
 mod keys;
 mod layers;

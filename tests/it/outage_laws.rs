@@ -222,7 +222,7 @@ fn stop_does_not_fence_a_node_whose_mount_by_hand_has_outlasted_a_maintenance() 
     ];
     let site = play(&Shape::plain(2, &[0, 1]), &history, 1);
     let log = site.log.join("\n");
-    assert!(site.breach.is_none() && log.contains("Refuse: vol0 is mounted at /mnt"), "{log}\n{:?}", site.breach);
+    assert!(site.breach.is_none() && log.contains("also unmounts /mnt"), "{log}\n{:?}", site.breach);
 }
 
 #[test]

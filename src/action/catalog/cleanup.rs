@@ -139,7 +139,7 @@ pub(super) fn refresh(mut draft: PlanDraft<'_>, target: &ActionTarget) -> Result
     add_target(&mut draft, target)?;
     draft.name = confirmation_name(target);
     let all = matches!(target, ActionTarget::Cluster);
-    let level = if all { RemarkLevel::Raise } else { RemarkLevel::Warn };
+    let level = if all { RemarkLevel::Raise } else { RemarkLevel::Note };
     let message = "starts new probes: on a loaded cluster, monitors may time out";
     draft.remark(level, message, "use cleanup to delete failures only");
     let expect = Expect::NoFailures(target.clone());

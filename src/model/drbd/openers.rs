@@ -10,6 +10,7 @@ pub(crate) type Openers = BTreeMap<NodeName, Result<Vec<Opener>, Text>>;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Opener {
     pub(crate) resource: DrbdName,
+    pub(crate) minor: u32,
     pub(crate) kind: OpenerKind,
     /// The mount point, or the name of the device.
     pub(crate) place: Text,

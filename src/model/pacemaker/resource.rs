@@ -70,6 +70,8 @@ impl Item {
     /// Whether a clone or group is disabled as a whole. Primitives have their own target role.
     pub fn is_disabled(&self) -> bool {
         match self {
+            // `crm_mon` also marks a clone as disabled that may only not be promoted.
+            Self::Clone(set) if set.target == Some(Role::Unpromoted) => false,
             Self::Clone(set) => set.target == Some(Role::Stopped) || set.disabled == Some(true),
             Self::Group(group) => group.disabled == Some(true),
             Self::Primitive(_) | Self::Bundle(_) => false,

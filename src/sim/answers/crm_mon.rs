@@ -146,6 +146,7 @@ impl StatusDocument<'_> {
             let (id, managed, disabled) = (top.id(), self.managed(top, top), top.is_disabled());
             if top.name == "clone" {
                 let (promotable, target) = (top.is_on("promotable"), target_role(top, top));
+                let disabled = disabled || (promotable && top.pair("target-role") == Some("Unpromoted"));
                 let _ = write!(
                     xml,
                     "<clone id='{id}' multi_state='{promotable}' unique='false' managed='{managed}' \

@@ -120,6 +120,8 @@ impl World {
         }
         if disk.accepts_writes(end) {
             self.disks[index].prepare_write(end);
+            // The agent ends each mount of its device.
+            self.disks[index].copies[end].is_mounted_by_hand &= task != AgentTask::Stop;
         } else if task == AgentTask::Start {
             return AgentResult::Failed(format!("Couldn't mount device [/dev/drbd{}]", disk.spec.minor));
         }

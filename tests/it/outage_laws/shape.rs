@@ -158,7 +158,11 @@ impl Volume {
              <primitive id='fs{number}' class='ocf' provider='heartbeat' type='Filesystem'>{}</primitive>",
             pairs("meta_attributes", &format!("clone{number}-m"), &meta),
             pairs("instance_attributes", &format!("agent{number}-a"), &format!("drbd_resource=vol{number}")),
-            pairs("instance_attributes", &format!("fs{number}-a"), &format!("device=/dev/drbd{number}")),
+            pairs(
+                "instance_attributes",
+                &format!("fs{number}-a"),
+                &format!("device=/dev/drbd{number} directory=/srv/{number} fstype=ext4")
+            ),
         )
     }
 

@@ -99,7 +99,9 @@ impl Workstation {
         match self.stage() {
             Stage::Refused { refusal, .. } => Shown { remarks: refusal.reasons.clone(), plan: None },
             Stage::Ready { plan, .. } => {
-                Shown { remarks: plan.remarks.clone(), plan: (!plan.refused()).then(|| (**plan).clone()) }
+                // This operator never insists on a consequence.
+                let is_refused = plan.refused() || plan.confirmation.name.contains(':');
+                Shown { remarks: plan.remarks.clone(), plan: (!is_refused).then(|| (**plan).clone()) }
             }
             _ => Shown { remarks: vec![Remark::new(RemarkLevel::Refuse, "the preview does not end")], plan: None },
         }

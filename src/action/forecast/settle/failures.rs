@@ -97,6 +97,25 @@ impl Operations<'_> {
         })
     }
 
+    /// The mounts by hand that end, because the stop of a `Filesystem` unmounts each mount of its device.
+    pub(super) fn ended_mounts(&self) -> Vec<String> {
+        let holders: Vec<_> = self.present.volumes.iter().flat_map(|volume| &volume.holders).collect();
+        let mut ended = Vec::new();
+        for holder in &holders {
+            for node in nodes_of(&self.transition.stopped, &holder.primitive) {
+                let openers = self.inputs.openers.get(node).into_iter().flatten().flatten();
+                let Some(own) = openers.clone().find(|opener| is_mount_of(opener, holder)) else { continue };
+                let others = openers.filter(|opener| {
+                    opener.minor == own.minor && !holders.iter().any(|holder| is_mount_of(opener, holder))
+                });
+                ended.extend(others.map(|Opener { place, .. }| {
+                    format!("the stop of {} also unmounts {place} on {node}, and kills what uses it", holder.primitive)
+                }));
+            }
+        }
+        ended
+    }
+
     fn releasing_nodes(&self, volume: &VolumeChain) -> BTreeSet<&NodeName> {
         let Transition { stopped, demoted, .. } = self.transition;
         nodes_of(stopped, &volume.primitive).chain(nodes_of(demoted, &volume.primitive)).collect()
@@ -215,13 +234,19 @@ impl Operations<'_> {
             return openers.first().copied().filter(|_| are_known);
         }
 
-        let holders = volume.holders.iter().filter(|holder| running.iter().any(|part| part.id == holder.primitive));
-        let directories: Option<Vec<&Text>> = holders.map(|holder| holder.directory.as_ref()).collect();
-        // The number decides, because a configured directory can be a symbolic link.
-        let directories = directories.filter(|directories| openers.len() > directories.len())?;
-        let mut others = openers.iter().copied();
-        others.find(|opener| directories.iter().all(|own| own.trim_end_matches('/') != opener.place.as_str()))
+        let holders: Vec<_> =
+            volume.holders.iter().filter(|holder| running.iter().any(|part| part.id == holder.primitive)).collect();
+        // The number of devices decides, because a configured directory can be a symbolic link.
+        let devices: BTreeSet<_> = openers.iter().map(|opener| opener.minor).collect();
+        if devices.len() <= holders.len() || holders.iter().any(|holder| holder.directory.is_none()) {
+            return None;
+        }
+        openers.iter().copied().find(|opener| !holders.iter().any(|holder| is_mount_of(opener, holder)))
     }
+}
+
+fn is_mount_of(opener: &Opener, holder: &DeviceHolder) -> bool {
+    holder.directory.as_ref().is_some_and(|own| own.trim_end_matches('/') == opener.place.as_str())
 }
 
 fn applies_on(fault: &AgentFault, node: &NodeName) -> bool {

@@ -209,6 +209,7 @@ impl Forecaster {
         let mut stops = operations.failed_stops();
         let mut starts = operations.failed_starts();
         self.forecast.unchecked.extend(operations.unchecked());
+        self.forecast.ended_mounts.extend(operations.ended_mounts());
 
         // Nothing of the plan follows a failed stop, so the round is planned again with that failure.
         let is_fencing_on = situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));

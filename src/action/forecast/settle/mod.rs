@@ -79,6 +79,8 @@ pub(crate) struct Forecast {
     pub(crate) fenced: BTreeSet<NodeName>,
     pub(crate) old_copies: Vec<OldCopy>,
     pub(crate) waiting_copies: Vec<WaitingCopy>,
+    /// The mounts by hand that an agent ends, each as a sentence.
+    pub(crate) ended_mounts: BTreeSet<String>,
     /// The checks that lack their data, each as a sentence.
     pub(crate) unchecked: BTreeSet<String>,
     /// The top-level resources that stop on the way.

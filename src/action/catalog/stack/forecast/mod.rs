@@ -5,9 +5,11 @@ mod question;
 
 pub(super) use causes::grant_fix;
 
-use super::lineup::Lineup;
+use super::lineup::{Lineup, Outset};
 use super::volume::StartingVolume;
 use super::{Answered, Expect, PlanDraft, PreviewRequest, RemarkLevel, Situation, StackState, names};
+use crate::action::change::PreviewStep;
+use crate::action::forecast::settle::NODE_UP;
 use crate::action::remark::Remark;
 use crate::model::outage::stored::Forecast;
 use crate::model::{Item, NodeName, Primitive, Text};
@@ -107,8 +109,13 @@ impl<'a> Prospect<'a> {
                 }
                 let mut running = self.services(lineup);
                 running.retain(|service| !service.serving_nodes().is_empty());
-                draft.remarks.splice(0..0, running.iter().map(|service| will_run(service, volumes, conditions)));
-                draft.request = PreviewRequest::None(format!("by the scheduler, on the CIB of {}", lineup.leader.node));
+                if let Some(join) = join_step(draft.situation, lineup, volumes) {
+                    draft.request = PreviewRequest::Copy(vec![join]);
+                } else {
+                    draft.remarks.splice(0..0, running.iter().map(|service| will_run(service, volumes, conditions)));
+                    draft.request =
+                        PreviewRequest::None(format!("by the scheduler, on the CIB of {}", lineup.leader.node));
+                }
                 StackState::ServicesUp(running.iter().map(|service| service.id().clone()).collect())
             }
             Err(why) => {
@@ -125,6 +132,19 @@ impl<'a> Prospect<'a> {
             draft.expected.push(Expect::Stack(state));
         }
     }
+}
+
+/// The preview of nodes that only join a cluster that serves. Its forecast is that of any action, so it has a move back.
+fn join_step(situation: Situation<'_>, lineup: &Lineup<'_>, volumes: &[StartingVolume<'_>]) -> Option<PreviewStep> {
+    let is_serving = lineup.outset == Outset::Active
+        && situation.is_fresh()
+        && situation.unclean().is_empty()
+        && !lineup.cib().stop.stops_all
+        && volumes.iter().all(|volume| volume.is_served(lineup) && volume.split_brain().is_none());
+
+    let joiners = lineup.nodes.iter().filter(|(_, member)| !member.runs_pacemaker());
+    let events: Vec<_> = joiners.flat_map(|(node, _)| [NODE_UP.to_owned(), node.to_string()]).collect();
+    (is_serving && !events.is_empty()).then_some(PreviewStep::Plan(events))
 }
 
 /// The scheduler's choice, then the other nodes that may be promoted: the agent that reports its score first wins, also

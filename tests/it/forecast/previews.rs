@@ -1,0 +1,162 @@
+//! What a preview says beyond the first plan of the scheduler.
+
+use hatui::action::forecast::whatif::Question;
+use serde_json::json;
+
+use super::{MINUTE, Pair, WITH_FENCING, WITHOUT_FENCING, assert_has};
+
+const FAILBACK: &str = "web interrupted after the resync of store: moves to ha-node-1";
+
+#[tokio::test(start_paused = true)]
+async fn return_of_a_preferred_node_announces_the_move_back_and_waits_for_it() {
+    for [leave, come_back] in [["node standby", "node online"], ["cluster stop", "cluster start"]] {
+        let mut pair = Pair::changed(WITH_FENCING, &[["writes_kib = 12_288", "writes_kib = 64"]]).await;
+        pair.run("constraint location web prefers ha-node-1").await;
+        pair.run(&format!("{leave} ha-node-1")).await;
+
+        assert_has(&pair.preview(&format!("{come_back} ha-node-1")).await, &["web interrupted"]);
+        assert_eq!(pair.json()["forecast"]["placements"]["web-app"][0]["node"], "ha-node-1");
+        pair.confirm().await;
+        pair.assert_outcome("done");
+        assert!(pair.serves(0), "{}", pair.page());
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn move_after_a_long_resync_is_named_and_not_waited_for() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("constraint location web prefers ha-node-1=1000").await;
+    pair.run("node standby ha-node-1").await;
+    pair.0.pass(3 * MINUTE).await;
+
+    assert_has(&pair.preview("node online ha-node-1").await, &[FAILBACK]);
+    assert_has(&pair.confirm().await, &[&format!("still to come: {FAILBACK}")]);
+    assert!(pair.serves(1));
+    pair.0.pass(3 * MINUTE).await;
+    assert!(pair.serves(0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn return_of_a_node_without_a_preference_is_harmless() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("node standby ha-node-1").await;
+    pair.preview("node online ha-node-1").await;
+
+    let plan = pair.json();
+    assert_eq!([&plan["remarks"], &plan["forecast"]["interrupted"]], [&json!([]); 2]);
+    assert_eq!(plan["forecast"]["settled"], true);
+}
+
+async fn with_only_an_old_copy(drbd_fencing: &str) -> Pair {
+    let mut pair = Pair::start(drbd_fencing).await;
+    pair.run("node standby ha-node-2").await;
+    pair.0.pass(MINUTE).await;
+    pair.0.demo.with_sim(|sim| {
+        sim.write(0, 0).unwrap();
+        sim.kill_node(0);
+    });
+    pair.0.pass(MINUTE).await;
+    pair.run("stonith confirm ha-node-1").await;
+    pair
+}
+
+#[tokio::test(start_paused = true)]
+async fn promotion_of_an_old_copy_is_confirmed_by_name() {
+    let mut pair = with_only_an_old_copy(WITHOUT_FENCING).await;
+    let preview = pair.preview("node online ha-node-2").await;
+    assert_has(&preview, &["store is promoted on ha-node-2, whose copy may lack", "cluster start ha-node-1"]);
+    assert_eq!(pair.json()["confirm"], "data-loss:store");
+
+    pair.confirm().await;
+    assert!(pair.serves(1));
+}
+
+#[tokio::test(start_paused = true)]
+async fn old_copy_that_drbd_guards_waits_for_its_peer() {
+    let mut pair = with_only_an_old_copy(WITH_FENCING).await;
+    let preview = pair.preview("node online ha-node-2").await;
+    assert_has(&preview, &["DRBD does not promote store on ha-node-2 without ha-node-1"]);
+    assert_eq!(pair.json()["consequences"], json!([]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn standby_below_an_unmanaged_mount_announces_the_fencing() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("resource unmanage web").await;
+
+    let preview = pair.preview("node standby ha-node-1").await;
+    assert_has(&preview, &["ha-node-1 would be fenced", "store-fs is unmanaged", "resource manage web"]);
+    assert_eq!(pair.json()["confirm"], "fence:ha-node-1");
+    pair.confirm().await;
+    assert_eq!(pair.fenced(), [0]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn mount_by_hand_counts_for_each_action_that_demotes_and_for_a_reboot() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("resource stop web").await;
+    assert!(pair.0.demo.with_sim(|sim| sim.mount_by_hand(0, 0)));
+
+    let cause = ["store is mounted at /mnt outside Pacemaker", "umount /mnt"];
+    for command in [
+        "node standby ha-node-1",
+        "resource stop store-clone",
+        "resource demote store-clone",
+        "constraint location store-clone avoids ha-node-1",
+        "cluster stop ha-node-1",
+        "cluster stop",
+    ] {
+        assert_has(&pair.preview(command).await, &cause);
+        assert_eq!(pair.json()["consequences"], json!(["fence:ha-node-1"]), "{command}");
+    }
+    assert_has(&pair.what_if(Question::Reboot("ha-node-1".into())).await, &cause);
+}
+
+#[tokio::test(start_paused = true)]
+async fn second_mount_of_a_running_file_system_ends_with_it() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    assert!(pair.0.demo.with_sim(|sim| sim.mount_by_hand(0, 0)));
+
+    assert_has(&pair.preview("resource move web").await, &["the stop of store-fs also unmounts /mnt on ha-node-1"]);
+    assert_eq!(pair.json()["consequences"], json!([]));
+    pair.confirm().await;
+    assert!(pair.serves(1) && pair.fenced().is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn fencing_in_maintenance_leaves_the_service_down_and_needs_no_new_name() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("cluster maintenance on").await;
+
+    let preview = pair.preview("node fence ha-node-1").await;
+    assert!(preview.contains("web-app") && preview.contains("would stay down"), "{preview}");
+    assert!(!preview.contains("no service interrupted"), "{preview}");
+    assert_eq!(pair.json()["confirm"], "ha-node-1");
+}
+
+#[tokio::test(start_paused = true)]
+async fn order_without_promote_promises_no_recovery() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("constraint remove store-before-web").await;
+    pair.run("constraint order start store-clone then start web").await;
+
+    let failure = ["start of store-fs fails on ha-node-2", "[no-order]"];
+    assert_has(&pair.preview("node standby ha-node-1").await, &failure);
+    assert_has(&pair.what_if(Question::NodesDown(vec!["ha-node-1".into()])).await, &failure);
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_member_of_a_group_says_what_its_failed_start_does() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    let preview = pair.preview("resource create cache ocf:pacemaker:Dummy --group web --before web-app").await;
+    assert_has(&preview, &["if the start of cache fails, all of web is interrupted", "web-app cannot run without it"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn demoted_clone_is_not_disabled() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("resource demote store-clone").await;
+    assert!(!pair.preview("resource promote store-clone ha-node-2").await.contains("target-role=Stopped"));
+    pair.run("resource promote store-clone").await;
+    assert!(pair.serves(0) || pair.serves(1));
+}

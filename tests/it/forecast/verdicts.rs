@@ -1,0 +1,61 @@
+//! When an action ends, and with what.
+
+use hatui::wire::Argv;
+
+use super::{MINUTE, Pair, WITH_FENCING, assert_has};
+
+#[tokio::test(start_paused = true)]
+async fn failure_that_was_not_announced_ends_the_action() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("resource stop web").await;
+    pair.preview("node standby ha-node-1").await;
+    pair.0.confirm("the standby").await;
+    assert!(pair.0.demo.with_sim(|sim| sim.mount_by_hand(0, 0)));
+
+    assert_has(&pair.verdict().await, &["against the preview", "of store failed on ha-node-1"]);
+    pair.assert_outcome("failed");
+}
+
+#[tokio::test(start_paused = true)]
+async fn stop_that_was_not_announced_ends_the_action() {
+    let mut pair = Pair::changed(WITH_FENCING, &[["start = 1300", "start = 15000"]]).await;
+    pair.preview("resource restart fence-ha-node-1").await;
+    pair.0.confirm("the restart").await;
+    pair.0.run_on_first_node(Argv::new("crm_resource").args("-r web-app --meta -p target-role -v Stopped".split(' ')));
+
+    assert_has(&pair.verdict().await, &["against the preview: stop of web-app on ha-node-1"]);
+    pair.assert_outcome("failed");
+}
+
+#[tokio::test(start_paused = true)]
+async fn end_of_a_maintenance_waits_for_the_restart_that_an_edit_has_left() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("cluster maintenance on").await;
+    pair.run("resource update web-ip ip=10.10.0.101").await;
+
+    assert_has(&pair.preview("cluster maintenance off").await, &["web interrupted"]);
+    pair.confirm().await;
+    assert_eq!(pair.json()["verdict"]["down"][0]["service"], "web-app", "{}", pair.page());
+    assert!(pair.serves(0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn undo_cleans_up_the_failures_of_its_change() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("constraint remove store-before-web").await;
+    pair.preview("node standby ha-node-1").await;
+    assert_has(&pair.confirm().await, &["as previewed: start of store-fs failed on ha-node-2"]);
+    pair.0.pass(MINUTE).await;
+    assert!(!pair.serves(1));
+
+    assert!(!pair.preview("undo").await.contains("would still not run"));
+    assert_has(&pair.confirm().await, &["clean up failures of store-fs"]);
+    assert!(pair.serves(1));
+}
+
+#[tokio::test(start_paused = true)]
+async fn move_can_be_undone_at_once() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    let verdict = pair.run("resource move web").await;
+    assert!(!verdict.contains("No undo"), "{verdict}");
+}
