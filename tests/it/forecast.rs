@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use hatui::action::forecast::whatif::Question;
 use hatui::app::actions::Stage;
-use hatui::app::{Key, QueryKind};
+use hatui::app::{CheckScope, Key, QueryKind};
 use hatui::report::{plan_json, plan_text, what_if_text};
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
@@ -41,6 +41,7 @@ impl Pair {
         let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
         let sim = Sim::new(&Scenario::from_toml(&text).unwrap(), 7, clock.now());
         let mut session = Session::on(SimulatedCluster::new(sim, move || clock.now()), clock, StateDir::nowhere());
+        session.app = session.app.checking(CheckScope::Fencing);
         session.until_live().await;
         Self(session)
     }

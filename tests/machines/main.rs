@@ -5,6 +5,7 @@
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
 mod classic;
+mod forecast;
 mod handlers;
 mod latency;
 mod libvirt;
@@ -90,6 +91,16 @@ fn outages_are_survived_on_virtual_machines() {
         ("total power loss: the last Primary survives", AsBefore, outage::primary_survives),
         ("total power loss: the last Secondary survives", AsBefore, outage::secondary_survives),
         ("an old copy survives, and the newer one returns", AsBefore, outage::old_copy_survives),
+    ]);
+}
+
+#[test]
+#[ignore = "takes a quarter of an hour"]
+fn forecasts_come_true_on_virtual_machines() {
+    play(&[
+        ("a preferred node returns", AsBefore, forecast::service_moves_back),
+        ("a standby below a mount by hand", Changed, forecast::held_volume_gets_its_node_fenced),
+        ("only an old copy is left", AsBefore, forecast::old_copy_loses_a_write),
     ]);
 }
 

@@ -43,7 +43,7 @@ fn stored_record(lab: &Lab, node: &str) -> u32 {
     shell(lab, node, "tail -n 1 /srv/store/records").trim().parse().unwrap()
 }
 
-fn hatui(lab: &Lab, code: i32, words: &[&str]) -> String {
+pub(super) fn hatui(lab: &Lab, code: i32, words: &[&str]) -> String {
     let start = std::time::Instant::now();
     let (found, text) = lab.run_hatui(&[words, &["--wait", "60", "-n", BOTH]].concat());
     eprintln!("       {}: {:.0} s", words.join(" "), start.elapsed().as_secs_f32());

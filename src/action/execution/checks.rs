@@ -65,9 +65,9 @@ impl StepChecks<'_> {
             return WaitState::Not;
         }
         let missing = missing(&wait.until, situation);
-        let last = step + 1 == verifier.plan.steps.len();
         // A later step removes the temporary constraint: the services must have moved by then.
-        if missing.is_empty() && (last || verifier.predicted_first.iter().all(|(_, reached)| *reached)) {
+        let may_go_on = step + 1 == verifier.plan.steps.len() || verifier.plan.intent.starts_stack();
+        if missing.is_empty() && (may_go_on || verifier.predicted_first.iter().all(|(_, reached)| *reached)) {
             return verifier.reached(since, situation);
         }
         if let Some(exited) = exited_daemon(verifier.plan.steps.iter().take(step + 1), since, situation) {

@@ -56,7 +56,6 @@ async fn with_only_an_old_copy(drbd_fencing: &str) -> Pair {
         sim.kill_node(0);
     });
     pair.0.pass(MINUTE).await;
-    pair.run("stonith confirm ha-node-1").await;
     pair
 }
 

@@ -61,7 +61,7 @@ pub(crate) fn frame(head: &str, payload: &str) -> String {
     format!("@hatui {NONCE} {head} bytes={}\n{payload}\n", payload.len())
 }
 
-/// The output of the program for these arguments.
+/// The output of the program for these arguments. It has only the first round.
 pub(crate) fn reply(app: &App, args: &[String]) -> Vec<u8> {
     let status = app.live().state().status.clone().expect("a status");
     let mut out = format!("@hatui {NONCE} hello v=1 node=ha-node-1\n");
@@ -78,8 +78,6 @@ pub(crate) fn reply(app: &App, args: &[String]) -> Vec<u8> {
             _ => {}
         }
     }
-    let plans = args.iter().filter(|word| *word == "plan").count();
-    assert_eq!(plans, 1, "{args:?}");
     if args[0] == "set" {
         out += &frame("tried n=1 rc=0", "");
     }
