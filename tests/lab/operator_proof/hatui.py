@@ -102,8 +102,8 @@ class Hatui:
         is_wanted = insist if consequences else first.document.get("state") == "ready"
         if first.has_run or not is_wanted:
             return Action(first, first)
-        names = filter(None, [first.document["confirm"], *consequences])
-        options = [word for name in names for word in ("--confirm", name)]
+        names = first.document["confirm"]
+        options = ["--confirm", names] if names else []
         if first.document["danger"] == "statement":
             options += ["--i-know-what-this-does", "--seen-powered-off"]
         result = self.ask("run", "--yes", *options, *words)

@@ -12,6 +12,7 @@ from .truth import Truth
 
 FAILED = 2
 UNKNOWN = 3
+USAGE = 64
 ERRORS = (4, 69, 78, 101)
 
 
@@ -148,7 +149,9 @@ def false_alarms(step: Step, action: Action, truth: Truth) -> Iterator[str]:
     result = action.result
     summary = f"exit {result.exit_code}: {result.document.get('headline') or result.stderr.strip()}"
     has_cluster = truth.before.dc and truth.after.dc
-    if result.exit_code in ERRORS or (result.exit_code == UNKNOWN and has_cluster):
+    # A usage error in the JSON of a preview is expected: an earlier step can have removed the subject.
+    is_rejected = result.exit_code == USAGE and (result is not action.preview or not result.document)
+    if is_rejected or result.exit_code in ERRORS or (result.exit_code == UNKNOWN and has_cluster):
         yield summary
     elif Mark.HARMLESS in step.marks and (result.exit_code or objections(plan)):
         yield f"a harmless action: {objections(plan) or summary}"
