@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 
 use super::super::command::native;
 use super::super::danger::Danger;
+use super::super::forecast::settle::score_after_resync;
 use super::super::operands::{DrbdTask, list};
 use super::drbd::{find_replica, require_connection, step};
 use super::{
@@ -329,13 +330,13 @@ fn promote_kept_node(
     let leaves = format!("constraint {id} stays: {clone} is promoted on {keep} only");
     draft.wait(format!("until {clone} is promoted on {keep}"), until, leaves);
     draft.expected.push(promoted);
-    let removal = PreviewStep::Try(native::remove_constraint(&id));
-    draft.request = PreviewRequest::Copy(vec![
-        PreviewStep::Try(argv),
-        PreviewStep::Plan(Vec::new()),
-        removal,
-        PreviewStep::Plan(Vec::new()),
-    ]);
+
+    let mut steps = vec![PreviewStep::Try(argv), PreviewStep::Plan(Vec::new())];
+    if let Some(agent) = found.primitives().first() {
+        steps.extend([keep, discard].into_iter().filter_map(|node| score_after_resync(situation, &agent.id, node)));
+    }
+    steps.extend([PreviewStep::Try(native::remove_constraint(&id)), PreviewStep::Plan(Vec::new())]);
+    draft.request = PreviewRequest::Copy(steps);
     id
 }
 

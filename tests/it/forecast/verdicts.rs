@@ -1,8 +1,9 @@
 //! When an action ends, and with what.
 
+use hatui::sim::{Fault, FaultTarget};
 use hatui::wire::Argv;
 
-use super::{MINUTE, Pair, WITH_FENCING, assert_has};
+use super::{MINUTE, Pair, WITH_FENCING, WITHOUT_FENCING, assert_has};
 
 #[tokio::test(start_paused = true)]
 async fn failure_that_was_not_announced_ends_the_action() {
@@ -58,4 +59,17 @@ async fn move_can_be_undone_at_once() {
     let mut pair = Pair::start(WITH_FENCING).await;
     let verdict = pair.run("resource move web").await;
     assert!(!verdict.contains("No undo"), "{verdict}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn service_stays_on_the_copy_that_is_kept_after_a_split_brain() {
+    let mut pair = Pair::start(WITHOUT_FENCING).await;
+    pair.0.demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Data(0), repairs: false }));
+    pair.0.pass(MINUTE).await;
+
+    pair.preview("drbd resolve store --keep ha-node-2").await;
+    assert_eq!(pair.json()["forecast"]["placements"]["web-app"][0]["node"], "ha-node-2", "{}", pair.page());
+    pair.confirm().await;
+    pair.assert_outcome("done");
+    assert!(pair.serves(1));
 }

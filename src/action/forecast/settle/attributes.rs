@@ -212,3 +212,13 @@ impl Attributes {
         }
     }
 }
+
+/// Gives a DRBD copy its full promotion score, for an action that waits for the resync before its next command.
+pub(in crate::action) fn score_after_resync(
+    situation: Situation<'_>,
+    agent: &ResourceId,
+    node: &NodeName,
+) -> Option<PreviewStep> {
+    let inputs = ForecastInputs { cib: situation.cluster.whole_cib().cloned(), ..ForecastInputs::default() };
+    AgentContext { volumes: &[], inputs: &inputs, situation }.set_standing(agent, node, CopyStanding::Complete)
+}

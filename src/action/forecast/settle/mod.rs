@@ -43,6 +43,7 @@ use crate::model::outage::stored::StoredState;
 use crate::model::units::joined;
 use crate::model::{Change, ChangeKind, DrbdName, Fix, NodeName, Placement, ResourceId, Simulation, Task, Text};
 
+pub(in crate::action) use attributes::score_after_resync;
 pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
 pub use interrupted::interrupted;
 pub(in crate::action) use placement::apply_changes;
