@@ -43,6 +43,7 @@ pub(super) fn rc_text(rc: u8) -> &'static str {
         0 => "ok",
         1 => "error",
         5 => "not installed",
+        6 => "not configured",
         7 => "not running",
         8 => "promoted",
         _ => "unknown",

@@ -8,6 +8,7 @@ pub(super) mod live_commands;
 pub(super) mod patch;
 pub(super) mod preview;
 pub(super) mod records;
+mod refusals;
 pub(super) mod status;
 pub(super) mod transition;
 pub(super) mod xml;

@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use super::refusals::{NOT_CONFIGURED, refusal};
 use super::status::{AgentTask, FinishedOperation, INFINITY, Instance, Ix, Join, SimRole};
 use super::xml::Element;
 use crate::sim::answers::cib;
@@ -89,6 +90,11 @@ impl World {
         edited.or_else(|| self.scenario.configuration.primitive(rsc))
     }
 
+    /// Why the agent refuses an operation with the present configuration.
+    fn misconfiguration(&self, rsc: &str, task: AgentTask) -> Option<String> {
+        self.configured(rsc).and_then(|(top, primitive)| refusal(top, primitive, task))
+    }
+
     /// The digest of the parameters that a node has for a primitive.
     fn digest_on(&self, node: Ix, rsc: &str) -> Option<String> {
         let partition = self.partitions.get(&self.machines[node].partition?)?;
@@ -118,7 +124,7 @@ impl World {
             format!("notice: Requesting local execution of {} operation for {rsc} on {}", step.task, step.node);
         self.write_line(node, "pacemaker-controld", request);
         self.publish(node, &rsc);
-        if task == AgentTask::Start {
+        if task == AgentTask::Start && self.misconfiguration(&rsc, task).is_none() {
             self.begin_drbd_start(node, &rsc);
         }
         self.after(duration, SimEvent::Finished(node, RunningOperation { rsc, task, began, boot }));
@@ -142,7 +148,11 @@ impl World {
             return;
         }
         let waited = self.now.since(operation.began);
-        let refused = match self.run_storage_agent(node, &operation.rsc, operation.task, waited) {
+        let result = match self.misconfiguration(&operation.rsc, operation.task) {
+            Some(reason) => AgentResult::Failed(reason),
+            None => self.run_storage_agent(node, &operation.rsc, operation.task, waited),
+        };
+        let refused = match result {
             AgentResult::Done => {
                 let refused = self.device_start_error(&operation.rsc, operation.task);
                 let missing = self.missing_program(node, &operation.rsc).filter(|_| operation.task == AgentTask::Start);
@@ -185,10 +195,12 @@ impl World {
         let (now, interval_ms) = (self.now, self.monitor_interval(&rsc, role));
         let exec_ms = now.since(began).as_millis() as u32;
         let digest = self.digest_on(node, &rsc);
+        let rc = if self.misconfiguration(&rsc, task).is_some() { NOT_CONFIGURED } else { u8::from(refused.is_some()) };
         let machine = &mut self.machines[node];
         let Some(instance) = machine.lrm.get_mut(&rsc) else { return };
         machine.calls += 1;
-        let (call, rc, reason) = (machine.calls, u8::from(refused.is_some()), refused.unwrap_or_default().to_owned());
+        let call = machine.calls;
+        let reason = refused.unwrap_or_default().to_owned();
         let done = FinishedOperation { call, task, rc, interval_ms: 0, at: began, exec_ms, queue_ms, reason };
         instance.pending = None;
         if task == AgentTask::Start {

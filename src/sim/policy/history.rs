@@ -158,6 +158,12 @@ fn resource(cluster: &mut WorkingSet, node: NodeIx, history: &Element) -> Result
             cluster.rscs[rsc].recurring.insert((node, interval));
         }
         state.apply(op, task, interval, managed, cluster.options.stonith)?;
+        // `not configured` keeps a resource, and all instances of its clone, off every node.
+        if op.get("rc-code") == Some("6") {
+            for copy in cluster.rscs.iter_mut().filter(|copy| copy.name == name) {
+                copy.scores.fill(-super::cluster::INFINITY);
+            }
+        }
     }
     if state.banned {
         cluster.rscs[rsc].scores[node] = -super::cluster::INFINITY;
@@ -239,7 +245,7 @@ impl RscState {
             8 => rc == expected || probe,
             _ => rc == expected,
         };
-        if !good && !matches!(rc, 1 | 7 | 0 | 8) {
+        if !good && !matches!(rc, 0 | 1 | 6 | 7 | 8) {
             return Err(format!("{} ended with {rc}", op.id()));
         }
         if good {
