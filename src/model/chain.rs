@@ -2,12 +2,20 @@
 //!
 //! `observe::chains` derives it from a configuration. Findings, the objections to an edit, `why` and the forecast read it.
 
+pub(crate) mod agents;
+mod facts;
+mod hazard;
+
 use super::{DrbdName, Fix, NodeName, ResourceId, Text};
+
+pub(crate) use facts::{DeviceName, HostFacts, PresentMount};
+pub(crate) use hazard::{Hazard, MissingTie};
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct Chains {
     pub(crate) volumes: Vec<VolumeChain>,
     pub(crate) faults: Vec<AgentFault>,
+    pub(crate) hazards: Vec<Hazard>,
 }
 
 /// A DRBD resource that Pacemaker promotes, with what uses its devices.
@@ -30,6 +38,27 @@ pub(crate) struct DeviceHolder {
     pub(crate) is_ordered: bool,
     /// Whether a mandatory colocation keeps it with the promoted instance.
     pub(crate) is_colocated: bool,
+    pub(crate) order_flaw: Option<LinkFlaw>,
+    pub(crate) colocation_flaw: Option<LinkFlaw>,
+}
+
+/// What is wrong with a constraint that exists.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum LinkFlaw {
+    Optional {
+        id: Text,
+        has_score: bool,
+    },
+    /// This constraint has the opposite direction, role or score.
+    Contrary(Text),
+    /// The start waits for the promotion, but the demotion does not wait for the stop.
+    OnlyForStart,
+}
+
+impl DeviceHolder {
+    pub(crate) fn is_tied(&self) -> bool {
+        self.is_ordered && self.is_colocated
+    }
 }
 
 /// A configuration with which the start of a primitive must fail.

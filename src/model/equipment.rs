@@ -86,6 +86,8 @@ pub(crate) struct Inspection {
     /// Only those with something to report.
     pub(crate) standbys: Vec<StandbyComparison>,
     pub(crate) has_qdevice: bool,
+    pub(crate) hosts: super::chain::HostFacts,
+    pub(crate) chains: super::chain::Chains,
 }
 
 impl AssetKind {

@@ -11,6 +11,7 @@
 //! | what is wrong, and how is it fixed? | `findings`, `fixes` |
 //! | will the next failover work? | `readiness.rs`, which `app/queries/failover.rs` fills |
 //! | what does a service need, and does a node have it? | `equipment` |
+//! | what does an agent hold and refuse; is a service tied to its data? | `chain` |
 //! | what does a large cluster show first? | `attention.rs` |
 //! | which value of the configuration is in force, and where is it set? | `cib/resolver.rs` |
 //! | what do the location constraints give a resource on a node? | `pacemaker/locations.rs` |

@@ -1,33 +1,64 @@
 //! The configuration → the chain of each service.
+//!
+//! `model::chain::agents` describes each primitive by itself, and `ties` what the constraints and groups guarantee. `volumes` and
+//! `hazards` compare the two, and `edit` compares two configurations.
 
-use super::setup::{likely_mount, volume_placement, with_agent};
-use crate::model::chain::{Chains, DeviceHolder, VolumeChain};
+mod edit;
+mod hazards;
+mod hosts;
+mod ties;
+mod volumes;
+
+use core::cell::OnceCell;
+
+use crate::model::Cluster;
+use crate::model::chain::agents::{AgentProfile, AgentPurpose};
+use crate::model::chain::{Chains, HostFacts};
 use crate::model::cib::CibElement;
-use crate::model::findings::setup::MountConstraint;
-use crate::model::{Cluster, DrbdName, Text};
+use ties::ResourceTies;
 
-pub(crate) fn chains(cib: CibElement<'_>, _cluster: &Cluster) -> Chains {
-    let volumes = with_agent(cib, "drbd").into_iter().map(|agent| VolumeChain {
-        primitive: agent.id().into(),
-        clone: agent.top_resource().id().into(),
-        name: agent.parameter("drbd_resource").map(DrbdName::new),
-        holders: holder(cib, agent).into_iter().collect(),
-    });
-    Chains { volumes: volumes.collect(), faults: Vec::new() }
+pub(crate) use hosts::facts_of_files;
+pub(super) use hosts::{HostReport, host_facts, reported_facts};
+
+/// The primitives of a configuration, with what ties them together.
+pub(super) struct ChainReader<'c> {
+    cib: CibElement<'c>,
+    facts: &'c HostFacts,
+    profiles: Vec<AgentProfile<'c>>,
+    /// A configuration without storage never needs them.
+    ties: OnceCell<ResourceTies<'c>>,
 }
 
-fn holder<'c>(cib: CibElement<'c>, agent: CibElement<'c>) -> Option<DeviceHolder> {
-    let mount = likely_mount(cib, agent)?;
-    let setup = volume_placement(cib, agent, Some(mount)).mount?;
-    Some(DeviceHolder {
-        primitive: mount.id().into(),
-        directory: mount.parameter("directory").map(Text::new),
-        is_ordered: setup.orders.iter().any(is_binding),
-        is_colocated: setup.colocations.iter().any(is_binding),
-        service: setup.service,
-    })
+pub(crate) fn chains(cib: CibElement<'_>, cluster: &Cluster) -> Chains {
+    ChainReader::new(cib, &host_facts(cluster)).chains()
 }
 
-fn is_binding(constraint: &MountConstraint) -> bool {
-    constraint.follows_promotion && !constraint.is_optional
+impl<'c> ChainReader<'c> {
+    pub(super) fn new(cib: CibElement<'c>, facts: &'c HostFacts) -> Self {
+        // A container has its own paths, units and addresses.
+        let primitives = cib.all("primitive").into_iter().filter(|one| one.top_resource().name() != "bundle");
+        let profiles = primitives.map(|primitive| AgentProfile::of(primitive, facts)).collect();
+        Self { cib, facts, profiles, ties: OnceCell::new() }
+    }
+
+    pub(super) fn chains(&self) -> Chains {
+        let volumes = self.volumes();
+        Chains {
+            faults: self.profiles.iter().filter_map(|profile| profile.fault.clone()).collect(),
+            hazards: self.hazards(&volumes),
+            volumes,
+        }
+    }
+
+    fn ties(&self) -> &ResourceTies<'c> {
+        self.ties.get_or_init(|| ResourceTies::of(self.cib))
+    }
+
+    fn with_purpose(&self, purpose: AgentPurpose) -> impl Iterator<Item = &AgentProfile<'c>> {
+        self.profiles.iter().filter(move |profile| profile.purpose == purpose)
+    }
+
+    fn profile(&self, id: &str) -> Option<&AgentProfile<'c>> {
+        self.profiles.iter().find(|profile| profile.id() == id)
+    }
 }

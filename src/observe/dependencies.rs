@@ -12,7 +12,7 @@ pub(super) fn is_promoted(role: &str) -> bool {
 }
 
 /// Whether an order constraint must hold.
-fn is_mandatory(order: CibElement<'_>) -> bool {
+pub(super) fn is_mandatory(order: CibElement<'_>) -> bool {
     match order.attribute("kind") {
         Some(kind) => kind == "Mandatory",
         None => order.attribute("score").is_none() || score(order) > Some(Score::Of(0)),
@@ -84,7 +84,7 @@ impl<'e> ResourceSet<'e> {
         self.entry.attribute("role").map(Role::from)
     }
 
-    fn action(&self) -> &str {
+    fn action(&self) -> &'e str {
         self.entry.attribute("action").unwrap_or("start")
     }
 }
@@ -138,6 +138,57 @@ pub(crate) fn required_orders(cib: CibElement<'_>, action: &str) -> Vec<StartOrd
     all.filter(|choices| choices.len() == 1).flatten().collect()
 }
 
+/// Two actions that an order puts one after the other.
+pub(super) struct OrderedPair<'c> {
+    pub(super) first: ResourceId,
+    pub(super) first_action: &'c str,
+    pub(super) then: ResourceId,
+    pub(super) then_action: &'c str,
+}
+
+/// All pairs of one order, with any actions. A set of which one member is enough orders none of them.
+pub(super) fn ordered_pairs(order: CibElement<'_>) -> Vec<OrderedPair<'_>> {
+    let mut all = Vec::new();
+    if let Some((first, then)) = order.attribute("first").zip(order.attribute("then")) {
+        let action = order.attribute("first-action").unwrap_or("start");
+        let actions = [action, order.attribute("then-action").unwrap_or(action)];
+        all.extend(each_with_each(&expanded(order, first), &expanded(order, then), actions));
+    }
+
+    let sets = ResourceSet::all_in(order);
+    for set in sets.iter().filter(|set| set.is_sequential) {
+        all.extend(set.members.windows(2).flat_map(|pair| each_with_each(&pair[..1], &pair[1..], [set.action(); 2])));
+    }
+    for (before, set) in sets.iter().zip(sets.iter().skip(1)) {
+        if before.members.len() == 1 || parse_bool(before.entry.get("require-all")) != Some(false) {
+            all.extend(each_with_each(before.tail(), set.head(), [before.action(), set.action()]));
+        }
+    }
+    all
+}
+
+fn each_with_each<'c>(earlier: &[ResourceId], later: &[ResourceId], actions: [&'c str; 2]) -> Vec<OrderedPair<'c>> {
+    let [first_action, then_action] = actions;
+    let pairs = earlier.iter().flat_map(|first| {
+        later.iter().map(move |then| OrderedPair {
+            first: first.clone(),
+            first_action,
+            then: then.clone(),
+            then_action,
+        })
+    });
+    pairs.collect()
+}
+
+/// The pairs of one colocation that are about the same node: those that place a promotion, or all others.
+pub(super) fn colocated_pairs(rule: CibElement<'_>, for_promotion: bool) -> Vec<Colocation> {
+    let mut all = set_colocations(rule, for_promotion);
+    if is_promoted(rule.get("rsc-role")) == for_promotion && node_attribute(rule).is_none() {
+        all.extend(pairs(rule));
+    }
+    all
+}
+
 /// What the resource sets, tags and templates say about starts.
 pub(super) fn of_sets(cib: CibElement<'_>) -> Dependencies {
     let colocations = all_colocations(cib).filter(|rule| is_plain(*rule) && names_several(*rule)).flat_map(pairs);
@@ -152,10 +203,7 @@ pub(super) fn of_sets(cib: CibElement<'_>) -> Dependencies {
 pub(super) fn of_promotions(cib: CibElement<'_>) -> Dependencies {
     let (mut colocations, mut orders) = (Vec::new(), Vec::new());
     for rule in all_colocations(cib) {
-        colocations.extend(set_colocations(rule, true));
-        colocations.extend(
-            pairs(rule).into_iter().filter(|_| is_promoted(rule.get("rsc-role")) && node_attribute(rule).is_none()),
-        );
+        colocations.extend(colocated_pairs(rule, true));
     }
     for rule in mandatory_orders(cib) {
         orders.extend(set_orders(rule, "promote"));

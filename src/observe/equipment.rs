@@ -20,6 +20,7 @@ const MOST_LINES: usize = 50_000;
 pub(crate) struct EquipmentReport {
     pub(crate) equipment: Equipment,
     pub(crate) is_by_root: bool,
+    pub(super) host: super::chain::HostReport,
     pub(super) faults: Vec<NodeFault>,
     /// `None`: unreadable.
     pub(super) corosync: Option<CorosyncConf>,
@@ -38,7 +39,8 @@ pub(crate) fn equipment_argv(assets: &BTreeSet<Asset>) -> Result<Argv, Text> {
     if arguments.iter().map(|argument| argument.len() + 3).sum::<usize>() > MOST_BYTES {
         return Err(Text::new("too many paths for one command"));
     }
-    Ok(node_program("hatui-equipment", include_str!("equipment.sh")).args(arguments))
+    Ok(node_program("hatui-equipment", concat!(include_str!("chain/hosts.sh"), include_str!("equipment.sh")))
+        .args(arguments))
 }
 
 pub(crate) fn read_equipment(output: &[u8]) -> Result<EquipmentReport, Text> {
@@ -89,6 +91,7 @@ impl EquipmentReport {
                 let owner = equipment.accounts.iter().find(|(account, own)| account.kind == kind && **own == id);
                 equipment.owners.entry(Text::new(volume)).or_default().extend(owner.map(|(owner, _)| owner.clone()));
             }
+            ["host", ref fact @ ..] => self.host.add(fact),
             ["fstab", folder] => self.mounted_at_boot.extend([Text::new(folder)]),
             ["alias", disk, link] => self.stable_names.extend([(Text::new(disk), Text::new(link))]),
             ["node", "uid", id] => self.is_by_root = id == "0",

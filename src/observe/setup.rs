@@ -10,44 +10,62 @@ mod placement;
 
 use std::collections::BTreeSet;
 
+use super::chain::{ChainReader, host_facts};
 use super::{fence_setup, locations};
+use crate::model::chain::{Hazard, HostFacts};
 use crate::model::cib::{CibDocument, CibElement, SetKind, is_true};
-use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeSetup, VolumeSetup, Voting};
-use crate::model::{FenceSetup, LeftoverKind, MetaAttributes, NodeName, Problem, Restriction, option_name_in_force};
+use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeSetup, VolumeSetup, Voting};
+use crate::model::{
+    Cluster, FenceSetup, LeftoverKind, MetaAttributes, NodeName, Problem, Restriction, option_name_in_force,
+};
 
 pub(crate) use corosync_conf::CorosyncConf;
 pub(crate) use drbd_file::ConfiguredResource;
 pub(crate) use inspection::{EquipmentReports, inspect};
-pub(crate) use placement::{constraints_between, likely_mount, mount_of, volume_placement, with_agent};
+pub(crate) use placement::{constraints_between, mount_of, refers_to, volume_placement, with_agent};
 
 /// The problems that a change of the configuration would bring, the worst first.
-pub(crate) fn new_problems(before: &CibDocument, after: &CibDocument) -> Vec<Problem> {
-    let known: BTreeSet<_> = configuration_problems(before).iter().map(Problem::key).collect();
-    let mut problems = configuration_problems(after);
-    problems.retain(|problem| !known.contains(&problem.key()));
+pub(crate) fn new_problems(before: &CibDocument, after: &CibDocument, cluster: &Cluster) -> Vec<Problem> {
+    let facts = host_facts(cluster);
+    let [old, new] = [before, after].map(|document| ChainReader::new(document.configuration(), &facts));
+    let mut problems: Vec<_> = new.hazards_since(&old).iter().map(Hazard::problem).collect();
+    problems.extend(configuration_problems(after, &facts));
+
+    let mut known: BTreeSet<_> = configuration_problems(before, &facts).iter().map(Problem::key).collect();
+    problems.retain(|problem| known.insert(problem.key()));
     problems.sort_by_key(|problem| core::cmp::Reverse(problem.severity));
     problems
 }
 
-/// The problems that show in the configuration alone.
-fn configuration_problems(document: &CibDocument) -> Vec<Problem> {
+/// The problems that a configuration has on these nodes.
+fn configuration_problems(document: &CibDocument, facts: &HostFacts) -> Vec<Problem> {
     let cib = document.configuration();
-    let mut problems = configured_setup(cib, &fence_setup(cib)).problems();
+    let mut problems = configured_setup(cib, &fence_setup(cib), facts).problems();
     problems.extend(manual_changes(cib, &[]).iter().map(ManualChange::problem));
     problems.extend(placement::confined_services(cib));
     problems
 }
 
 /// The set-up as far as the configuration shows it.
-pub(crate) fn configured_setup<'a>(cib: CibElement<'_>, fencing: &'a FenceSetup) -> ClusterSetup<'a> {
+pub(crate) fn configured_setup<'a>(
+    cib: CibElement<'_>,
+    fencing: &'a FenceSetup,
+    facts: &HostFacts,
+) -> ClusterSetup<'a> {
     let agents = with_agent(cib, "drbd");
     let outlets = outlets(cib, fencing);
     let nodes = members(cib).map(|name| NodeSetup {
         has_drbd: !agents.is_empty(),
+        faults: facts.without_sbd.contains(&name).then_some(NodeFault::NoSbd).into_iter().collect(),
         shares_fence_address_with: sharing_outlet(&outlets, &name),
         ..NodeSetup::named(name)
     });
-    let placements = agents.iter().map(|agent| volume_placement(cib, *agent, likely_mount(cib, *agent)));
+    let chains = ChainReader::new(cib, facts).chains();
+    let placements = agents.iter().map(|agent| {
+        let volume = chains.volumes.iter().find(|volume| volume.primitive.as_str() == agent.id());
+        let holder = volume.and_then(|volume| cib.lookup("primitive", &volume.holders.first()?.primitive));
+        volume_placement(cib, *agent, holder)
+    });
     ClusterSetup {
         fencing,
         fencing_option: option_name(cib, "stonith-enabled"),
@@ -56,6 +74,7 @@ pub(crate) fn configured_setup<'a>(cib: CibElement<'_>, fencing: &'a FenceSetup)
         voting: Voting::Unknown,
         nodes: nodes.collect(),
         volumes: placements.map(VolumeSetup::Configured).collect(),
+        chains,
     }
 }
 
@@ -138,19 +157,22 @@ mod tests {
         <primitive id='pdu' class='stonith' type='fence_apc'><instance_attributes id='pdu-set'>\
         <nvpair id='hosts' name='pcmk_host_list' value='a b'/><nvpair id='delay' name='pcmk_delay_max' value='9'/>\
         </instance_attributes></primitive>\
-        <master id='disk'><primitive id='drbd' class='ocf' provider='linbit' type='drbd'/></master>\
-        <primitive id='ip' class='ocf' provider='heartbeat' type='IPaddr2'/>\
+        <master id='disk'><primitive id='drbd' class='ocf' provider='linbit' type='drbd'>\
+        <instance_attributes id='drbd-set'><nvpair id='name' name='drbd_resource' value='r0'/></instance_attributes></primitive>\
+        <meta_attributes id='disk-set'><nvpair id='notify' name='notify' value='true'/></meta_attributes></master>\
+        <primitive id='ip' class='ocf' provider='heartbeat' type='Dummy'/>\
         <primitive id='fs' class='ocf' provider='heartbeat' type='Filesystem'><instance_attributes id='fs-set'>\
+        <nvpair id='directory' name='directory' value='/srv'/>\
         <nvpair id='device' name='device' value='/dev/drbd0'/></instance_attributes></primitive></resources><constraints>\
         <rsc_colocation id='one' rsc='ip' with-rsc='disk' with-rsc-role='Master' score='INFINITY'/>\
         <rsc_colocation id='two' rsc='fs' with-rsc='ip' score='INFINITY'/>\
-        <rsc_order id='order' first='disk' first-action='promote' then='fs'/>\
+        <rsc_order id='order' first='disk' first-action='promote' then='fs' then-action='start'/>\
         <rsc_location id='home' rsc='fs' node='b' score='5'/></constraints></configuration></cib>";
 
     #[test]
     fn edit_brings_only_its_own_problem() {
         let sound = read_cib(SOUND.as_bytes()).unwrap();
-        assert_eq!(configuration_problems(&sound), []);
+        assert_eq!(configuration_problems(&sound, &HostFacts::default()), []);
         for [old, new, rule] in [
             ["name='other' value='1'", "name='stonith-enabled' value='no'", "two-without-fencing"],
             ["name='other' value='1'", "name='no-quorum-policy' value='ignore'", "quorum-ignored"],
@@ -162,9 +184,10 @@ mod tests {
             ["score='5'", "score='-INFINITY'", "no-failover"],
         ] {
             let edited = read_cib(SOUND.replace(old, new).as_bytes()).unwrap();
-            let rules: Vec<_> = new_problems(&sound, &edited).iter().map(|problem| problem.rule.id()).collect();
+            let rules: Vec<_> =
+                new_problems(&sound, &edited, &Cluster::default()).iter().map(|problem| problem.rule.id()).collect();
             assert_eq!(rules, [rule], "{new}");
-            assert_eq!(new_problems(&edited, &edited), []);
+            assert_eq!(new_problems(&edited, &edited, &Cluster::default()), []);
         }
     }
 }

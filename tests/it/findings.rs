@@ -88,6 +88,7 @@ fn every_rule_fires_in_some_case() {
         .flat_map(|(_, case)| case.findings)
         .filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()))
         .chain(crate::standby::shown_rules())
+        .chain(crate::chains::shown_rules())
         .collect();
     // These need other data than the cases have: see `causes`, `hidden_causes`, `failover` and `ordinary_states`.
     let elsewhere =

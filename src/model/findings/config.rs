@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, list};
-use super::{RuleOutcome, Severity, critical, raise, raise_after, unknown, warning};
+use super::{RuleOutcome, Severity, critical, info, raise, raise_after, unknown, warning};
 use crate::model::{
     Ban, Dc, Fix, HANDLER_PREFIX, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score, Text,
-    Topic, argv, fix,
+    Topic, argv, fix, is_nonzero,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -32,7 +32,11 @@ pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     }
     match options.no_quorum_policy.as_deref() {
         Some("ignore") => {
-            results.push(raise(context.with_status_evidence(quorum_ignored(), "no-quorum-policy=ignore")));
+            let fences_first = options.fencing_enabled == Some(true)
+                && !context.fence_devices().is_empty()
+                && !context.option("stonith-watchdog-timeout").is_some_and(|timeout| is_nonzero(timeout));
+            let finding = quorum_ignored(context.full_members().count(), fences_first);
+            results.push(raise(context.with_status_evidence(finding, "no-quorum-policy=ignore")));
         }
         None => {
             results.push(unknown(
@@ -51,11 +55,22 @@ pub(super) fn maintenance_mode() -> Problem {
     warning(Rule::MaintenanceMode, Topic::Cluster, title).help(Fix::end_cluster_maintenance())
 }
 
-pub(super) fn quorum_ignored() -> Problem {
-    let title = "no-quorum-policy=ignore: a cluster split runs resources twice";
-    warning(Rule::QuorumIgnored, Topic::Cluster, title)
-        .meaning("Both sides of a split run all resources; with DRBD this causes a split brain")
-        .help(fix!["with two nodes set two_node: 1 in corosync.conf; then: ", Fix::unset_option("no-quorum-policy")])
+/// `fences_first`: a device fences the other side of a split. A watchdog does not, because it relies on the loss of quorum.
+pub(super) fn quorum_ignored(nodes: usize, fences_first: bool) -> Problem {
+    let problem = if !fences_first {
+        warning(Rule::QuorumIgnored, Topic::Cluster, "no-quorum-policy=ignore: a cluster split runs resources twice")
+            .meaning("Both sides of a split run all resources; with DRBD this causes a split brain")
+    } else if nodes > 2 {
+        warning(
+            Rule::QuorumIgnored,
+            Topic::Cluster,
+            "no-quorum-policy=ignore: a node that is cut off can fence all others",
+        )
+    } else {
+        info(Rule::QuorumIgnored, Topic::Cluster, "no-quorum-policy=ignore: a node that starts alone fences its peer")
+            .meaning("While the link is down, the nodes can fence each other in turn")
+    };
+    problem.help(fix!["with two nodes set two_node: 1 in corosync.conf; then: ", Fix::unset_option("no-quorum-policy")])
 }
 
 /// Constraints that a move, a ban or a DRBD handler left over.

@@ -144,6 +144,15 @@ rules! {
     NoColocation = "no-colocation",
     NoOrder = "no-order",
     ConstraintOptional = "constraint-optional",
+    AddressOfNode = "address-of-node",
+    UnitOfNode = "unit-of-node",
+    MountCloned = "mount-cloned",
+    DataNotReplicated = "data-not-replicated",
+    AgentRefuses = "agent-refuses",
+    PathUntied = "path-untied",
+    ManagedTwice = "managed-twice",
+    StopFailureIgnored = "stop-failure-ignored",
+    NoStartupFencing = "no-startup-fencing",
     StandbyDiffers = "standby-differs",
     // Only in the plan of an adopted cluster. The monitor has the state of each copy, and lists a missing file as not checked.
     DrbdFileMissing = "drbd-file-missing",
@@ -176,6 +185,15 @@ impl Rule {
         Self::NoColocation,
         Self::NoOrder,
         Self::ConstraintOptional,
+        Self::AddressOfNode,
+        Self::UnitOfNode,
+        Self::MountCloned,
+        Self::DataNotReplicated,
+        Self::AgentRefuses,
+        Self::PathUntied,
+        Self::ManagedTwice,
+        Self::StopFailureIgnored,
+        Self::NoStartupFencing,
     ];
 
     /// Whether it is about data that hatui does not get, and not about the cluster.

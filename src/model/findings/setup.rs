@@ -4,6 +4,7 @@
 //! cluster all run them. Where the cluster status shows the same fault, its rule creates the problem with the same function, so that
 //! a fault has one id, one severity and one fix.
 
+mod chain;
 mod fencing;
 mod manual;
 mod nodes;
@@ -11,11 +12,12 @@ mod placement;
 mod volumes;
 
 use super::{Problem, Rule, Severity, config, critical, quorum, warning};
+use crate::model::chain::Chains;
 use crate::model::{FenceSetup, Fix, NodeName, Remedy, ResourceId, Topic, argv, fix};
 
 pub(crate) use manual::ManualChange;
 pub(crate) use nodes::{BootState, CorosyncDifference, NodeFault, NodeSetup, missing_unit};
-pub(crate) use placement::{MountConstraint, MountSetup, VolumePlacement, confined};
+pub(crate) use placement::{VolumePlacement, confined};
 pub(crate) use volumes::{CopyReadiness, CopySetup, VolumeFile, VolumeSetup};
 
 /// The facts that the checks read.
@@ -29,6 +31,7 @@ pub(crate) struct ClusterSetup<'a> {
     pub(crate) voting: Voting,
     pub(crate) nodes: Vec<NodeSetup>,
     pub(crate) volumes: Vec<VolumeSetup>,
+    pub(crate) chains: Chains,
 }
 
 /// How corosync.conf decides about the quorum.
@@ -51,6 +54,7 @@ impl<'a> ClusterSetup<'a> {
             voting: Voting::Unknown,
             nodes: nodes.cloned().map(NodeSetup::named).collect(),
             volumes: Vec::new(),
+            chains: Chains::default(),
         }
     }
 
@@ -58,7 +62,9 @@ impl<'a> ClusterSetup<'a> {
     pub(crate) fn problems(&self) -> Vec<Problem> {
         let mut problems = fencing::check(self);
         problems.extend(self.volumes.iter().flat_map(volumes::check));
-        problems.extend(self.ignores_quorum.then(config::quorum_ignored));
+        problems.extend(chain::check(&self.chains));
+        let fences_first = self.fencing.is_enabled && !self.fencing.devices.is_empty() && !self.fencing.has_watchdog;
+        problems.extend(self.ignores_quorum.then(|| config::quorum_ignored(self.nodes.len(), fences_first)));
         problems.extend(self.two_votes());
         problems.extend(self.nodes.iter().flat_map(nodes::check));
         nodes::merge_boot_policy(&mut problems, &self.nodes);
@@ -92,6 +98,9 @@ impl<'a> ClusterSetup<'a> {
                     | Rule::CopyBanned
                     | Rule::NoColocation
                     | Rule::NoOrder
+                    | Rule::AgentRefuses
+                    | Rule::DataNotReplicated
+                    | Rule::PathUntied
                     | Rule::ConstraintOptional
             ),
         }

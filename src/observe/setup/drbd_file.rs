@@ -32,6 +32,15 @@ fn flat_options(block: &Block) -> Vec<String> {
     all
 }
 
+/// The last words of an option, in a block and in all blocks within it.
+fn values_within<'a>(block: &'a Block, key: &str) -> Vec<&'a str> {
+    value(block, key).into_iter().chain(block.blocks.iter().flat_map(|inner| values_within(inner, key))).collect()
+}
+
+fn last_number(setting: &str) -> Option<u32> {
+    setting.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+}
+
 impl ConfiguredResource {
     /// All resources in the files of a node. Each file comes with whether hatui wrote it.
     pub(crate) fn in_files(files: &[(Block, bool)]) -> Vec<Self> {
@@ -103,7 +112,17 @@ impl ConfiguredResource {
 
     /// The number at the end of a setting of a node: its minor for `device`, its port for `address`, its `node-id`.
     pub(crate) fn number(&self, node: &str, key: &str) -> Option<u32> {
-        self.setting(node, key)?.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+        last_number(self.setting(node, key)?)
+    }
+
+    /// The minor numbers of all its volumes.
+    pub(crate) fn minors(&self) -> impl Iterator<Item = u32> {
+        values_within(&self.block, "device").into_iter().filter_map(last_number)
+    }
+
+    pub(crate) fn allows_two_primaries(&self) -> bool {
+        let blocks = core::iter::once(&self.block).chain(&self.common);
+        blocks.flat_map(|block| values_within(block, "allow-two-primaries")).any(|value| value != "no")
     }
 
     /// The IP address of a node.

@@ -3,12 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{ConfiguredResource, CorosyncConf, configured_setup, members, mount_of, volume_placement, with_agent};
+use crate::model::chain::HostFacts;
 use crate::model::cib::CibElement;
 use crate::model::equipment::{Asset, AssetKind, AssetState, Inspection};
 use crate::model::findings::setup::{
     BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, NodeSetup, VolumeSetup, Voting, stray_node,
 };
 use crate::model::{Cluster, FenceSetup, Item, NodeName, PacemakerStatus, Problem, Rule, Text};
+use crate::observe::chain::reported_facts;
 use crate::observe::{EquipmentReport, fence_setup};
 
 const AUTHKEY: &str = "/etc/corosync/authkey";
@@ -35,19 +37,34 @@ pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports) -> Inspecti
         }
     }
     let fencing = cib.map(fence_setup).unwrap_or_default();
-    let setup = inspector.setup(&fencing);
+    let hosts = reported_facts(cluster, &inspector.reports);
+    let setup = inspector.setup(&fencing, &hosts);
     let mut problems = setup.problems();
     problems.extend(inspector.stray_nodes());
     problems.retain(|problem| Rule::OF_SETUP.contains(&problem.rule));
     // With a quorum device, only one side of a split can fence.
     problems.retain(|problem| problem.rule != Rule::FenceRace || setup.voting != Voting::Unknown);
     if let Some(Err(_)) = cluster.current_cib() {
-        for rule in [Rule::FenceRace, Rule::NoColocation, Rule::NoOrder, Rule::SbdStopped, Rule::FenceLevelBroken] {
+        for rule in [
+            Rule::FenceRace,
+            Rule::NoColocation,
+            Rule::NoOrder,
+            Rule::SbdStopped,
+            Rule::FenceLevelBroken,
+            Rule::AgentRefuses,
+        ] {
             inspector.skip(rule, "whole configuration not read".to_owned());
         }
     }
     let has_qdevice = setup.voting == Voting::Qdevice;
-    Inspection { problems, unchecked: inspector.unchecked, standbys: Vec::new(), has_qdevice }
+    Inspection {
+        problems,
+        unchecked: inspector.unchecked,
+        standbys: Vec::new(),
+        has_qdevice,
+        hosts,
+        chains: setup.chains,
+    }
 }
 
 impl<'a> Inspector<'a> {
@@ -59,9 +76,9 @@ impl<'a> Inspector<'a> {
         self.reports.values().filter_map(|report| report.corosync.as_ref())
     }
 
-    fn setup<'f>(&mut self, fencing: &'f FenceSetup) -> ClusterSetup<'f> {
+    fn setup<'f>(&mut self, fencing: &'f FenceSetup, hosts: &HostFacts) -> ClusterSetup<'f> {
         let mut setup = match self.cib {
-            Some(cib) => configured_setup(cib, fencing),
+            Some(cib) => configured_setup(cib, fencing, hosts),
             None => ClusterSetup::of_nodes(fencing, self.reports.keys().copied()),
         };
         setup.voting = self.corosync_files().next().map_or(Voting::Unknown, CorosyncConf::voting);

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::ConfiguredResource;
 use crate::model::cib::{CibElement, parse_bool};
-use crate::model::findings::setup::{MountConstraint, MountSetup, VolumePlacement, confined};
-use crate::model::{Location, NodeName, Problem, Score, Text};
+use crate::model::findings::setup::{VolumePlacement, confined};
+use crate::model::{Location, NodeName, Problem, Score};
 use crate::observe::locations;
 
 /// The primitives with an agent.
@@ -24,19 +24,6 @@ fn mounted_name(mount: CibElement<'_>) -> Option<&str> {
     mount.parameter("device")?.strip_prefix("/dev/drbd/by-res/")?.split('/').next()
 }
 
-/// The resource that mounts the volume of a DRBD agent, as far as the CIB shows it. Only DRBD's files have the minor numbers.
-pub(crate) fn likely_mount<'c>(cib: CibElement<'c>, agent: CibElement<'c>) -> Option<CibElement<'c>> {
-    let mut mounts = with_agent(cib, "Filesystem");
-    mounts.retain(|mount| mount.parameter("device").is_some_and(|device| device.starts_with("/dev/drbd")));
-    let is_only_pair = mounts.len() == 1 && with_agent(cib, "drbd").len() == 1;
-    let constraints =
-        ["rsc_colocation", "rsc_order"].map(|kind| constraints_between(cib, kind, &[agent.top_resource()]));
-    mounts.into_iter().find(|mount| match mounted_name(*mount) {
-        Some(name) => agent.parameter("drbd_resource") == Some(name),
-        None => is_only_pair || constraints.iter().flatten().any(|one| refers_to(*one, mount.top_resource())),
-    })
-}
-
 /// The constraints of a kind that name each of these resources, or a part of it.
 pub(crate) fn constraints_between<'c>(
     cib: CibElement<'c>,
@@ -53,7 +40,7 @@ fn named_ids(constraint: CibElement<'_>) -> impl Iterator<Item = &str> {
     ids.chain(members).flat_map(move |id| constraint.resources_named(id))
 }
 
-fn refers_to(constraint: CibElement<'_>, resource: CibElement<'_>) -> bool {
+pub(crate) fn refers_to(constraint: CibElement<'_>, resource: CibElement<'_>) -> bool {
     named_ids(constraint).any(|id| resource.find(id).is_some())
 }
 
@@ -69,54 +56,7 @@ pub(crate) fn volume_placement<'c>(
     let constraints = resources.flat_map(|resource| constraints_between(cib, "rsc_location", &[resource]));
     let ids: BTreeSet<_> = constraints.map(CibElement::id).collect();
     VolumePlacement {
-        clone: clone.id().into(),
         locations: locations(cib).into_iter().filter(|location| ids.contains(location.id.as_str())).collect(),
-        // Otherwise DRBD 9 promotes a copy by itself when it is mounted.
-        mount: service.filter(|_| clone.is_promotable()).map(|service| MountSetup {
-            service: service.id().into(),
-            colocations: ties(cib, "rsc_colocation", clone, service),
-            orders: ties(cib, "rsc_order", clone, service),
-        }),
-    }
-}
-
-/// The constraints of a kind that tie a service to a clone: directly, or else through other resources.
-fn ties<'c>(
-    cib: CibElement<'c>,
-    kind: &'static str,
-    clone: CibElement<'c>,
-    service: CibElement<'c>,
-) -> Vec<MountConstraint> {
-    let mut seen = BTreeSet::from([clone.id(), service.id()]);
-    let mut waiting = vec![service];
-    let mut ties = Vec::new();
-    while let Some(resource) = waiting.pop() {
-        for constraint in constraints_between(cib, kind, &[resource]) {
-            ties.extend(refers_to(constraint, clone).then(|| mount_constraint(constraint)));
-            let others = named_ids(constraint).filter_map(|id| cib.section("resources")?.find(id));
-            waiting.extend(others.map(CibElement::top_resource).filter(|other| seen.insert(other.id())));
-        }
-        if ties.iter().any(|tie| tie.follows_promotion) {
-            break;
-        }
-    }
-    ties
-}
-
-fn mount_constraint(constraint: CibElement<'_>) -> MountConstraint {
-    let score = constraint.get("score");
-    let is_order = constraint.name() == "rsc_order";
-    let promotion: &[&str] = if is_order { &["promote", "demote"] } else { &["Promoted", "Master"] };
-    let mut attributes = constraint.tree().flat_map(CibElement::attributes);
-    MountConstraint {
-        id: Text::new(constraint.id()),
-        follows_promotion: attributes.any(|(_, value)| promotion.contains(&value)),
-        is_optional: if is_order {
-            matches!(constraint.get("kind"), "Optional" | "Serialize") || score == "0"
-        } else {
-            score.parse::<i32>().is_ok_and(|score| score < 1_000_000)
-        },
-        has_score: !score.is_empty(),
     }
 }
 

@@ -11,6 +11,7 @@ use crate::support::provision_fixtures::{facts, host};
 
 /// The pages that are for looking something up, beside those of the JSON formats.
 const REFERENCES: &[&str] = &[
+    "docs/agents.md",
     "docs/cluster-file.md",
     "docs/configuration.md",
     "docs/keys.md",

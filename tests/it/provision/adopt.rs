@@ -47,7 +47,7 @@ const CIB: &str = r#"<configuration>
   <nodes><node id="2" uname="ha-node-2"><instance_attributes id="n1"><nvpair id="n2" name="standby" value="off"/></instance_attributes></node></nodes>
   <resources>
     <clone id="ms_drbd">
-      <meta_attributes id="m1"><nvpair id="m2" name="promotable" value="true"/></meta_attributes>
+      <meta_attributes id="m1"><nvpair id="m2" name="promotable" value="true"/><nvpair id="m3" name="notify" value="true"/></meta_attributes>
       <primitive id="p_drbd" class="ocf" provider="linbit" type="drbd">
         <instance_attributes id="d1"><nvpair id="d2" name="drbd_resource" value="data"/></instance_attributes>
       </primitive>
@@ -255,7 +255,7 @@ fn plan_and_monitor_agree_on_id_severity_and_fix() {
         let same_rule: Vec<_> = monitored.filter(|finding| finding.key.rule == rule).collect();
         // The cases of the monitor have the handlers of DRBD 9.
         let agrees = same_rule.iter().any(|finding| {
-            format!("{:?}", finding.severity) == format!("{:?}", check.level)
+            format!("{:?}", finding.severity).replace("Info", "Note") == format!("{:?}", check.level)
                 && finding.help.join("; ").replace(".9.sh", ".sh") == check.fix
         });
         assert!(agrees, "{check:?}\n{same_rule:?}");

@@ -91,7 +91,7 @@ impl PreparedEdit {
             deleted: deleted.iter().map(|resource| ResourceId::new(resource.id())).collect(),
             reconfigured: changes.iter().filter_map(|change| owner_of_parameter(change.element())).collect(),
             changed: changed_resources(&changes, new),
-            problems: new_problems(old, new),
+            problems: new_problems(old, new, cluster),
             notes: super::watchdog::check(old, new).into_iter().chain(super::members::notes(old, new)).collect(),
         })
     }

@@ -7,11 +7,10 @@ use super::record::{EditRecord, EditRecords, RecordedEpoch};
 use super::request::{EditNeed, Unprepared};
 use crate::action::edit::apply::{SecretSource, UnreadSecret};
 use crate::action::remark::{Remark, RemarkLevel};
-use crate::model::Cluster;
-use crate::model::Text;
 use crate::model::cib::{CibDocument, CibEdit, EditConflict, MissingSecret};
 use crate::model::listing::differences;
 use crate::model::units::joined;
+use crate::model::{Cluster, Text};
 
 /// `undo [NUMBER] [NAME=SOURCE]…`.
 #[derive(Debug, Clone, Default)]

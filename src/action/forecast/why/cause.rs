@@ -307,6 +307,11 @@ pub(crate) enum Cause {
     Orphaned,
     /// Its constraints lead back to itself.
     Circle,
+    /// A finding about the configuration explains its failure.
+    Misconfigured {
+        title: Text,
+        fix: crate::model::Fix,
+    },
     /// Its start comes after an operation that the cluster cannot run.
     Unrunnable {
         task: Text,
@@ -375,7 +380,7 @@ impl Cause {
             Self::NoQuorum => 10,
             Self::NotOnGuest | Self::BundleNode | Self::InsideBundle(_) | Self::Orphaned => 0,
             Self::Contested { .. } => 1,
-            Self::ReconnectWait { .. } => 2,
+            Self::ReconnectWait { .. } | Self::Misconfigured { .. } => 2,
             Self::TicketInStandby { .. } | Self::InnerFailures { .. } => 4,
             Self::Container { .. } => 5,
             Self::Interleaved { .. } | Self::Circle => 6,

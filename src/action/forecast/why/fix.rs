@@ -64,6 +64,7 @@ impl Reason {
             Cause::AwaitsUnfencing(unfencing) => unfencing.fix(),
             Cause::AwaitsFencing(target) => manual_fencing_steps(target).into_iter().next()?,
             Cause::AwaitsResult { resource, .. } => fix!["if it does not end, see: ", Remedy::Logs(resource.clone())],
+            Cause::Misconfigured { fix, .. } => fix.clone(),
             Cause::Circle => fix!["delete one of the constraints: ", argv!["crm_resource", "--stack", "-r", id]],
             Cause::InnerFailures { inner, .. } => Fix::cleanup_on(inner, node).after_repair(),
             Cause::Locked(locked) => refresh(id, locked),

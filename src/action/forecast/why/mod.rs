@@ -13,6 +13,7 @@ mod exclusion;
 mod fix;
 mod guests;
 mod locations;
+mod mistakes;
 mod promotion;
 mod reasons;
 mod requirements;

@@ -129,6 +129,7 @@ impl Reason {
                 format!("{id} starts after {first} on the same node, which has no instance")
             }
             Cause::Orphaned => format!("{id} is no longer configured"),
+            Cause::Misconfigured { title, .. } => title.to_string(),
             Cause::Circle => format!("{id} depends on itself: its constraints form a circle"),
             Cause::Unrunnable { task, resource, node } => {
                 let task = noun(task);
@@ -226,6 +227,7 @@ impl Cause {
             | Self::Failed(_)
             | Self::OnFail { .. }
             | Self::ReconnectWait { .. }
+            | Self::Misconfigured { .. }
             | Self::InnerFailures { .. } => "failures",
             Self::Node(_)
             | Self::ShuttingDown

@@ -3,6 +3,7 @@
 use super::super::fencing::{UnfencedCluster, failed_earlier, failed_now};
 use super::super::readiness::cannot_be_fenced;
 use super::{ClusterSetup, NodeFault, NodeSetup, critical, warning};
+use crate::model::chain::agents::sbd;
 use crate::model::{FenceDevice, FenceSetup, Fix, NodeName, Problem, Rule, argv, fix};
 
 pub(super) fn check(setup: &ClusterSetup<'_>) -> Vec<Problem> {
@@ -42,8 +43,7 @@ fn broken_level(target: &NodeName, index: u8) -> Problem {
 fn devices(fencing: &FenceSetup, node: &NodeSetup) -> Vec<Problem> {
     let name = &node.name;
     let mut problems = Vec::new();
-    let needs_sbd = fencing.has_watchdog || fencing.devices.iter().any(|device| device.agent == "fence_sbd");
-    if needs_sbd && node.has(NodeFault::NoSbd) {
+    if sbd::is_needed(fencing) && node.has(NodeFault::NoSbd) {
         let title = "SBD does not run: the node would count as fenced, and run on";
         problems.push(
             critical(Rule::SbdStopped, name, title).help(format!("on {name}: systemctl enable sbd; then reboot it")),

@@ -14,7 +14,8 @@ use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::Planner;
 
 pub(super) fn cluster<'a>(planner: &Planner<'_>, cib: CibElement<'_>, fencing: &'a FenceSetup) -> ClusterSetup<'a> {
-    let configured = configured_setup(cib, fencing);
+    let facts = crate::observe::facts_of_files(planner.inventory.nodes().flat_map(|node| &node.resources));
+    let configured = configured_setup(cib, fencing, &facts);
     ClusterSetup {
         voting: planner.machines.iter().find_map(Machine::corosync_conf).unwrap_or_default().voting(),
         nodes: (0..planner.spec.nodes.len()).map(|index| node(planner, index, &configured.nodes)).collect(),

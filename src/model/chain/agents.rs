@@ -1,0 +1,178 @@
+//! What each agent of the ordinary stack needs, holds and refuses, by its source. Other agents are expected to succeed.
+
+mod address;
+pub(crate) mod drbd;
+mod filesystem;
+mod lvm;
+mod other;
+pub(crate) mod sbd;
+mod systemd;
+
+use core::fmt;
+use core::net::IpAddr;
+
+use super::{AgentFault, Hazard, HostFacts};
+use crate::model::cib::{CibElement, CibSetting, SetKind};
+use crate::model::{Fix, Remedy, Text, argv};
+
+const GENERIC_ERROR: u8 = 1;
+const NOT_INSTALLED: u8 = 5;
+const NOT_CONFIGURED: u8 = 6;
+
+/// A primitive, with what follows from its agent and its parameters.
+pub(crate) struct AgentProfile<'c> {
+    pub(crate) primitive: CibElement<'c>,
+    pub(crate) purpose: AgentPurpose,
+    pub(crate) claim: Option<Claim>,
+    /// The block device that it opens.
+    pub(crate) device: Option<&'c str>,
+    /// The files and folders that it uses.
+    pub(crate) paths: Vec<&'c str>,
+    pub(crate) fault: Option<AgentFault>,
+    pub(crate) hazard: Option<Hazard>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AgentPurpose {
+    Drbd,
+    VolumeGroup,
+    Mount,
+    /// It keeps its data in files.
+    Application,
+    /// It may open a block device that no parameter names.
+    Unknown,
+    WithoutData,
+}
+
+/// What a primitive holds while it runs. Its probe takes that for its own, whoever has started it, and its stop removes it.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Claim {
+    Address(IpAddr),
+    MountPoint(Text),
+    Drbd(Text),
+    Volumes { group: Text, only: Option<Text> },
+    Unit(Text),
+}
+
+impl<'c> AgentProfile<'c> {
+    pub(crate) fn of(primitive: CibElement<'c>, facts: &HostFacts) -> Self {
+        match [primitive.class(), primitive.provider(), primitive.agent()] {
+            ["ocf", _, "drbd"] => drbd::profile(primitive, facts),
+            ["ocf", _, "Filesystem"] => filesystem::profile(primitive, facts),
+            ["ocf", "heartbeat", "IPaddr2" | "IPaddr"] => address::profile(primitive, facts),
+            ["ocf", "heartbeat", "LVM-activate" | "LVM"] => lvm::profile(primitive),
+            ["systemd" | "service", ..] => systemd::profile(primitive),
+            _ => other::profile(primitive),
+        }
+    }
+
+    fn new(primitive: CibElement<'c>, purpose: AgentPurpose) -> Self {
+        Self { primitive, purpose, claim: None, device: None, paths: Vec::new(), fault: None, hazard: None }
+    }
+
+    pub(crate) fn id(&self) -> &'c str {
+        self.primitive.id()
+    }
+
+    pub(crate) fn directory(&self) -> Option<&Text> {
+        if let Some(Claim::MountPoint(directory)) = &self.claim { Some(directory) } else { None }
+    }
+
+    pub(crate) fn is_storage(&self) -> bool {
+        matches!(self.purpose, AgentPurpose::Drbd | AgentPurpose::VolumeGroup | AgentPurpose::Mount)
+    }
+
+    pub(crate) fn is_application(&self) -> bool {
+        matches!(self.purpose, AgentPurpose::Application | AgentPurpose::Unknown)
+    }
+
+    /// The path or device that it uses, and that is there only while `provider` runs.
+    pub(crate) fn need_of(&self, provider: &AgentProfile<'_>) -> Option<&'c str> {
+        match provider.claim.as_ref().filter(|_| provider.claim != self.claim)? {
+            Claim::MountPoint(directory) => {
+                self.paths.iter().copied().find(|path| std::path::Path::new(path).starts_with(directory.as_str()))
+            }
+            Claim::Volumes { group, only } => {
+                self.device.filter(|device| lvm::has_device(group, only.as_deref(), device))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl fmt::Display for Claim {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Address(address) => write!(f, "address {address}"),
+            Self::MountPoint(directory) => write!(f, "mount point {directory}"),
+            Self::Drbd(name) => write!(f, "DRBD resource {name}"),
+            Self::Volumes { group, .. } => write!(f, "volume group {group}"),
+            Self::Unit(unit) => write!(f, "unit {unit}"),
+        }
+    }
+}
+
+impl AgentFault {
+    /// A start that ends with `not configured`.
+    fn of(primitive: CibElement<'_>, reason: impl Into<Text>, fix: impl Into<Fix>) -> Self {
+        Self {
+            resource: primitive.id().into(),
+            node: None,
+            exit_code: NOT_CONFIGURED,
+            fails_monitor: false,
+            fails_stop: false,
+            reason: reason.into(),
+            fix: fix.into(),
+        }
+    }
+
+    /// The same for a parameter of which only the operator has the right value.
+    fn of_parameter(primitive: CibElement<'_>, name: &str, complaint: &str) -> Self {
+        let reason = match value(primitive, name).unwrap_or_default() {
+            "" => format!("{name} is not set"),
+            wrong => format!("{name}={wrong} {complaint}"),
+        };
+        Self::of(primitive, reason, correction(primitive.id(), name))
+    }
+
+    fn with_monitor(self) -> Self {
+        Self { fails_monitor: true, ..self }
+    }
+
+    fn with_stop(self) -> Self {
+        Self { fails_stop: true, ..self }
+    }
+
+    fn with_code(self, exit_code: u8) -> Self {
+        Self { exit_code, ..self }
+    }
+}
+
+pub(crate) fn is_cloned(resource: CibElement<'_>) -> bool {
+    matches!(resource.top_resource().name(), "clone" | "master")
+}
+
+/// The command for a new value. It is no edit that a key could run, because the value is left open.
+pub(in crate::model) fn correction(resource: &str, name: &str) -> Fix {
+    argv!["hatui", "resource", "update", resource, format!("{name}=VALUE")].into()
+}
+
+fn unclone(primitive: CibElement<'_>) -> Fix {
+    Remedy::Edit(argv!["resource", "unclone", primitive.top_resource().id()]).into()
+}
+
+/// A parameter as the agent gets it, empty if it is not set; `None`: it is secret, or depends on a rule.
+fn value<'c>(primitive: CibElement<'c>, name: &str) -> Option<&'c str> {
+    let resolution = primitive.resolve(SetKind::Instance, name);
+    let text = resolution.unconditional.map_or(Some(""), CibSetting::text);
+    text.filter(|text| resolution.conditional.is_empty() && *text != "lrm://")
+}
+
+fn given<'c>(primitive: CibElement<'c>, name: &str) -> Option<&'c str> {
+    value(primitive, name).filter(|text| !text.is_empty())
+}
+
+/// `ocf_is_true`, which has other words than Pacemaker.
+fn is_on(primitive: CibElement<'_>, name: &str) -> bool {
+    matches!(primitive.parameter(name), Some("yes" | "true" | "1" | "YES" | "TRUE" | "True" | "ja" | "on" | "ON"))
+}

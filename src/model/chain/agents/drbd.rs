@@ -1,0 +1,114 @@
+//! `ocf:linbit:drbd`. It checks its clone before each operation but a stop (`_drbd_validate_all`).
+
+use super::{AgentProfile, AgentPurpose, Claim, NOT_INSTALLED, given, is_cloned, is_on, value};
+use crate::model::chain::{AgentFault, HostFacts};
+use crate::model::cib::{CibElement, is_true, parse_bool};
+use crate::model::{Fix, Remedy, argv};
+
+/// A limit of a clone, under the name with which it is set.
+#[derive(Clone, Copy)]
+struct CloneLimit {
+    name: &'static str,
+    count: usize,
+}
+
+pub(super) fn profile<'c>(primitive: CibElement<'c>, facts: &HostFacts) -> AgentProfile<'c> {
+    let fault = wrong_limit(primitive, facts)
+        .or_else(|| wrong_name(primitive, facts))
+        .map(AgentFault::with_monitor)
+        .or_else(|| second_primary(primitive, facts))
+        .or_else(|| without_notifications(primitive));
+    AgentProfile {
+        claim: given(primitive, "drbd_resource").map(|name| Claim::Drbd(name.into())),
+        // The old agent of Heartbeat has other checks.
+        fault: fault.filter(|_| primitive.provider() == "linbit"),
+        ..AgentProfile::new(primitive, AgentPurpose::Drbd)
+    }
+}
+
+pub(crate) fn promotes_two(primitive: CibElement<'_>) -> bool {
+    primaries(primitive.top_resource()).is_some_and(|limit| limit.count == 2)
+}
+
+fn limit(clone: CibElement<'_>, names: &[&'static str]) -> Option<CloneLimit> {
+    names.iter().find_map(|name| Some(CloneLimit { name, count: clone.meta(name)?.parse().ok()? }))
+}
+
+fn primaries(clone: CibElement<'_>) -> Option<CloneLimit> {
+    limit(clone, &["promoted-max", "master-max"]).filter(|_| clone.is_promotable())
+}
+
+/// Pacemaker ignores `clone-node-max` of an anonymous clone. Since 3.0, that option makes a clone unique by default.
+fn instances_per_node(clone: CibElement<'_>) -> Option<CloneLimit> {
+    let by_default = clone.option("dc-version").is_some_and(|version| version.starts_with("3."));
+    limit(clone, &["clone-node-max"])
+        .filter(|_| clone.meta("globally-unique").and_then(parse_bool).unwrap_or(by_default))
+}
+
+fn wrong_limit(primitive: CibElement<'_>, facts: &HostFacts) -> Option<AgentFault> {
+    let clone = is_cloned(primitive).then(|| primitive.top_resource())?;
+    let per_node = limit(clone, &["promoted-node-max", "master-node-max"]).filter(|_| clone.is_promotable());
+    let wrong = instances_per_node(clone)
+        .filter(|limit| limit.count > 1)
+        .or(per_node.filter(|limit| limit.count != 1))
+        .or(primaries(clone).filter(|limit| limit.count > 2));
+    if let Some(CloneLimit { name, count }) = wrong {
+        return Some(AgentFault::of(
+            primitive,
+            format!("its agent refuses {name}={count}"),
+            set_meta(clone, name, "1"),
+        ));
+    }
+
+    let instances =
+        limit(clone, &["clone-max"]).map_or_else(|| clone.in_section("nodes", "node").count(), |own| own.count);
+    let condition = if facts.has_drbd_8 { "DRBD 8" } else { promotes_two(primitive).then_some("two Primaries")? };
+    let reason = format!("clone-max is {instances}, but at most 2 with {condition}");
+    (instances > 2).then(|| AgentFault::of(primitive, reason, set_meta(clone, "clone-max", "2")))
+}
+
+fn wrong_name(primitive: CibElement<'_>, facts: &HostFacts) -> Option<AgentFault> {
+    let name = value(primitive, "drbd_resource")?;
+    if name.is_empty() || !name.chars().all(|c| c.is_ascii_alphanumeric() || "-%+./:=@_".contains(c)) {
+        return Some(AgentFault::of_parameter(primitive, "drbd_resource", "is not a valid name"));
+    }
+
+    (facts.has_all_volumes && has_usual_file(primitive) && facts.volume(name).is_none()).then(|| {
+        AgentFault::of_parameter(primitive, "drbd_resource", "is not in DRBD's configuration").with_code(NOT_INSTALLED)
+    })
+}
+
+pub(crate) fn has_usual_file(primitive: CibElement<'_>) -> bool {
+    matches!(value(primitive, "drbdconf"), Some("" | "/etc/drbd.conf"))
+}
+
+/// A promotion fails too.
+fn second_primary(primitive: CibElement<'_>, facts: &HostFacts) -> Option<AgentFault> {
+    let clone = primitive.top_resource();
+    let CloneLimit { name, count } = primaries(clone)?;
+    let volume = given(primitive, "drbd_resource").filter(|_| has_usual_file(primitive))?;
+    (count > 1 && !facts.volume(volume)?.allows_two_primaries?).then(|| {
+        let reason = format!("{name}={count}, but DRBD {volume} lacks allow-two-primaries");
+        AgentFault::of(primitive, reason, set_meta(clone, name, "1"))
+    })
+}
+
+/// A promotion and a demotion fail too.
+fn without_notifications(primitive: CibElement<'_>) -> Option<AgentFault> {
+    let top = primitive.top_resource();
+    if is_true(top.meta("notify")) || is_on(primitive, "ignore_missing_notifications") {
+        return None;
+    }
+    Some(if is_cloned(primitive) {
+        AgentFault::of(primitive, format!("{} lacks notify=true", top.id()), set_meta(top, "notify", "true"))
+    } else {
+        let fix = Remedy::Edit(argv!["resource", "promotable", primitive.id(), "notify=true"]);
+        AgentFault::of(primitive, "it needs a promotable clone with notify=true", fix)
+    })
+}
+
+fn set_meta(clone: CibElement<'_>, name: &str, value: &str) -> Fix {
+    let id = clone.id();
+    let edit = argv!["resource", "meta", id, format!("{name}={value}")];
+    Fix::edit(edit, argv!["crm_resource", "-r", id, "--meta", "-p", name, "-v", value])
+}

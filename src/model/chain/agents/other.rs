@@ -1,0 +1,67 @@
+//! Any other agent: only its name and the paths in its parameters are known.
+
+use super::{AgentProfile, AgentPurpose};
+use crate::model::cib::{CibElement, CibSetting, SetKind};
+
+/// A link may be created before its target exists.
+const WITHOUT_DATA: [&str; 11] = [
+    "IPv6addr",
+    "IPsrcaddr",
+    "Route",
+    "SendArp",
+    "portblock",
+    "ping",
+    "pingd",
+    "ethmonitor",
+    "MailTo",
+    "Delay",
+    "symlink",
+];
+
+/// The agents that are known to open no block device.
+const WITH_FILES: [&str; 12] = [
+    "apache",
+    "nginx",
+    "tomcat",
+    "mysql",
+    "pgsql",
+    "redis",
+    "postfix",
+    "named",
+    "slapd",
+    "nfsserver",
+    "exportfs",
+    "anything",
+];
+
+pub(super) fn profile(primitive: CibElement<'_>) -> AgentProfile<'_> {
+    let agent = primitive.agent();
+    if primitive.is_fence_device() || WITHOUT_DATA.contains(&agent) {
+        return AgentProfile::new(primitive, AgentPurpose::WithoutData);
+    }
+
+    let values = primitive.usual_settings(SetKind::Instance).into_iter().filter_map(CibSetting::text);
+    let mut paths: Vec<_> =
+        values.flat_map(|value| value.split([' ', '=', ','])).filter(|word| word.starts_with('/')).collect();
+    if paths.is_empty() {
+        paths.extend(usual_data(agent));
+    }
+    let has_files = WITH_FILES.contains(&agent) || (agent == "Dummy" && !paths.is_empty());
+    let purpose = if has_files { AgentPurpose::Application } else { AgentPurpose::Unknown };
+    AgentProfile {
+        device: paths.iter().copied().find(|path| path.starts_with("/dev/") && *path != "/dev/null"),
+        paths,
+        ..AgentProfile::new(primitive, purpose)
+    }
+}
+
+/// Where the packages of a program keep its data.
+pub(super) fn usual_data(program: &str) -> &'static [&'static str] {
+    match program {
+        "mariadb" | "mysql" | "mysqld" => &["/var/lib/mysql"],
+        "postgresql" | "pgsql" => &["/var/lib/postgresql", "/var/lib/pgsql/data"],
+        "redis" | "redis-server" => &["/var/lib/redis"],
+        "apache" | "apache2" | "httpd" => &["/var/www/html"],
+        _ => &[],
+    }
+}

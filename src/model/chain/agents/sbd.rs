@@ -1,0 +1,10 @@
+//! SBD. Its fence agents only write a message to a disk, and watchdog fencing only waits. Both count as done after a timeout, so
+//! both need the daemon on the target, which resets its own node.
+
+use crate::model::FenceSetup;
+
+/// Whether each node must run the daemon.
+pub(crate) fn is_needed(fencing: &FenceSetup) -> bool {
+    fencing.has_watchdog
+        || fencing.devices.iter().any(|device| matches!(device.agent.as_str(), "fence_sbd" | "external/sbd"))
+}

@@ -1,0 +1,73 @@
+//! The mistakes that no agent refuses.
+
+use core::net::IpAddr;
+
+use super::agents::Claim;
+use crate::model::{DrbdName, Fix, NodeName, ResourceId, Text};
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Hazard {
+    AddressOfNode {
+        resource: ResourceId,
+        address: IpAddr,
+        node: NodeName,
+    },
+    UnitOfNode {
+        resource: ResourceId,
+        unit: Text,
+    },
+    ClaimedTwice {
+        resource: ResourceId,
+        other: ResourceId,
+        claim: Claim,
+    },
+    /// A file system for one node, in a clone on DRBD.
+    ForcedClone {
+        mount: ResourceId,
+        fstype: Text,
+        fix: Fix,
+    },
+    BackingDisk {
+        mount: ResourceId,
+        disk: Text,
+        volume: DrbdName,
+    },
+    /// An application follows the promotion of a volume that nothing uses.
+    UnusedVolume {
+        application: ResourceId,
+        clone: ResourceId,
+    },
+    /// A resource can run without the mount or volume group that has one of its paths.
+    Untied {
+        user: ResourceId,
+        path: Text,
+        provider: ResourceId,
+        missing: MissingTie,
+    },
+    StopFailureIgnored {
+        resource: ResourceId,
+    },
+    NoStartupFencing,
+    /// An edit takes a replicated mount from an application that has its data there.
+    MountLost {
+        application: ResourceId,
+        directory: Text,
+    },
+    /// The same for an application that may have its data elsewhere.
+    MountLeft {
+        application: ResourceId,
+        directory: Text,
+    },
+    /// An edit asks for two Primaries, and DRBD's file was not read.
+    TwoPrimariesUnchecked {
+        resource: ResourceId,
+    },
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum MissingTie {
+    /// A place in this group, behind the provider.
+    PlaceIn(ResourceId),
+    Order,
+    Colocation,
+}

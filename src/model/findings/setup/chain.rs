@@ -1,0 +1,169 @@
+//! The problems in the chain of a service: its links to DRBD, what its agents refuse, and what they should refuse.
+
+use std::collections::BTreeSet;
+
+use super::super::{critical, warning};
+use crate::model::chain::agents::correction;
+use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, LinkFlaw, MissingTie, VolumeChain};
+use crate::model::{Fix, Problem, Remedy, ResourceId, Rule, Text, Topic, argv, fix};
+use crate::wire::Argv;
+
+pub(super) fn check(chains: &Chains) -> Vec<Problem> {
+    let mut problems: Vec<_> = chains.hazards.iter().map(Hazard::problem).collect();
+    problems.extend(chains.faults.iter().map(AgentFault::problem));
+    for volume in &chains.volumes {
+        for holder in &volume.holders {
+            problems.extend((!holder.is_colocated).then(|| volume.no_colocation(holder)));
+            problems.extend((!holder.is_ordered).then(|| volume.no_order(holder)));
+        }
+    }
+
+    let mut seen = BTreeSet::new();
+    problems.retain(|problem| seen.insert(problem.key()));
+    problems
+}
+
+impl AgentFault {
+    pub(crate) fn problem(&self) -> Problem {
+        let Self { resource, reason, fix, .. } = self;
+        warning(Rule::AgentRefuses, resource, format!("each start of {resource} fails: {reason}")).help(fix.clone())
+    }
+}
+
+impl VolumeChain {
+    /// The problem of a holder that is not colocated.
+    pub(crate) fn no_colocation(&self, holder: &DeviceHolder) -> Problem {
+        let clone = &self.clone;
+        let service = &holder.service;
+        let xml = format!(
+            r#"<rsc_colocation id="{service}-with-{clone}" rsc="{service}" with-rsc="{clone}" with-rsc-role="Promoted" score="INFINITY"/>"#
+        );
+        let edit = argv!["constraint", "colocation", "add", service, "with", "Promoted", clone, "INFINITY"];
+
+        match &holder.colocation_flaw {
+            Some(LinkFlaw::Optional { id, has_score }) => self.optional(service, "rsc_colocation", id, *has_score),
+            Some(LinkFlaw::Contrary(id)) => {
+                let title =
+                    format!("{service} does not follow the promoted {clone}: {id} has the wrong direction or role");
+                warning(Rule::NoColocation, service, title).help(replacement(id, edit))
+            }
+            _ => {
+                let title = format!("{service} can start where {clone} is not promoted: no colocation");
+                warning(Rule::NoColocation, service, title).help(creation(edit, &xml))
+            }
+        }
+    }
+
+    /// The problem of a holder that is not ordered.
+    pub(crate) fn no_order(&self, holder: &DeviceHolder) -> Problem {
+        let clone = &self.clone;
+        let service = &holder.service;
+        let xml = format!(
+            r#"<rsc_order id="{service}-after-{clone}" first="{clone}" first-action="promote" then="{service}" then-action="start"/>"#
+        );
+        let edit = argv!["constraint", "order", "promote", clone, "then", "start", service];
+
+        match &holder.order_flaw {
+            Some(LinkFlaw::Optional { id, has_score }) => self.optional(service, "rsc_order", id, *has_score),
+            Some(LinkFlaw::Contrary(id)) => {
+                let title = format!("{service} starts before {clone} is promoted: {id} is reversed");
+                warning(Rule::NoOrder, service, title).help(replacement(id, edit))
+            }
+            Some(LinkFlaw::OnlyForStart) => {
+                let title =
+                    format!("{clone} can be demoted before {service} has stopped: the order is not symmetrical");
+                let edit = argv!["constraint", "order", "stop", service, "then", "demote", clone, "symmetrical=false"];
+                warning(Rule::NoOrder, service, title).help(Remedy::Edit(edit))
+            }
+            None => {
+                let title = format!("{service} can start before {clone} is promoted: no order");
+                warning(Rule::NoOrder, service, title).help(creation(edit, &xml))
+            }
+        }
+    }
+
+    fn optional(&self, service: &ResourceId, element: &str, id: &Text, has_score: bool) -> Problem {
+        // The schema allows only one of `kind` and `score` in an order.
+        let mandatory = if has_score { r#"score="INFINITY""# } else { r#"kind="Mandatory""# };
+        let fix = argv!["cibadmin", "--modify", "--xml-text", format!(r#"<{element} id="{id}" {mandatory}/>"#)];
+        let title = format!("{id} is not mandatory: {service} can start without {}", self.clone);
+        warning(Rule::ConstraintOptional, Topic::Constraint(id.clone()), title).help(fix)
+    }
+}
+
+fn creation(edit: Argv, xml: &str) -> Fix {
+    Fix::edit(edit, argv!["cibadmin", "--create", "-o", "constraints", "--xml-text", xml])
+}
+
+/// Both constraints together would form a cycle, or exclude all nodes.
+fn replacement(wrong: &Text, right: Argv) -> Fix {
+    fix![Remedy::Edit(argv!["constraint", "delete", wrong]), ", then: ", Remedy::Edit(right)].without_keys()
+}
+
+impl Hazard {
+    pub(crate) fn problem(&self) -> Problem {
+        match self {
+            Self::AddressOfNode { resource, address, node } => {
+                let title = format!("{resource} has the address of {node}: its stop takes {address} from that node");
+                critical(Rule::AddressOfNode, resource, title).help("give the service an address that no machine has")
+            }
+            Self::UnitOfNode { resource, unit } => {
+                let title = format!("{resource} stops {unit} on all other nodes, which need it");
+                critical(Rule::UnitOfNode, resource, title).help(format!("leave {unit} to systemd, without a resource"))
+            }
+            Self::ClaimedTwice { resource, other, claim } => {
+                let title = format!("{resource} and {other} have the same {claim}: the stop of one breaks the other");
+                warning(Rule::ManagedTwice, resource, title).help("change or delete one of them")
+            }
+            Self::ForcedClone { mount, fstype, fix } => {
+                let title = format!("{mount} is cloned by force: two nodes that mount one {fstype} corrupt it");
+                critical(Rule::MountCloned, mount, title).help(fix.clone())
+            }
+            Self::BackingDisk { mount, disk, volume } => {
+                let title = format!("{mount} mounts {disk}, the disk below DRBD {volume}: writes are not replicated");
+                critical(Rule::DataNotReplicated, mount, title).help(correction(mount, "device"))
+            }
+            Self::UnusedVolume { application, clone } => {
+                let title =
+                    format!("{application} has no replicated data: it follows {clone}, which no resource mounts");
+                warning(Rule::DataNotReplicated, application, title)
+                    .help(format!("let a Filesystem resource mount the DRBD device for {application}"))
+            }
+            Self::MountLost { application, directory } => {
+                let title = format!("{application} would run without the replicated data in {directory}");
+                critical(Rule::DataNotReplicated, application, title)
+                    .help(format!("keep the mount of the DRBD device as it is, or delete {application} first"))
+            }
+            Self::MountLeft { application, directory } => {
+                warning(Rule::PathUntied, application, format!("{application} would no longer wait for {directory}"))
+                    .help("if it has data there, keep it behind that mount")
+            }
+            Self::Untied { user, path, provider, missing } => {
+                let edit = match missing {
+                    MissingTie::PlaceIn(group) => argv!["resource", "group", "add", group, user, "--after", provider],
+                    MissingTie::Order => argv!["constraint", "order", provider, "then", user],
+                    MissingTie::Colocation => {
+                        argv!["constraint", "colocation", "add", user, "with", provider, "INFINITY"]
+                    }
+                };
+                let title = format!("{user} uses {path}, but can run without {provider}, which provides it");
+                warning(Rule::PathUntied, user, title).help(Remedy::Edit(edit))
+            }
+            Self::StopFailureIgnored { resource } => {
+                let title = format!("{resource} has on-fail=ignore for its stop: after a failed stop it runs twice");
+                warning(Rule::StopFailureIgnored, resource, title)
+                    .help("remove on-fail from that operation, or from op_defaults")
+            }
+            Self::NoStartupFencing => {
+                let title = "startup-fencing=false: resources start although an unseen node may still run them";
+                warning(Rule::NoStartupFencing, Topic::Cluster, title).help(Fix::unset_option("startup-fencing"))
+            }
+            Self::TwoPrimariesUnchecked { resource } => {
+                let title = format!(
+                    "each start of {resource} fails unless DRBD has allow-two-primaries; its file was not read"
+                );
+                warning(Rule::AgentRefuses, resource, title).help("check it with drbdadm dump, or keep promoted-max=1")
+            }
+        }
+    }
+}

@@ -1,0 +1,12 @@
+# shellcheck shell=bash
+# Runs before equipment.sh, and prints what the agents would meet on this node:
+#   host mount DEVICE DIRECTORY TYPE
+#   host address CARD ADDRESS          in the kernel's order
+{
+  while read -r device folder type _; do
+    [[ $device != /dev/* ]] || printf 'host\tmount\t%s\t%s\t%s\n' "$device" "$folder" "$type"
+  done </proc/mounts
+  while read -r _ card _ address _; do
+    printf 'host\taddress\t%s\t%s\n' "$card" "${address%/*}"
+  done < <(exec ip -o -4 address show scope global)
+} </dev/null 2>/dev/null
