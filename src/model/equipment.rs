@@ -38,6 +38,8 @@ pub(crate) enum AssetKind {
     MountPoint,
     /// The owners of the files below this mount point.
     Owners,
+    /// That a path does not exist.
+    Absence,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -63,7 +65,7 @@ pub(crate) enum AssetState {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct Equipment {
     pub(crate) states: BTreeMap<Asset, AssetState>,
-    /// Where the symbolic links in a missing path lead.
+    /// Where the symbolic links in a path lead.
     pub(crate) link_targets: BTreeMap<Text, Text>,
     pub(crate) checksums: BTreeMap<Text, Text>,
     /// What each unit needs, by its files on this node.
@@ -72,6 +74,8 @@ pub(crate) struct Equipment {
     pub(crate) accounts: BTreeMap<Asset, u32>,
     /// The users and groups that own files, by mount point.
     pub(crate) owners: BTreeMap<Text, BTreeSet<Asset>>,
+    /// The users of the processes of each unit.
+    pub(crate) unit_users: BTreeMap<Text, BTreeSet<Asset>>,
 }
 
 /// The equipment of each node that was asked, or why it is unknown.
@@ -89,7 +93,7 @@ pub(crate) struct Inspection {
 }
 
 impl AssetKind {
-    const ALL: [Self; 11] = [
+    const ALL: [Self; 12] = [
         Self::Agent,
         Self::Unit,
         Self::Program,
@@ -101,6 +105,7 @@ impl AssetKind {
         Self::Network,
         Self::MountPoint,
         Self::Owners,
+        Self::Absence,
     ];
 
     /// Its name for the program on the nodes.
@@ -117,6 +122,7 @@ impl AssetKind {
             Self::Network => "network",
             Self::MountPoint => "mount",
             Self::Owners => "owners",
+            Self::Absence => "absence",
         }
     }
 
@@ -156,6 +162,7 @@ impl fmt::Display for Asset {
             AssetKind::Network => write!(f, "a network for {name}"),
             AssetKind::MountPoint => write!(f, "mount point {name}"),
             AssetKind::Owners => write!(f, "the owners of the files in {name}"),
+            AssetKind::Absence => write!(f, "a condition of the unit ({name} must not exist)"),
             kind => write!(f, "{} {name}", kind.keyword()),
         }
     }
@@ -164,5 +171,10 @@ impl fmt::Display for Asset {
 impl Equipment {
     pub(crate) fn state(&self, asset: &Asset) -> Option<AssetState> {
         self.states.get(asset).copied()
+    }
+
+    pub(crate) fn account_with_id(&self, kind: AssetKind, id: u32) -> Option<Asset> {
+        let found = self.accounts.iter().find(|(account, own)| account.kind == kind && **own == id);
+        found.map(|(account, _)| account.clone())
     }
 }

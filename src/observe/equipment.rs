@@ -84,10 +84,12 @@ impl EquipmentReport {
             // The lines for NIS have no id.
             ["account", kind, id, name] => equipment.accounts.extend(asset(kind, name).zip(id.parse().ok())),
             ["owner", kind, id, volume] => {
-                let kind = AssetKind::from_keyword(kind)?;
-                let id: u32 = id.parse().ok()?;
-                let owner = equipment.accounts.iter().find(|(account, own)| account.kind == kind && **own == id);
-                equipment.owners.entry(Text::new(volume)).or_default().extend(owner.map(|(owner, _)| owner.clone()));
+                let owner = equipment.account_with_id(AssetKind::from_keyword(kind)?, id.parse().ok()?);
+                equipment.owners.entry(Text::new(volume)).or_default().extend(owner);
+            }
+            ["runs", id, unit] => {
+                let user = equipment.account_with_id(AssetKind::User, id.parse().ok()?);
+                equipment.unit_users.entry(Text::new(unit)).or_default().extend(user);
             }
             ["fstab", folder] => self.mounted_at_boot.extend([Text::new(folder)]),
             ["alias", disk, link] => self.stable_names.extend([(Text::new(disk), Text::new(link))]),

@@ -3,11 +3,12 @@
 # A process costs an emulated node a tenth of a second, so a sound node starts only one, for the checksums.
 #
 # Each line has fields between tabs:
-#   has KIND STATE NAME [TARGET]       TARGET: where the symbolic links in a missing path lead
+#   has KIND STATE NAME [TARGET]       TARGET: where the symbolic links in the path lead
 #   uses required|optional KIND NAME UNIT
 #   sum CHECKSUM PATH
 #   account user|group ID NAME
 #   owner user|group ID DIRECTORY
+#   runs UID UNIT                      of each process of the unit; only together with the owners
 #   fstab DIRECTORY
 #   alias DISK STABLE-NAME
 #   node NAME VALUE
@@ -15,7 +16,7 @@
 #   end
 exec </dev/null 2>/dev/null
 shopt -s nullglob
-volumes=() summed=()
+volumes=() summed=() with_owners=''
 declare -A ids=() settings=()
 unit_folders=({/etc,/run}/systemd/system /run/systemd/generator {/usr/local/lib,/usr/lib,/lib}/systemd/system /run/systemd/generator.late)
 
@@ -28,23 +29,35 @@ is_on_volume() {
   return 1
 }
 
-# Sets `state` and `target` for a path that cannot be reached, and `parent` to the part of it that exists.
+# Sets `target` if a folder in the path is a symbolic link, or if a link in it leads nowhere.
+follow_links() {
+  local part=$1
+  # These are links into /usr on most systems, and not worth a process.
+  while [[ $part == /?* && ! $part =~ ^/(s?bin|lib(64)?)$ ]]; do
+    if [[ -L $part && ! -f $part ]]; then target=$(realpath -m -- "$1"); return; fi
+    part=${part%/*}
+  done
+}
+
+# Sets `state` for a path that cannot be reached, `parent` to the part of it that exists, and `dangling` if a link ends there.
 examine_absent() {
-  parent=$1 state=missing
+  parent=$1 state=missing dangling=''
   while [[ $parent == /* && ! -e $parent ]]; do
-    [[ ! -L $parent ]] || target=$(realpath -m -- "$1")
+    [[ ! -L $parent ]] || dangling=1
     parent=${parent%/*}
   done
   parent=${parent:-/}
   [[ ! -d $parent || -x $parent ]] || state=hidden
   # A link can also lead into a folder that this user may not search.
-  [[ -z $target || $EUID = 0 ]] || state=hidden
+  [[ -z $dangling || $EUID = 0 ]] || state=hidden
 }
 
 path() { # KIND PATH
   local state=present target=''
   ! is_on_volume "$2" || return
-  if [[ ! -e $2 ]]; then
+  follow_links "$2"
+  if [[ $target ]] && is_on_volume "$target"; then :
+  elif [[ ! -e $2 ]]; then
     examine_absent "$2"
   elif [[ $1 = program && -f $2 && ! -x $2 ]]; then
     if ((EUID == 0)); then state=unusable; else state=hidden; fi
@@ -52,6 +65,11 @@ path() { # KIND PATH
     if [[ -r $2 ]]; then summed+=("$2"); else state=hidden; fi
   fi
   row has "$1" "$state" "$2" "$target"
+}
+
+absence() {
+  ! is_on_volume "$1" || return
+  if [[ -e $1 ]]; then row has absence missing "$1"; else row has absence present "$1"; fi
 }
 
 program() { # KIND NAME
@@ -76,10 +94,11 @@ mount_point() {
   while read -r device folder _ options _; do
     [[ $device == \#* || ${folder%/} != "$1" || $options == *noauto* ]] || row fstab "$1"
   done </etc/fstab
+  is_on_volume "${1%/*}" || [[ $mounts == *" $1 "* ]] || follow_links "$1"
   if ! is_on_volume "${1%/*}" && [[ $mounts != *" $1 "* && ! -d $1 ]]; then
     examine_absent "$1"
     # The agent creates the directory, unless something else is in its way.
-    if [[ $state = hidden ]]; then :; elif [[ -d $parent && -z $target ]]; then state=present; else state=unusable; fi
+    if [[ $state = hidden ]]; then :; elif [[ -d $parent && -z $dangling ]]; then state=present; else state=unusable; fi
   fi
   row has mount "$state" "$1" "$target"
 }
@@ -132,19 +151,63 @@ starts_at_boot() {
   return 1
 }
 
+process_users() { # UNIT
+  local file pid key id
+  for file in /sys/fs/cgroup/system.slice/{,*.slice/}"$1"/cgroup.proc[s]; do
+    while read -r pid; do
+      while read -r key id _; do [[ $key != Uid: ]] || { row runs "$id" "$1"; break; }; done <"/proc/$pid/status"
+    done <"$file"
+  done
+}
+
+# Notes the script that a command gives to an interpreter. It stops at any option that could have a secret as its value.
+note_script() { # SETTING COMMAND
+  local words word
+  read -ra words <<<"${2//[\"\']/}"
+  [[ ${words[0]} != -* ]] || return
+  [[ ${words[0]##*/} != env ]] || words=("${words[@]:1}")
+  [[ ${words[0]##*/} =~ ^(python|perl|ruby|php|node|nodejs|java|lua|sh|bash|dash)[0-9.]*$ ]] || return
+  for word in "${words[@]:1}"; do
+    case $word in
+      -[uBEIOTswx] | -jar | -server | -[DX]?* | --*=*) continue ;;
+      -*) ;;
+      /* | *.py | *.pl | *.rb | *.php | *.js | *.mjs | *.jar | *.lua | *.sh) settings[$1]+=" $word" ;;
+    esac
+    return
+  done
+}
+
+# A check with `|` is one of several alternatives. An empty one ends all earlier checks of its class.
+note_check() { # Assert|Condition SETTING VALUE
+  case ${2#"$1"}=$3 in
+    *=) settings[$1]='' settings[$1Not]='' ;;
+    PathExists=\!/*) settings[$1Not]+=" ${3:1}" ;;
+    PathExistsGlob=*) ;;
+    Path*=/* | File*=/* | Directory*=/*) settings[$1]+=" $3" ;;
+  esac
+}
+
 # Keeps only the first word of each value, because the arguments of a program can be secret.
 read_unit_file() {
-  local key value
-  while IFS=$'= \t' read -r key value _ || [[ $key ]]; do
+  local key value rest next
+  while IFS=$'= \t' read -r key value rest || [[ $key ]]; do
+    while [[ $key != [\#\;]* && $rest == *\\ ]] && read -r next; do rest="${rest%\\} $next"; done
     case $key in
-      User | Group | DynamicUser) settings[$key]=$value ;;
-      ExecStart | ExecStartPre | EnvironmentFile) if [[ $value ]]; then settings[$key]+=" $value"; else settings[$key]=; fi ;;
+      User | Group | DynamicUser | WorkingDirectory | StateDirectory) settings[$key]=$value ;;
+      ExecStart | ExecStartPre | EnvironmentFile)
+        [[ $value ]] || { settings[$key]='' settings[${key}Script]=''; continue; }
+        settings[$key]+=" $value"
+        note_script "${key}Script" "$value $rest"
+        ;;
+      Assert*) note_check Assert "$key" "$value" ;;
+      Condition*) note_check Condition "$key" "$value" ;;
     esac
   done <"$1"
 }
 
 unit_setting() { # UNIT KIND SETTING
-  local values value level instance=${1#*@}
+  local values value level instance=${1#*@} folder=${settings[WorkingDirectory]:-}
+  instance=${instance%.*} folder=${folder#-}
   read -ra values <<<"${settings[$3]:-}"
   for value in "${values[@]}"; do
     value=${value//\"/} level=required
@@ -152,21 +215,26 @@ unit_setting() { # UNIT KIND SETTING
       [[ $value != -* ]] || level=optional
       value=${value:1}
     done
-    value=${value//%i/${instance%.*}}
-    [[ $value && $value != *[%\$*\\]* ]] || continue
+    [[ $3 != *Script || $value == /* ]] || value=${folder%/}/$value
+    value=${value//%i/$instance}
+    value=${value//%I/${instance//-//}}
+    [[ $value && $value != *[%~\$*\\]* ]] || continue
     row uses "$level" "$2" "$value" "$1"
     examine "$2" "$value"
   done
 }
 
 unit() {
-  local template=${1/@*./@.} name folder file='' index files=() state=present
+  local template=${1/@*./@.} name own=$1 folder file='' setting index files=() state=present
   for name in "$1" "$template"; do
     for folder in "${unit_folders[@]}"; do [[ $file || ! -e $folder/$name ]] || file=$folder/$name; done
   done
   [[ $file ]] || { row has unit missing "$1"; return; }
   [[ -s $file ]] || { row has unit unusable "$1"; return; }
-  ! starts_at_boot "$1" || state=enabled
+  # An alias is a link to the unit, which is enabled and extended under its own name.
+  if [[ -L $file && $template = "$1" ]]; then own=$(realpath -- "$file") own=${own##*/}; fi
+  if starts_at_boot "$1" || starts_at_boot "$own"; then state=enabled; fi
+  [[ -z $with_owners ]] || process_users "$own"
   row has unit "$state" "$1"
   files=("$file") settings=()
   for ((index = ${#unit_folders[@]} - 1; index >= 0; index--)); do
@@ -174,6 +242,7 @@ unit() {
     # Pacemaker puts a file into /run while the unit runs.
     [[ $folder != /run/* && ! ($folder == /lib/* && -L /lib) ]] || continue
     [[ $template = "$1" ]] || files+=("$folder/$template".d/*.conf)
+    [[ $own = "$1" ]] || files+=("$folder/$own".d/*.conf)
     files+=("$folder/$1".d/*.conf)
   done
   for file in "${files[@]}"; do
@@ -184,6 +253,10 @@ unit() {
   unit_setting "$1" program ExecStart
   unit_setting "$1" program ExecStartPre
   unit_setting "$1" file EnvironmentFile
+  for setting in ExecStartScript ExecStartPreScript Assert Condition; do unit_setting "$1" path "$setting"; done
+  for setting in AssertNot ConditionNot; do unit_setting "$1" absence "$setting"; done
+  # systemd creates a state directory at the start.
+  [[ ${settings[StateDirectory]:-} && ${settings[WorkingDirectory]:-} == */var/lib/* ]] || unit_setting "$1" path WorkingDirectory
   [[ ${settings[DynamicUser]:-no} =~ ^(no|false|off|0)$ ]] || return
   unit_setting "$1" user User
   unit_setting "$1" group Group
@@ -191,7 +264,7 @@ unit() {
 
 examine() { # KIND NAME
   case $1 in
-    agent | card | network | owners | unit) "$1" "$2" ;;
+    absence | agent | card | network | owners | unit) "$1" "$2" ;;
     file | path) path "$@" ;;
     program) program "$@" ;;
     user | group) account "$@" ;;
@@ -236,7 +309,12 @@ stack() {
   [[ -L /run/systemd/units/invocation:sbd.service || -e /run/sbd.pid ]] || row node sbd stopped
 }
 
-for need; do [[ $need != mount:* ]] || volumes+=("${need#*:}"); done
+for need; do
+  case $need in
+    mount:*) volumes+=("${need#*:}") ;;
+    owners:*) with_owners=1 ;;
+  esac
+done
 IFS= read -r -d '' mounts </proc/mounts
 read_accounts user /etc/passwd "${volumes[0]:-}"
 read_accounts group /etc/group "${volumes[0]:-}"

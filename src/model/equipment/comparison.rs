@@ -27,6 +27,11 @@ pub(crate) struct StandbyComparison {
 pub(crate) enum Lack {
     Missing(Asset),
     Unusable(Asset),
+    /// The symbolic link that leads this path to a volume.
+    Link {
+        path: Text,
+        target: Text,
+    },
     /// The service runs as this user, who would not own its files there.
     OtherId {
         user: Text,
@@ -98,12 +103,13 @@ impl Comparer<'_> {
 
     fn need(&mut self, need: &AssetNeed) {
         let asset = &need.asset;
-        let leads_to_volume =
-            self.standby.link_targets.get(&asset.name).is_some_and(|target| self.needs.is_transient(target));
+        if asset.kind != AssetKind::MountPoint && (self.comes_with_service(&asset.name) || self.lacks_link(need)) {
+            return;
+        }
         match (self.active.state(asset), self.standby.state(asset)) {
-            _ if leads_to_volume => {}
             // The service runs without it.
             (Some(AssetState::Missing | AssetState::Unusable), _) | (_, None) => {}
+            (_, Some(AssetState::Unusable)) if self.leads_to_transient(&asset.name) => {}
             (Some(AssetState::Hidden), _) | (_, Some(AssetState::Hidden)) => self.not_permitted(asset),
             (_, Some(AssetState::Missing | AssetState::Unusable)) if !need.is_required => {
                 self.differs(format!("{asset} is missing"));
@@ -118,6 +124,30 @@ impl Comparer<'_> {
                 _ => {}
             },
         }
+    }
+
+    fn leads_to_transient(&self, path: &str) -> bool {
+        self.standby.link_targets.get(path).is_some_and(|target| self.needs.is_transient(target))
+    }
+
+    /// Whether links put a path of the standby into a place that exists only while the service runs there.
+    fn comes_with_service(&self, path: &str) -> bool {
+        self.leads_to_transient(path)
+            || self.needs.target_on_volume(path, self.standby).is_some()
+            || self.needs.is_in_linked_mount(path, self.standby)
+    }
+
+    /// Reports a path that leads to a volume only on the active node. A local folder in its place has other data.
+    fn lacks_link(&mut self, need: &AssetNeed) -> bool {
+        let path = &need.asset.name;
+        let is_known = self.standby.state(&need.asset).is_some_and(|state| state != AssetState::Hidden);
+        let Some(target) = self.needs.target_on_volume(path, self.active).filter(|_| is_known) else { return false };
+        if need.is_required {
+            self.result.lacks.insert(Lack::Link { path: path.clone(), target: target.clone() });
+        } else {
+            self.differs(format!("{path} does not lead to {target}"));
+        }
+        true
     }
 
     fn content(&mut self, path: &Text) {
@@ -138,13 +168,25 @@ impl Comparer<'_> {
                 self.need(need);
             }
         }
+
+        // A program can change to its user by itself, and a package names that user after it: `postgres`.
+        let active = self.active;
+        let owners = active.owners.values().flatten();
+        let namesakes =
+            owners.filter(|owner| owner.kind == AssetKind::User && unit.name.starts_with(owner.name.as_str()));
+        for user in namesakes.chain(active.unit_users.get(&unit.name).into_iter().flatten()) {
+            self.own_files(user);
+        }
     }
 
     fn own_files(&mut self, user: &Asset) {
         let Some(id) = self.changed_id(user) else { return };
-        if let Some((volume, _)) = self.active.owners.iter().find(|(_, owners)| owners.contains(user)) {
-            self.result.lacks.insert(Lack::OtherId { user: user.name.clone(), id, volume: volume.clone() });
-        }
+        let Some((volume, _)) = self.active.owners.iter().find(|(_, owners)| owners.contains(user)) else { return };
+        self.result.lacks.insert(if self.standby.accounts.contains_key(user) {
+            Lack::OtherId { user: user.name.clone(), id, volume: volume.clone() }
+        } else {
+            Lack::Missing(user.clone())
+        });
     }
 
     fn owners(&mut self, volume: &Text) {
@@ -234,6 +276,7 @@ impl Lack {
                 AssetKind::MountPoint => format!("{asset} (no directory)"),
                 _ => format!("{asset} (not executable)"),
             },
+            Self::Link { path, target } => format!("the link that leads {path} to {target}"),
             Self::OtherId { user, id, volume } => format!("id {id} for user {user}, who owns files in {volume}"),
             Self::Invalid { resource, reason } => format!("what the agent of {resource} requires ({reason})"),
         }
@@ -246,6 +289,10 @@ impl Lack {
                 AssetKind::Agent | AssetKind::Program => format!("install {asset} as on {active}"),
                 AssetKind::User | AssetKind::Group => format!("create {asset} with the same id as on {active}"),
                 AssetKind::Card | AssetKind::Network => format!("set up {asset} as on {active}"),
+                AssetKind::Absence => format!("move {} away", asset.name),
+                AssetKind::Path => {
+                    format!("copy {asset} from {active}, unless it has data that changes: that belongs on a volume")
+                }
                 _ => format!("copy {asset} from {active}"),
             }),
             Self::Unusable(asset) => match asset.kind {
@@ -256,6 +303,7 @@ impl Lack {
                 }
                 _ => format!("make {asset} executable").into(),
             },
+            Self::Link { path, .. } => format!("link {path} to the volume as on {active}, and copy no data").into(),
             Self::OtherId { user, id, .. } => {
                 fix!["change its id, and then the owner of its local files: ", argv!["usermod", "-u", id, user]]
             }

@@ -3,7 +3,7 @@
 use core::net::Ipv4Addr;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Asset, AssetKind, AssetNeed};
+use super::{Asset, AssetKind, AssetNeed, Equipment};
 use crate::model::cib::{CibElement, CibValue, SetKind};
 use crate::model::{ResourceId, Text};
 
@@ -25,7 +25,7 @@ struct AgentDefault {
     agent: &'static str,
     parameter: &'static str,
     kind: AssetKind,
-    /// The names on the various distributions.
+    /// Those count that the active node has, because the names differ between distributions.
     names: &'static [&'static str],
 }
 
@@ -47,15 +47,18 @@ const DEFAULTS: &[AgentDefault] = &[
     default("mysql", "config", AssetKind::File, &["/etc/mysql/my.cnf", "/etc/my.cnf"]),
     default("mysql", "user", AssetKind::User, &["mysql"]),
     default("pgsql", "pgctl", AssetKind::Program, &["/usr/bin/pg_ctl"]),
+    default("pgsql", "psql", AssetKind::Program, &["/usr/bin/psql"]),
     default("pgsql", "pgdba", AssetKind::User, &["postgres"]),
     default("postfix", "binary", AssetKind::Program, &["postfix"]),
     default("named", "named", AssetKind::Program, &["named"]),
     default("redis", "bin", AssetKind::Program, &["redis-server"]),
     default("IPaddr2", "", AssetKind::Program, &["ip"]),
+    default("Filesystem", "", AssetKind::Program, &["modprobe", "fuser", "fsck", "mount", "umount"]),
+    default("portblock", "firewall", AssetKind::Program, &["iptables"]),
     default("exportfs", "", AssetKind::Program, &["exportfs"]),
     default("nfsserver", "", AssetKind::Program, &["rpc.nfsd"]),
     default("VirtualDomain", "", AssetKind::Program, &["virsh"]),
-    default("LVM-activate", "", AssetKind::Program, &["lvm"]),
+    default("LVM-activate", "", AssetKind::Program, &["lvm", "dmsetup", "pgrep"]),
     default("docker", "", AssetKind::Program, &["docker"]),
     default("podman", "", AssetKind::Program, &["podman"]),
 ];
@@ -97,6 +100,17 @@ impl ServiceNeeds {
         let provided = self.provided.iter().map(Text::as_str);
         RUNTIME_FOLDERS.into_iter().chain(provided).any(|folder| is_within(path, folder))
             || (self.has_unnamed_mounts && path.starts_with('/') && !is_installed(path))
+    }
+
+    /// Where the links of a node lead a path, if that is on a volume. The mount point can be a link too.
+    pub(super) fn target_on_volume<'e>(&self, path: &str, node: &'e Equipment) -> Option<&'e Text> {
+        let target = node.link_targets.get(path)?;
+        (self.provided.iter().any(|folder| is_within(target, folder)) || self.is_in_linked_mount(target, node))
+            .then_some(target)
+    }
+
+    pub(super) fn is_in_linked_mount(&self, path: &str, node: &Equipment) -> bool {
+        self.provided.iter().filter_map(|folder| node.link_targets.get(folder)).any(|folder| is_within(path, folder))
     }
 
     fn note_provided(&mut self, primitive: CibElement<'_>) {

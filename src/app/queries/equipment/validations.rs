@@ -1,4 +1,6 @@
 //! Runs the `validate-all` of each agent on the next node of its service, one at a time on each node.
+//!
+//! A check that fails there is repeated on the active node, because some agents reject what they run well.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -8,7 +10,7 @@ use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::model::equipment::{Lack, StandbyComparison};
-use crate::model::{Cluster, NodeName, ResourceId, Takeover};
+use crate::model::{Cluster, NodeName, Primitive, ResourceId, ResourceIndex, Takeover};
 use crate::observe::setup::EquipmentReports;
 use crate::wire::RunId;
 
@@ -25,10 +27,12 @@ struct StandbyValidation {
     active: NodeName,
     standby: NodeName,
     validation: Validation,
-    /// Whether a failure proves that the start would fail. The agent may only miss root's rights, or a volume that is still elsewhere.
+    /// Whether a failure proves that the start would fail. The agent may only miss root's rights, or a volume or an
+    /// address that is still elsewhere.
     is_conclusive: bool,
     run: Option<RunId>,
     result: Option<ValidationResult>,
+    result_on_active: Option<ValidationResult>,
 }
 
 impl Validations {
@@ -38,6 +42,7 @@ impl Validations {
             return;
         };
         self.all.clear();
+        let index = ResourceIndex::of(cluster);
         for (active, service, takeover) in cluster.readiness().failovers.answers() {
             let Takeover::On(nodes) = takeover else { continue };
             let Some(standby) = nodes.first() else { continue };
@@ -49,10 +54,11 @@ impl Validations {
                 service: service.clone(),
                 active: active.clone(),
                 standby: standby.clone(),
+                is_conclusive: is_conclusive && !starts_after_address(&index, validation.resource()),
                 validation,
-                is_conclusive,
                 run: None,
                 result: None,
+                result_on_active: None,
             }));
         }
         self.start_next(context);
@@ -60,9 +66,10 @@ impl Validations {
 
     fn start_next(&mut self, context: &mut AppContext) {
         let mut busy = BTreeSet::new();
-        for one in self.all.iter_mut().filter(|one| one.result.is_none()) {
-            let Some(key) = context.situation().key_of(&one.standby) else {
-                one.result = Some(ValidationResult::NotChecked("no connection".into()));
+        for one in &mut self.all {
+            let Some(node) = one.next_node() else { continue };
+            let Some(key) = context.situation().key_of(node) else {
+                one.record(ValidationResult::NotChecked("no connection".into()));
                 continue;
             };
             if busy.insert(key.clone()) && one.run.is_none() {
@@ -72,13 +79,13 @@ impl Validations {
     }
 
     pub(super) fn are_running(&self) -> bool {
-        self.all.iter().any(|one| one.result.is_none())
+        self.all.iter().any(|one| one.next_node().is_some())
     }
 
     /// Returns whether the command was one of these.
     pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
         let Some(one) = self.all.iter_mut().find(|one| one.run == Some(run)) else { return false };
-        one.result = Some(one.validation.read(&ended.stdout, &ended.stderr));
+        one.record(one.validation.read(&ended.stdout, &ended.stderr));
         self.start_next(context);
         true
     }
@@ -98,10 +105,31 @@ impl Validations {
 }
 
 impl StandbyValidation {
+    /// `None`: it is complete.
+    fn next_node(&self) -> Option<&NodeName> {
+        match (&self.result, &self.result_on_active) {
+            (None, _) => Some(&self.standby),
+            (Some(ValidationResult::Invalid(_)), None) => Some(&self.active),
+            _ => None,
+        }
+    }
+
+    fn record(&mut self, result: ValidationResult) {
+        self.run = None;
+        let slot = if self.result.is_none() { &mut self.result } else { &mut self.result_on_active };
+        *slot = Some(result);
+    }
+
     fn add_to(&self, comparison: &mut StandbyComparison) {
         let resource = self.validation.resource();
         match &self.result {
-            Some(ValidationResult::Invalid(reason)) if self.is_conclusive => {
+            Some(ValidationResult::Invalid(reason)) if self.result == self.result_on_active => {
+                let why = format!("validate-all also fails on {}, where it runs: {reason}", self.active);
+                comparison.omissions.insert(format!("{resource} not validated: {why}").into());
+            }
+            Some(ValidationResult::Invalid(reason))
+                if self.is_conclusive && self.result_on_active == Some(ValidationResult::Valid) =>
+            {
                 comparison.lacks.insert(Lack::Invalid { resource: resource.clone(), reason: reason.clone() });
             }
             Some(ValidationResult::Invalid(reason)) => {
@@ -123,4 +151,14 @@ fn has_volume(cluster: &Cluster, node: &NodeName) -> bool {
     const STORAGE_AGENTS: [&str; 7] = [":Filesystem", ":ZFS", ":LVM", ":LVM-activate", ":drbd", ":iscsi", ".mount"];
     let mut parts = cluster.state().status.iter().flat_map(|status| status.primitives());
     parts.any(|part| part.on.contains(node) && STORAGE_AGENTS.iter().any(|agent| part.agent.ends_with(agent)))
+}
+
+/// Whether a resource may listen on an address that the cluster gives to its node before the start.
+fn starts_after_address(index: &ResourceIndex<'_>, id: &ResourceId) -> bool {
+    let Some(root) = index.root(id) else { return false };
+    let needs = &index.ties(root).for_start;
+    let ordered = needs.orders.iter().copied().flatten().map(|order| &order.first);
+    let others = ordered.chain(needs.colocations.iter().map(|rule| &rule.with));
+    let earlier = root.primitives().take_while(|part| part.id != *id);
+    earlier.chain(others.flat_map(|other| index.parts(other).iter().copied())).any(Primitive::has_address)
 }
