@@ -3,7 +3,7 @@
 use core::fmt;
 
 use crate::model::outage::stored::ForecastQuestion;
-use crate::model::{Cluster, NodeName, Problem, Severity, Text, states};
+use crate::model::{Cluster, NodeName, Problem, Rule, Severity, Text, states};
 
 states! {
     /// The level of a remark.
@@ -67,7 +67,20 @@ pub(crate) enum Consequence {
     /// With the volume or the service.
     DataLoss(Text),
     Fencing(NodeName),
+    /// A node loses its address, or a unit that it needs.
+    NodeLoss,
     ClusterExit,
+}
+
+impl Consequence {
+    fn of(problem: &Problem) -> Option<Self> {
+        let resource = problem.subject.resource().filter(|_| problem.severity == Severity::Critical)?;
+        match problem.rule {
+            Rule::DataNotReplicated | Rule::MountCloned => Some(Self::DataLoss(resource.as_str().into())),
+            Rule::AddressOfNode | Rule::UnitOfNode => Some(Self::NodeLoss),
+            _ => None,
+        }
+    }
 }
 
 impl fmt::Display for Consequence {
@@ -76,6 +89,7 @@ impl fmt::Display for Consequence {
         match self {
             Self::DataLoss(name) => write!(f, "data-loss:{name}"),
             Self::Fencing(node) => write!(f, "fence:{node}"),
+            Self::NodeLoss => f.write_str("node-loss"),
             Self::ClusterExit => f.write_str("cluster-exit"),
         }
     }
@@ -134,7 +148,11 @@ impl Remark {
 
     /// A finding that an action would bring.
     pub(crate) fn of_problem(problem: &Problem, cluster: &Cluster) -> Self {
-        Self::new(RemarkLevel::of(problem.severity), problem.title.as_str()).citing(problem, cluster)
+        let remark = match Consequence::of(problem) {
+            Some(consequence) => Self::of_consequence(consequence, problem.title.to_string()),
+            None => Self::new(RemarkLevel::of(problem.severity), problem.title.as_str()),
+        };
+        remark.citing(problem, cluster)
     }
 
     /// Adds the id and the fix of the finding about the same fault. The level says what the fault means for this action, so a

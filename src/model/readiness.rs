@@ -94,6 +94,8 @@ pub(crate) struct FailoverObstacle {
     pub(crate) fix: Option<Text>,
     /// The resource, if the obstacle is that it is disabled.
     pub(crate) disabled: Option<ResourceId>,
+    /// The primitive, if the obstacle is that it must fail.
+    pub(crate) failing: Option<ResourceId>,
 }
 
 /// The part of the cluster that prevents a failover.

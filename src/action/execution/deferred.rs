@@ -42,7 +42,7 @@ impl DeferredChanges {
         })
     }
 
-    /// Whether a resource has arrived, or is on its way while they are awaited.
+    /// Whether a resource has arrived, or moves while they are awaited.
     pub(super) fn have_begun(&self, situation: Situation<'_>) -> bool {
         let has_arrived = self.end.iter().all(|state| state.holds(situation) == ExpectResult::Yes);
         let mut moving = situation.primitives().filter(|part| part.role.is_moving());

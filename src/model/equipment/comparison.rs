@@ -237,6 +237,7 @@ impl StandbyComparison {
         let lacks: Vec<_> = self.lacks.iter().map(Lack::description).collect();
         Some(FailoverObstacle {
             disabled: None,
+            failing: None,
             kind: ObstacleKind::Equipment,
             description: format!("{} lacks {}", self.standby, list(&lacks)).into(),
             fix: Some(cluster.render(&fix).into()),

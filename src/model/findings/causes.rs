@@ -261,6 +261,10 @@ impl<'a> CauseSearch<'a> {
     fn of_failover(&self, node: &NodeName) -> Option<usize> {
         let answers = self.cluster.readiness().failovers.answers().filter(|(lost, ..)| *lost == node);
         let mut causes = answers.filter_map(|(.., takeover)| takeover.obstacle()).map(|obstacle| {
+            if let Some(id) = &obstacle.failing {
+                let link = self.find(&[Rule::NoOrder, Rule::NoColocation], self.index.root(id)?.id());
+                return self.find(&[Rule::AgentRefuses], id).or(link);
+            }
             let root = self.index.root(obstacle.disabled.as_ref()?)?;
             self.find(&[Rule::ResourceDisabled], root.id())
         });

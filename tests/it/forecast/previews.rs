@@ -159,3 +159,17 @@ async fn demoted_clone_is_not_disabled() {
     pair.run("resource promote store-clone").await;
     assert!(pair.serves(0) || pair.serves(1));
 }
+
+#[tokio::test(start_paused = true)]
+async fn careless_edit_is_confirmed_by_its_consequence_also_with_force() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    for [command, name] in [
+        ["resource delete store-fs --force", "data-loss:web-app"],
+        ["resource update store-fs device=/dev/sdb1 --force", "data-loss:web-app"],
+        ["resource update web-ip ip=10.10.1.12 --force", "node-loss"],
+        ["property set stonith-watchdog-timeout=10 --force", "cluster-exit"],
+    ] {
+        let preview = pair.preview(command).await;
+        assert_eq!(pair.json()["confirm"], name, "{preview}");
+    }
+}

@@ -5,10 +5,9 @@ use std::collections::BTreeSet;
 use super::transition::{Instance, Transition, nodes_of};
 use super::{ForecastInputs, ForeseenFailure};
 use crate::action::situation::Situation;
-use crate::model::chain::{AgentFault, Chains, DeviceHolder, VolumeChain};
+use crate::model::chain::{AgentFault, Chains, DeviceHolder, LinkFlaw, VolumeChain};
 use crate::model::drbd::openers::{Opener, OpenerKind};
 use crate::model::{Fix, NodeName, Placement, Problem, Task, Text, argv, fix};
-use crate::observe::configuration_of;
 
 /// `OCF_ERR_CONFIGURED`: after it, the cluster tries no other node.
 const NOT_CONFIGURED: u8 = 6;
@@ -163,7 +162,8 @@ impl Operations<'_> {
             instance.role_in(self.before)?;
 
             let problem = if self.transition.stopped.contains(&instance) {
-                self.stops_after_demotion(volume, holder).then(|| volume.no_order(holder))?
+                // With a reversed order, the stop waits for the demotion.
+                matches!(holder.order_flaw, Some(LinkFlaw::Contrary(_))).then(|| volume.no_order(holder))?
             } else if !holder.is_colocated {
                 volume.no_colocation(holder)
             } else if !holder.is_ordered {
@@ -193,15 +193,6 @@ impl Operations<'_> {
             format!("first: resource manage {service}").into()
         };
         FailureCause { reason: format!("{} is unmanaged, and keeps the device open", holder.primitive).into(), fix }
-    }
-
-    /// Whether an order has the wrong direction, so that the stop waits for the demotion.
-    fn stops_after_demotion(&self, volume: &VolumeChain, holder: &DeviceHolder) -> bool {
-        let Some(cib) = self.inputs.cib.as_ref().filter(|_| !holder.is_ordered) else { return false };
-        let orders = configuration_of(cib).rules.of_promotions.orders.concat();
-        orders
-            .iter()
-            .any(|order| order.then == volume.clone && [&holder.service, &holder.primitive].contains(&&order.first))
     }
 
     fn use_by_hand(&self, volume: &VolumeChain, node: &NodeName) -> Option<FailureCause> {

@@ -35,7 +35,7 @@ pub(super) struct Loss<'a> {
 type Blocked = BTreeMap<ResourceId, FailoverObstacle>;
 
 fn obstacle(kind: ObstacleKind, description: impl Into<Text>, fix: Option<String>) -> FailoverObstacle {
-    FailoverObstacle { kind, description: description.into(), fix: fix.map(Text::from), disabled: None }
+    FailoverObstacle { kind, description: description.into(), fix: fix.map(Text::from), disabled: None, failing: None }
 }
 
 /// Why one of the nodes of a question could not be fenced. A reboot needs no fencing, and without another node nothing is
@@ -147,7 +147,11 @@ impl Loss<'_> {
         let has_fencing = self.situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
         let description =
             if failure.task == Task::Stop && has_fencing { failure.fencing() } else { failure.to_string() };
-        obstacle(ObstacleKind::Placement, description, Some(self.situation.cluster.render(&failure.fix)))
+        let fix = self.situation.cluster.render(&failure.fix);
+        FailoverObstacle {
+            failing: Some(failure.resource.clone()),
+            ..obstacle(ObstacleKind::Placement, description, Some(fix))
+        }
     }
 
     /// What the next node of a service lacks. The scheduler learns that only when the start fails.
