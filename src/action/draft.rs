@@ -290,7 +290,7 @@ impl<'a> PlanDraft<'a> {
         let (true, Some(command_node)) = (reasons.is_empty(), command_node) else {
             return Err(Refusal { title, reasons });
         };
-        let raised = remarks.iter().filter(|remark| remark.level == RemarkLevel::Raise).count();
+        let raised = remarks.iter().filter(|remark| remark.raises_danger()).count();
         let danger = (0..raised).fold(self.danger, |danger, _| danger.raised());
         let name = if self.name.is_empty() { command_node.1.to_string() } else { self.name };
         let facts = self.situation.facts(&self.keys);

@@ -12,7 +12,7 @@ use super::expect::{Expect, concerns};
 use super::forecast::settle::Forecast;
 use super::intent::Intent;
 use super::journal::TemporaryChange;
-use super::remark::{Remark, RemarkLevel};
+use super::remark::Remark;
 use super::situation::Situation;
 use crate::model::{FactKey, NodeName, ResourceId, Skeleton};
 use crate::wire::{Argv, NodeKey};
@@ -181,7 +181,7 @@ impl ActionPlan {
     /// The plan with one more remark, which may require a stronger confirmation.
     #[must_use]
     pub fn with(mut self, remark: Remark) -> Self {
-        if remark.level == RemarkLevel::Raise {
+        if remark.raises_danger() {
             self.confirmation.danger = self.confirmation.danger.raised();
         }
         self.remarks.push(remark);

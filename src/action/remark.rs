@@ -135,6 +135,11 @@ impl Remark {
         if let RemarkKind::Consequence(consequence) = &self.kind { Some(consequence) } else { None }
     }
 
+    /// A consequence does not, because it has a confirmation of its own.
+    pub(super) fn raises_danger(&self) -> bool {
+        self.level == RemarkLevel::Raise && self.consequence().is_none()
+    }
+
     /// Makes it a remark that needs no confirmation.
     pub(super) fn reduce_to_warning(&mut self) {
         self.level = RemarkLevel::Warn;

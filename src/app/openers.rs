@@ -11,7 +11,7 @@ use crate::model::{NodeName, ReplicaSet, Text};
 use crate::observe::openers;
 use crate::wire::{RunId, Stamp};
 
-const TIMEOUT: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(15);
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct OpenerReading {

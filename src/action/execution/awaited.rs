@@ -9,6 +9,8 @@ use super::super::forecast::settle::Instance;
 use super::super::operands::list;
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
+use crate::action::headline::Detail;
+use crate::action::verdict::NoteLevel;
 use crate::model::{ChangeKind, CompletedOperation, NodeName, Placement, ResourceId, Simulation, Skeleton, Task, Text};
 use crate::wire::Stamp;
 
@@ -88,7 +90,7 @@ pub(super) enum MonitorState {
     Awaited,
     Passed,
     /// With the note for the verdict.
-    Late(String),
+    Late(Detail<NoteLevel>),
 }
 
 impl FirstMonitors {
@@ -127,13 +129,23 @@ impl FirstMonitors {
             })
         });
 
+        let hangs =
+            open.clone().any(|own| status.primitives().any(|part| part.id == own.resource && part.pending.is_some()));
         let open: Vec<_> = open.map(|Instance { resource, node }| format!("{resource} on {node}")).collect();
         if open.is_empty() && !(self.has_unmarked && waited < MONITOR_DELAY) {
             MonitorState::Passed
         } else if waited < MONITOR_LIMIT {
             MonitorState::Awaited
+        } else if hangs {
+            MonitorState::Late(Detail::new(
+                NoteLevel::Warning,
+                format!("no result yet of the first monitor of {}", list(&open)),
+            ))
         } else {
-            MonitorState::Late(format!("still to come: the first monitor of {}", list(&open)))
+            MonitorState::Late(Detail::new(
+                NoteLevel::Information,
+                format!("still to come: the first monitor of {}", list(&open)),
+            ))
         }
     }
 }

@@ -129,9 +129,8 @@ impl Checks<Argv> for StepChecks<'_> {
             let message = "the constraint with this id is not from this action: not removed";
             return Gate::Skip(Some(message.to_owned()));
         }
-        if let Some(harm) = self.verifier.release.as_ref().filter(|_| releases).and_then(|release| release.harm.clone())
-        {
-            return Gate::Shut(harm);
+        if let Some(harm) = self.verifier.release_harm().filter(|_| releases) {
+            return Gate::Shut(harm.to_owned());
         }
         if let Some(ActionStep { guard: Guard::Holds(states), effect, .. }) = self.step(step) {
             // Commands for the stack can be repeated. A step that is skipped would also skip its wait.
@@ -209,7 +208,10 @@ impl Checks<Argv> for StepChecks<'_> {
     fn stays(&mut self, step: usize, why: &str) -> (String, bool) {
         let left = || self.verifier.plan.steps.iter().filter_map(|step| step.leaves.as_ref());
         let leftovers = list(&left().map(TemporaryChange::description).collect::<Vec<_>>());
-        let by_hand = self.step(step).map_or_else(String::new, |step| step.argv.to_string());
+        let by_hand = match self.verifier.lease().filter(|_| self.verifier.release_harm().is_some()) {
+            Some(lease) => format!("it expires in 1 h: repair the cause, then: hatui constraint remove {}", lease.id),
+            None => self.step(step).map_or_else(String::new, |step| step.argv.to_string()),
+        };
         // A move is successful even if its constraint stays until it expires. A restart is not if the resource stays stopped.
         let fails = left().any(|left| matches!(left, TemporaryChange::TargetRole { .. }));
         (format!("not undone: {leftovers}: {why}; {FIX} {by_hand}"), fails)

@@ -88,7 +88,7 @@ pub struct Execution {
     /// The node on which a command was running when its result was lost.
     lost_on: Option<NodeName>,
     /// What the forecast has, and the action has not waited for.
-    still_to_come: Vec<String>,
+    still_to_come: Vec<Detail<NoteLevel>>,
     pub(super) lent_plan: super::released::LentPlan,
 }
 
@@ -327,7 +327,12 @@ impl Execution {
             let removed = self.done().any(|step| step.releases);
             let is_lease_gone =
                 !(removed && self.verifier.is_lease_visible(situation)) || situation.now.since(since) >= NEWS;
-            if is_lease_gone && let Some(notes) = self.verifier.outlook(situation) {
+            if self.verifier.surprises.is_blind(situation) && self.action_plan().intent.victim().is_none() {
+                if timed_out {
+                    self.still_to_come = vec![Detail::new(NoteLevel::Unknown, "no current status of the cluster")];
+                    self.conclude(situation, orders);
+                }
+            } else if is_lease_gone && let Some(notes) = self.verifier.outlook(situation) {
                 self.still_to_come = notes;
                 self.conclude(situation, orders);
             }
@@ -396,15 +401,15 @@ impl Execution {
         warnings.extend(self.verifier.recovery_without_quorum(situation));
         warnings.extend(self.run.notes.iter().cloned());
         warnings.extend(self.verifier.surprises.foreseen_failure(self.action_plan()));
-        let mut information = self.still_to_come.clone();
-        information.extend(closing_notes(self.action_plan(), situation));
+        let mut information = closing_notes(self.action_plan(), situation);
         if warnings.is_empty() && matches!(self.action_plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
             information.push("no differences".to_owned());
         }
         // The result of an undo can be unknown although the action has succeeded.
         let level = if self.run.unknown { NoteLevel::Unknown } else { NoteLevel::Warning };
         let warnings = warnings.into_iter().map(|text| Detail::new(level, text));
-        warnings.chain(information.into_iter().map(|text| Detail::new(NoteLevel::Information, text))).collect()
+        let information = information.into_iter().map(|text| Detail::new(NoteLevel::Information, text));
+        warnings.chain(self.still_to_come.iter().cloned()).chain(information).collect()
     }
 
     /// The notes on an action that has failed or was cancelled: the cause, and what is left.

@@ -6,13 +6,16 @@ use super::super::change::PreviewStep;
 use super::super::forecast::preview::{Preview, phrase};
 use super::super::forecast::settle::Settled;
 use super::super::situation::Situation;
+use super::verifier::Verifier;
 use super::{Execution, ExecutionOrder};
 use crate::model::Change;
 use crate::steps::WaitState;
 use crate::wire::Stamp;
 
-/// The longest wait for that forecast. Without it the confirmed one counts, by which the removal is harmless.
-const LIMIT: Duration = Duration::from_secs(15);
+/// The longest wait for that forecast.
+const LIMIT: Duration = Duration::from_secs(30);
+
+const UNKNOWN: &str = "the effect of its removal is unknown";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Release {
@@ -20,12 +23,12 @@ pub(super) struct Release {
     since: Stamp,
     is_forecast: bool,
     /// What the removal would do.
-    pub(super) harm: Option<String>,
+    harm: Option<String>,
 }
 
 impl Release {
     pub(super) fn after(failure: String, since: Stamp) -> Self {
-        Self { failure, since, is_forecast: false, harm: None }
+        Self { failure, since, is_forecast: false, harm: Some(UNKNOWN.to_owned()) }
     }
 
     /// The wait of the move ends only when the removal is decided.
@@ -35,6 +38,13 @@ impl Release {
         } else {
             WaitState::Not
         }
+    }
+}
+
+impl Verifier {
+    /// Why the constraint must stay.
+    pub(super) fn release_harm(&self) -> Option<&str> {
+        self.release.as_ref()?.harm.as_deref()
     }
 }
 
@@ -61,7 +71,8 @@ fn harm(settled: &Settled, situation: Situation<'_>) -> Option<String> {
     }
 
     let preview = Preview::of(settled.output.clone());
-    if let Some(node) = preview.cleared.as_ref()?.fenced_nodes().next() {
+    let Some(cleared) = &preview.cleared else { return Some(UNKNOWN.to_owned()) };
+    if let Some(node) = cleared.fenced_nodes().next() {
         return Some(format!("without it, {node} would be fenced"));
     }
 

@@ -10,8 +10,9 @@ use super::super::intent::Intent;
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
 use super::verifier::describe_failure;
+use crate::model::findings::UNFENCE;
 use crate::model::values::phrases::FIX;
-use crate::model::{CompletedOperation, Failure, Fix, NodeName, NodeState, ResourceId, Task, Text};
+use crate::model::{CompletedOperation, Failure, FenceStatus, Fix, NodeName, NodeState, ResourceId, Task, Text};
 
 /// How often what had failed before must fail again to count as a loop. The action may be what ends that loop.
 const LOOP_LENGTH: usize = 3;
@@ -32,6 +33,7 @@ pub(super) struct Surprises {
     failures: Vec<Failure>,
     /// How many of them came before its last command had ended.
     early_failures: usize,
+    are_commands_over: bool,
 }
 
 impl Surprises {
@@ -42,7 +44,9 @@ impl Surprises {
         changed.extend(plan.stopped_by_drbd(situation));
 
         let up = status.members.iter().filter(|member| member.state().is_up()).map(|member| &member.name);
-        let spared_nodes = up.filter(|node| !forecast.fenced.contains(*node) && plan.intent.victim() != Some(node));
+        let spared_nodes = up.filter(|node| {
+            !forecast.fenced.contains(*node) && plan.intent.victim() != Some(node) && !is_being_fenced(node, situation)
+        });
         // The recovery of a resource that keeps failing stops others too.
         let is_calm = !status.primitives().any(|part| part.has_failed() || part.role.is_moving());
         let is_certain = is_calm && forecast.unsettled.is_none() && forecast.failures.is_empty();
@@ -72,6 +76,7 @@ impl Surprises {
                 self.failures.push(failure.clone());
             }
         }
+        self.are_commands_over = are_commands_over;
         if !are_commands_over {
             self.early_failures = self.failures.len();
         }
@@ -85,6 +90,11 @@ impl Surprises {
         self.fencing(situation).or_else(|| self.failure(plan, situation)).or_else(|| self.stop(situation))
     }
 
+    /// Whether a surprise could pass unseen at the moment.
+    pub(super) fn is_blind(&self, situation: Situation<'_>) -> bool {
+        self.watches_resources && !situation.is_fresh()
+    }
+
     /// The primitives that have failed as their forecast said.
     pub(super) fn foreseen_failure(&self, plan: &ActionPlan) -> Option<String> {
         let forecast = plan.forecast.as_ref()?;
@@ -94,8 +104,7 @@ impl Surprises {
 
     fn fencing(&self, situation: Situation<'_>) -> Option<String> {
         let (node, _) = self.spared_nodes.iter().find(|(node, before)| {
-            situation.state(node) == Some(NodeState::UncleanOnline)
-                || situation.being_fenced().contains(node)
+            is_being_fenced(node, situation)
                 || (situation.last_fenced(node) > **before && !situation.state(node).is_some_and(NodeState::is_up))
         })?;
         let cause = self.failures.iter().rfind(|failure| failure.node == *node);
@@ -110,6 +119,11 @@ impl Surprises {
             let part = situation.primitives().find(|part| failure.is_of(&part.id))?;
             let is_own = plan.is_about(&part.id, situation);
             let is_harmless = part.failure_ignored == Some(true) || (part.is_fence_device() && !is_own);
+            // The failure of another service must not leave a move half done.
+            let is_concerned = is_own || self.changed.contains(&part.id);
+            if !is_concerned && !self.are_commands_over {
+                return None;
+            }
             if is_harmless || forecast.fails(id) || forecast.fenced.contains(&failure.node) {
                 return None;
             }
@@ -119,7 +133,7 @@ impl Surprises {
                 return Some(format!("against the preview: {}; {fix}", describe_failure(failure)));
             }
             let repeats = self.failures.iter().skip(self.early_failures).filter(|own| is_same_operation(own, failure));
-            let is_loop = repeats.count() >= LOOP_LENGTH && (is_own || self.changed.contains(&part.id));
+            let is_loop = repeats.count() >= LOOP_LENGTH && is_concerned;
             is_loop.then(|| format!("{id} keeps failing: {}; {fix}", describe_failure(failure)))
         })
     }
@@ -134,6 +148,12 @@ impl Surprises {
         })?;
         Some(format!("against the preview: {} of {resource} on {node}; {}", task.word(), why(resource, situation)))
     }
+}
+
+fn is_being_fenced(node: &NodeName, situation: Situation<'_>) -> bool {
+    let mut events = situation.status().into_iter().flat_map(|status| status.fencing.iter().flatten());
+    situation.state(node) == Some(NodeState::UncleanOnline)
+        || events.any(|event| event.target == *node && event.status == FenceStatus::Pending && event.action != UNFENCE)
 }
 
 fn why(resource: &ResourceId, situation: Situation<'_>) -> String {

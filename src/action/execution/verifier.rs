@@ -6,12 +6,14 @@ use std::collections::BTreeSet;
 use super::super::basis::BasisChange;
 use super::super::expect::{Expect, ExpectResult, is_failure_of};
 use super::super::forecast::preview::Preview;
+use super::super::headline::Detail;
 use super::super::intent::Intent;
 use super::super::lease::Lease;
 use super::super::operands::DrbdTask;
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
 use super::super::stack_state::{SERVICES_LIMIT, StackState};
+use super::super::verdict::NoteLevel;
 use super::SETTLE_TIMEOUT;
 use super::awaited::{AwaitedEvents, FirstMonitors, MonitorState};
 use super::deferred::{DeferredChanges, DeferredState};
@@ -214,11 +216,11 @@ impl Verifier {
     }
 
     /// What is still to come once the forecast has come true; `None`: it is near enough to wait for it.
-    pub(super) fn outlook(&mut self, situation: Situation<'_>) -> Option<Vec<String>> {
+    pub(super) fn outlook(&mut self, situation: Situation<'_>) -> Option<Vec<Detail<NoteLevel>>> {
         let mut notes = Vec::new();
         match self.deferred.as_mut().map(|deferred| deferred.state(situation)) {
             Some(DeferredState::Near) => return None,
-            Some(DeferredState::Far(note)) => notes.push(note),
+            Some(DeferredState::Far(note)) => notes.push(Detail::new(NoteLevel::Information, note)),
             None => {}
         }
         match self.monitors.state(situation) {

@@ -58,6 +58,11 @@ pub(crate) enum Hazard {
         application: ResourceId,
         directory: Text,
     },
+    /// An edit gives a replicated mount a label, a UUID or a link as its device.
+    DeviceUnchecked {
+        mount: ResourceId,
+        device: Text,
+    },
     /// An edit asks for two Primaries, and DRBD's file was not read.
     TwoPrimariesUnchecked {
         resource: ResourceId,

@@ -17,8 +17,15 @@ impl<'c> ChainReader<'c> {
     pub(in crate::observe) fn hazards_since(&self, old: &Self) -> Vec<Hazard> {
         let known = old.doubts();
         let mut hazards = self.lost_mounts(old);
+        hazards.extend(old.replicated_mounts().iter().filter_map(|mount| self.new_alias(mount.profile)));
         hazards.extend(self.doubts().into_iter().filter(|doubt| !known.contains(doubt)));
         hazards
+    }
+
+    fn new_alias(&self, old: &AgentProfile<'c>) -> Option<Hazard> {
+        let device = self.profile(old.id())?.device?;
+        let is_new_alias = Some(device) != old.device && self.facts.device(device) == DeviceName::Alias;
+        is_new_alias.then(|| Hazard::DeviceUnchecked { mount: old.id().into(), device: device.into() })
     }
 
     fn doubts(&self) -> Vec<Hazard> {

@@ -172,4 +172,27 @@ async fn careless_edit_is_confirmed_by_its_consequence_also_with_force() {
         let preview = pair.preview(command).await;
         assert_eq!(pair.json()["confirm"], name, "{preview}");
     }
+    let preview = pair.preview("resource update store-fs device=LABEL=local").await;
+    assert_has(&preview, &["unknown whether LABEL=local is the DRBD device"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn old_copy_is_found_without_the_first_or_the_second_answer_of_the_scheduler() {
+    let mut pair = with_only_an_old_copy(WITHOUT_FENCING).await;
+    for answers in [0, 1] {
+        pair.0.previews_left = answers;
+        let preview = pair.preview("node online ha-node-2").await;
+        assert_eq!(pair.json()["forecast"]["settled"], false, "{preview}");
+        assert_eq!(pair.json()["confirm"], "data-loss:store", "{preview}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn missing_second_round_needs_no_further_confirmation() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("node standby ha-node-2").await;
+    pair.0.previews_left = 1;
+
+    assert_has(&pair.preview("node online ha-node-2").await, &["further changes unknown"]);
+    assert_eq!(pair.json()["danger"], "confirm");
 }

@@ -73,3 +73,29 @@ async fn service_stays_on_the_copy_that_is_kept_after_a_split_brain() {
     pair.assert_outcome("done");
     assert!(pair.serves(1));
 }
+
+#[tokio::test(start_paused = true)]
+async fn failure_of_another_service_lets_a_move_finish() {
+    let batch = "<primitive id='batch' class='ocf' provider='pacemaker' type='Dummy'>\
+        <operations><op id='often' name='monitor' interval='1s'/></operations></primitive></resources>";
+    let mut pair = Pair::changed(WITH_FENCING, &[["</resources>", batch]]).await;
+    pair.preview("resource move web").await;
+    pair.0.confirm("the move").await;
+    pair.0.demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Resource("batch".into()), repairs: false }));
+
+    assert_has(&pair.verdict().await, &["against the preview: monitor of batch failed"]);
+    assert!(pair.serves(1));
+}
+
+#[tokio::test(start_paused = true)]
+async fn failed_move_keeps_a_constraint_whose_removal_has_no_forecast() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.preview("resource move web").await;
+    pair.0.confirm("the move").await;
+    pair.0.previews_left = 0;
+    pair.0.pass(std::time::Duration::from_secs(1)).await;
+    pair.0.run_on_first_node(Argv::new("crm_attribute").args("-N ha-node-2 -l forever -n standby -v on".split(' ')));
+
+    assert_has(&pair.verdict().await, &["its removal is unknown", "hatui constraint remove hatui-move-web"]);
+    assert!(pair.0.demo.with_sim(|sim| sim.is_configured(0, "hatui-move-web")));
+}

@@ -32,6 +32,8 @@ pub(crate) struct Session {
     /// Whether hatui has quit.
     pub(crate) quit: bool,
     pub(crate) own_answer: OwnAnswer,
+    /// After this many runs, the preview program fails.
+    pub(crate) previews_left: usize,
 }
 
 impl Session {
@@ -60,8 +62,17 @@ impl Session {
         let app = App::new(source, Some("test"), &demo.nodes(), clock.now());
         let (pool, _, events) = NodePool::connect(watched.collect(), clock);
         let past = state.read_past();
-        let mut session =
-            Self { app, demo, pool, events, clock, state, quit: false, own_answer: Box::new(|_, _| None) };
+        let mut session = Self {
+            app,
+            demo,
+            pool,
+            events,
+            clock,
+            state,
+            quit: false,
+            own_answer: Box::new(|_, _| None),
+            previews_left: usize::MAX,
+        };
         if let Some(past) = past {
             session.handle(past);
         }
@@ -100,6 +111,18 @@ impl Session {
         {
             let stdout = output.into_bytes();
             return self.handle(Event::Ran { run: *run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce: None });
+        }
+        if let Effect::Run { run, job: NodeJob::Preview { .. }, .. } = effect {
+            let Some(left) = self.previews_left.checked_sub(1) else {
+                return self.handle(Event::Ran {
+                    run,
+                    exit: Exit::Code(1),
+                    stdout: Vec::new(),
+                    stderr: Vec::new(),
+                    nonce: None,
+                });
+            };
+            self.previews_left = left;
         }
         match carry_out(effect, &mut self.pool, &self.state) {
             Ok(Some(event)) => self.handle(event),

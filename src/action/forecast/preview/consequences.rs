@@ -37,7 +37,8 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
 
     remarks.extend(forecast.waiting_copies.iter().map(|copy| waiting(copy, situation)));
     remarks.extend(forecast.ended_mounts.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str())));
-    remarks.extend(forecast.unchecked.iter().map(|text| Remark::new(RemarkLevel::Note, text.as_str())));
+    let level = if situation.cluster.is_recorded() { RemarkLevel::Note } else { RemarkLevel::Warn };
+    remarks.extend(forecast.unchecked.iter().map(|text| Remark::new(level, text.as_str())));
     remarks
 }
 

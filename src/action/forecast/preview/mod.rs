@@ -488,9 +488,8 @@ impl ActionPlan {
         }
         if matches!(self.intent, Intent::Resolve { .. } | Intent::Drbd { .. }) {
             names.insert(self.confirmation.name.clone());
-        } else {
-            self.confirmation.danger = Danger::Name;
         }
+        self.confirmation.danger = self.confirmation.danger.max(Danger::Name);
         self.confirmation.name = units::joined(&names, " ");
     }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::copies::{Copies, CopyStanding};
 use super::rounds::set_attribute;
 use super::transition::{Instance, Transition, nodes_of, running_on};
-use super::{Forecast, ForecastInputs};
+use super::{Forecast, ForecastInputs, OldCopy};
 use crate::action::change::PreviewStep;
 use crate::action::command::native;
 use crate::action::situation::Situation;
@@ -25,6 +25,8 @@ pub(super) struct Attributes {
     started: BTreeSet<Instance>,
     /// Those of them that have joined a promoted instance, and may need time before they can take over.
     joined: BTreeSet<Instance>,
+    /// The old copies that the last round has offered for promotion.
+    pub(super) offered: Vec<OldCopy>,
 }
 
 /// What the agents have to go by.
@@ -102,7 +104,12 @@ impl Attributes {
         forecast: &mut Forecast,
     ) -> Vec<PreviewStep> {
         let mut steps = Vec::new();
+        self.offered.clear();
         for copies in context.copies(&transition.after) {
+            let has_primary = copies
+                .running
+                .iter()
+                .any(|node| Instance::new(copies.primitive, node).is_promoted_in(&transition.after));
             let has_start = nodes_of(&transition.started, copies.primitive).any(|node| copies.is_new(node));
             for node in &copies.running {
                 let instance = Instance::new(copies.primitive, node);
@@ -111,9 +118,12 @@ impl Attributes {
                     steps.extend(self.new_score(&copies, node, has_start, context, forecast));
                 }
 
-                if is_promoted && self.standings.get(&instance) != Some(&CopyStanding::Unusable) {
-                    let old = copies.old_copy(node).filter(|old| !forecast.old_copies.contains(old));
+                let is_usable = self.standings.get(&instance) != Some(&CopyStanding::Unusable);
+                let old = copies.old_copy(node).filter(|old| is_usable && !forecast.old_copies.contains(old));
+                if is_promoted {
                     forecast.old_copies.extend(old);
+                } else if self.standings.contains_key(&instance) && !has_primary {
+                    self.offered.extend(old);
                 }
             }
         }

@@ -171,6 +171,9 @@ impl Forecaster {
             let unmanaged = services.filter(|service| service.primitives().any(|part| part.managed == Some(false)));
             forecast.interrupted.extend(unmanaged.map(|service| service.id().clone()));
         }
+        if forecast.unsettled.is_some() {
+            forecast.old_copies.extend(self.attributes.offered);
+        }
         forecast.placements = self.placement;
         Settled { output, forecast }
     }

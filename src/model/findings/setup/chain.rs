@@ -158,6 +158,10 @@ impl Hazard {
                 let title = "startup-fencing=false: resources start although an unseen node may still run them";
                 warning(Rule::NoStartupFencing, Topic::Cluster, title).help(Fix::unset_option("startup-fencing"))
             }
+            Self::DeviceUnchecked { mount, device } => {
+                let title = format!("unknown whether {device} is the DRBD device: if not, {mount} is not replicated");
+                warning(Rule::DataNotReplicated, mount, title).help("name the device as /dev/drbd/by-res/RESOURCE/0")
+            }
             Self::TwoPrimariesUnchecked { resource } => {
                 let title = format!(
                     "each start of {resource} fails unless DRBD has allow-two-primaries; its file was not read"
