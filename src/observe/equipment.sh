@@ -33,7 +33,7 @@ is_on_volume() {
 follow_links() {
   local part=$1
   # These are links into /usr on most systems, and not worth a process.
-  while [[ $part == /?* && ! $part =~ ^/(s?bin|lib(64)?)$ ]]; do
+  while [[ $part == /?* && $part != /@(bin|sbin|lib|lib64) ]]; do
     if [[ -L $part && ! -f $part ]]; then target=$(realpath -m -- "$1"); return; fi
     part=${part%/*}
   done
@@ -166,7 +166,7 @@ note_script() { # SETTING COMMAND
   read -ra words <<<"${2//[\"\']/}"
   [[ ${words[0]} != -* ]] || return
   [[ ${words[0]##*/} != env ]] || words=("${words[@]:1}")
-  [[ ${words[0]##*/} =~ ^(python|perl|ruby|php|node|nodejs|java|lua|sh|bash|dash)[0-9.]*$ ]] || return
+  [[ ${words[0]##*/} == @(python|perl|ruby|php|node|nodejs|java|lua|sh|bash|dash)*([0-9.]) ]] || return
   for word in "${words[@]:1}"; do
     case $word in
       -[uBEIOTswx] | -jar | -server | -[DX]?* | --*=*) continue ;;

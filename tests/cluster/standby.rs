@@ -37,7 +37,8 @@ pub(super) fn validation_finds_what_no_parameter_names() {
         decay: "rm /etc/shop.licence".to_owned(),
         lacks: Some("what the agent of licensed-0 requires (no licence)".to_owned()),
     };
-    compare(&[("licensed".to_owned(), service)].into(), &["status", "--validate"]);
+    let picky = Service { members: vec!["ocf:lab:Shop picky=1".to_owned()], ..Service::default() };
+    compare(&[("licensed".to_owned(), service), ("picky".to_owned(), picky)].into(), &["status", "--validate"]);
 }
 
 fn compare(services: &Services, question: &[&str]) {

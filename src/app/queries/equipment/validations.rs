@@ -121,12 +121,12 @@ impl StandbyValidation {
     }
 
     fn add_to(&self, comparison: &mut StandbyComparison) {
+        // The service runs in spite of that failure.
+        if self.result.is_some() && self.result == self.result_on_active {
+            return;
+        }
         let resource = self.validation.resource();
         match &self.result {
-            Some(ValidationResult::Invalid(reason)) if self.result == self.result_on_active => {
-                let why = format!("validate-all also fails on {}, where it runs: {reason}", self.active);
-                comparison.omissions.insert(format!("{resource} not validated: {why}").into());
-            }
             Some(ValidationResult::Invalid(reason))
                 if self.is_conclusive && self.result_on_active == Some(ValidationResult::Valid) =>
             {
