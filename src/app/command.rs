@@ -297,7 +297,7 @@ pub(super) fn remedy_key(remedy: &Remedy) -> Option<String> {
         Remedy::Clear(_) | Remedy::RemoveConstraint(_) => Command::Unmove,
         Remedy::Online(_) => Command::Standby,
         Remedy::Fence(_) | Remedy::ConfirmOff(_) => Command::Fence,
-        Remedy::StartCluster | Remedy::Survive => Command::Stack,
+        Remedy::StartCluster | Remedy::Survive | Remedy::SurviveOn(_) => Command::Stack,
         Remedy::Resolve(_) => Command::Drbd,
         Remedy::Edit(_) => Command::Edit,
         Remedy::Why(_) => Command::Why,
@@ -305,7 +305,7 @@ pub(super) fn remedy_key(remedy: &Remedy) -> Option<String> {
         Remedy::WhatIfLost(_) => Command::Matrix,
         Remedy::PerNodeView => Command::PerNode,
         Remedy::RawOutput => Command::Raw,
-        Remedy::Watch(_) | Remedy::Pane(_) => return None,
+        Remedy::Refresh(_) | Remedy::Watch(_) | Remedy::Pane(_) => return None,
     })
 }
 

@@ -14,6 +14,7 @@ use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern,
 use super::outage::planned_stop::{Audience, PlannedStop};
 use super::outage::stored::{Forecasts, StoredReport};
 use super::pacemaker::agents::Agents;
+use super::pacemaker::failure_details::FailureDetails;
 use super::readiness::Readiness;
 use super::reports::cluster_identity::cluster_name;
 use super::reports::facts::differing;
@@ -79,6 +80,7 @@ pub struct Cluster {
     pub(crate) forecasts: Forecasts,
     pub(crate) cib_store: CibStore,
     pub(crate) agents: Agents,
+    pub(crate) failure_details: FailureDetails,
 }
 
 impl Cluster {

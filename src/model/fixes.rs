@@ -94,6 +94,15 @@ impl Fix {
         })
     }
 
+    /// Whether it is more than advice, or a page to look at.
+    pub(crate) fn may_change_cluster(&self) -> bool {
+        self.parts.iter().any(|part| match part {
+            FixPart::Advice(_) => false,
+            FixPart::Own(own) | FixPart::Either { own, .. } => own.changes_cluster(),
+            FixPart::Command(_) | FixPart::CommandOn { .. } => true,
+        })
+    }
+
     pub(crate) fn and(mut self, next: impl Into<Self>) -> Self {
         let next = next.into();
         self.parts.extend(next.parts);

@@ -18,6 +18,7 @@
 //! | where are `target-role`, `is-managed` and `maintenance` set? | `pacemaker/restrictions.rs` |
 //! | can a node be fenced? | `fencing/fenceability.rs` |
 //! | which DRBD copies are good; is it a split brain? | `cluster_state/copies.rs` |
+//! | is the newest copy on a node that is gone? | `drbd/stranded.rs` |
 //! | what does each choice after a split brain lose? | `drbd/split.rs`, `drbd/generations.rs` |
 //! | was the cluster stopped, or did it crash? | `outage/planned_stop.rs` |
 //! | what has `cluster survive` left? | `outage/survival.rs`: a record in the CIB |

@@ -1,7 +1,10 @@
 //! The findings of `hatui status`: each first cause in full, and in short what stands under it.
 
+use crate::app::clock::moment;
 use crate::app::{Line, PageBuilder, PageContext, Tone, labels, units};
-use crate::model::{Finding, FindingGroup, GroupRelation, Rule, Severity};
+use crate::model::findings::FAILURES;
+use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Rule, Severity};
+use crate::wire::Stamp;
 
 /// The most findings under another one that get a line. Of the others, only the subjects are named.
 const MOST_LINES: usize = 5;
@@ -32,16 +35,51 @@ fn label(severity: Severity) -> Line {
 
 fn lead(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder) {
     let Some(finding) = context.cluster.findings().get(group.lead) else { return };
-    let since = context.since(finding.since);
+    let is_failure = context.cluster.problems().get(group.lead).is_some_and(|problem| FAILURES.contains(&problem.rule));
+    let since = if is_failure { time_of_failure(context, finding.since) } else { context.since(finding.since) };
     page.item(2, label(group.severity).then(format!(" {} [{}], {since}", group.title, finding.key.rule)));
     if let Some(meaning) = &finding.meaning {
         page.item(6, Line::plain(meaning.to_string()));
     }
     for evidence in &finding.evidence {
         let node_name = context.node_name(&evidence.node);
-        page.item(6, Line::plain(format!("{node_name} reports {}, {}", evidence.words, context.since(evidence.at))));
+        let since = match evidence.at {
+            at if is_failure && at == finding.since => String::new(),
+            at if is_failure => format!(", {}", time_of_failure(context, at)),
+            at => format!(", {}", context.since(at)),
+        };
+        page.item(6, Line::plain(format!("{node_name} reports {}{since}", evidence.words)));
     }
     page.fix(6, &finding.help);
+}
+
+/// Unlike other findings, a failure has its time in a recording too.
+fn time_of_failure(context: &PageContext<'_>, at: Stamp) -> String {
+    if context.cluster.is_recorded() && Some(at) < context.cluster.first_status() {
+        format!("at {}", moment(at, context.now, context.utc_offset_s))
+    } else {
+        context.since(at)
+    }
+}
+
+/// The failed operations whose findings stand under another one, and so are not printed in full.
+pub(super) fn further_failures(context: &PageContext<'_>, failures: &[Failure], page: &mut PageBuilder) {
+    let cluster = context.cluster;
+    let leads = cluster.outline().groups.iter().filter_map(|group| cluster.problems().get(group.lead));
+    let told: Vec<_> =
+        leads.filter(|lead| FAILURES.contains(&lead.rule)).filter_map(|lead| lead.subject.resource()).collect();
+    let further: Vec<_> = failures.iter().filter(|failure| !told.iter().any(|id| failure.is_of(id))).collect();
+    if !further.is_empty() {
+        page.heading("FAILED OPERATIONS");
+    }
+    for failure in further {
+        let at = cluster
+            .time_of_failure(failure)
+            .map_or_else(String::new, |at| format!(", {}", time_of_failure(context, at)));
+        let journal = cluster.journal_of(failure).map_or_else(String::new, |line| format!("; journal: {line}"));
+        let text = format!("{} on {}: {}{at}{journal}", failure.resource, failure.node, failure.description());
+        page.item(2, Line::plain(text));
+    }
 }
 
 fn members(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder) {
@@ -55,7 +93,10 @@ fn members(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuild
     let listed = if group.severity == Severity::Info { 0 } else { MOST_LINES };
     for finding in all.iter().take(listed) {
         page.item(8, label(finding.severity).then(format!(" {} [{}]", finding.words, finding.key.rule)));
-        if context.cluster.problem(&finding.key).is_some_and(|problem| has_own_fix(problem.rule, group.relation)) {
+        let is_new = context.cluster.findings().get(group.lead).is_none_or(|lead| lead.help != finding.help);
+        if is_new
+            && context.cluster.problem(&finding.key).is_some_and(|problem| has_own_fix(problem.rule, group.relation))
+        {
             page.fix(10, &finding.help);
         }
     }

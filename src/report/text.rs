@@ -155,17 +155,7 @@ fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
     }
     page.table(2, rows);
     folded::resources(context, &summed_up, page);
-    if !status.failures.is_empty() {
-        page.heading("FAILED OPERATIONS");
-    }
-    for failure in &status.failures {
-        let task = failure.task.as_deref().unwrap_or("an operation");
-        let code = failure.code.map_or_else(|| "code unknown".to_owned(), |code| format!("code {code}"));
-        let details = [&failure.code_words, &failure.status, &failure.reason];
-        let details = units::joined(details.into_iter().flatten().filter(|word| !word.is_empty()), ", ");
-        let line = format!("{} on {}: {task} failed, {code}: {details}", failure.resource, failure.node);
-        page.item(2, Line::plain(line));
-    }
+    findings::further_failures(context, &status.failures, page);
 }
 
 fn branch(context: &PageContext<'_>, branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>) {

@@ -8,6 +8,7 @@
 
 mod action_screens;
 mod agents;
+mod causes;
 mod chains;
 mod changes;
 mod cib_model;

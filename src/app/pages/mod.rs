@@ -125,7 +125,7 @@ impl<'a> PageContext<'a> {
         if self.cluster.is_recorded() {
             return "as recorded".to_owned();
         }
-        format!("since {} ({})", self.time(at), span(self.now.since(at)))
+        format!("since {} ({})", super::clock::moment(at, self.now, self.utc_offset_s), span(self.now.since(at)))
     }
 
     /// Whether a text matches the filter.

@@ -3,11 +3,11 @@
 use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::action::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
 use crate::action::forecast::why::cause::{Cause, Reason};
-use crate::app::clock::span;
+use crate::app::clock::{moment, span};
 use crate::app::{App, labels};
 use crate::model::findings::manual_fencing_steps;
 use crate::model::units::{count, joined};
-use crate::model::{Cluster, NodeName, Role};
+use crate::model::{Cluster, Failure, Item, NodeName, Role};
 
 /// With more nodes, the answer begins with its cause, and the nodes that matter come first.
 const FEW_NODES: usize = 3;
@@ -38,7 +38,10 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize, layout: C
         page.put(Line::of(Tone::Dim, format!("source: {node}, at {}{state}", context.time(explanation.since))));
     }
     match &explanation.answer {
-        Some(why) => answer(context.cluster, why, &mut page),
+        Some(why) => {
+            answer(context.cluster, why, &mut page);
+            failures(context, why, &mut page);
+        }
         None if explanation.is_over() => {
             page.put(Line::of(Tone::Warn, format!("no such resource: {}", explanation.resource)));
         }
@@ -84,6 +87,35 @@ fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
         }
         for detail in section.details {
             page.item(detail.indent, detail.line);
+        }
+    }
+}
+
+/// The operations behind the reasons, each once, with what the reasons lack: its time, and the journal of a unit.
+fn failures(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) {
+    let cluster = context.cluster;
+    let Some(status) = &cluster.state().status else { return };
+    let reasons = why.nodes.iter().flat_map(NodeAnswer::obstacles);
+    let ends: Vec<_> =
+        reasons.map(|reason| reason.behind.last().map_or(reason, |link| &link.reason).innermost()).collect();
+    let own = status.resources.iter().filter(|item| *item.id() == why.resource);
+    let mut ids: Vec<_> = own.flat_map(Item::primitives).map(|part| &part.id).chain([&why.resource]).collect();
+    ids.extend(ends.iter().filter(|end| end.kind() == "failures").map(|end| &end.resource));
+
+    let all = status.failures.iter().chain(&status.failed_probes);
+    let shown: Vec<_> = all.filter(|failure| ids.iter().any(|id| failure.is_of(id))).take(MOST_LINKS).collect();
+    if !shown.is_empty() {
+        page.heading("failed operations");
+    }
+    for failure in shown {
+        let is_described = ends.iter().any(|end| end.failure().map(Failure::key) == Some(failure.key()));
+        let result =
+            if is_described { String::new() } else { format!(": {}", cluster.with_exit_reason(failure).description()) };
+        let at = cluster.time_of_failure(failure).map(|at| moment(at, context.now, context.utc_offset_s));
+        let at = at.map_or_else(String::new, |at| format!(", at {at}"));
+        page.item(2, Line::plain(format!("{} on {}{at}{result}", failure.resource, failure.node)));
+        if let Some(line) = cluster.journal_of(failure) {
+            page.item(4, Line::plain(format!("journal: {line}")));
         }
     }
 }

@@ -7,6 +7,7 @@ mod copies;
 mod drbd;
 mod equipment;
 mod failover;
+mod failures;
 pub(super) mod fencing;
 mod logs;
 mod removal_preview;
@@ -57,6 +58,7 @@ queries! {
     agents: agents::AgentQuery,
     equipment: equipment::EquipmentQuery,
     failover: failover::FailoverCheck,
+    failures: failures::FailureQuery,
     removal: Option<removal_preview::RemovalPreview>,
     addresses: addresses::AddressQuery,
     drbd: Option<drbd::DrbdOptionsQuery>,

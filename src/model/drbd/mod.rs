@@ -6,4 +6,5 @@ pub(super) mod options;
 pub(super) mod replication;
 pub(super) mod replication_history;
 pub(super) mod split;
+pub(crate) mod stranded;
 pub(super) mod traffic;

@@ -5,8 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::needs::{self, NeededResource};
 use super::resources::has_started;
 use super::{Problem, Rule, Severity, Topic};
+use crate::model::drbd::stranded::StrandedVolume;
 use crate::model::{
-    Cluster, Item, Member, NodeKind, NodeName, NodeState, PacemakerStatus, ResourceId, ResourceIndex, Role, Score,
+    Cluster, DrbdName, FailoverObstacle, Item, Member, NodeKind, NodeName, NodeState, ObstacleKind, PacemakerStatus,
+    ResourceId, ResourceIndex, Role, Score,
 };
 use crate::wire::Stamp;
 
@@ -20,7 +22,8 @@ const KEEP_DOWN: [Rule; 6] = [
     Rule::ResourceUnmanaged,
 ];
 
-const FAILURES: [Rule; 3] = [Rule::ResourceBlocked, Rule::ResourceFailed, Rule::FenceDeviceFailed];
+/// The findings about failed operations.
+pub(crate) const FAILURES: [Rule; 3] = [Rule::ResourceBlocked, Rule::ResourceFailed, Rule::FenceDeviceFailed];
 
 const NODE_OUT: [Rule; 7] = [
     Rule::NodeUnclean,
@@ -43,6 +46,7 @@ struct CauseSearch<'a> {
     standstill: Option<usize>,
     /// The fencing or unfencing that starts wait for.
     fencing: Option<usize>,
+    stranded: Vec<StrandedVolume>,
 }
 
 /// For each finding of the cluster, those that it follows from directly.
@@ -72,7 +76,16 @@ impl<'a> CauseSearch<'a> {
                 && status.options.fencing_enabled != Some(false)
                 && problem.subject.node().is_some_and(|node| status.resource_of_guest(node).is_none())
         });
-        Self { cluster, status, now, index: ResourceIndex::of(cluster), positions, standstill, fencing }
+        Self {
+            cluster,
+            status,
+            now,
+            index: ResourceIndex::of(cluster),
+            positions,
+            standstill,
+            fencing,
+            stranded: cluster.stranded_volumes(now),
+        }
     }
 
     fn find(&self, rules: &[Rule], subject: &str) -> Option<usize> {
@@ -84,6 +97,9 @@ impl<'a> CauseSearch<'a> {
     }
 
     fn causes_of(&self, problem: &Problem) -> Vec<usize> {
+        if let Some(cause) = self.of_stranded(problem) {
+            return vec![cause];
+        }
         let cause = match (problem.rule, &problem.subject) {
             (Rule::ResourceDown | Rule::ResourceStopped, Topic::Resource(id)) => {
                 return self.index.root(id).map(|service| self.of_service(service, problem)).unwrap_or_default();
@@ -102,6 +118,9 @@ impl<'a> CauseSearch<'a> {
                 self.find(&[Rule::NodeStray], node).or_else(|| self.of_node(node))
             }
             (Rule::NodeUnclean, Topic::Node(node)) => self.of_node(node),
+            (Rule::DrbdCopiesMissing | Rule::DrbdOutdated, Topic::Drbd { name, node, .. }) => {
+                self.of_copy(name, node.as_ref())
+            }
             (Rule::QuorumFragile, _) => self.first_of(Rule::QdeviceNoVote),
             (Rule::SplitCluster, _) => self.first_of(Rule::CorosyncConfDiffers),
             (Rule::NoQuorum | Rule::WaitsForAll, _) => {
@@ -131,6 +150,25 @@ impl<'a> CauseSearch<'a> {
             causes.extend(partner.or_else(|| self.of_missing_node(service)).or_else(|| self.of_fencing(service)));
         }
         causes
+    }
+
+    /// The lack of a good copy explains the state of each copy, and that none is promoted.
+    fn of_stranded(&self, problem: &Problem) -> Option<usize> {
+        let volume = self.stranded.iter().find(|volume| match problem.rule {
+            Rule::ResourceStopped => problem.subject.resource() == Some(&volume.clone),
+            Rule::DrbdOutdated | Rule::DrbdNotUpToDate => problem.subject.drbd() == Some(&volume.name),
+            _ => false,
+        })?;
+        self.cluster
+            .counted_problems()
+            .position(|one| one.rule == Rule::DrbdNoGoodCopy && one.subject.drbd() == Some(&volume.name))
+    }
+
+    /// The finding about the agent that could not bring up a copy. Without a node, any copy counts.
+    fn of_copy(&self, name: &DrbdName, node: Option<&NodeName>) -> Option<usize> {
+        let nodes = self.status.members.iter().map(|member| &member.name);
+        let mut nodes = nodes.filter(|one| node.is_none_or(|node| node == *one));
+        self.of_stopped(&nodes.find_map(|node| self.cluster.failed_drbd_start(name, node))?.resource)
     }
 
     /// Only the scheduler can tell whether a service that needs capacity would start after the fencing.
@@ -260,16 +298,40 @@ impl<'a> CauseSearch<'a> {
     /// The finding behind the obstacles of all services on a node, if they have the same.
     fn of_failover(&self, node: &NodeName) -> Option<usize> {
         let answers = self.cluster.readiness().failovers.answers().filter(|(lost, ..)| *lost == node);
-        let mut causes = answers.filter_map(|(.., takeover)| takeover.obstacle()).map(|obstacle| {
-            if let Some(id) = &obstacle.failing {
-                let link = self.find(&[Rule::NoOrder, Rule::NoColocation], self.index.root(id)?.id());
-                return self.find(&[Rule::AgentRefuses], id).or(link);
-            }
-            let root = self.index.root(obstacle.disabled.as_ref()?)?;
-            self.find(&[Rule::ResourceDisabled], root.id())
-        });
+        let mut causes =
+            answers.filter_map(|(_, service, takeover)| Some(self.of_obstacle(takeover.obstacle()?, service, node)));
         let first = causes.next()??;
         causes.all(|cause| cause == Some(first)).then_some(first)
+    }
+
+    fn of_obstacle(&self, obstacle: &FailoverObstacle, service: &ResourceId, lost: &NodeName) -> Option<usize> {
+        if let Some(id) = &obstacle.failing {
+            let link = self.find(&[Rule::NoOrder, Rule::NoColocation], self.index.root(id)?.id());
+            return self.find(&[Rule::AgentRefuses], id).or(link);
+        }
+        if let Some(disabled) = &obstacle.disabled {
+            return self.find(&[Rule::ResourceDisabled], self.index.root(disabled)?.id());
+        }
+        let service = self.index.root(service).filter(|_| obstacle.kind == ObstacleKind::Placement)?;
+        self.first_of(Rule::MaintenanceMode).or_else(|| {
+            let others = self.status.members.iter().filter(|member| member.name != *lost);
+            let failures: Option<Vec<_>> = others.map(|member| self.of_failure_on(service, &member.name)).collect();
+            failures?.first().copied()
+        })
+    }
+
+    /// The finding about a failure that keeps a service, or a resource that it needs, off a node.
+    fn of_failure_on(&self, service: &Item, node: &NodeName) -> Option<usize> {
+        let leaders =
+            self.index.ties(service).for_start.colocations.iter().filter(|rule| rule.score == Score::Infinity);
+        leaders.filter_map(|rule| self.index.root(&rule.with)).chain([service]).find_map(|root| {
+            let ties = self.index.ties(root);
+            if ties.failed_probes.iter().any(|probe| probe.node == *node) {
+                return self.find(&[Rule::ResourceStopped], root.id());
+            }
+            let reached = ties.fail_counts.iter().find(|count| count.node == *node && count.is_reached())?;
+            self.find(&FAILURES, &reached.resource)
+        })
     }
 }
 

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use super::context::{RuleContext, list, percent, size, span};
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
-    ConnectionState, CopyPair, DiskState, Feed, Fix, NodeName, PeerVolume, Problem, ReplicaSet, ReplicaVolume,
-    Replication, Resync, Rule, Text, Topic, VerifyResult, VolumeCopy, argv, fix,
+    ConnectionState, CopyPair, DiskState, DrbdMode, Feed, Fix, NodeName, NodeState, PeerVolume, Problem, ReplicaSet,
+    ReplicaVolume, Replication, Resync, Rule, Text, Topic, VerifyResult, VolumeCopy, argv, fix,
 };
 
 /// How long the result of a verify without differences is shown.
@@ -94,6 +94,8 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
                 (Rule::DrbdNotUpToDate, Severity::Warning, ", not UpToDate", help)
             }
         };
+        let help =
+            if outage_on(context, replica, node).is_some() { how_to_bring_up(context, replica, node) } else { help };
         let title = format!("DRBD {id}: copy on {node} {}{what}", disk.word());
         let finding = Problem::new(rule, id.on(node), severity, title).help(help);
         let source = copy.self_reported.then(|| (node, format!("disk: {}", disk.word())));
@@ -112,28 +114,65 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         let finding = critical(Rule::DrbdNoGoodCopy, &id, title).meaning("No copy is safe to use").help(help);
         results.push(raise(finding));
     } else if good + covered < wanted {
-        let down = unknown_nodes.iter().all(|node| is_down(context, replica, node));
-        let cause = if down { "DRBD down on" } else { "no data from" };
-        let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {cause} {unknown_list}");
-        let help = match (down, context.manages_drbd()) {
-            (false, _) => format!("start {unknown_list}, or restore the connection").into(),
-            (true, false) => fix![format!("on {unknown_list}: "), argv!["drbdadm", "up", name]],
-            (true, true) => format!("let Pacemaker start it on {unknown_list}; what prevents it: crm_mon -1rfL").into(),
+        let outage = unknown_nodes.iter().map(|node| outage_on(context, replica, node)).min().flatten();
+        let cause = match outage {
+            Some(DrbdOutage::NoModule) => "module not loaded on",
+            Some(DrbdOutage::Down) => "DRBD down on",
+            None => "no data from",
         };
+        let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {cause} {unknown_list}");
+        let steps = unknown_nodes.iter().map(|node| how_to_bring_up(context, replica, node));
         let finding = warning(Rule::DrbdCopiesMissing, &id, title)
             .meaning("Redundancy reduced: the next failure can stop the service and lose data")
-            .help(help);
+            .steps(steps);
         results.push(raise_after(context.with_evidence(Feed::Drbd, finding, disk_evidence(volume)), 1));
     }
     results
 }
 
-/// Whether a node reports its DRBD resources, and this one is not among them.
-fn is_down(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName) -> bool {
-    context
-        .fresh(Feed::Drbd)
-        .filter(|(_, view)| view.name() == Some(node))
-        .any(|(_, view)| view.drbd.as_ref().is_some_and(|stamped| !stamped.value.resources.contains_key(&replica.name)))
+/// Why a node that sends data has no state for its copy.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum DrbdOutage {
+    Down,
+    NoModule,
+}
+
+fn outage_on(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName) -> Option<DrbdOutage> {
+    let (_, view) = context.fresh(Feed::Drbd).find(|(_, view)| view.name() == Some(node))?;
+    if view.drbd_mode == Some(DrbdMode::Absent) {
+        return Some(DrbdOutage::NoModule);
+    }
+    (!view.drbd.as_ref()?.value.resources.contains_key(&replica.name)).then_some(DrbdOutage::Down)
+}
+
+/// The fix for a copy that its node does not report.
+fn how_to_bring_up(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName) -> Fix {
+    let name = &replica.name;
+    let outage = outage_on(context, replica, node);
+    if let Some(failure) = context.cluster.failed_drbd_start(name, node) {
+        let refresh = Fix::refresh_on(&failure.resource, node);
+        return if outage == Some(DrbdOutage::NoModule) {
+            fix![
+                format!("on {node}: modprobe drbd; if that fails, install the module for the running kernel; then: "),
+                refresh
+            ]
+        } else {
+            refresh.after_repair()
+        };
+    }
+
+    let agent = context.primitives().find(|part| part.is_drbd() && context.cluster.is_agent_of(&part.id, name));
+    let is_connected = context.state.node(node).is_some_and(|row| row.sight.is_fresh());
+    match (outage, agent) {
+        (None, _) if is_connected => fix![format!("on {node}: "), argv!["drbdadm", "status", name]],
+        (None, _) => format!("start {node}, or restore the connection").into(),
+        _ if !context.manages_drbd() => fix![format!("on {node}: "), argv!["drbdadm", "up", name]],
+        _ if context.node_state(node) == NodeState::Standby => {
+            format!("Pacemaker starts it when the standby of {node} ends").into()
+        }
+        (_, Some(agent)) => fix![format!("let Pacemaker start it on {node}; "), Fix::ask_why(&agent.id).without_keys()],
+        (_, None) => format!("let Pacemaker start it on {node}; what prevents it: crm_mon -1rfL").into(),
+    }
 }
 
 /// A resync or verify: running, paused or stalled.

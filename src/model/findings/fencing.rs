@@ -103,7 +103,8 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             .primitives()
             .filter(|part| part.id == *id)
             .all(|part| part.role == Role::Stopped || part.on.is_empty());
-        let failure = context.failures().iter().find(|failure| failure.resource == device.id);
+        let failures: Vec<_> = context.failures().iter().filter(|failure| failure.resource == device.id).collect();
+        let failure = failures.first();
         let (finding, evidence) = if has_failed || (failure.is_some() && stopped) {
             let what = failure.map_or_else(String::new, |failure| format!(": {}", failure.summary()));
             let finding = warning(Rule::FenceDeviceFailed, id, format!("fence device {id} failed{what}"))
@@ -139,7 +140,7 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         } else {
             continue;
         };
-        results.push(raise(context.with_status_evidence(finding, evidence)));
+        results.push(raise(super::failures::with_failures(context, finding, &evidence, &failures)));
     }
     results
 }

@@ -1,6 +1,7 @@
 //! Clones and bundles that lack instances, or that are promoted nowhere.
 
 use super::context::RuleContext;
+use super::failures::with_failed_probe;
 use super::resources::{down_delay, has_failure, is_down, should_run};
 use super::{RuleOutcome, Severity, critical, raise_after, warning};
 use crate::model::{
@@ -68,12 +69,11 @@ pub(super) fn clone_stopped(context: &RuleContext<'_>, item: &Item, clone: &Clon
     } else if lacks_promoted && running > 0 {
         critical(Rule::ResourceStopped, id, format!("{id}: no instance promoted"))
     } else if running < wanted.with_online_nodes && !has_finding {
-        let probe = scope.status.failed_probes.iter().find(|probe| scope.contains(&probe.resource));
-        let cause = probe.map_or_else(String::new, |probe| format!("; {}", probe.summary()));
-        warning(Rule::ResourceStopped, id, format!("{id}: {running} of {all} instances running{cause}"))
+        warning(Rule::ResourceStopped, id, format!("{id}: {running} of {all} instances running"))
     } else {
         return None;
     };
+    let finding = with_failed_probe(context, finding, |probed| scope.contains(probed));
     let delay = if finding.severity == Severity::Critical { down_delay(context) } else { context.delay(&finding, 3) };
     let evidence = format!("{running} of {all} running, {promoted} promoted");
     Some(raise_after(context.with_status_evidence(finding.help(Fix::ask_why(id)), evidence), delay))

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use super::context::{RuleContext, list};
+use super::context::{RuleContext, list, span};
 use super::fencing::manual_fencing_steps;
 use super::{RuleOutcome, critical, info, raise, raise_after, remote_nodes, unknown, warning};
 use crate::model::{
-    ConnectionErrorKind, Feed, FenceStatus, Fix, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName,
-    NodeState, Primitive, Problem, Remedy, ResourceId, Rule, Topic, argv, fix,
+    ConnectionErrorKind, Feed, Fix, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName, NodeState,
+    Primitive, Problem, Remedy, ResourceId, Rule, Topic, argv, fix,
 };
 use crate::wire::NodeKey;
 
@@ -170,16 +170,12 @@ fn service_names(services: &[&ResourceId]) -> String {
 
 /// The newest fencing of an offline node, if it succeeded and the node has not been online since. After a day that is uncertain.
 fn fenced(context: &RuleContext<'_>, name: &NodeName) -> Option<String> {
-    let newest = context.status()?.fencing.as_ref()?.iter().find(|event| event.target == *name)?;
-    if newest.status != FenceStatus::Success || newest.action == "on" {
-        return None;
-    }
+    let newest = context.cluster.standing_fencing(name)?;
     let by = newest.delegate.as_ref().map_or_else(String::new, |by| format!(" by {by}"));
-    let Some(second) = newest.completed_epoch else { return Some(format!("fenced{by}")) };
-    let at = context.cluster.by_clock_of(newest.delegate.as_ref().unwrap_or(name), second);
-    let mut later = context.cluster.log().newest_first().take_while(|event| event.at > at);
-    if later.any(|event| event.subject == name.as_str() && event.words == "online") {
-        return None;
+    let Some(at) = context.cluster.time_of_fencing(newest) else { return Some(format!("fenced{by}")) };
+    // Only the whole CIB shows whether the node was back before this session.
+    if matches!(context.cluster.cib().whole(), Some(Err(_))) && Some(at) < context.cluster.first_status() {
+        return Some(format!("last fenced{by}, {} ago", span(context.now.since(at).as_secs())));
     }
     let days = context.now.since(at).as_secs() / 86_400;
     Some(if days == 0 { format!("fenced{by}") } else { format!("last fenced{by}, {days} d ago") })

@@ -3,6 +3,7 @@
 use super::context::{RuleContext, on};
 use super::resources::instances;
 use super::{RuleOutcome, Severity, raise, raise_after, warning};
+use crate::model::cib::printed_time;
 use crate::model::{Count, Fix, Primitive, Problem, Rule, Topic, argv, fix};
 
 /// Fail counts that reach the migration threshold, are one below it, or were not cleaned up.
@@ -32,6 +33,8 @@ pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         };
         let threshold = entry.threshold.map_or_else(|| "unknown".to_owned(), |threshold| threshold.to_string());
         let finding = Problem::new(rule, Topic::from(id).on(node), severity, title).help(Fix::cleanup_on(id, node));
+        let last = entry.last_failure.as_deref().and_then(printed_time).filter(|second| *second > 0);
+        let finding = finding.since(last.map_or(context.now, |second| context.cluster.by_clock_of(node, second)));
         let evidence = format!("fail-count {}, migration-threshold {threshold}", entry.count);
         results.push(raise(context.with_status_evidence(finding, evidence)));
     }

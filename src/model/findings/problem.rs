@@ -52,6 +52,11 @@ impl Problem {
         Self { meaning: Some(Text::new(text.as_ref())), ..self }
     }
 
+    pub(super) fn further_meaning(self, sentence: &str) -> Self {
+        let text = self.meaning.as_ref().map_or_else(|| sentence.to_owned(), |first| format!("{first}. {sentence}"));
+        self.meaning(text)
+    }
+
     /// Adds a step to the fix.
     pub(super) fn help(mut self, step: impl Into<Fix>) -> Self {
         self.steps.push(step.into());

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, count, in_maintenance, list, on};
+use super::failures::{with_failed_probe, with_failures};
 use super::fencing::ADD_FENCE_DEVICE;
 use super::instances::{bundle_stopped, clone_stopped, is_kept_unpromoted};
 use super::needs::waits_for;
@@ -56,10 +57,12 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         let id = &failure.resource;
         let title = format!("{id} failed on {} ({})", failure.node, failure.description());
         let finding = warning(Rule::ResourceFailed, id, title).help(Fix::cleanup(id));
-        results.push(raise(context.with_status_evidence(finding, "failure not cleaned up")));
+        results.push(raise(with_failures(context, finding, "failure not cleaned up", &[failure])));
     }
     for (id, instances) in instances {
-        let own_failures: Vec<&Failure> = failures.iter().filter(|failure| failure.is_of(id)).collect();
+        let mut own_failures: Vec<&Failure> = failures.iter().filter(|failure| failure.is_of(id)).collect();
+        own_failures
+            .sort_by_key(|failure| !instances.iter().any(|one| is_set(one.failed) && one.on.contains(&failure.node)));
         let what = own_failures
             .first()
             .map_or_else(String::new, |failure| format!(" on {} ({})", failure.node, failure.description()));
@@ -110,11 +113,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             (warning(Rule::ResourceFailed, id, title), "failure not cleaned up")
         };
         let help = Fix::cleanup(id).after_repair();
-        let mut finding = context.with_status_evidence(finding.help(help), evidence);
-        for failure in own_failures {
-            finding = context.with_status_evidence(finding, format!("{} on {}", failure.description(), failure.node));
-        }
-        results.push(raise(finding));
+        results.push(raise(with_failures(context, finding.help(help), evidence, &own_failures)));
     }
     results
 }
@@ -244,7 +243,8 @@ fn down_finding(
     } else {
         Fix::ask_why(id)
     };
-    let finding = critical(Rule::ResourceDown, service, title).help(help);
+    let finding = critical(Rule::ResourceDown, service, title);
+    let finding = with_failed_probe(context, finding, |probed| probed == id && !starting).help(help);
     context.with_status_evidence(finding, state)
 }
 

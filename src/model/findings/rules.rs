@@ -147,6 +147,7 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
         }
         results.extend(check(&context));
     }
+    super::stranded::correct_fixes(&context, &mut results);
     for result in &mut results {
         if let RuleOutcome::Found(_, delay) = result {
             *delay = super::delays::in_force(*delay, cluster);

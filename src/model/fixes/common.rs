@@ -18,6 +18,15 @@ impl Fix {
         Self::either(Remedy::CleanupNode, cleanup_command().args(["-N", node.as_str()]))
     }
 
+    /// Unlike a cleanup, it repeats the probes, on all nodes.
+    pub(crate) fn refresh(resource: &ResourceId) -> Self {
+        Self::either(Remedy::Refresh(resource.clone()), argv!["crm_resource", "--refresh", "-r", resource])
+    }
+
+    pub(crate) fn refresh_on(resource: &ResourceId, node: &NodeName) -> Self {
+        argv!["crm_resource", "--refresh", "-r", resource, "-N", node].into()
+    }
+
     pub(crate) fn after_repair(self) -> Self {
         fix!["repair the cause, then: ", self]
     }

@@ -14,6 +14,7 @@ pub(crate) enum Remedy {
     },
     /// The cleanup of all resources on the selected node. It has only a key.
     CleanupNode,
+    Refresh(ResourceId),
     Start(ResourceId),
     Manage(ResourceId),
     EndResourceMaintenance(ResourceId),
@@ -26,6 +27,7 @@ pub(crate) enum Remedy {
     ConfirmOff(NodeName),
     StartCluster,
     Survive,
+    SurviveOn(NodeName),
     Resolve(DrbdName),
     /// A change of the configuration, in the syntax of pcs.
     Edit(Argv),
@@ -45,6 +47,7 @@ impl Remedy {
             Self::Cleanup(resource) => argv!["resource", "cleanup", resource],
             Self::CleanupOn { resource, node } => argv!["resource", "cleanup", resource, node],
             Self::CleanupNode => argv!["cleanup"],
+            Self::Refresh(resource) => argv!["resource", "refresh", resource],
             Self::Start(resource) => argv!["resource", "start", resource],
             Self::Manage(resource) => argv!["resource", "manage", resource],
             Self::EndResourceMaintenance(resource) => argv!["resource", "maintenance", resource, "off"],
@@ -57,6 +60,7 @@ impl Remedy {
             Self::ConfirmOff(node) => argv!["stonith", "confirm", node],
             Self::StartCluster => argv!["cluster", "start"],
             Self::Survive => argv!["cluster", "survive", "NODE"],
+            Self::SurviveOn(node) => argv!["cluster", "survive", node],
             Self::Resolve(name) => argv!["drbd", "resolve", name, "--keep", "NODE"],
             Self::Edit(change) => change.clone(),
             Self::Why(resource) => argv!["why", resource],

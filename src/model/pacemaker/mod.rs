@@ -3,6 +3,7 @@
 #[doc(hidden)]
 pub mod agents;
 pub(super) mod config;
+pub(crate) mod failure_details;
 pub(super) mod guests;
 pub(crate) mod locations;
 pub(super) mod member;

@@ -210,8 +210,14 @@ impl Failure {
         format!("{task} on {}{code}", self.node)
     }
 
+    /// The summary, and the agent's reason if it gave one.
+    pub(crate) fn summary_with_reason(&self) -> String {
+        let reason = self.reason.as_ref().filter(|reason| !reason.is_empty());
+        reason.map_or_else(|| self.summary(), |reason| format!("{}: {reason}", self.summary()))
+    }
+
     /// The operation and its result: `monitor rc 7, not running`.
-    pub(in crate::model) fn description(&self) -> String {
+    pub(crate) fn description(&self) -> String {
         let task = self.task.as_deref().unwrap_or("operation");
         let code = self.code.map_or_else(String::new, |code| format!(" rc {code}"));
         let status = self.unusual_status();

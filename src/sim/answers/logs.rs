@@ -88,3 +88,17 @@ pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> ToolOutput {
     let _ = writeln!(out, "@hatui {nonce} bye");
     ToolOutput::text(out, 60)
 }
+
+/// The journal of a failed unit.
+pub(super) fn journal(world: &World, node: Ix, unit: &str) -> ToolOutput {
+    let agent = format!("systemd:{}", unit.trim_end_matches(".service"));
+    let mut text = String::new();
+    for (rsc, instance) in &world.machines[node].lrm {
+        let is_unit = world.scenario.configuration.primitive(rsc).is_some_and(|(_, own)| own.agent() == agent);
+        let Some(failure) = instance.failure.as_ref().filter(|_| is_unit) else { continue };
+        let end = if failure.interval_ms == 0 { "code=exited, status=203/EXEC" } else { "code=killed, status=9/KILL" };
+        let _ = writeln!(text, "__REALTIME_TIMESTAMP={}\nSYSLOG_IDENTIFIER=systemd\nPRIORITY=4", failure.at.micros());
+        let _ = writeln!(text, "MESSAGE={unit}: Main process exited, {end}");
+    }
+    ToolOutput::text(text, 15)
+}

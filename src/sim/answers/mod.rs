@@ -101,6 +101,7 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("bash", [_, _, _, "hatui-equipment", needs @ ..]) => equipment::report(world, node, needs),
         ("crm_resource", _) if args.contains(&"--why") => why::answer(world, node, args),
         ("bash", [.., "hatui-history", nonce, _, _, _, _, _, _]) => world.print_records(node, nonce),
+        ("bash", [.., "hatui-journal", unit, _, _]) => logs::journal(world, node, unit),
         ("timeout", [.., "hatui-logs", nonce]) => logs::logs(world, node, nonce),
         ("timeout", [.., "hatui-copies", nonce, _, name]) => copies::copies(world, node, nonce, name),
         ("bash", [.., "hatui-stored", nonce] | [.., "hatui-stored", nonce, "peers"]) => {

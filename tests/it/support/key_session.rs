@@ -32,6 +32,8 @@ pub(crate) struct Session {
     /// Whether hatui has quit.
     pub(crate) quit: bool,
     pub(crate) own_answer: OwnAnswer,
+    /// The whole CIB, in place of that of the simulator.
+    pub(crate) own_cib: Option<String>,
 }
 
 impl Session {
@@ -60,8 +62,17 @@ impl Session {
         let app = App::new(source, Some("test"), &demo.nodes(), clock.now());
         let (pool, _, events) = NodePool::connect(watched.collect(), clock);
         let past = state.read_past();
-        let mut session =
-            Self { app, demo, pool, events, clock, state, quit: false, own_answer: Box::new(|_, _| None) };
+        let mut session = Self {
+            app,
+            demo,
+            pool,
+            events,
+            clock,
+            state,
+            quit: false,
+            own_answer: Box::new(|_, _| None),
+            own_cib: None,
+        };
         if let Some(past) = past {
             session.handle(past);
         }
@@ -94,9 +105,17 @@ impl Session {
         }
     }
 
+    fn own_output(&self, node: &NodeKey, job: &NodeJob) -> Option<String> {
+        match job {
+            NodeJob::Ask(argv) => (self.own_answer)(node, argv),
+            NodeJob::WholeCib => self.own_cib.clone(),
+            _ => None,
+        }
+    }
+
     pub(crate) fn perform(&mut self, effect: Effect) {
-        if let Effect::Run { run, node, job: NodeJob::Ask(argv), .. } = &effect
-            && let Some(output) = (self.own_answer)(node, argv)
+        if let Effect::Run { run, node, job, .. } = &effect
+            && let Some(output) = self.own_output(node, job)
         {
             let stdout = output.into_bytes();
             return self.handle(Event::Ran { run: *run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce: None });

@@ -101,6 +101,7 @@ pub(crate) fn explain(
     let mut nodes: Vec<_> = situation.nodes().into_iter().filter_map(|node| context.node_answer(id, node)).collect();
     for place in &mut nodes {
         context.add_chains(place);
+        context.add_attractions(root, place);
         place.waits = context.waits(root, place);
     }
     let missing = (!context.has_scores()).then(|| {
@@ -172,7 +173,7 @@ impl WhyContext<'_> {
         };
         let has_instance = self.is_promotable(root, about) && self.is_placed(about, node);
         let unpromoted = if has_instance { self.unpromoted(root, about, node) } else { Vec::new() };
-        Some(NodeAnswer {
+        let place = NodeAnswer {
             node: node.clone(),
             standing,
             about: about.clone(),
@@ -180,7 +181,8 @@ impl WhyContext<'_> {
             reasons,
             unpromoted,
             waits: Vec::new(),
-        })
+        };
+        Some(self.with_stranded(root, place))
     }
 
     /// The primitives to check in order: a member of a group depends on those before it.

@@ -2,8 +2,11 @@
 
 use core::time::Duration;
 
+use crate::model::drbd::stranded::StrandedVolume;
 use crate::model::findings::Unfencing;
-use crate::model::{ChangeKind, Count, Failure, LeftoverKind, NodeName, NodeState, ResourceId, Role, Score, Text};
+use crate::model::{
+    ChangeKind, Count, DiskState, DrbdName, Failure, LeftoverKind, NodeName, NodeState, ResourceId, Role, Score, Text,
+};
 use crate::wire::Argv;
 
 /// A reason why a resource does not run on a node.
@@ -14,6 +17,8 @@ pub(crate) struct Reason {
     pub(crate) cause: Cause,
     /// If the cause names another resource: the reason of that one, and so on to the first cause.
     pub(crate) behind: Vec<ChainLink>,
+    /// The volume whose old copy could serve once this reason is removed.
+    pub(crate) stranded: Option<Box<StrandedVolume>>,
 }
 
 /// A reason in a chain, with the node that it was found for.
@@ -303,6 +308,14 @@ pub(crate) enum Cause {
         value: Text,
         lifting: Argv,
     },
+    /// It is active on this node, which is in maintenance.
+    HeldByMaintenance(NodeName),
+    /// DRBD does not promote the copy there, and the nodes with the other copies are gone.
+    BadCopy {
+        name: DrbdName,
+        disk: DiskState,
+        absent: Vec<NodeName>,
+    },
     /// It is no longer configured.
     Orphaned,
     /// Its constraints lead back to itself.
@@ -380,7 +393,10 @@ impl Cause {
             Self::NoQuorum => 10,
             Self::NotOnGuest | Self::BundleNode | Self::InsideBundle(_) | Self::Orphaned => 0,
             Self::Contested { .. } => 1,
-            Self::ReconnectWait { .. } | Self::Misconfigured { .. } => 2,
+            Self::ReconnectWait { .. }
+            | Self::HeldByMaintenance(_)
+            | Self::BadCopy { .. }
+            | Self::Misconfigured { .. } => 2,
             Self::TicketInStandby { .. } | Self::InnerFailures { .. } => 4,
             Self::Container { .. } => 5,
             Self::Interleaved { .. } | Self::Circle => 6,
@@ -396,5 +412,5 @@ impl Cause {
 }
 
 pub(in crate::action) fn reason(resource: &ResourceId, cause: Cause) -> Reason {
-    Reason { resource: resource.clone(), cause, behind: Vec::new() }
+    Reason { resource: resource.clone(), cause, behind: Vec::new(), stranded: None }
 }

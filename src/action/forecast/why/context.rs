@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::answer::NodeAnswer;
 use crate::action::situation::Situation;
+use crate::model::drbd::stranded::StrandedVolume;
 use crate::model::{
     Change, Item, Location, NodeName, NodeScore, Placement, PlacementRules, PreviewOutput, ResourceId, ResourceIndex,
     Role, Score, SimulatedStatus, Stamped, TransitionGraph, Utilization,
@@ -19,6 +20,7 @@ pub(super) struct WhyContext<'a> {
     pub(super) locations: Option<&'a Stamped<Vec<Location>>>,
     /// What the resources use on each node after the simulation.
     pub(super) used: OnceCell<BTreeMap<NodeName, Utilization>>,
+    pub(super) stranded: Vec<StrandedVolume>,
     scores: Option<BTreeMap<&'a str, Vec<&'a NodeScore>>>,
     blocked: BTreeMap<&'a str, Vec<&'a Change>>,
     /// The placements of all resources after the simulation; if unknown, the current ones.
@@ -52,6 +54,7 @@ impl<'a> WhyContext<'a> {
                 .into_iter()
                 .chain(cluster.views().values())
                 .find_map(|view| view.locations.as_ref()),
+            stranded: cluster.stranded_volumes(situation.now),
             used: OnceCell::new(),
             scores: scores.map(|scores| by_resource(scores.iter(), |entry| &entry.resource)),
             blocked: by_resource(changes.filter(|change| change.blocked), |change| &change.resource),

@@ -1,8 +1,10 @@
 //! What removes each cause.
 
 use super::cause::{Cause, Reason, reason};
+use super::requirements::FATAL_CODE;
 use crate::action::command::native::is_id;
 use crate::model::cib::CibXml;
+use crate::model::drbd::stranded::StrandedVolume;
 use crate::model::findings::{ADD_FENCE_DEVICE, SHOW_HEALTH, drbd_fence_removal, manual_fencing_steps};
 use crate::model::{
     Fix, FixReader, LeftoverKind, NodeName, NodeState, Remedy, ResourceId, Restriction, RestrictionOrigin, argv, fix,
@@ -23,6 +25,17 @@ impl Reason {
         if let Some(end) = self.behind.last() {
             return end.reason.way_out(&end.node);
         }
+        let Some(volume) = &self.stranded else { return self.removal(node) };
+        let next = match self.cause {
+            Cause::BadCopy { .. }
+            | Cause::NoPromotionScore
+            | Cause::Ban { origin: Some(LeftoverKind::DrbdHandler), .. } => volume.survival(),
+            _ => Some(StrandedVolume::afterwards(self.removal(node)?)),
+        };
+        Some(next.into_iter().fold(volume.safe_way(), |first, next| fix![first, "; ", next]))
+    }
+
+    fn removal(&self, node: &NodeName) -> Option<Fix> {
         let id = &self.resource;
         let lift = |restriction: Restriction| restriction.fix(&RestrictionOrigin::Resource(id.clone()));
         Some(match &self.cause {
@@ -42,8 +55,11 @@ impl Reason {
             Cause::Blocked => Fix::cleanup(id),
             Cause::OnFail { .. } => Fix::cleanup(id).after_repair(),
             Cause::Failures { .. } => Fix::cleanup_on(id, node),
+            Cause::HeldByMaintenance(holder) => Fix::end_node_maintenance(holder),
+            // The same failure on any other node would still exclude all.
+            Cause::HardFailure(failure) if failure.code == Some(FATAL_CODE) => Fix::refresh(id).after_repair(),
             // Only a refresh repeats a probe.
-            Cause::HardFailure(failure) => refresh(id, &failure.node).after_repair(),
+            Cause::HardFailure(failure) => Fix::refresh_on(id, &failure.node).after_repair(),
             Cause::ActiveTwice(nodes) if nodes.contains(node) => {
                 let others: Vec<_> = nodes.iter().filter(|other| *other != node).map(NodeName::as_str).collect();
                 let others = others.join(" and ");
@@ -67,7 +83,7 @@ impl Reason {
             Cause::Misconfigured { fix, .. } => fix.clone(),
             Cause::Circle => fix!["delete one of the constraints: ", argv!["crm_resource", "--stack", "-r", id]],
             Cause::InnerFailures { inner, .. } => Fix::cleanup_on(inner, node).after_repair(),
-            Cause::Locked(locked) => refresh(id, locked),
+            Cause::Locked(locked) => Fix::refresh_on(id, locked),
             Cause::Promotion(cause) => return reason(id, (**cause).clone()).way_out(node),
             Cause::Follower { because, .. } => return because.way_out(node),
             Cause::With { with: other, .. }
@@ -89,10 +105,6 @@ impl Reason {
             cause => return of_configuration(cause, id, node),
         })
     }
-}
-
-fn refresh(id: &ResourceId, node: &NodeName) -> Fix {
-    Fix::from(argv!["crm_resource", "--refresh", "-r", id, "-N", node])
 }
 
 fn of_node(state: NodeState, node: &NodeName) -> Option<Fix> {

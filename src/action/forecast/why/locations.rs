@@ -122,6 +122,23 @@ impl WhyContext<'_> {
         (is_opt_in && is_unnamed).then(|| reason(root.id(), Cause::NotEnabled))
     }
 
+    /// The constraints that give a node more than any gives the other one.
+    pub(super) fn attractions(&self, root: &Item, node: &NodeName, other: &NodeName) -> Vec<Reason> {
+        let of_other =
+            self.located(root, root.id(), other).into_iter().filter_map(|one| one.given.score.ok().flatten());
+        let least = of_other.fold(Score::Of(0), Ord::max);
+        let stronger =
+            self.located(root, root.id(), node).into_iter().filter_map(|LocatedScore { resource, given }| {
+                let score = given.score.ok().flatten().filter(|score| *score > least)?;
+                let origin = LeftoverKind::of(&given.constraint);
+                Some(reason(
+                    &resource,
+                    Cause::Prefers { constraint: given.constraint, node: node.clone(), score, origin },
+                ))
+            });
+        stronger.collect()
+    }
+
     /// Why another allowed node is preferred.
     pub(super) fn preferences(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
         let Some((best, _)) = self.placements(id).max_by_key(|(on, _)| self.score(id, on)) else { return Vec::new() };

@@ -4,6 +4,7 @@
 //! dropped, and a score without a known reason is shown as unexplained.
 
 pub(crate) mod answer;
+mod attraction;
 mod capacity;
 pub(crate) mod cause;
 mod chain;
@@ -18,6 +19,7 @@ mod promotion;
 mod reasons;
 mod requirements;
 mod settings;
+mod stranded;
 mod text;
 mod waits;
 

@@ -24,6 +24,13 @@ impl WhyContext<'_> {
         let by_status = is_demoted.then(|| reason(root.id(), Cause::NotToPromote));
         let mut found: Vec<Reason> = self.restricted(id, Restriction::Unpromoted).or(by_status).into_iter().collect();
         found.extend(self.zero_limit(root, &["promoted-max", "promoted-node-max", "master-max", "master-node-max"]));
+        // The cluster changes no role of an unmanaged instance: neither of this one, nor of the promoted one.
+        let mut deciding =
+            self.index.parts(id).iter().filter(|part| part.on.contains(node) || part.role == Role::Promoted);
+        if deciding.any(|part| part.managed == Some(false) && part.blocked != Some(true)) {
+            found.push(self.unmanaged(id));
+        }
+        found.extend(self.bad_copy(id, node));
         let host = self.host(node).unwrap_or_else(|| node.clone());
         for ban in &self.index.ties(root).bans {
             if (ban.node == *node || ban.node == host) && ban.promoted_only {

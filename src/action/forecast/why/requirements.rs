@@ -20,7 +20,11 @@ impl WhyContext<'_> {
         let mut found = Vec::new();
         if let Some(&hard) = hard {
             let failed = ResourceId::new(hard.resource.without_instance());
-            found.push(reason(&failed, Cause::HardFailure(Box::new(hard.clone()))));
+            found.push(reason(&failed, Cause::HardFailure(Box::new(self.situation.cluster.with_exit_reason(hard)))));
+            // The cleanup of one node would not help.
+            if hard.code == Some(FATAL_CODE) {
+                return found;
+            }
         }
         let reached = ties.fail_counts.iter().filter(|count| count.is_reached() && count.node == *node);
         for count in reached.filter(|count| runs_with(root, id, &count.resource)) {

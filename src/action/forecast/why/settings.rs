@@ -2,7 +2,7 @@
 
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
-use crate::model::{Item, Primitive, ResourceId, Restriction, RestrictionOrigin, Role, Text};
+use crate::model::{Item, NodeState, Primitive, ResourceId, Restriction, RestrictionOrigin, Role, Text};
 
 impl WhyContext<'_> {
     /// Whether a setting keeps a primitive from starting on any node.
@@ -85,12 +85,14 @@ impl WhyContext<'_> {
         Some(self.restricted(id, Restriction::Stopped).unwrap_or_else(|| reason(shown, Cause::Stopped)))
     }
 
-    fn unmanaged(&self, id: &ResourceId) -> Reason {
+    pub(super) fn unmanaged(&self, id: &ResourceId) -> Reason {
         if self.situation.status().is_some_and(|status| status.options.maintenance_mode == Some(true)) {
             return reason(id, Cause::MaintenanceMode);
         }
         let set = self.restricted(id, Restriction::Maintenance).or_else(|| self.restricted(id, Restriction::Unmanaged));
-        set.unwrap_or_else(|| reason(id, Cause::Unmanaged))
+        let mut nodes = self.index.parts(id).iter().flat_map(|part| &part.on);
+        let holder = nodes.find(|node| self.situation.state(node) == Some(NodeState::Maintenance));
+        set.unwrap_or_else(|| reason(id, holder.cloned().map_or(Cause::Unmanaged, Cause::HeldByMaintenance)))
     }
 
     /// A failure after which the cluster must not recover the primitive. A stop blocks by default.

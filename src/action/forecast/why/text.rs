@@ -70,11 +70,13 @@ impl Reason {
             }
             Cause::NoFenceDevice => "no fence device: with fencing enabled, nothing starts".to_owned(),
             Cause::HardFailure(failure) if failure.code == Some(FATAL_CODE) => {
-                format!("{id} cannot run on any node: {}", failure.summary())
+                format!("{id} cannot run on any node: {}", failure.summary_with_reason())
             }
             Cause::HardFailure(failure) => format!("{} of {id} {}", task(failure), result(failure)),
             Cause::Failed(failure) => format!("{} of {id} on {} {}", task(failure), failure.node, result(failure)),
-            Cause::OnFail { failure, policy } => format!("{id} failed, and on-fail is {policy}: {}", failure.summary()),
+            Cause::OnFail { failure, policy } => {
+                format!("{id} failed, and on-fail is {policy}: {}", failure.summary_with_reason())
+            }
             Cause::ActiveTwice(nodes) => format!("{id} is active on {}, and multiple-active is block", list(nodes)),
             Cause::Maintenance => format!("{id} is in maintenance: the cluster neither starts nor stops it"),
             Cause::MaintenanceMode => "maintenance-mode is set: the cluster starts and stops nothing".to_owned(),
@@ -110,7 +112,7 @@ impl Reason {
             Cause::LosesConnection(resource) => format!("node leaves: its resource {resource} would stop"),
             Cause::NotConnectedYet => "node OFFLINE: not connected yet".to_owned(),
             Cause::ReconnectWait { failure, interval } => {
-                format!("{id} failed, and waits for reconnect_interval={interval}: {}", failure.summary())
+                format!("{id} failed, and waits for reconnect_interval={interval}: {}", failure.summary_with_reason())
             }
             Cause::InnerFailures { inner, count } => {
                 format!("{inner} failed there, which counts for {id}: fail count {count}")
@@ -127,6 +129,10 @@ impl Reason {
             Cause::ReplicasPerHost(limit) => format!("{id} has another replica there: replicas-per-host {limit}"),
             Cause::Interleaved { first, .. } => {
                 format!("{id} starts after {first} on the same node, which has no instance")
+            }
+            Cause::HeldByMaintenance(node) => format!("{id} is active on {node}, which is in maintenance"),
+            Cause::BadCopy { name, disk, absent } => {
+                format!("the copy of {name} is {}: no resync without {}", disk.word(), list(absent))
             }
             Cause::Orphaned => format!("{id} is no longer configured"),
             Cause::Misconfigured { title, .. } => title.to_string(),
@@ -148,6 +154,14 @@ impl Reason {
             Cause::Locked(node) => format!("{id} waits for {node}, which was shut down: shutdown-lock"),
             Cause::Unexplained(Some(score)) => format!("the scheduler gives no reason: score {score}"),
             Cause::Unexplained(None) => "the scheduler gives no reason".to_owned(),
+        }
+    }
+
+    /// The failed operation that its description names.
+    pub(crate) fn failure(&self) -> Option<&Failure> {
+        match &self.innermost().cause {
+            Cause::HardFailure(failure) | Cause::Failed(failure) | Cause::OnFail { failure, .. } => Some(failure),
+            _ => None,
         }
     }
 
@@ -204,7 +218,7 @@ impl Cause {
             Self::Promotion(cause) => cause.kind(),
             Self::StopAll => "stop-all-resources",
             Self::Stopped | Self::Orphaned => "disabled",
-            Self::Unmanaged | Self::Maintenance | Self::MaintenanceMode => "unmanaged",
+            Self::Unmanaged | Self::Maintenance | Self::MaintenanceMode | Self::HeldByMaintenance(_) => "unmanaged",
             Self::Default { name, value } | Self::Override { name, value } | Self::Contested { name, value, .. } => {
                 match name.as_str() {
                     "target-role" if value.eq_ignore_ascii_case("Stopped") => "disabled",
@@ -243,7 +257,7 @@ impl Cause {
             Self::Instances { .. } | Self::ZeroLimit(_) => "clone-max",
             Self::CannotChange { .. } | Self::Unrunnable { .. } => "blocked-action",
             Self::NotToPromote => "target-role",
-            Self::NoPromotionScore | Self::PromotedOn { .. } => "promotion-score",
+            Self::NoPromotionScore | Self::PromotedOn { .. } | Self::BadCopy { .. } => "promotion-score",
             Self::Named { .. } | Self::Circle => "constraint",
             Self::Better { .. } => "score",
             Self::NoFenceDevice | Self::AwaitsFencing(_) | Self::AwaitsUnfencing(_) => "fencing",

@@ -1,0 +1,181 @@
+//! `status` and `why` name the cause that is at hand, and print no fix that loses data without saying so.
+
+use std::time::Duration;
+
+use hatui::app::{App, CheckScope};
+use hatui::model::ResourceId;
+use hatui::report::{TextOptions, text, why_text};
+use hatui::runtime::state::StateDir;
+use hatui::sim::{Fault, FaultTarget};
+use hatui::wire::Argv;
+
+use crate::failover::checked;
+use crate::node_programs::output_after;
+use crate::support::key_session::Session;
+
+const WIDTH: usize = 400;
+
+fn status(app: &App) -> String {
+    text(app.live(), None, app.now(), &TextOptions { width: WIDTH, ..TextOptions::default() })
+}
+
+async fn status_with(session: &mut Session, part: &str) -> String {
+    for _ in 0..60 {
+        let status = status(&session.app);
+        if status.contains(part) {
+            return status;
+        }
+        session.pass(Duration::from_secs(2)).await;
+    }
+    panic!("no `{part}` in\n{}", status(&session.app));
+}
+
+async fn why(session: &mut Session, resource: &str) -> String {
+    for effect in session.app.explain(&ResourceId::new(resource)) {
+        session.perform(effect);
+    }
+    session.until("the answer", Duration::from_mins(1), |app| app.explanation().unwrap().is_over()).await;
+    why_text(&session.app, WIDTH, false)
+}
+
+fn check(session: &mut Session) {
+    for effect in session.app.check(CheckScope::Failover) {
+        session.perform(effect);
+    }
+}
+
+fn break_part(session: &Session, what: FaultTarget) {
+    let fault = Fault { what, repairs: false };
+    let entry = session.demo.faults().into_iter().find(|entry| entry.fault == fault).unwrap();
+    session.demo.inject(entry.key).unwrap();
+}
+
+async fn set_standby(session: &mut Session, node: &str, value: &str) {
+    session.run_on_first_node(Argv::new("crm_standby").args(["-N", node, "-v", value]));
+    session.pass(Duration::from_secs(20)).await;
+}
+
+/// A session that begins in the minute after that of a failure.
+async fn after_a_crash() -> Session {
+    let mut session = Session::start("two-nodes").await;
+    break_part(&session, FaultTarget::Resource("web-app".to_owned()));
+    session.pass(Duration::from_secs(70)).await;
+    let mut session = session.kill_and_restart(StateDir::nowhere());
+    session.until_live().await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn failure_is_told_once_with_its_time_and_its_journal() {
+    let mut session = after_a_crash().await;
+    check(&mut session);
+    let status = status_with(&mut session, "Journal on ha-node-1: nginx.service: Main process exited").await;
+    let (_, body) = status.split_once("FINDINGS").unwrap();
+    assert!(body.contains("[resource-failed], since 14:00:"), "{status}");
+    assert_eq!(body.matches("monitor ").count(), 1, "{status}");
+
+    let why = why(&mut session, "web").await;
+    assert!(why.contains("web-app on ha-node-1, at 14:00:") && why.contains("status=9/KILL"), "{why}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn journal_gives_the_error_of_the_program_without_secrets() {
+    const STUBS: &str = r#"
+stub systemctl 'echo real.service'
+stub journalctl 'case $* in *--unit=real.service*)
+  printf "__REALTIME_TIMESTAMP=1\nSYSLOG_IDENTIFIER=%s\nPRIORITY=%s\nMESSAGE=%s\n_CMDLINE=hunter2\n\n" \
+    shop 6 "FATAL: login with password=hunter2 refused" shop 6 "shutting down" systemd 3 "Failed to start Shop." ;; esac'"#;
+    if output_after("", &Argv::new("true")).is_none() {
+        return;
+    }
+    let mut session = after_a_crash().await;
+    session.own_answer = Box::new(|_, argv| {
+        argv.arguments().iter().find(|argument| *argument == "hatui-journal")?;
+        output_after(STUBS, argv)
+    });
+    check(&mut session);
+    let status = status_with(&mut session, "Journal on ha-node-1: FATAL: login").await;
+    assert!(!status.contains("hunter2"), "{status}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn maintenance_mode_is_the_cause_of_no_failover() {
+    let mut session = checked("two-nodes").await;
+    session.run_on_first_node(Argv::new("crm_attribute").args([
+        "-t",
+        "crm_config",
+        "-n",
+        "maintenance-mode",
+        "-v",
+        "true",
+    ]));
+    let all = status_with(&mut session, "STAYS DOWN").await + &why(&mut session, "store-clone").await;
+    assert!(all.contains("maintenance-mode is set"), "{all}");
+    assert!(!all.contains("no reason") && !all.contains("such as replication"), "{all}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn why_names_the_constraint_that_prefers_a_node() {
+    let mut session = checked("two-nodes").await;
+    let location = r#"<rsc_location id="home" rsc="web" node="ha-node-1" score="INFINITY"/>"#;
+    session.run_on_first_node(Argv::new("cibadmin").args([
+        "--create",
+        "--scope",
+        "constraints",
+        "--xml-text",
+        location,
+    ]));
+    session.pass(Duration::from_secs(10)).await;
+    for standby in ["off", "on"] {
+        set_standby(&mut session, "ha-node-1", standby).await;
+        for resource in ["web", "store-clone"] {
+            let why = why(&mut session, resource).await;
+            assert!(why.contains("web prefers ha-node-1: score INFINITY\n    constraint home"), "{why}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn old_copy_is_offered_only_after_the_safe_way() {
+    let mut session = checked("two-nodes").await;
+    set_standby(&mut session, "ha-node-1", "on").await;
+    let both_present = status_with(&mut session, "node online").await;
+    assert!(!both_present.contains("old copy"), "{both_present}");
+
+    break_part(&session, FaultTarget::Stack(1));
+    let all = status_with(&mut session, "first bring back ha-node-2").await + &why(&mut session, "web").await;
+    let fixes: Vec<_> = all.lines().filter(|line| line.contains("node online")).collect();
+    assert!(fixes.len() > 1 && fixes.iter().all(|fix| fix.contains("an old copy can serve")), "{all}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn outdated_copy_without_its_peer_names_survive() {
+    let mut session = checked("two-nodes").await;
+    break_part(&session, FaultTarget::Replication(0));
+    status_with(&mut session, "Outdated").await;
+    break_part(&session, FaultTarget::Stack(0));
+    status_with(&mut session, "stopped cleanly").await;
+    let status = status_with(&mut session, "cluster survive ha-node-2").await;
+    let why = why(&mut session, "web").await;
+    assert!(why.contains("cluster survive ha-node-2") && !why.contains("wait until"), "{why}");
+    assert!(!status.contains("wait for the end") && !status.contains("reconnect the nodes"), "{status}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn earlier_fencing_does_not_explain_a_clean_stop() {
+    let mut session = Session::start("two-nodes").await;
+    session.run_on_first_node(Argv::new("stonith_admin").args(["--reboot", "ha-node-2"]));
+    status_with(&mut session, "fenced by").await;
+    status_with(&mut session, "HEALTHY").await;
+    // The demo stops the stack only on the node with the services.
+    set_standby(&mut session, "ha-node-1", "on").await;
+    // Pacemaker keeps the operations of a node after its clean stop, and the simulator does not.
+    let cib = session.output_on_first_node(Argv::new("cibadmin").arg("-Q")).await;
+    break_part(&session, FaultTarget::Stack(1));
+    status_with(&mut session, "stopped cleanly").await;
+
+    let mut session = session.kill_and_restart(StateDir::nowhere());
+    session.own_cib = Some(cib);
+    check(&mut session);
+    status_with(&mut session, "stopped cleanly").await;
+}
