@@ -34,6 +34,8 @@ pub(crate) struct Session {
     pub(crate) own_answer: OwnAnswer,
     /// After this many runs, the preview program fails.
     pub(crate) previews_left: usize,
+    /// The whole CIB, in place of that of the simulator.
+    pub(crate) own_cib: Option<String>,
 }
 
 impl Session {
@@ -72,6 +74,7 @@ impl Session {
             quit: false,
             own_answer: Box::new(|_, _| None),
             previews_left: usize::MAX,
+            own_cib: None,
         };
         if let Some(past) = past {
             session.handle(past);
@@ -105,9 +108,17 @@ impl Session {
         }
     }
 
+    fn own_output(&self, node: &NodeKey, job: &NodeJob) -> Option<String> {
+        match job {
+            NodeJob::Ask(argv) => (self.own_answer)(node, argv),
+            NodeJob::WholeCib => self.own_cib.clone(),
+            _ => None,
+        }
+    }
+
     pub(crate) fn perform(&mut self, effect: Effect) {
-        if let Effect::Run { run, node, job: NodeJob::Ask(argv), .. } = &effect
-            && let Some(output) = (self.own_answer)(node, argv)
+        if let Effect::Run { run, node, job, .. } = &effect
+            && let Some(output) = self.own_output(node, job)
         {
             let stdout = output.into_bytes();
             return self.handle(Event::Ran { run: *run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce: None });
