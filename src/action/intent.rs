@@ -92,6 +92,11 @@ impl Intent {
             || self.is_of_stack()
     }
 
+    /// Whether it lets the cluster manage something again.
+    pub(crate) fn resumes(&self) -> bool {
+        matches!(self, Self::Maintenance(_, Switch::Off) | Self::Manage(_, Switch::On))
+    }
+
     pub(crate) fn is_of_stack(&self) -> bool {
         matches!(self, Self::Stack(_))
     }

@@ -130,6 +130,9 @@ impl ActionCall<'_> {
         };
         let request = request.map_err(|error| invalid_action_error(error, command, &line))?;
         require_status(self.session).inspect_err(|error| self.print_json_error(error))?;
+        if request.needs_host_facts() {
+            self.session.check(CheckScope::Fencing).await;
+        }
         self.session.catch_up().await;
         let effects = self.session.app.plan_edit(request);
         self.session.perform(effects);
@@ -146,7 +149,8 @@ impl ActionCall<'_> {
             require_status(self.session).inspect_err(|error| self.print_json_error(error))?;
         }
         let intent = intent.map_err(|error| invalid_action_error(error, command, action))?;
-        if matches!(intent, Intent::Fence(..)) {
+        // The end of a maintenance puts the edits in force that were made during it.
+        if matches!(intent, Intent::Fence(..)) || intent.resumes() {
             self.session.check(CheckScope::Fencing).await;
         }
         self.session.catch_up().await;

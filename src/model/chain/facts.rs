@@ -49,6 +49,9 @@ pub(crate) enum DeviceName<'a> {
 }
 
 impl HostFacts {
+    /// The parameters and meta attributes that only an inspection of the nodes can show as wrong.
+    pub(crate) const SETTINGS: [&str; 6] = ["ip", "device", "fstype", "promoted-max", "master-max", "clone-max"];
+
     pub(crate) fn volume(&self, name: &str) -> Option<&VolumeFacts> {
         self.volumes.get(&DrbdName::new(name))
     }

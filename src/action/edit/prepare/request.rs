@@ -6,9 +6,10 @@ use super::prepared::PreparedEdit;
 use super::record::{EditRecord, EditRecords};
 use super::undo::{SelectedUndo, UndoRequest};
 use crate::action::edit::apply;
-use crate::action::edit::apply::{EditCommand, EditError, EditSecret, SecretSource, UnreadSecret};
+use crate::action::edit::apply::{ConfigEdit, EditCommand, EditError, EditSecret, SecretSource, UnreadSecret};
 use crate::action::edit::validation::Validation;
 use crate::action::remark::{Remark, RemarkLevel};
+use crate::model::chain::HostFacts;
 use crate::model::cib::CibDocument;
 use crate::model::pacemaker::agents::AgentQuestion;
 use crate::model::{Cluster, Text};
@@ -124,6 +125,17 @@ impl EditRequest {
             Self::Undo(_) | Self::UndoAmongRecords(_) => "undo".to_owned(),
             Self::UndoSelected(undo) => undo.title.clone(),
         }
+    }
+
+    /// Whether its checks may need [`HostFacts`]. The monitor always has them; a single command reads them only then.
+    pub(crate) fn needs_host_facts(&self) -> bool {
+        let Self::Commands(commands) = self else { return matches!(self, Self::File(_)) };
+        let mut settings = commands.iter().flat_map(|command| &command.edits).flat_map(|edit| match edit {
+            ConfigEdit::Set { values, .. } | ConfigEdit::Clone { meta: values, .. } => values.as_slice(),
+            ConfigEdit::Create(resource) => &resource.parameters,
+            _ => &[],
+        });
+        settings.any(|setting| HostFacts::SETTINGS.contains(&setting.name.as_str()))
     }
 
     /// The patches for the present configuration, or what is missing for them.

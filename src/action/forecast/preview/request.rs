@@ -48,8 +48,9 @@ impl ActionPlan {
         let mut changes = Vec::new();
         let roots = situation.status().into_iter().flat_map(|status| &status.resources);
         for clone in roots.filter(|root| root.is_promotable()) {
-            let Some(agent) =
-                clone.primitives().find(|part| part.is_drbd() && (part.managed != Some(false) || self.resumes()))
+            let Some(agent) = clone
+                .primitives()
+                .find(|part| part.is_drbd() && (part.managed != Some(false) || self.intent.resumes()))
             else {
                 continue;
             };
@@ -68,11 +69,6 @@ impl ActionPlan {
             }
         }
         changes
-    }
-
-    /// Whether the action lets the cluster manage something again.
-    fn resumes(&self) -> bool {
-        matches!(self.intent, Intent::Maintenance(_, Switch::Off) | Intent::Manage(_, Switch::On))
     }
 
     /// Whether the action ends the promoted role of a clone on a node.
@@ -103,7 +99,7 @@ impl ActionPlan {
             Intent::Ban { .. } | Intent::Standby(..) | Intent::Stack(StackTask::Stop(_)) if is_left => {
                 running.collect()
             }
-            _ if self.resumes() && is_about_it => situation.available_nodes(),
+            _ if self.intent.resumes() && is_about_it => situation.available_nodes(),
             _ => Vec::new(),
         }
     }
