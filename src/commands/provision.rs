@@ -79,8 +79,10 @@ async fn plan(
     let planner = provisioning.planner(request(Task::Apply, disks)?);
     let planned = provisioning.read_and_plan(&planner).await;
     provisioning.connections.close().await;
-    let (facts, mut plan) = planned?;
+    let (mut facts, first_plan) = planned?;
     provisioning.file.check_values(&provisioning.spec, &facts)?;
+    provisioning.connections.add_forecast(&mut facts, &first_plan).await;
+    let mut plan = planner(&facts);
     if provisioning.spec.is_adopted && !plan.is_refused() {
         let node_losses = Box::pin(node_loss::simulate(&provisioning, context.ellipsis())).await;
         plan = provisioning.planner(Request { node_losses, ..Request::default() })(&facts);

@@ -14,6 +14,7 @@
 //! - **Things are known by identity**, not by name or position (`plan/identity.rs`, `spec/origin.rs`).
 //! - **The CIB is merged three ways** (`plan/cib.rs`): only what hatui configured is ever deleted. An adopted cluster
 //!   is only read (`adopt.rs`).
+//! - **Only the forecast says "no downtime"** (`plan/forecast.rs`). Its answer is one more fact.
 //! - **Which DRBD copies are good** follows from the reports, not from the model (`plan/storage/checks.rs`).
 //! - **What depends on the operating system** is in `os.rs`. `medium.rs` tells the system of a machine that is still to
 //!   be made.

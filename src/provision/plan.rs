@@ -13,6 +13,7 @@ mod disks;
 mod erase;
 pub(super) mod fencing;
 mod files;
+mod forecast;
 mod gaps;
 mod grow;
 mod identity;
@@ -41,6 +42,7 @@ mod workstation;
 
 use core::time::Duration;
 
+pub use forecast::forecast_steps;
 pub use machines::{expected_host, host_key, is_new_machine};
 pub(crate) use objections::refused_values;
 use planner::Planner;

@@ -111,6 +111,11 @@ impl Session {
         &self.facts
     }
 
+    /// The plan for a new reading, which still lacks its forecast; `None`: the cluster is to go anyway.
+    pub(crate) fn plan_to_forecast(&self, facts: &Facts) -> Option<Plan> {
+        (self.goal != SessionGoal::Destroy).then(|| (self.planner)(facts))
+    }
+
     /// The run.
     pub(crate) fn apply(&self) -> &Apply {
         &self.apply

@@ -6,6 +6,7 @@ use super::provision::{check_lines, disk_text, headline, text};
 use crate::app::units::count;
 use crate::app::{Line, Tone};
 use crate::model::Text;
+use crate::model::values::phrases::NOT_FORECAST;
 use crate::provision::plan::is_new_machine;
 use crate::provision::spec::Spec;
 use crate::provision::{Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate};
@@ -29,7 +30,9 @@ pub(crate) fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_fail
         lines.push(Line::default());
         let with_effect = |effect| plan.steps.iter().filter(move |step| step.effect() == Some(effect));
         let described = |effect| with_effect(effect).map(with_disk).collect::<Vec<_>>();
-        let downtimes = checks.extract_if(.., |check| check.level == Level::Downtime);
+        let downtimes = checks.extract_if(.., |check| {
+            check.level == Level::Downtime || (check.level == Level::Warning && check.what.starts_with(NOT_FORECAST))
+        });
         let downtimes =
             downtimes.map(|check| check.node.map_or(check.what.clone(), |node| format!("{node}: {}", check.what)));
         let test = tests_failover.then(|| "the new service, by its failover test: nodes are powered off".to_owned());

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use super::event::{Discovery, WizardEffect};
 use super::{AfterRead, TestPageState, TestProgress, Wizard, WizardPage};
 use crate::app::{Key, LineEdit};
-use crate::provision::{ApplyOutcome, Facts, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
+use crate::provision::spec::Spec;
+use crate::provision::{ApplyOutcome, Facts, PlanFn, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 use crate::steps::Cancel;
 
 impl Wizard {
@@ -35,12 +36,16 @@ impl Wizard {
         self.line = LineEdit::default();
         self.session = self.checked_spec().map(|spec| {
             let spec = Arc::new(spec);
-            let planner = Arc::clone(&self.planner);
-            let erase = self.erase.clone();
-            let planned_spec = Arc::clone(&spec);
-            let planner = Arc::new(move |facts: &Facts| planner(&planned_spec, facts, &erase));
+            let planner = self.planner_for(Arc::clone(&spec));
             Session::new(spec, planner, SessionGoal::ApplyAndTest, found.facts.clone())
         });
+    }
+
+    /// Makes the plans for a description, with the permissions that the user has given.
+    pub(crate) fn planner_for(&self, spec: Arc<Spec>) -> PlanFn {
+        let planner = Arc::clone(&self.planner);
+        let erase = self.erase.clone();
+        Arc::new(move |facts: &Facts| planner(&spec, facts, &erase))
     }
 
     /// Passes an event to the session, carries out its orders, and opens the page for its stage.

@@ -6,6 +6,7 @@
 
 mod changes;
 mod deployment;
+mod forecast;
 mod mistakes;
 mod operator;
 mod outage;

@@ -8,6 +8,7 @@ mod drbd;
 mod equipment;
 mod failover;
 pub(super) mod fencing;
+mod impact;
 mod logs;
 mod removal_preview;
 mod series;
@@ -66,6 +67,7 @@ queries! {
     why: Option<Explanation>,
     logs: Option<Logs>,
     stored: stored::StoredQuery,
+    impact: impact::ImpactQuery,
 }
 
 /// The life cycle of a query.

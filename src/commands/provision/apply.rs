@@ -107,9 +107,10 @@ enum ChangeOutcome {
 
 async fn begin(provisioning: &ProvisionContext, request: Request, goal: SessionGoal) -> Result<Session, UserError> {
     let planner = provisioning.planner(request);
-    let (facts, _) = provisioning.read_and_plan_when_idle(&planner).await?;
+    let (mut facts, plan) = provisioning.read_and_plan_when_idle(&planner).await?;
     if goal != SessionGoal::Destroy {
         provisioning.file.check_values(&provisioning.spec, &facts)?;
+        provisioning.connections.add_forecast(&mut facts, &plan).await;
     }
     Ok(Session::new(Arc::clone(&provisioning.spec), planner, goal, facts))
 }
@@ -156,7 +157,10 @@ async fn confirm(
     if session.handle(SessionEvent::Typed(answer), clock.now()) != [SessionOrder::Recheck] {
         return Err(not_confirmed(&option).into());
     }
-    let facts = provisioning.read_when_idle().await;
+    let mut facts = provisioning.read_when_idle().await;
+    if let Some(plan) = session.plan_to_forecast(&facts) {
+        provisioning.connections.add_forecast(&mut facts, &plan).await;
+    }
     let orders = session.handle(SessionEvent::Read(Box::new(facts)), clock.now());
     if orders == [SessionOrder::ShowNewPlan] {
         let _ = writeln!(stderr(), "\nThe machines changed meanwhile. This is the new plan:");

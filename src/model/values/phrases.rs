@@ -9,3 +9,6 @@ pub(crate) const NOT_CHECKED: &str = "failover not checked";
 
 /// The label of a fix. What follows it is a command, which is not folded for a shell.
 pub(crate) const FIX: &str = "fix:";
+
+/// The start of the warning that a provisioning plan shows in place of "interrupts: nothing".
+pub(crate) const NOT_FORECAST: &str = "downtime unknown";

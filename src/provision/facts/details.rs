@@ -4,6 +4,7 @@ use core::net::{IpAddr, SocketAddr};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::firewalld::Zones;
+use crate::action::forecast::preview::impact::Impact;
 
 /// More facts of a machine. What could not be read is in [`super::Machine::unread`].
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -32,6 +33,8 @@ pub struct MachineDetails {
     pub(in crate::provision) networkd_files: BTreeMap<String, String>,
     /// The kernel module of its watchdog; `None`: built in, or unknown.
     pub(in crate::provision) watchdog_driver: Option<String>,
+    /// What its cluster forecasts for the plan of these facts; `None`: not asked.
+    pub(in crate::provision) impact: Option<Impact>,
 }
 
 /// A place from which apt gets packages.

@@ -1,8 +1,9 @@
 //! The order of the checks and steps that make the machines as the cluster file says.
 
+use super::forecast::{self, PlanReach};
 use super::{
-    Level, Phase, PlanState, Planner, Section, adopted, alert, checks, cluster, conversion, fencing, grow, identity,
-    machines, module, objections, qdevice, remove, resource_file, restart, sbd, service, storage, survival, system,
+    Level, Phase, Planner, Section, adopted, alert, checks, cluster, conversion, fencing, grow, identity, machines,
+    module, objections, qdevice, remove, resource_file, restart, sbd, service, storage, survival, system,
 };
 use crate::provision::inventory::MachineInventory;
 use crate::provision::spec::Volume;
@@ -21,18 +22,12 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
     if !planner.is_known() || !planner.section(Section::Service, restart::check_stopped) || !survival::check(planner) {
         return;
     }
-    let is_in_use = !planner.running_volumes().is_empty();
     machines::steps(planner);
     if machines::are_off(planner.spec, planner.facts) {
-        return;
+        return forecast::report(planner, PlanReach::UntilBoot);
     }
     steps_on_nodes(planner);
-    let has_downtime = planner.plan().checks.iter().any(|check| check.level == Level::Downtime);
-    if is_in_use && !has_downtime && planner.plan().state() == PlanState::Due {
-        planner.section(Section::Service, |planner| {
-            planner.check(Level::Note, None, "no downtime: the services keep running", "");
-        });
-    }
+    forecast::report(planner, PlanReach::Whole);
 }
 
 fn steps_on_nodes(planner: &mut Planner<'_>) {

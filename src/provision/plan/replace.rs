@@ -5,6 +5,7 @@
 //! starts there. A deleted machine does not count as fenced by itself (`missing_as_off`): it may have been moved to
 //! another host.
 
+use super::forecast::{self, PlanReach};
 use super::{Level, Planner, Request, Task, identity, machines, survival};
 use crate::model::HANDLER_PREFIX;
 use crate::model::units::joined;
@@ -55,6 +56,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, name: &str) -> bool {
     let is_planned = planner.is_refused() || !planner.plan().steps.is_empty();
     if is_planned {
         survival::report(planner);
+        forecast::report(planner, PlanReach::UntilBoot);
     }
     is_planned
 }

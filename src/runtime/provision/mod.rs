@@ -5,6 +5,7 @@ mod connections;
 mod demo;
 mod driver;
 mod failover_test;
+mod forecast;
 mod known_hosts;
 mod local_host;
 mod log;

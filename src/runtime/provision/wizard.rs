@@ -30,7 +30,7 @@ use crate::steps::Cancel;
 use crate::transport::SharedMachines;
 use crate::wire::Exit;
 use crate::wizard::event::{Discovery, WizardEffect, WizardEvent};
-use crate::wizard::{TestFrame, Wizard};
+use crate::wizard::{TestFrame, Wizard, WizardPage};
 
 /// The time between two frames without an event.
 const TICK: Duration = Duration::from_millis(250);
@@ -246,11 +246,16 @@ impl EffectRunner {
     fn read(&self, connections: Arc<Connections>, wizard: &Wizard) {
         let events = self.events.clone();
         let needs_survey = wizard.needs_survey();
+        let reviewed = connections.spec().filter(|_| wizard.page() == WizardPage::Review);
+        let planner = reviewed.map(|spec| wizard.planner_for(Arc::clone(spec)));
         tokio::spawn(async move {
             let Some(spec) = connections.spec() else { return };
             let mut facts = connections.read().await;
             let survey = if needs_survey { survey(&connections, &facts).await } else { None };
             let keys = connections.add_new_keys(&mut facts).await;
+            if let Some(plan) = planner.map(|planner| planner(&facts)) {
+                connections.add_forecast(&mut facts, &plan).await;
+            }
             let found = Box::new(Discovery { spec: Spec::clone(spec), facts, images: Vec::new() });
             let _ = events.send(match (keys, survey) {
                 (Err(error), _) => LoopEvent::Wizard(failed(&error)),

@@ -172,7 +172,7 @@ pub(super) fn draft(features: &str) -> Draft {
 }
 
 /// Edits the file, and gives the machines the addresses and disks that it names.
-fn edit(deployment: &mut Deployment, features: &str) {
+pub(super) fn edit(deployment: &mut Deployment, features: &str) {
     deployment.spec = spec(features);
     for node in &deployment.spec.nodes {
         for address in node.link.into_iter().chain([node.address]) {

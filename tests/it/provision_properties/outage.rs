@@ -19,7 +19,7 @@ const OLD_STOP: &str = r#"<crm_config><cluster_property_set id="cib-bootstrap-op
     <nvpair id="hatui-provision-apply" name="stop-all-resources" value="true"/></cluster_property_set></crm_config>"#;
 
 impl Operator {
-    fn shell(&mut self, node: &str, command: &str, input: &str) {
+    pub(super) fn shell(&mut self, node: &str, command: &str, input: &str) {
         let argv = Argv::new("env").args(command.split(' '));
         assert!(self.deployment.world.run(node, &argv, input.as_bytes()).0.success(), "{command}");
     }

@@ -122,7 +122,7 @@ async fn start_warns_of_an_older_corosync_conf() {
     let scenario = include_str!("../../../src/sim/scenarios/two-nodes.toml")
         .replace("name = \"ha-node-1\"\n", "name = 'ha-node-1'\nconfig_version = 10\n")
         .replace("name = \"ha-node-2\"\n", "name = 'ha-node-2'\nconfig_version = 9\n");
-    let mut session = Session::start_in(&Scenario::from_toml(&scenario).unwrap()).await;
+    let mut session = Session::start_in(&Scenario::from_toml(&scenario).unwrap(), |_| ()).await;
     for (stop, start) in [("cluster stop ha-node-2", "cluster start ha-node-2"), ("cluster stop", "cluster start")] {
         complete(&mut session, stop).await;
         assert_in_order(

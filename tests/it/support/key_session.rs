@@ -39,12 +39,14 @@ pub(crate) struct Session {
 impl Session {
     /// Starts a session on a new cluster. Returns when all nodes have sent data.
     pub(crate) async fn start(scenario: &str) -> Self {
-        Self::start_in(&Scenario::named(scenario).unwrap()).await
+        Self::start_in(&Scenario::named(scenario).unwrap(), |_| ()).await
     }
 
-    pub(crate) async fn start_in(scenario: &Scenario) -> Self {
+    /// The same, after a change of the simulator.
+    pub(crate) async fn start_in(scenario: &Scenario, prepare: impl FnOnce(&mut Sim)) -> Self {
         let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
-        let sim = Sim::new(scenario, 7, clock.now());
+        let mut sim = Sim::new(scenario, 7, clock.now());
+        prepare(&mut sim);
         let demo = SimulatedCluster::new(sim, move || clock.now());
         let mut session = Self::on(demo, clock, StateDir::nowhere());
         session.until_live().await;

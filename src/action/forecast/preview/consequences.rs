@@ -54,7 +54,7 @@ pub(super) fn is_healthy(node: &NodeName, situation: Situation<'_>) -> bool {
     situation.state(node).is_some_and(NodeState::is_up) && !is_guest
 }
 
-fn fencing(node: &NodeName, cause: Option<&ForeseenFailure>, situation: Situation<'_>) -> Remark {
+pub(super) fn fencing(node: &NodeName, cause: Option<&ForeseenFailure>, situation: Situation<'_>) -> Remark {
     let consequence = Consequence::Fencing(node.clone());
     let Some(failure) = cause else {
         let remark = Remark::of_consequence(consequence, format!("{node} would be fenced"));
@@ -63,7 +63,7 @@ fn fencing(node: &NodeName, cause: Option<&ForeseenFailure>, situation: Situatio
     Remark::of_consequence(consequence, failure.fencing()).help(situation.cluster.render(&failure.fix))
 }
 
-fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
+pub(super) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
     let loss = if old.is_certain { "data would be lost" } else { "data may be lost" };
     Remark::of_consequence(Consequence::DataLoss(old.name.as_str().into()), format!("{loss}: {old}"))
         .help(way_to_newer_copy(&old.name, &old.newer, situation))

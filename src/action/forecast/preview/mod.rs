@@ -12,6 +12,8 @@ mod copies;
 mod edit_effect;
 mod equipment;
 mod fence_action;
+#[doc(hidden)]
+pub mod impact;
 mod move_back;
 mod quorum;
 mod request;

@@ -109,7 +109,7 @@ impl ActionPlan {
     }
 }
 
-fn change(kind: ChangeKind, primitive: &Primitive, node: &NodeName) -> Change {
+pub(super) fn change(kind: ChangeKind, primitive: &Primitive, node: &NodeName) -> Change {
     let resource = primitive.id.clone();
     Change { kind, resource, from: Some(node.clone()), to: None, roles: None, reason: None, blocked: false }
 }
