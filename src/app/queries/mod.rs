@@ -9,6 +9,7 @@ mod equipment;
 mod failover;
 mod failures;
 pub(super) mod fencing;
+mod impact;
 mod logs;
 mod removal_preview;
 mod series;
@@ -68,6 +69,7 @@ queries! {
     why: Option<Explanation>,
     logs: Option<Logs>,
     stored: stored::StoredQuery,
+    impact: impact::ImpactQuery,
 }
 
 /// The life cycle of a query.
