@@ -23,6 +23,7 @@ use super::intent::Intent;
 use super::journal::TemporaryChange;
 use super::operands::{DrbdTask, list};
 use super::plan::{ActionPlan, ActionStep, StepNode};
+use super::remark::Consequence;
 use super::situation::Situation;
 use super::verdict::{ActionVerdict, NoteLevel};
 use crate::action::headline::Detail;
@@ -401,6 +402,12 @@ impl Execution {
         warnings.extend(self.verifier.recovery_without_quorum(situation));
         warnings.extend(self.run.notes.iter().cloned());
         warnings.extend(self.verifier.surprises.foreseen_failure(self.action_plan()));
+        // These come after the last status that hatui waits for.
+        let unverified =
+            self.action_plan().remarks.iter().filter(|remark| {
+                matches!(remark.consequence(), Some(Consequence::ClusterExit | Consequence::NodeLoss))
+            });
+        warnings.extend(unverified.map(|remark| remark.text.clone()));
         let mut information = closing_notes(self.action_plan(), situation);
         if warnings.is_empty() && matches!(self.action_plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
             information.push("no differences".to_owned());

@@ -99,3 +99,13 @@ async fn failed_move_keeps_a_constraint_whose_removal_has_no_forecast() {
     assert_has(&pair.verdict().await, &["its removal is unknown", "hatui constraint remove hatui-move-web"]);
     assert!(pair.0.demo.with_sim(|sim| sim.is_configured(0, "hatui-move-web")));
 }
+
+#[tokio::test(start_paused = true)]
+async fn confirmed_exit_of_the_cluster_is_in_the_forecast_and_in_the_verdict() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.preview("property set stonith-watchdog-timeout=10").await;
+    assert_eq!(pair.json()["forecast"]["placements"]["web-app"], serde_json::json!([]));
+
+    pair.confirm().await;
+    pair.assert_outcome("done, with warnings");
+}

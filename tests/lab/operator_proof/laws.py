@@ -160,7 +160,8 @@ def false_alarms(step: Step, action: Action, truth: Truth) -> Iterator[str]:
     if missing and has_cluster and not step.command.startswith(("drbd", "cluster")):
         yield f"no preview: {missing}"
     forecast = plan.get("forecast")
-    if forecast and not forecast["settled"] and result.has_run and truth.is_settled and not truth.failures:
+    is_open = forecast and not forecast["settled"] and "node-loss" not in plan["consequences"]
+    if is_open and result.has_run and truth.is_settled and not truth.failures:
         yield "the forecast does not settle, but the cluster does"
 
 

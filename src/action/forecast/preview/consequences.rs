@@ -29,9 +29,10 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     for failure in &forecast.failures {
         let is_told =
             forecast.fenced.contains(&failure.node) && forecast.cause_of_fencing(&failure.node) == Some(failure);
-        if !is_told && told.insert(&failure.resource) {
-            remarks
-                .push(Remark::new(RemarkLevel::Warn, failure.to_string()).help(situation.cluster.render(&failure.fix)));
+        let remark = Remark::new(RemarkLevel::Warn, failure.to_string()).help(situation.cluster.render(&failure.fix));
+        let has_objection = remark.fix.is_some() && plan.remarks.iter().any(|own| own.fix == remark.fix);
+        if !is_told && !has_objection && told.insert(&failure.resource) {
+            remarks.push(remark);
         }
     }
 
@@ -40,6 +41,20 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     let level = if situation.cluster.is_recorded() { RemarkLevel::Note } else { RemarkLevel::Warn };
     remarks.extend(forecast.unchecked.iter().map(|text| Remark::new(level, text.as_str())));
     remarks
+}
+
+/// Adds the consequences of an edit that the scheduler cannot know.
+pub(super) fn complete(forecast: &mut Forecast, plan: &ActionPlan) {
+    for consequence in plan.remarks.iter().filter_map(Remark::consequence) {
+        match consequence {
+            Consequence::ClusterExit => {
+                forecast.placements.values_mut().for_each(BTreeSet::clear);
+                forecast.down = forecast.placements.keys().cloned().collect();
+            }
+            Consequence::NodeLoss => forecast.unsettled = Some("a node can be lost".into()),
+            Consequence::DataLoss(_) | Consequence::Fencing(_) => {}
+        }
+    }
 }
 
 /// The warning that the cluster may do more than the preview shows.

@@ -21,6 +21,7 @@ mod summary;
 
 use core::time::Duration;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use super::settle::{Forecast, apply_changes};
 use crate::action::danger::Danger;
@@ -460,6 +461,10 @@ impl ActionPlan {
     #[must_use]
     pub fn previewed(self, preview: &Preview, situation: Situation<'_>) -> Self {
         let mut plan = self.with_configuration(&preview.skeleton);
+        if let Some(mut forecast) = plan.forecast.take() {
+            consequences::complete(Arc::make_mut(&mut forecast), &plan);
+            plan.forecast = Some(forecast);
+        }
         // Without a preview, the plan is bound to the version that the nodes report.
         let reported = situation.cluster.state().partitions.first().and_then(|partition| partition.cib);
         let version = preview.revision.or(reported.filter(|_| matches!(plan.request, PreviewRequest::Copy(_))));
