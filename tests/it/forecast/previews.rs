@@ -74,7 +74,7 @@ async fn promotion_of_an_old_copy_is_confirmed_by_name() {
 async fn old_copy_that_drbd_guards_waits_for_its_peer() {
     let mut pair = with_only_an_old_copy(WITH_FENCING).await;
     let preview = pair.preview("node online ha-node-2").await;
-    assert_has(&preview, &["DRBD does not promote store on ha-node-2 without ha-node-1"]);
+    assert_has(&preview, &["DRBD does not promote store on ha-node-2 without ha-node-1", "cluster survive ha-node-2"]);
     assert_eq!(pair.json()["consequences"], json!([]));
 }
 

@@ -223,7 +223,7 @@ fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a
     for &node in &lineup.absent {
         let is_fenced = situation.is_fresh()
             && situation.state(node) == Some(NodeState::Offline)
-            && situation.last_fenced(node).is_some();
+            && situation.cluster.standing_fencing(node).is_some();
         let (action, description) = if let Some(device) = device_that_reports_off(lineup, node) {
             draft.note(format!("{device} reports that {node} is off"));
             (FenceAction::Off, format!("let the fence device confirm that {node} is off"))

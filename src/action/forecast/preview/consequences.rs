@@ -87,7 +87,8 @@ pub(super) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
 fn waiting(WaitingCopy { name, node, awaited }: &WaitingCopy, situation: Situation<'_>) -> Remark {
     let mut remark =
         Remark::new(RemarkLevel::Warn, format!("DRBD does not promote {name} on {node} without {}", list(awaited)));
-    remark.fix = awaited.first().map(|other| way_to_newer_copy(name, other, situation));
+    remark.fix = super::copies::ways_of_stranded(name, situation)
+        .or_else(|| awaited.first().map(|other| way_to_newer_copy(name, other, situation)));
     remark
 }
 

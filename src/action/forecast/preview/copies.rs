@@ -179,7 +179,11 @@ fn copy_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) 
         PromotionRisk::NotUpToDate(disk, resync) => {
             let progress = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", progress_suffix(sync)));
             let word = disk.map_or("unknown", DiskState::word);
-            (format!("{name} on {node}: disk {word}{progress}"), "wait until it is UpToDate".to_owned())
+            let fix = ways_of_stranded(name, situation).filter(|_| resync.is_none());
+            (
+                format!("{name} on {node}: disk {word}{progress}"),
+                fix.unwrap_or_else(|| "wait until it is UpToDate".to_owned()),
+            )
         }
         PromotionRisk::Split(connection) => (
             format!("{name}: copies differ (split brain)"),
@@ -191,4 +195,11 @@ fn copy_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) 
         ),
     };
     Some(Remark::new(RemarkLevel::Refuse, message).help(fix))
+}
+
+/// The fixes that the findings have for a volume whose newest copy is on a node that is down.
+pub(super) fn ways_of_stranded(name: &DrbdName, situation: Situation<'_>) -> Option<String> {
+    let volume = situation.cluster.stranded_volumes(situation.now).into_iter().find(|volume| volume.name == *name)?;
+    let ways = [volume.safe_way()].into_iter().chain(volume.survival());
+    Some(ways.map(|way| situation.cluster.render(&way)).collect::<Vec<_>>().join("; "))
 }
