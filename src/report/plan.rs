@@ -61,11 +61,8 @@ fn forecast_json(forecast: &Forecast) -> Value {
         json!({ "resource": resource, "operation": task.word(), "node": node, "reason": reason })
     });
     let old_copies = forecast.old_copies.iter().map(|old| json!({ "resource": old.name, "node": old.node }));
-    let placements = forecast.placements.iter().map(|(id, places)| {
-        (
-            id.to_string(),
-            places.iter().map(|(node, role)| json!({ "node": node, "role": role.word() })).collect::<Value>(),
-        )
+    let placements = forecast.placements.iter().flat_map(|(id, places)| {
+        places.iter().map(move |(node, role)| json!({ "resource": id, "node": node, "role": role.word() }))
     });
 
     json!({
@@ -76,6 +73,7 @@ fn forecast_json(forecast: &Forecast) -> Value {
         "down": forecast.down,
         "fenced": forecast.fenced,
         "failures": failures.collect::<Value>(),
+        "endangered": forecast.endangered.keys().collect::<Vec<_>>(),
         "old_copies": old_copies.collect::<Value>(),
         "placements": placements.collect::<Value>(),
     })

@@ -54,6 +54,13 @@ impl Pair {
         serde_json::from_str(&plan_json(&self.0.app, None)).unwrap()
     }
 
+    /// `ROLE on NODE` for each instance at the end of the forecast.
+    fn places(&self, id: &str) -> Vec<String> {
+        let plan = self.json();
+        let own = plan["forecast"]["placements"].as_array().unwrap().iter().filter(|place| place["resource"] == id);
+        own.map(|place| format!("{} on {}", place["role"].as_str().unwrap(), place["node"].as_str().unwrap())).collect()
+    }
+
     fn serves(&self, node: usize) -> bool {
         self.0.demo.with_sim(|sim| sim.node_truth(node).serves.iter().any(|id| id == "web-app"))
     }

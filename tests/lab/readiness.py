@@ -17,7 +17,8 @@ from pathlib import Path
 
 from incident_proof import lab
 
-PROGRAM = (Path(__file__).resolve().parents[2] / "src/observe/equipment.sh").read_bytes()
+SOURCES = Path(__file__).resolve().parents[2] / "src/observe"
+PROGRAM = (SOURCES / "chain/hosts.sh").read_bytes() + (SOURCES / "equipment.sh").read_bytes()
 # Below sshd, bash reads ~/.bashrc before each command.
 RECORDER = rb"""[[ $BASH_EXECUTION_STRING != *hatui-equipment* ]] || echo "$BASH_EXECUTION_STRING" >>/root/commands"""
 

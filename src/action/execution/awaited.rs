@@ -81,8 +81,8 @@ impl AwaitedEvents {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct FirstMonitors {
     instances: BTreeSet<Instance>,
-    /// Whether one of them belongs to an instance that keeps running.
-    has_unmarked: bool,
+    /// The time for what leaves no sign in the status.
+    least_wait: Duration,
     since: Option<Stamp>,
 }
 
@@ -94,6 +94,12 @@ pub(super) enum MonitorState {
 }
 
 impl FirstMonitors {
+    /// The result of a monitor that sets an attribute shows only after this delay.
+    pub(super) fn delayed_by(delay: Duration) -> Self {
+        let least_wait = if delay.is_zero() { delay } else { (delay + MONITOR_DELAY).min(MONITOR_LIMIT) };
+        Self { least_wait, ..Self::default() }
+    }
+
     /// Adds the monitors of a simulation, for the instances that run in the `end`.
     pub(super) fn add(&mut self, simulation: &Simulation, skeleton: &Skeleton, end: &Placement) {
         let changes =
@@ -103,7 +109,9 @@ impl FirstMonitors {
             .collect();
 
         let mut monitored: BTreeSet<_> = Instance::monitored_in(simulation).collect();
-        self.has_unmarked |= !monitored.is_subset(&changed);
+        if !monitored.is_subset(&changed) {
+            self.least_wait = self.least_wait.max(MONITOR_DELAY);
+        }
         // A plan that was not carried out has no operations.
         if simulation.steps.is_none() {
             monitored.extend(
@@ -132,7 +140,7 @@ impl FirstMonitors {
         let hangs =
             open.clone().any(|own| status.primitives().any(|part| part.id == own.resource && part.pending.is_some()));
         let open: Vec<_> = open.map(|Instance { resource, node }| format!("{resource} on {node}")).collect();
-        if open.is_empty() && !(self.has_unmarked && waited < MONITOR_DELAY) {
+        if open.is_empty() && waited >= self.least_wait {
             MonitorState::Passed
         } else if waited < MONITOR_LIMIT {
             MonitorState::Awaited

@@ -116,8 +116,8 @@ impl Verifier {
             placements.map(|(id, placements)| (Expect::Placed(id, placements), false)).collect()
         };
 
-        let mut monitors = FirstMonitors::default();
         let forecast = plan.forecast.as_deref().filter(|_| !plan.intent.stops_cluster());
+        let mut monitors = FirstMonitors::delayed_by(forecast.map(|own| own.attribute_delay).unwrap_or_default());
         if let Some(end) = forecast.and(preview.placements()) {
             for simulation in preview.simulation.iter().chain(&preview.cleared) {
                 monitors.add(simulation, &preview.skeleton, &end);

@@ -81,12 +81,14 @@ fn add_hashes(entry: CibElement<'_>, hashes: &mut BTreeSet<u64>) {
 
 pub(crate) fn agent_attribute(primitive: CibElement<'_>) -> Option<AgentAttribute> {
     let id = primitive.id();
-    let mut attribute = AgentAttribute { primitive: ResourceId::new(id), name: String::new(), value: 1 };
+    let mut attribute = AgentAttribute { primitive: ResourceId::new(id), name: String::new(), value: 1, delay_ms: 0 };
     match primitive.agent() {
         "ping" | "pingd" => {
             let multiplier =
                 primitive.parameter("multiplier").and_then(|number| number.parse().ok()).unwrap_or(1_usize);
             primitive.parameter("name").unwrap_or("pingd").clone_into(&mut attribute.name);
+            attribute.delay_ms = hatui_parsers::skeleton::milliseconds(primitive.parameter("dampen").unwrap_or("5s"))
+                .unwrap_or_default();
             attribute.value = multiplier.saturating_mul(primitive.parameter("host_list")?.split_whitespace().count());
         }
         "ethmonitor" => {

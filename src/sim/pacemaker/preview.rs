@@ -205,12 +205,34 @@ fn merge(target: &mut Element, update: Element) {
     }
 }
 
+/// The forms of `cibadmin` that only a forecast uses; `None`: another one.
+fn change_by_ids(copy: &mut Element, args: &[&str]) -> Option<()> {
+    let [options @ .., "--xml-text", xml] = args else { return None };
+    let element = Element::parse(xml).ok()?;
+    match options {
+        ["--modify", "--scope", "status"] => merge(copy.child_mut("status"), Element::new("status", &[]).with(element)),
+        ["--modify", "--allow-create"] => merge(find_like(copy, &element)?, element),
+        ["--delete", "--scope", "status"] => remove_id(copy.child_mut("status"), element.id()),
+        _ => return None,
+    }
+    Some(())
+}
+
+fn find_like<'e>(tree: &'e mut Element, wanted: &Element) -> Option<&'e mut Element> {
+    if tree.name == wanted.name && tree.id() == wanted.id() {
+        return Some(tree);
+    }
+    tree.children.iter_mut().find_map(|child| find_like(child, wanted))
+}
+
+fn remove_id(tree: &mut Element, id: &str) {
+    tree.children.retain(|child| child.id() != id);
+    tree.children.iter_mut().for_each(|child| remove_id(child, id));
+}
+
 /// Runs a tool on the copy. Returns whether it failed.
 fn run_on_copy(copy: &mut Element, program: &str, args: &[&str], number: usize, writer: &mut FrameWriter) -> bool {
-    if let ["--modify", "--scope", "status", "--xml-text", xml] = args
-        && let Ok(state) = Element::parse(xml)
-    {
-        merge(copy.child_mut("status"), Element::new("status", &[]).with(state));
+    if change_by_ids(copy, args).is_some() {
         writer.frame(TOOL_MS, &format!("tried n={number} rc=0"), "");
         return false;
     }

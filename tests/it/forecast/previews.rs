@@ -15,7 +15,7 @@ async fn return_of_a_preferred_node_announces_the_move_back_and_waits_for_it() {
         pair.run(&format!("{leave} ha-node-1")).await;
 
         assert_has(&pair.preview(&format!("{come_back} ha-node-1")).await, &["web interrupted"]);
-        assert_eq!(pair.json()["forecast"]["placements"]["web-app"][0]["node"], "ha-node-1");
+        assert_eq!(pair.places("web-app"), ["Started on ha-node-1"]);
         pair.confirm().await;
         pair.assert_outcome("done");
         assert!(pair.serves(0), "{}", pair.page());
@@ -141,6 +141,7 @@ async fn order_without_promote_promises_no_recovery() {
 
     let failure = ["start of store-fs fails on ha-node-2", "[no-order]"];
     assert_has(&pair.preview("node standby ha-node-1").await, &failure);
+    assert_has(&pair.page(), &["store may fail to stop, which gets its node fenced"]);
     assert_has(&pair.what_if(Question::NodesDown(vec!["ha-node-1".into()])).await, &failure);
 }
 
@@ -195,4 +196,46 @@ async fn missing_second_round_needs_no_further_confirmation() {
 
     assert_has(&pair.preview("node online ha-node-2").await, &["further changes unknown"]);
     assert_eq!(pair.json()["danger"], "confirm");
+}
+
+#[tokio::test(start_paused = true)]
+async fn optional_order_holds_in_a_failover() {
+    let mut pair = Pair::changed(WITH_FENCING, &[["Mandatory", "Optional"]]).await;
+    assert_has(&pair.what_if(Question::NodesDown(vec!["ha-node-1".into()])).await, &["all services keep running"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn resource_with_a_path_on_a_mount_that_moves_may_fail() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("resource create report ocf:pacemaker:Dummy state=/srv/store/report").await;
+    pair.run("constraint location report prefers ha-node-1").await;
+    assert_has(&pair.preview("resource move web").await, &["report may fail", "[path-untied]"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn reversed_order_fences_one_node_and_promotes_nothing_on_the_other() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("constraint remove store-before-web").await;
+    pair.run("constraint order start web then promote store-clone").await;
+
+    assert_has(&pair.preview("node standby ha-node-1").await, &["ha-node-1 would be fenced", "is reversed"]);
+    assert_eq!(pair.places("store"), ["Unpromoted on ha-node-2"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn service_follows_the_attribute_of_a_ping_clone() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("resource create ping ocf:pacemaker:ping host_list=10.10.0.1 clone").await;
+    pair.run("constraint location web rule score=-INFINITY not_defined pingd").await;
+
+    assert_has(&pair.preview("resource update ping host_list=10.10.0.9").await, &["rules read pingd"]);
+    pair.preview("resource ban ping-clone ha-node-1").await;
+    assert_eq!(pair.places("web-app"), ["Started on ha-node-2"], "{}", pair.page());
+    for command in ["resource delete ping-clone", "resource stop ping-clone"] {
+        assert_has(&pair.preview(command).await, &["web-app, web-ip would stay down"]);
+    }
+    pair.confirm().await;
+    assert!(!pair.serves(0) && !pair.serves(1));
+    pair.run("resource start ping-clone").await;
+    assert!(pair.serves(0) || pair.serves(1));
 }

@@ -68,7 +68,7 @@ async fn service_stays_on_the_copy_that_is_kept_after_a_split_brain() {
     pair.0.pass(MINUTE).await;
 
     pair.preview("drbd resolve store --keep ha-node-2").await;
-    assert_eq!(pair.json()["forecast"]["placements"]["web-app"][0]["node"], "ha-node-2", "{}", pair.page());
+    assert_eq!(pair.places("web-app"), ["Started on ha-node-2"], "{}", pair.page());
     pair.confirm().await;
     pair.assert_outcome("done");
     assert!(pair.serves(1));
@@ -104,7 +104,7 @@ async fn failed_move_keeps_a_constraint_whose_removal_has_no_forecast() {
 async fn confirmed_exit_of_the_cluster_is_in_the_forecast_and_in_the_verdict() {
     let mut pair = Pair::start(WITH_FENCING).await;
     pair.preview("property set stonith-watchdog-timeout=10").await;
-    assert_eq!(pair.json()["forecast"]["placements"]["web-app"], serde_json::json!([]));
+    assert_eq!(pair.json()["forecast"]["placements"], serde_json::json!([]));
 
     pair.confirm().await;
     pair.assert_outcome("done, with warnings");

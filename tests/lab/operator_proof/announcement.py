@@ -26,6 +26,7 @@ class Announcement:
     down: set[str] = field(default_factory=set)
     fenced: set[str] = field(default_factory=set)
     failing: set[str] = field(default_factory=set)
+    endangered: set[str] = field(default_factory=set)
     # `None`: no end state was announced.
     placements: dict[str, Placement] | None = None
     is_certain: bool = True
@@ -74,9 +75,9 @@ def add_forecast(announced: Announcement, forecast: Json) -> None:
     announced.down = set(forecast["down"])
     announced.fenced.update(forecast["fenced"])
     announced.failing = {failure["resource"] for failure in forecast["failures"]}
+    announced.endangered = set(forecast["endangered"])
     announced.loses_data |= bool(forecast["old_copies"])
     announced.is_certain = forecast["settled"]
-    announced.placements = {
-        name: {place["node"]: place["role"].capitalize() for place in places}
-        for name, places in forecast["placements"].items()
-    }
+    announced.placements = {}
+    for place in forecast["placements"]:
+        announced.placements.setdefault(place["resource"], {})[place["node"]] = place["role"]

@@ -52,14 +52,14 @@ def unannounced_changes(announced: Announcement, truth: Truth) -> Iterator[str]:
         # A clone's interruption is told by the services on top of it, or by its placement.
         is_implied = truth.before.primitives[name].is_cloned and (bool(announced.interrupted) or expected != before)
         is_named = bool(truth.names_of(name) & announced.interrupted) or announced.has_change(name, *INTERRUPTING)
-        if is_down or not expected:
+        if is_down or not expected or name in announced.endangered:
             continue
         if not after and not announced.has_change(name, "stop", "demote"):
             yield f"{name} stays down"
         elif not is_named and not is_implied:
             yield f"{name} was interrupted: from {sorted(before)} to {sorted(after)}"
     for failure in dict.fromkeys(truth.failures):
-        if failure.resource not in announced.failing:
+        if failure.resource not in announced.failing | announced.endangered:
             yield f"{failure} failed"
     if not truth.is_settled and announced.is_certain:
         yield "the cluster does not settle"
@@ -115,6 +115,10 @@ def is_excused(step: Step, result: Answer, truth: Truth) -> bool:
 def judge_action(step: Step, action: Action, truth: Truth) -> list[Breach]:
     result = action.result
     announced = announcement_of(step.command, action.preview.document) if result.has_run else Announcement()
+    # A fencing that was announced as possible ends the forecast, and the result must say so.
+    raced = {failure.node for failure in truth.failures if failure.resource in announced.endangered} & truth.fenced
+    if raced and raced == truth.fenced and result.exit_code == FAILED and not truth.lost_records:
+        return []
     breaches = [Breach(Law.ANNOUNCED, text) for text in unannounced_damage(announced, truth)]
     if not is_excused(step, result, truth):
         breaches += [Breach(Law.ANNOUNCED, text) for text in unannounced_changes(announced, truth)]
@@ -130,7 +134,7 @@ def judge_action(step: Step, action: Action, truth: Truth) -> list[Breach]:
 
 
 def wrong_verdict(result: Answer, announced: Announcement, truth: Truth, *, came_true: bool) -> str | None:
-    awaited = set(truth.primitives) - announced.deferred
+    awaited = set(truth.primitives) - announced.deferred - announced.endangered
     late = [str(operation) for operation in truth.late_operations if operation.resource in awaited]
     if result.exit_code in TIMED_OUT:
         return f"no verdict after {result.seconds:.0f} s"

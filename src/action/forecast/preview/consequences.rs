@@ -30,17 +30,25 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
         let is_told =
             forecast.fenced.contains(&failure.node) && forecast.cause_of_fencing(&failure.node) == Some(failure);
         let remark = Remark::new(RemarkLevel::Warn, failure.to_string()).help(situation.cluster.render(&failure.fix));
-        let has_objection = remark.fix.is_some() && plan.remarks.iter().any(|own| own.fix == remark.fix);
-        if !is_told && !has_objection && told.insert(&failure.resource) {
+        if !is_told && !has_objection(plan, &remark) && told.insert(&failure.resource) {
             remarks.push(remark);
         }
     }
 
+    for (id, problem) in &forecast.endangered {
+        let remark = Remark::new(RemarkLevel::Warn, Forecast::risk(id, problem));
+        remarks.extend(Some(remark.citing(problem, situation.cluster)).filter(|remark| !has_objection(plan, remark)));
+    }
     remarks.extend(forecast.waiting_copies.iter().map(|copy| waiting(copy, situation)));
     remarks.extend(forecast.ended_mounts.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str())));
     let level = if situation.cluster.is_recorded() { RemarkLevel::Note } else { RemarkLevel::Warn };
     remarks.extend(forecast.unchecked.iter().map(|text| Remark::new(level, text.as_str())));
     remarks
+}
+
+/// Whether an edit has named the same mistake already.
+fn has_objection(plan: &ActionPlan, remark: &Remark) -> bool {
+    remark.fix.is_some() && plan.remarks.iter().any(|own| own.fix == remark.fix)
 }
 
 /// Adds the consequences of an edit that the scheduler cannot know.

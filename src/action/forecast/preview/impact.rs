@@ -1,4 +1,4 @@
-//! The forecast for a change that is no action, such as a provisioning plan.
+//! The forecast for a change without an intent, such as a provisioning plan.
 
 use super::consequences::{fencing, is_healthy, lost_writes};
 use super::request::change;

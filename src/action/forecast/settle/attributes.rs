@@ -1,9 +1,9 @@
-//! The node attributes that agents set once they run: at once, and after a copy has caught up.
+//! The promotion scores that agents set once they run: at once, and after a copy has caught up.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::copies::{Copies, CopyStanding};
-use super::rounds::set_attribute;
+use super::rounds::set_score;
 use super::transition::{Instance, Transition, nodes_of, running_on};
 use super::{Forecast, ForecastInputs, OldCopy};
 use crate::action::change::PreviewStep;
@@ -12,7 +12,6 @@ use crate::action::situation::Situation;
 use crate::model::chain::VolumeChain;
 use crate::model::cib::CibElement;
 use crate::model::{NodeName, Placement, ResourceId, Role};
-use crate::observe::stored::agent_attribute;
 
 /// Stands for the promotion score of an unknown agent. It is so low that only a constraint moves the promoted role there.
 const LEAST_SCORE: &str = "1";
@@ -69,16 +68,13 @@ impl<'a> AgentContext<'a> {
         })
     }
 
-    fn configured(self, id: &ResourceId) -> Option<CibElement<'a>> {
+    pub(super) fn configured(self, id: &ResourceId) -> Option<CibElement<'a>> {
         self.inputs.cib.as_ref()?.root().section("resources")?.find(id)
     }
 
-    fn set_score(self, id: &ResourceId, node: &NodeName, score: &str) -> Option<PreviewStep> {
-        set_attribute(self.situation, node, &format!("master-{id}"), score)
-    }
-
     fn set_standing(self, id: &ResourceId, node: &NodeName, standing: CopyStanding) -> Option<PreviewStep> {
-        self.set_score(
+        set_score(
+            self.situation,
             id,
             node,
             standing.score(self.configured(id).and_then(|own| own.parameter("adjust_master_score"))),
@@ -167,10 +163,7 @@ impl Attributes {
     ) -> Option<PreviewStep> {
         let Instance { resource, node } = instance;
         let is_promotable = instance.role_in(&transition.after) == Some(&Role::Unpromoted);
-        let attribute =
-            context.configured(resource).filter(|own| !own.top_resource().is_promotable()).and_then(agent_attribute);
-        if (!is_promotable && attribute.is_none()) || context.volumes.iter().any(|volume| volume.primitive == *resource)
-        {
+        if !is_promotable || context.volumes.iter().any(|volume| volume.primitive == *resource) {
             return None;
         }
 
@@ -179,14 +172,11 @@ impl Attributes {
         if runs_now || !self.started.insert(instance.clone()) {
             return None;
         }
-        if let Some(attribute) = attribute {
-            return set_attribute(context.situation, node, &attribute.name, &attribute.value.to_string());
-        }
         if transition.after.get(resource)?.iter().any(|(_, role)| *role == Role::Promoted) {
             self.joined.insert(instance.clone());
             return None;
         }
-        context.set_score(resource, node, LEAST_SCORE)
+        set_score(context.situation, resource, node, LEAST_SCORE)
     }
 
     /// What changes when the copies that run in this placement have caught up: their scores, and DRBD's fence constraint.
@@ -207,7 +197,7 @@ impl Attributes {
 
         for Instance { resource, node } in self.joined.iter().filter(|instance| instance.role_in(placement).is_some()) {
             catch_up.conditions.insert(format!("once {resource} can be promoted on {node}"));
-            catch_up.steps.extend(context.set_score(resource, node, LEAST_SCORE));
+            catch_up.steps.extend(set_score(context.situation, resource, node, LEAST_SCORE));
             catch_up.has_unknown_agent = true;
         }
         catch_up

@@ -1,13 +1,13 @@
 //! The operations of a transition that must fail, by what is known of their agents. Of other agents hatui assumes success.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::transition::{Instance, Transition, nodes_of};
 use super::{ForecastInputs, ForeseenFailure};
 use crate::action::situation::Situation;
-use crate::model::chain::{AgentFault, Chains, DeviceHolder, LinkFlaw, VolumeChain};
+use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, LinkFlaw, VolumeChain};
 use crate::model::drbd::openers::{Opener, OpenerKind};
-use crate::model::{Fix, NodeName, Placement, Problem, Task, Text, argv, fix};
+use crate::model::{Fix, NodeName, Placement, Problem, ResourceId, Task, Text, argv, fix};
 
 /// `OCF_ERR_CONFIGURED`: after it, the cluster tries no other node.
 const NOT_CONFIGURED: u8 = 6;
@@ -26,6 +26,8 @@ pub(super) struct Operations<'a> {
 pub(super) struct FailedStart {
     pub(super) failure: ForeseenFailure,
     pub(super) elsewhere: Elsewhere,
+    /// The DRBD agent whose promotion waits for this start, by a reversed order.
+    pub(super) unpromoted: Option<ResourceId>,
 }
 
 /// What becomes of a start on the other nodes.
@@ -96,6 +98,33 @@ impl Operations<'_> {
         })
     }
 
+    /// The primitives that may fail: they lose one of their paths, start without it, or are in a race.
+    pub(super) fn endangered(&self) -> BTreeMap<ResourceId, Problem> {
+        let Transition { started, stopped, after, .. } = self.transition;
+        let untied = self.chains.hazards.iter().filter_map(|hazard| {
+            let Hazard::Untied { user, provider, .. } = hazard else { return None };
+            let loses_path = nodes_of(stopped, provider).any(|node| Instance::new(user, node).role_in(after).is_some());
+            let lacks_path = nodes_of(started, user)
+                .map(|node| Instance::new(provider, node))
+                .any(|mount| started.contains(&mount) || mount.role_in(after).is_none());
+            (loses_path || lacks_path).then(|| (user.clone(), hazard.problem()))
+        });
+        untied
+            .chain(self.chains.volumes.iter().filter_map(|volume| Some((volume.primitive.clone(), self.race(volume)?))))
+            .collect()
+    }
+
+    /// A demotion beside the stop of a holder. The agent retries, but a busy node runs only one operation at a time.
+    fn race(&self, volume: &VolumeChain) -> Option<Problem> {
+        let released = self.releasing_nodes(volume);
+        let holder = volume.holders.iter().find(|holder| {
+            !holder.is_ordered
+                && matches!(holder.order_flaw, None | Some(LinkFlaw::OnlyForStart))
+                && nodes_of(&self.transition.stopped, &holder.primitive).any(|node| released.contains(node))
+        })?;
+        Some(volume.no_order(holder))
+    }
+
     /// The mounts by hand that end, because the stop of a `Filesystem` unmounts each mount of its device.
     pub(super) fn ended_mounts(&self) -> Vec<String> {
         let holders: Vec<_> = self.present.volumes.iter().flat_map(|volume| &volume.holders).collect();
@@ -135,7 +164,7 @@ impl Operations<'_> {
             let instance = Instance::new(id, node);
             let is_promotion = promoted.contains(&instance) && !started.contains(&instance);
             let task = if is_promotion { Task::Promote } else { Task::Start };
-            FailedStart { failure: FailureCause::of_fault(fault).failing(task, instance), elsewhere }
+            FailedStart { failure: FailureCause::of_fault(fault).failing(task, instance), elsewhere, unpromoted: None }
         });
         starts.collect()
     }
@@ -143,19 +172,22 @@ impl Operations<'_> {
     fn start_on_secondary(&self, volume: &VolumeChain, holder: &DeviceHolder, node: &NodeName) -> Option<FailedStart> {
         let copy = Instance::new(&volume.primitive, node);
         let stays_secondary = !copy.is_promoted_in(&self.transition.after);
+        // Within one transition, these orders hold too.
+        let waits = matches!(holder.order_flaw, Some(LinkFlaw::Optional { .. } | LinkFlaw::OnlyForStart));
         let problem = if stays_secondary && !holder.is_colocated {
             volume.no_colocation(holder)
-        } else if !holder.is_ordered && (stays_secondary || self.transition.promoted.contains(&copy)) {
+        } else if !holder.is_ordered && (stays_secondary || (!waits && self.transition.promoted.contains(&copy))) {
             volume.no_order(holder)
         } else {
             return None;
         };
 
         let failure = FailureCause::of_problem(&problem).failing(Task::Start, Instance::new(&holder.primitive, node));
-        Some(FailedStart { failure, elsewhere: Elsewhere::MayWork })
+        let unpromoted = matches!(holder.order_flaw, Some(LinkFlaw::Contrary(_))).then(|| volume.primitive.clone());
+        Some(FailedStart { failure, elsewhere: Elsewhere::MayWork, unpromoted })
     }
 
-    /// A resource on the device that does not stop in time. The agent retries, so a stop beside the demotion is in time.
+    /// A resource on the device that does not stop in time.
     fn staying_holder(&self, volume: &VolumeChain, node: &NodeName) -> Option<FailureCause> {
         volume.holders.iter().find_map(|holder| {
             let instance = Instance::new(&holder.primitive, node);

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::attributes::{AgentContext, Attributes, CatchUp};
 use super::failures::{Elsewhere, FailedStart, Operations};
-use super::rounds::{NODE_DOWN, NODE_FAIL, NODE_UP, Round, RoundKind, append, fail_start};
+use super::measures::Measures;
+use super::rounds::{NODE_DOWN, NODE_FAIL, NODE_UP, Round, RoundKind, append, fail_start, set_score};
 use super::transition::Transition;
 use super::{Deferred, Forecast, ForecastInputs, interrupted};
 use crate::action::change::PreviewStep;
@@ -43,6 +44,7 @@ pub(crate) struct Forecaster {
     present: Chains,
     chains: Chains,
     attributes: Attributes,
+    measures: Measures,
     catch_up: CatchUp,
     forecast: Forecast,
 }
@@ -103,6 +105,7 @@ impl Forecaster {
             present,
             chains,
             attributes: Attributes::default(),
+            measures: Measures::default(),
             catch_up: CatchUp::default(),
         }
     }
@@ -212,6 +215,7 @@ impl Forecaster {
         let mut stops = operations.failed_stops();
         let mut starts = operations.failed_starts();
         self.forecast.unchecked.extend(operations.unchecked());
+        self.forecast.endangered.extend(operations.endangered());
         self.forecast.ended_mounts.extend(operations.ended_mounts());
 
         // Nothing of the plan follows a failed stop, so the round is planned again with that failure.
@@ -232,6 +236,9 @@ impl Forecaster {
 
         let kind = if round.kind == RoundKind::Deferred { RoundKind::Deferred } else { RoundKind::Reaction };
         let mut reaction = Round::new(kind, self.attributes.after(&transition, context, &mut self.forecast));
+        let end =
+            self.output.simulations.last().and_then(|last| Some(last.after.as_ref()?.placements())).unwrap_or_default();
+        reaction.steps.extend(self.measures.after(&transition, &end, context, &mut self.forecast));
         // The scheduler leaves unmanaged resources on a lost node. The fencing erases them.
         for node in killed
             .iter()
@@ -253,7 +260,7 @@ impl Forecaster {
 
     fn add_reactions(&mut self, mut reaction: Round, starts: Vec<FailedStart>, situation: Situation<'_>) {
         let mut then = Round::new(reaction.kind, Vec::new());
-        for FailedStart { failure, elsewhere } in starts {
+        for FailedStart { failure, elsewhere, unpromoted } in starts {
             let others =
                 situation.nodes().into_iter().filter(|node| **node != failure.node && !self.lost.contains(*node));
             let on_others = others.filter_map(|node| fail_start(situation, &failure.resource, node));
@@ -263,6 +270,9 @@ impl Forecaster {
                 Elsewhere::FailsToo | Elsewhere::MayWork => {}
             }
             reaction.steps.extend(fail_start(situation, &failure.resource, &failure.node));
+            reaction
+                .steps
+                .extend(unpromoted.and_then(|agent| set_score(situation, &agent, &failure.node, "-INFINITY")));
             self.forecast.failures.push(failure);
         }
 

@@ -14,7 +14,8 @@
 //! | `rounds` | how is a reaction written into the copy of the CIB, and how do rounds become one simulation? |
 //! | `transition` | what does one round start, promote and stop, and where? |
 //! | `failures` | which of these operations must fail? |
-//! | `attributes` | which scores and attributes do the agents set? |
+//! | `attributes` | which promotion scores do the agents set? |
+//! | `measures` | which attributes do `ping` and `ethmonitor` set and delete? |
 //! | `copies` | what state does a DRBD copy reach, and does an old copy serve? |
 //!
 //! - **Nothing stays on a node between two runs**, so each run repeats the rounds before. To keep their number low, a run also
@@ -27,11 +28,13 @@ mod copies;
 mod failures;
 mod forecaster;
 mod interrupted;
+mod measures;
 mod placement;
 mod rounds;
 mod transition;
 
 use core::fmt;
+use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -41,7 +44,9 @@ use crate::model::cib::CibDocument;
 use crate::model::drbd::openers::Openers;
 use crate::model::outage::stored::StoredState;
 use crate::model::units::joined;
-use crate::model::{Change, ChangeKind, DrbdName, Fix, NodeName, Placement, ResourceId, Simulation, Task, Text};
+use crate::model::{
+    Change, ChangeKind, DrbdName, Fix, NodeName, Placement, Problem, ResourceId, Rule, Simulation, Task, Text,
+};
 
 pub(in crate::action) use attributes::score_after_resync;
 pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
@@ -77,6 +82,8 @@ pub(crate) struct Forecast {
     pub(crate) later: Vec<Change>,
     pub(crate) deferred: Option<Deferred>,
     pub(crate) failures: Vec<ForeseenFailure>,
+    /// The primitives that may fail, each with the finding that says why.
+    pub(crate) endangered: BTreeMap<ResourceId, Problem>,
     pub(crate) fenced: BTreeSet<NodeName>,
     pub(crate) old_copies: Vec<OldCopy>,
     pub(crate) waiting_copies: Vec<WaitingCopy>,
@@ -84,6 +91,8 @@ pub(crate) struct Forecast {
     pub(crate) ended_mounts: BTreeSet<String>,
     /// The checks that lack their data, each as a sentence.
     pub(crate) unchecked: BTreeSet<String>,
+    /// The time until the attributes of the started agents reach the scheduler.
+    pub(crate) attribute_delay: Duration,
     /// The top-level resources that stop on the way.
     pub(crate) interrupted: BTreeSet<ResourceId>,
     /// The primitives that run now or should run, and do not in the end.
@@ -157,9 +166,19 @@ impl Forecast {
         })
     }
 
-    /// Whether an operation of this primitive is known to fail.
+    /// Whether an operation of this primitive must or may fail.
     pub(crate) fn fails(&self, resource: &ResourceId) -> bool {
-        self.failures.iter().any(|failure| failure.resource.as_str() == resource.without_instance())
+        let mut all = self.failures.iter().map(|failure| &failure.resource).chain(self.endangered.keys());
+        all.any(|id| id.as_str() == resource.without_instance())
+    }
+
+    /// What may become of an endangered primitive.
+    pub(in crate::action) fn risk(id: &ResourceId, problem: &Problem) -> String {
+        if problem.rule == Rule::NoOrder {
+            format!("{id} may fail to stop, which gets its node fenced: it does not wait for the unmount")
+        } else {
+            format!("{id} may fail: {}", problem.title)
+        }
     }
 
     /// The failed stop for which a node is fenced.

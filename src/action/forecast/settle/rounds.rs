@@ -60,17 +60,40 @@ impl Round {
 
 /// Sets a transient attribute of a node; `None`: the status lacks the id of that node.
 pub(super) fn set_attribute(situation: Situation<'_>, node: &NodeName, name: &str, value: &str) -> Option<PreviewStep> {
-    let id = if situation.is_member(node) { situation.member(node)?.id?.to_string() } else { node.to_string() };
+    let id = node_id(situation, node)?;
 
     // With the id that Pacemaker gives it, the pair replaces the present value.
     let set = format!("status-{id}");
-    let pair = CibXml::with_id("nvpair", &format!("{set}-{name}").replace(['#', ':'], "."));
+    let pair = pair(&id, name);
     let pairs =
         CibXml::with_id("instance_attributes", &set).child(pair.attribute("name", name).attribute("value", value));
     let state = CibXml::with_id("node_state", &id).child(CibXml::with_id("transient_attributes", &id).child(pairs));
 
     let command = Argv::new("cibadmin").args(["--modify", "--scope", "status", "--xml-text"]).arg(state.into_line());
     Some(PreviewStep::Try(command))
+}
+
+pub(super) fn delete_attribute(situation: Situation<'_>, node: &NodeName, name: &str) -> Option<PreviewStep> {
+    let xml = pair(&node_id(situation, node)?, name).into_line();
+    Some(PreviewStep::Try(Argv::new("cibadmin").args(["--delete", "--scope", "status", "--xml-text"]).arg(xml)))
+}
+
+fn node_id(situation: Situation<'_>, node: &NodeName) -> Option<String> {
+    Some(if situation.is_member(node) { situation.member(node)?.id?.to_string() } else { node.to_string() })
+}
+
+fn pair(node_id: &str, name: &str) -> CibXml {
+    CibXml::with_id("nvpair", &format!("status-{node_id}-{name}").replace(['#', ':'], "."))
+}
+
+/// Sets the promotion score of an instance.
+pub(super) fn set_score(
+    situation: Situation<'_>,
+    id: &ResourceId,
+    node: &NodeName,
+    score: &str,
+) -> Option<PreviewStep> {
+    set_attribute(situation, node, &format!("master-{id}"), score)
 }
 
 /// Sets the fail count that a failed start leaves. Before Pacemaker 3, `--op-inject` would only count to 1.

@@ -140,7 +140,13 @@ impl Loss<'_> {
     pub(super) fn foreseen_reasons(&self) -> Vec<AnswerReason> {
         let failures =
             self.forecast.failures.iter().map(|failure| as_reason(&self.failure_obstacle(failure), Outlook::Down));
-        failures.chain(self.forecast.unchecked.iter().map(|text| AnswerReason::new(Outlook::Fine, text))).collect()
+        let endangered = self.forecast.endangered.iter().map(|(id, problem)| {
+            AnswerReason::new(Outlook::Degraded, format!("{} [{}]", Forecast::risk(id, problem), problem.rule))
+        });
+        failures
+            .chain(endangered)
+            .chain(self.forecast.unchecked.iter().map(|text| AnswerReason::new(Outlook::Fine, text)))
+            .collect()
     }
 
     fn failure_obstacle(&self, failure: &ForeseenFailure) -> FailoverObstacle {

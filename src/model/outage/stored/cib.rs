@@ -73,6 +73,8 @@ pub(crate) struct AgentAttribute {
     pub(crate) primitive: ResourceId,
     pub(crate) name: String,
     pub(crate) value: usize,
+    /// How long Pacemaker holds a new value back.
+    pub(crate) delay_ms: u64,
 }
 
 /// A DRBD resource under Pacemaker.
