@@ -16,6 +16,8 @@ const NOT_CONFIGURED: u8 = 6;
 pub(super) struct Operations<'a> {
     pub(super) transition: &'a Transition,
     pub(super) before: &'a Placement,
+    /// The failures of the rounds before.
+    pub(super) earlier: &'a [ForeseenFailure],
     pub(super) chains: &'a Chains,
     /// The chains before an edit, which explain what is mounted now.
     pub(super) present: &'a Chains,
@@ -120,7 +122,8 @@ impl Operations<'_> {
         let holder = volume.holders.iter().find(|holder| {
             !holder.is_ordered
                 && matches!(holder.order_flaw, None | Some(LinkFlaw::OnlyForStart))
-                && nodes_of(&self.transition.stopped, &holder.primitive).any(|node| released.contains(node))
+                && nodes_of(&self.transition.stopped, &holder.primitive)
+                    .any(|node| released.contains(node) && self.is_holding(&Instance::new(&holder.primitive, node)))
         })?;
         Some(volume.no_order(holder))
     }
@@ -191,7 +194,9 @@ impl Operations<'_> {
     fn staying_holder(&self, volume: &VolumeChain, node: &NodeName) -> Option<FailureCause> {
         volume.holders.iter().find_map(|holder| {
             let instance = Instance::new(&holder.primitive, node);
-            instance.role_in(self.before)?;
+            if !self.is_holding(&instance) {
+                return None;
+            }
 
             let problem = if self.transition.stopped.contains(&instance) {
                 // With a reversed order, the stop waits for the demotion.
@@ -205,6 +210,13 @@ impl Operations<'_> {
             };
             Some(FailureCause::of_problem(&problem))
         })
+    }
+
+    /// In the copy of the CIB, a start that fails has succeeded at first.
+    fn is_holding(&self, instance: &Instance) -> bool {
+        let mut failed = self.earlier.iter().filter(|own| own.task == Task::Start);
+        instance.role_in(self.before).is_some()
+            && !failed.any(|own| own.resource == instance.resource && own.node == instance.node)
     }
 
     fn unmanaged_holder(&self, holder: &DeviceHolder) -> FailureCause {

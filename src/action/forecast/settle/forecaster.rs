@@ -207,6 +207,7 @@ impl Forecaster {
         let operations = Operations {
             transition: &transition,
             before: &self.placement,
+            earlier: &self.forecast.failures,
             chains: &self.chains,
             present: &self.present,
             inputs: &self.inputs,

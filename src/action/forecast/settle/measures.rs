@@ -38,7 +38,7 @@ impl Measures {
                     .unchecked
                     .insert(format!("rules read {name}: services stop or move if {primitive} then reaches less"));
             }
-            // A restart keeps the value, unless new parameters are to mend it.
+            // A restart keeps the value, unless new parameters are to repair it.
             if present.is_none_or(|own| is_edit && own == "0") && self.0.insert(instance.clone()) {
                 steps.extend(set_attribute(context.situation, &instance.node, name, &value.to_string()));
             }
