@@ -66,9 +66,9 @@ fn time_of_failure(context: &PageContext<'_>, at: Stamp) -> String {
 pub(super) fn further_failures(context: &PageContext<'_>, failures: &[Failure], page: &mut PageBuilder) {
     let cluster = context.cluster;
     let leads = cluster.outline().groups.iter().filter_map(|group| cluster.problems().get(group.lead));
-    let told: Vec<_> =
+    let reported: Vec<_> =
         leads.filter(|lead| FAILURES.contains(&lead.rule)).filter_map(|lead| lead.subject.resource()).collect();
-    let further: Vec<_> = failures.iter().filter(|failure| !told.iter().any(|id| failure.is_of(id))).collect();
+    let further: Vec<_> = failures.iter().filter(|failure| !reported.iter().any(|id| failure.is_of(id))).collect();
     if !further.is_empty() {
         page.heading("FAILED OPERATIONS");
     }

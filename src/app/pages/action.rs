@@ -250,7 +250,9 @@ fn ready(
     if let Some(budget) = preview.budget(app.situation()).filter(|budget| !budget.is_zero()) {
         page.heading("Time:");
         page.item(2, Line::plain(format!("operation timeouts on this path: {}", span(budget))));
-        if let Some(last) = app.last_duration(&plan.intent) {
+        // The downtime of an earlier standby does not apply to an idle node.
+        let is_harmless = plan.forecast.as_ref().is_some_and(|forecast| forecast.interrupted.is_empty());
+        if let Some(last) = app.last_duration(&plan.intent).filter(|last| !is_harmless || last.down.is_none()) {
             let took = span(core::time::Duration::from_millis(last.took_ms));
             let mut text = format!("last time: {took}");
             if let (Some(downtime), Some(service)) = (last.down, &last.service) {

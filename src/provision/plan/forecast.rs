@@ -60,8 +60,8 @@ fn needs_forecast(plan: &Plan, facts: &Facts, inventory: &Inventory<'_>) -> bool
 
 /// What a command means to the scheduler; `None`: nothing.
 fn on_copy(argv: &Argv, input: &Input) -> Option<PreviewStep> {
-    let words: Vec<&str> = argv.as_slice().iter().map(String::as_str).collect();
-    Some(match (words.as_slice(), input) {
+    let arguments: Vec<&str> = argv.as_slice().iter().map(String::as_str).collect();
+    Some(match (arguments.as_slice(), input) {
         (["cibadmin", options @ .., "--xml-pipe"], Input::Text(xml)) => {
             let xml: String = without_plain_secrets(xml).lines().map(str::trim).collect();
             PreviewStep::Try(Argv::new("cibadmin").args(options.iter().copied()).arg("--xml-text").arg(xml))

@@ -45,6 +45,9 @@ async fn return_of_a_node_without_a_preference_is_harmless() {
     let plan = pair.json();
     assert_eq!([&plan["remarks"], &plan["forecast"]["interrupted"]], [&json!([]); 2]);
     assert_eq!(plan["forecast"]["settled"], true);
+
+    pair.confirm().await;
+    assert!(!pair.preview("node standby ha-node-1").await.contains("last time"));
 }
 
 async fn with_only_an_old_copy(drbd_fencing: &str) -> Pair {

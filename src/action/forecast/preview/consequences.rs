@@ -25,12 +25,12 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
         remarks.iter_mut().for_each(Remark::reduce_to_warning);
     }
 
-    let mut told = BTreeSet::new();
+    let mut reported = BTreeSet::new();
     for failure in &forecast.failures {
-        let is_told =
+        let is_reported =
             forecast.fenced.contains(&failure.node) && forecast.cause_of_fencing(&failure.node) == Some(failure);
         let remark = Remark::new(RemarkLevel::Warn, failure.to_string()).help(situation.cluster.render(&failure.fix));
-        if !is_told && !has_objection(plan, &remark) && told.insert(&failure.resource) {
+        if !is_reported && !has_objection(plan, &remark) && reported.insert(&failure.resource) {
             remarks.push(remark);
         }
     }

@@ -264,9 +264,9 @@ impl Preview {
         remarks.extend(quorum::remarks(plan, self.changes(), situation));
         for (node, task, reason) in &simulation.nodes {
             let is_intended = plan.intent.victim() == Some(node);
-            let is_told = plan.forecast.as_ref().is_some_and(|forecast| forecast.fenced.contains(node))
+            let is_reported = plan.forecast.as_ref().is_some_and(|forecast| forecast.fenced.contains(node))
                 && consequences::is_healthy(node, situation);
-            if !is_intended && !is_told {
+            if !is_intended && !is_reported {
                 let why = reason.as_ref().map_or_else(String::new, |reason| format!(": {reason}"));
                 remarks.push(Remark::new(RemarkLevel::Raise, format!("side effect on {node}: {task}{why}")));
             }

@@ -73,7 +73,7 @@ impl ActionPlan {
 
     /// Whether the action ends the promoted role of a clone on a node.
     fn leaves(&self, clone: &Item, node: &NodeName, situation: Situation<'_>) -> bool {
-        let mut tied = std::collections::BTreeMap::from([(clone.id().clone(), ())]);
+        let mut tied = std::collections::BTreeMap::from([(clone.id().clone(), clone.id())]);
         situation.add_dependents(&mut tied);
         let is_about_a_user = self.about.iter().any(|id| tied.contains_key(id));
 

@@ -60,7 +60,7 @@ impl Preview {
             _ if plan.intent.is_edit() => lines.push(self.edit_effect(plan)),
             // The scheduler may not know the danger, so neither a short downtime nor an undisturbed service is promised.
             Some(SummaryLevel::Danger | SummaryLevel::Consequence) => {
-                lines.extend(self.interruption(plan, situation, |_| None))
+                lines.extend(self.interruption(plan, situation, |_| None));
             }
             _ => {
                 lines.extend(self.interruption(plan, situation, last_downtime));

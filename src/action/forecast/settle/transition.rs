@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::apply_changes;
-use crate::model::{ChangeKind, NodeName, Placement, ResourceId, Role, SimulatedStep, Simulation};
+use crate::model::{ChangeKind, NodeName, Placement, ResourceId, Role, SimulatedStatus, SimulatedStep, Simulation};
 
 /// A primitive on a node.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,7 +52,7 @@ impl Transition {
     pub(super) fn of(simulation: &Simulation, before: &Placement, lost: &BTreeSet<NodeName>) -> Self {
         let changes = simulation.changes.as_deref().unwrap_or_default();
         let after =
-            simulation.after.as_ref().map_or_else(|| apply_changes(before, changes), |state| state.placements());
+            simulation.after.as_ref().map_or_else(|| apply_changes(before, changes), SimulatedStatus::placements);
         let mut transition = Self { after, monitored: Instance::monitored_in(simulation).collect(), ..Self::default() };
 
         for change in changes.iter().filter(|change| !change.blocked) {
