@@ -126,6 +126,13 @@ impl FirstMonitors {
         self.since = None;
     }
 
+    /// Adds the same monitors on nodes on which their resources can start instead.
+    pub(super) fn also_on<'a>(&mut self, nodes: impl Iterator<Item = &'a NodeName>) {
+        let others: Vec<_> =
+            nodes.flat_map(|node| self.instances.iter().map(move |own| Instance::new(&own.resource, node))).collect();
+        self.instances.extend(others);
+    }
+
     /// The first call begins the wait.
     pub(super) fn state(&mut self, situation: Situation<'_>) -> MonitorState {
         let waited = situation.now.since(*self.since.get_or_insert(situation.now));

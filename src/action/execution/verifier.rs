@@ -122,6 +122,7 @@ impl Verifier {
             for simulation in preview.simulation.iter().chain(&preview.cleared) {
                 monitors.add(simulation, &preview.skeleton, &end);
             }
+            monitors.also_on(forecast.iter().flat_map(|forecast| forecast.rivals.values().flatten()));
         }
 
         Self {
@@ -176,9 +177,11 @@ impl Verifier {
         self.events.track(situation);
         // Before the last step or a restart, the end state may be reached only because nothing has happened yet.
         let last = last && self.events.open().next().is_none();
+        let is_node_open = self.plan.forecast.as_ref().is_some_and(|forecast| !forecast.rivals.is_empty());
         let in_the_end = self.predicted.iter_mut().filter(|_| last);
         for (expect, reached) in in_the_end.chain(&mut self.predicted_first) {
-            *reached |= expect.holds(situation) == ExpectResult::Yes;
+            *reached |=
+                expect.holds(situation) == ExpectResult::Yes || (is_node_open && has_same_roles(expect, situation));
         }
     }
 
@@ -431,6 +434,18 @@ impl Verifier {
             new.find(|failure| runs && self.plan.is_about(&failure.resource, situation) && nowhere(failure))?;
         Some(format!("no node left to start on: {}", describe_failure(failure)))
     }
+}
+
+/// Whether a resource runs as previewed, on whichever nodes.
+fn has_same_roles(expect: &Expect, situation: Situation<'_>) -> bool {
+    let Expect::Placed(id, places) = expect else { return false };
+    let running = situation.primitives().filter(|part| part.id == *id && !part.on.is_empty());
+    let mut found: Vec<_> = running.map(|part| &part.role).collect();
+    let mut wanted: Vec<_> = places.iter().map(|(_, role)| role).collect();
+
+    found.sort();
+    wanted.sort();
+    found == wanted
 }
 
 /// DRBD went StandAlone again after a connect.

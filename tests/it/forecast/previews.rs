@@ -212,7 +212,10 @@ async fn resource_with_a_path_on_a_mount_that_moves_may_fail() {
     let mut pair = Pair::start(WITH_FENCING).await;
     pair.run("resource create report ocf:pacemaker:Dummy state=/srv/store/report").await;
     pair.run("constraint location report prefers ha-node-1").await;
-    assert_has(&pair.preview("resource move web").await, &["report may fail", "[path-untied]"]);
+    for _ in ["away from it", "over it"] {
+        assert_has(&pair.preview("resource move web").await, &["report may fail", "[path-untied]"]);
+        pair.confirm().await;
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -241,4 +244,14 @@ async fn service_follows_the_attribute_of_a_ping_clone() {
     assert!(!pair.serves(0) && !pair.serves(1));
     pair.run("resource start ping-clone").await;
     assert!(pair.serves(0) || pair.serves(1));
+}
+
+#[tokio::test(start_paused = true)]
+async fn copies_that_start_together_leave_the_node_open() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("resource stop store-clone").await;
+
+    assert_has(&pair.preview("resource start store-clone").await, &["will run on ha-node-1 or ha-node-2"]);
+    pair.confirm().await;
+    pair.assert_outcome("done");
 }

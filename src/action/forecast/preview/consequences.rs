@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::forecast::settle::{Forecast, ForeseenFailure, OldCopy, WaitingCopy};
+use crate::action::forecast::settle::{Forecast, ForeseenFailure, Instance, OldCopy, WaitingCopy};
 use crate::action::intent::Intent;
 use crate::action::operands::list;
 use crate::action::plan::{ActionPlan, PreviewRequest};
 use crate::action::remark::{Consequence, Remark, RemarkLevel};
 use crate::action::situation::Situation;
+use crate::model::units::joined;
 use crate::model::{DrbdName, NodeName, NodeState};
 
 pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situation<'_>) -> Vec<Remark> {
@@ -38,6 +39,12 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     for (id, problem) in &forecast.endangered {
         let remark = Remark::new(RemarkLevel::Warn, Forecast::risk(id, problem));
         remarks.extend(Some(remark.citing(problem, situation.cluster)).filter(|remark| !has_objection(plan, remark)));
+    }
+    for (id, nodes) in &forecast.rivals {
+        if nodes.iter().any(|node| Instance::new(id, node).is_promoted_in(&forecast.placements)) {
+            let text = format!("the services on {id} will run on {}: the faster copy can win", joined(nodes, " or "));
+            remarks.push(Remark::new(RemarkLevel::Note, text));
+        }
     }
     remarks.extend(forecast.waiting_copies.iter().map(|copy| waiting(copy, situation)));
     remarks.extend(forecast.ended_mounts.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str())));

@@ -107,6 +107,11 @@ impl Attributes {
                 .iter()
                 .any(|node| Instance::new(copies.primitive, node).is_promoted_in(&transition.after));
             let has_start = nodes_of(&transition.started, copies.primitive).any(|node| copies.is_new(node));
+            let starting: BTreeSet<_> = nodes_of(&transition.started, copies.primitive).cloned().collect();
+            if starting.len() > 1 && starting.len() == copies.running.len() {
+                forecast.rivals.insert(copies.primitive.clone(), starting);
+            }
+
             for node in &copies.running {
                 let instance = Instance::new(copies.primitive, node);
                 let is_promoted = transition.promoted.contains(&instance);

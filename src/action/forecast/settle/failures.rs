@@ -105,7 +105,10 @@ impl Operations<'_> {
         let Transition { started, stopped, after, .. } = self.transition;
         let untied = self.chains.hazards.iter().filter_map(|hazard| {
             let Hazard::Untied { user, provider, .. } = hazard else { return None };
-            let loses_path = nodes_of(stopped, provider).any(|node| Instance::new(user, node).role_in(after).is_some());
+            // A mount hides the files below it.
+            let loses_path = nodes_of(stopped, provider)
+                .chain(nodes_of(started, provider))
+                .any(|node| Instance::new(user, node).role_in(after).is_some());
             let lacks_path = nodes_of(started, user)
                 .map(|node| Instance::new(provider, node))
                 .any(|mount| started.contains(&mount) || mount.role_in(after).is_none());

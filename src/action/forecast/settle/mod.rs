@@ -85,6 +85,8 @@ pub(crate) struct Forecast {
     /// The primitives that may fail, each with the finding that says why.
     pub(crate) endangered: BTreeMap<ResourceId, Problem>,
     pub(crate) fenced: BTreeSet<NodeName>,
+    /// The DRBD agents that start on several nodes at once. The copy that reports its score first is promoted.
+    pub(crate) rivals: BTreeMap<ResourceId, BTreeSet<NodeName>>,
     pub(crate) old_copies: Vec<OldCopy>,
     pub(crate) waiting_copies: Vec<WaitingCopy>,
     /// The mounts by hand that an agent ends, each as a sentence.

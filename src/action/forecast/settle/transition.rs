@@ -31,7 +31,7 @@ impl Instance {
         placement.get(&self.resource)?.iter().find(|(node, _)| *node == self.node).map(|(_, role)| role)
     }
 
-    pub(super) fn is_promoted_in(&self, placement: &Placement) -> bool {
+    pub(in crate::action) fn is_promoted_in(&self, placement: &Placement) -> bool {
         matches!(self.role_in(placement), Some(Role::Promoted | Role::Promoting | Role::Demoting))
     }
 }
