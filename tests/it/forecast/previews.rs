@@ -255,3 +255,14 @@ async fn copies_that_start_together_leave_the_node_open() {
     pair.confirm().await;
     pair.assert_outcome("done");
 }
+
+#[tokio::test(start_paused = true)]
+async fn nothing_runs_on_a_node_that_was_lost_in_maintenance() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("cluster maintenance on").await;
+    pair.0.demo.with_sim(|sim| sim.kill_node(0));
+    pair.0.pass(MINUTE).await;
+
+    pair.preview("resource meta web priority=2").await;
+    assert_eq!(pair.places("store"), ["Unpromoted on ha-node-2"]);
+}

@@ -178,6 +178,10 @@ impl Forecaster {
             forecast.old_copies.extend(self.attributes.offered);
         }
         forecast.placements = self.placement;
+        // Until its fencing, the scheduler shows resources on a lost node.
+        for places in forecast.placements.values_mut() {
+            places.retain(|(node, _)| !self.lost.contains(node));
+        }
         Settled { output, forecast }
     }
 
