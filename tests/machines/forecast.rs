@@ -12,9 +12,12 @@ pub(super) fn service_moves_back(lab: &Lab) {
     hatui(lab, 0, &["run", "--yes", "constraint location web prefers", &format!("{preferred}=5000")]);
     hatui(lab, 0, &["run", "--yes", "node standby", preferred]);
 
+    let preview = hatui(lab, 0, &["plan", "node online", preferred]);
+    eprintln!("{preview}");
+    assert!(preview.contains(&format!("web interrupted after the resync of store: moves to {preferred}")));
+
     let text = hatui(lab, 0, &["run", "--yes", "node online", preferred]);
     eprintln!("{text}");
-    assert!(text.contains(&format!("web interrupted after the resync of store: moves to {preferred}")));
     assert!(text.contains("still to come") || active_node(lab) == preferred);
     until("the move back", Duration::from_mins(3), || {
         lab.output(&["exec", preferred, "mountpoint", "/srv/store"]).status.success()
