@@ -42,9 +42,6 @@ impl App {
     }
 
     pub(super) fn open_clusters(&mut self) {
-        if self.is_simulated() {
-            return self.context.notify("the demo has one cluster");
-        }
         let list = &mut self.clusters;
         let Some(first) = list.names.first() else { return self.context.notify("clusters.toml has no cluster") };
         let own = list.names.iter().find(|name| self.context.title.as_deref() == Some(name.as_str()));

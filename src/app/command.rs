@@ -1,7 +1,7 @@
 //! Commands, and the one table that gives each key its command on each page.
 //!
-//! Handlers match on commands, never on letters. The help, the palette, the footer, the fixes and the manual take their keys
-//! from the table. Only the editing keys of text fields and forms are not in it.
+//! Handlers match on commands, never on letters. The menu, the help, the palette, the footer, the fixes and the manual take
+//! their keys from the table. Only the editing keys of text fields and forms are not in it.
 //!
 //! To add a key: give it a [`Command`] and a row in `command/table.rs`, and handle it in `App::run_global`, or in the handler of
 //! its page.
@@ -77,6 +77,11 @@ pub enum Command {
     Delete,
     Undo,
     Apply,
+    Ban,
+    Menu,
+    Overview,
+    NextTab,
+    PreviousTab,
 
     // The following commands exist only on pages.
     QuitAtOnce,
@@ -142,8 +147,10 @@ pub enum KeyPage {
     RunningAction,
     /// An action that has ended, is refused, or still waits for its preview.
     ActionResult,
-    /// A menu of actions.
+    /// The menu. Any other key closes it, and has its usual meaning.
     Menu,
+    /// The actions of one key.
+    Choice,
     /// The menu of faults in the demo. Each fault brings its own letter.
     Faults,
     /// The message that a part of hatui failed.

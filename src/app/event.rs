@@ -141,6 +141,10 @@ pub enum Hit {
     Overlay,
     /// A key of the footer.
     Footer(Command),
+    /// A tab, or one of its views.
+    Tab(Command),
+    /// An entry of the menu.
+    MenuEntry(usize),
     /// Nothing that can be clicked.
     Nothing,
 }

@@ -192,6 +192,12 @@ impl App {
         }
     }
 
+    pub(super) fn cancel_history(&mut self) {
+        if self.past.state.take_if(|state| matches!(state, HistoryState::Reading(_))).is_some() {
+            self.context.effects.push(Effect::CancelHistory);
+        }
+    }
+
     pub(super) fn set_history(&mut self, mut state: HistoryState) {
         if let HistoryState::Read(history) = &mut state
             && let Some(history) = Arc::get_mut(history)

@@ -4,7 +4,7 @@ use super::command::{Command, KeyPage};
 use super::event::Effect;
 use super::navigate::delta;
 use super::screen::Overlay;
-use super::{App, ClusterKind, Key, KeyTarget, LineEdit, Subject};
+use super::{App, Key, KeyTarget, LineEdit, Subject};
 use crate::wire::NodeKey;
 
 impl App {
@@ -27,6 +27,7 @@ impl App {
         match self.context.screen.overlays.last() {
             Some(Overlay::Palette { .. }) => return self.press_palette(key),
             Some(Overlay::FilterInput { .. }) => return self.press_filter(key),
+            Some(Overlay::Menu(_)) => return self.press_menu(key),
             Some(Overlay::Faults) => return self.press_faults(key),
             Some(Overlay::Action { .. }) => return self.press_action(key),
             Some(Overlay::Choose { .. }) => return self.press_choose(key),
@@ -47,23 +48,25 @@ impl App {
 
     /// Passes the command of a key to the page on top; `false`: the key has its usual meaning.
     fn press_on_page(&mut self, key: Key) -> bool {
-        let (page, handler): (KeyPage, fn(&mut Self, Command) -> bool) = match self.context.screen.overlays.last() {
-            Some(Overlay::History { .. } | Overlay::Incident { .. }) => (KeyPage::History, Self::run_on_history),
-            Some(Overlay::Raw { .. }) => (KeyPage::Raw, Self::run_on_raw),
-            Some(Overlay::PerNode { .. }) => (KeyPage::PerNode, Self::run_on_text),
-            Some(Overlay::Why { .. }) => (KeyPage::Why, Self::run_on_text),
-            Some(Overlay::Logs { .. }) => (KeyPage::Logs, Self::run_on_text),
-            Some(Overlay::Copies { .. }) => (KeyPage::Copies, Self::run_on_copies),
-            Some(Overlay::Matrix { .. }) => (KeyPage::Matrix, Self::run_on_matrix),
-            Some(Overlay::Reboots { .. }) => (KeyPage::Reboots, Self::run_on_reboots),
-            Some(Overlay::Fencing { .. }) => (KeyPage::Fencing, Self::run_on_fencing),
-            Some(Overlay::Rolling { .. }) => (KeyPage::Rolling, Self::run_on_rolling),
-            Some(Overlay::Clusters { .. }) => (KeyPage::Clusters, Self::run_on_clusters),
-            // The stage hides the selection, which must not move.
-            Some(Overlay::Stage) => return Command::of_key(key).is_some_and(|command| delta(command, 1).is_some()),
-            _ => return false,
-        };
-        page.command(key).or_else(|| Command::of_key(key)).is_some_and(|command| handler(self, command))
+        let top = self.screen_state().overlays.last();
+        // The stage hides the selection, which must not move.
+        if top == Some(&Overlay::Stage) {
+            return Command::of_key(key).is_some_and(|command| delta(command, 1).is_some());
+        }
+
+        let Some(page) = top.and_then(Overlay::key_page) else { return false };
+        let Some(command) = page.command(key).or_else(|| Command::of_key(key)) else { return false };
+        match page {
+            KeyPage::History => self.run_on_history(command),
+            KeyPage::Raw => self.run_on_raw(command),
+            KeyPage::Copies => self.run_on_copies(command),
+            KeyPage::Matrix => self.run_on_matrix(command),
+            KeyPage::Reboots => self.run_on_reboots(command),
+            KeyPage::Fencing => self.run_on_fencing(command),
+            KeyPage::Rolling => self.run_on_rolling(command),
+            KeyPage::Clusters => self.run_on_clusters(command),
+            _ => self.run_on_text(command),
+        }
     }
 
     /// Runs a command on a page of text; `false`: it has its usual meaning.
@@ -82,11 +85,8 @@ impl App {
 
     /// Runs a command.
     pub(super) fn run(&mut self, command: Command) {
-        if self.is_read_only() && command.changes_cluster() {
-            return self.context.notify("read-only: nothing can be changed");
-        }
-        if self.live().is_recorded() && !self.has_command(command) {
-            return self.context.notify("this needs a live cluster");
+        if let Some(obstacle) = self.obstacle(command) {
+            return self.context.notify(obstacle);
         }
         if self.is_config_on_top() && (self.run_on_config(command) || affects_rows(command)) {
             return;
@@ -108,6 +108,10 @@ impl App {
                 screen.focus = pane;
                 self.close_all_pages();
             }
+            Command::Overview => self.close_all_pages(),
+            Command::NextTab => self.step_tab(1),
+            Command::PreviousTab => self.step_tab(-1),
+            Command::Menu => self.open_menu(),
             Command::NextPane | Command::PreviousPane => {
                 self.close_all_pages();
                 self.focus_next(if command == Command::NextPane { 1 } else { -1 });
@@ -140,8 +144,7 @@ impl App {
             Command::Why => self.open_why(),
             Command::Logs => self.open_logs(),
             Command::Events => screen.open(Overlay::Events { scroll: 0 }),
-            Command::Faults if matches!(self.source, ClusterKind::Simulated(_)) => screen.open(Overlay::Faults),
-            Command::Faults => self.context.notify("only `hatui demo` can break things"),
+            Command::Faults => screen.open(Overlay::Faults),
             Command::Failover
             | Command::Promote
             | Command::Fence
@@ -149,13 +152,13 @@ impl App {
             | Command::Maintenance
             | Command::Cleanup
             | Command::StartStop
+            | Command::Ban
             | Command::Unmove
             | Command::Drbd => self.start_action(command),
-            Command::Action if self.actions.current_action().is_some() => {
+            Command::Action => {
                 self.actions.shows_commands = true;
                 screen.open(Overlay::Action { scroll: 0 });
             }
-            Command::Action => self.context.notify("no action running"),
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
             Command::Stage => self.toggle_stage(),
             Command::History => self.open_history(),
@@ -214,7 +217,7 @@ impl App {
         if is_on_stage && command == Command::Failover && self.targets().is_empty() {
             return self.context.notify("no running service to move");
         }
-        if self.hides_target() || (is_on_stage && command != Command::Failover) {
+        if self.hides_target_of(command) {
             return self.context.notify("close this page first (Esc)");
         }
         if self.context.paused.take().is_some() {
@@ -228,20 +231,13 @@ impl App {
             return;
         }
         if command == Command::Drbd
-            && let [subject] = self.targets().as_slice()
-            && let Some(replica) = self.replica_of(subject).filter(|replica| replica.split().is_some())
+            && let Some(name) = self.selected_split_brain()
         {
-            let name = replica.name.clone();
             return self.open_copies(&name);
         }
         let offers = self.offers_of(command);
         match offers.as_slice() {
-            [] => {
-                let doc = command.entry().map_or("", |entry| entry.doc);
-                let has_drbd = command == Command::Drbd && !self.cluster().state().replicas.is_empty();
-                let missing = if has_drbd { "select a DRBD resource (3), or its finding (6)" } else { doc };
-                self.context.notify(format!("not possible here: {missing}"));
-            }
+            [] => self.context.notify(format!("not possible here: {}", self.why_no_offer(command))),
             // An action on the whole cluster always needs a choice, even if it is the only one.
             [only] if !only.intent.is_about_the_whole_cluster() => self.begin_action(&only.intent),
             _ => {
@@ -250,13 +246,16 @@ impl App {
                 if marks > 0 {
                     title = format!("{title}, {marks} marked");
                 }
-                self.context.screen.open(Overlay::Choose { title, offers, chosen: 0 });
+                // In maintenance mode, only its end is possible.
+                let resuming =
+                    offers.iter().position(|offer| offer.intent.resumes() && self.refusal_of(&offer.intent).is_none());
+                self.context.screen.open(Overlay::Choose { title, offers, chosen: resuming.unwrap_or(0) });
             }
         }
     }
 
     fn press_choose(&mut self, key: Key) {
-        let command = KeyPage::Menu.command(key);
+        let command = KeyPage::Choice.command(key);
         if command != Some(Command::Back) && self.context.is_too_soon(KeyTarget::Box) {
             return;
         }
@@ -270,7 +269,7 @@ impl App {
             _ => {
                 let at = match command {
                     Some(Command::Open) => Some(*chosen),
-                    _ => KeyPage::Menu.keys(Command::Pick).iter().position(|digit| *digit == key),
+                    _ => KeyPage::Choice.keys(Command::Pick).iter().position(|digit| *digit == key),
                 };
                 if let Some(offer) = at.and_then(|at| offers.get(at)).cloned() {
                     self.context.screen.overlays.pop();
@@ -347,9 +346,8 @@ impl App {
         let source = state.source.as_ref().map(|(key, _)| key);
         let has_any = |key: &&NodeKey| self.raw_of(key).next().is_some();
         let shown = selected.into_iter().chain(source).find(has_any).or_else(|| self.raw_nodes().first().copied());
-        match shown.cloned() {
-            Some(node) => self.context.screen.open(Overlay::Raw { node, which: 0, scroll: 0 }),
-            None => self.context.notify("no output yet"),
+        if let Some(node) = shown.cloned() {
+            self.context.screen.open(Overlay::Raw { node, which: 0, scroll: 0 });
         }
     }
 

@@ -5,6 +5,7 @@
 //!
 //! - **One way in** (`update.rs`), and **one table of keys** (`command/table.rs`). Handlers match on commands, never on
 //!   letters.
+//! - **Tabs and the menu only run commands** (`tabs.rs`, `menu.rs`), and `obstacles.rs` says why one is not possible.
 //! - **A query has one life cycle** (`queries`): it is polled, starts what is due, and takes its results by `RunId`.
 //!   Other parts ask with `want_cib` and `want_agent`, and find the answer in the model.
 //! - **Pages are text.** `pages` creates lines with tones; the screen and the tests read the same lines.
@@ -41,8 +42,10 @@ mod history;
 mod keys;
 pub(crate) mod labels;
 mod line;
+pub(crate) mod menu;
 mod mouse;
 mod navigate;
+mod obstacles;
 mod openers;
 #[doc(hidden)]
 pub mod pages;
@@ -58,6 +61,7 @@ mod shorten;
 mod stage;
 mod subject;
 mod summary;
+pub(crate) mod tabs;
 mod update;
 
 pub use actions::{Actions, Audit, DurationRecord, StatusLine};

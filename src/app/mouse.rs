@@ -1,11 +1,13 @@
 //! The mouse: a click focuses and selects, the wheel scrolls.
 
 use super::event::{Hit, Mouse};
+use super::screen::Overlay;
 use super::{App, KeyTarget};
 
 impl App {
     /// Handles a mouse event.
     pub(super) fn mouse(&mut self, mouse: Mouse) {
+        self.context.screen.notice = None;
         match mouse {
             _ if self.screen_state().is_too_small() => {}
             // The keys of the footer move when the selection changes.
@@ -13,6 +15,11 @@ impl App {
                 if !self.context.is_too_soon(KeyTarget::Row) {
                     self.run(command);
                 }
+            }
+            Mouse::Click(Hit::Tab(view)) => self.switch_view(view),
+            Mouse::Click(Hit::MenuEntry(index)) => self.run_menu_entry(index),
+            Mouse::Wheel(_, delta) if let Some(Overlay::Menu(menu)) = self.context.screen.overlays.last_mut() => {
+                menu.move_by(delta.into());
             }
             Mouse::Click(Hit::History(panel, row)) => self.click_history(panel, row),
             Mouse::Wheel(Hit::History(panel, _), delta) => self.turn_wheel_on_history(panel, isize::from(delta)),
@@ -29,7 +36,7 @@ impl App {
             Mouse::Wheel(Hit::Overlay, delta) => {
                 self.scroll_overlay(isize::from(delta));
             }
-            Mouse::Click(Hit::Overlay | Hit::Nothing) | Mouse::Wheel(Hit::Footer(_) | Hit::Nothing, _) => {}
+            Mouse::Click(Hit::Overlay | Hit::Nothing) | Mouse::Wheel(..) => {}
         }
     }
 }

@@ -122,7 +122,9 @@ fn name_of(subject: &Subject) -> Option<(&'static str, &str)> {
 /// Whether a command is only useful as a key.
 fn is_key_only(command: Command) -> bool {
     use Command::{Back, Left, NextPane, Open, Palette, PreviousPane, Right};
-    delta(command, 1).is_some() || matches!(command, Left | Right | Back | NextPane | PreviousPane | Palette | Open)
+    delta(command, 1).is_some()
+        || matches!(command, Command::NextTab | Command::PreviousTab)
+        || matches!(command, Left | Right | Back | NextPane | PreviousPane | Palette | Open)
 }
 
 /// How well `word` matches the typed text, smaller is better; `None`: not at all.

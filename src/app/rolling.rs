@@ -17,9 +17,6 @@ impl App {
 
     /// Starts rolling maintenance of the marked nodes, or of all if none is marked; or shows the running one.
     pub(super) fn open_rolling(&mut self) {
-        if self.live().state().status.is_none() {
-            return self.context.notify("no cluster status yet");
-        }
         let name = |subject: &Subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None };
         let marked: Vec<NodeName> = self.screen_state().marked.iter().filter_map(name).collect();
         // Nodes can also be marked after the page was first opened.

@@ -7,7 +7,9 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::actions::Offer;
+use super::command::KeyPage;
 use super::line::LineEdit;
+use super::menu::Menu;
 use super::palette::Completion;
 use super::subject::{Pane, ResourcePath, Subject};
 use crate::model::{DrbdName, NodeName};
@@ -15,6 +17,9 @@ use crate::wire::{NodeKey, Stamp};
 
 /// The smallest size of the terminal, in columns and rows.
 pub const MIN_SIZE: (u16, u16) = (60, 16);
+
+/// The rows of the verdict, the tabs and the facts.
+pub(crate) const HEADER_HEIGHT: u16 = 3;
 
 /// The state of the screen.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -67,6 +72,21 @@ impl Screen {
     /// Whether the terminal is smaller than [`MIN_SIZE`].
     pub fn is_too_small(&self) -> bool {
         self.size.0 < MIN_SIZE.0 || self.size.1 < MIN_SIZE.1
+    }
+
+    /// The rows between the header and the footer.
+    pub(super) fn body_height(&self) -> usize {
+        self.size.1.saturating_sub(HEADER_HEIGHT + 1).into()
+    }
+
+    /// The rows inside the frame of a page.
+    pub(super) fn page_height(&self) -> usize {
+        self.body_height().saturating_sub(2)
+    }
+
+    /// The columns inside the frame and the margins of a page.
+    pub(super) fn page_width(&self) -> usize {
+        self.size.0.saturating_sub(4).into()
     }
 
     /// Whether the target has not changed for a second, the time to see it. Before that, a key may be aimed at the old one.
@@ -193,7 +213,9 @@ pub enum Overlay {
         /// Lines scrolled from the newest.
         scroll: usize,
     },
-    /// A menu of actions.
+    /// All that can be done.
+    Menu(Menu),
+    /// The actions of one key.
     Choose {
         title: String,
         offers: Vec<Offer>,
@@ -227,6 +249,33 @@ pub enum Overlay {
 }
 
 impl Overlay {
+    /// Whether it hides all that is below it.
+    pub(crate) fn is_page(&self) -> bool {
+        !matches!(
+            self,
+            Self::FilterInput { .. } | Self::Palette { .. } | Self::Faults | Self::Failure { .. } | Self::Menu(_)
+        )
+    }
+
+    /// The keys that a page has besides the usual ones.
+    pub(super) fn key_page(&self) -> Option<KeyPage> {
+        Some(match self {
+            Self::Config => KeyPage::Configuration,
+            Self::History { .. } | Self::Incident { .. } => KeyPage::History,
+            Self::Raw { .. } => KeyPage::Raw,
+            Self::PerNode { .. } => KeyPage::PerNode,
+            Self::Why { .. } => KeyPage::Why,
+            Self::Logs { .. } => KeyPage::Logs,
+            Self::Copies { .. } => KeyPage::Copies,
+            Self::Matrix { .. } => KeyPage::Matrix,
+            Self::Reboots { .. } => KeyPage::Reboots,
+            Self::Fencing { .. } => KeyPage::Fencing,
+            Self::Rolling { .. } => KeyPage::Rolling,
+            Self::Clusters { .. } => KeyPage::Clusters,
+            _ => return None,
+        })
+    }
+
     /// Whether the filter applies to its lines.
     pub fn is_filtered(&self) -> bool {
         matches!(

@@ -20,8 +20,11 @@ const MAX_TARGET_WIDTH: usize = 24;
 /// The columns between two keys.
 const GAP: u16 = 2;
 
-/// Below this width, the keys of the palette and of the configuration make room for the keys of the selection.
+/// Below this width, the key of the palette makes room for the keys of the selection.
 const MIN_WIDTH_WITH_PALETTE: u16 = 100;
+
+/// Below this width, the key of the help does so too. The menu has both.
+const MIN_WIDTH_WITH_HELP: u16 = 80;
 
 /// A key of the footer, with its place.
 struct KeyHint {
@@ -59,8 +62,13 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
 /// The command of the key at a place.
 pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Option<Command> {
     let screen = scene.app.screen_state();
-    if !regions.footer.contains(at) || !screen.overlays.is_empty() || screen.notice.is_some() {
+    if !regions.footer.contains(at) || screen.notice.is_some() {
         return None;
+    }
+    if !screen.overlays.is_empty() {
+        // The footer of a page begins with the menu.
+        return (scene.app.can_navigate() && at.x <= columns(&key_line(Command::Menu, "menu")))
+            .then_some(Command::Menu);
     }
     key_hints(regions.footer, scene).into_iter().find(|hint| hint.area.contains(at)).map(|hint| hint.command)
 }
@@ -74,9 +82,12 @@ fn key_line(command: Command, label: &str) -> Line {
 fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
     let mut hints = Vec::new();
     let mut free = Rect { x: row.x + 1, width: row.width.saturating_sub(2), ..row };
-    let is_wide = row.width >= MIN_WIDTH_WITH_PALETTE;
-    let program_keys = scene.app.program_keys().into_iter().rev();
-    for key in program_keys.filter(|key| is_wide || !matches!(key.command, Command::Palette | Command::Config)) {
+    let program_keys = scene.app.program_keys().into_iter().rev().filter(|key| match key.command {
+        Command::Palette => row.width >= MIN_WIDTH_WITH_PALETTE,
+        Command::Help => row.width >= MIN_WIDTH_WITH_HELP,
+        _ => true,
+    });
+    for key in program_keys {
         let line = key_line(key.command, key.label);
         let area = after(free, free.width.saturating_sub(columns(&line)));
         free.width = free.width.saturating_sub(area.width + GAP);

@@ -1,12 +1,12 @@
-//! The two lines at the top: verdict and headline; quorum, DC, fencing and monitored nodes.
+//! The three lines at the top: verdict and headline; the tabs; quorum, DC, fencing and monitored nodes.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::scene::Scene;
-use super::symbols;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, cut, put, put_line, width};
+use super::{symbols, tabs};
 use crate::app::{Branch, ClusterKind, Line, RecoveryState, Tone, clock, labels};
 use crate::model::{Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Rule, Severity, verdict_word};
 
@@ -18,10 +18,11 @@ const LEAST_IMPORTANT: u8 = 6;
 
 /// Draws the header.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
-    let first = Rect { height: 1, ..area };
-    let second = Rect { y: area.y + 1, height: 1, ..area };
-    verdict_line(buffer, first, scene);
-    put_line(buffer, second, &facts(scene, usize::from(area.width)), scene);
+    verdict_line(buffer, Rect { height: 1, ..area }, scene);
+    tabs::draw(buffer, area, scene);
+    if !tabs::has_views(scene) {
+        put_line(buffer, Rect { y: area.bottom() - 1, ..area }, &facts(scene, usize::from(area.width)), scene);
+    }
 }
 
 /// Labels for a cluster that is simulated, paused or read-only.
@@ -89,7 +90,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     put(buffer, rest, &clock, scene.tone(Tone::Plain));
 }
 
-/// The second line: as many facts as fit, the most important first.
+/// The last line: as many facts as fit, the most important first.
 fn facts(scene: &Scene<'_>, room: usize) -> Line {
     // In the order on the screen; facts with a larger number are left out first.
     let facts = [

@@ -2,7 +2,7 @@
 
 use ratatui::layout::{Position, Rect};
 
-use super::{Appearance, Regions, Scene, footer, layout, overlays};
+use super::{Appearance, Regions, Scene, footer, layout, overlays, tabs};
 use crate::app::App;
 use crate::app::event::Hit;
 use crate::app::screen::Overlay;
@@ -18,10 +18,16 @@ pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
     if let Some(command) = footer::command_at(&regions, &scene, at) {
         return Hit::Footer(command);
     }
+    if let Some(command) = tabs::command_at(regions.header, &scene, at) {
+        return Hit::Tab(command);
+    }
     if let Some(hit) = app.history_hit(column.into(), row.into()) {
         return hit;
     }
     match app.screen_state().overlays.last() {
+        Some(Overlay::Menu(menu)) => {
+            overlays::menu::entry_at(regions.body, menu, at).map_or(Hit::Overlay, Hit::MenuEntry)
+        }
         Some(Overlay::Config | Overlay::FilterInput { .. }) if app.shows_config() => Hit::Overlay,
         None | Some(Overlay::FilterInput { .. }) => on_panes(app, &regions, &scene, at),
         Some(overlay) => {

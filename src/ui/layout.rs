@@ -3,6 +3,7 @@
 use ratatui::layout::{Margin, Rect};
 
 use super::panes;
+use crate::app::screen::HEADER_HEIGHT;
 use crate::app::{App, MIN_SIZE, Pane, Row};
 
 /// From this width on, the panes are in two columns, with the findings below both.
@@ -25,7 +26,7 @@ const RANKS: [Pane; 6] = [Pane::Nodes, Pane::Findings, Pane::Resources, Pane::Re
 pub struct Regions {
     /// Whether the terminal is too small; the other fields are not valid then.
     pub too_small: bool,
-    /// The two lines of the header.
+    /// The lines of the header.
     pub header: Rect,
     /// The area between header and footer, for panes and overlays.
     pub body: Rect,
@@ -103,8 +104,8 @@ pub fn layout(size: (u16, u16), app: &App) -> Regions {
     let line = |y: u16| Rect { x: 0, y, width: columns, height: 1 };
     let mut regions = Regions {
         too_small: columns < MIN_SIZE.0 || rows < MIN_SIZE.1,
-        header: Rect { height: 2.min(rows), ..line(0) },
-        body: Rect { y: 2.min(rows), height: rows.saturating_sub(3), ..line(0) },
+        header: Rect { height: HEADER_HEIGHT.min(rows), ..line(0) },
+        body: Rect { y: HEADER_HEIGHT.min(rows), height: rows.saturating_sub(HEADER_HEIGHT + 1), ..line(0) },
         panes: Vec::new(),
         aside: None,
         strip: None,

@@ -15,6 +15,7 @@ mod released;
 mod scene;
 mod stage;
 mod symbols;
+mod tabs;
 mod theme;
 mod widgets;
 mod wizard;

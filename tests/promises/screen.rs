@@ -37,7 +37,7 @@ fn click_on_a_newer_command_of_the_footer_is_its_key() {
     });
     let events: Vec<Event> = clicks.collect();
 
-    assert!(events.contains(&Event::Key(Key::Char('o'))), "{events:?}");
+    assert!(events.contains(&Event::Key(Key::Char('M'))), "{events:?}");
     assert!(events.contains(&Event::Mouse(Mouse::Click(Hit::Footer(Command::Help)))), "{events:?}");
     assert_eq!(Command::of_key(Key::Char('o')), None);
 }

@@ -79,7 +79,7 @@ impl Actions {
         }
     }
 
-    fn left_over_offers(&self, context: &AppContext) -> Vec<Offer> {
+    pub(in crate::app) fn left_over_offers(&self, context: &AppContext) -> Vec<Offer> {
         let mut offers = Vec::new();
         for entry in self.leftovers(context) {
             let (label, intent) = match entry.left() {
@@ -99,9 +99,6 @@ impl Actions {
     /// Opens the menu of left-over changes; each one is undone by its own command.
     pub(in crate::app) fn show_left_over(&self, context: &mut AppContext) {
         let offers = self.left_over_offers(context);
-        if offers.is_empty() {
-            return context.notify("nothing left over");
-        }
         let title = "left over".to_owned();
         context.screen.open(Overlay::Choose { title, offers, chosen: 0 });
     }

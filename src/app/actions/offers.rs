@@ -80,6 +80,7 @@ impl App {
             Command::Maintenance => self.maintenance_offers(&targets),
             Command::Cleanup => self.cleanup_offers(&targets, status),
             Command::StartStop => for_targets(Self::start_stop_offers),
+            Command::Ban => for_targets(Self::ban_offers),
             Command::Unmove => self.clear_offers(&targets),
             Command::Drbd => for_targets(Self::drbd_offers),
             _ => Vec::new(),
@@ -110,6 +111,16 @@ impl App {
 
     fn failover_offers(&self, subject: &Subject, status: &PacemakerStatus) -> Vec<Offer> {
         self.root_of(subject).map_or_else(Vec::new, |root| move_offers(root, status))
+    }
+
+    fn ban_offers(&self, subject: &Subject, status: &PacemakerStatus) -> Vec<Offer> {
+        let Some((root, _)) = self.resource_of(subject) else { return Vec::new() };
+        let bans = status.members.iter().map(|member| Intent::Ban {
+            resource: root.id().clone(),
+            node: member.name.clone(),
+            promoted_only: root.is_promotable(),
+        });
+        bans.map(|ban| titled(ban, "")).collect()
     }
 
     fn promote_offers(&self, subject: &Subject, status: &PacemakerStatus) -> Vec<Offer> {

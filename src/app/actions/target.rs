@@ -3,7 +3,7 @@
 use crate::app::command::Command;
 use crate::app::screen::Overlay;
 use crate::app::{App, QueryKind, ResourcePath, Subject};
-use crate::model::{Item, ResourceId};
+use crate::model::{DrbdName, Item, ResourceId};
 
 impl App {
     /// The target of actions: the visible marked rows of the focused pane, else its selection; with a page on top, the subject
@@ -105,9 +105,17 @@ impl App {
         lost.iter().cloned().map(Subject::Node).collect()
     }
 
-    /// Whether the page on top hides the target of actions.
-    pub(in crate::app) fn hides_target(&self) -> bool {
-        !self.screen_state().overlays.is_empty() && self.targets().is_empty()
+    /// Whether the page on top hides the target of a key. The stage has one only for a failover.
+    pub(in crate::app) fn hides_target_of(&self, command: Command) -> bool {
+        let top = self.screen_state().overlays.last();
+        top.is_some_and(|top| self.targets().is_empty() || (*top == Overlay::Stage && command != Command::Failover))
+    }
+
+    /// The DRBD resource of the target, if it has a split brain.
+    pub(in crate::app) fn selected_split_brain(&self) -> Option<DrbdName> {
+        let targets = self.targets();
+        let [subject] = targets.as_slice() else { return None };
+        self.replica_of(subject).filter(|replica| replica.split().is_some()).map(|replica| replica.name.clone())
     }
 
     /// The top-level resource of a row, and the ID for actions on the row: members of a group have their own, else it is the ID

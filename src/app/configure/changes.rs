@@ -28,9 +28,6 @@ impl App {
                 }
                 None => self.undo_edit(),
             },
-            Command::Apply if self.collected_edits().is_empty() => {
-                self.context.notify("no collected changes: Ctrl-S in a form collects one");
-            }
             Command::Apply => self.send_collected_edits(),
             _ => self.change_selection(command),
         }
@@ -52,7 +49,7 @@ impl App {
         Some([edit.program().to_owned()].into_iter().chain(edit.arguments().iter().cloned()).collect())
     }
 
-    fn selected_fix(&self) -> Option<Vec<String>> {
+    pub(in crate::app) fn selected_fix(&self) -> Option<Vec<String>> {
         self.fix_of(self.targets().first()?)
     }
 

@@ -93,6 +93,11 @@ impl App {
         self.screen_state().overlays.last() == Some(&Overlay::Config)
     }
 
+    /// Whether its page is a list in which letters are commands.
+    pub(super) fn is_on_config_list(&self) -> bool {
+        self.config.list().is_some_and(|list| list.input.is_none())
+    }
+
     /// Whether its page has a search or a form, in which no letter is a command.
     pub(super) fn config_takes_text(&self) -> bool {
         match self.config.pages.last() {
@@ -147,6 +152,7 @@ impl App {
 
     /// Goes to the overview.
     pub(super) fn close_all_pages(&mut self) {
+        self.cancel_history();
         self.config = ConfigScreen::default();
         self.context.screen.overlays.clear();
     }

@@ -105,9 +105,7 @@ impl App {
     }
 
     fn page_size(&self) -> PageSize {
-        let (columns, rows) = self.screen_state().size;
-        // Two lines of the header, two of the frame, one of the footer.
-        PageSize { width: usize::from(columns.saturating_sub(4)), height: usize::from(rows.saturating_sub(5)) }
+        PageSize { width: self.screen_state().page_width(), height: self.screen_state().page_height() }
     }
 
     /// The room below the banner.

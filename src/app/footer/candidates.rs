@@ -1,4 +1,4 @@
-//! What an operator is likely to want: first what ends an unusual state, then daily work, then other views.
+//! What an operator is likely to want: first what ends an unusual state, then daily work. The menu has all the rest.
 
 use super::FooterKey;
 use crate::action::intent::Intent;
@@ -38,18 +38,6 @@ const END_MAINTENANCE_MODE: FooterKey = FooterKey {
 /// A start is planned from the disks of the nodes, which are read only after the choice.
 const START_STACK: FooterKey = FooterKey::page(Command::Stack, "start");
 
-/// The views that do not depend on the selection.
-const VIEWS: [Command; 8] = [
-    Command::Stage,
-    Command::Filter,
-    Command::Zoom,
-    Command::PerNode,
-    Command::Events,
-    Command::Raw,
-    Command::CommandLog,
-    Command::Pause,
-];
-
 fn switches_maintenance_of_rows(intent: &Intent, wanted: Switch) -> bool {
     matches!(intent, Intent::Maintenance(_, switch) if *switch == wanted) && !intent.is_about_the_whole_cluster()
 }
@@ -83,11 +71,10 @@ impl App {
             keys.extend(is_finding.then(|| FooterKey::of(Command::Open)));
             keys.extend(row.likely);
             keys.push(FooterKey::of(Command::Open));
-            keys.extend(self.is_simulated().then(|| FooterKey::of(Command::Stage)));
             keys.extend(row.others.into_iter().filter(|_| !is_finding));
             keys.push(FooterKey::of(Command::Logs));
         }
-        keys.extend(VIEWS.map(FooterKey::of));
+        keys.extend([Command::Filter, Command::Zoom].map(FooterKey::of));
         // In a split brain the service must not move before the copies are compared.
         if self.has_split_brain() {
             keys.retain(|key| ![FAILOVER.label, PROMOTE.label, STANDBY.label].contains(&key.label));

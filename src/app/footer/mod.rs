@@ -7,7 +7,6 @@ mod candidates;
 
 use super::App;
 use super::command::Command;
-use crate::action::catalog::plan;
 use crate::action::intent::Intent;
 
 /// The number of actions of one key that are planned. A node can have hundreds of clones to promote.
@@ -53,7 +52,7 @@ impl App {
     /// The keys of hatui itself, which end each footer.
     pub(crate) fn program_keys(&self) -> Vec<FooterKey> {
         let quit = if self.is_nested() { FooterKey::page(Command::Back, "back") } else { FooterKey::of(Command::Quit) };
-        let others = [Command::Config, Command::Faults, Command::Palette, Command::Help].into_iter();
+        let others = [Command::Menu, Command::Faults, Command::Palette, Command::Help].into_iter();
         others.filter(|command| self.has_command(*command)).map(FooterKey::of).chain([quit]).collect()
     }
 
@@ -66,21 +65,19 @@ impl App {
         let is_action = key.command.changes_cluster();
         let is_busy = self.paused_since().is_some() || self.actions.is_running();
         match key.command {
-            command if !self.has_command(command) => false,
-            Command::Action => self.actions.current_action().is_some(),
-            Command::Raw => !self.feeds.raw.is_empty(),
-            Command::Logs => self.targets().first().is_some_and(|subject| self.logs_about(subject).is_some()),
-            _ if is_action && (is_busy || self.is_read_only()) => false,
+            command if !self.has_command(command) || self.obstacle(command).is_some() => false,
+            Command::Action => true,
+            Command::Logs => self.log_target().is_some(),
+            _ if is_action && is_busy => false,
             command => key.actions.is_none_or(|is_meant| self.can_plan(command, is_meant)),
         }
     }
 
     fn can_plan(&self, command: Command, is_meant: fn(&Intent) -> bool) -> bool {
-        let situation = self.situation();
         let mut intents: Vec<Intent> = self.offers_of(command).into_iter().map(|offer| offer.intent).collect();
         intents.retain(is_meant);
         // Moves to nodes that are away must not use up the plans.
         intents.sort_by_key(|intent| matches!(intent, Intent::Move { to, .. } if !self.is_online(to)));
-        intents.iter().take(MAX_PLANS).any(|intent| plan(intent, situation).is_ok_and(|plan| !plan.refused()))
+        intents.iter().take(MAX_PLANS).any(|intent| self.refusal_of(intent).is_none())
     }
 }

@@ -44,8 +44,7 @@ impl App {
         self.remember_history_view();
         match command {
             Command::Back | Command::Quit if is_reading => {
-                self.past.state = None;
-                self.context.effects.push(Effect::CancelHistory);
+                self.cancel_history();
                 return false;
             }
             Command::Refresh | Command::NextPeriod if is_reading => {}

@@ -5,7 +5,7 @@ use core::ops::Range;
 use super::layout::{HistoryLayout, HistoryPanel, PanelPlace};
 use super::{HistoryBrowser, HistoryEntry};
 use crate::app::pages::history::{ReportRow, incident_rows, period_rows};
-use crate::app::screen::Overlay;
+use crate::app::screen::{HEADER_HEIGHT, Overlay};
 use crate::app::{App, Line};
 use crate::history::{History, Incident};
 
@@ -122,12 +122,11 @@ impl App {
         let position = entries.iter().position(|entry| *entry == browser.selected).unwrap_or(newest);
         let incident = entries.get(position).and_then(|entry| entry.incident(history));
         let layout = HistoryLayout {
-            // Two lines of the header, one of the footer.
             body: PanelPlace {
                 left: 0,
-                top: 2,
+                top: HEADER_HEIGHT.into(),
                 width: screen.size.0.into(),
-                height: screen.size.1.saturating_sub(3).into(),
+                height: screen.body_height(),
             },
             lanes: browser.lanes.len(),
             focus: self.history_focus(),

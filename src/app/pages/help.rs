@@ -1,17 +1,17 @@
-//! The help: the keys of the current page, all keys from the table of commands, signs and terms.
+//! The help: one screen with all that one must learn; below it the keys of the current page, all keys from the table of commands, signs and terms.
 
 use std::collections::BTreeSet;
 
 use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::app::command::{Command, CommandEntry, HelpGroup, KeyLabel, KeyPage};
 use crate::app::screen::Overlay;
-use crate::app::{App, Key, Pane, Subject};
+use crate::app::{App, Key};
 
 /// From this width on, the help has two columns.
 const TWO_COLUMN_WIDTH: usize = 100;
 
 /// The columns for the keys of a command.
-const KEYS_WIDTH: usize = 12;
+const KEYS_WIDTH: usize = 13;
 
 /// The signs, with their meaning.
 const SIGNS: &[(&str, Tone, &str)] = &[
@@ -47,7 +47,7 @@ pub fn page_keys() -> Vec<KeyLabel> {
 
 /// What the mouse does.
 const MOUSE: &[(&str, &str)] = &[
-    ("click", "focus a pane, select a row, press a key of the footer"),
+    ("click", "open a tab, select a row, press a key of the footer or the menu"),
     ("wheel", "move the selection, scroll a page"),
 ];
 
@@ -97,11 +97,17 @@ struct HelpSection {
     has_short_rows: bool,
 }
 
+impl HelpSection {
+    fn of_keys(heading: &str, keys: Vec<KeyLabel>) -> Self {
+        Self { heading: heading.to_owned(), rows: key_rows(keys), has_short_rows: false }
+    }
+}
+
 /// The help page.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
     let mut found = BTreeSet::new();
-    for mut section in sections(app, width) {
+    for mut section in sections(app) {
         // A search lists each row once, and the name of a section finds all its rows.
         if !context.filter.is_empty() && !section.heading.eq_ignore_ascii_case(context.filter) {
             section.rows.retain(|row| row.matches(context) && found.insert(row.doc));
@@ -125,17 +131,16 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     Page { title: format!("help{}", context.filter_suffix()), lines, fixed: 0, keys: &[("/", "search")] }
 }
 
-fn sections(app: &App, width: usize) -> Vec<HelpSection> {
-    let mut sections = vec![current_keys(app, width)];
+fn sections(app: &App) -> Vec<HelpSection> {
+    let mut sections = first_screen(app);
+    sections.push(HelpSection::of_keys("This page", current_keys(app)));
     for group in HelpGroup::ALL {
         let entries = KeyPage::Any.entries().iter().filter(|entry| entry.group == group && is_listed(app, entry));
         let rows = match group {
             HelpGroup::Page => key_rows(page_keys()),
             _ => entries.map(HelpRow::of_command).collect(),
         };
-        let section = HelpSection { heading: group.word().to_owned(), rows, has_short_rows: group != HelpGroup::Page };
-        let is_first = group == HelpGroup::Configure && app.shows_config();
-        sections.insert(if is_first { 1 } else { sections.len() }, section);
+        sections.push(HelpSection { heading: group.word().to_owned(), rows, has_short_rows: group != HelpGroup::Page });
     }
     for (heading, rows) in [
         ("Mouse", rows_of(Tone::Key, MOUSE)),
@@ -159,63 +164,36 @@ fn key_rows(keys: Vec<KeyLabel>) -> Vec<HelpRow> {
     keys.into_iter().map(|key| HelpRow::new(Tone::Key, &key.keys, key.label)).collect()
 }
 
-/// The keys of the page below the help, or else of the focused pane.
-fn current_keys(app: &App, width: usize) -> HelpSection {
-    let screen = app.screen_state();
-    let below = screen.overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. })).last();
-    let Some(overlay) = below else {
-        let common = [Command::Open, Command::Filter, Command::Zoom, Command::NextPane, Command::Palette];
-        let rows = command_rows(app, &[commands_of(screen.focus), &common].concat());
-        return HelpSection { heading: format!("This pane: {}", screen.focus.title()), rows, has_short_rows: true };
-    };
-    if *overlay == Overlay::Config {
-        let rows = key_rows([KeyPage::Configuration.help(), KeyPage::Form.help()].concat());
-        return HelpSection { heading: "This page: configuration".to_owned(), rows, has_short_rows: false };
-    }
-    if *overlay == Overlay::Stage || (matches!(overlay, Overlay::Action { .. }) && app.is_action_on_stage()) {
-        let rows = key_rows(app.stage_keys(!app.is_read_only()));
-        return HelpSection { heading: "This page: stage".to_owned(), rows, has_short_rows: true };
-    }
-    if matches!(overlay, Overlay::History { .. } | Overlay::Incident { .. }) {
-        let rows = key_rows(KeyPage::History.help());
-        return HelpSection { heading: "This page: history".to_owned(), rows, has_short_rows: false };
-    }
-    let page = super::filtered_page(app, overlay, width, "", super::CommandLayout::Folded).unwrap_or_default();
-    let mut commands = match overlay {
-        Overlay::Details { subject: Subject::Node(_), .. } => commands_of(Pane::Nodes),
-        Overlay::Details { subject: Subject::Resource(_), .. } | Overlay::Why { .. } => commands_of(Pane::Resources),
-        Overlay::Details { subject: Subject::Finding(_), .. } => commands_of(Pane::Findings),
-        Overlay::Details { subject, .. } if subject.replica().is_some() => commands_of(Pane::Replication),
-        _ => &[],
-    }
-    .to_vec();
-    commands.extend(overlay.is_filtered().then_some(Command::Filter));
-    commands.extend(page.keys.iter().all(|(_, label)| *label != "copy").then_some(Command::Copy));
-    let mut rows = rows_of(Tone::Key, page.keys);
-    rows.extend(command_rows(app, &commands));
-    rows.extend(key_rows(vec![Command::Back.label("close the page")]));
-    HelpSection { heading: format!("This page: {}", page.title), rows, has_short_rows: true }
-}
-
-/// The commands for the rows of a pane. Unlike the footer, the help also names those that the present state does not call for.
-fn commands_of(pane: Pane) -> &'static [Command] {
+/// It fits into a terminal of 80 columns and 24 rows.
+fn first_screen(app: &App) -> Vec<HelpSection> {
     use Command::{
-        Cleanup, Compare, Drbd, Events, Failover, Fence, Fencing, History, Logs, Maintenance, PerNode, Promote,
-        Reboots, Standby, StartStop, Unmove, Why,
+        Back, Down, Failover, Fence, Menu, NextPane, NextTab, Palette, PreviousTab, Promote, Standby, Undo, Up,
     };
-    match pane {
-        Pane::Nodes => &[Standby, Maintenance, Fence, Cleanup, Promote, Logs, Reboots],
-        Pane::Resources => &[Failover, StartStop, Cleanup, Maintenance, Promote, Unmove, Why, Logs],
-        Pane::Replication => &[Drbd, Compare, Promote, Logs],
-        Pane::Quorum => &[PerNode, Fencing],
-        Pane::Events => &[Events, History],
-        Pane::Findings => &[Cleanup, Unmove, Drbd, Why, Logs],
-    }
+
+    let basics = vec![
+        KeyPage::Any.label(&[PreviousTab, NextTab], "change the tab; its letter or a click does the same"),
+        KeyPage::Any.label(&[Up, Down, NextPane], "select a row; Tab goes to the next pane"),
+        Menu.label("open the menu: all that can be done, with its key"),
+        Back.label("go back, or cancel"),
+    ];
+    let daily = [Failover, Promote, Standby, Fence, Undo, Palette].into_iter().filter_map(Command::entry);
+    let daily = daily.filter(|entry| is_listed(app, entry)).map(|entry| entry.command.label(entry.doc));
+    let rest = vec![Down.label("scroll to all keys, signs and terms"), Command::Filter.label("search them")];
+
+    vec![
+        HelpSection::of_keys("Four things are enough", basics),
+        HelpSection::of_keys("Short cuts: each change shows a preview and asks first", daily.collect()),
+        HelpSection::of_keys("More help", rest),
+    ]
 }
 
-fn command_rows(app: &App, commands: &[Command]) -> Vec<HelpRow> {
-    let entries = commands.iter().filter_map(|command| command.entry());
-    entries.filter(|entry| is_listed(app, entry) && app.has_command(entry.command)).map(HelpRow::of_command).collect()
+/// The keys of the page below the help.
+fn current_keys(app: &App) -> Vec<KeyLabel> {
+    let below = app.screen_state().overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. }));
+    match below.last().and_then(Overlay::key_page) {
+        Some(KeyPage::Configuration) => [KeyPage::Configuration.help(), KeyPage::Form.help()].concat(),
+        page => page.map(KeyPage::help).unwrap_or_default(),
+    }
 }
 
 /// The keys of a command, as many as fit.

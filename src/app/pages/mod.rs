@@ -184,10 +184,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
 
 /// The page of an overlay. The layout counts for the pages that a subcommand prints.
 pub(crate) fn page_with_layout(app: &App, overlay: &Overlay, width: usize, layout: CommandLayout) -> Option<Page> {
-    filtered_page(app, overlay, width, &app.screen_state().page_filter, layout)
-}
-
-fn filtered_page(app: &App, overlay: &Overlay, width: usize, filter: &str, layout: CommandLayout) -> Option<Page> {
+    let filter = &app.screen_state().page_filter;
     let context = PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter };
     match overlay {
         Overlay::Help { .. } => Some(help::page(app, &context, width)),
@@ -219,6 +216,7 @@ fn filtered_page(app: &App, overlay: &Overlay, width: usize, filter: &str, layou
         Overlay::Rolling { .. } => Some(rolling::page(app, width)),
         Overlay::Config => app.config_page(width),
         Overlay::Choose { .. }
+        | Overlay::Menu(_)
         | Overlay::Faults
         | Overlay::Stage
         | Overlay::Palette { .. }
@@ -233,13 +231,13 @@ pub fn action_to_copy(app: &App, width: usize) -> Page {
 }
 
 impl App {
+    fn top_page(&self) -> Option<Page> {
+        page(self, self.screen_state().overlays.last()?, self.screen_state().page_width())
+    }
+
     /// The number of lines that the page on top has for its rows.
     fn list_height(&self) -> usize {
-        let (columns, rows) = self.screen_state().size;
-        let top =
-            self.screen_state().overlays.last().and_then(|top| page(self, top, usize::from(columns.saturating_sub(4))));
-        // Two lines of the header, two of the frame, one of the footer, and the fixed lines of the page.
-        usize::from(rows.saturating_sub(5)).saturating_sub(top.map_or(0, |page| page.fixed)).max(1)
+        self.screen_state().page_height().saturating_sub(self.top_page().map_or(0, |page| page.fixed)).max(1)
     }
 
     /// Scrolls the page on top, which has one line for each row, until a row is visible.
@@ -259,11 +257,7 @@ impl App {
 
     /// The largest scroll position of the page on top: its last line is at the bottom.
     pub(super) fn max_scroll(&self) -> usize {
-        let (columns, rows) = self.screen_state().size;
-        let width = usize::from(columns.saturating_sub(4));
-        let page = self.screen_state().overlays.last().and_then(|overlay| page(self, overlay, width));
-        // Two lines of the header, two of the frame, one of the footer.
-        let room = usize::from(rows.saturating_sub(5));
-        page.map_or(0, |page| page.lines.len().saturating_sub(room.max(page.fixed + 1)))
+        let room = self.screen_state().page_height();
+        self.top_page().map_or(0, |page| page.lines.len().saturating_sub(room.max(page.fixed + 1)))
     }
 }

@@ -172,13 +172,17 @@ impl App {
 
     /// Opens the page for the selection; on the page itself, reads the logs again.
     pub(in crate::app) fn open_logs(&mut self) {
-        let target = match self.context.screen.overlays.last() {
-            Some(Overlay::Logs { .. }) => self.logs().map(|logs| logs.of.clone()),
-            _ => self.targets().first().and_then(|subject| self.logs_about(subject)),
-        };
-        match target {
+        match self.log_target() {
             Some(target) => self.show_logs(target),
             None => self.context.notify("select a node or a resource first"),
+        }
+    }
+
+    /// Whose logs the key shows. A page without a subject leaves that to the selection of the overview.
+    pub(in crate::app) fn log_target(&self) -> Option<LogSubject> {
+        match self.context.screen.overlays.last() {
+            Some(Overlay::Logs { .. }) => self.logs().map(|logs| logs.of.clone()),
+            _ => self.logs_about(&self.targets().into_iter().next().or_else(|| self.selected())?),
         }
     }
 

@@ -41,8 +41,10 @@ impl From<working::Hit> for Hit {
             working::Hit::History(panel, row) => {
                 PANES.iter().find(|(own, _)| *own == panel).map_or(Self::Nothing, |(_, pane)| Self::Pane(*pane, row))
             }
-            working::Hit::Overlay => Self::Overlay,
-            working::Hit::Footer(command) => Command::of_working(command).map_or(Self::Nothing, Self::Footer),
+            working::Hit::Overlay | working::Hit::MenuEntry(_) => Self::Overlay,
+            working::Hit::Footer(command) | working::Hit::Tab(command) => {
+                Command::of_working(command).map_or(Self::Nothing, Self::Footer)
+            }
             working::Hit::Nothing => Self::Nothing,
         }
     }
@@ -80,7 +82,7 @@ impl From<Mouse> for working::Mouse {
 /// A click on a command that is newer than the release is the key of that command.
 impl From<working::Mouse> for Event {
     fn from(mouse: working::Mouse) -> Self {
-        if let working::Mouse::Click(working::Hit::Footer(command)) = mouse
+        if let working::Mouse::Click(working::Hit::Footer(command) | working::Hit::Tab(command)) = mouse
             && Command::of_working(command).is_none()
             && let Some(key) = command.entry().and_then(|entry| entry.keys.first())
         {

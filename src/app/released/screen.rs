@@ -254,7 +254,7 @@ impl Overlay {
             WorkingOverlay::Choose { title, offers, chosen } =>
                 Self::Choose { title, offers: convert_all(offers), chosen },
             WorkingOverlay::Failure { message } => Self::Failure { words: message },
-            WorkingOverlay::Config => return None))
+            _ => return None))
     }
 }
 

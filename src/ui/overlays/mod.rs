@@ -4,6 +4,7 @@ mod boxes;
 mod config;
 mod filter;
 mod history;
+pub(super) mod menu;
 mod page;
 mod palette;
 pub(super) mod too_small;
@@ -20,14 +21,7 @@ use crate::ui::widgets::line::{put_line, put_lines};
 
 /// The index of the last text page: it covers everything below it.
 fn top_page(scene: &Scene<'_>) -> Option<usize> {
-    scene.app.screen_state().overlays.iter().rposition(is_page)
-}
-
-fn is_page(overlay: &Overlay) -> bool {
-    !matches!(
-        overlay,
-        Overlay::FilterInput { .. } | Overlay::Palette { .. } | Overlay::Faults | Overlay::Failure { .. }
-    )
+    scene.app.screen_state().overlays.iter().rposition(Overlay::is_page)
 }
 
 /// Whether the overview is hidden.
@@ -50,6 +44,10 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
                 let cursor = config::draw(buffer, place, &view, scene);
                 keys = Some(view.keys);
                 cursor
+            }
+            Overlay::Menu(open) => {
+                menu::draw(buffer, place, open, scene);
+                None
             }
             Overlay::Stage => {
                 keys = Some(super::stage::draw(buffer, place, scene));
@@ -74,7 +72,10 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
             }
         };
     }
-    if let Some(keys) = keys.filter(|_| scene.app.screen_state().notice.is_none()) {
+    if let Some(mut keys) = keys.filter(|_| scene.app.screen_state().notice.is_none()) {
+        if scene.app.can_navigate() {
+            keys.insert(0, Command::Menu.label("menu"));
+        }
         put_line(buffer, regions.footer, &fitting_keys(keys, usize::from(regions.footer.width)), scene);
     }
     cursor
@@ -100,6 +101,7 @@ pub(super) fn area(overlay: &Overlay, regions: &Regions, scene: &Scene<'_>) -> R
     match overlay {
         Overlay::FilterInput { .. } => regions.footer,
         Overlay::Palette { .. } => palette::area(regions, scene),
+        Overlay::Menu(_) => menu::area(regions.body),
         other => boxes::small_area(other, regions.body, scene).unwrap_or(regions.body),
     }
 }
@@ -116,9 +118,18 @@ fn keys_of(overlay: &Overlay) -> Option<KeyLabels> {
             let complete = KeyPage::Palette.label(&[Complete], "complete");
             Some(vec![Open.label("run"), complete, KeyPage::Palette.label(&[Up, Down], "choose"), Back.label("back")])
         }
-        Overlay::Choose { .. } => {
-            Some(vec![("1-9 Enter", "preview").into(), KeyPage::Menu.label(&[Up, Down], "choose"), Back.label("back")])
-        }
+        Overlay::Choose { .. } => Some(vec![
+            ("1-9 Enter", "preview").into(),
+            KeyPage::Choice.label(&[Up, Down], "choose"),
+            Back.label("back"),
+        ]),
+        Overlay::Menu(_) => Some(vec![
+            KeyPage::Any.label(&[Up, Down], "choose"),
+            Open.label("open"),
+            Command::NextPane.label("next section"),
+            ("letter", "short cut").into(),
+            Back.label("back"),
+        ]),
         Overlay::Faults => Some(vec![("letter", "run").into(), Back.label("back")]),
         Overlay::Failure { .. } => Some(vec![KeyPage::Failure.label(&[Back], "close")]),
         _ => None,

@@ -1,0 +1,82 @@
+//! The menu: all that can be done with the selection, the page and the cluster.
+//!
+//! An entry does what its key does, or previews one of the actions that the key offers. So the menu has no checks of its own: a
+//! dim entry can be chosen, and then gives its whole refusal. The entries stay as they were opened, so none moves under a key.
+
+mod entries;
+
+use super::command::{Command, KeyPage};
+use super::navigate::delta;
+use super::screen::Overlay;
+use super::{App, Key};
+use crate::action::intent::Intent;
+
+/// The open menu.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Menu {
+    pub(crate) entries: Vec<MenuEntry>,
+    pub(crate) chosen: usize,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct MenuEntry {
+    /// The heading above it, if it is the first of a section.
+    pub(crate) heading: Option<String>,
+    pub(crate) key: Key,
+    pub(crate) label: String,
+    /// What else the action means; may be empty.
+    pub(crate) note: String,
+    /// Why it is not possible now.
+    pub(crate) obstacle: Option<String>,
+    /// `None`: it presses its key.
+    intent: Option<Intent>,
+}
+
+impl Menu {
+    pub(super) fn move_by(&mut self, rows: isize) {
+        self.chosen = self.chosen.saturating_add_signed(rows).min(self.entries.len().saturating_sub(1));
+    }
+
+    fn next_section(&mut self) {
+        let mut later = self.entries.iter().enumerate().skip(self.chosen + 1);
+        self.chosen = later.find(|(_, entry)| entry.heading.is_some()).map_or(0, |(index, _)| index);
+    }
+}
+
+impl App {
+    pub(super) fn open_menu(&mut self) {
+        self.context.screen.close(|overlay| matches!(overlay, Overlay::Help { .. }));
+        if self.can_navigate() {
+            let entries = self.menu_entries();
+            self.context.screen.open(Overlay::Menu(Menu { entries, chosen: 0 }));
+        }
+    }
+
+    pub(super) fn press_menu(&mut self, key: Key) {
+        let page = self.screen_state().page_height();
+        let Some(Overlay::Menu(menu)) = self.context.screen.overlays.last_mut() else { return };
+        let chosen = menu.chosen;
+
+        match KeyPage::Menu.command(key) {
+            Some(Command::Open) => self.run_menu_entry(chosen),
+            Some(Command::NextPane) => menu.next_section(),
+            Some(Command::Back) => drop(self.context.screen.overlays.pop()),
+            _ if let Some(rows) = Command::of_key(key).and_then(|command| delta(command, page)) => menu.move_by(rows),
+            _ => {
+                self.context.screen.overlays.pop();
+                self.press(key);
+            }
+        }
+    }
+
+    pub(super) fn run_menu_entry(&mut self, index: usize) {
+        let Some(Overlay::Menu(menu)) = self.screen_state().overlays.last() else { return };
+        let Some(entry) = menu.entries.get(index).cloned() else { return };
+        self.context.screen.overlays.pop();
+
+        match entry.intent {
+            Some(intent) if self.paused_since().is_none() => self.begin_action(&intent),
+            _ => self.press(entry.key),
+        }
+    }
+}

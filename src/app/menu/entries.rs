@@ -1,0 +1,166 @@
+//! What the menu lists, section by section.
+
+use super::MenuEntry;
+use crate::app::actions::Offer;
+use crate::app::command::{Command, CommandEntry, HelpGroup, KeyPage};
+use crate::app::navigate::delta;
+use crate::app::screen::Overlay;
+use crate::app::{App, Subject};
+
+/// A key with more actions than this has one entry, which opens their list.
+const MAX_OFFERS: usize = 4;
+
+/// The commands for the selection, the likeliest first.
+const OF_SELECTION: [Command; 16] = [
+    Command::Failover,
+    Command::Standby,
+    Command::Promote,
+    Command::Drbd,
+    Command::StartStop,
+    Command::Ban,
+    Command::Unmove,
+    Command::Cleanup,
+    Command::Maintenance,
+    Command::Fence,
+    Command::Open,
+    Command::Why,
+    Command::Logs,
+    Command::Edit,
+    Command::Delete,
+    Command::Mark,
+];
+
+const OF_CLUSTER: [Command; 8] = [
+    Command::Undo,
+    Command::Add,
+    Command::Rolling,
+    Command::Stack,
+    Command::Faults,
+    Command::Apply,
+    Command::Action,
+    Command::LeftOver,
+];
+
+impl App {
+    pub(super) fn menu_entries(&self) -> Vec<MenuEntry> {
+        let mut of_selection: Vec<_> = OF_SELECTION.into_iter().flat_map(|command| self.entries_of(command)).collect();
+        // On a node, failover is its standby.
+        of_selection.dedup_by(|later, earlier| {
+            let is_same = later.intent.is_some() && later.intent == earlier.intent;
+            if is_same {
+                earlier.key = later.key;
+            }
+            is_same
+        });
+
+        let mut of_cluster: Vec<_> = of_selection.extract_if(.., |entry| entry.is_for_the_whole_cluster()).collect();
+        of_cluster.extend(OF_CLUSTER.into_iter().filter_map(|command| self.usual_entry(command)));
+        of_cluster.sort_by_key(|entry| entry.obstacle.is_some());
+        let unrelated =
+            of_selection.extract_if(.., |entry| entry.intent.is_none() && entry.obstacle.is_some()).collect();
+
+        let sections = [
+            section("This page", self.page_entries()),
+            section(&self.selection_heading(), of_selection),
+            section("Cluster", of_cluster),
+            section("Not for this selection", unrelated),
+            section(HelpGroup::Look.word(), self.other_entries(&[HelpGroup::Look, HelpGroup::Configure])),
+            section(HelpGroup::Program.word(), self.other_entries(&[HelpGroup::Program])),
+        ];
+        sections.concat()
+    }
+
+    fn selection_heading(&self) -> String {
+        self.target().map_or_else(|| "Selection".to_owned(), |name| format!("Selection: {name}"))
+    }
+
+    /// One entry for each action that the key offers, or else one for the key.
+    fn entries_of(&self, command: Command) -> Vec<MenuEntry> {
+        let Some(mut entry) = self.usual_entry(command) else { return Vec::new() };
+        entry.obstacle = entry.obstacle.or_else(|| self.missing_selection(command).map(str::to_owned));
+
+        let offers = self.offers_of(command);
+        let is_split = command == Command::Drbd && self.selected_split_brain().is_some();
+        if entry.obstacle.is_some() || is_split || !(1..=MAX_OFFERS).contains(&offers.len()) {
+            return vec![entry];
+        }
+
+        let entries = offers.into_iter().map(|Offer { intent, label, doc }| MenuEntry {
+            label,
+            note: doc,
+            obstacle: self.refusal_of(&intent),
+            intent: Some(intent),
+            ..entry.clone()
+        });
+        entries.collect()
+    }
+
+    /// What must be selected first.
+    fn missing_selection(&self, command: Command) -> Option<&'static str> {
+        let target = self.targets_of(command).into_iter().next();
+        match (command, &target) {
+            (Command::Edit | Command::Delete, _) if self.is_config_on_top() => None,
+            (Command::Logs, _) => self.log_target().is_none().then_some("select a node or a resource"),
+            _ if self.hides_target_of(command) => Some("close this page first (Esc)"),
+            (Command::Open | Command::Mark, _)
+            | (Command::Why | Command::Edit | Command::Delete, Some(Subject::Resource(_)))
+            | (Command::Edit, Some(Subject::Node(_))) => None,
+            (Command::Edit, _) if self.selected_fix().is_some() => None,
+            (Command::Drbd, _) if self.selected_split_brain().is_some() => None,
+            _ => self.offers_of(command).is_empty().then(|| self.why_no_offer(command)),
+        }
+    }
+
+    /// The entry of a key with its usual meaning; `None`: it has another meaning here, or none.
+    fn usual_entry(&self, command: Command) -> Option<MenuEntry> {
+        let row = command.entry().filter(|_| self.has_command(command))?;
+        let entry = MenuEntry::of_row(KeyPage::Any, row)?;
+        let is_taken = self.top_key_page().is_some_and(|page| page.command(entry.key).is_some());
+        let needs_panes = matches!(command, Command::Open | Command::Zoom | Command::Mark | Command::Quit);
+        if is_taken || (needs_panes && !self.screen_state().overlays.is_empty()) {
+            return None;
+        }
+
+        Some(MenuEntry { obstacle: self.obstacle(command).map(str::to_owned), ..entry })
+    }
+
+    /// The commands of these groups that no other section has.
+    fn other_entries(&self, groups: &[HelpGroup]) -> Vec<MenuEntry> {
+        let rows = KeyPage::Any.entries().iter().filter(|row| groups.contains(&row.group));
+        let commands = rows.map(|row| row.command).filter(|command| {
+            *command != Command::Menu && !OF_SELECTION.contains(command) && !OF_CLUSTER.contains(command)
+        });
+        commands.filter_map(|command| self.usual_entry(command)).collect()
+    }
+
+    fn page_entries(&self) -> Vec<MenuEntry> {
+        let Some(page) = self.top_key_page() else { return Vec::new() };
+        let rows = page.entries().iter().filter(|row| delta(row.command, 1).is_none() && row.command != Command::Back);
+        let entries = rows.filter_map(|row| {
+            Some(MenuEntry { obstacle: self.obstacle(row.command).map(str::to_owned), ..MenuEntry::of_row(page, row)? })
+        });
+        entries.collect()
+    }
+
+    fn top_key_page(&self) -> Option<KeyPage> {
+        self.screen_state().overlays.last().and_then(Overlay::key_page)
+    }
+}
+
+impl MenuEntry {
+    fn of_row(page: KeyPage, row: &CommandEntry) -> Option<Self> {
+        let key = *page.keys(row.command).first()?;
+        Some(Self { heading: None, key, label: row.doc.to_owned(), note: String::new(), obstacle: None, intent: None })
+    }
+
+    fn is_for_the_whole_cluster(&self) -> bool {
+        self.intent.as_ref().is_some_and(crate::action::intent::Intent::is_about_the_whole_cluster)
+    }
+}
+
+fn section(heading: &str, mut entries: Vec<MenuEntry>) -> Vec<MenuEntry> {
+    if let Some(first) = entries.first_mut() {
+        first.heading = Some(heading.to_owned());
+    }
+    entries
+}

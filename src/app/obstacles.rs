@@ -1,0 +1,49 @@
+//! Why a command or an action is not possible now. Keys, tabs, the menu and the footer ask here.
+
+use super::App;
+use super::command::Command;
+use crate::action::RemarkLevel;
+use crate::action::catalog::plan;
+use crate::action::intent::Intent;
+
+impl App {
+    /// What prevents a command, whatever is selected.
+    pub(crate) fn obstacle(&self, command: Command) -> Option<&'static str> {
+        Some(match command {
+            _ if self.is_read_only() && command.changes_cluster() => "read-only: nothing can be changed",
+            _ if self.live().is_recorded() && !self.has_command(command) => "this needs a live cluster",
+            Command::Faults if !self.is_simulated() => "only `hatui demo` can break things",
+            Command::Action if self.actions.current_action().is_none() => "no action running",
+            Command::Apply if self.collected_edits().is_empty() => {
+                "no collected changes: Ctrl-S in a form collects one"
+            }
+            Command::LeftOver if self.actions.left_over_offers(&self.context).is_empty() => "nothing left over",
+            Command::Rolling if self.live().state().status.is_none() => "no cluster status yet",
+            Command::Clusters if self.is_simulated() => "the demo has one cluster",
+            Command::Raw if self.feeds.raw.is_empty() => "no output yet",
+            _ => return None,
+        })
+    }
+
+    /// Why the key of an action offers nothing for the selection.
+    pub(super) fn why_no_offer(&self, command: Command) -> &'static str {
+        match command {
+            _ if self.live().state().status.is_none() => "no cluster status yet",
+            Command::Drbd if self.cluster().state().replicas.is_empty() => "no DRBD resource",
+            Command::Drbd => "select a DRBD resource (3)",
+            Command::Fence | Command::Standby => "select a node (1)",
+            Command::Promote => "select a promotable clone (2)",
+            Command::Unmove => "no move or ban to clear",
+            _ => "select a resource (2)",
+        }
+    }
+
+    /// The first reason for which the planner refuses an action.
+    pub(super) fn refusal_of(&self, intent: &Intent) -> Option<String> {
+        let reason = match plan(intent, self.situation()) {
+            Ok(plan) => plan.remarks.into_iter().find(|remark| remark.level == RemarkLevel::Refuse),
+            Err(refusal) => refusal.reasons.into_iter().next(),
+        };
+        reason.map(|remark| remark.text)
+    }
+}

@@ -1,0 +1,119 @@
+//! The tabs, and the views within them. They have no state: the open pages decide which one is current.
+
+use super::App;
+use super::command::Command;
+use super::screen::Overlay;
+
+/// A tab or a view, with the command that opens it.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct TabLabel {
+    pub(crate) command: Command,
+    pub(crate) title: &'static str,
+}
+
+#[derive(Debug)]
+pub(crate) struct Tab {
+    pub(crate) label: TabLabel,
+    /// Empty if the tab has only one view.
+    pub(crate) views: &'static [TabLabel],
+}
+
+const fn label(command: Command, title: &'static str) -> TabLabel {
+    TabLabel { command, title }
+}
+
+pub(crate) const TABS: [Tab; 6] = [
+    Tab { label: label(Command::Overview, "Overview"), views: &[] },
+    Tab { label: label(Command::Stage, "Stage"), views: &[] },
+    Tab {
+        label: label(Command::Matrix, "Failover"),
+        views: &[
+            label(Command::Matrix, "what if"),
+            label(Command::Reboots, "safe to reboot"),
+            label(Command::Fencing, "fencing"),
+        ],
+    },
+    Tab { label: label(Command::Config, "Config"), views: &[] },
+    Tab {
+        label: label(Command::History, "History"),
+        views: &[
+            label(Command::History, "incidents"),
+            label(Command::Events, "events"),
+            label(Command::Times, "times"),
+            label(Command::Logs, "logs"),
+            label(Command::Undo, "changes"),
+        ],
+    },
+    Tab {
+        label: label(Command::PerNode, "More"),
+        views: &[
+            label(Command::PerNode, "per-node view"),
+            label(Command::Raw, "raw output"),
+            label(Command::CommandLog, "commands"),
+            label(Command::Clusters, "clusters"),
+        ],
+    },
+];
+
+impl Tab {
+    pub(crate) fn has(&self, view: Command) -> bool {
+        self.label.command == view || self.views.iter().any(|own| own.command == view)
+    }
+}
+
+impl Overlay {
+    /// The command of its view; `None`: it belongs to the view below it.
+    fn view(&self) -> Option<Command> {
+        Some(match self {
+            Self::Stage => Command::Stage,
+            Self::Matrix { .. } => Command::Matrix,
+            Self::Reboots { .. } => Command::Reboots,
+            Self::Fencing { .. } => Command::Fencing,
+            Self::Config => Command::Config,
+            Self::History { .. } => Command::History,
+            Self::Events { .. } => Command::Events,
+            Self::Times { .. } => Command::Times,
+            Self::Logs { .. } => Command::Logs,
+            Self::PerNode { .. } => Command::PerNode,
+            Self::Raw { .. } => Command::Raw,
+            Self::CommandLog { .. } => Command::CommandLog,
+            Self::Clusters { .. } => Command::Clusters,
+            _ => return None,
+        })
+    }
+}
+
+impl App {
+    /// The command of the view that is shown.
+    pub(crate) fn current_view(&self) -> Command {
+        self.screen_state().overlays.iter().rev().find_map(Overlay::view).unwrap_or(Command::Overview)
+    }
+
+    /// Whether the tabs and the menu work now. A preview, a form and a box must be answered or closed first.
+    pub(crate) fn can_navigate(&self) -> bool {
+        match self.screen_state().overlays.last() {
+            Some(Overlay::Config) => self.is_on_config_list(),
+            Some(Overlay::Action { .. } | Overlay::Choose { .. }) => false,
+            top => top.is_none_or(Overlay::is_page),
+        }
+    }
+
+    /// Goes to the next tab that can be opened, to the right or, with a negative step, to the left.
+    pub(super) fn step_tab(&mut self, step: isize) {
+        let current = TABS.iter().position(|tab| tab.has(self.current_view())).unwrap_or(0);
+        let others = TABS.iter().cycle().skip(current + 1).take(TABS.len() - 1).map(|tab| tab.label.command);
+        let mut usable = others.filter(|command| self.obstacle(*command).is_none());
+
+        if let Some(view) = if step < 0 { usable.last() } else { usable.next() } {
+            self.switch_view(view);
+        }
+    }
+
+    /// Shows a view in place of all open pages. Its letter opens it above them, so that Esc leads back.
+    pub(super) fn switch_view(&mut self, view: Command) {
+        if self.obstacle(view).is_none() {
+            self.close_all_pages();
+        }
+        self.run(view);
+    }
+}

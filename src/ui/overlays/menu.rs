@@ -1,0 +1,100 @@
+//! The box of the menu.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Position, Rect};
+
+use super::boxes;
+use crate::app::menu::{Menu, MenuEntry};
+use crate::app::{Line, Tone, padded};
+use crate::ui::scene::Scene;
+use crate::ui::symbols;
+use crate::ui::theme::ScreenPart;
+use crate::ui::widgets::frame::put_on_frame;
+use crate::ui::widgets::line::{put_line, width};
+
+const MAX_WIDTH: u16 = 96;
+
+/// The columns of a key, with the gap after it.
+const KEY_WIDTH: usize = 7;
+
+/// The columns of a usual label. Notes and reasons begin after them.
+const LABEL_WIDTH: usize = 32;
+
+/// A row of the box.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum MenuRow<'m> {
+    Heading(&'m str),
+    Entry(usize),
+}
+
+pub(super) fn area(body: Rect) -> Rect {
+    let width = body.width.min(MAX_WIDTH);
+    Rect { x: body.x + (body.width - width) / 2, width, ..body }
+}
+
+pub(super) fn draw(buffer: &mut Buffer, area: Rect, menu: &Menu, scene: &Scene<'_>) {
+    let place = Line::of(Tone::Dim, format!(" {} of {} ", menu.chosen + 1, menu.entries.len()));
+    let inside = boxes::draw(buffer, area, (&Line::of(Tone::Key, " menu "), &place), scene);
+    let rows = rows_from_top(menu, inside);
+
+    for (place, row) in inside.rows().zip(&rows) {
+        let is_chosen = *row == MenuRow::Entry(menu.chosen);
+        let line = match *row {
+            MenuRow::Heading(heading) => Line::of(Tone::Title, heading),
+            MenuRow::Entry(index) => entry_line(&menu.entries[index], is_chosen, inside.width.into(), scene),
+        };
+        put_line(buffer, place, &line, scene);
+        if is_chosen {
+            buffer.set_style(place, scene.part(ScreenPart::Selected));
+        }
+    }
+
+    let below = rows.iter().skip(inside.height.into());
+    let below: Vec<&str> =
+        below.filter_map(|row| if let MenuRow::Heading(text) = row { Some(*text) } else { None }).collect();
+    if !below.is_empty() {
+        let more = Line::of(Tone::Dim, format!(" {} {} ", symbols::OPEN, below.join(", ")));
+        put_on_frame(buffer, Rect { y: inside.bottom(), ..area }, &more, &Line::default(), scene.theme);
+    }
+}
+
+/// The index of the entry at a place.
+pub(in crate::ui) fn entry_at(body: Rect, menu: &Menu, at: Position) -> Option<usize> {
+    let inside = boxes::inside(area(body));
+    match inside.rows().zip(rows_from_top(menu, inside)).find(|(place, _)| place.contains(at))? {
+        (_, MenuRow::Entry(index)) => Some(index),
+        (_, MenuRow::Heading(_)) => None,
+    }
+}
+
+/// The rows from the first visible one on. The chosen entry stays in the upper half, so that what follows it is seen.
+fn rows_from_top(menu: &Menu, inside: Rect) -> Vec<MenuRow<'_>> {
+    let mut rows = Vec::new();
+    for (index, entry) in menu.entries.iter().enumerate() {
+        rows.extend(entry.heading.as_deref().map(MenuRow::Heading));
+        rows.push(MenuRow::Entry(index));
+    }
+
+    let height = usize::from(inside.height);
+    let chosen = rows.iter().position(|row| *row == MenuRow::Entry(menu.chosen)).unwrap_or(0);
+    rows.split_off(chosen.saturating_sub(height / 2).min(rows.len().saturating_sub(height)))
+}
+
+fn entry_line(entry: &MenuEntry, is_chosen: bool, room: usize, scene: &Scene<'_>) -> Line {
+    let key = entry.key.label();
+    let key = padded(&key, KEY_WIDTH.max(key.len() + 1));
+    let cursor = Line::of(Tone::Key, if is_chosen { symbols::CURSOR } else { " " }).then(" ");
+    let room = room.saturating_sub(cursor.columns() + key.len());
+
+    let Some(obstacle) = &entry.obstacle else {
+        let label = padded(&entry.label, width(&entry.label).max(LABEL_WIDTH));
+        let note = if width(&label) + 2 + width(&entry.note) <= room { entry.note.as_str() } else { "" };
+        return cursor.and(Tone::Key, key).then(label).and(Tone::Dim, format!("  {note}"));
+    };
+
+    let reason = format!("{} {obstacle}", symbols::INACTIVE);
+    let label = scene.shortener().fit(&entry.label, room.saturating_sub(width(&reason) + 2).max(LABEL_WIDTH));
+    let label = padded(&label, width(&label).max(LABEL_WIDTH) + 2);
+    let reason = scene.shortener().fit(&reason, room.saturating_sub(width(&label)));
+    cursor.and(Tone::Dim, format!("{key}{label}{reason}"))
+}
