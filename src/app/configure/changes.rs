@@ -103,7 +103,8 @@ impl App {
         }
         match self.change_target() {
             target if command == Command::Add => {
-                self.open_config_page(ConfigPage::Menu(MenuPage::to_add(target.as_ref())));
+                let group = target.as_ref().and_then(|target| self.config.listing.as_ref()?.group_of(&target.entry));
+                self.open_config_page(ConfigPage::Menu(MenuPage::to_add(target.as_ref(), group.unwrap_or_default())));
             }
             Some(target) if command == Command::Edit => self.edit_row(target),
             Some(target) => self.delete_row(&target),

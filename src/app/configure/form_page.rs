@@ -154,14 +154,15 @@ impl FormPage {
             view.set_keys(finder, &fields);
             return view.put_form(finder.view(&fields, size.width, size.height));
         }
-        let explanation_lines = (size.height / 6).max(2);
-        let end = (view.lines.len() + size.height).saturating_sub(1 + explanation_lines + COMMAND_LINES);
+        let mut explanation = ConfigView::default();
+        self.put_explanation(&mut explanation, &sheet, PageSize { height: (size.height / 6).max(2), ..size });
+        let end = (view.lines.len() + size.height).saturating_sub(1 + explanation.lines.len());
         view.put_text(Tone::Dim, &sheet.note, size.width, 1);
         let fields = self.form.view(&sheet.fields, size.width, end.saturating_sub(view.lines.len()));
         let is_cut = fields.is_cut;
         view.put_form(fields);
         view.lines.push(Line::of(Tone::Dim, "─".repeat(size.width)));
-        self.put_explanation(view, &sheet, PageSize { height: explanation_lines, ..size });
+        view.lines.extend(explanation.lines);
         view.set_keys(&self.form, &sheet.fields);
         if !self.form.is_picking() {
             view.keys.splice(..0, submit_keys);
@@ -180,11 +181,9 @@ impl FormPage {
         }
         let is_complete = sheet.fields.iter().all(|field| field.problem.is_none());
         let commands = joined(sheet.commands().ok().filter(|_| is_complete).unwrap_or_default(), "; ");
-        let end = view.lines.len() + size.height;
         let room = if commands.is_empty() { size.height + COMMAND_LINES } else { size.height };
         view.put_text(Tone::Plain, self.form.explanation(&sheet.fields), size.width, room);
         if !commands.is_empty() {
-            view.lines.resize(end, Line::default());
             view.put_text(Tone::Dim, &format!("command: {commands}"), size.width, COMMAND_LINES);
         }
     }

@@ -37,7 +37,8 @@ impl App {
                 Some(MenuOutcome::Leave) => self.close_config_page(),
                 Some(MenuOutcome::Open(subject)) => self.open_form(subject, None),
                 Some(MenuOutcome::Agents(kind)) => {
-                    self.open_config_page(ConfigPage::Menu(super::MenuPage::of_agents(kind)));
+                    let agents = menu.agents(kind);
+                    self.open_config_page(ConfigPage::Menu(agents));
                 }
                 Some(MenuOutcome::Run(arguments)) => self.submit_arguments(&arguments),
                 None => {}

@@ -1,12 +1,16 @@
 //! A page that lists the configuration, or a part of it: its selected row, its search, its visible lines.
 
 use super::rows::{ConfigRow, RowSelection, RowTarget};
+use super::view::ViewDetails;
 use super::{ConfigListing, ConfigView, PageSize, ViewInput};
 use crate::app::{Key, Line, LineEdit, Tone};
 use crate::model::listing::EntryKey;
 
 /// The column of the cursor.
 const GUTTER: usize = 1;
+
+/// It stands between an outline and the details.
+const DIVIDER: &str = " │ ";
 
 /// The rows that stay visible above and below the selected one.
 const CONTEXT_ROWS: usize = 3;
@@ -27,7 +31,7 @@ pub(super) struct ListPage {
 impl ListPage {
     pub(super) fn new(names: Vec<String>, selected: Option<String>) -> Self {
         let wanted = selected.or_else(|| names.first().cloned());
-        Self { selection: RowSelection { names, ..RowSelection::default() }, wanted, ..Self::default() }
+        Self { selection: RowSelection::of(names), wanted, ..Self::default() }
     }
 
     pub(super) fn target(&self) -> Option<&RowTarget> {
@@ -68,7 +72,7 @@ impl ListPage {
     /// Selects an entry. If the page leaves it out, the page lists everything from now on.
     pub(super) fn reveal(&mut self, entry: &EntryKey, listing: &ConfigListing) {
         if self.first_row(|target| target.entry == *entry).is_none() {
-            self.selection = RowSelection::default();
+            self.selection = RowSelection::of(Vec::new());
         }
         self.wanted = Some(entry.id.to_string());
         self.fill(listing);
@@ -128,12 +132,38 @@ impl ListPage {
             .or_else(|| self.rows.iter().position(|row| row.target.is_some() && row.searchable_text().contains(&word)))
     }
 
+    fn lines_of(&self, row: &ConfigRow, size: PageSize) -> Vec<Line> {
+        if self.selection.hides_values() {
+            row.short_lines(outline_width(size).saturating_sub(GUTTER))
+        } else {
+            row.lines(size.width.saturating_sub(GUTTER))
+        }
+    }
+
+    /// The details of the selected entry, if the list is an outline. They begin in this row of the view.
+    pub(super) fn details(&self, listing: &ConfigListing, row: usize, size: PageSize) -> Option<ViewDetails> {
+        let entry = listing.entry(&self.target().filter(|_| self.selection.hides_values())?.entry)?;
+        let column = outline_width(size);
+        let width = size.width.saturating_sub(column + DIVIDER.chars().count());
+
+        let rows = listing.detail_rows(entry);
+        let mut lines: Vec<Line> = rows.iter().flat_map(|row| row.lines(width)).take(size.height + 1).collect();
+        if lines.len() > size.height {
+            lines.truncate(size.height.saturating_sub(1));
+            lines.push(Line::of(Tone::Dim, "Enter shows the rest"));
+        }
+        lines.resize(size.height, Line::default());
+
+        let lines = lines.into_iter().map(|line| Line::of(Tone::Dim, DIVIDER).joined(line)).collect();
+        Some(ViewDetails { row, column, lines })
+    }
+
     /// The first row from which all rows up to `last` fit on the page.
     fn top_for(&self, last: usize, size: PageSize) -> usize {
         let height = size.height.saturating_sub(usize::from(self.input.is_some()));
         let mut used = 0;
         let too_many = self.rows.iter().take(last + 1).rposition(|row| {
-            used += row.lines(size.width.saturating_sub(GUTTER)).len();
+            used += self.lines_of(row, size).len();
             used > height
         });
         too_many.map_or(0, |index| index + 1)
@@ -159,8 +189,12 @@ impl ListPage {
         format!("configuration{part}{search}")
     }
 
-    pub(super) fn all_lines(&self, width: usize) -> Vec<Line> {
-        self.rows.iter().flat_map(|row| row.lines(width)).collect()
+    pub(super) fn all_lines(&self, listing: &ConfigListing, width: usize) -> Vec<Line> {
+        listing
+            .rows(&RowSelection { is_outline: false, ..self.selection.clone() })
+            .iter()
+            .flat_map(|row| row.lines(width))
+            .collect()
     }
 
     /// Adds the visible lines to a view.
@@ -174,7 +208,7 @@ impl ListPage {
             if view.lines.len() >= end {
                 break;
             }
-            let lines = row.lines(size.width.saturating_sub(GUTTER));
+            let lines = self.lines_of(row, size);
             let is_selected = index == self.cursor && row.target.is_some();
             if is_selected {
                 view.selected = view.lines.len()..view.lines.len() + lines.len();
@@ -188,6 +222,10 @@ impl ListPage {
             view.place = format!("row {} of {}", self.cursor + 1, self.rows.len());
         }
     }
+}
+
+fn outline_width(size: PageSize) -> usize {
+    size.width * 9 / 20
 }
 
 impl RowTarget {

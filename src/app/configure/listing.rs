@@ -46,6 +46,12 @@ impl ConfigListing {
         self.named(id).into_iter().find(|entry| entry.key.kind.is_resource())
     }
 
+    /// The id of the group that an entry is, or is a member of.
+    pub(super) fn group_of(&self, key: &EntryKey) -> Option<String> {
+        let mut keys = [key].into_iter().chain(&self.entry(key)?.parent);
+        keys.find(|key| key.kind == ConfigKind::Group).map(|group| group.id.to_string())
+    }
+
     /// The entries with this id. The status names an instance of a clone `ID:NUMBER`.
     pub(crate) fn named(&self, name: &str) -> Vec<&ConfigEntry> {
         let id = name.split(':').next().unwrap_or(name);

@@ -51,6 +51,8 @@ pub(super) struct MenuPage {
     pub(super) title: String,
     content: MenuContent,
     form: Form,
+    /// The group of the selection, which a new resource is proposed to join.
+    group: String,
 }
 
 fn item(label: &str, detail: &str, outcome: MenuOutcome) -> MenuItem {
@@ -71,7 +73,7 @@ fn run(verb: &str, resource: &str) -> MenuOutcome {
 
 impl MenuPage {
     /// The cursor begins on the kind of the selected row.
-    pub(super) fn to_add(target: Option<&RowTarget>) -> Self {
+    pub(super) fn to_add(target: Option<&RowTarget>, group: String) -> Self {
         let entry = target.map(|target| &target.entry);
         let resource = entry.filter(|entry| entry.kind.is_resource()).map_or("", |entry| entry.id.as_str());
         let operation = MenuOutcome::Open(FormSubject::Operation { resource: resource.to_owned(), id: None });
@@ -107,7 +109,7 @@ impl MenuPage {
         let kind = entry.map(|entry| entry.kind).filter(|kind| !matches!(kind, ConfigKind::Group | ConfigKind::Clone));
         let likely = if is_on_operation { "operation" } else { kind.map_or("resource", ConfigKind::word) };
         let cursor = items.iter().position(|item| item.choice.label.ends_with(likely)).unwrap_or(0);
-        Self { title: "add".to_owned(), content: MenuContent::Items(items), form: Form::searching(cursor) }
+        Self { title: "add".to_owned(), content: MenuContent::Items(items), form: Form::searching(cursor), group }
     }
 
     pub(super) fn to_delete(outer: &EntryKey) -> Self {
@@ -116,14 +118,20 @@ impl MenuPage {
             item(&format!("only the {kind}"), "the resources in it stay", run(&format!("un{kind}"), id)),
             item("with its resources", "they are stopped and deleted", run("delete", id)),
         ];
-        Self { title: format!("delete {kind} {id}"), content: MenuContent::Items(items), form: Form::searching(0) }
+        Self {
+            title: format!("delete {kind} {id}"),
+            content: MenuContent::Items(items),
+            form: Form::searching(0),
+            group: String::new(),
+        }
     }
 
-    pub(super) fn of_agents(kind: ConfigKind) -> Self {
+    pub(super) fn agents(&self, kind: ConfigKind) -> Self {
         Self {
             title: format!("add {kind}: choose its agent"),
             content: MenuContent::Agents(kind),
             form: Form::searching(0),
+            group: self.group.clone(),
         }
     }
 
@@ -152,9 +160,9 @@ impl MenuPage {
             MenuContent::Items(items) => {
                 items.iter().find(|item| item.choice.value == value).map(|item| item.outcome.clone())
             }
-            MenuContent::Agents(_) => {
-                value.contains(':').then_some(MenuOutcome::Open(FormSubject::NewResource { agent: value }))
-            }
+            MenuContent::Agents(_) => value
+                .contains(':')
+                .then_some(MenuOutcome::Open(FormSubject::NewResource { agent: value, group: self.group.clone() })),
         }
     }
 

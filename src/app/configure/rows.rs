@@ -43,8 +43,19 @@ pub(crate) struct RowSelection {
     pub(crate) names: Vec<String>,
     /// Each of its words must occur in an entry, or in a value or its entry.
     pub(crate) search: String,
-    /// Whether values are left out, unless the search finds them.
+    /// Whether values are left out while there is no search.
     pub(crate) is_outline: bool,
+}
+
+impl RowSelection {
+    /// The whole configuration begins as an outline.
+    pub(super) fn of(names: Vec<String>) -> Self {
+        Self { is_outline: names.is_empty(), names, search: String::new() }
+    }
+
+    pub(super) fn hides_values(&self) -> bool {
+        self.is_outline && self.search.is_empty()
+    }
 }
 
 impl ConfigRow {
@@ -71,6 +82,23 @@ impl ConfigRow {
         page.into_lines()
     }
 
+    /// The row on one line. The details beside it have what does not fit.
+    pub(super) fn short_lines(&self, width: usize) -> Vec<Line> {
+        if self.target.is_none() {
+            return self.lines(width);
+        }
+
+        let whole = self.start.clone().joined(self.body.clone());
+        let has_name = self.target.as_ref().is_some_and(|target| !is_sentence(target.entry.kind));
+        let mut page = PageBuilder::new(width);
+        page.verbatim(match whole {
+            _ if whole.columns() <= width => whole,
+            _ if has_name => self.start.clone(),
+            _ => indent(0).joined(Line(self.body.0.iter().take(1).cloned().collect())),
+        });
+        page.into_lines()
+    }
+
     pub(super) fn searchable_text(&self) -> String {
         (self.start.text() + &self.body.text()).replace(" = ", "=").to_lowercase()
     }
@@ -80,7 +108,7 @@ impl ConfigListing {
     pub(crate) fn rows(&self, selection: &RowSelection) -> Vec<ConfigRow> {
         let search = selection.search.to_lowercase();
         let mut list =
-            RowList { listing: self, search, is_outline: selection.is_outline, heading: None, rows: Vec::new() };
+            RowList { listing: self, search, is_outline: selection.hides_values(), heading: None, rows: Vec::new() };
         if let Some(denied) = &self.denied {
             list.rows.push(ConfigRow::note(Tone::Warn, format!("not read: {}", denied.names.join(", "))));
             list.rows.push(ConfigRow::note(Tone::Dim, denied.why.as_str()));
@@ -95,6 +123,25 @@ impl ConfigListing {
         if list.rows.is_empty() && !selection.search.is_empty() {
             list.rows.push(ConfigRow::note(Tone::Dim, format!("no match for \"{}\"", selection.search)));
         }
+        list.rows
+    }
+
+    /// The details of an entry for a narrow column: its values under the heading of their kind, then its relations.
+    pub(super) fn detail_rows(&self, entry: &ConfigEntry) -> Vec<ConfigRow> {
+        let mut list =
+            RowList { listing: self, search: String::new(), is_outline: false, heading: None, rows: Vec::new() };
+        list.put(ConfigRow::note(Tone::Title, entry.key.title()));
+        list.rows.extend((!entry.summary.is_empty()).then(|| ConfigRow::note(Tone::Plain, entry.summary.as_str())));
+
+        let mut kind = None;
+        for value in &entry.values {
+            if kind.replace(value.kind) != Some(value.kind) {
+                list.heading = Some(heading_of(value.kind));
+            }
+            list.put(ConfigRow { start: indent(0), ..value_row(entry, value, 0) });
+        }
+
+        list.put_relations(entry);
         list.rows
     }
 }
@@ -186,6 +233,11 @@ impl RowList<'_> {
         for member in listing.with_members(entry).skip(1) {
             self.put_entry(member, member.own_values());
         }
+        self.put_relations(entry);
+    }
+
+    fn put_relations(&mut self, entry: &ConfigEntry) {
+        let listing = self.listing;
         if entry.key.kind.is_resource() {
             self.put_tree("Needs", &listing.graph(NeedDirection::Needs).tree(&entry.key.id));
             self.put_tree("Needed by", &listing.graph(NeedDirection::NeededBy).tree(&entry.key.id));
@@ -230,10 +282,24 @@ fn indent(depth: usize) -> Line {
     Line::plain("  ".repeat(depth + 1))
 }
 
+/// Tools give constraints long ids, which say less than their sentences.
+fn is_sentence(kind: ConfigKind) -> bool {
+    kind.is_constraint() || kind == ConfigKind::FenceLevel
+}
+
+fn heading_of(kind: ValueKind) -> &'static str {
+    match kind {
+        ValueKind::Parameter => "Parameters",
+        ValueKind::Meta => "Meta attributes",
+        ValueKind::Operation => "Operations",
+        ValueKind::Utilization => "Utilization",
+        _ => "Values",
+    }
+}
+
 fn entry_row(entry: &ConfigEntry, depth: usize) -> ConfigRow {
     let EntryKey { kind, id } = &entry.key;
-    // Tools give constraints long ids, which say less than their sentences.
-    let is_sentence = kind.is_constraint() || *kind == ConfigKind::FenceLevel;
+    let is_sentence = is_sentence(*kind);
     let name = match kind {
         _ if kind.is_single() => Line::of(Tone::Accent, kind.word()),
         _ if is_sentence => Line::of(Tone::Accent, format!("{kind:<10}")),

@@ -27,7 +27,15 @@ pub(crate) struct ConfigView {
     /// The lines of the selection.
     pub(crate) selected: Range<usize>,
     pub(crate) input: Option<ViewInput>,
+    pub(crate) details: Option<ViewDetails>,
     pub(crate) keys: Vec<KeyLabel>,
+}
+
+/// The lines beside a list.
+pub(crate) struct ViewDetails {
+    pub(crate) row: usize,
+    pub(crate) column: usize,
+    pub(crate) lines: Vec<Line>,
 }
 
 /// A text field, which is drawn over its line.
@@ -83,6 +91,7 @@ impl App {
         };
         match page {
             ConfigPage::List(list) => {
+                view.details = list.details(listing, view.lines.len(), size);
                 list.put(&mut view, size);
                 view.keys = self.list_keys(list);
             }
@@ -101,7 +110,11 @@ impl App {
     /// All rows of the list on top, for the clipboard.
     pub(in crate::app) fn config_page(&self, width: usize) -> Option<Page> {
         let list = self.config.list()?;
-        Some(Page { title: list.title(), lines: list.all_lines(width), ..Page::default() })
+        Some(Page {
+            title: list.title(),
+            lines: list.all_lines(self.config.listing.as_ref()?, width),
+            ..Page::default()
+        })
     }
 
     fn page_size(&self) -> PageSize {
@@ -182,7 +195,11 @@ impl App {
         keys.push(Command::Filter.label("search"));
         keys.extend(editable.filter(|_| !is_collecting).map(|_| Command::Undo.label("undo")));
         keys.push(Command::NextPane.label("section"));
-        keys.push(if list.selection.is_outline { Command::Right.label("unfold") } else { Command::Left.label("fold") });
+        keys.push(if list.selection.is_outline {
+            Command::Right.label("all values")
+        } else {
+            Command::Left.label("outline")
+        });
         keys.push(Command::Help.label("help"));
         keys.push(Command::Back.label(if list.selection.search.is_empty() { "back" } else { "clear" }));
         keys

@@ -8,7 +8,7 @@ use crate::app::{ConfigView, Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::theme::ScreenPart;
 use crate::ui::widgets::input::draw_input;
-use crate::ui::widgets::line::{after, cut, put_lines};
+use crate::ui::widgets::line::{after, cut, put_line, put_lines};
 
 /// Draws the page; returns the place of the text cursor.
 pub(super) fn draw(buffer: &mut Buffer, body: Rect, view: &ConfigView, scene: &Scene<'_>) -> Option<Position> {
@@ -17,7 +17,15 @@ pub(super) fn draw(buffer: &mut Buffer, body: Rect, view: &ConfigView, scene: &S
     let title = Line::of(Tone::Key, format!(" {} ", cut(&view.title, room)));
     let inside = boxes::draw(buffer, body, (&title, &place), scene);
     put_lines(buffer, inside, &view.lines, scene);
-    for row in inside.rows().take(view.selected.end).skip(view.selected.start) {
+
+    let mut list = inside;
+    if let Some(details) = &view.details {
+        list.width = u16::try_from(details.column).unwrap_or(inside.width);
+        for (row, line) in after(inside, list.width).rows().skip(details.row).zip(&details.lines) {
+            put_line(buffer, row, line, scene);
+        }
+    }
+    for row in list.rows().take(view.selected.end).skip(view.selected.start) {
         buffer.set_style(row, scene.part(ScreenPart::Selected));
     }
     let input = view.input.as_ref()?;

@@ -24,6 +24,8 @@ pub(super) enum FormSubject {
     },
     NewResource {
         agent: String,
+        /// The group that is proposed; empty: none.
+        group: String,
     },
     /// Without an id, a new one.
     Operation {
@@ -39,7 +41,7 @@ impl FormSubject {
             Self::New { kind, .. } if kind.is_constraint() => format!("add {kind} constraint"),
             Self::New { kind: ConfigKind::FenceLevel, .. } => "add fencing level".to_owned(),
             Self::New { kind, .. } => format!("add {kind}"),
-            Self::NewResource { agent } => format!("add {agent}"),
+            Self::NewResource { agent, .. } => format!("add {agent}"),
             Self::Operation { resource, id: Some(_) } => format!("edit operation of {resource}"),
             Self::Operation { id: None, .. } => "add operation".to_owned(),
         }
@@ -50,7 +52,7 @@ impl FormSubject {
         match self {
             Self::Existing(key) => return existing(key, sheet),
             Self::Operation { resource, id } => return resources::operation(resource, id.as_deref(), sheet),
-            Self::NewResource { agent } => resources::create(agent, sheet),
+            Self::NewResource { agent, group } => resources::create(agent, group, sheet),
             Self::New { kind: ConfigKind::Group, resource } => resources::new_group(resource, sheet),
             Self::New { kind: ConfigKind::Clone, resource } => resources::new_clone(resource, sheet),
             Self::New { kind: ConfigKind::FenceLevel, .. } => constraints::level(None, sheet),

@@ -68,14 +68,17 @@ fn ask_position(group: &str, sheet: &mut FormSheet<'_>) -> Vec<String> {
     next.map(|next| vec!["--before".to_owned(), next]).unwrap_or_default()
 }
 
-pub(super) fn create(agent: &str, sheet: &mut FormSheet<'_>) {
+pub(super) fn create(agent: &str, group: &str, sheet: &mut FormSheet<'_>) {
     let questions = parameters(agent, &[], sheet);
     let fence_agent = agent.strip_prefix("stonith:");
     let id = sheet.ask(id_question());
     sheet.section = "Required parameters";
     let mut arguments = sheet.ask_settings(questions.main);
-    let placement = if fence_agent.is_some() { Vec::new() } else { ask_placement(sheet) };
+    let placement = if fence_agent.is_some() { Vec::new() } else { ask_placement(group, sheet) };
+    sheet.section = "Operations";
+    let timeouts = ask_new_timeouts(&[], "as the agent advises", sheet);
     arguments.extend(ask_optional(agent, questions.optional, sheet));
+    arguments.extend(timeouts);
     sheet.section = "Meta attributes";
     let meta = sheet.ask_settings(OF_RESOURCES.questions());
     arguments.extend((!meta.is_empty()).then(|| "meta".to_owned()).into_iter().chain(meta).chain(placement));
@@ -83,9 +86,23 @@ pub(super) fn create(agent: &str, sheet: &mut FormSheet<'_>) {
     sheet.write(&[subject, "create", &id, fence_agent.unwrap_or(agent)], arguments);
 }
 
-fn ask_placement(sheet: &mut FormSheet<'_>) -> Vec<String> {
+/// Asks for the timeouts of the start and the stop, unless they are among the present operations.
+fn ask_new_timeouts(present: &[CibElement<'_>], placeholder: &str, sheet: &mut FormSheet<'_>) -> Vec<String> {
+    let mut arguments = Vec::new();
+    for name in ["start", "stop"].into_iter().filter(|name| present.iter().all(|own| own.get("name") != *name)) {
+        for mut question in OF_OPERATIONS.questions().into_iter().filter(|question| question.field.label == "timeout") {
+            question.field.label = format!("{name} timeout");
+            if let Some(timeout) = sheet.ask_option("timeout", question.placeholder(placeholder)) {
+                arguments.extend(["op".to_owned(), name.to_owned(), timeout]);
+            }
+        }
+    }
+    arguments
+}
+
+fn ask_placement(proposed_group: &str, sheet: &mut FormSheet<'_>) -> Vec<String> {
     sheet.section = "Placement";
-    let group = sheet.ask(group_question(sheet));
+    let group = sheet.ask(group_question(sheet).preselect(proposed_group));
     if !group.is_empty() {
         let position = ask_position(&group, sheet);
         return [vec!["--group".to_owned(), group], position].concat();
@@ -120,6 +137,9 @@ fn update_primitive(entry: &ConfigEntry, agent: &str, sheet: &mut FormSheet<'_>)
             update_times(&entry.key.id, operation, sheet);
         }
     }
+    let present = sheet.element(&entry.key.id).map(CibElement::operations).unwrap_or_default();
+    let timeouts = ask_new_timeouts(&present, "default", sheet);
+    sheet.write_changes(&["resource", "update", &entry.key.id], timeouts);
     if entry.key.kind == ConfigKind::Primitive
         && entry.parent.as_ref().is_none_or(|outer| outer.kind == ConfigKind::Group)
     {
