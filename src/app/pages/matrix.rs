@@ -1,6 +1,7 @@
 //! What if nodes are lost or resources fail: the matrix, one case in detail, and which nodes are safe to reboot.
 
 mod grid;
+mod readiness;
 
 use std::collections::BTreeSet;
 
@@ -9,9 +10,13 @@ use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone};
 use crate::action::forecast::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome};
 use crate::action::{Downtime, interrupted};
 use crate::app::clock::span;
+use crate::app::command::Command;
 use crate::app::units::count;
 use crate::app::{App, Query, QueryKind, Shortener, units};
 use crate::model::NodeName;
+
+/// From this many unused rows on, they show the selected case.
+const MIN_SPARE_ROWS: usize = 6;
 
 /// The tone and the sign of an outlook.
 fn sign(outlook: Outlook) -> (Tone, &'static str) {
@@ -31,6 +36,10 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, chosen: usize, width: u
     };
     let mut page = PageBuilder::new(width);
     let title = title.to_owned();
+    let is_tab = app.current_view() == Command::Matrix;
+    if is_tab {
+        readiness::put(app, &mut page);
+    }
     state(app, context, query, &mut page);
     let rows = query.matrix.rows();
     if rows.is_empty() {
@@ -46,7 +55,19 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, chosen: usize, width: u
         let running = query.matrix.asking() == Some(&row.question);
         page.verbatim(grid.line(row, at == chosen, running));
     }
-    let lines = head.into_iter().chain(page.into_lines()).collect();
+    let spare = app.screen_state().page_height().saturating_sub(fixed + rows.len());
+    if let Some(answer) =
+        rows.get(chosen).and_then(|row| row.answer.as_ref()).filter(|_| is_tab && spare >= MIN_SPARE_ROWS)
+    {
+        page.blank();
+        put_answer(answer, &mut page);
+    }
+    let mut body = page.into_lines();
+    if body.len() > rows.len() + spare {
+        body.truncate(rows.len() + spare - 1);
+        body.push(Line::of(Tone::Dim, "Enter shows the rest"));
+    }
+    let lines = [head, body].concat();
     let keys: &[(&str, &str)] = if query.matrix.is_over() {
         &[("Enter", "details"), ("r", "refresh")]
     } else {

@@ -148,7 +148,7 @@ impl SeriesQuery {
 impl NodeQuery for SeriesQuery {
     fn poll(&mut self, context: &mut AppContext) -> ModelChange {
         // An old "yes" must not stay on the screen.
-        let is_shown = matches!(context.screen.overlays.last(), Some(Overlay::Reboots { .. }));
+        let is_shown = matches!(context.screen.overlays.last(), Some(Overlay::Reboots { .. } | Overlay::Matrix { .. }));
         let shown = self.all.get(&QueryKind::Reboots).filter(|query| is_shown && !query.matrix.is_cancelled());
         if shown.is_some_and(|query| query.matrix.is_over() && query.findings != findings(context)) {
             self.start_reboots(context);
@@ -209,6 +209,7 @@ impl App {
     fn query_matrix(&mut self) {
         let questions = whatif::everything(self.situation());
         self.queries.series.start(QueryKind::Matrix, questions, &mut self.context);
+        self.queries.series.start_reboots(&mut self.context);
     }
 
     /// Opens the list of nodes that are safe to reboot; always refreshes it.
@@ -233,7 +234,10 @@ impl App {
                 self.context.screen.open(Overlay::Answer { row, scroll: 0 });
             }
             Command::Open => {}
-            Command::Cancel => self.cancel_query(QueryKind::Matrix),
+            Command::Cancel => {
+                self.cancel_query(QueryKind::Matrix);
+                self.cancel_query(QueryKind::Reboots);
+            }
             Command::Refresh => self.query_matrix(),
             _ => return false,
         }
