@@ -57,6 +57,7 @@ mod rolling;
 mod runs;
 #[doc(hidden)]
 pub mod screen;
+mod service;
 mod shorten;
 mod stage;
 mod subject;
@@ -122,6 +123,8 @@ pub struct App {
     utc_offset_s: i32,
     /// Whether the screen may have changed since [`App::take_changed`].
     changed: bool,
+    /// Whether the first service is still to be selected.
+    awaits_service: bool,
 }
 
 impl App {
@@ -157,6 +160,7 @@ impl App {
             source,
             utc_offset_s: 0,
             changed: true,
+            awaits_service: false,
         }
     }
 

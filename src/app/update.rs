@@ -26,6 +26,7 @@ impl App {
         }
         // Bytes change the screen only if they decode to new data; every other event may.
         self.changed |= !matches!(event, Event::FeedBytes { .. } | Event::Logged(_));
+        self.awaits_service &= !matches!(event, Event::Key(_) | Event::Mouse(_));
         let (feeds, context) = (&mut self.feeds, &mut self.context);
         let page = context.screen.filtered_page();
         match event {
@@ -114,6 +115,7 @@ impl App {
         if !unchanged && !before.is_empty() {
             self.context.screen.turned.insert(KeyTarget::Row, self.context.now);
         }
+        self.select_awaited_service();
         self.feeds.throttle(&mut self.context);
         self.actions.poll(&mut self.context);
         self.poll_stored();

@@ -56,7 +56,7 @@ pub(super) fn session(
     let options = &context.options;
     let appearance = context.appearance(&config, app.utc_offset_s());
     let mouse = !options.no_mouse && config.mouse.unwrap_or(true);
-    let app = app.checking(CheckScope::Failover).on_stage(options.stage);
+    let app = app.checking(CheckScope::Failover).on_service().on_stage(options.stage);
     Ok(MonitorSession { app, pool, events, demo, appearance, clock, mouse, state, background: Background::new(fleet) })
 }
 

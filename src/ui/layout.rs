@@ -5,6 +5,7 @@ use ratatui::layout::{Margin, Rect};
 use super::panes;
 use crate::app::screen::HEADER_HEIGHT;
 use crate::app::{App, MIN_SIZE, Pane, Row};
+use crate::model::Verdict;
 
 /// From this width on, the panes are in two columns, with the findings below both.
 const SIDE_BY_SIDE: u16 = 100;
@@ -15,8 +16,8 @@ const MIN_SPARE_ROWS: u16 = 8;
 /// The rows of the box around a pane.
 const BOX_FRAME: u16 = 2;
 
-/// The number of panes, by rank, that are always shown if there is room.
-const ALWAYS_SHOWN: usize = 3;
+/// The most rows that the charts of the replication get.
+const MAX_CHART_ROWS: u16 = 14;
 
 /// The panes in the order of priority.
 const RANKS: [Pane; 6] = [Pane::Nodes, Pane::Findings, Pane::Resources, Pane::Replication, Pane::Quorum, Pane::Events];
@@ -154,11 +155,11 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
     // No screen shows more than 300 rows.
     let wanted: u16 = rows.iter().take(300).map(|row| panes::height(app, pane, row, width)).sum();
     let (min, useful) = match pane {
-        Pane::Resources => (4, 6),
+        Pane::Resources => (4, 7),
         Pane::Nodes => (3, 5),
         Pane::Replication => (3, 7),
         Pane::Findings => (2, 4),
-        Pane::Quorum => (2, 3),
+        Pane::Quorum => (if width < 80 { 2 } else { 1 }, 2),
         Pane::Events => (2, 3),
     };
     let wanted = if rows.is_empty() { panes::empty_height(app, pane, width).max(1) } else { wanted };
@@ -168,20 +169,33 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
     PaneHeight { pane, rows, min: wanted.min(min), useful: wanted.min(useful), wanted, height: None }
 }
 
+impl PaneHeight {
+    /// Whether it is shown only in rows that the other panes do not need.
+    fn is_optional(&self, app: &App) -> bool {
+        match self.pane {
+            pane if pane == app.screen_state().focus => false,
+            Pane::Nodes | Pane::Resources => false,
+            Pane::Replication => self.rows.is_empty(),
+            Pane::Findings => self.rows.is_empty() && app.cluster().verdict() == Verdict::Healthy,
+            // The findings need the rows, and the header has the quorum.
+            Pane::Quorum => self.rows.is_empty() || app.cluster().verdict() == Verdict::Critical,
+            Pane::Events => true,
+        }
+    }
+}
+
 /// Places panes below each other: the focused one first, the others by rank, as many as fit.
 fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<PaneHeight>, boxed: bool) {
     let frame: u16 = if boxed { BOX_FRAME } else { 1 };
     let focus = app.screen_state().focus;
     let place = |panes: &[Pane], need: &PaneHeight| panes.iter().position(|pane| *pane == need.pane);
     let order: Vec<Pane> = needs.iter().map(|need| need.pane).collect();
-    needs.sort_by_key(|need| (need.pane != focus, place(&RANKS, need)));
+    needs.sort_by_key(|need| (need.pane != focus, need.is_optional(app), place(&RANKS, need)));
     let mut free = room.height;
     let mut kept = 0;
-    for (rank, need) in needs.iter_mut().enumerate() {
+    for need in &mut needs {
         let min = (need.min + frame).min(room.height);
-        // Panes with a lower rank do not take rows from the ones before; replication data is an exception.
-        let optional = rank >= ALWAYS_SHOWN && (need.pane != Pane::Replication || need.rows.is_empty());
-        let displaces = !boxed && optional && kept + min > room.height;
+        let displaces = !boxed && need.is_optional(app) && kept + min > room.height;
         if free >= min && !displaces {
             need.height = Some(min);
             free -= min;
@@ -191,8 +205,11 @@ fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Pan
     // First up to the useful height, then up to the wanted height.
     for useful_only in [true, false] {
         for need in &mut needs {
+            // The charts share their rows with the events, which would take them all.
+            let chart =
+                if boxed && need.pane == Pane::Replication && !need.rows.is_empty() { chart_rows(free) } else { 0 };
             let Some(height) = &mut need.height else { continue };
-            let most = if useful_only { need.useful } else { need.wanted };
+            let most = if useful_only { need.useful } else { need.wanted + chart };
             let more = (most + frame).saturating_sub(*height).min(free);
             *height += more;
             free -= more;
@@ -227,6 +244,11 @@ fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Pan
     }
 }
 
+/// The part of the free rows that the charts get.
+fn chart_rows(free: u16) -> u16 {
+    Some((free * 3 / 5).min(MAX_CHART_ROWS)).filter(|rows| *rows >= panes::MIN_CHART_HEIGHT).unwrap_or(0)
+}
+
 /// The visible part of `count` rows in `room` lines: the selected row is in it, in the middle if possible.
 fn window(count: usize, selected: usize, room: u16, row_height: impl Fn(usize) -> u16) -> (usize, usize) {
     if count == 0 || room == 0 {
@@ -235,7 +257,7 @@ fn window(count: usize, selected: usize, room: u16, row_height: impl Fn(usize) -
     let selected = selected.min(count - 1);
     let (mut from, mut to) = (selected, selected + 1);
     let mut used = row_height(selected);
-    while from > 0 && used + row_height(from - 1) <= room / 2 {
+    while from > 0 && used + row_height(from - 1) <= room.div_ceil(2) {
         from -= 1;
         used += row_height(from);
     }

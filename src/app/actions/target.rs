@@ -28,6 +28,12 @@ impl App {
         if matches!(command, Cleanup | Fence | Maintenance | Standby | StartStop | Why) {
             targets = targets.into_iter().map(|target| self.subject_of_finding(&target).unwrap_or(target)).collect();
         }
+        if self.screen_state().overlays.is_empty()
+            && let [only] = targets.as_slice()
+            && let Some(carrier) = self.carrier_of(only, command)
+        {
+            return vec![carrier];
+        }
         let is_on_why = matches!(self.screen_state().overlays.last(), Some(Overlay::Why { .. }));
         let Some(why) = self.explanation().and_then(|shown| shown.answer.as_ref()).filter(|_| is_on_why) else {
             return targets;
@@ -120,7 +126,7 @@ impl App {
 
     /// The top-level resource of a row, and the ID for actions on the row: members of a group have their own, else it is the ID
     /// of the top-level resource.
-    pub(super) fn resource_of(&self, subject: &Subject) -> Option<(&Item, ResourceId)> {
+    pub(in crate::app) fn resource_of(&self, subject: &Subject) -> Option<(&Item, ResourceId)> {
         let Subject::Resource(path) = subject else { return None };
         let resources = &self.cluster().state().status.as_deref()?.resources;
         let root = resources.get(*path.find(resources)?.0.first()?)?;

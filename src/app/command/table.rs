@@ -15,7 +15,7 @@ pub const KEYS: &[PageKeys] = &[
     on(KeyPage::Any, &[
         action(&[Char('f')], Failover, "fail-over", "move the selected resources to another node").footer("failover"),
         action(&[Char('p')], Promote, "promote-here", "promote a clone on a node").footer("promote"),
-        action(&[Char('F')], Fence, "fence-node", "fence the selected node").footer("fence"),
+        action(&[Char('F')], Fence, "fence-node", "fence a node, or power it on").footer("fence"),
         action(&[Char('s')], Standby, "standby-node", "put nodes in standby, or back online").footer("standby"),
         action(&[Char('m')], Maintenance, "maintenance", "start or end maintenance: node, resource or cluster")
             .footer("maintenance"),

@@ -15,6 +15,7 @@ const DRBD: FooterKey = FooterKey::action(Command::Drbd, "drbd", |_| true);
 const CLEANUP: FooterKey = FooterKey::action(Command::Cleanup, "cleanup", |it| matches!(it, Intent::Cleanup(_)));
 const FENCE: FooterKey =
     FooterKey::action(Command::Fence, "fence", |it| !matches!(it, Intent::Fence(_, FenceAction::On)));
+const FENCE_NODE: FooterKey = FooterKey { has_target: false, ..FENCE };
 const POWER_ON: FooterKey =
     FooterKey::action(Command::Fence, "power on", |it| matches!(it, Intent::Fence(_, FenceAction::On)));
 const STANDBY: FooterKey =
@@ -130,7 +131,7 @@ impl App {
             _ if is_stopped && !cluster.has_problem(Rule::WithoutPacemaker) => RowKeys::likely(&[START_STACK]),
             state if state.is_gone() && !row.sight.is_fresh() => RowKeys::likely(&[POWER_ON]),
             _ if !cluster.state().has_fresh_status() => RowKeys::default(),
-            NodeState::Online => RowKeys::likely(&[STANDBY]).others(&[MAINTENANCE, reboots, PROMOTE_HERE]),
+            NodeState::Online => RowKeys::likely(&[STANDBY, PROMOTE_HERE, FENCE]).others(&[MAINTENANCE, reboots]),
             NodeState::Standby => RowKeys::likely(&[ONLINE]).others(&[reboots]),
             NodeState::StandbyOnFail => RowKeys::likely(&[CLEANUP]),
             NodeState::Maintenance => RowKeys::likely(&[END_MAINTENANCE]),
@@ -152,10 +153,11 @@ impl App {
         } else if parts.iter().all(|part| part.target == Some(Role::Stopped)) {
             RowKeys::likely(&[START, why])
         } else if !self.is_serving(root, &parts) {
-            RowKeys::likely(&[why, UNMOVE])
+            let is_on_lost_node = root.only_node().is_some_and(|node| self.is_lost(node));
+            RowKeys::likely(&[why, if is_on_lost_node { FENCE_NODE } else { UNMOVE }])
         } else {
             RowKeys {
-                likely: self.move_key(root).into_iter().chain([why]).collect(),
+                likely: self.move_key(root).into_iter().chain([PROMOTE_HERE, FENCE_NODE, why]).collect(),
                 others: vec![UNMOVE, STOP, MAINTENANCE],
             }
         };
@@ -177,7 +179,7 @@ impl App {
         is_movable.then_some(if root.is_promotable() { PROMOTE } else { FAILOVER })
     }
 
-    pub(super) fn is_online(&self, node: &NodeName) -> bool {
+    pub(in crate::app) fn is_online(&self, node: &NodeName) -> bool {
         self.cluster().state().node(node).is_some_and(|row| row.state == NodeState::Online)
     }
 

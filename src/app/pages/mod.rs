@@ -28,6 +28,7 @@ mod matrix;
 mod per_node;
 mod raw;
 mod rolling;
+pub(crate) mod service;
 mod times;
 mod why;
 

@@ -38,7 +38,7 @@ pub(crate) enum Presence {
 }
 
 /// Whether a resource serves users. Fence devices and measurements do not, and DRBD is shown by its copies.
-fn is_service(item: &Item) -> bool {
+pub(super) fn is_service(item: &Item) -> bool {
     item.primitives().any(|part| !part.is_fence_device() && !part.is_drbd() && !part.measures_its_node())
 }
 

@@ -8,12 +8,14 @@ mod quorum;
 mod replication;
 mod resources;
 pub(super) mod summary;
+mod traffic;
 
 pub(super) use nodes::state as node_label;
 pub(super) use replication::head as replica_line;
+pub(super) use traffic::MIN_CHART_HEIGHT;
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
+use ratatui::layout::{Margin, Rect};
 
 use super::Appearance;
 use super::layout::PaneArea;
@@ -30,7 +32,16 @@ pub(super) fn height(app: &App, pane: Pane, row: &Row, width: u16) -> u16 {
     match (pane, &row.subject) {
         (Pane::Findings, Subject::Finding(key)) => findings::height(app.cluster(), key, row, usize::from(width)),
         (Pane::Replication, Subject::Sync(..)) if usize::from(width) < replication::ONE_LINE => 2,
-        (Pane::Quorum, Subject::Quorum) if usize::from(width) < quorum::ONE_LINE => 2,
+        (Pane::Quorum, Subject::Quorum)
+            if app
+                .cluster()
+                .state()
+                .quorum
+                .as_ref()
+                .is_some_and(|votes| !quorum::fits_one_line(votes, width.into())) =>
+        {
+            2
+        }
         (Pane::Quorum, Subject::Partition(_)) => 2,
         _ => 1,
     }
@@ -76,6 +87,14 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
         if chosen {
             buffer.set_style(place, scene.part(ScreenPart::Selected));
         }
+    }
+
+    if let Some(name) = selected.and_then(|at| pane.rows.get(at)?.subject.replica())
+        && let Some(replica) = scene.state.replicas.iter().find(|replica| replica.name == *name)
+        && let Some((.., last)) = pane.visible_rows(scene.app).last()
+    {
+        let spare = Rect { y: last.bottom(), height: pane.inner.bottom() - last.bottom(), ..pane.inner };
+        traffic::draw(buffer, spare.inner(Margin::new(1, 0)), replica, scene);
     }
 }
 

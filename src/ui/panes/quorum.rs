@@ -7,14 +7,16 @@ use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::width;
 
-/// From this width on, the votes are on one line.
-pub(super) const ONE_LINE: usize = 90;
-
 /// The width of a chart.
 const CHART_WIDTH: usize = 16;
 
 /// The smallest full scale of a chart, in microseconds: small latencies look small.
 const MIN_SCALE_US: u32 = 1000;
+
+/// Whether the votes take one line in a pane of this width.
+pub(super) fn fits_one_line(quorum: &QuorumStatus, width: usize) -> bool {
+    width >= if quorum.blocked || quorum.qdevice_votes.is_some() { 90 } else { 80 }
+}
 
 /// The lines of a row.
 pub(super) fn lines(subject: &Subject, room: usize, scene: &Scene<'_>) -> Vec<Line> {
@@ -61,7 +63,7 @@ fn votes(quorum: &QuorumStatus, room: usize, scene: &Scene<'_>) -> Vec<Line> {
     if !flags.is_empty() {
         second = second.and(Tone::Dim, format!("  {flags}"));
     }
-    folded(first, second, room + 1 >= ONE_LINE, 2)
+    folded(first, second, fits_one_line(quorum, room + 1), 2)
 }
 
 /// Without a split, another partition than the first is the ring that a lost node reported last.

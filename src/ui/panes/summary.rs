@@ -25,7 +25,7 @@ pub(in crate::ui) fn summarize(pane: Pane, room: usize, scene: &Scene<'_>) -> (T
         Pane::Findings => {
             let findings = scene.cluster.findings();
             let tone = findings.first().map_or(Tone::Dim, |finding| symbols::severity(finding.severity).0);
-            (tone, format!("{}", findings.len()))
+            (tone, if findings.is_empty() { "none".to_owned() } else { findings.len().to_string() })
         }
         Pane::Replication => {
             let volumes = || scene.state.replicas.iter().flat_map(|replica| &replica.volumes);

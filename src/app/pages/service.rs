@@ -1,0 +1,99 @@
+//! The summary of a service in the spare rows of the overview: its place, its chain, and its last outages.
+
+use super::{Line, Page, PageBuilder, PageContext, Tone, list_lines};
+use crate::app::clock::moment;
+use crate::app::units::joined;
+use crate::app::{App, Shortener};
+use crate::model::chain::VolumeChain;
+use crate::model::{Item, Primitive, ReplicaVolume, Takeover};
+use crate::wire::Stamp;
+
+const MAX_OUTAGES: usize = 10;
+
+/// The most parts that the chain lists.
+const MAX_PARTS: usize = 12;
+
+pub(crate) fn page(app: &App, service: &Item, width: usize) -> Page {
+    let context =
+        PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter: "" };
+    let mut page = PageBuilder::new(width);
+
+    page.put(place(&context, service));
+    if let Some(takeover) = context.cluster.readiness().failovers.of_service(service) {
+        page.put(takeover_line(takeover));
+    }
+
+    page.heading("Chain, in the order of the start");
+    let volumes: Vec<&VolumeChain> = app.volumes_of(service).collect();
+    let mut rows: Vec<_> = volumes.iter().map(|volume| volume_row(&context, volume)).collect();
+    let mut parts: Vec<&Primitive> = service.primitives().collect();
+    parts.dedup_by_key(|part| &part.id);
+    rows.extend(parts.iter().take(MAX_PARTS).map(|part| part_row(app, part, &volumes)));
+    list_lines(rows, width).into_iter().for_each(|line| page.verbatim(line));
+    if parts.len() > MAX_PARTS {
+        page.note(&format!("{} more", parts.len() - MAX_PARTS));
+    }
+
+    page.heading("Recent outages");
+    put_outages(app, &context, service, &mut page);
+    Page { title: format!("service {}", service.id()), lines: page.into_lines(), ..Page::default() }
+}
+
+fn place(context: &PageContext<'_>, service: &Item) -> Line {
+    if let Some(doubt) = service.primitives().find_map(|part| context.uncertainty(part)) {
+        return Line::of(Tone::Warn, format!("? {doubt}"));
+    }
+
+    let nodes: std::collections::BTreeSet<_> = service.primitives().flat_map(|part| &part.on).collect();
+    let lacking = service.primitives().find(|part| {
+        part.has_failed() || part.role.is_moving() || (part.on.is_empty() && matches!(service, Item::Group(_)))
+    });
+    match lacking {
+        _ if nodes.is_empty() => Line::of(Tone::Warn, "▲ not running").and(Tone::Dim, " (w: why)"),
+        Some(part) if part.has_failed() => Line::of(Tone::Bad, format!("✗ {} FAILED", part.id)),
+        Some(part) => Line::of(Tone::Warn, format!("▲ {} {}", part.id, part.role)),
+        None => Line::of(Tone::Good, format!("● runs on {}", joined(nodes, ", "))),
+    }
+}
+
+fn takeover_line(takeover: &Takeover) -> Line {
+    match takeover {
+        Takeover::On(nodes) => Line::of(Tone::Good, format!("● {} can take over", joined(nodes, ", "))),
+        Takeover::Confined => Line::of(Tone::Dim, "· no other node may run it"),
+        Takeover::Impossible(obstacle) => Line::of(Tone::Warn, format!("▲ no failover: {}", obstacle.description)),
+        Takeover::NotChecked(why) => Line::of(Tone::Dim, format!("? failover not checked: {why}")),
+    }
+}
+
+fn volume_row(context: &PageContext<'_>, volume: &VolumeChain) -> Vec<(Tone, String)> {
+    let replica = context.cluster.state().replicas.iter().find(|replica| Some(&replica.name) == volume.name.as_ref());
+    let copies = replica.and_then(|replica| replica.volumes.iter().map(ReplicaVolume::wanted).max());
+    let detail = copies.map(|copies| format!("{copies} copies")).unwrap_or_default();
+    vec![(Tone::Plain, format!("  {}", volume.primitive)), (Tone::Dim, "DRBD".to_owned()), (Tone::Plain, detail)]
+}
+
+fn part_row(app: &App, part: &Primitive, volumes: &[&VolumeChain]) -> Vec<(Tone, String)> {
+    let holder = volumes.iter().flat_map(|volume| &volume.holders).find(|holder| holder.primitive == part.id);
+    let detail = holder.and_then(|holder| holder.directory.as_ref()).or_else(|| app.address_of(&part.id));
+    let agent = part.agent.strip_prefix("ocf:heartbeat:").unwrap_or(&part.agent);
+    vec![
+        (Tone::Plain, format!("  {}", part.id)),
+        (Tone::Dim, agent.to_owned()),
+        (Tone::Plain, detail.map(ToString::to_string).unwrap_or_default()),
+    ]
+}
+
+fn put_outages(app: &App, context: &PageContext<'_>, service: &Item, page: &mut PageBuilder) {
+    let mut outages = app.outages_of(service).filter_map(|record| Some((record, record.down?))).peekable();
+    if outages.peek().is_none() {
+        page.note("none measured; H reads the records of the nodes");
+    }
+
+    for (record, downtime) in outages.take(MAX_OUTAGES) {
+        let at = moment(Stamp::from_micros(record.at), context.now, context.utc_offset_s);
+        let at_least = if record.still_down { "at least " } else { "" };
+        let start = Line::of(Tone::Dim, format!("  {at}  ")).and(Tone::Accent, format!("down {at_least}{downtime}  "));
+        let cause = Shortener::of(context.cluster).fit(&record.title, page.width().saturating_sub(start.columns()));
+        page.verbatim(start.then(cause));
+    }
+}

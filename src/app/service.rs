@@ -1,0 +1,79 @@
+//! The service that the overview is about: where it runs, which node takes over, and how long that last took.
+
+use super::command::Command;
+use super::stage::is_service;
+use super::{App, DurationRecord, Pane, Subject};
+use crate::model::chain::VolumeChain;
+use crate::model::units::list;
+use crate::model::{Item, Takeover};
+
+impl App {
+    /// Selects the first service as soon as the status has arrived, unless a key comes first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn on_service(mut self) -> Self {
+        self.awaits_service = true;
+        self.select_awaited_service();
+        self
+    }
+
+    pub(super) fn select_awaited_service(&mut self) {
+        if self.cluster().state().status.is_none() || !core::mem::take(&mut self.awaits_service) {
+            return;
+        }
+
+        let rows = self.rows(Pane::Resources);
+        if let Some(row) = rows.iter().find(|row| self.service_of(&row.subject).is_some()) {
+            self.context.screen.focus = Pane::Resources;
+            self.select(Pane::Resources, Some(row));
+        }
+    }
+
+    fn service_of(&self, subject: &Subject) -> Option<&Item> {
+        self.resource_of(subject).map(|(root, _)| root).filter(|root| is_service(root))
+    }
+
+    /// The service of the selected row. For a node that is online, one that runs there, or else the first one.
+    pub(crate) fn shown_service(&self) -> Option<&Item> {
+        match self.selected()? {
+            Subject::Node(node) if self.is_online(&node) => {
+                self.services().min_by_key(|service| service.only_node() != Some(&node))
+            }
+            subject => self.service_of(&subject),
+        }
+    }
+
+    /// `web runs on a; b can take over`; `None`: there are several services, or that is not certain.
+    pub(crate) fn service_headline(&self) -> Option<String> {
+        let mut services = self.services();
+        let service = services.next().filter(|_| services.next().is_none() && self.cluster().findings().is_empty())?;
+        let Takeover::On(spares) = self.cluster().readiness().failovers.of_service(service)? else { return None };
+        let node = service.only_node().filter(|_| service.primitives().all(|part| !part.on.is_empty()))?;
+
+        Some(format!("{} runs on {node}; {} can take over", service.id(), list(&spares.iter().collect::<Vec<_>>())))
+    }
+
+    /// What a key acts on in place of a service: promote on the clone of its volume, standby and fence on its node.
+    pub(super) fn carrier_of(&self, subject: &Subject, command: Command) -> Option<Subject> {
+        let service = self.service_of(subject)?;
+        match command {
+            Command::Promote if !service.is_promotable() => self.resource_row(&self.volumes_of(service).next()?.clone),
+            Command::Standby | Command::Fence => service.only_node().cloned().map(Subject::Node),
+            _ => None,
+        }
+    }
+
+    /// The DRBD resources whose devices a service uses.
+    pub(super) fn volumes_of<'a>(&'a self, service: &'a Item) -> impl Iterator<Item = &'a VolumeChain> {
+        let volumes = self.cluster().readiness().inspection.chains.volumes.iter();
+        volumes.filter(|volume| volume.holders.iter().any(|holder| holder.service == *service.id()))
+    }
+
+    /// The measured outages of a service, newest first.
+    pub(super) fn outages_of<'a>(&'a self, service: &'a Item) -> impl Iterator<Item = &'a DurationRecord> {
+        self.times().filter(|record| {
+            let mut ids = service.primitives().map(|part| &part.id).chain([service.id()]);
+            ids.any(|id| record.service.as_deref() == Some(id.as_str()))
+        })
+    }
+}
