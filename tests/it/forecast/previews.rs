@@ -115,6 +115,18 @@ async fn mount_by_hand_counts_for_each_action_that_demotes_and_for_a_reboot() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn mount_that_only_the_configuration_could_explain_is_not_checked_without_it() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.0.own_cib = Some("unreadable".to_owned());
+    pair.run("resource stop fence-ha-node-2").await;
+
+    let unchecked = "mounts on ha-node-1 not checked";
+    assert!(!pair.preview("resource move web").await.contains(unchecked));
+    assert!(pair.0.demo.with_sim(|sim| sim.mount_by_hand(0, 0)));
+    assert_has(&pair.preview("resource move web").await, &[unchecked]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn second_mount_of_a_running_file_system_ends_with_it() {
     let mut pair = Pair::start(WITH_FENCING).await;
     assert!(pair.0.demo.with_sim(|sim| sim.mount_by_hand(0, 0)));

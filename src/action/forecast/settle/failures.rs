@@ -95,9 +95,21 @@ impl Operations<'_> {
     pub(super) fn unchecked(&self) -> impl Iterator<Item = String> {
         let nodes = self.chains.volumes.iter().flat_map(|volume| self.releasing_nodes(volume));
         nodes.filter_map(|node| {
-            let why = self.inputs.openers.get(node)?.as_ref().err()?;
+            let why = match self.inputs.openers.get(node)? {
+                Err(why) => why.as_str(),
+                Ok(openers) if self.inputs.cib.is_none() && self.exceed_file_systems(openers, node) => {
+                    "the configuration is not read"
+                }
+                Ok(_) => return None,
+            };
             Some(format!("mounts on {node} not checked: {why}"))
         })
+    }
+
+    /// Whether a node has more openers than its running `Filesystem` resources explain.
+    fn exceed_file_systems(&self, openers: &[Opener], node: &NodeName) -> bool {
+        let running = self.situation.primitives().filter(|part| part.on.contains(node));
+        openers.len() > running.filter(|part| part.agent.ends_with(":Filesystem")).count()
     }
 
     /// The primitives that may fail: they lose one of their paths, start without it, or are in a race.
