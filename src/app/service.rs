@@ -5,7 +5,7 @@ use super::stage::is_service;
 use super::{App, DurationRecord, Pane, Subject};
 use crate::model::chain::VolumeChain;
 use crate::model::units::list;
-use crate::model::{Item, Takeover};
+use crate::model::{Item, Takeover, Verdict};
 
 impl App {
     /// Selects the first service as soon as the status has arrived, unless a key comes first.
@@ -43,11 +43,19 @@ impl App {
         }
     }
 
-    /// `web runs on a; b can take over`; `None`: there are several services, or that is not certain.
+    /// `web runs on a; b can take over`; `None`: there are several services, or the usual headline has more to say.
     pub(crate) fn service_headline(&self) -> Option<String> {
+        let cluster = self.cluster();
+        let readiness = cluster.readiness();
+        let is_checked =
+            readiness.unusable_tool.is_none() && readiness.failovers.missing().is_none() && !cluster.is_recorded();
+        if cluster.verdict() != Verdict::Healthy || !is_checked || cluster.ignored_findings().next().is_some() {
+            return None;
+        }
+
         let mut services = self.services();
-        let service = services.next().filter(|_| services.next().is_none() && self.cluster().findings().is_empty())?;
-        let Takeover::On(spares) = self.cluster().readiness().failovers.of_service(service)? else { return None };
+        let service = services.next().filter(|_| services.next().is_none())?;
+        let Takeover::On(spares) = readiness.failovers.of_service(service)? else { return None };
         let node = service.only_node().filter(|_| service.primitives().all(|part| !part.on.is_empty()))?;
 
         Some(format!("{} runs on {node}; {} can take over", service.id(), list(&spares.iter().collect::<Vec<_>>())))

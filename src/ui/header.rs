@@ -8,10 +8,7 @@ use super::theme::ScreenPart;
 use super::widgets::line::{after, cut, put, put_line, width};
 use super::{symbols, tabs};
 use crate::app::{Branch, ClusterKind, Line, RecoveryState, Tone, clock, labels};
-use crate::model::units::joined;
-use crate::model::{
-    Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Rule, Severity, Verdict, verdict_word,
-};
+use crate::model::{Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Rule, Severity, verdict_word};
 
 /// The widest name of a DRBD resource.
 const MAX_NAME_WIDTH: usize = 20;
@@ -65,14 +62,14 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         _ => format!(" {} ", clock::time(scene.app.now(), scene.utc_offset_s)),
     };
     let banners = banners(scene, short);
-    let service = scene.app.service_headline().filter(|_| scene.cluster.verdict() == Verdict::Healthy);
+    let service = scene.app.service_headline();
     let (tone, sign, word, text) = if let Some(text) = scene.app.planned_downtime() {
         (Tone::Warn, symbols::WARN, "PLANNED", text)
     } else if scene.app.has_only_logs() {
         (Tone::Dim, symbols::UNKNOWN, "UNKNOWN", "no cluster status in these records; H shows their history".to_owned())
     } else {
         let (tone, sign) = symbols::verdict(scene.cluster.verdict());
-        (tone, sign, verdict_word(scene.cluster), joined(service.iter().chain([&scene.app.headline()]), "; "))
+        (tone, sign, verdict_word(scene.cluster), service.clone().unwrap_or_else(|| scene.app.headline()))
     };
     let banners_width: usize = banners.iter().map(|(_, text)| width(text) + 1).sum();
     let room = usize::from(area.width).saturating_sub(banners_width);
@@ -80,8 +77,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let start = Line::of(Tone::Title, format!(" {name}  ")).and(tone, format!("{sign} {word}  "));
     let room = room.saturating_sub(start.columns() + 1);
     // A problem, or the place of the service, matters more than the time of day.
-    let needed = if tone == Tone::Good { service.as_deref().map_or(0, width) } else { width(&text) };
-    if short && needed + width(&clock) > room {
+    if short && (tone != Tone::Good || service.is_some()) && width(&text) + width(&clock) > room {
         clock.clear();
     }
     let headline = scene.shortener().fit(&text, room.saturating_sub(width(&clock)));

@@ -4,7 +4,7 @@ use ratatui::layout::{Margin, Rect};
 
 use super::panes;
 use crate::app::screen::HEADER_HEIGHT;
-use crate::app::{App, MIN_SIZE, Pane, Row};
+use crate::app::{App, MIN_SIZE, Pane, Row, Subject};
 use crate::model::Verdict;
 
 /// From this width on, the panes are in two columns, with the findings below both.
@@ -155,8 +155,10 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
     // No screen shows more than 300 rows.
     let wanted: u16 = rows.iter().take(300).map(|row| panes::height(app, pane, row, width)).sum();
     let (min, useful) = match pane {
-        Pane::Resources => (4, 7),
+        Pane::Resources => (3, 7),
         Pane::Nodes => (3, 5),
+        // The progress of a resync stands below the copies.
+        Pane::Replication if rows.iter().any(|row| matches!(row.subject, Subject::Sync(..))) => (5, 7),
         Pane::Replication => (3, 7),
         Pane::Findings => (2, 4),
         Pane::Quorum => (if width < 80 { 2 } else { 1 }, 2),

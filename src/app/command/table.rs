@@ -23,7 +23,7 @@ pub const KEYS: &[PageKeys] = &[
         action(&[Char('t')], StartStop, "start-stop", "start, stop, restart, demote or manage a resource")
             .footer("start/stop"),
         action(&[Char('X')], Ban, "ban-resource", "ban a resource from a node").footer("ban"),
-        action(&[Char('u')], Unmove, "unmove", "remove constraints left over from moves and bans").footer("unmove"),
+        action(&[Char('u')], Unmove, "unmove", "clear earlier moves and bans").footer("unmove"),
         action(&[Char('d')], Drbd, "drbd", "DRBD: end a split brain, connect, verify, pause a resync …").footer("drbd"),
         view(&[Char('D')], Compare, "copies", "compare DRBD copies: generations, newest files")
             .footer("compare copies"),

@@ -5,7 +5,7 @@ use crate::action::intent::Intent;
 use crate::action::{ActionTarget, FenceAction, Switch};
 use crate::app::command::Command;
 use crate::app::{App, Pane, ResourcePath, Subject};
-use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, Role, Rule, Takeover};
+use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, ReplicaSet, Role, Rule, Takeover};
 
 const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "failover", |_| true);
 const PROMOTE: FooterKey = FooterKey::action(Command::Promote, "promote", |_| true);
@@ -131,7 +131,10 @@ impl App {
             _ if is_stopped && !cluster.has_problem(Rule::WithoutPacemaker) => RowKeys::likely(&[START_STACK]),
             state if state.is_gone() && !row.sight.is_fresh() => RowKeys::likely(&[POWER_ON]),
             _ if !cluster.state().has_fresh_status() => RowKeys::default(),
-            NodeState::Online => RowKeys::likely(&[STANDBY, PROMOTE_HERE, FENCE]).others(&[MAINTENANCE, reboots]),
+            NodeState::Online => RowKeys {
+                likely: [STANDBY, PROMOTE_HERE].into_iter().chain(self.drill_key()).collect(),
+                others: vec![MAINTENANCE, reboots],
+            },
             NodeState::Standby => RowKeys::likely(&[ONLINE]).others(&[reboots]),
             NodeState::StandbyOnFail => RowKeys::likely(&[CLEANUP]),
             NodeState::Maintenance => RowKeys::likely(&[END_MAINTENANCE]),
@@ -157,7 +160,13 @@ impl App {
             RowKeys::likely(&[why, if is_on_lost_node { FENCE_NODE } else { UNMOVE }])
         } else {
             RowKeys {
-                likely: self.move_key(root).into_iter().chain([PROMOTE_HERE, FENCE_NODE, why]).collect(),
+                likely: self
+                    .move_key(root)
+                    .into_iter()
+                    .chain([PROMOTE_HERE])
+                    .chain(self.drill_key())
+                    .chain([why])
+                    .collect(),
                 others: vec![UNMOVE, STOP, MAINTENANCE],
             }
         };
@@ -165,6 +174,13 @@ impl App {
             keys.likely.insert(0, CLEANUP);
         }
         Some(keys)
+    }
+
+    /// The fencing of a node that is online. It is not suggested while that may be a survivor, or has the only good copy.
+    fn drill_key(&self) -> Option<FooterKey> {
+        let state = self.cluster().state();
+        let is_whole = state.nodes.iter().all(|row| row.state == NodeState::Online && !self.is_lost(&row.name));
+        (is_whole && state.replicas.iter().all(ReplicaSet::is_in_sync)).then_some(FENCE_NODE)
     }
 
     /// A group needs all its members. A clone serves with any instance.

@@ -1,6 +1,7 @@
 //! What the menu lists, section by section.
 
 use super::MenuEntry;
+use crate::action::intent::Intent;
 use crate::app::actions::Offer;
 use crate::app::command::{Command, CommandEntry, HelpGroup, KeyPage};
 use crate::app::navigate::delta;
@@ -59,9 +60,15 @@ impl App {
         let unrelated =
             of_selection.extract_if(.., |entry| entry.intent.is_none() && entry.obstacle.is_some()).collect();
 
+        let of_node = match self.targets().as_slice() {
+            [Subject::Resource(_)] => of_selection.extract_if(.., |entry| entry.is_for_a_node()).collect(),
+            _ => Vec::new(),
+        };
+
         let sections = [
             section("This page", self.page_entries()),
             section(&self.selection_heading(), of_selection),
+            section("Its node", of_node),
             section("Cluster", of_cluster),
             section("Not for this selection", unrelated),
             section(HelpGroup::Look.word(), self.other_entries(&[HelpGroup::Look, HelpGroup::Configure])),
@@ -86,7 +93,8 @@ impl App {
         }
 
         let entries = offers.into_iter().map(|Offer { intent, label, doc }| MenuEntry {
-            label,
+            // Among other actions, a plain "reboot" would seem to be an orderly one.
+            label: if command == Command::Fence { intent.title() } else { label },
             note: doc,
             obstacle: self.refusal_of(&intent),
             intent: Some(intent),
@@ -153,8 +161,12 @@ impl MenuEntry {
         Some(Self { heading: None, key, label: row.doc.to_owned(), note: String::new(), obstacle: None, intent: None })
     }
 
+    fn is_for_a_node(&self) -> bool {
+        matches!(self.intent, Some(Intent::Standby(..) | Intent::Fence(..)))
+    }
+
     fn is_for_the_whole_cluster(&self) -> bool {
-        self.intent.as_ref().is_some_and(crate::action::intent::Intent::is_about_the_whole_cluster)
+        self.intent.as_ref().is_some_and(Intent::is_about_the_whole_cluster)
     }
 }
 

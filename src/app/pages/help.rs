@@ -1,4 +1,4 @@
-//! The help: one screen with all that one must learn; below it the keys of the current page, all keys from the table of commands, signs and terms.
+//! The help: one screen with all that one must learn; below it all keys from the table of commands, signs and terms.
 
 use std::collections::BTreeSet;
 
@@ -133,7 +133,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
 
 fn sections(app: &App) -> Vec<HelpSection> {
     let mut sections = first_screen(app);
-    sections.push(HelpSection::of_keys("This page", current_keys(app)));
+    sections.insert(1, HelpSection::of_keys("This page", current_keys(app)));
     for group in HelpGroup::ALL {
         let entries = KeyPage::Any.entries().iter().filter(|entry| entry.group == group && is_listed(app, entry));
         let rows = match group {

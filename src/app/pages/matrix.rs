@@ -160,6 +160,8 @@ fn put_answer(answer: &Answer, page: &mut PageBuilder) {
                 ResourceOutcome::Fewer(on, _) => {
                     (Tone::Plain, format!("keeps running on {}, redundancy reduced", nodes(on)))
                 }
+                // Only a resource that serves no client can stop in a good case, such as a fence device.
+                ResourceOutcome::Down if answer.outlook == Outlook::Fine => (Tone::Dim, "stops".to_owned()),
                 ResourceOutcome::Down => (Tone::Bad, "stays down".to_owned()),
                 ResourceOutcome::Unknown => (Tone::Dim, "unknown".to_owned()),
             };

@@ -12,7 +12,7 @@ use crate::ui::theme::ScreenPart;
 use crate::ui::widgets::frame::put_on_frame;
 use crate::ui::widgets::line::{put_line, width};
 
-const MAX_WIDTH: u16 = 96;
+const MAX_WIDTH: u16 = 80;
 
 /// The columns of a key, with the gap after it.
 const KEY_WIDTH: usize = 7;
@@ -27,13 +27,15 @@ enum MenuRow<'m> {
     Entry(usize),
 }
 
+/// At the right, so that the selection stays in view on a wide screen.
 pub(super) fn area(body: Rect) -> Rect {
     let width = body.width.min(MAX_WIDTH);
-    Rect { x: body.x + (body.width - width) / 2, width, ..body }
+    Rect { x: body.right() - width, width, ..body }
 }
 
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, menu: &Menu, scene: &Scene<'_>) {
     let place = Line::of(Tone::Dim, format!(" {} of {} ", menu.chosen + 1, menu.entries.len()));
+    buffer.set_style(Rect { x: 0, width: area.x, ..area }, scene.tone(Tone::Dim));
     let inside = boxes::draw(buffer, area, (&Line::of(Tone::Key, " menu "), &place), scene);
     let rows = rows_from_top(menu, inside);
 
@@ -52,10 +54,13 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, menu: &Menu, scene: &Scene<'
     let below = rows.iter().skip(inside.height.into());
     let below: Vec<&str> =
         below.filter_map(|row| if let MenuRow::Heading(text) = row { Some(*text) } else { None }).collect();
-    if !below.is_empty() {
-        let more = Line::of(Tone::Dim, format!(" {} {} ", symbols::OPEN, below.join(", ")));
-        put_on_frame(buffer, Rect { y: inside.bottom(), ..area }, &more, &Line::default(), scene.theme);
-    }
+    // A reason can be cut in its row.
+    let caption = match menu.entries.get(menu.chosen).and_then(|entry| entry.obstacle.as_ref()) {
+        Some(obstacle) => Line::of(Tone::Warn, format!(" {obstacle} ")),
+        None if below.is_empty() => Line::default(),
+        None => Line::of(Tone::Dim, format!(" {} {} ", symbols::OPEN, below.join(", "))),
+    };
+    put_on_frame(buffer, Rect { y: inside.bottom(), ..area }, &caption, &Line::default(), scene.theme);
 }
 
 /// The index of the entry at a place.
@@ -95,6 +100,5 @@ fn entry_line(entry: &MenuEntry, is_chosen: bool, room: usize, scene: &Scene<'_>
     let reason = format!("{} {obstacle}", symbols::INACTIVE);
     let label = scene.shortener().fit(&entry.label, room.saturating_sub(width(&reason) + 2).max(LABEL_WIDTH));
     let label = padded(&label, width(&label).max(LABEL_WIDTH) + 2);
-    let reason = scene.shortener().fit(&reason, room.saturating_sub(width(&label)));
     cursor.and(Tone::Dim, format!("{key}{label}{reason}"))
 }

@@ -70,7 +70,8 @@ impl Chart {
         // A bar has eight steps in each row. The lowest one marks a moment without traffic.
         let bars = Rect { y: area.y + 1, height: area.height - 1, ..area };
         let steps = u64::from(bars.height) * 8;
-        let heights = shown.map(|rate| (rate.saturating_mul(steps) / peak.max(MIN_SCALE_KIB_S)).max(1));
+        let scale = peak.saturating_add(peak / 2).max(MIN_SCALE_KIB_S);
+        let heights = shown.map(|rate| (rate.saturating_mul(steps) / scale).max(1));
         let chart = Sparkline::default().data(heights).max(steps).direction(RenderDirection::RightToLeft);
         chart.style(scene.tone(self.tone)).render(bars, buffer);
     }
