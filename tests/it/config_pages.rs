@@ -19,7 +19,7 @@ const ASCII: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::
 const EACH_ELEMENT: &str = include_str!("../processes/config/handmade.xml");
 
 /// Types a text. `⎋` is Esc, `↓` is Down, and `^` is Ctrl with the next letter.
-fn type_keys(session: &mut Session, text: &str) {
+pub(crate) fn type_keys(session: &mut Session, text: &str) {
     let mut rest = text.chars();
     while let Some(c) = rest.next() {
         session.press(&[match c {
@@ -37,7 +37,7 @@ fn screen(session: &mut Session) -> String {
 }
 
 /// Types a text, and waits until the screen shows another one.
-async fn expect(session: &mut Session, keys: &str, wanted: &str) {
+pub(crate) async fn expect(session: &mut Session, keys: &str, wanted: &str) {
     type_keys(session, keys);
     for _ in 0..20 {
         if screen(session).contains(wanted) {
@@ -102,6 +102,17 @@ async fn a_resource_and_its_constraint_are_applied_as_one_change() {
     session.run_action("both changes").await;
     expect(session, "", "vip must run with web").await;
     assert!(!screen(session).contains("collected"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_form_proposes_the_selected_group_and_asks_for_the_start_timeout() {
+    let session = &mut on_config().await;
+    expect(session, "/web-app\n+\naddress", "virtual IP address").await;
+    expect(session, "\n", "Required parameters").await;
+    expect(session, "vip↓10.10.0.7^fstart timeout\n90s", "ip=10.10.0.7 op start timeout=90s --group web").await;
+
+    expect(session, "^s:config web-app\nE", "stop timeout").await;
+    expect(session, "^fstart timeout\n5min^s", "start interval=0s timeout=5min").await;
 }
 
 #[tokio::test(start_paused = true)]

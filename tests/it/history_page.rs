@@ -127,7 +127,7 @@ fn the_keys_select_search_and_lead_back() {
         ("j", "Incident of 2025-05-01 22:30:00"),
         ("g", "Warnings outside of incidents"),
         ("/FENCED web\n", "Incident of 2025-05-01 22:30:00"),
-        ("?", "This page: history"),
+        ("?", "go to the earlier incident"),
         ("\x1b", "1 of 2, filter"),
         ("\nG", "▸22:31:10  ha-node-1 joined"),
         ("\x1b\x1b", "Incidents: 2"),

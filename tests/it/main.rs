@@ -32,6 +32,7 @@ mod layers;
 mod leftovers;
 mod log_wordings;
 mod logs;
+mod navigation;
 mod node_identity;
 mod node_programs;
 mod ordinary_states;

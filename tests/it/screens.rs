@@ -224,7 +224,7 @@ fn header_shows_differing_copies_below_worst_finding() {
         let text = screen_text(&painted(&mut scene("a resync with the time"), DARK, columns, rows));
         let mut lines = text.lines();
         assert!(lines.next().is_some_and(|line| line.contains("DEGRADED") && line.contains("resync 62.5 %")), "{text}");
-        assert!(lines.next().is_some_and(|line| line.contains("store: ha-node-2 behind")), "{text}");
+        assert!(lines.nth(1).is_some_and(|line| line.contains("store: ha-node-2 behind")), "{text}");
     }
     assert!(!screen_text(&painted(&mut scene("two nodes with DRBD 9, healthy"), DARK, 120, 30)).contains(" behind"));
 }
@@ -284,7 +284,7 @@ fn a_hidden_pane_is_shown_when_focused() {
 #[test]
 fn spare_rows_show_details_of_the_selection() {
     let mut app = scene("two nodes with DRBD 9, healthy");
-    for (name, key) in [("node ha-node-1", '1'), ("resource web", '2'), ("replication store", '3')] {
+    for (name, key) in [("service web", '1'), ("service web", '2'), ("replication store", '3')] {
         press(&mut app, &[Key::Char(key)]);
         let text = screen_text(&painted(&mut app, DARK, 200, 60));
         assert!(text.contains(&format!("╭ {name} ─")), "{name}:\n{text}");

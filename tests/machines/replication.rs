@@ -90,7 +90,7 @@ pub(super) fn copies_are_equal(screen: &str) -> bool {
 
 /// Whether the header shows since when the copies differ.
 pub(super) fn copies_differ(screen: &str) -> bool {
-    screen.lines().nth(1).is_some_and(|line| line.contains("fresh: "))
+    screen.lines().nth(2).is_some_and(|line| line.contains("fresh: "))
 }
 
 /// Chooses a command of DRBD in the menu of the resource, and confirms it. `typed`: the name to confirm with.

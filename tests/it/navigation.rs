@@ -1,0 +1,200 @@
+//! Tabs, the menu and the first screen, on the simulated cluster.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use hatui::app::command::{Command, HelpGroup, KEYS, KeyPage};
+use hatui::app::event::{Event, Mouse};
+use hatui::app::{Key, Pane};
+use hatui::ui::{self, Appearance};
+
+use crate::config_pages::{expect, type_keys};
+use crate::failover::checked;
+use crate::support::key_session::{Session, stage};
+use crate::support::paint::{golden, painted, row};
+
+async fn first_screen() -> Session {
+    let mut session = checked("two-nodes").await;
+    session.app = session.app.on_service();
+    session
+}
+
+fn rows(session: &mut Session) -> Vec<String> {
+    let buffer = painted(&mut session.app, Appearance::default(), 80, 24);
+    (0..24).map(|y| row(&buffer, y)).collect()
+}
+
+/// The words in the tabs and the footer, and the keys in an open menu.
+fn hints(session: &mut Session) -> BTreeSet<String> {
+    let screen = rows(session);
+    let words = [1, 2, 23].into_iter().flat_map(|y| screen[y].split([' ', '[', '/']));
+    let mut hints: BTreeSet<String> = words.map(str::to_owned).collect();
+
+    let mut shown = Vec::new();
+    while screen[3].contains(" menu ") && shown != rows(session) {
+        shown = rows(session);
+        hints.extend(
+            shown.iter().filter_map(|row| Some(row.split([' ', '┃', '▸']).find(|word| !word.is_empty())?.to_owned())),
+        );
+        session.press(&[Key::Down; 8]);
+    }
+    hints
+}
+
+fn click(session: &mut Session, text: &str) {
+    let screen = rows(session);
+    let y = screen.iter().position(|row| row.contains(text)).unwrap_or_else(|| panic!("no {text}: {screen:#?}"));
+    let x = screen[y].split(text).next().unwrap().chars().count();
+    let hit = ui::hits::hit(&session.app, &Appearance::default(), x.try_into().unwrap(), y.try_into().unwrap());
+    session.handle(Event::Mouse(Mouse::Click(hit)));
+}
+
+/// The keys that lead from the first screen to a page; `None`: no key of a demo does.
+fn way_to(page: KeyPage) -> Option<&'static [&'static str]> {
+    Some(match page {
+        KeyPage::Any => &[],
+        KeyPage::Configuration => &["o"],
+        KeyPage::Form => &["o", "E"],
+        KeyPage::History => &["H"],
+        KeyPage::Logs => &["H", "L"],
+        KeyPage::PerNode => &["v"],
+        KeyPage::Raw => &["v", "y"],
+        KeyPage::Why => &["w"],
+        KeyPage::Matrix => &["W"],
+        KeyPage::Reboots => &["W", "b"],
+        KeyPage::Fencing => &["W", "B"],
+        KeyPage::Menu => &["M"],
+        KeyPage::Copies => &["M", "D"],
+        KeyPage::Rolling => &["M", "R"],
+        KeyPage::Palette => &["M", ":"],
+        KeyPage::Faults => &["!"],
+        KeyPage::Choice => &["F"],
+        KeyPage::PreviewWithName => &["F", "Enter"],
+        KeyPage::Preview => &["f"],
+        KeyPage::RunningAction | KeyPage::ActionResult => &["f", "Tab", "Enter"],
+        KeyPage::AllInput | KeyPage::Clusters | KeyPage::Failure => return None,
+    })
+}
+
+fn needs_hint(page: KeyPage, command: Command) -> bool {
+    match (page, command) {
+        // These exist only in a state that the way does not reach: the past, a long form, a statement, a move.
+        (_, Command::Earlier | Command::Later | Command::FindField)
+        | (KeyPage::PreviewWithName, Command::Toggle | Command::KeepConstraint)
+        // These are second ways to what has a hint.
+        | (_, Command::ChooseRun | Command::Pick | Command::ClearField)
+        | (KeyPage::Choice | KeyPage::RunningAction, Command::Quit | Command::Stage)
+        | (KeyPage::ActionResult, Command::Open) => false,
+        (_, Command::Overview | Command::NextTab | Command::PreviousTab | Command::Mark) => true,
+        _ => command.entry().is_none_or(|entry| entry.group != HelpGroup::Move),
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_command_is_reached_from_the_first_screen_by_visible_hints() {
+    let mut hidden = Vec::new();
+    for page in KEYS.iter().map(|section| section.page) {
+        let Some(way) = way_to(page) else { continue };
+        let session = &mut first_screen().await;
+
+        for label in way {
+            assert!(hints(session).contains(*label), "no hint for {label}: {:#?}", rows(session));
+            let named = [Key::Enter, Key::Tab].into_iter().find(|key| key.label() == *label);
+            session.press(&[named.unwrap_or(Key::Char(label.chars().next().unwrap()))]);
+            session.pass(Duration::from_secs(2)).await;
+        }
+        if page == KeyPage::ActionResult {
+            session.pass(Duration::from_secs(30)).await;
+        }
+
+        let mut shown = hints(session);
+        if rows(session)[23].contains("M menu") {
+            type_keys(session, "M");
+            shown.extend(hints(session));
+        }
+        let commands = page.entries().iter().map(|entry| entry.command).filter(|command| needs_hint(page, *command));
+        let lacking = commands.filter(|command| !page.keys(*command).iter().any(|key| shown.contains(&key.label())));
+        hidden.extend(lacking.map(|command| (page, command)));
+    }
+    assert_eq!(hidden, []);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_first_screen_has_four_panes_the_service_and_its_keys() {
+    let session = &mut first_screen().await;
+    let screen = rows(session);
+
+    let open: Vec<Pane> = ui::layout((80, 24), &session.app).panes.iter().map(|area| area.pane).collect();
+    assert_eq!(open, [Pane::Nodes, Pane::Resources, Pane::Replication, Pane::Quorum]);
+    assert!(screen[0].contains("web runs on ha-node-1; ha-node-2 can take over"), "{screen:#?}");
+    assert!(screen[23].contains("f failover web  p promote  F fence"), "{screen:#?}");
+
+    type_keys(session, "f");
+    session.run_action("the move").await;
+    expect(session, "", "web runs on ha-node-2; ha-node-1 can take over").await;
+    assert!(rows(session)[2].contains("last downtime"));
+
+    for (name, keys) in [("overview", ""), ("menu", "M")] {
+        type_keys(session, keys);
+        insta::with_settings!({ snapshot_path => "../../snapshots/navigation", prepend_module_to_snapshot => false, omit_expression => true }, {
+            for (columns, rows) in [(80, 24), (120, 35)] {
+                let buffer = painted(&mut session.app, Appearance::default(), columns, rows);
+                insta::assert_snapshot!(format!("{name}-{columns}x{rows}"), golden(&buffer));
+            }
+        });
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn tabs_change_by_key_and_by_mouse() {
+    let session = &mut first_screen().await;
+    for tab in ["[S Stage]", "[W Failover]", "[o Config]", "[H History]", "[v More]", "[0 Overview]"] {
+        expect(session, ">", tab).await;
+    }
+    expect(session, "<", "[v More]").await;
+
+    for view in ["y raw output", "S Stage", "S Stage", "H History", "e events"] {
+        click(session, view);
+        expect(session, "", &format!("[{view}]")).await;
+    }
+    expect(session, "⎋", "[0 Overview]").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_click_on_a_tab_closes_no_form_and_no_preview() {
+    let session = &mut first_screen().await;
+    for (keys, page) in [("E", "edit group web"), ("⎋0f", "Run it")] {
+        expect(session, keys, page).await;
+        click(session, "H History");
+        expect(session, "", page).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_menu_previews_an_action_and_gives_the_reason_against_another() {
+    let session = &mut first_screen().await;
+    type_keys(session, "M");
+    click(session, "ban web from ha-node-2");
+    session.run_action("the ban").await;
+
+    expect(session, "M", "○ banned from ha-node-2").await;
+    expect(session, "\n", "constraint remove cli-ban-web-on-ha-node-2").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_menu_starts_nothing_on_a_paused_or_read_only_screen() {
+    let mut session = first_screen().await;
+    expect(&mut session, "PM\n", "display resumed").await;
+
+    session.app = session.app.read_only(true);
+    expect(&mut session, "Mf", "read-only: nothing can be changed").await;
+    assert!(stage(&session.app).is_none());
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_end_of_maintenance_mode_is_preselected() {
+    let session = &mut first_screen().await;
+    type_keys(session, "m2");
+    session.run_action("maintenance mode").await;
+    expect(session, "m", "▸2 end maintenance of").await;
+}
