@@ -13,9 +13,11 @@ pub(crate) struct MonitoringArgs {
     #[arg(long, value_name = "ID[:SUBJECT]", value_delimiter = ',')]
     pub(crate) ignore: Vec<String>,
     /// Longest time for one result, 2 to 600 seconds.
-    #[arg(long, short, default_value_t = 10, value_name = "SECONDS", value_parser = seconds::within(2..=600))]
+    #[arg(long, short, visible_alias = "wait", default_value_t = 10, value_name = "SECONDS", value_parser = seconds::within(2..=600))]
     pub(crate) timeout: u64,
-    /// Use a simulated cluster; `hatui demo --list` lists the scenarios.
+    /// Use a simulated cluster.
+    ///
+    /// `hatui demo --list` lists the scenarios.
     #[arg(long, value_name = "SCENARIO", conflicts_with_all = ["node", "cluster"])]
     pub(crate) demo: Option<String>,
 }

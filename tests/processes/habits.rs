@@ -21,6 +21,7 @@ fn usual_spellings_are_understood() {
         ("--demo two-nodes plan resource ban store-clone ha-node-2 --promoted", 0, "ban store-clone (Promoted)"),
         ("--demo two-nodes events --wait 30s", 0, "web-app"),
         ("--demo two-nodes check --timeout 1min", 0, ";;;0;60"),
+        ("--demo two-nodes check --wait 30", 0, ";;;0;30"),
         ("--demo two-nodes events --wait 1h", 64, "from 1 to 600"),
         ("--demo two-nodes provision apply", 64, "unexpected argument '--demo'"),
     ] {
