@@ -13,6 +13,7 @@ pub mod query;
 mod released;
 mod scope;
 mod seconds;
+mod status;
 
 use std::path::PathBuf;
 
@@ -25,6 +26,7 @@ pub use monitoring::{CheckArgs, MetricsArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
 pub use released::*;
 pub(crate) use scope::options_with_value;
+pub(crate) use status::{PartArgs, StatusPart};
 
 /// The version, with the commit where it is known: `0.2.0 (1a2b3c4)`.
 pub(crate) const VERSION: &str = env!("HATUI_VERSION");

@@ -48,7 +48,7 @@ mod headline;
 pub mod intent;
 mod journal;
 mod lease;
-mod names;
+pub(crate) mod names;
 #[doc(hidden)]
 pub mod operands;
 mod options;

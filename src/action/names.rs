@@ -1,7 +1,26 @@
 //! The names that an operator can type, and the messages for mistyped ones.
 
 use super::situation::Situation;
+use crate::model::units::joined;
 use crate::spelling::no_such;
+
+/// What a typed name can stand for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OperandKind {
+    Resource,
+    Node,
+    Drbd,
+}
+
+impl OperandKind {
+    fn label(self) -> &'static str {
+        match self {
+            Self::Resource => "resource",
+            Self::Node => "node",
+            Self::Drbd => "DRBD resource",
+        }
+    }
+}
 
 impl<'a> Situation<'a> {
     /// The top-level resources, each followed by its primitives.
@@ -31,12 +50,25 @@ impl<'a> Situation<'a> {
         [self.node_names(), self.resource_names(), self.drbd_names()].concat()
     }
 
+    pub(crate) fn names_of(&self, kind: OperandKind) -> Vec<&'a str> {
+        match kind {
+            OperandKind::Resource => self.resource_names(),
+            OperandKind::Node => self.node_names(),
+            OperandKind::Drbd => self.drbd_names(),
+        }
+    }
+
+    pub(crate) fn no_such_operand(&self, kinds: &[OperandKind], typed: &str) -> String {
+        let label = joined(kinds.iter().map(|kind| kind.label()), " or ");
+        no_such(&label, typed, kinds.iter().flat_map(|kind| self.names_of(*kind)))
+    }
+
     pub(crate) fn no_such_resource(&self, typed: &str) -> String {
-        no_such("resource", typed, self.resource_names())
+        self.no_such_operand(&[OperandKind::Resource], typed)
     }
 
     pub(super) fn no_such_node(&self, typed: &str) -> String {
-        no_such("node", typed, self.node_names())
+        self.no_such_operand(&[OperandKind::Node], typed)
     }
 
     pub(crate) fn no_such_node_or_resource(&self, typed: &str) -> String {

@@ -9,8 +9,8 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use super::provision::Provision;
 use super::query::QueryArgs;
 use super::{
-    ActionArgs, CheckArgs, ConfigArgs, ConfirmArgs, HistoryArgs, MetricsArgs, Options, SudoDialect, VERSION, WhatIf,
-    from, scope,
+    ActionArgs, CheckArgs, ConfigArgs, ConfirmArgs, HistoryArgs, MetricsArgs, Options, PartArgs, SudoDialect, VERSION,
+    WhatIf, from, scope,
 };
 
 /// The place of `config` in the help. clap numbers the options and then the commands.
@@ -99,6 +99,9 @@ pub enum CliCommand {
         /// Also run the agents' own check, validate-all, on the next node of each service.
         #[arg(long, conflicts_with = "all")]
         validate: bool,
+        /// The part to print.
+        #[command(flatten)]
+        selection: PartArgs,
     },
     /// Check the cluster as a plugin of Icinga, Nagios and the like. Exit code: 0 OK, 1 warning, 2 critical, 3 unknown or wrong usage.
     #[command(version)]

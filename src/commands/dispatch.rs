@@ -70,8 +70,8 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Demo { list: true, .. }) => scenarios()?,
         Some(CliCommand::Demo { scenario, seed, .. }) => Box::pin(run_demo(context, &scenario, seed)).await?,
         Some(CliCommand::Status { all: true, query, .. }) => status::all(context, &query).await?,
-        Some(CliCommand::Status { line, query, validate, .. }) => {
-            status::status(context, &query, line, validate).await?
+        Some(CliCommand::Status { line, query, validate, selection, .. }) => {
+            status::status(context, &query, line, validate, &selection).await?
         }
         Some(CliCommand::Config(args)) => Box::pin(config::config(context, &args)).await?,
         Some(CliCommand::Check(args)) => Box::pin(check::check(context, &args)).await?,

@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use super::Context;
-use crate::cli::{ConfirmArgs, Provision, QueryArgs, WhatIf};
+use crate::cli::{ConfirmArgs, PartArgs, Provision, QueryArgs, WhatIf};
 use crate::error::UserError;
 
 /// Opens the monitor on the selected cluster, until the user quits.
@@ -24,7 +24,7 @@ pub async fn provision(context: &Context, task: Option<&Provision>) -> Result<Ex
 
 /// Prints the status as text, as JSON or, with `line`, as one line. The verdict determines the exit code.
 pub async fn status(context: &Context, args: &QueryArgs, line: bool) -> Result<ExitCode, UserError> {
-    super::status::status(context, &args.working(), line, false).await
+    super::status::status(context, &args.working(), line, false, &PartArgs::default()).await
 }
 
 /// Prints the event log and, with `follow`, each new event until an interrupt.

@@ -6,9 +6,10 @@ use super::output::terminal_width;
 use super::{Context, print};
 use crate::app::{CheckScope, ClusterSummary, CommandLayout};
 use crate::cli::query::QueryArgs;
+use crate::cli::{PartArgs, StatusPart};
 use crate::error::UserError;
 use crate::model::{Text, Verdict};
-use crate::report::{self, TextOptions};
+use crate::report::{self, StatusSection, TextOptions};
 
 /// Prints the status as text, as JSON or, with `line`, as one line. The verdict determines the exit code.
 pub(super) async fn status(
@@ -16,6 +17,7 @@ pub(super) async fn status(
     args: &QueryArgs,
     line: bool,
     validate: bool,
+    selection: &PartArgs,
 ) -> Result<ExitCode, UserError> {
     let mut session = context.single_reading(args).await?;
     session.settle().await;
@@ -36,20 +38,38 @@ pub(super) async fn status(
     let (ascii, utc_offset_s) = (context.is_ascii(), app.utc_offset_s());
     let options = TextOptions { ascii, utc_offset_s, simulated, ..TextOptions::default() };
     let text = if args.json {
-        report::json(cluster, title, simulated, app.now())
+        Ok(report::json(cluster, title, simulated, app.now()))
     } else if line {
-        report::line(app.situation(), title, &options)
+        Ok(report::line(app.situation(), title, &options))
     } else {
         let options = TextOptions { width: terminal_width().unwrap_or(options.width), ..options };
-        context.render(report::status_lines(cluster, title, app.now(), &options, CommandLayout::Whole))
+        let lines = match selection.part.map(section) {
+            Some(section) => {
+                section.lines(app, &selection.names, &options).map_err(|error| UserError::usage(error, section.fix))
+            }
+            None => Ok(report::status_lines(cluster, title, app.now(), &options, CommandLayout::Whole)),
+        };
+        lines.map(|lines| context.render(lines))
     };
     let code = report::exit_code(match cluster.verdict() {
         verdict if cluster.views().is_empty() => Verdict::Unknown.max(verdict),
         verdict => verdict,
     });
     session.stop().await;
-    print(&text)?;
+    print(&text?)?;
     Ok(ExitCode::from(code))
+}
+
+fn section(part: StatusPart) -> StatusSection {
+    match part {
+        StatusPart::Nodes => StatusSection::NODES,
+        StatusPart::Resources => StatusSection::RESOURCES,
+        StatusPart::Failures => StatusSection::FAILURES,
+        StatusPart::Drbd => StatusSection::DRBD,
+        StatusPart::Quorum => StatusSection::QUORUM,
+        StatusPart::FenceDevices => StatusSection::FENCE_DEVICES,
+        StatusPart::FenceHistory => StatusSection::FENCE_HISTORY,
+    }
 }
 
 /// Prints a line for each cluster of `clusters.toml`. The worst verdict determines the exit code.

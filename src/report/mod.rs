@@ -28,6 +28,8 @@ mod plan;
 #[doc(hidden)]
 pub mod provision;
 mod released;
+mod section;
+mod status_filter;
 mod text;
 mod whatif;
 mod why;
@@ -51,6 +53,7 @@ pub use plan::{plan_json, plan_text};
 pub(crate) use plan::{plan_lines, warning_lines};
 pub(crate) use provision::step_lines;
 pub use provision::{check_lines, checks_text, provision_error_json};
+pub(crate) use section::StatusSection;
 pub(crate) use text::status_lines;
 pub use text::{TextOptions, text};
 pub(crate) use whatif::what_if_lines;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::status_filter::StatusFilter;
 use super::{current, failover, findings, folded, lines};
 use crate::app::clock::{date, span, time, zone};
 use crate::app::{Branch, CommandLayout, Line, PageBuilder, PageContext, Tone, labels, units};
@@ -49,12 +50,13 @@ pub(crate) fn status_lines(
 ) -> Vec<Line> {
     let context = PageContext { cluster, now, utc_offset_s: options.utc_offset_s, filter: "" };
     let mut page = PageBuilder::with_layout(options.width.max(20), layout);
+    let all = StatusFilter::default();
     head(&context, title, options, &mut page);
     findings::text(&context, &mut page);
-    nodes(&context, &mut page);
+    nodes(&context, &all, &mut page);
     resources(&context, &mut page);
     failover::text(cluster, &mut page);
-    replication(&context, &mut page);
+    replication(&context, &all, &mut page);
     quorum(&context, &mut page);
     missing_data(&context, &mut page);
     page.into_lines()
@@ -75,7 +77,7 @@ fn plain_cell(text: &str) -> (Tone, String) {
     (Tone::Plain, text.to_owned())
 }
 
-fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, page: &mut PageBuilder) {
+pub(super) fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, page: &mut PageBuilder) {
     let cluster = context.cluster;
     let simulated = if options.simulated { " (SIMULATED)" } else { "" };
     let name = title.unwrap_or("cluster");
@@ -111,10 +113,11 @@ fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, p
     }
 }
 
-fn nodes(context: &PageContext<'_>, page: &mut PageBuilder) {
+pub(super) fn nodes(context: &PageContext<'_>, filter: &StatusFilter, page: &mut PageBuilder) {
     page.heading("NODES");
     let mut shown = context.cluster.nodes_by_attention();
-    let may_fold = context.cluster.has_many_nodes() && context.status_is_fresh();
+    shown.retain(|row| filter.has_node(&row.name));
+    let may_fold = filter.is_empty() && context.cluster.has_many_nodes() && context.status_is_fresh();
     let online: Vec<_> = shown.extract_if(.., |row| may_fold && row.state == NodeState::Online && !row.is_dc).collect();
     let rows = shown.iter().map(|row| {
         let (_, connection, _) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
@@ -134,7 +137,7 @@ fn nodes(context: &PageContext<'_>, page: &mut PageBuilder) {
     folded::names(Line::of(Tone::Good, "online"), &online.iter().map(|row| &row.name).collect::<Vec<_>>(), page);
 }
 
-fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
+pub(super) fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
     page.heading("RESOURCES");
     let Some(status) = &context.cluster.state().status else {
         page.item(2, Line::plain("unknown: no data"));
@@ -148,7 +151,7 @@ fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
         summed_up.extend(shown.extract_if(.., |item| !attention.shows_parts(item)));
     }
     for item in shown {
-        branch(context, Branch::Item(item), 0, &mut rows);
+        branch(context, Branch::Item(item), &StatusFilter::default(), 0, &mut rows);
     }
     if status.resources.is_empty() {
         page.item(2, Line::plain("none"));
@@ -158,7 +161,16 @@ fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
     findings::further_failures(context, &status.failures, page);
 }
 
-fn branch(context: &PageContext<'_>, branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>) {
+pub(super) fn branch(
+    context: &PageContext<'_>,
+    branch: Branch<'_>,
+    filter: &StatusFilter,
+    depth: usize,
+    rows: &mut Vec<Vec<(Tone, String)>>,
+) {
+    if !filter.has_branch(branch) {
+        return;
+    }
     let id = format!("{}{}", "  ".repeat(depth), branch.id());
     if let Some(primitive) = branch.primitive() {
         let mut notes: Vec<String> = primitive.on.iter().map(ToString::to_string).collect();
@@ -174,11 +186,11 @@ fn branch(context: &PageContext<'_>, branch: Branch<'_>, depth: usize, rows: &mu
         rows.push(row(&[&id], Tone::Dim, kind, &[""]));
     }
     for child in branch.children() {
-        self::branch(context, child, depth + 1, rows);
+        self::branch(context, child, filter, depth + 1, rows);
     }
 }
 
-fn replication(context: &PageContext<'_>, page: &mut PageBuilder) {
+pub(super) fn replication(context: &PageContext<'_>, filter: &StatusFilter, page: &mut PageBuilder) {
     let replicas = &context.cluster.state().replicas;
     let is_current = current::replication(context.cluster, context.now);
     if replicas.is_empty() && is_current {
@@ -188,8 +200,8 @@ fn replication(context: &PageContext<'_>, page: &mut PageBuilder) {
     if !is_current {
         page.item(2, Line::plain("unknown: no current data"));
     }
-    let mut shown: Vec<_> = replicas.iter().collect();
-    let may_fold = is_current && replicas.len() > MANY_REPLICAS;
+    let mut shown: Vec<_> = replicas.iter().filter(|replica| filter.has_replica(&replica.name)).collect();
+    let may_fold = is_current && shown.len() > MANY_REPLICAS;
     let in_sync: Vec<_> =
         shown.extract_if(.., |replica| may_fold && replica.is_in_sync()).map(|one| &one.name).collect();
     for replica in shown {
@@ -247,7 +259,7 @@ fn resync(resync: &Resync) -> String {
     )
 }
 
-fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
+pub(super) fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
     let cluster_state: &ClusterState = context.cluster.state();
     page.heading("QUORUM AND LINKS");
     match &cluster_state.quorum {
@@ -302,7 +314,7 @@ fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
 }
 
 /// Nodes, tools and checks without data, with the cause. Rules that lack the same data share a line.
-fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
+pub(super) fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
     let mut lines = Vec::new();
     for row in &context.cluster.state().nodes {
         if !row.sight.is_fresh() && !context.cluster.is_recorded() {

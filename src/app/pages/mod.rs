@@ -17,7 +17,7 @@ mod cells;
 mod clusters;
 mod commands;
 mod copies;
-mod details;
+pub(crate) mod details;
 mod events;
 mod fencing;
 mod help;

@@ -5,7 +5,9 @@ use clap::CommandFactory as _;
 use super::Provision;
 use crate::cli::command::{Cli as WorkingCli, CliCommand as WorkingCommand};
 use crate::cli::query::{QueryArgs as WorkingQuery, Wait};
-use crate::cli::{ActionArgs, CheckArgs, ConfirmArgs, HistoryArgs, MetricsArgs, Options, SudoDialect, WhatIf};
+use crate::cli::{
+    ActionArgs, CheckArgs, ConfirmArgs, HistoryArgs, MetricsArgs, Options, PartArgs, SudoDialect, WhatIf,
+};
 
 /// The command line of hatui.
 #[derive(Debug)]
@@ -195,9 +197,13 @@ impl CliCommand {
     pub(super) fn working(&self) -> WorkingCommand {
         match self.clone() {
             Self::Demo { scenario, seed, list } => WorkingCommand::Demo { scenario, seed, list },
-            Self::Status { line, how } => {
-                WorkingCommand::Status { line, query: how.working(), all: false, validate: false }
-            }
+            Self::Status { line, how } => WorkingCommand::Status {
+                line,
+                query: how.working(),
+                all: false,
+                validate: false,
+                selection: PartArgs::default(),
+            },
             Self::Check(args) => WorkingCommand::Check(args),
             Self::Metrics(args) => WorkingCommand::Metrics(args),
             Self::Events { follow, how } => WorkingCommand::Events { follow, query: how.working() },

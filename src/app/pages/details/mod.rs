@@ -14,6 +14,9 @@ mod quorum;
 mod replication;
 mod resource;
 
+pub(crate) use node::fence;
+pub(crate) use resource::failures;
+
 /// The page of a subject: for a resource with its parameters, for replication with its configuration, once they are read.
 pub(super) fn page(
     context: &PageContext<'_>,

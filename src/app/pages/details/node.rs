@@ -183,7 +183,7 @@ fn fencing(status: &PacemakerStatus, name: &NodeName, page: &mut PageBuilder) {
 }
 
 /// A fencing action in one line.
-fn fence(event: &FenceEvent) -> (Tone, String) {
+pub(crate) fn fence(event: &FenceEvent) -> (Tone, String) {
     let (tone, done) = match &event.status {
         FenceStatus::Pending => (Tone::Warn, "pending".to_owned()),
         FenceStatus::Success => (Tone::Good, "done".to_owned()),

@@ -163,7 +163,7 @@ fn parameters(ids: &BTreeSet<&ResourceId>, cib: &CibReading, page: &mut PageBuil
 }
 
 /// Failed operations and fail counts under a heading, if any; `label_of` returns the label of each, or `None` to leave it out.
-pub(super) fn failures(
+pub(crate) fn failures(
     heading: &str,
     status: &PacemakerStatus,
     label_of: impl Fn(&ResourceId, &NodeName) -> Option<String>,

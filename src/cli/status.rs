@@ -1,0 +1,27 @@
+//! The arguments of `hatui status` that select a part of it.
+
+use clap::{Args, ValueEnum};
+
+#[derive(Debug, Clone, Default, Args)]
+pub struct PartArgs {
+    /// Print only this part. JSON always has all parts.
+    #[arg(value_enum, conflicts_with_all = ["line", "all"])]
+    pub(crate) part: Option<StatusPart>,
+    /// Print only these resources or nodes.
+    #[arg(value_name = "NAME", conflicts_with = "json")]
+    pub(crate) names: Vec<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub(crate) enum StatusPart {
+    Nodes,
+    #[value(alias = "groups")]
+    Resources,
+    #[value(alias = "failcounts")]
+    Failures,
+    Drbd,
+    #[value(alias = "corosync")]
+    Quorum,
+    FenceDevices,
+    FenceHistory,
+}
