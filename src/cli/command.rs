@@ -13,9 +13,6 @@ use super::{
     WhatIf, from, scope,
 };
 
-/// The place of `config` in the help. clap numbers the options and then the commands.
-const AFTER_WHY: usize = 20;
-
 /// Monitor and manage Pacemaker, Corosync and DRBD clusters from a terminal.
 ///
 /// Without a command, hatui opens the full-screen monitor. It shows the nodes given with --node or the cluster given with
@@ -25,7 +22,7 @@ const AFTER_WHY: usize = 20;
 #[command(
     name = "hatui",
     version,
-    max_term_width = 100,
+    max_term_width = 80,
     subcommand_help_heading = "Commands",
     disable_help_subcommand = false
 )]
@@ -36,7 +33,9 @@ pub struct Cli {
     /// The command; `None`: the full-screen monitor.
     #[command(subcommand)]
     pub command: Option<CliCommand>,
-    /// Read files in place of a cluster: a CIB, logs, a report, a folder, or - for standard input. Can be repeated.
+    /// Read files in place of a cluster.
+    ///
+    /// A CIB, logs, a report, a folder, or - for standard input. Can be repeated.
     #[arg(long, value_name = "FILE", global = true)]
     pub from: Vec<PathBuf>,
 }
@@ -73,7 +72,7 @@ impl Cli {
 /// A command.
 #[derive(Debug, Clone, Subcommand)]
 pub enum CliCommand {
-    /// Open the monitor on a simulated cluster; press `!` to inject faults.
+    /// Try the monitor on a simulated cluster; `!` injects faults.
     Demo {
         /// Scenario. `provision` builds the cluster first, on simulated machines.
         #[arg(default_value = "two-nodes")]
@@ -85,7 +84,9 @@ pub enum CliCommand {
         #[arg(long)]
         list: bool,
     },
-    /// Print the cluster status once. Exit code: 0 healthy, 1 degraded, 2 critical, 3 unknown.
+    /// Print the cluster status, or a part of it.
+    ///
+    /// Exit code: 0 healthy, 1 degraded, 2 critical, 3 unknown.
     Status {
         /// Print one line of at most 200 characters, for a ticket.
         #[arg(long, conflicts_with = "json")]
@@ -103,12 +104,16 @@ pub enum CliCommand {
         #[command(flatten)]
         selection: PartArgs,
     },
-    /// Check the cluster as a plugin of Icinga, Nagios and the like. Exit code: 0 OK, 1 warning, 2 critical, 3 unknown or wrong usage.
+    /// Check the cluster as a plugin of Icinga, Nagios and the like.
+    ///
+    /// Exit code: 0 OK, 1 warning, 2 critical, 3 unknown or wrong usage.
     #[command(version)]
     Check(CheckArgs),
     /// Print metrics for Prometheus, or keep them current in a file.
     Metrics(MetricsArgs),
-    /// Print the event log, oldest event first, starting with the cluster's fencing and operation history.
+    /// Print the event log, oldest event first.
+    ///
+    /// It starts with the cluster's fencing and operation history.
     Events {
         /// Print new events as they happen, until interrupted.
         #[arg(long, short)]
@@ -117,7 +122,9 @@ pub enum CliCommand {
         #[command(flatten)]
         query: QueryArgs,
     },
-    /// Preview an action without running it. Exit code: 0 possible or nothing to do, 2 refused, 3 cluster status unknown.
+    /// Preview an action without running it.
+    ///
+    /// Exit code: 0 possible or nothing to do, 2 refused, 3 cluster status unknown.
     Plan {
         /// Action.
         #[command(flatten)]
@@ -126,8 +133,7 @@ pub enum CliCommand {
         #[command(flatten)]
         query: QueryArgs,
     },
-    /// Run an action, with the same preview, checks and result as on the screen. The word `run` is optional:
-    /// `hatui resource move web`.
+    /// Preview an action, ask, and run it; the word `run` is optional.
     ///
     /// Exit code: 0 done or nothing to do, 1 done with warnings, 2 refused, failed or cancelled, 3 result or cluster status
     /// unknown, 4 not started because the cluster changed after the preview, 64 not confirmed.
@@ -142,9 +148,9 @@ pub enum CliCommand {
         #[command(flatten)]
         query: QueryArgs,
     },
-    /// Predict the effect of a node, link or resource failure, or of a reboot, without changing the cluster.
+    /// Predict the effect of a failure or a reboot.
     ///
-    /// The cluster's own scheduler (`crm_simulate`) runs on a copy of the configuration.
+    /// The cluster's own scheduler (`crm_simulate`) runs on a copy of the configuration, so nothing changes.
     /// Exit code: 0 all services keep running (safe to reboot), 1 services run or recover, redundancy reduced, 2 a service stays
     /// down (not safe to reboot), 3 unknown or interrupted.
     WhatIf {
@@ -158,7 +164,7 @@ pub enum CliCommand {
         #[command(flatten)]
         query: QueryArgs,
     },
-    /// Explain where a resource runs, where else it could run, and why not on the other nodes.
+    /// Explain where a resource runs, and why not on the other nodes.
     ///
     /// The reasons come from the configuration, the scheduler's scores and `crm_resource --why`.
     /// Exit code: 0 explained, 3 cluster status or scores unknown.
@@ -170,7 +176,7 @@ pub enum CliCommand {
         #[command(flatten)]
         query: QueryArgs,
     },
-    /// Print the latest log lines of a node, or about a resource from all nodes.
+    /// Print the latest log lines of a node, or about a resource.
     ///
     /// Pacemaker and resource agents from level notice, Corosync, and kernel messages about DRBD; from the journal or log files.
     /// Exit code: 0 done, 3 no node connected.
@@ -182,12 +188,12 @@ pub enum CliCommand {
         #[command(flatten)]
         query: QueryArgs,
     },
-    /// Tell what happened to the cluster: each incident with its cause, its story and the downtimes.
+    /// Tell what happened: each incident, its cause and its downtime.
     ///
     /// It reads the scheduler inputs, the logs and the fence history of all nodes, and needs root there. hatui need not have
     /// been running. Times are in the zone of this host, or of TZ. Exit code: 0 done, 3 no records.
     History(HistoryArgs),
-    /// Build, change or repair a cluster as a file describes it, or check one that exists.
+    /// Build, check or repair a cluster, with a wizard or from a file.
     ///
     /// Without a task, a wizard asks for what is needed, writes cluster.toml and builds the cluster. `hatui provision init` writes
     /// an example of this file. Running `apply` or the wizard again continues where it was interrupted.
@@ -196,7 +202,9 @@ pub enum CliCommand {
         #[command(subcommand)]
         task: Option<Provision>,
     },
-    /// Connect once with plain ssh, which can ask for host keys and passphrases.
+    /// Connect once with plain ssh, to accept host keys.
+    ///
+    /// Plain ssh can ask for host keys and passphrases; the other commands cannot.
     Connect {
         /// Nodes, with the ssh settings of their cluster in clusters.toml; by default those that the monitor would connect to.
         #[arg(value_name = "[USER@]HOST[:PORT]", value_delimiter = ',')]
@@ -233,6 +241,5 @@ pub enum CliCommand {
     ///
     /// For a resource, it also prints what the resource inherits, what it needs, and what needs it. Exit code: 0 done, 3 the
     /// configuration or a part of it cannot be read.
-    #[command(display_order = AFTER_WHY)]
     Config(ConfigArgs),
 }

@@ -16,7 +16,9 @@ pub struct QueryArgs {
     /// Print JSON, as described in docs/*-json.md.
     #[arg(long)]
     pub json: bool,
-    /// Use a simulated cluster; `hatui demo --list` lists the scenarios.
+    /// Use a simulated cluster.
+    ///
+    /// `hatui demo --list` lists the scenarios.
     #[arg(long, value_name = "SCENARIO", conflicts_with_all = ["node", "cluster"])]
     pub demo: Option<String>,
     #[command(flatten)]
@@ -46,7 +48,7 @@ impl Args for Wait {
     fn augment_args(command: Command) -> Command {
         let help = "Longest time to wait for data from the nodes, 1 to 600 seconds: 30, 30s, 2min. If given, also for a simulation";
         let option = Arg::new("wait").long("wait").value_name("SECONDS").default_value("10");
-        command.arg(option.value_parser(seconds::within(1..=600)).help(help))
+        command.arg(option.value_parser(seconds::within(1..=600)).help("Longest wait for the nodes").long_help(help))
     }
 
     fn augment_args_for_update(command: Command) -> Command {

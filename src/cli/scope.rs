@@ -23,6 +23,9 @@ const SCREEN_BUT_THEME: &[&str] = &["no_mouse", "stage"];
 const CLUSTER_AND_SCREEN: &[&str] =
     &["node", "cluster", "sudo", "read_only", "config", "ssh_config", "theme", "ascii", "no_mouse", "stage"];
 
+/// The options that only `--help` lists, so that `-h` fits one screen.
+const RARE: &[&str] = &["config", "ssh_config", "log", "theme", "ascii", "no_mouse"];
+
 const SCOPES: &[Scope] = &[
     Scope { command: "demo", unused: &["node", "cluster", "sudo", "ssh_config"], refused: &[] },
     Scope { command: "status", unused: SCREEN_BUT_THEME, refused: &[] },
@@ -69,7 +72,10 @@ fn hide_below(parent: Command, path: &str, globals: &[Arg]) -> Command {
         let mut hidden =
             scope(path.trim_start()).map(|scope| [scope.unused, scope.refused].concat()).unwrap_or_default();
         hidden.extend((!WITH_FILE.contains(&path.trim_start())).then_some("from"));
-        let copies = globals.iter().map(|option| option.clone().hide(hidden.contains(&option.get_id().as_str())));
+        let copies = globals.iter().map(|option| {
+            let id = option.get_id().as_str();
+            option.clone().hide(hidden.contains(&id)).hide_short_help(RARE.contains(&id))
+        });
         hide_below(command.args(copies), &path, globals)
     })
 }

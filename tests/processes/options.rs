@@ -242,7 +242,7 @@ fn two_selections_conflict_on_both_sides_of_the_command() {
 fn help_lists_only_options_with_an_effect() {
     let workstation = Workstation::new("help", "");
     let lists = |command: &str, option: &str| {
-        let help = workstation.hatui(&format!("{command} -h")).output;
+        let help = workstation.hatui(&format!("{command} --help")).output;
         help.lines().any(|line| line.split([' ', ',']).filter(|word| !word.is_empty()).take(2).any(|it| it == option))
     };
     assert!(
