@@ -35,7 +35,9 @@ pub(crate) const VERSION: &str = env!("HATUI_VERSION");
 #[derive(Debug, Clone, Default, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "flags of a command line are bools")]
 pub struct Options {
-    /// Node to connect to: a host name, address or ssh alias. For more nodes, repeat the option or use commas.
+    /// Node to connect to.
+    ///
+    /// A host name, address or ssh alias. For more nodes, repeat the option or use commas.
     #[arg(
         long,
         short,
@@ -49,10 +51,14 @@ pub struct Options {
     /// Cluster from clusters.toml.
     #[arg(long, short, value_name = "NAME", global = true, help_heading = "Cluster")]
     pub cluster: Option<String>,
-    /// Run privileged tools with `sudo -n`; `hatui sudoers` prints the rules for it.
+    /// Run privileged tools with `sudo -n`.
+    ///
+    /// `hatui sudoers` prints the rules for it.
     #[arg(long, global = true, help_heading = "Cluster")]
     pub sudo: bool,
-    /// Refuse every change to a cluster: actions, provisioning and failover tests.
+    /// Refuse every change to a cluster.
+    ///
+    /// This applies to actions, provisioning and failover tests.
     #[arg(long, global = true, help_heading = "Cluster")]
     pub read_only: bool,
     /// Use this file instead of ~/.config/hatui/clusters.toml.
@@ -101,29 +107,24 @@ pub enum ThemeChoice {
 #[derive(Debug, Clone, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "flags of a command line are bools")]
 pub struct ActionArgs {
-    /// Action in crmsh or pcs syntax: `resource move web ha-node-2`, `node standby ha-node-1`.
+    /// Action in the syntax of crmsh or pcs.
     #[arg(required = true, value_name = "WORDS")]
     words: Vec<String>,
-    /// Node whose data is kept after a split brain, with the action `drbd resolve RESOURCE`.
-    #[arg(long, value_name = "NODE")]
+    // Each of these options belongs to some verbs, whose help explains it.
+    #[arg(long, hide = true, value_name = "NODE")]
     keep: Option<String>,
-    /// Make no snapshot of the discarded data, with `drbd resolve`.
-    #[arg(long)]
+    #[arg(long, hide = true)]
     no_snapshot: bool,
-    /// Only the promoted role, with `resource ban`.
-    #[arg(long, alias = "master")]
+    #[arg(long, hide = true, alias = "master")]
     promoted: bool,
-    /// An option of pcs and crmsh. It only lets a change use names and values that hatui does not know.
+    /// Allow unknown agents, names and values.
     #[arg(long, hide = true)]
     force: bool,
-    /// Leave the node off, with `stonith fence`.
-    #[arg(long)]
+    #[arg(long, hide = true)]
     off: bool,
-    /// All nodes, with `cluster stop` and `cluster start`. This is the default there.
-    #[arg(long = "all")]
+    #[arg(long = "all", hide = true)]
     all_nodes: bool,
-    /// Do not wait for a running resync, with `cluster stop` of all nodes.
-    #[arg(long)]
+    #[arg(long, hide = true)]
     no_wait: bool,
 }
 
@@ -147,18 +148,26 @@ impl ActionArgs {
 /// The confirmation of an action.
 #[derive(Debug, Clone, Default, Args)]
 pub struct ConfirmArgs {
-    /// Run the action without a question. Without this option, hatui asks on a terminal, and elsewhere only shows the preview.
+    /// Run the action without a question.
+    ///
+    /// Without this option, hatui asks on a terminal, and elsewhere only shows the preview.
     #[arg(long)]
     pub yes: bool,
-    /// Confirm a dangerous action with the name that its preview asks for, such as the node to fence, or a consequence such as
+    /// Confirm a dangerous action by a name.
+    ///
+    /// It is the name that the preview asks for, such as the node to fence, or a consequence such as
     /// `data-loss:store`. Quote several names. A wrong name is always refused.
     #[arg(long, value_name = "NAME")]
     pub confirm: Option<String>,
-    /// Confirm that you have checked, on site or by iLO/IPMI, that the node is off; required by `stonith confirm`. If the node
+    /// Confirm that the node is off.
+    ///
+    /// You must have checked that on site or by iLO/IPMI; required by `stonith confirm`. If the node
     /// still runs, its services start twice and data is destroyed.
     #[arg(long)]
     pub seen_powered_off: bool,
-    /// Confirm that you accept a possible loss of data or services; required by the most dangerous actions.
+    /// Accept a possible loss of data or services.
+    ///
+    /// Required by the most dangerous actions.
     #[arg(long)]
     pub i_know_what_this_does: bool,
 }

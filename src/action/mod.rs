@@ -86,13 +86,13 @@ pub use situation::{RemainingResource, Situation};
 pub use stack_state::StackState;
 pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
 pub(crate) use syntax::parse_request;
-#[doc(hidden)]
-pub use syntax::{ActionUsage, parse_edit_file, to_command, usages};
 pub(crate) use syntax::{
-    LiteralSecrets, action_names, asks_for_status, begins_action, completion_question, edit_completions, group_usage,
-    is_edit, join_command, names_action, parse_edit, refused_edit, usage_with,
+    LiteralSecrets, completion_question, edit_completions, is_edit, join_command, names_action, parse_edit,
+    refused_edit, usage_with, without_tool,
 };
 pub use syntax::{SyntaxError, completions, nearest};
+#[doc(hidden)]
+pub use syntax::{parse_edit_file, to_command};
 pub use verdict::{ActionVerdict, Outcome};
 
 pub use crate::steps::RunTag;

@@ -1,15 +1,18 @@
 //! The command line as people type it from habit, translated to the one that clap knows.
 
 use std::ffi::OsString;
+use std::sync::LazyLock;
 
 use clap::CommandFactory as _;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
-use super::{action_help, edit_words};
-use crate::action::{action_names, begins_action, group_usage, nearest, usage_with};
+use super::help::{self, HelpRequest, begins_verb};
+use super::{edit_words, reading_verbs};
+use crate::action::{nearest, usage_with};
 use crate::app::{DETAIL_OPTIONS, shown_by};
 use crate::cli::command::Cli;
 use crate::cli::options_with_value;
+use crate::model::units::joined;
 use crate::spelling::closest;
 
 /// The translated command line.
@@ -20,13 +23,24 @@ pub(super) struct Arguments {
     lacks_scenario: bool,
     /// Whether an action was typed without `run`.
     pub(super) is_run_implied: bool,
+    /// The help that is asked for, unless it is that of a subcommand, which clap prints.
+    pub(super) help: Option<HelpRequest>,
+}
+
+/// Parses a command line as the program does. It is public for the tests of the examples.
+pub fn parse_command_line(typed: Vec<OsString>) -> Result<Cli, clap::Error> {
+    Arguments::new(typed).parse()
 }
 
 impl Arguments {
     pub(super) fn new(mut typed: Vec<OsString>) -> Self {
+        let help = HelpRequest::asked(&operand_text(&typed), &typed);
         translate_to_config(&mut typed);
+        translate_reading_verb(&mut typed);
+        let help = help.or_else(|| HelpRequest::for_bare_noun(&operand_text(&typed)));
+
         let command = first_operand(&typed);
-        let is_run_implied = command.as_ref().is_some_and(|command| begins_action(&command.word));
+        let is_run_implied = command.as_ref().is_some_and(|command| begins_verb(&command.word));
         let demo = typed.iter().position(|word| word.to_string_lossy().split('=').next() == Some("--demo"));
         let lacks_scenario = demo.is_some_and(|demo| {
             command.as_ref().is_none_or(|command| demo < command.position) && takes_command_as_scenario(&typed, demo)
@@ -34,10 +48,6 @@ impl Arguments {
         match (command, demo) {
             _ if is_run_implied => typed.insert(1, "run".into()),
             (Some(command), _) if command.word == "version" => typed.insert(1, "--version".into()),
-            (Some(command), _) if command.word == "help" && is_action_at(&typed, command.position + 1) => {
-                typed.truncate(command.position + 1);
-                typed.push("run".into());
-            }
             // A command that has no such option then refuses it: it never runs on a real cluster instead.
             (Some(command), Some(demo)) if demo < command.position => {
                 let name = typed.remove(command.position);
@@ -51,7 +61,7 @@ impl Arguments {
             _ => {}
         }
         let typed = edit_words::after_options(&typed).unwrap_or(typed);
-        Self { typed, lacks_scenario, is_run_implied }
+        Self { typed, lacks_scenario, is_run_implied, help }
     }
 
     pub(super) fn is_check(&self) -> bool {
@@ -59,7 +69,7 @@ impl Arguments {
     }
 
     pub(super) fn parse(&self) -> Result<Cli, clap::Error> {
-        let mut root = action_help::with_actions_in_help(Cli::command()).mut_subcommands(with_bare_wait);
+        let mut root = help::with_examples(Cli::command()).mut_subcommands(with_bare_wait);
         if self.lacks_scenario {
             let message = "--demo needs a scenario, as in `--demo two-nodes`; `hatui demo --list` lists them";
             return Err(root.error(ErrorKind::InvalidValue, message));
@@ -85,12 +95,12 @@ impl Arguments {
         if let Some(usage) = usage_with(&command.word) {
             return Some(usage);
         }
-        let root = Cli::command();
-        let mut known: Vec<&str> = action_names().filter_map(|name| name.split(' ').next()).collect();
-        known.extend(root.get_subcommands().map(clap::Command::get_name));
-        let first = closest(&command.word, known).filter(|word| begins_action(word))?;
+        let known = help::TASKS.iter().flat_map(help::Task::names);
+        let first = closest(&command.word, known).filter(|word| begins_verb(word))?;
         let second = first_operand(self.typed.get(command.position..)?).map(|verb| verb.word).unwrap_or_default();
-        nearest(&format!("{first} {second}")).or_else(|| group_usage(first))
+        let meant = format!("{first} {second}");
+        let verb = reading_verbs::similar(&meant).map(str::to_owned).or_else(|| nearest(&meant));
+        Some(verb.unwrap_or_else(|| first.to_owned()))
     }
 }
 
@@ -108,8 +118,22 @@ fn translate_to_config(typed: &mut Vec<OsString>) {
     }
 }
 
+/// Replaces a verb that only prints, such as `resource status`, with its subcommand. The options stay.
+fn translate_reading_verb(typed: &mut Vec<OsString>) {
+    let text = operand_text(typed);
+    let Some(command) = reading_verbs::translate(&text) else { return };
+    let positions = operand_positions(typed);
+    let Some(&first) = positions.first() else { return };
+
+    for position in positions.into_iter().rev() {
+        typed.remove(position);
+    }
+    typed.splice(first..first, command.into_iter().map(OsString::from));
+    typed.retain(|argument| argument != "--full");
+}
+
 fn is_action_at(typed: &[OsString], position: usize) -> bool {
-    typed.get(position).is_some_and(|word| begins_action(&word.to_string_lossy()))
+    typed.get(position).is_some_and(|word| begins_verb(&word.to_string_lossy()))
 }
 
 /// Whether a command or an action follows `--demo` directly. `provision` is also the name of a scenario.
@@ -121,7 +145,7 @@ fn takes_command_as_scenario(typed: &[OsString], demo: usize) -> bool {
 
 /// Lets an action have `--wait` without a time, as in pcs. hatui always waits for the result.
 fn with_bare_wait(command: clap::Command) -> clap::Command {
-    if !action_help::takes_action(&command) {
+    if !help::takes_action(&command) {
         return command;
     }
     command.mut_arg("wait", |wait| {
@@ -139,18 +163,33 @@ struct Operand {
 
 /// The argument that stands in the place of the command.
 fn first_operand(typed: &[OsString]) -> Option<Operand> {
-    let root = Cli::command();
-    let mut with_value = options_with_value(&root);
-    with_value.extend(root.find_subcommand("run").into_iter().flat_map(options_with_value));
-    let mut position = 1;
-    loop {
-        let argument = typed.get(position)?.to_string_lossy().into_owned();
-        if !argument.starts_with('-') {
-            let word = argument.split_whitespace().next().unwrap_or_default().to_owned();
-            return Some(Operand { position, word });
+    let position = *operand_positions(typed).first()?;
+    let word = typed.get(position)?.to_string_lossy().split_whitespace().next().unwrap_or_default().to_owned();
+    Some(Operand { position, word })
+}
+
+/// The command line without the program and the options.
+fn operand_text(typed: &[OsString]) -> String {
+    let operands = operand_positions(typed).into_iter().filter_map(|position| typed.get(position));
+    joined(operands.map(|operand| operand.to_string_lossy()), " ")
+}
+
+fn operand_positions(typed: &[OsString]) -> Vec<usize> {
+    static WITH_VALUE: LazyLock<Vec<String>> = LazyLock::new(|| {
+        let root = Cli::command();
+        root.find_subcommand("run").into_iter().chain([&root]).flat_map(options_with_value).collect()
+    });
+
+    let mut positions = Vec::new();
+    let mut arguments = typed.iter().enumerate().skip(1);
+    while let Some((position, argument)) = arguments.next() {
+        if !argument.as_encoded_bytes().starts_with(b"-") {
+            positions.push(position);
+        } else if WITH_VALUE.iter().any(|option| argument == option.as_str()) {
+            arguments.next();
         }
-        position += if with_value.contains(&argument) { 2 } else { 1 };
     }
+    positions
 }
 
 #[cfg(test)]
@@ -160,7 +199,7 @@ mod tests {
     #[test]
     fn no_action_hides_a_command() {
         for command in Cli::command().get_subcommands() {
-            assert!(!begins_action(command.get_name()), "{command}");
+            assert!(!begins_verb(command.get_name()), "{command}");
         }
     }
 

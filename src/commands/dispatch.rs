@@ -4,11 +4,9 @@ use core::time::Duration;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use clap::CommandFactory as _;
 use color_eyre::eyre::{Result, WrapErr as _};
 use tokio::runtime::Builder;
 
-use super::action_help::with_actions_as_subcommands;
 use super::arguments::Arguments;
 use super::context::is_stderr_coloured;
 use super::demo::run_demo;
@@ -16,8 +14,8 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, print_edit_rules, print_rules};
 use super::watch::run_monitor;
 use super::{
-    Context, check, config, connect, events, history, logs, man, metrics, plan, print, scenarios, status, test_panic,
-    what_if, why,
+    Context, check, config, connect, events, help, history, logs, man, metrics, plan, print, scenarios, status,
+    test_panic, what_if, why,
 };
 use crate::cli::command::{Cli, CliCommand};
 use crate::cli::{GivenFiles, RecordsNeed};
@@ -35,6 +33,9 @@ pub fn main() -> ExitCode {
 pub fn main_with(arguments: Vec<OsString>, runtime: &mut Builder) -> ExitCode {
     crash::install(is_stderr_coloured());
     let arguments = Arguments::new(arguments);
+    if let Some(request) = &arguments.help {
+        return request.answer();
+    }
     match arguments.parse().map(|cli| execute(&arguments, cli, runtime)) {
         Ok(Ok(code)) => code,
         Ok(Err(error)) if arguments.is_check() => check::report_error(&UserError::from_report(&error)),
@@ -45,7 +46,7 @@ pub fn main_with(arguments: Vec<OsString>, runtime: &mut Builder) -> ExitCode {
 }
 
 fn execute(arguments: &Arguments, Cli { options, command, from }: Cli, runtime: &mut Builder) -> Result<ExitCode> {
-    // `hatui resource` is a usage error, also where no cluster can be reached.
+    // `hatui resource fly` is a usage error, also where no cluster can be reached.
     if let Some(CliCommand::Run { action, .. }) = &command
         && arguments.is_run_implied
     {
@@ -93,11 +94,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Sudoers { user, act: true, dialect, .. }) => print_rules(&user, Allow::Act, dialect)?,
         Some(CliCommand::Sudoers { user, preview: true, dialect, .. }) => print_rules(&user, Allow::Preview, dialect)?,
         Some(CliCommand::Sudoers { user, dialect, .. }) => print_rules(&user, Allow::Watch, dialect)?,
-        Some(CliCommand::Completions { shell }) => {
-            let mut text = Vec::new();
-            clap_complete::generate(shell, &mut with_actions_as_subcommands(Cli::command()), "hatui", &mut text);
-            print(&String::from_utf8_lossy(&text)).map(|_| ExitCode::SUCCESS)?
-        }
+        Some(CliCommand::Completions { shell }) => print(&help::completion_script(shell)).map(|_| ExitCode::SUCCESS)?,
         Some(CliCommand::Man) => man::show()?,
     })
 }

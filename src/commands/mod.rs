@@ -3,7 +3,6 @@
 //! An action on the command line is `run`, in `plan.rs`: `arguments.rs` adds that word before clap reads the arguments.
 //! The session keeps running while `question.rs` asks, so that an answer counts only for the plan that was shown.
 
-mod action_help;
 mod arguments;
 mod check;
 mod config;
@@ -16,6 +15,8 @@ mod edit_input;
 mod edit_words;
 mod events;
 mod from_files;
+#[doc(hidden)]
+pub mod help;
 mod history;
 mod ignore;
 mod logs;
@@ -26,6 +27,7 @@ mod period;
 mod plan;
 mod provision;
 mod question;
+mod reading_verbs;
 mod released;
 mod status;
 pub mod sudoers;
@@ -36,6 +38,8 @@ mod why;
 
 use std::io::{ErrorKind, Write as _};
 
+#[doc(hidden)]
+pub use arguments::parse_command_line;
 pub use connect::connect;
 pub use context::Context;
 pub use demo::scenarios;

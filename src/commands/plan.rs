@@ -8,12 +8,12 @@ use super::edit_input::complete_preview;
 use super::edit_words::quoted_line;
 use super::output::prose_width;
 use super::question::{Dialogue, Unconfirmed};
-use super::{Context, print, print_json_error, require_status};
+use super::{Context, help, print, print_json_error, reading_verbs, require_status};
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::Refusal;
 use crate::action::syntax::parse;
-use crate::action::{Outcome, SyntaxError, asks_for_status, group_usage, names_action, nearest, parse_request};
+use crate::action::{Outcome, SyntaxError, names_action, nearest, parse_request};
 use crate::app::actions::Stage;
 use crate::app::event::Event;
 use crate::app::{App, CheckScope, CopiesQuery, Key, result_lines};
@@ -254,18 +254,14 @@ fn invalid_action_error(error: SyntaxError, command: &str, action: &str) -> User
         return UserError::usage(refusal, "run this command with pcs or crm on a node");
     }
     // The action that is closest to `cluster status` would be `cluster start`.
-    if asks_for_status(action) {
-        return UserError::usage(error.to_string(), "hatui status");
+    if let (SyntaxError::NoAction, Some(verb)) = (&error, reading_verbs::similar(action)) {
+        return UserError::usage(error.to_string(), format!("hatui {verb}"));
     }
     let (what, usage) = match error {
         SyntaxError::Wrong { what, usage } => (what, Some(usage)),
-        SyntaxError::NoAction => (SyntaxError::NoAction.to_string(), nearest(action).or_else(|| group_usage(action))),
+        SyntaxError::NoAction => (SyntaxError::NoAction.to_string(), nearest(action)),
     };
-    let hint = usage.map_or_else(
-        || format!("{command} resource move RESOURCE NODE; see `hatui plan -h` for all actions"),
-        |usage| format!("{command} {usage}"),
-    );
-    UserError::usage(what, hint)
+    UserError::usage(what, usage.map_or_else(|| help::command_for(action), |usage| format!("{command} {usage}")))
 }
 
 /// The stage of the action.

@@ -1,5 +1,7 @@
 //! Typed commands → intents: those of crmsh and pcs, and a few shorter ones.
 
+#[doc(hidden)]
+pub mod help;
 pub(super) mod request;
 mod to_command;
 mod verbs;
@@ -18,7 +20,7 @@ use super::situation::Situation;
 use crate::model::{ConnectionState, DrbdName, LeftoverKind, Location, NodeName, ResourceId, Text};
 
 use verbs::Arg::{Constraints, Maybe, Nodes};
-use verbs::{Arg, VERBS, Verb, VerbEntry};
+use verbs::{ActionGrammar, ActionVerb, Arg, Verb, action_verbs};
 
 /// Why a typed command is not an action.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -78,48 +80,10 @@ impl Arg {
     }
 }
 
-fn usage(name: &str, args: &[Arg]) -> String {
-    let mut usage = name.to_owned();
-    for arg in args {
-        usage.push(' ');
-        usage.push_str(&arg.label());
-    }
-    usage
-}
-
-/// An action, for `--help` and the manual.
-#[doc(hidden)]
-#[derive(Debug, Clone)]
-pub struct ActionUsage {
-    pub usage: String,
-    pub description: &'static str,
-}
-
-/// Each action once, in its first spelling.
-#[doc(hidden)]
-pub fn usages() -> Vec<ActionUsage> {
-    let mut all: Vec<ActionUsage> = Vec::new();
-    for (name, _, args, description) in VERBS {
-        if all.iter().all(|known| known.description != *description) {
-            all.push(ActionUsage { usage: usage(name, args).replace('…', "..."), description });
-        }
-    }
-    for verb in edit::edit_verbs() {
-        if all.iter().all(|known| known.description != verb.grammar.description) {
-            all.push(ActionUsage { usage: verb.usage(), description: verb.grammar.description });
-        }
-    }
-    all.extend(
-        request::OWN_VERBS.map(|verb| ActionUsage { usage: verb.usage.to_owned(), description: verb.description }),
-    );
-    all.sort_by(|one, other| one.usage.cmp(&other.usage));
-    all
-}
-
 /// The command at the start of the words, and its arguments.
-fn verb<'a>(tokens: &'a [&'a str]) -> Option<(&'static VerbEntry, &'a [&'a str])> {
-    let best = VERBS.iter().filter_map(|entry| {
-        let own: Vec<&str> = entry.0.split(' ').collect();
+fn verb<'a>(tokens: &'a [&'a str]) -> Option<(ActionVerb, &'a [&'a str])> {
+    let best = action_verbs().filter_map(|entry| {
+        let own: Vec<&str> = entry.name.split(' ').collect();
         let rest = tokens.get(own.len()..)?;
         let begins = tokens.iter().zip(&own).all(|(word, own)| word.eq_ignore_ascii_case(own));
         begins.then_some((own.len(), entry, rest))
@@ -137,7 +101,7 @@ pub fn nearest(command: &str) -> Option<String> {
     // A correct beginning is no misspelling: `constraint colocation` lacks `add`, and does not mean `constraint location`.
     let beginning = format!("{} ", typed.get(..2).unwrap_or_default().join(" "));
     let completed = edit::edit_verbs().find(|verb| verb.name.starts_with(&beginning));
-    let near = VERBS.iter().map(|(name, _, args, _)| (*name, usage(name, args)));
+    let near = action_verbs().map(|verb| (verb.name, verb.usage()));
     let near = near.chain(edit::edit_verbs().map(|verb| (verb.name, verb.usage()))).filter_map(|(name, usage)| {
         let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
         let distance = strsim::levenshtein(&own, name);
@@ -148,68 +112,41 @@ pub fn nearest(command: &str) -> Option<String> {
     closest.or_else(|| Some(completed?.usage())).or_else(|| usage_with(typed.first()?))
 }
 
-/// Each spelling of each action, without its arguments.
-pub(crate) fn action_names() -> impl Iterator<Item = &'static str> {
-    let edits = edit::edit_verbs().map(|verb| verb.name).filter(|name| !is_verb(name));
-    VERBS.iter().map(|(name, ..)| *name).chain(edits).chain(request::OWN_VERBS.map(|verb| verb.name))
-}
-
-/// Whether this is a command of pcs or crmsh that only shows the state, such as `cluster status`.
-pub(crate) fn asks_for_status(command: &str) -> bool {
-    matches!(
-        without_tool(command)[..],
-        ["status", ..] | ["cluster" | "drbd" | "node" | "resource" | "stonith", "status" | "show" | "list", ..]
-    )
-}
-
-/// Whether an action can begin with this word.
-pub(crate) fn begins_action(word: &str) -> bool {
-    matches!(word, "crm" | "pcs") || action_names().any(|name| name.split(' ').next() == Some(word))
-}
-
 /// Whether the words name an action, whatever its arguments are.
 pub(crate) fn names_action(command: &str) -> bool {
     verb(&without_tool(command)).is_some() || is_edit(command) || request::has_own_verb(command)
 }
 
 /// The words after a leading `crm` or `pcs`.
-fn without_tool(command: &str) -> Vec<&str> {
+pub(crate) fn without_tool(command: &str) -> Vec<&str> {
     command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).collect()
-}
-
-/// The verbs of the group that the words begin with: `cluster stop|start`; `None`: they begin with no group.
-pub(crate) fn group_usage(command: &str) -> Option<String> {
-    let group = *without_tool(command).first()?;
-    let mut seen = std::collections::BTreeSet::new();
-    let verbs = action_names().filter_map(|name| name.strip_prefix(group)?.strip_prefix(' ')?.split(' ').next());
-    let verbs: Vec<&str> = verbs.filter(|verb| seen.insert(*verb)).collect();
-    (!verbs.is_empty()).then(|| format!("{group} {}", verbs.join("|")))
 }
 
 /// The usage of the first command that ends with a word, as `resource move` with `move`.
 pub(crate) fn usage_with(word: &str) -> Option<String> {
-    let (name, _, args, _) = VERBS.iter().find(|(name, ..)| name.rsplit(' ').next() == Some(word))?;
-    Some(usage(name, args))
+    action_verbs().find(|verb| verb.name.rsplit(' ').next() == Some(word)).map(ActionVerb::usage)
 }
 
 /// Whether these words are those of an action with steps of its own.
 pub(super) fn is_verb(name: &str) -> bool {
-    VERBS.iter().any(|(own, ..)| *own == name)
+    action_verbs().any(|verb| verb.name == name)
 }
 
 /// Whether a command changes the configuration with a patch. `property set maintenance-mode=true` alone is another action.
 pub(crate) fn is_edit(command: &str) -> bool {
     let tokens = without_tool(command);
     edit::verb_of(command).is_some()
-        && verb(&tokens).is_none_or(|((_, _, args, _), rest)| {
-            args.is_empty() && rest.iter().any(|word| word.contains('=') && !word.starts_with("--"))
+        && verb(&tokens).is_none_or(|(found, rest)| {
+            found.grammar.args.is_empty() && rest.iter().any(|word| word.contains('=') && !word.starts_with("--"))
         })
 }
 
 /// The same, but it includes the deletion of a constraint that is no location constraint.
 fn is_edit_in(command: &str, situation: Situation<'_>) -> bool {
     let tokens = without_tool(command);
-    let Some(((_, Verb::Remove, ..), ids)) = verb(&tokens) else { return is_edit(command) };
+    let Some((_, ids)) = verb(&tokens).filter(|(found, _)| found.grammar.verb == Verb::Remove) else {
+        return is_edit(command);
+    };
     let Some(locations) = situation.locations() else { return false };
     let mut ids = ids.iter().filter(|id| !id.starts_with("--") && **id != "force");
     ids.any(|id| locations.iter().all(|location| location.id != *id))
@@ -225,8 +162,9 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
     if matches!(all.first(), Some(&("crm" | "pcs"))) {
         all.remove(0);
     }
-    let Some(((name, verb, args, _), rest)) = verb(&all) else { return Err(SyntaxError::NoAction) };
-    let usage_error = |what: String| SyntaxError::Wrong { what, usage: usage(name, args) };
+    let Some((found, rest)) = verb(&all) else { return Err(SyntaxError::NoAction) };
+    let ActionGrammar { verb, args, .. } = found.grammar;
+    let usage_error = |what: String| SyntaxError::Wrong { what, usage: found.usage() };
     // Options of pcs and crmsh. `--force` and `--wait` have no effect here.
     let (mut off, mut promoted, mut snapshot) = (false, false, true);
     let mut resync = ResyncAtStop::Await;
@@ -470,7 +408,7 @@ pub fn completions(typed: &str, situation: Situation<'_>) -> Vec<(String, &'stat
         _ => ("", &tokens),
     };
     let mut offers = Vec::new();
-    for (name, _, args, doc) in VERBS {
+    for ActionVerb { name, grammar: ActionGrammar { args, description: doc, .. } } in action_verbs() {
         let own_name: Vec<&str> = name.split(' ').collect();
         let whole = own.len() >= own_name.len() && own.iter().zip(&own_name).all(|(a, b)| a.eq_ignore_ascii_case(b));
         if !whole || args.is_empty() {

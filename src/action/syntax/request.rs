@@ -1,5 +1,6 @@
 //! The commands that change the configuration: those of pcs and crmsh, `edit FILE` and `undo`.
 
+use super::help::{HelpTerm, term};
 use super::{LiteralSecrets, SyntaxError, is_edit_in, parse_edit, split_command};
 use crate::action::edit::apply::SecretSource;
 use crate::action::edit::prepare::{EditRequest, UndoRequest};
@@ -8,24 +9,37 @@ use crate::action::situation::Situation;
 /// One of hatui's own commands.
 pub(super) struct OwnVerb {
     pub(super) name: &'static str,
-    pub(super) usage: &'static str,
+    pub(super) arguments: &'static str,
     pub(super) description: &'static str,
+    pub(super) examples: &'static [&'static str],
+    pub(super) terms: &'static [HelpTerm],
 }
 
-const EDIT: OwnVerb =
-    OwnVerb { name: "edit", usage: "edit FILE", description: "make all changes of a file as one; - is standard input" };
+const EDIT: OwnVerb = OwnVerb {
+    name: "edit",
+    arguments: "FILE",
+    description: "make all changes of a file as one",
+    examples: &["database.pcs"],
+    terms: &[term("FILE", "Commands of pcs or crmsh; - is standard input")],
+};
 
 const UNDO: OwnVerb = OwnVerb {
     name: "undo",
-    usage: "undo [NUMBER] [NAME=file:PATH|env:VARIABLE]...",
-    description: "undo the last change of the configuration; 2 is the one before",
+    arguments: "[NUMBER] [NAME=file:PATH|env:VARIABLE]...",
+    description: "undo the last change of the configuration",
+    examples: &["", "2"],
+    terms: &[
+        term("NUMBER", "1 is the last change, 2 the one before"),
+        term("NAME=...", "A secret to restore, because hatui stores none"),
+        term("--list", "List your actions and edits, newest first"),
+    ],
 };
 
 pub(super) const OWN_VERBS: [OwnVerb; 2] = [EDIT, UNDO];
 
 impl OwnVerb {
     fn error(&self, what: &str) -> SyntaxError {
-        SyntaxError::Wrong { what: what.to_owned(), usage: self.usage.to_owned() }
+        SyntaxError::Wrong { what: what.to_owned(), usage: format!("{} {}", self.name, self.arguments) }
     }
 }
 

@@ -1,28 +1,41 @@
-//! The manual page: from the text of `--help`, the table of keys, and sections that only the manual has.
+//! The manual page: from the table of the help, the table of keys, and sections that only the manual has.
 
 use std::fmt::Write as _;
 
 use clap::CommandFactory as _;
+use hatui::action::syntax::help::VerbHelp;
 use hatui::app::command::KeyPage;
 use hatui::cli::command::Cli;
+use hatui::commands::help::{TASKS, Task, VERBS, examples, summary};
 
 /// The page in roff.
 pub(crate) fn page() -> std::io::Result<String> {
-    let man = clap_mangen::Man::new(Cli::command());
+    let root = Cli::command();
+    let without_list = root.clone().disable_help_subcommand(true).mut_subcommands(|command| command.hide(true));
     let mut page = Vec::new();
-    man.render(&mut page)?;
+    clap_mangen::Man::new(without_list).render(&mut page)?;
     let mut text = String::from_utf8_lossy(&page).into_owned();
+
+    text.push_str(".SH COMMANDS\n");
+    for task in TASKS {
+        let _ = writeln!(text, ".SS {}", task.title);
+        text.extend(task.names().map(|name| item(name, &summary(&root, name).unwrap())));
+    }
+
     text.push_str(".SH OPTIONS OF THE COMMANDS\n");
-    for command in Cli::command().get_subcommands().filter(|command| command.get_name() != "help") {
+    for command in TASKS.iter().flat_map(Task::names).filter_map(|name| root.find_subcommand(name)) {
         text.push_str(&options(command.get_name(), command));
         for task in command.get_subcommands() {
             text.push_str(&options(&format!("{} {}", command.get_name(), task.get_name()), task));
         }
     }
-    text.push_str(".SH ACTIONS\nAn action follows \\fBhatui\\fR, \\fBhatui run\\fR or \\fBhatui plan\\fR.\n");
-    for action in hatui::action::usages() {
-        let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{}", roff(&action.usage), roff(action.description));
-    }
+
+    text.push_str(".SH VERBS\nA verb that changes the cluster takes the options of \\fBhatui run\\fR.\n");
+    text.push_str("After \\fBhatui plan\\fR, it is only previewed.\n");
+    let mut verbs: Vec<_> = VERBS.iter().collect();
+    verbs.sort_by_key(|verb| verb.names[0]);
+    text.extend(verbs.into_iter().map(verb));
+
     text.push_str(".SH KEYS\n");
     for entry in KeyPage::Any.entries() {
         let keys: Vec<_> = entry.keys.iter().map(|key| roff(&key.label())).collect();
@@ -34,18 +47,39 @@ pub(crate) fn page() -> std::io::Result<String> {
 
 /// The options and arguments of one subcommand.
 fn options(name: &str, command: &clap::Command) -> String {
-    let escaped =
-        |styled: Option<&clap::builder::StyledStr>| roff(&styled.map(ToString::to_string).unwrap_or_default());
-    let mut text = format!(".SS hatui {}\n{}\n", roff(name), escaped(command.get_about()));
-    for argument in command.get_arguments().filter(|argument| !argument.is_global_set() && argument.get_id() != "help")
-    {
+    let about = command.get_long_about().or(command.get_about()).unwrap();
+    let mut text = format!(".SS hatui {}\n{}\n", roff(name), roff(&about.to_string()));
+    text.push_str(&verbatim(&examples(name)));
+    for argument in command.get_arguments().filter(|argument| !argument.is_global_set()) {
+        let Some(help) = argument.get_long_help().or(argument.get_help()) else { continue };
         let values = argument.get_value_names().unwrap_or_default().iter().map(ToString::to_string);
         let values =
             if argument.get_action().takes_values() { values.collect::<Vec<_>>().join(" ") } else { String::new() };
         let name = argument.get_long().map(|long| format!("--{long} ")).unwrap_or_default() + &values;
-        let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{}", roff(name.trim()), escaped(argument.get_help()));
+        text.push_str(&item(name.trim(), &help.to_string().replace("\n\n", " ")));
+
+        let choices: Vec<_> = argument.get_possible_values().iter().map(|value| roff(value.get_name())).collect();
+        if argument.get_action().takes_values() && !choices.is_empty() {
+            let _ = writeln!(text, "({})", choices.join(", "));
+        }
     }
     text
+}
+
+fn verb(verb: &VerbHelp) -> String {
+    let (name, others) = verb.names.split_first().unwrap();
+    let also = if others.is_empty() { String::new() } else { format!("; also: {}", others.join(", ")) };
+    let head = item(&verb.usage(name), &format!("{}{also}", verb.description));
+    let terms: String = verb.terms.iter().map(|term| item(term.spelling, term.description)).collect();
+    format!("{head}.RS\n{}{terms}.RE\n", verbatim(&verb.example_lines(name)))
+}
+
+fn item(label: &str, description: &str) -> String {
+    format!(".TP\n\\fB{}\\fR\n{}\n", roff(label), roff(description))
+}
+
+fn verbatim(commands: &[String]) -> String {
+    format!(".PP\n.nf\n$ {}\n.fi\n", roff(&commands.join("\n$ ")))
 }
 
 /// Escapes text for roff.

@@ -5,8 +5,10 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use hatui::action::syntax::help::VerbKind;
 use hatui::app::command::{HelpGroup, KeyLabel, KeyPage};
 use hatui::app::pages::page_keys;
+use hatui::commands::help::VERBS;
 use hatui::config::Config;
 use hatui::model::findings::rule_names;
 use regex::Regex;
@@ -111,18 +113,10 @@ fn signs_and_terms_are_those_of_the_help() {
 
 #[test]
 fn actions_are_those_of_the_parser() {
-    let source = constant("src/action/syntax/verbs.rs", "VERBS");
-    let verbs = groups::<2>(r#""([^"]+)",\s*Verb::[^"]*"([^"]+)""#, &source);
-    assert_eq!(verbs.len(), source.matches("Verb::").count());
-    // Commands with the same description share a row.
-    let mut effects: Vec<(String, Vec<String>)> = Vec::new();
-    for [name, effect] in verbs {
-        let usage = format!("`{}`", hatui::action::nearest(&name).unwrap().replace('|', "\\|"));
-        if let Some((_, usages)) = effects.iter_mut().find(|(known, _)| *known == effect) {
-            usages.push(usage);
-        } else {
-            effects.push((effect, vec![usage]));
-        }
+    let mut effects: Vec<(&str, Vec<String>)> = Vec::new();
+    for verb in VERBS.iter().filter(|verb| verb.kind == VerbKind::Action) {
+        let usages = verb.names.iter().map(|name| hatui::action::nearest(name).unwrap().replace('|', "\\|"));
+        effects.push((verb.description, usages.map(|usage| format!("`{usage}`")).collect()));
     }
     let rows = effects.iter().map(|(effect, usages)| format!("{effect} | {}", usages.join(", ")));
     assert_generated("docs/actions.md", &[("commands", table(&["effect", "commands"], rows))]);

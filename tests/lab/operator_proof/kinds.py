@@ -17,6 +17,13 @@ EXCUSED = {
     "drbd pause-sync": "a resync of the stand-in for DRBD takes one second",
     "drbd resume-sync": "a resync of the stand-in for DRBD cannot be paused",
     "drbd first-sync": "the lab's only volume has had its initial sync",
+    "configure delete": "a form of `resource delete` and `constraint remove`",
+    "configure modgroup": "a form of `resource group add` and `resource ungroup`",
+    "constraint colocation set": "a form of `constraint colocation add`",
+    "constraint location add": "a form of `constraint location`",
+    "constraint order set": "a form of `constraint order`",
+    "resource param": "a form of `resource update`",
+    "stonith level clear": "a form of `stonith level delete`",
 }
 
 
@@ -26,10 +33,10 @@ class Kinds:
 
     @staticmethod
     def listed_by(program: Path) -> "Kinds":
-        text = subprocess.run([program, "plan", "-h"], capture_output=True, text=True, check=True).stdout
+        text = subprocess.run([program, "plan", "--help"], capture_output=True, text=True, check=True).stdout
         verbs = USAGE.findall(text.partition("Actions:")[2])
         if not verbs:
-            raise SystemExit("`hatui plan -h` lists no actions")
+            raise SystemExit("`hatui plan --help` lists no actions")
         return Kinds(frozenset([*verbs, "fix", *(f"event {name}" for name in EVENTS)]))
 
     def of(self, step: Step) -> str | None:

@@ -26,7 +26,7 @@ mod verbs;
 pub(crate) use completion::{completion_question, edit_completions};
 pub use file::parse_edit_file;
 pub(crate) use tokens::split_command;
-pub(in crate::action) use verbs::edit_verbs;
+pub(in crate::action) use verbs::{edit_help, edit_verbs};
 
 use crate::action::edit::apply::{ConfigEdit, EditCommand, is_unprintable};
 use crate::action::syntax::SyntaxError;

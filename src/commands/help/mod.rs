@@ -1,0 +1,94 @@
+//! The help. Nouns and verbs are no subcommands, so clap cannot list them by itself.
+//!
+//! `table` is the one source of `pages`, of `completion`, and of the manual page, which a test writes.
+
+mod completion;
+mod pages;
+mod table;
+
+use std::ffi::OsString;
+use std::process::ExitCode;
+
+use clap::{Command, CommandFactory as _};
+
+pub(super) use completion::completion_script;
+pub(super) use pages::with_examples;
+pub use table::{TASKS, Task, VERBS, examples, summary};
+
+use crate::action::without_tool;
+use crate::cli::command::Cli;
+
+/// A page of the help.
+pub(super) enum HelpRequest {
+    /// `hatui -h`.
+    Summary,
+    /// `hatui --help`.
+    Whole,
+    /// A noun or a verb.
+    Topic(String),
+    /// A noun without its verb, which is a usage error.
+    MissingVerb(String),
+}
+
+impl HelpRequest {
+    /// The page that `-h`, `--help` or the word `help` asks for.
+    pub(super) fn asked(operands: &str, arguments: &[OsString]) -> Option<Self> {
+        let mut options = arguments.iter().take_while(|argument| *argument != "--");
+        let flag = options.find(|argument| *argument == "-h" || *argument == "--help");
+        let mut tokens = without_tool(operands);
+        let position = usize::from(tokens.first().is_some_and(|first| table::is_noun(first)));
+        if tokens.get(position) == Some(&"help") {
+            tokens.remove(position);
+        } else if flag.is_none() {
+            return None;
+        }
+
+        match &tokens[..] {
+            [] if flag.is_some_and(|flag| flag == "-h") => Some(Self::Summary),
+            [] => Some(Self::Whole),
+            ["plan" | "run", action @ ..] | action => topic(&action.join(" ")).map(Self::Topic),
+        }
+    }
+
+    pub(super) fn for_bare_noun(operands: &str) -> Option<Self> {
+        let name = without_tool(operands).join(" ");
+        (table::is_noun(&name) && table::verb(&name).is_none()).then_some(Self::MissingVerb(name))
+    }
+
+    pub(super) fn answer(&self) -> ExitCode {
+        let root = Cli::command();
+        // The reader can quit before the end.
+        let _ = match self {
+            Self::Summary => print_styled(pages::first_screen(&root)),
+            Self::Whole => pages::with_tasks(root).print_long_help(),
+            Self::Topic(name) | Self::MissingVerb(name) => print_styled(pages::topic(&root, name)),
+        };
+        ExitCode::from(if matches!(self, Self::MissingVerb(_)) { 64 } else { 0 })
+    }
+}
+
+/// Prints through clap, which removes the styles where they are not wanted.
+fn print_styled(text: String) -> std::io::Result<()> {
+    Command::new("hatui").override_help(text).print_help()
+}
+
+/// The longest noun or verb that a command begins with.
+fn topic(command: &str) -> Option<String> {
+    let tokens = without_tool(command);
+    let mut beginnings = (1..=tokens.len()).rev().map(|length| tokens[..length].join(" "));
+    beginnings.find(|name| table::is_noun(name) || table::verb(name).is_some())
+}
+
+/// The command that prints the help for an unknown command.
+pub(super) fn command_for(unknown: &str) -> String {
+    topic(unknown).map_or_else(|| "hatui -h".to_owned(), |name| format!("hatui {name} -h"))
+}
+
+/// Whether a verb can begin with this word.
+pub(super) fn begins_verb(word: &str) -> bool {
+    matches!(word, "crm" | "pcs") || topic(word).is_some()
+}
+
+pub(super) fn takes_action(command: &Command) -> bool {
+    matches!(command.get_name(), "plan" | "run")
+}

@@ -1,0 +1,180 @@
+//! The text of the help. Each page but that of `--help` fits 40 lines of 80 columns.
+
+use std::collections::BTreeSet;
+
+use clap::builder::Styles;
+use clap::{Arg, Command};
+
+use super::table::{self, TASKS, Task, VERBS, capitalized};
+use crate::action::syntax::help::{VerbHelp, VerbKind};
+use crate::model::units::joined;
+
+const STYLES: Styles = Styles::styled();
+const USAGE: &str = "hatui [OPTIONS] [COMMAND]    (no command: the full-screen monitor)";
+
+/// In a list of verbs, further spellings stand beside the first one if all fit these columns.
+const SPELLINGS_WIDTH: usize = 22;
+const RARE_COMMANDS_PER_LINE: usize = 8;
+
+struct HelpRow {
+    label: String,
+    description: String,
+}
+
+struct HelpList {
+    title: &'static str,
+    rows: Vec<HelpRow>,
+}
+
+pub(super) fn first_screen(root: &Command) -> String {
+    let rare: Vec<&str> = TASKS.iter().flat_map(|task| task.rare).copied().collect();
+    let rare = joined(rare.chunks(RARE_COMMANDS_PER_LINE).map(|names| names.join(", ")), ",\n      ");
+    paragraphs([
+        root.get_about().map(ToString::to_string).unwrap_or_default(),
+        format!("{} {USAGE}", heading("Usage")),
+        commands(root, |task| task.common.to_vec()),
+        format!("{} {rare}", heading("More")),
+        aligned(&[HelpList { title: "Options", rows: cluster_options(root).map(option_row).collect() }]),
+        "Examples: hatui COMMAND -h. All commands and options: hatui --help".to_owned(),
+    ])
+}
+
+/// Replaces clap's list of the subcommands with all commands by task.
+pub(super) fn with_tasks(root: Command) -> Command {
+    let examples = ["hatui demo", "hatui --node ha-node-1", "hatui resource move web", "hatui resource move -h"];
+    let template = paragraphs([
+        "{about}".to_owned(),
+        format!("{} {USAGE}", heading("Usage")),
+        commands(&root, |task| task.names().collect()),
+        block("Examples", &examples.map(str::to_owned)),
+        "{all-args}".to_owned(),
+    ]);
+    root.help_template(template).disable_help_subcommand(true).mut_subcommands(|command| command.hide(true))
+}
+
+fn commands(root: &Command, names: impl Fn(&Task) -> Vec<&'static str>) -> String {
+    let lists = TASKS.iter().map(|task| {
+        let rows = names(task).into_iter().map(|name| HelpRow {
+            label: name.to_owned(),
+            description: table::summary(root, name).unwrap_or_default(),
+        });
+        HelpList { title: task.title, rows: rows.collect() }
+    });
+    aligned(&lists.collect::<Vec<_>>())
+}
+
+/// The page of a verb, or the verbs of a noun.
+pub(super) fn topic(root: &Command, name: &str) -> String {
+    if let Some(verb) = table::verb(name) {
+        return verb_page(root, name, verb);
+    }
+    let lists = TASKS.iter().map(|task| {
+        let verbs = VERBS.iter().filter(|verb| table::task_of(verb.kind) == task.title);
+        HelpList { title: task.title, rows: verbs.filter_map(|verb| verb_row(name, verb)).collect() }
+    });
+    paragraphs([
+        format!("{} hatui {name} VERB ...    (VERB -h shows examples)", heading("Usage")),
+        aligned(&lists.collect::<Vec<_>>()),
+    ])
+}
+
+fn verb_page(root: &Command, name: &str, verb: &VerbHelp) -> String {
+    let terms = verb
+        .terms
+        .iter()
+        .map(|term| HelpRow { label: term.spelling.to_owned(), description: term.description.to_owned() });
+    let (mut options, arguments): (Vec<_>, Vec<_>) = terms.partition(|row| row.label.starts_with("--"));
+    options.extend(table::shared_options(root, verb.kind).chain(cluster_options(root)).map(option_row));
+    let below = VERBS.iter().filter(|other| other.names != verb.names).filter_map(|other| verb_row(name, other));
+
+    let spellings: Vec<_> =
+        verb.names.iter().filter(|other| **other != name).map(|other| format!("hatui {other}")).collect();
+    let more = match verb.kind {
+        VerbKind::Reading => "All options: hatui status --help, hatui config --help",
+        _ => "hatui shows a preview and asks first. All options, exit codes: hatui run --help",
+    };
+    paragraphs([
+        capitalized(verb.description),
+        block("Usage", &[verb.usage(name)]),
+        block("Examples", &verb.example_lines(name)),
+        aligned(&[HelpList { title: "Arguments", rows: arguments }]),
+        aligned(&[HelpList { title: "Options", rows: options }]),
+        aligned(&[HelpList { title: "Verbs", rows: below.collect() }]),
+        block("Other spellings", &spellings),
+        more.to_owned(),
+    ])
+}
+
+/// `None`: the noun does not have this verb.
+fn verb_row(noun: &str, verb: &VerbHelp) -> Option<HelpRow> {
+    let spellings: Vec<_> = verb.names.iter().filter_map(|name| table::after(noun, name)).collect();
+    let first = *spellings.first()?;
+    let all = spellings.join(", ");
+    let label = if all.len() <= SPELLINGS_WIDTH { all } else { first.to_owned() };
+    Some(HelpRow { label, description: capitalized(verb.description) })
+}
+
+/// Adds the examples to the help of each subcommand, and all actions to that of `plan` and `run`.
+pub(in crate::commands) fn with_examples(root: Command) -> Command {
+    with_examples_below(root, "")
+}
+
+fn with_examples_below(parent: Command, path: &str) -> Command {
+    parent.mut_subcommands(|command| {
+        let path = format!("{path} {}", command.get_name());
+        let examples = block("Examples", &table::examples(path.trim_start()));
+        if super::takes_action(&command) {
+            let short = format!("{examples}\n\nAll actions: hatui{path} --help");
+            return command.after_help(short).after_long_help(paragraphs([examples, all_actions()]));
+        }
+        with_examples_below(command.after_help(examples), &path)
+    })
+}
+
+/// Each effect once, in its first spelling.
+fn all_actions() -> String {
+    let mut effects = BTreeSet::new();
+    let verbs = VERBS.iter().filter(|verb| verb.kind != VerbKind::Reading && effects.insert(verb.description));
+    let usages = verbs.filter_map(|verb| Some(format!("{} {}", verb.names.first()?, verb.arguments)));
+    let mut lines: Vec<_> = usages.map(|usage| usage.trim_end().to_owned()).collect();
+    lines.sort();
+    block("Actions", &lines)
+}
+
+fn cluster_options(root: &Command) -> impl Iterator<Item = &Arg> {
+    root.get_arguments().filter(|option| matches!(option.get_id().as_str(), "node" | "cluster"))
+}
+
+fn option_row(option: &Arg) -> HelpRow {
+    let short = option.get_short().map(|short| format!("-{short},"));
+    let long = option.get_long().map(|long| format!("--{long}"));
+    let values = option.get_value_names().filter(|_| option.get_action().takes_values()).unwrap_or_default();
+    HelpRow {
+        label: joined(short.into_iter().chain(long).chain(values.iter().map(ToString::to_string)), " "),
+        description: option.get_help().map(ToString::to_string).unwrap_or_default(),
+    }
+}
+
+/// Lists whose descriptions begin in the same column.
+fn aligned(lists: &[HelpList]) -> String {
+    let width = lists.iter().flat_map(|list| &list.rows).map(|row| row.label.len()).max().unwrap_or_default();
+    let style = *STYLES.get_literal();
+    paragraphs(lists.iter().map(|list| {
+        let lines = list.rows.iter().map(|row| format!("{style}{:width$}{style:#}  {}", row.label, row.description));
+        block(list.title, &lines.collect::<Vec<_>>())
+    }))
+}
+
+/// Indented lines under a heading; nothing without lines.
+fn block(title: &str, lines: &[String]) -> String {
+    if lines.is_empty() { String::new() } else { format!("{}\n  {}", heading(title), lines.join("\n  ")) }
+}
+
+fn heading(title: &str) -> String {
+    let style = *STYLES.get_header();
+    format!("{style}{title}:{style:#}")
+}
+
+fn paragraphs(all: impl IntoIterator<Item = String>) -> String {
+    joined(all.into_iter().filter(|paragraph| !paragraph.is_empty()), "\n\n")
+}

@@ -1,0 +1,147 @@
+//! All that can follow `hatui`: the commands by task, and the verbs.
+
+use std::sync::LazyLock;
+
+use clap::{Arg, Command};
+
+use crate::action::syntax::help::{VerbHelp, VerbKind, changing_verbs};
+use crate::commands::reading_verbs;
+
+/// The commands for one task. Each is a subcommand, a noun or a verb.
+#[derive(Debug)]
+pub struct Task {
+    pub title: &'static str,
+    pub(super) common: &'static [&'static str],
+    /// `-h` only names these.
+    pub(super) rare: &'static [&'static str],
+}
+
+impl Task {
+    pub fn names(&self) -> impl Iterator<Item = &'static str> {
+        self.common.iter().chain(self.rare).copied()
+    }
+}
+
+const LOOK: &str = "Look";
+const OPERATE: &str = "Operate";
+const CONFIGURE: &str = "Change the configuration";
+
+pub const TASKS: &[Task] = &[
+    Task {
+        title: LOOK,
+        common: &["status", "why", "what-if", "history", "logs", "config"],
+        rare: &["events", "quorum", "corosync"],
+    },
+    Task {
+        title: OPERATE,
+        common: &["resource", "node", "cluster", "drbd", "stonith", "plan"],
+        rare: &["run", "failover", "promote", "demote", "fence", "standby", "online"],
+    },
+    Task { title: CONFIGURE, common: &["constraint", "property", "edit", "undo"], rare: &["configure"] },
+    Task {
+        title: "Set up",
+        common: &["demo", "provision", "check"],
+        rare: &["metrics", "connect", "sudoers", "completions", "man"],
+    },
+];
+
+/// The examples of the subcommands.
+const EXAMPLES: &[&str] = &[
+    "status --node ha-node-1",
+    "status resources web",
+    "why web",
+    "what-if node-down ha-node-1",
+    "what-if reboot",
+    "history --since 3d",
+    "logs web",
+    "config web",
+    "config constraints",
+    "events --follow",
+    "plan node standby ha-node-1",
+    "run --yes resource move web ha-node-2",
+    "demo",
+    "demo split-brain",
+    "provision",
+    "provision init",
+    "provision adopt --node ha-node-1,ha-node-2",
+    "provision plan",
+    "provision apply",
+    "provision test --only move",
+    "provision destroy",
+    "check -H ha-node-1,ha-node-2 --ignore link-slow",
+    "metrics --file /var/lib/prometheus/node-exporter/hatui.prom",
+    "connect root@ha-node-1 root@ha-node-2",
+    "sudoers --user operator --act",
+    "completions bash",
+    "man",
+];
+
+/// Every verb, from the tables that parse them.
+pub static VERBS: LazyLock<Vec<VerbHelp>> = LazyLock::new(|| reading_verbs::help().chain(changing_verbs()).collect());
+
+/// What a subcommand, noun or verb is for, in one line.
+pub fn summary(root: &Command, name: &str) -> Option<String> {
+    let about = root.find_subcommand(name).and_then(Command::get_about).map(ToString::to_string);
+    about.or_else(|| noun_summary(name).or(verb(name).map(|verb| verb.description)).map(capitalized))
+}
+
+fn noun_summary(noun: &str) -> Option<&'static str> {
+    Some(match noun {
+        "resource" => "move, start, stop, clean up, create and change resources",
+        "node" => "put nodes in standby or maintenance, and bring them back",
+        "cluster" => "stop and start the cluster, or put it in maintenance",
+        "drbd" => "connect and verify the copies, or end a split brain",
+        "stonith" => "fence a node, list past fencings, and set up fence devices",
+        "constraint" => "set where resources run, with what, and in which order",
+        "property" => "set and reset cluster properties",
+        "configure" => "change the configuration in the syntax of crmsh",
+        "quorum" => "print the votes and the Corosync links, in the syntax of pcs",
+        "corosync" => "print the votes and the Corosync links, in the syntax of crmsh",
+        _ => return None,
+    })
+}
+
+pub(super) fn capitalized(text: &str) -> String {
+    let mut characters = text.chars();
+    characters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(characters).collect()
+}
+
+/// The examples of a subcommand, such as `status` or `provision plan`.
+pub fn examples(name: &str) -> Vec<String> {
+    let own = EXAMPLES.iter().filter(|line| **line == name || after(name, line).is_some());
+    own.map(|line| format!("hatui {line}")).collect()
+}
+
+pub(super) fn verb(name: &str) -> Option<&'static VerbHelp> {
+    VERBS.iter().find(|verb| verb.names.contains(&name))
+}
+
+/// Whether verbs follow these words, as after `resource` and `resource op`.
+pub(super) fn is_noun(name: &str) -> bool {
+    VERBS.iter().flat_map(|verb| &verb.names).any(|verb| after(name, verb).is_some())
+}
+
+/// The rest of a name that begins with the words of a noun.
+pub(super) fn after<'a>(noun: &str, name: &'a str) -> Option<&'a str> {
+    name.strip_prefix(noun)?.strip_prefix(' ')
+}
+
+/// The title of the task that has such verbs.
+pub(super) fn task_of(kind: VerbKind) -> &'static str {
+    match kind {
+        VerbKind::Reading => LOOK,
+        VerbKind::Action => OPERATE,
+        VerbKind::Edit | VerbKind::StoredEdit => CONFIGURE,
+    }
+}
+
+/// The most used options of all such verbs, without the global ones.
+pub(super) fn shared_options(root: &Command, kind: VerbKind) -> impl Iterator<Item = &Arg> {
+    let ids: &[&str] = match kind {
+        VerbKind::Reading => &["demo"],
+        VerbKind::Action | VerbKind::StoredEdit => &["yes", "confirm", "json", "demo"],
+        VerbKind::Edit => &["force", "yes", "confirm", "json", "demo"],
+    };
+    let all = root.find_subcommand("run").into_iter().flat_map(Command::get_arguments);
+    all.filter(move |option| ids.contains(&option.get_id().as_str()))
+}
