@@ -12,6 +12,7 @@ mod causes;
 mod chains;
 mod changes;
 mod cib_model;
+mod command_help;
 mod command_syntax;
 mod config_pages;
 mod docs;

@@ -1,0 +1,66 @@
+//! The table of the help: it has every command, and each example is valid.
+
+use std::collections::BTreeSet;
+
+use clap::CommandFactory as _;
+use hatui::action::parse_edit_file;
+use hatui::action::syntax::help::VerbKind;
+use hatui::action::syntax::parse;
+use hatui::cli::command::{Cli, CliCommand};
+use hatui::commands::help::{TASKS, Task, VERBS, examples, summary};
+use hatui::commands::parse_command_line;
+
+use crate::support::world::World;
+
+fn parsed(example: &str) -> CliCommand {
+    let arguments = example.split_whitespace().filter(|argument| *argument != "\\").map(Into::into).collect();
+    parse_command_line(arguments).unwrap_or_else(|error| panic!("{example}: {error}")).command.unwrap()
+}
+
+#[test]
+fn every_first_word_has_one_task_and_a_summary() {
+    let root = Cli::command();
+    let nouns = VERBS.iter().flat_map(|verb| &verb.names).map(|name| name.split(' ').next().unwrap());
+    let mut all: BTreeSet<&str> = nouns.collect();
+    all.extend(root.get_subcommands().map(clap::Command::get_name));
+
+    for name in TASKS.iter().flat_map(Task::names) {
+        assert!(all.remove(name) && summary(&root, name).is_some(), "{name}");
+    }
+    assert!(all.is_empty(), "without a task: {all:?}");
+}
+
+#[test]
+fn every_subcommand_has_valid_examples() {
+    for command in Cli::command().get_subcommands() {
+        for name in command.get_subcommands().map(|task| format!("{command} {task}")).chain([command.to_string()]) {
+            assert!(!examples(&name).is_empty(), "{name}");
+        }
+        for example in examples(command.get_name()) {
+            parsed(&example);
+        }
+    }
+}
+
+#[test]
+fn every_spelling_of_every_verb_has_valid_examples() {
+    let worlds = ["two nodes with DRBD 9, healthy", "plans: constraints of all kinds"].map(World::named);
+    for verb in VERBS.iter() {
+        assert!(!verb.examples.is_empty(), "{:?}", verb.names);
+        for example in verb.names.iter().flat_map(|name| verb.example_lines(name)) {
+            match (verb.kind, parsed(&example)) {
+                (VerbKind::Action, CliCommand::Run { action, .. }) => {
+                    let line = action.words().join(" ");
+                    assert!(worlds.iter().any(|world| parse(&line, world.situation()).is_ok()), "{example}");
+                }
+                (VerbKind::Edit, CliCommand::Run { action, .. }) => {
+                    assert_eq!(parse_edit_file(&action.words().join(" ")).map(|edits| edits.len()), Ok(1), "{example}");
+                }
+                // The tests of the program run these.
+                (VerbKind::Reading, CliCommand::Status { .. } | CliCommand::Config(_))
+                | (VerbKind::StoredEdit, CliCommand::Run { .. }) => {}
+                (_, other) => panic!("{example}: {other:?}"),
+            }
+        }
+    }
+}

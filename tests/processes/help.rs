@@ -1,0 +1,63 @@
+//! The pages of the help, as the program prints them.
+
+use hatui::action::syntax::help::VerbKind;
+use hatui::commands::help::{TASKS, Task, VERBS};
+
+use crate::scripts::{Home, hatui};
+
+/// The output of a call, which must fit one screen.
+fn screen(home: &Home, call: &str) -> String {
+    let text = hatui(home, &call.replace(' ', "|")).out;
+    let fits = (3..=40).contains(&text.lines().count()) && text.lines().all(|line| line.len() <= 80);
+    assert!(fits && text.is_ascii() && !text.contains('\x1b'), "{call}:\n{text}");
+    text
+}
+
+#[test]
+fn short_help_of_every_command_fits_one_screen() {
+    let home = Home::new("short-help");
+    let short = screen(&home, "-h");
+    let whole = hatui(&home, "--help").out;
+    for name in TASKS.iter().flat_map(Task::names) {
+        assert!(short.contains(name) && whole.contains(&format!("\n  {name} ")), "{name}");
+        screen(&home, &format!("{name} -h"));
+    }
+}
+
+#[test]
+fn every_verb_has_its_own_page_with_an_example() {
+    let home = Home::new("verb-help");
+    for verb in VERBS.iter() {
+        let name = verb.names[0];
+        let page = screen(&home, &format!("{name} --help"));
+        assert!(page.contains(&verb.usage(name)) && page.contains(&verb.example_lines(name)[0]), "{page}");
+    }
+}
+
+#[test]
+fn all_ways_to_ask_lead_to_the_same_page() {
+    let home = Home::new("same-help");
+    let noun = screen(&home, "resource -h");
+    assert!(["\n  status", "\n  move", "\n  op add"].iter().all(|verb| noun.contains(verb)), "{noun}");
+    for call in ["resource", "help resource", "resource help", "-c shop crm resource --help"] {
+        assert_eq!(screen(&home, call), noun, "{call}");
+    }
+
+    let verb = screen(&home, "resource move -h");
+    for call in ["help resource move", "resource help move", "plan resource move -h", "resource move web --yes -h"] {
+        assert_eq!(screen(&home, call), verb, "{call}");
+    }
+}
+
+#[test]
+fn examples_that_print_or_undo_are_accepted_by_the_demo() {
+    let home = Home::new("help-examples");
+    for verb in VERBS.iter().filter(|verb| matches!(verb.kind, VerbKind::Reading | VerbKind::StoredEdit)) {
+        let plan = if verb.kind == VerbKind::Reading { "" } else { " plan" };
+        for example in verb.example_lines(verb.names[0]) {
+            let call = example.replace("hatui", &format!("--demo two-nodes{plan}"));
+            let output = hatui(&home, &call.replace(' ', "|"));
+            assert!(output.code <= 2, "{example}: {}", output.err);
+        }
+    }
+}
