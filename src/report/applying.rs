@@ -24,7 +24,7 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
             let (took, usual) = (now.since(current.since).as_secs(), apply.expected(current.step).as_secs().max(1));
             let _ = write!(
                 line,
-                "{}: {} of about {}",
+                "{}: {} (usually {})",
                 short_description(spec, current.step),
                 format_seconds(took),
                 format_seconds(usual)

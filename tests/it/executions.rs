@@ -69,8 +69,8 @@ fn assert_invariants(action: &str, fault: Fault, step: usize, report: &Report) {
     let done = report.verdict.outcome == hatui::action::Outcome::Done;
     assert!(done || moved || !report.verdict.notes.is_empty(), "no cause given: {what}");
     // A service that is down against the preview is the first note, and a failure.
-    if has("against the preview") {
-        assert!(report.verdict.outcome.exit_code() >= 2 && report.verdict.notes[0].starts_with("down, "), "{what}");
+    if has("unexpected: ") {
+        assert!(report.verdict.outcome.exit_code() >= 2 && report.verdict.notes[0].contains(" down; "), "{what}");
     }
     assert!(!report.ran_on_fence_target, "command run on the node to be fenced: {what}");
 }

@@ -65,7 +65,7 @@ async fn the_headline_begins_with_the_service_and_its_downtime() {
     session.demo.inject('k').unwrap();
     let timed = |app: &App| {
         let headline = app.headline();
-        headline.starts_with("web unknown ") && headline.contains(" s: ha-node-1 lost, ")
+        headline.starts_with("web maybe down ") && headline.contains(" s: ha-node-1 lost, ")
     };
     session.until("the service with its downtime", MINUTE, timed).await;
 }

@@ -150,5 +150,5 @@ pub(super) fn refresh(mut draft: PlanDraft<'_>, target: &ActionTarget) -> Result
     items.extend(stopped_by_monitor(situation, target));
     items.push(PreviewStep::Plan(Vec::new()));
     draft.request = PreviewRequest::Copy(items);
-    draft.finish(Undo::No("only the history changes".to_owned()))
+    draft.finish(Undo::No("a refresh has nothing to undo".to_owned()))
 }

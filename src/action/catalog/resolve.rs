@@ -198,7 +198,7 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
             },
         );
         let role = replica.roles.get(node).map_or("unknown", DrbdRole::word);
-        draft.note(format!("{node}: {role}, {changed} without the other copy"));
+        draft.note(format!("{node}: {role}, {changed} since the split"));
     }
     let choices = situation.cluster.choices(replica);
     let Some(choice) = choices.iter().find(|choice| choice.discard == *discard) else { return };

@@ -40,11 +40,11 @@ pub(in crate::action) fn plan(mut draft: PlanDraft<'_>, intent: &EditIntent) -> 
     draft.remarks.extend(intent.checks.iter().cloned());
 
     add_stops(&mut draft, edit);
-    draft.change("patch the configuration", edit.patch.clone(), Vec::new());
+    draft.change("change the configuration", edit.patch.clone(), Vec::new());
     add_releases(&mut draft, edit);
     add_cleanups(&mut draft, edit);
     draft.request = draft.preview_request();
-    let undo = if edit.record.is_undo() { "make the change again" } else { "hatui undo" };
+    let undo = if edit.record.is_undo() { "run the original command again" } else { "hatui undo" };
     draft.finish(Undo::Words(undo.to_owned()))
 }
 

@@ -435,7 +435,11 @@ impl Execution {
                 notes.push("temporary changes were undone".to_owned());
             }
         } else if !descriptions.is_empty() {
-            notes.push(format!("still in effect: {}", descriptions.join("; ")));
+            notes.push(if self.done().any(ActionStep::is_patch) {
+                "the configuration stays changed".to_owned()
+            } else {
+                format!("already done, and not undone: \"{}\"", descriptions.join("\", \""))
+            });
             notes.extend(self.verifier.recovery_without_quorum(situation));
         }
         notes.extend(self.remaining_commands());

@@ -84,7 +84,7 @@ impl PreviewedServices {
         let ids: Vec<&ResourceId> = down.map(|service| &service.id).collect();
         let first = ids.first()?;
         let fix = situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())).without_keys());
-        Some(format!("down, against the preview: {}; {FIX} {fix}", list(&ids)))
+        Some(format!("unexpected: {} down; {FIX} {fix}", list(&ids)))
     }
 
     /// The warning about an announced stop. Pacemaker may show these services as running for a long time.

@@ -109,7 +109,7 @@ impl Surprises {
         })?;
         let cause = self.failures.iter().rfind(|failure| failure.node == *node);
         let cause = cause.map_or_else(String::new, |failure| format!(": {}", describe_failure(failure)));
-        Some(format!("{node} is fenced, against the preview{cause}; {FIX} hatui history"))
+        Some(format!("unexpected: {node} is fenced{cause}; {FIX} hatui history"))
     }
 
     fn failure(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<String> {
@@ -130,7 +130,7 @@ impl Surprises {
 
             let fix = why(&part.id, situation);
             if !self.earlier_failures.iter().any(|earlier| is_same_operation(earlier, failure)) {
-                return Some(format!("against the preview: {}; {fix}", describe_failure(failure)));
+                return Some(format!("unexpected: {}; {fix}", describe_failure(failure)));
             }
             let repeats = self.failures.iter().skip(self.early_failures).filter(|own| is_same_operation(own, failure));
             let is_loop = repeats.count() >= LOOP_LENGTH && is_concerned;
@@ -146,7 +146,7 @@ impl Surprises {
                 && self.spared.contains(&Instance::new(&done.resource, &done.node))
                 && !self.earlier_operations.contains(done)
         })?;
-        Some(format!("against the preview: {} of {resource} on {node}; {}", task.word(), why(resource, situation)))
+        Some(format!("unexpected: {} of {resource} on {node}; {}", task.word(), why(resource, situation)))
     }
 }
 

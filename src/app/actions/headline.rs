@@ -8,11 +8,13 @@ use crate::model::{Item, Rule, Severity, headline};
 const DOWN_RULES: [Rule; 2] = [Rule::ResourceDown, Rule::ResourceStopped];
 
 /// The states at which the headline can get a time.
-const DOWN_STATES: [&str; 3] = ["DOWN", "down", "unknown"];
+const DOWN_STATES: [&str; 3] = ["DOWN", "down", UNKNOWN];
+
+const UNKNOWN: &str = "unknown";
 
 impl App {
     /// The line beside the verdict. If it begins with a service that does not run: with the time since then, such as
-    /// `web unknown 23.1 s: ha-node-1 lost, must be fenced`.
+    /// `web maybe down 23.1 s: ha-node-1 lost, must be fenced`.
     pub fn headline(&self) -> String {
         let text = headline(self.cluster(), self.shown_at()).to_string();
         self.with_downtime(&text).unwrap_or(text)
@@ -21,7 +23,7 @@ impl App {
     /// The headline with the downtime of its first service; `None`: there is none, or it is unknown.
     fn with_downtime(&self, headline: &str) -> Option<String> {
         let (state, cause) = headline.split_once(": ").filter(|_| self.context.paused.is_none())?;
-        let (services, _) = state.rsplit_once(' ').filter(|(_, word)| DOWN_STATES.contains(word))?;
+        let (services, word) = state.rsplit_once(' ').filter(|(_, word)| DOWN_STATES.contains(word))?;
         let service = services.split([' ', ',']).next()?;
         let items = self.context.cluster.state().status.iter().flat_map(|status| &status.resources);
         let is_service = |item: &&Item| {
@@ -31,7 +33,8 @@ impl App {
         let parts = items.filter(is_service).flat_map(Item::primitives);
         let outages = parts.filter_map(|part| outage.down.get(&part.id)).filter(|down| down.back.is_none());
         let downtime = outages.map(|down| down.span(self.context.now)).max_by_key(|downtime| downtime.most())?;
-        Some(format!("{state} {downtime}: {cause}"))
+        let word = if word == UNKNOWN { "maybe down" } else { word };
+        Some(format!("{services} {word} {downtime}: {cause}"))
     }
 
     /// The service that is down because of the running action: `web-app down 0.4 s: move web to ha-node-2`. `None`: none is, or

@@ -24,7 +24,7 @@ impl App {
         let incident = page.label(&[Left, Right], "incident");
         let save = page.label(&[SaveMarkdown], "save");
         let mut keys = match focus {
-            Story | CloseUp => vec![Open.label("state then"), incident, save],
+            Story | CloseUp => vec![Open.label("past state"), incident, save],
             List => vec![Open.label("story"), Filter.label("search"), save],
             Timeline => vec![incident, page.label(&[Up, Down], "lanes")],
         };

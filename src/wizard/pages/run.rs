@@ -73,7 +73,7 @@ impl Wizard {
             };
             let description = current.step.words.trim_start_matches(&format!("{name}: "));
             let took = format_seconds(self.now.since(current.since).as_secs());
-            let time = format!("  {took} of about {}", format_seconds(apply.expected(current.step).as_secs().max(1)));
+            let time = format!("  {took} (usually {})", format_seconds(apply.expected(current.step).as_secs().max(1)));
             let description = padded(description, self.width().saturating_sub(name_width + time.len()));
             rows.push(Line::of(Tone::Title, padded(name, name_width)).then(description).and(Tone::Dim, time));
         }

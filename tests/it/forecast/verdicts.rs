@@ -13,7 +13,7 @@ async fn failure_that_was_not_announced_ends_the_action() {
     pair.0.confirm("the standby").await;
     assert!(pair.0.demo.with_sim(|sim| sim.mount_by_hand(0, 0)));
 
-    assert_has(&pair.verdict().await, &["against the preview", "of store failed on ha-node-1"]);
+    assert_has(&pair.verdict().await, &["unexpected", "of store failed on ha-node-1"]);
     pair.assert_outcome("failed");
 }
 
@@ -24,7 +24,7 @@ async fn stop_that_was_not_announced_ends_the_action() {
     pair.0.confirm("the restart").await;
     pair.0.run_on_first_node(Argv::new("crm_resource").args("-r web-app --meta -p target-role -v Stopped".split(' ')));
 
-    assert_has(&pair.verdict().await, &["against the preview: stop of web-app on ha-node-1"]);
+    assert_has(&pair.verdict().await, &["unexpected: stop of web-app on ha-node-1"]);
     pair.assert_outcome("failed");
 }
 
@@ -83,7 +83,7 @@ async fn failure_of_another_service_lets_a_move_finish() {
     pair.0.confirm("the move").await;
     pair.0.demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Resource("batch".into()), repairs: false }));
 
-    assert_has(&pair.verdict().await, &["against the preview: monitor of batch failed"]);
+    assert_has(&pair.verdict().await, &["unexpected: monitor of batch failed"]);
     assert!(pair.serves(1));
 }
 

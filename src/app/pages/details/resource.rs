@@ -213,7 +213,7 @@ fn fail_count(count: &FailCount, label: &str, page: &mut PageBuilder) {
         Some(Count::Of(0)) => "no migration threshold".to_owned(),
         Some(limit) if count.count >= limit => format!("migration threshold {limit} reached, cannot run here"),
         Some(Count::Infinity) => "no migration threshold".to_owned(),
-        Some(limit) => format!("moved away at {limit}"),
+        Some(limit) => format!("must leave this node after {limit} failures"),
     };
     let over = count.threshold.is_some_and(|limit| limit != Count::Of(0) && count.count >= limit);
     let when =
