@@ -65,6 +65,8 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let service = scene.app.service_headline();
     let (tone, sign, word, text) = if let Some(text) = scene.app.planned_downtime() {
         (Tone::Warn, symbols::WARN, "PLANNED", text)
+    } else if scene.cluster.is_stopped_as_planned() {
+        (Tone::Accent, symbols::INACTIVE, "PLANNED", scene.app.headline())
     } else if scene.app.has_only_logs() {
         (Tone::Dim, symbols::UNKNOWN, "UNKNOWN", "no cluster status in these records; H shows their history".to_owned())
     } else {

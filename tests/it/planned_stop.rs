@@ -54,6 +54,9 @@ async fn a_later_session_knows_the_stop_and_its_time_until_the_next_start() {
     pass(&mut session, 2).await;
     assert_eq!(session.app.headline(), format!("stopped by hatui at {minute}; `hatui cluster start` starts it"));
     assert_eq!(session.app.live().verdict(), Verdict::Critical);
+    let shown = screen(&mut session).await;
+    assert!(shown.contains("○ PLANNED") && !shown.contains('✗'), "{shown}");
+    assert_eq!(shown.lines().filter(|line| line.contains("stopped by hatui")).count(), 1, "{shown}");
 
     // ha-node-2 stays down with the mark in its older CIB.
     session.run_on_first_node(Argv::new("systemctl").args(["start", "pacemaker"]));

@@ -1,7 +1,7 @@
 //! Tells a cluster that `cluster stop` has stopped from one that has crashed.
 
 use crate::model::units::joined;
-use crate::model::{CibVersion, Cluster, ConnectionError, ConnectionErrorKind, Feed, FixReader, Remedy};
+use crate::model::{CibVersion, Cluster, ConnectionError, ConnectionErrorKind, Feed, Finding, FixReader, Remedy, Rule};
 use crate::wire::{NodeKey, Stamp};
 
 /// The last CIB of a node on which Pacemaker does not run.
@@ -46,6 +46,8 @@ pub(crate) struct PlannedStop {
     pub(crate) source: NodeKey,
     /// `stopped by hatui at 15:59; O starts it`, or what is missing for that.
     pub(crate) description: String,
+    /// Whether Corosync has stopped too.
+    is_complete: bool,
 }
 
 impl PlannedStop {
@@ -66,6 +68,7 @@ impl PlannedStop {
             return Some(Self {
                 source: source.clone(),
                 description: format!("partly stopped: Corosync runs on {members}"),
+                is_complete: false,
             });
         }
         let moment = newest.written.and_then(|at| cluster.audience.moment(at, now));
@@ -75,11 +78,25 @@ impl PlannedStop {
             FixReader::Shell | FixReader::ReadOnlyScreen(_) => None,
         };
         let start = key.as_deref().unwrap_or("`hatui cluster start`");
-        Some(Self { source: source.clone(), description: format!("stopped by hatui{moment}; {start} starts it") })
+        Some(Self {
+            source: source.clone(),
+            description: format!("stopped by hatui{moment}; {start} starts it"),
+            is_complete: true,
+        })
     }
 }
 
 impl Cluster {
+    /// Whether all nodes report a stop by hatui. The screen then raises no alarm; monitoring does, because no service runs.
+    pub(crate) fn is_stopped_as_planned(&self) -> bool {
+        self.planned_stop().is_some_and(|stop| stop.is_complete) && self.has_problem(Rule::ClusterDown)
+    }
+
+    /// Whether a finding only reports that stop.
+    pub(crate) fn is_planned(&self, finding: &Finding) -> bool {
+        self.is_stopped_as_planned() && self.problem(&finding.key).is_some_and(|own| own.rule == Rule::ClusterDown)
+    }
+
     /// Whether an error of a tool only says that a daemon does not run, which a planned stop explains.
     pub(crate) fn is_due_to_stop(&self, error: &ConnectionError) -> bool {
         self.planned_stop().is_some() && error.kind == ConnectionErrorKind::NotRunning

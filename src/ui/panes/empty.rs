@@ -163,8 +163,8 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
     }
     let (name, tool, error) =
         failing.iter().find(|(_, tool, _)| *tool == STATUS_TOOL).or_else(|| failing.first()).copied()?;
-    if let Some(stop) = scene.cluster.planned_stop().filter(|_| scene.cluster.is_due_to_stop(error)) {
-        return Some(vec![(Tone::Dim, stop.description.clone())]);
+    if scene.cluster.is_due_to_stop(error) {
+        return Some(vec![(Tone::Dim, "stopped".to_owned())]);
     }
     let mut report = vec![(Tone::Warn, format!("{} on {name}: {tool}: {}", error.kind.word(), error.cause))];
     report.extend(fix(&error.hint));

@@ -21,6 +21,11 @@ struct FindingRow<'a> {
 impl<'a> FindingRow<'a> {
     fn of(cluster: &'a Cluster, key: &FindingKey, row: &Row) -> Option<Self> {
         let (position, finding) = cluster.findings().iter().enumerate().find(|(_, finding)| finding.key == *key)?;
+        if cluster.is_planned(finding) {
+            // The header has its title.
+            let title = "the services stay down, also after a reboot";
+            return Some(Self { finding, title, severity: Severity::Info, prefix: String::new() });
+        }
         let group = row.open.and_then(|_| cluster.outline().group_of(position));
         Some(Self {
             finding,
@@ -76,8 +81,13 @@ pub(super) fn lines(key: &FindingKey, row: &Row, room: usize, max_lines: usize, 
 
 /// The number of findings of each severity.
 pub(super) fn counts(scene: &Scene<'_>) -> Line {
-    let count_of =
-        |severity: Severity| scene.cluster.counted_findings().filter(|finding| finding.severity == severity).count();
+    let count_of = |severity: Severity| {
+        scene
+            .cluster
+            .counted_findings()
+            .filter(|finding| finding.severity == severity && !scene.cluster.is_planned(finding))
+            .count()
+    };
     let mut line = Line::default();
     for severity in [Severity::Critical, Severity::Warning, Severity::Info] {
         let number = count_of(severity);

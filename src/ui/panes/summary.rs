@@ -24,7 +24,10 @@ pub(in crate::ui) fn summarize(pane: Pane, room: usize, scene: &Scene<'_>) -> (T
         }
         Pane::Findings => {
             let findings = scene.cluster.findings();
-            let tone = findings.first().map_or(Tone::Dim, |finding| symbols::severity(finding.severity).0);
+            let tone = findings
+                .iter()
+                .find(|finding| !scene.cluster.is_planned(finding))
+                .map_or(Tone::Dim, |finding| symbols::severity(finding.severity).0);
             (tone, if findings.is_empty() { "none".to_owned() } else { findings.len().to_string() })
         }
         Pane::Replication => {

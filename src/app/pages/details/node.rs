@@ -128,8 +128,8 @@ fn feeds(context: &PageContext<'_>, view: &View, page: &mut PageBuilder) {
             page.item(4, Line::fix(report.value.hint.to_string()));
         }
     }
-    if let Some(stop) = context.cluster.planned_stop().filter(|_| view.runs_pacemaker() == Some(false)) {
-        page.item(2, Line::of(Tone::Dim, stop.description.clone()));
+    if context.cluster.planned_stop().is_some() && view.runs_pacemaker() == Some(false) {
+        page.item(2, Line::of(Tone::Dim, "Pacemaker stopped"));
     } else if let Some(Err(error)) = view.pacemaker.as_ref().map(|report| report.value.as_ref()) {
         let age = format!("no Pacemaker status: {}", error.cause);
         page.item(2, Line::of(Tone::Bad, age));
