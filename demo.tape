@@ -92,7 +92,7 @@ Type "2g"
 Wait+Screen /▸. store-clone/
 Sleep 1s
 Type "p"
-Wait+Screen /promote store on ha-node-1/
+Wait+Screen /store .Promoted. +ha-node-2 +→ +ha-node-1/
 Sleep 1s
 Screenshot docs/preview.png
 Sleep 2s

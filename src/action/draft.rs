@@ -127,11 +127,11 @@ impl<'a> PlanDraft<'a> {
         self.refuse(message, fix);
     }
 
-    pub(super) fn warn(&mut self, message: impl Into<String>) {
+    pub(super) fn warn(&mut self, message: impl Into<RemarkMessage>) {
         self.remark(RemarkLevel::Warn, message, "");
     }
 
-    pub(super) fn note(&mut self, message: impl Into<String>) {
+    pub(super) fn note(&mut self, message: impl Into<RemarkMessage>) {
         self.remark(RemarkLevel::Note, message, "");
     }
 

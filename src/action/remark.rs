@@ -57,6 +57,10 @@ pub(crate) enum RemarkKind {
     },
     /// The status shows the temporary constraint of a move.
     PendingMove,
+    /// Data is or can be lost. Unlike a consequence, this needs no confirmation of its own.
+    LostData,
+    /// Services stay down.
+    Outage,
     /// The action is refused, unless the operator confirms this by its name.
     Consequence(Consequence),
 }
@@ -102,6 +106,14 @@ pub struct RemarkMessage {
 }
 
 impl RemarkMessage {
+    pub(super) fn lost_data(text: String) -> Self {
+        Self { kind: RemarkKind::LostData, text }
+    }
+
+    pub(super) fn outage(text: impl Into<String>) -> Self {
+        Self { kind: RemarkKind::Outage, text: text.into() }
+    }
+
     pub(super) fn unknown_name(text: String) -> Self {
         Self { kind: RemarkKind::UnknownName, text }
     }
@@ -135,6 +147,10 @@ impl Remark {
         if let RemarkKind::Consequence(consequence) = &self.kind { Some(consequence) } else { None }
     }
 
+    pub(super) fn loses_data(&self) -> bool {
+        matches!(self.kind, RemarkKind::LostData | RemarkKind::Consequence(Consequence::DataLoss(_)))
+    }
+
     /// A consequence does not, because it has a confirmation of its own.
     pub(super) fn raises_danger(&self) -> bool {
         self.level == RemarkLevel::Raise && self.consequence().is_none()
@@ -143,7 +159,7 @@ impl Remark {
     /// Makes it a remark that needs no confirmation.
     pub(super) fn reduce_to_warning(&mut self) {
         self.level = RemarkLevel::Warn;
-        self.kind = RemarkKind::General;
+        self.kind = if self.loses_data() { RemarkKind::LostData } else { RemarkKind::General };
     }
 
     /// Adds the next step.

@@ -447,7 +447,7 @@ impl<'a> Situation<'a> {
     }
 
     /// The placements of all primitives.
-    pub(super) fn placements(&self) -> crate::model::Placement {
+    pub(crate) fn placements(&self) -> crate::model::Placement {
         self.status().map(|status| placements_of(&status.resources)).unwrap_or_default()
     }
 

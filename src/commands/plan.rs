@@ -16,6 +16,7 @@ use crate::action::syntax::parse;
 use crate::action::{Outcome, SyntaxError, names_action, nearest, parse_request};
 use crate::app::actions::Stage;
 use crate::app::event::Event;
+use crate::app::pages::short_preview_lines;
 use crate::app::{App, CheckScope, CopiesQuery, Key, result_lines};
 use crate::cli::ConfirmArgs;
 use crate::cli::query::QueryArgs;
@@ -27,6 +28,9 @@ use crate::runtime::interrupts::Interrupt;
 use crate::steps::Cancel;
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
+
+/// The top of a longer preview leaves a small terminal, so its warnings are repeated above the question.
+const VISIBLE_LINES: usize = 20;
 
 /// Prints the preview of an action.
 pub(super) async fn plan(context: &Context, action: &[String], args: &QueryArgs) -> Result<ExitCode, UserError> {
@@ -107,8 +111,9 @@ impl ActionCall<'_> {
             if let Some(error) = wrong_name_error(confirming, &plan.confirmation) {
                 return Err(error);
             }
-            // The warnings are repeated, because the top of a long preview has left the terminal.
-            let preview = format!("{}\n{}", self.stage_text(), self.warnings());
+            let lines = short_preview_lines(&self.session.app, prose_width());
+            let warnings = if lines.len() > VISIBLE_LINES { self.warnings() } else { String::new() };
+            let preview = format!("{}\n{warnings}", self.context.render(lines));
             match dialogue.confirm(self.session, &plan, &preview).await {
                 Ok(()) => self.execute(&plan.confirmation.name, true).await,
                 Err(Unconfirmed::Outdated) => continue,
@@ -199,12 +204,12 @@ impl ActionCall<'_> {
 
     fn print_result(&self) -> Result<ExitCode, UserError> {
         let hatui = self.context.call_on_same_cluster(self.args.demo.as_deref());
-        // A person reads the last line first. A script finds the result in the first one.
-        if std::io::stdout().is_terminal()
-            && !self.args.json
+        if !self.args.json
             && let Some(lines) = result_lines(&self.session.app, prose_width(), &hatui)
         {
-            print(&format!("\n{}", self.context.render(lines)))?;
+            // On a terminal the progress stands above it.
+            let gap = if std::io::stdout().is_terminal() { "\n" } else { "" };
+            print(&format!("{gap}{}", self.context.render(lines)))?;
         } else {
             self.print_stage()?;
         }

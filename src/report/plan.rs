@@ -16,6 +16,7 @@ use crate::app::units::millis;
 use crate::app::{App, Line, Tone, action_to_copy};
 use crate::format::{Document, with_deprecated_keys};
 use crate::model::listing::ConfigDifference;
+use crate::model::values::phrases::DATA_LOSS;
 use crate::model::{Change, Simulation};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -201,12 +202,20 @@ pub(crate) fn warning_lines(app: &App) -> Vec<Line> {
     let mut lines = Vec::new();
     for line in app.preview_summary(plan, preview).into_lines() {
         let level = match line.level {
-            SummaryLevel::Refusal | SummaryLevel::Consequence | SummaryLevel::Danger => RemarkLevel::Raise,
+            SummaryLevel::Refusal
+            | SummaryLevel::LostData
+            | SummaryLevel::Consequence
+            | SummaryLevel::Outage
+            | SummaryLevel::Danger => RemarkLevel::Raise,
             SummaryLevel::Interruption | SummaryLevel::Warning => RemarkLevel::Warn,
             SummaryLevel::NoInterruption | SummaryLevel::Note => continue,
         };
         let tone = if level == RemarkLevel::Raise { Tone::Bad } else { Tone::Warn };
-        lines.push(Line::of(tone, level.word()).then(format!(": {}", line.words)));
+        let mut label = Line::of(tone, level.word()).then(": ");
+        if line.level == SummaryLevel::LostData {
+            label = label.and(Tone::Differs, DATA_LOSS).then(" ");
+        }
+        lines.push(label.then(line.words));
         lines.extend(line.helps.map(|fix| Line::plain(format!("  fix: {fix}"))));
     }
     lines

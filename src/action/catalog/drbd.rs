@@ -8,6 +8,7 @@ use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
     StepNode, Undo, check_drbd_quorum,
 };
+use crate::action::remark::RemarkMessage;
 use crate::model::{
     ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, Fix, Remedy, ReplicaSet, ReplicaVolume, Rule, VolumeCopy,
     argv, fix,
@@ -190,7 +191,11 @@ fn warn_of_split_brain(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &N
         let why = if policies_known { "after-sb-* policies" } else { "after-sb-* policies unknown" };
         draft.danger = Danger::Name;
         draft.name = at_risk.iter().map(|node| node.as_str()).collect::<Vec<_>>().join(" ");
-        draft.remark(RemarkLevel::Warn, format!("DRBD may discard the data of {} ({why})", list(&at_risk)), fix);
+        draft.remark(
+            RemarkLevel::Warn,
+            RemarkMessage::lost_data(format!("DRBD may discard the data of {} ({why})", list(&at_risk))),
+            fix,
+        );
     } else if split.is_some() {
         let message = "possible split brain: DRBD would go StandAlone again";
         draft.remark(RemarkLevel::Warn, message, fix);
@@ -379,6 +384,9 @@ fn first_sync(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) 
     require_peer(draft, replica, node, "");
     draft.danger = Danger::Name;
     draft.name = others.iter().map(|node| node.as_str()).collect::<Vec<_>>().join(" ");
-    draft.warn(format!("all data on the disks of {} is overwritten with that of {node}", list(&others)));
+    draft.warn(RemarkMessage::lost_data(format!(
+        "all data on the disks of {} is overwritten with that of {node}",
+        list(&others)
+    )));
     Undo::No("the other copies are overwritten".to_owned())
 }

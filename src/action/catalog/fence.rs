@@ -11,6 +11,7 @@ use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo,
     Votes, warn_of_copies,
 };
+use crate::action::remark::RemarkMessage;
 use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Fix, Freshness, NodeState, Remedy, fix};
 
 /// Fences a node.
@@ -228,7 +229,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     }
     draft.remark(
         RemarkLevel::Warn,
-        format!("if {node} still runs, services run twice and data is destroyed"),
+        RemarkMessage::lost_data(format!("if {node} still runs, services run twice and data is destroyed")),
         "check its power on site, or switch it off by hand",
     );
     if draft.situation.has_quorum() == Some(false) {

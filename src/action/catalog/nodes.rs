@@ -5,6 +5,7 @@ use super::{
     ActionPlan, ConfigChange, Expect, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Undo,
     warn_of_copies,
 };
+use crate::action::remark::RemarkMessage;
 use crate::model::{Fix, NodeState};
 
 /// Puts nodes in standby, or ends that.
@@ -65,7 +66,11 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
     let remaining: Vec<&NodeName> =
         situation.available_nodes().into_iter().filter(|node| !nodes.contains(node)).collect();
     if enable && remaining.is_empty() {
-        draft.remark(RemarkLevel::Raise, "no other node can run resources: all services stop", "keep one node online");
+        draft.remark(
+            RemarkLevel::Raise,
+            RemarkMessage::outage("no other node can run resources: all services stop"),
+            "keep one node online",
+        );
     }
     let maintained = options.and_then(|options| options.maintenance_mode) == Some(true);
     let mut until = Vec::new();

@@ -18,6 +18,7 @@ use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, NodeName, PlanDraft, PreviewRequest,
     PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, node_obstacle, root_id, unmanaged_reason,
 };
+use crate::action::remark::RemarkMessage;
 use crate::model::drbd::generations::Relation;
 use crate::model::fixes::quoted;
 use crate::model::units;
@@ -221,13 +222,17 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
             let fix = fix!["keep the other copy: ", argv!["drbd", "resolve", name, "--keep", better.keep]];
             draft.remark(
                 RemarkLevel::Raise,
-                format!("keeping {keep} {}; keeping {} loses nothing", choice.loses(), better.keep),
+                RemarkMessage::lost_data(format!(
+                    "keeping {keep} {}; keeping {} loses nothing",
+                    choice.loses(),
+                    better.keep
+                )),
                 fix,
             );
         }
         _ => draft.remark(
             RemarkLevel::Warn,
-            format!("keeping {keep} {}", choice.loses()),
+            RemarkMessage::lost_data(format!("keeping {keep} {}", choice.loses())),
             "compare the newest files first (f on the page of the copies)",
         ),
     }

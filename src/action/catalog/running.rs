@@ -8,6 +8,7 @@ use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, PlanDraft, PreviewRequest, Refusal,
     RemarkLevel, ResourceId, Text, Undo, root_id, unmanaged_reason,
 };
+use crate::action::remark::RemarkMessage;
 use crate::model::{Fix, Item as Resource, Restriction, Role};
 
 /// The resource that gets the target role: the whole group or clone, or a single member of a group.
@@ -95,7 +96,7 @@ pub(super) fn stop(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<Ac
         let message = format!("{id} is a fence device: fencing may fail without it");
         draft.remark(RemarkLevel::Raise, message, "put the node in standby or maintenance instead");
     }
-    draft.warn(format!("{id} stays stopped until it is started again"));
+    draft.warn(RemarkMessage::outage(format!("{id} stays stopped until it is started again")));
     let disabled = Expect::ToldToStop(id.clone(), true);
     let is_stopped = Expect::Stopped(id.clone());
     draft.change(format!("stop {id}"), ConfigChange::meta(&id, TARGET_ROLE, Some("Stopped")), vec![disabled]);

@@ -6,6 +6,7 @@ use super::previewing::PreviewQueries;
 use super::quit::QuitState;
 use super::{Actions, CurrentAction, Stage};
 use crate::action::catalog;
+use crate::action::forecast::preview::places::PlaceComparison;
 use crate::action::forecast::settle::ForecastInputs;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
@@ -16,7 +17,7 @@ use crate::app::forecast::ForecastRun;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{KeyTarget, LineEdit};
-use crate::model::Text;
+use crate::model::{Placement, Text};
 use crate::wire::RunId;
 
 impl Actions {
@@ -67,7 +68,16 @@ impl Actions {
             context.screen.turned.insert(KeyTarget::Action, context.now);
         }
         self.plan_number += 1;
-        self.current = Some(CurrentAction { stage, typed, stated: false, chosen: false, refreshed: reason });
+        self.current = Some(CurrentAction {
+            stage,
+            typed,
+            stated: false,
+            chosen: false,
+            refreshed: reason,
+            is_unfolded: false,
+            places_before: Placement::new(),
+            place_changes: Vec::new(),
+        });
     }
 
     /// Handles the end of a command of the action.
@@ -118,6 +128,7 @@ impl Actions {
         }
         // Progress and verdict are at the top of the page.
         if matches!(stage, Stage::Running { .. } | Stage::Over { .. }) {
+            current.is_unfolded = false;
             for overlay in &mut context.screen.overlays {
                 if let Overlay::Action { scroll } = overlay {
                     *scroll = 0;
@@ -125,6 +136,7 @@ impl Actions {
             }
         }
         current.stage = stage;
+        current.record_places(context.situation());
     }
 
     /// Advances the execution and performs its orders.
@@ -282,6 +294,24 @@ impl Actions {
         };
         let typed = current.typed.clone();
         self.replan(&intent, Some(why.into()), typed, context);
+    }
+}
+
+impl CurrentAction {
+    /// After a failure the resources may still be moving, so only the timeline shows them.
+    fn record_places(&mut self, situation: Situation<'_>) {
+        match &self.stage {
+            Stage::Running { .. } => self.places_before = situation.placements(),
+            Stage::Over { plan, verdict, course }
+                if matches!(verdict.outcome, Outcome::Done | Outcome::DoneWithWarnings) && situation.is_fresh() =>
+            {
+                let interrupted = course.iter().flat_map(|outage| outage.down.keys()).collect();
+                let places =
+                    PlaceComparison { before: &self.places_before, after: &situation.placements(), interrupted };
+                self.place_changes = places.changes(plan, situation);
+            }
+            _ => {}
+        }
     }
 }
 

@@ -21,6 +21,11 @@ fn key_page(stage: &Stage) -> KeyPage {
     }
 }
 
+/// Whether the name to confirm cannot be typed without this key.
+fn is_part_of_name(key: Key, stage: &Stage) -> bool {
+    matches!((key, stage), (Key::Char(c), Stage::Ready { plan, .. }) if plan.confirmation.name.contains(c))
+}
+
 impl Actions {
     /// Handles a key; `false`: not handled, and the caller may only scroll with it.
     pub(in crate::app) fn press(&mut self, key: Key, context: &mut AppContext) -> bool {
@@ -32,6 +37,14 @@ impl Actions {
             return true;
         };
         let command = key_page(&current.stage).command(key);
+        if command == Some(Command::CommandLog) && !is_part_of_name(key, &current.stage) {
+            current.is_unfolded = !current.is_unfolded;
+            self.shows_commands = true;
+            if let Some(Overlay::Action { scroll }) = context.screen.overlays.last_mut() {
+                *scroll = 0;
+            }
+            return true;
+        }
         match &current.stage {
             Stage::Ready { plan, .. } if !plan.refused() => match (plan.confirmation.danger, command) {
                 (_, Some(Command::Back)) => self.drop_current(context),
@@ -70,8 +83,14 @@ impl Actions {
                     context.screen.overlays.pop();
                     context.notify("action still running (press a)");
                 }
-                Some(Command::Stage) if self.shows_commands => self.shows_commands = false,
-                Some(Command::Action | Command::Stage) => self.shows_commands = true,
+                Some(Command::Stage) if self.shows_commands => {
+                    self.shows_commands = false;
+                    current.is_unfolded = false;
+                }
+                Some(Command::Action | Command::Stage) => {
+                    self.shows_commands = true;
+                    current.is_unfolded = true;
+                }
                 Some(Command::Cancel) => self.advance(context, Execution::cancel),
                 _ => return false,
             },

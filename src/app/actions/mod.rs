@@ -19,11 +19,12 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::event::Effect;
 use super::{App, LineEdit};
+use crate::action::forecast::preview::places::PlaceChange;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::Refusal;
 use crate::action::{ActionVerdict, Execution, JournalEntry, OutageTimeline, Preview, RunTag, Situation, Stopwatch};
-use crate::model::Text;
+use crate::model::{Placement, Text};
 use crate::wire::{RunId, Stamp};
 
 pub use audit::{Audit, DurationRecord};
@@ -54,7 +55,7 @@ pub struct Actions {
     quit_state: quit::QuitState,
     /// Whether the left-over changes of earlier sessions were offered for undo.
     leftovers_offered: bool,
-    /// Whether the page of the running action shows its commands instead of the stage.
+    /// Whether the page of the running action shows its steps instead of the stage.
     pub(super) shows_commands: bool,
     times: VecDeque<DurationRecord>,
     pub(super) lent: super::released::LentAction,
@@ -73,6 +74,12 @@ pub struct CurrentAction {
     pub chosen: bool,
     /// Why the preview was refreshed; `None`: it is the first one.
     pub refreshed: Option<Text>,
+    /// Whether its page shows the exact commands.
+    pub(crate) is_unfolded: bool,
+    /// Where the resources ran when it was confirmed.
+    places_before: Placement,
+    /// What has started, stopped or moved, once it is done.
+    pub(crate) place_changes: Vec<PlaceChange>,
 }
 
 /// The stage of an action.

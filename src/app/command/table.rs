@@ -174,6 +174,7 @@ pub const KEYS: &[PageKeys] = &[
         key(&[Char('y')], ChooseRun, "choose run"),
         usual(Open, "do what is chosen"),
         key(&[Char('p'), Ctrl('p')], KeepConstraint, "keep the constraint of a move, or make it temporary"),
+        usual(CommandLog, "show or hide the exact commands"),
         key(&[Esc, Char('n'), Char('q')], Back, "cancel the action"),
     ]),
     on(KeyPage::PreviewWithName, &[
@@ -184,16 +185,19 @@ pub const KEYS: &[PageKeys] = &[
         key(&[Key::Down], Down, AS_ABOVE),
         key(&[Key::PageUp], PageUp, AS_ABOVE),
         key(&[Key::PageDown], PageDown, AS_ABOVE),
+        usual(CommandLog, "show or hide the exact commands"),
         usual(Back, "cancel the action"),
     ]),
     on(KeyPage::RunningAction, &[
         key(&[Char('x')], Cancel, "cancel the action"),
         usual(Stage, "show the stage, or the commands"),
         usual(Action, "show the commands"),
+        usual(CommandLog, "show or hide the exact commands"),
         usual(Back, "close the page; the action continues"),
         usual(Quit, AS_ABOVE),
     ]),
     on(KeyPage::ActionResult, &[
+        usual(CommandLog, "show or hide the exact commands"),
         key(&[Char('u')], Undo, "preview the undo"),
         usual(Open, "close the page"),
         key(&[Esc, Char('q')], Back, AS_ABOVE),

@@ -157,6 +157,14 @@ impl PageBuilder {
         self.width
     }
 
+    pub(crate) fn layout(&self) -> CommandLayout {
+        self.layout
+    }
+
+    pub(crate) fn line_count(&self) -> usize {
+        self.lines.len()
+    }
+
     /// The finished lines.
     pub(crate) fn into_lines(self) -> Vec<Line> {
         self.lines

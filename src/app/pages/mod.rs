@@ -32,7 +32,7 @@ pub(crate) mod service;
 mod times;
 mod why;
 
-pub(crate) use action::result_lines;
+pub(crate) use action::{result_lines, short_preview_lines};
 pub(crate) use builder::{CommandLayout, PageBuilder, columns, cut, cut_middle, padded};
 pub(crate) use events::source_note;
 #[doc(hidden)]

@@ -12,3 +12,6 @@ pub(crate) const FIX: &str = "fix:";
 
 /// The start of the warning that a provisioning plan shows in place of "interrupts: nothing".
 pub(crate) const NOT_FORECAST: &str = "downtime unknown";
+
+/// The mark of lost data. Nothing else looks like it, also without colour and in ASCII.
+pub(crate) const DATA_LOSS: &str = "!! DATA LOSS !!";

@@ -31,7 +31,12 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, overlay: &Overlay, scene: &S
     let title = scene.shortener().fit(&page.title, usize::from(inside.width).saturating_sub(place.columns() + 1));
     let title = Line::of(Tone::Key, format!(" {title} "));
     boxes::draw(buffer, area, (&title, &place), scene);
-    put_lines(buffer, inside, head.iter().chain(rest.iter().take(to).skip(from)), scene);
+    let mut shown: Vec<&Line> = head.iter().chain(rest.iter().take(to).skip(from)).collect();
+    if matches!(overlay, Overlay::Action { .. }) {
+        // The confirmation stands below what it confirms.
+        shown.rotate_left(fixed);
+    }
+    put_lines(buffer, inside, shown, scene);
     let scrolls = (rest.len() > room).then(|| KeyPage::Any.label(&[Command::Up, Command::Down], "scroll"));
     // While a name is typed, another key copies.
     let copies = page.keys.iter().any(|(_, word)| *word == "copy");

@@ -30,7 +30,7 @@ pub(super) fn fencing_is_as_previewed(host: &Host) {
     operator.select(1, active);
     operator.choose("F", &format!("reboot {active}"));
     operator.terminal.wait("the complete preview", LIMIT, |screen| {
-        let promotes = screen.lines().any(|line| line.contains("promote ") && line.contains(&format!(" on {spare}")));
+        let promotes = screen.lines().any(|line| line.contains("(Promoted)") && line.contains(&format!("→  {spare}")));
         promotes && screen.contains("to confirm: ") && gaps::find(screen).is_empty()
     });
 

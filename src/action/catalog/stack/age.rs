@@ -6,6 +6,7 @@ use super::lineup::Lineup;
 use super::volume::StartingVolume;
 use super::votes::OwnQuorum;
 use super::{PlanDraft, RemarkLevel, list};
+use crate::action::remark::RemarkMessage;
 use crate::model::outage::stored::StoredCopy;
 use crate::model::outage::survival::CopyAge;
 use crate::model::{DiskState, DrbdRole, NodeName};
@@ -117,7 +118,7 @@ impl<'a> StartingVolume<'a> {
             _ => "their last connection (time unknown)".to_owned(),
         };
         let fix = format!("to lose nothing, repair {others}, then: cluster start");
-        draft.remark(RemarkLevel::Raise, format!("{state}. Lost: {loss} since {since}"), fix);
+        draft.remark(RemarkLevel::Raise, RemarkMessage::lost_data(format!("{state}. Lost: {loss} since {since}")), fix);
     }
 
     pub(super) fn age_text(&self, verdict: &AgeVerdict<'_>) -> String {

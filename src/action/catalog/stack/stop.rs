@@ -9,6 +9,7 @@ use super::{
     primaries, resync,
 };
 use crate::action::full_stop::{self, StopStep};
+use crate::action::remark::RemarkMessage;
 use crate::model::fixes::quoted;
 use crate::model::outage::stored::{STOP_OPTION, StoredCib};
 use crate::model::{NodeName, NodeState};
@@ -20,7 +21,7 @@ pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: Res
     if !members.running(Daemon::Pacemaker).is_empty() {
         draft.on_copy.push(ConfigChange::cluster_switch(STOP_OPTION, true).on_copy);
         draft.request = draft.preview_request();
-        draft.note("the services stay down until `cluster start`, also after a reboot");
+        draft.note(RemarkMessage::outage("the services stay down until `cluster start`, also after a reboot"));
     }
     if draft.steps.is_empty() && !draft.is_refused() {
         let nodes = names(members.connected.keys().copied());
@@ -79,7 +80,7 @@ pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeN
         warn_of_copies(draft, node);
         draft.keys.extend(situation.disk_keys());
         if !others_run {
-            draft.remark(RemarkLevel::Raise, "no other node is online: all services stop", "");
+            draft.remark(RemarkLevel::Raise, RemarkMessage::outage("no other node is online: all services stop"), "");
             warn_of_tickets(draft, member.stored.cib.as_ref());
         } else if situation.cluster.option("shutdown-lock").is_some_and(|value| value != "false") {
             let message = format!("shutdown-lock: the resources of {node} stay down until it is back");

@@ -15,6 +15,7 @@ use super::{
     Answered, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, joined, list, native, winner,
 };
 use crate::action::operands::{DrbdTask, FenceAction};
+use crate::action::remark::RemarkMessage;
 use crate::action::stack_state::sign_of_life;
 use crate::model::fixes::quoted;
 use crate::model::outage::survival::{CopyAge, SURVIVAL_OPTION, Survival};
@@ -236,7 +237,9 @@ fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a
             draft.remark(RemarkLevel::Note, format!("the cluster will fence {node} by SBD"), fix);
             (FenceAction::Off, format!("fence {node} by SBD"))
         } else {
-            let message = format!("no fence device reports the power of {node}: if it runs, data is destroyed");
+            let message = RemarkMessage::lost_data(format!(
+                "no fence device reports the power of {node}: if it runs, data is destroyed"
+            ));
             draft.remark(RemarkLevel::Warn, message, "check it on site, and keep it off");
             unverified.push(node);
             (FenceAction::Confirm, format!("tell the cluster that {node} is off"))
@@ -306,7 +309,7 @@ fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<
     if let Some(discard) = volume.automatic_discard().filter(|_| may_be_old(volume, lineup)) {
         draft.remark(
             RemarkLevel::Warn,
-            format!("when {} returns, {}", list(&volume.unseen), discard.cause),
+            RemarkMessage::lost_data(format!("when {} returns, {}", list(&volume.unseen), discard.cause)),
             discard.fix,
         );
     }

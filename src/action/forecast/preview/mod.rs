@@ -15,6 +15,7 @@ mod fence_action;
 #[doc(hidden)]
 pub mod impact;
 mod move_back;
+pub(crate) mod places;
 mod quorum;
 mod request;
 mod summary;
@@ -28,7 +29,7 @@ use crate::action::danger::Danger;
 use crate::action::intent::Intent;
 use crate::action::operands::{Switch, list};
 use crate::action::plan::{ActionPlan, PreviewRequest};
-use crate::action::remark::{Remark, RemarkLevel};
+use crate::action::remark::{Remark, RemarkLevel, RemarkMessage};
 use crate::action::situation::Situation;
 use crate::model::units;
 use crate::model::{
@@ -297,7 +298,7 @@ impl Preview {
             let is_unmanaged = matches!(plan.intent, Intent::Fence(..))
                 && situation.primitives().all(|part| part.managed == Some(false));
             let level = if is_unmanaged { RemarkLevel::Warn } else { RemarkLevel::Raise };
-            remarks.push(Remark::new(level, format!("{names} would stay down")));
+            remarks.push(Remark::new(level, RemarkMessage::outage(format!("{names} would stay down"))));
         }
         let mut demoted = self.stays_demoted(situation);
         demoted.retain(|id| !matches!(plan.intent, Intent::Demote(_)) || !plan.is_about(id, situation));

@@ -6,7 +6,7 @@ use crate::action::headline::{Headline, WorstFirst};
 use crate::action::intent::Intent;
 use crate::action::operands::list;
 use crate::action::plan::ActionPlan;
-use crate::action::remark::{Remark, RemarkLevel};
+use crate::action::remark::{Remark, RemarkKind, RemarkLevel};
 use crate::action::situation::Situation;
 use crate::model::outage::downtime::Downtime;
 use crate::model::{NodeState, ResourceId};
@@ -19,18 +19,24 @@ pub(crate) enum SummaryLevel {
     Warning,
     Interruption,
     Danger,
+    /// Services stay down, and that was not asked for.
+    Outage,
     /// A danger that must be confirmed by its name.
     Consequence,
+    LostData,
     Refusal,
 }
 
 fn summary_line(remark: &Remark) -> Detail<SummaryLevel> {
     let level = match remark.level {
+        RemarkLevel::Refuse => SummaryLevel::Refusal,
+        _ if remark.loses_data() => SummaryLevel::LostData,
+        RemarkLevel::Raise if remark.kind == RemarkKind::Outage => SummaryLevel::Outage,
+        _ if remark.kind == RemarkKind::Outage => SummaryLevel::Interruption,
         RemarkLevel::Note => SummaryLevel::Note,
         RemarkLevel::Warn => SummaryLevel::Warning,
         RemarkLevel::Raise if remark.consequence().is_some() => SummaryLevel::Consequence,
         RemarkLevel::Raise => SummaryLevel::Danger,
-        RemarkLevel::Refuse => SummaryLevel::Refusal,
     };
     Detail { level, words: remark.text.clone(), helps: remark.fix.clone() }
 }
@@ -41,6 +47,21 @@ fn deferred_interruption(plan: &ActionPlan, situation: Situation<'_>) -> Option<
     let effect = forecast.deferred_effect(situation)?;
     let interrupts = forecast.deferred_changes().iter().any(|change| change.kind.interrupts() && !change.blocked);
     Some(Detail::new(if interrupts { SummaryLevel::Interruption } else { SummaryLevel::Note }, effect))
+}
+
+/// Each fact and each fix once. Of several outages the first is enough: it is that of all services, with its cause.
+fn without_repeats(lines: WorstFirst<SummaryLevel>) -> WorstFirst<SummaryLevel> {
+    let mut kept: Vec<Detail<SummaryLevel>> = Vec::new();
+    for mut line in lines.into_lines() {
+        line.helps.take_if(|fix| fix.is_empty() || kept.iter().any(|earlier| earlier.helps.as_ref() == Some(&*fix)));
+        let is_repeated = kept
+            .iter()
+            .any(|earlier| earlier.words == line.words || [earlier.level, line.level] == [SummaryLevel::Outage; 2]);
+        if !is_repeated {
+            kept.push(line);
+        }
+    }
+    WorstFirst::new(kept)
 }
 
 impl Preview {
@@ -59,7 +80,7 @@ impl Preview {
             _ if self.missing.is_some() || self.simulation.is_none() => {}
             _ if plan.intent.is_edit() => lines.push(self.edit_effect(plan)),
             // The scheduler may not know the danger, so neither a short downtime nor an undisturbed service is promised.
-            Some(SummaryLevel::Danger | SummaryLevel::Consequence) => {
+            Some(level) if level >= SummaryLevel::Danger => {
                 lines.extend(self.interruption(plan, situation, |_| None));
             }
             _ => {
@@ -69,10 +90,13 @@ impl Preview {
         }
 
         let is_harmful = plan.forecast.as_ref().is_some_and(|forecast| !forecast.interrupted.is_empty());
-        if is_harmful || !plan.consequences().is_empty() {
+        if is_harmful
+            || lines.iter().any(|line| line.level == SummaryLevel::Interruption)
+            || !plan.consequences().is_empty()
+        {
             lines.retain(|line| line.level != SummaryLevel::NoInterruption);
         }
-        WorstFirst::new(lines)
+        without_repeats(WorstFirst::new(lines))
     }
 
     /// The services that stop and start again.
@@ -106,8 +130,13 @@ impl Preview {
         (!texts.is_empty()).then(|| Detail::new(SummaryLevel::Interruption, list(&texts)))
     }
 
-    /// The line for an active node that is emptied without any effect on the services.
+    /// The line for an action that interrupts no service.
     fn no_interruption(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Detail<SummaryLevel>> {
+        if plan.intent.emptied().is_empty() {
+            let is_settled = plan.forecast.as_ref().is_some_and(|forecast| forecast.unsettled.is_none());
+            return Some(self.edit_effect(plan))
+                .filter(|line| is_settled && line.level == SummaryLevel::NoInterruption);
+        }
         let empties = plan.intent.emptied().iter().any(|node| situation.state(node).is_some_and(NodeState::is_up));
         (empties && interrupted(self.changes(), situation).is_empty())
             .then(|| Detail::new(SummaryLevel::NoInterruption, "no service interrupted"))

@@ -1,0 +1,66 @@
+//! What a preview and a result have in common: remarks, the table of places, and the undo.
+
+use std::collections::BTreeSet;
+
+use crate::action::forecast::preview::places::{PlaceChange, PlacedPart};
+use crate::action::plan::Undo;
+use crate::app::pages::{Line, PageBuilder, Tone};
+use crate::model::NodeName;
+use crate::model::units::joined;
+
+/// More rows would push the undo off a small screen.
+const MAX_PLACES: usize = 8;
+
+pub(super) fn remark(page: &mut PageBuilder, tone: Tone, sign: &str, text: &str, fix: Option<&str>) {
+    page.hanging(Line::of(tone, format!("  {sign} ")), Line::plain(text));
+    if let Some(fix) = fix.filter(|fix| !fix.is_empty()) {
+        page.hanging(Line::plain("    "), Line::fix(fix));
+    }
+}
+
+pub(super) fn put_places(page: &mut PageBuilder, heading: &str, changes: &[PlaceChange]) {
+    if changes.is_empty() {
+        return;
+    }
+    page.heading(heading);
+    page.table(2, changes.iter().take(MAX_PLACES).map(place_row).collect());
+    if changes.len() > MAX_PLACES {
+        page.note(&format!("and {} more", changes.len() - MAX_PLACES));
+    }
+}
+
+fn place_row(change: &PlaceChange) -> Vec<(Tone, String)> {
+    let PlaceChange { part, resource, before, after } = change;
+    let name = match part {
+        PlacedPart::Whole => resource.to_string(),
+        PlacedPart::PromotedRole => format!("{resource} (Promoted)"),
+        PlacedPart::Instances => format!("{resource} (instance)"),
+    };
+    let tone = if after.is_empty() { Tone::Warn } else { Tone::Accent };
+    let restart = if before == after { ", restarted" } else { "" };
+    vec![
+        (Tone::Plain, name),
+        (Tone::Plain, place(before, *part)),
+        (Tone::Dim, "→".to_owned()),
+        (tone, place(after, *part) + restart),
+    ]
+}
+
+fn place(nodes: &BTreeSet<NodeName>, part: PlacedPart) -> String {
+    match part {
+        _ if !nodes.is_empty() => joined(nodes, ", "),
+        PlacedPart::PromotedRole => "nowhere".to_owned(),
+        PlacedPart::Whole | PlacedPart::Instances => "stopped".to_owned(),
+    }
+}
+
+/// How to undo the action; `has_key`: the key for that works now.
+pub(super) fn put_undo(page: &mut PageBuilder, undo: &Undo, has_key: bool) {
+    let (heading, text) = match undo {
+        Undo::By(intent) => ("Undo:", intent.title()),
+        Undo::Words(text) => ("Undo:", text.clone()),
+        Undo::No(why) => ("No undo:", why.clone()),
+    };
+    page.heading(heading);
+    page.item(2, Line::plain(text).and(Tone::Key, if has_key { " (u)" } else { "" }));
+}
