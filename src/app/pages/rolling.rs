@@ -19,9 +19,25 @@ pub(super) fn page(app: &App, width: usize) -> Page {
     let title = "rolling maintenance";
     let Some(rolling) = app.rolling() else { return Page::placeholder(title, "no rolling maintenance", width) };
     let mut page = PageBuilder::new(width);
+    if let Some(next) = next_step(rolling) {
+        page.put(next);
+        page.blank();
+    }
     nodes(rolling, &mut page);
     let keys = phase(rolling, app, &mut page);
     Page { title: title.to_owned(), lines: page.into_lines(), fixed: 0, keys }
+}
+
+/// How the sequence continues; `None`: it has ended.
+fn next_step(rolling: &Rolling) -> Option<Line> {
+    let node = rolling.node()?;
+    let text = match rolling.phase() {
+        RollingPhase::Ready(_) => format!("preview the standby of {node}"),
+        RollingPhase::Held(_) => format!("check {node} again, after the fix below"),
+        RollingPhase::Work => format!("reboot or update {node} now, then press Enter"),
+        _ => return Some(Line::of(Tone::Dim, "continues automatically after this step")),
+    };
+    Some(Line::of(Tone::Key, "▸[ Continue ] ").then(text))
 }
 
 fn nodes(rolling: &Rolling, page: &mut PageBuilder) {
@@ -86,7 +102,7 @@ fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
         RollingPhase::Ready(answer) => {
             steps(&node, 1, page);
             reasons(&format!("Reboot {node}: {}", reboot_verdict(app, answer)), answer, page);
-            &[("Enter", "standby"), ("n", "skip"), ("x", "stop rolling")]
+            &[("Enter", "continue"), ("n", "skip"), ("x", "stop rolling")]
         }
         RollingPhase::Leaving => {
             steps(&node, if is_standby(rolling, situation) { 2 } else { 1 }, page);
@@ -95,9 +111,8 @@ fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
         }
         RollingPhase::Work => {
             steps(&node, 3, page);
-            page.item(6, Line::plain(format!("reboot or update {node} now, then press Enter")));
             put_still_running(rolling, situation, page);
-            &[("Enter", "work done"), ("x", "stop rolling")]
+            &[("Enter", "continue"), ("x", "stop rolling")]
         }
         RollingPhase::Returning => {
             steps(&node, 4, page);
