@@ -26,7 +26,7 @@ fn a_move_that_would_return_is_refused_unless_its_constraint_is_kept() {
     let plan = ready(&app);
     assert!(plan.refused(), "{:?}", plan.remarks);
     let remark = &plan.remarks[0];
-    assert!(remark.text.contains("move vip from node-2 to node-1"), "{remark:?}");
+    assert!(remark.text.contains("constraint l-web prefers node-1"), "{remark:?}");
     let (_, command) = remark.fix.as_ref().unwrap().split_once(": ").unwrap();
     let kept = parse(command, app.situation()).unwrap();
     assert!(matches!(kept, Intent::Move { keep: true, .. }), "{kept:?}");

@@ -33,7 +33,7 @@ use crate::action::remark::{Remark, RemarkLevel, RemarkMessage};
 use crate::action::situation::Situation;
 use crate::model::units;
 use crate::model::{
-    Change, ChangeKind, CibVersion, Fix, NodeName, Placement, PreviewOutput, ResourceId, Role, SimulatedStatus,
+    Change, ChangeKind, CibVersion, Fix, NodeName, Placement, PreviewOutput, ResourceId, Role, Score, SimulatedStatus,
     SimulatedStep, Simulation, Skeleton, Task, Text,
 };
 
@@ -375,6 +375,12 @@ fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
         && let Some(copy) = copies_in_use(situation, &found.serves_on(), to).into_iter().next()
     {
         return Remark { level: RemarkLevel::Refuse, text: format!("not possible yet: {}", copy.text), ..copy };
+    }
+    if let Intent::Move { resource, to, .. } = &plan.intent
+        && let Some(pins) = move_back::preferences([resource], to, Score::Infinity, situation)
+    {
+        let message = format!("the cluster would not move it: {pins}");
+        return Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan, situation));
     }
     Remark::new(RemarkLevel::Refuse, "the cluster would not move it: another constraint or score keeps it there")
         .help(format!("move the resource that it runs with, or {}", why_fix(plan, situation)))
