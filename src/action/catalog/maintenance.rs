@@ -5,7 +5,7 @@ use super::{
     ActionPlan, ConfigChange, Expect, FoundResource, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId,
     Undo, root_id,
 };
-use crate::model::{Fix, NodeState, Restriction};
+use crate::model::{Fix, Item, NodeState, Restriction, RestrictionOrigin};
 
 /// Starts or ends maintenance.
 pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switch) -> Result<ActionPlan, Refusal> {
@@ -97,6 +97,17 @@ fn refuse_if_inherited(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>) {
     }
 }
 
+/// The members of a group that are unmanaged by their own attribute; `None`: there is another cause too. `crm_resource` fails
+/// to remove the attribute from a group that does not have it.
+fn unmanaged_members(draft: &PlanDraft<'_>, found: &FoundResource<'_>) -> Option<Vec<ResourceId>> {
+    let meta = draft.situation.cluster.meta()?;
+    if !matches!(found.root, Item::Group(_)) || meta.origin(found.root.id(), Restriction::Unmanaged).is_some() {
+        return None;
+    }
+    let origins = found.root.primitives().filter_map(|member| meta.origin(&member.id, Restriction::Unmanaged));
+    origins.map(|origin| if let RestrictionOrigin::Resource(id) = origin { Some(id) } else { None }).collect()
+}
+
 /// Manages or unmanages a resource.
 pub(super) fn manage(mut draft: PlanDraft<'_>, resource: &ResourceId, on: Switch) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
@@ -132,7 +143,14 @@ pub(super) fn manage(mut draft: PlanDraft<'_>, resource: &ResourceId, on: Switch
     }
     let description = format!("{} {root}", if enable { "manage" } else { "unmanage" });
     let value = if enable { draft.value_against(&root, Restriction::Unmanaged) } else { Some("false") };
-    draft.change(description, ConfigChange::meta(&root, "is-managed", value), vec![expect.clone()]);
+    let members = unmanaged_members(&draft, &found).filter(|_| enable && value.is_none()).unwrap_or_default();
+    if members.is_empty() {
+        draft.change(description, ConfigChange::meta(&root, "is-managed", value), vec![expect.clone()]);
+    }
+    for member in members {
+        let change = ConfigChange::meta(&member, "is-managed", None);
+        draft.change(format!("manage {member}"), change, vec![Expect::Managed(member, true)]);
+    }
     draft.wait("until the status shows it", vec![expect.clone()], format!("{root} stays {state}"));
     draft.expected.push(expect);
     draft.request = draft.preview_request();

@@ -109,3 +109,13 @@ async fn confirmed_exit_of_the_cluster_is_in_the_forecast_and_in_the_verdict() {
     pair.confirm().await;
     pair.assert_outcome("done, with warnings");
 }
+
+#[tokio::test(start_paused = true)]
+async fn manage_of_a_group_removes_the_attribute_from_the_member_that_has_it() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("resource meta web-ip is-managed=false migration-threshold=4").await;
+    pair.0.pass(MINUTE).await;
+    assert_has(&pair.preview("resource manage web").await, &["crm_resource -r web-ip --meta -d is-managed"]);
+    pair.confirm().await;
+    pair.assert_outcome("done");
+}
