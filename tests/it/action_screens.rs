@@ -89,11 +89,13 @@ async fn move_screens_match_goldens_from_menu_to_verdict() {
     session.press(&[Key::Esc]);
     expect_preview(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
     assert_screen("ready-confirm", &mut session);
+    session.press(&keys("@"));
+    assert_screen("ready-commands", &mut session);
     let (text, keys) = action_page(&session.app);
     let position = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("{needle} is not in\n{text}"));
     assert!(position("stop web-app on ha-node-1") < position("demote store on ha-node-1"));
     assert!(position("demote store on ha-node-1") < position("promote store on ha-node-2"));
-    assert!(text.starts_with("  ▸[ Cancel ]") && text.contains("  web interrupted\n"), "{text}");
+    assert!(text.contains("  ▸[ Cancel ]") && text.contains("▲ web interrupted\n"), "{text}");
     assert!(keys.contains(&("Enter", "cancel")), "{keys:?}");
     session.press(&[Key::Tab]);
     assert!(action_page(&session.app).1.contains(&("Enter", "run")));
@@ -111,6 +113,7 @@ async fn preview_scrolls_by_letter_keys_and_resets_on_confirm() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     expect_preview(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
+    session.press(&keys("@"));
     let scrolled = |app: &App| match app.screen_state().overlays.last() {
         Some(Overlay::Action { scroll }) => *scroll,
         other => panic!("not the page of the action: {other:?}"),
@@ -126,7 +129,7 @@ async fn preview_scrolls_by_letter_keys_and_resets_on_confirm() {
         assert_eq!(kept(&session.app), keeps);
         session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     }
-    session.press(&keys("jjj"));
+    session.press(&keys("@jjj"));
     session.press(&[Key::Tab, Key::Enter]);
     assert!(matches!(stage(&session.app), Some(Stage::Running { .. })), "not confirmed");
     assert_eq!(scrolled(&session.app), 0);
@@ -148,7 +151,7 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     assert_screen("ready-at-last", &mut session);
     let (text, keys) = action_page(&session.app);
-    assert!(text.starts_with("  ✗ not possible yet: store on ha-node-1: disk "), "{text}");
+    assert!(text.starts_with("  ✗ refused: not possible yet: store on ha-node-1: disk "), "{text}");
     assert!(!text.contains("possible now") && !keys.iter().any(|(key, _)| *key == "Enter"), "{text}");
     // The remarks of an open preview are refreshed.
     let resync_remark = |app: &App| {
@@ -163,6 +166,49 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     session.until("a page that stands", MINUTE, is_page_stable).await;
     session.press(&[Key::Esc]);
     assert!(stage(&session.app).is_none(), "the page is still open");
+}
+
+#[tokio::test(start_paused = true)]
+async fn previews_have_effect_places_and_undo_in_order_and_fold_their_commands() {
+    let mut session = Session::start("two-nodes").await;
+    wait_for_data(&mut session).await;
+    for (command, danger, effect, place) in [
+        ("resource restart web", Danger::Confirm, "▲ web interrupted", "ha-node-1, restarted"),
+        ("resource stop web", Danger::Confirm, "▲ web stays stopped", "→  stopped"),
+        ("stonith fence ha-node-1", Danger::Name, "▲ web interrupted", "→  ha-node-2"),
+        ("resource delete store-fs", Danger::Name, "!! DATA LOSS !!", "→  stopped"),
+        ("node standby ha-node-1 ha-node-2", Danger::Statement, "all services stop", "→  nowhere"),
+    ] {
+        expect_preview(&mut session, command, danger).await;
+        let (text, labels) = action_page(&session.app);
+        let positions = [effect, "Now → after:", place, "ndo:"].map(|part| text.find(part));
+        assert!(positions[0].is_some() && positions.is_sorted(), "{text}");
+        assert!(text.matches("fix:").count() <= 1 && !text.contains("Commands:"), "{text}");
+        assert!(labels.contains(&("@", "commands")), "{labels:?}");
+
+        session.until("a page that stands", MINUTE, is_page_stable).await;
+        session.press(&keys("@"));
+        let (text, _) = action_page(&session.app);
+        assert!(text.contains("Commands:") && !text.contains('@'), "{text}");
+        session.press(&[Key::Esc]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn result_within_a_rolling_maintenance_offers_to_continue() {
+    let mut session = Session::start("two-nodes").await;
+    wait_for_data(&mut session).await;
+    session.press(&keys("R"));
+    wait_for_data(&mut session).await;
+    session.press(&[Key::Enter]);
+    wait_for_data(&mut session).await;
+    session.press(&[Key::Tab, Key::Enter]);
+    expect_verdict(&mut session, &Outcome::Done).await;
+    assert!(action_page(&session.app).1.contains(&("Enter", "continue")));
+
+    wait_for_data(&mut session).await;
+    session.press(&[Key::Enter]);
+    assert!(matches!(session.app.screen_state().overlays.last(), Some(Overlay::Rolling { .. })));
 }
 
 #[tokio::test(start_paused = true)]
@@ -260,7 +306,7 @@ async fn node_failure_during_move_ends_not_done_without_undo() {
     wait_for_data(&mut session).await;
     expect_preview(&mut session, "resource move web ha-node-1", danger).await;
     let (text, _) = action_page(&session.app);
-    assert!(text.contains("  web down about "), "the first move was timed: {text}");
+    assert!(text.contains("▲ web down about "), "the first move was timed: {text}");
     session.press(&[Key::Tab, Key::Enter]);
     session.until("the first step", MINUTE, has_begun).await;
     session.demo.inject('k').unwrap();
@@ -363,7 +409,7 @@ async fn split_brain_resolve_promotes_kept_copy() {
     type_command(&mut session, "drbd resolve store --keep ha-node-2");
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let (text, _) = action_page(&session.app);
-    assert!(text.contains("promote store on ha-node-2") && text.contains("changed on ha-node-1"), "{text}");
+    assert!(text.contains("(Promoted)  ha-node-1  →  ha-node-2") && text.contains("changed on ha-node-1"), "{text}");
     session.run_until_verdict("the end of the split brain").await;
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
     assert_eq!(verdict.outcome, Outcome::Done, "{verdict:?}");

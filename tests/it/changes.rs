@@ -111,7 +111,8 @@ async fn collected_changes_are_one_patch_and_one_undo() {
     enter(&mut session, ":constraint location cache avoids ha-node-2");
     session.press(&[Key::Char('A')]);
     wait_for(&mut session, "start cache on ha-node-1").await;
-    assert_eq!(make(&mut session).await.matches("--patch").count(), 1);
+    assert_eq!(page(&session.app).matches("--patch").count(), 1);
+    make(&mut session).await;
     assert!(runs(&session.app, "cache"));
     assert_preview(&mut session, "undo", &["stops cache", "- location"]).await;
     make(&mut session).await;

@@ -44,8 +44,11 @@ fn each_preview_begins_with_its_worst_line() {
             // The line above it is the title.
             let first = text.lines().nth(1).unwrap();
             match plan.remarks.iter().rev().max_by_key(|remark| remark.level) {
+                _ if text.contains("DATA LOSS") => assert!(first.contains("DATA LOSS"), "{context}"),
                 Some(worst) if worst.level >= RemarkLevel::Raise => {
-                    assert!(first.ends_with(&worst.text) && !text.contains("no service interrupted"), "{context}");
+                    let is_worst =
+                        plan.remarks.iter().any(|own| own.level == worst.level && first.ends_with(&own.text));
+                    assert!(is_worst && !text.contains("no service interrupted"), "{context}");
                     dangers += 1;
                 }
                 Some(worst) if worst.level == RemarkLevel::Warn => {

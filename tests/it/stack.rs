@@ -8,8 +8,7 @@ use std::time::Duration;
 
 use hatui::action::{Danger, Outcome, Statement};
 use hatui::app::actions::Stage;
-use hatui::app::pages::page;
-use hatui::app::screen::Overlay;
+use hatui::app::pages::action_to_copy;
 use hatui::app::{App, Key};
 use hatui::model::Verdict;
 use hatui::runtime::state::StateDir;
@@ -33,7 +32,7 @@ async fn enter(session: &mut Session, command: &str) -> String {
 }
 
 fn shown(app: &App) -> String {
-    let lines = page(app, &Overlay::Action { scroll: 0 }, 200).unwrap().lines;
+    let lines = action_to_copy(app, 200).lines;
     lines.iter().map(|line| line.text().trim_end().to_owned() + "\n").collect()
 }
 

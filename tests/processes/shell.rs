@@ -83,6 +83,12 @@ fn run_ends_with_the_undo_for_the_same_cluster_and_the_result() {
 }
 
 #[test]
+fn piped_result_ends_with_the_verdict() {
+    let mut terminal = shell("hatui --demo two-nodes resource unmanage web --yes 2>/dev/null | tail -n 1");
+    assert_ends(&mut terminal, 0, "● unmanage web: done");
+}
+
+#[test]
 fn text_has_colours_only_on_a_terminal_that_wants_them() {
     let cases = [
         ("hatui --demo two-nodes status", true),

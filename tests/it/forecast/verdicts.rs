@@ -50,7 +50,8 @@ async fn undo_cleans_up_the_failures_of_its_change() {
     assert!(!pair.serves(1));
 
     assert!(!pair.preview("undo").await.contains("would still not run"));
-    assert_has(&pair.confirm().await, &["clean up failures of store-fs"]);
+    assert_has(&pair.page(), &["clean up failures of store-fs"]);
+    pair.confirm().await;
     assert!(pair.serves(1));
 }
 
