@@ -75,7 +75,9 @@ pub(super) fn survive(lab: &Lab) {
     lab.run(&["power", "off", NODES[1]]);
     cables("up");
 
+    let (code, text) = run(lab, &["cluster survive", NODES[0]]);
+    assert!(code == 64 && text.contains("stonith_admin --fence ha-node-3"), "exit {code}\n{text}");
     let (code, text) = survive(&[]);
-    assert!(code == 0 && text.contains("stonith_admin --fence ha-node-3"), "exit {code}\n{text}");
+    assert_eq!(code, 0, "{text}");
     assert_serving(lab);
 }
