@@ -17,7 +17,7 @@ use crate::action::{Outcome, SyntaxError, names_action, nearest, parse_request};
 use crate::app::actions::Stage;
 use crate::app::event::Event;
 use crate::app::pages::short_preview_lines;
-use crate::app::{App, CheckScope, CopiesQuery, Key, result_lines};
+use crate::app::{App, CheckScope, CopiesQuery, Key, Line, result_lines};
 use crate::cli::ConfirmArgs;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
@@ -161,7 +161,21 @@ impl ActionCall<'_> {
         self.session.catch_up().await;
         let effects = self.session.app.preview_action(&intent);
         self.session.perform(effects);
+        if matches!(intent, Intent::Move { .. } | Intent::Standby(..) | Intent::Ban { .. } | Intent::Clear(_)) {
+            self.check_next_nodes(&intent).await;
+        }
         Ok(())
+    }
+
+    /// Asks the nodes for the programs and files of the services, beside the preview. Only a lack needs a second preview.
+    async fn check_next_nodes(&mut self, intent: &Intent) {
+        self.session.check(CheckScope::Equipment).await;
+        self.session.check(CheckScope::Nothing).await;
+
+        if self.session.app.live().readiness().inspection.standbys.iter().any(|standby| !standby.lacks.is_empty()) {
+            let effects = self.session.app.preview_action(intent);
+            self.session.perform(effects);
+        }
     }
 
     /// Waits for the preview; `None`: the action is refused.
@@ -205,11 +219,14 @@ impl ActionCall<'_> {
     fn print_result(&self) -> Result<ExitCode, UserError> {
         let hatui = self.context.call_on_same_cluster(self.args.demo.as_deref());
         if !self.args.json
-            && let Some(lines) = result_lines(&self.session.app, prose_width(), &hatui)
+            && let Some(mut lines) = result_lines(&self.session.app, prose_width(), &hatui)
         {
-            // On a terminal the progress stands above it.
-            let gap = if std::io::stdout().is_terminal() { "\n" } else { "" };
-            print(&format!("{gap}{}", self.context.render(lines)))?;
+            // A person reads the last line first. A script finds the verdict in the first one too.
+            let verdict = lines.last().filter(|_| !std::io::stdout().is_terminal()).cloned();
+            if lines.len() > 1 {
+                lines.splice(..0, verdict.into_iter().chain([Line::default()]));
+            }
+            print(&self.context.render(lines))?;
         } else {
             self.print_stage()?;
         }

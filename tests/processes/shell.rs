@@ -83,9 +83,18 @@ fn run_ends_with_the_undo_for_the_same_cluster_and_the_result() {
 }
 
 #[test]
-fn piped_result_ends_with_the_verdict() {
-    let mut terminal = shell("hatui --demo two-nodes resource unmanage web --yes 2>/dev/null | tail -n 1");
-    assert_ends(&mut terminal, 0, "● unmanage web: done");
+fn piped_result_begins_and_ends_with_the_verdict() {
+    for line in ["1p", "'$p'"] {
+        let mut terminal =
+            shell(&format!("hatui --demo two-nodes resource unmanage web --yes 2>/dev/null | sed -n {line}"));
+        assert_ends(&mut terminal, 0, "● unmanage web: done");
+    }
+}
+
+#[test]
+fn preview_of_a_move_names_what_the_next_node_lacks() {
+    let mut terminal = shell("hatui plan resource move web --demo not-ready | sed -n 2p");
+    assert_ends(&mut terminal, 0, "web would not start: ha-node-2 lacks /usr/sbin/nginx");
 }
 
 #[test]

@@ -52,7 +52,9 @@ pub enum CheckScope {
     /// Nothing.
     #[default]
     Nothing,
-    /// The configuration, and the devices that each fencer lists.
+    /// The configuration, and the programs and files of each node.
+    Equipment,
+    /// These, and the devices that each fencer lists.
     Fencing,
     /// These, and the loss of each node.
     Failover,
@@ -299,7 +301,7 @@ fn derive(situation: Situation<'_>, simulations: &BTreeMap<NodeName, PreviewOutp
 
 impl NodeQuery for FailoverCheck {
     fn poll(&mut self, context: &mut AppContext) -> ModelChange {
-        if context.check_scope == CheckScope::Nothing {
+        if matches!(context.check_scope, CheckScope::Nothing | CheckScope::Equipment) {
             return ModelChange::None;
         }
         if self.cib.map(|(version, _)| version) != context.cib() {
