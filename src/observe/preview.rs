@@ -103,6 +103,10 @@ impl PreviewReading {
                 Err(error) => self.fail(format!("unreadable configuration: {error}")),
             },
             ("tried", 0) => {}
+            // cibadmin prints the whole CIB then, and does not name the mistake.
+            ("tried", 78) if payload.trim_ascii_start().starts_with(b"1 <cib") => self.fail(
+                "change failed on the copy (exit 78): the schema refuses an invalid value, a duplicate id or a missing resource",
+            ),
             ("tried", _) => self.fail(format!("change failed on the copy (exit {rc}): {}", message(payload))),
             ("version", _) => {
                 let text = String::from_utf8_lossy(payload);

@@ -93,6 +93,18 @@ async fn undo_is_refused_only_if_its_own_elements_have_changed() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn refused_undo_names_the_later_constraint_of_its_resource() {
+    let mut session = Session::start("two-nodes").await;
+    for line in ["resource create db ocf:pacemaker:Dummy", "constraint order web then db"] {
+        assert_preview(&mut session, line, &[]).await;
+        make(&mut session).await;
+    }
+    enter(&mut session, ":undo 2");
+    wait_for(&mut session, "still refers to what the undo would delete").await;
+    assert!(page(&session.app).contains("hatui constraint remove order-"), "{}", page(&session.app));
+}
+
+#[tokio::test(start_paused = true)]
 async fn deletion_undoes_its_stops_after_a_foreign_change() {
     let mut session = Session::start("two-nodes").await;
     assert_preview(&mut session, "resource delete web", &["a failed stop fences the node", "After the deletion"]).await;

@@ -40,6 +40,7 @@ use editor::Editor;
 
 pub(crate) use agents::usual_agent_name;
 pub(crate) use editor::node_names;
+pub(super) use references::dangling_entries;
 pub(crate) use references::is_constraint;
 pub use types::EditCommand;
 pub(crate) use types::*;

@@ -55,16 +55,23 @@ impl<'c> Losses<'c> {
         self.elements.contains_key(id)
     }
 
-    fn is_void(&self, element: CibElement<'_>) -> bool {
-        let names_a_loss = match element.name() {
+    fn is_about_a_loss(&self, element: CibElement<'_>) -> bool {
+        match element.name() {
             "resource_ref" | "obj_ref" => self.has(element.id()),
             "acl_permission" => self.has(element.get("reference")),
+            _ => is_constraint(element) && RESOURCE_ATTRIBUTES.iter().any(|name| self.has(element.get(name))),
+        }
+    }
+
+    /// Whether the schema refuses the element now. It checks neither nodes nor the devices of a fencing level.
+    fn breaks_reference(&self, element: CibElement<'_>) -> bool {
+        self.is_about_a_loss(element) || ["id-ref", "template"].iter().any(|name| self.has(element.get(name)))
+    }
+
+    fn is_void(&self, element: CibElement<'_>) -> bool {
+        let names_a_loss = match element.name() {
             "fencing-level" => devices_of(element).all(|device| self.has(device)),
-            _ if is_constraint(element) => {
-                RESOURCE_ATTRIBUTES.iter().any(|name| self.has(element.get(name)))
-                    || self.nodes.contains(element.get("node"))
-            }
-            _ => false,
+            _ => self.is_about_a_loss(element) || (is_constraint(element) && self.nodes.contains(element.get("node"))),
         };
         let root = self.old.root();
         let old = root.section(element.name()).or_else(|| root.lookup(element.name(), element.attribute("id")?));
@@ -83,6 +90,13 @@ impl<'c> Losses<'c> {
             heir.attribute("name").into_iter().fold(CibBranch::of(definition), |copy, name| copy.with("name", name));
         Some(CibRevision::default().replace(heir, [copy]))
     }
+}
+
+/// The entries of `new` that still refer to something that only `old` has, such as a constraint of a deleted resource.
+pub(crate) fn dangling_entries<'c>(old: &CibDocument, new: &'c CibDocument) -> Vec<CibElement<'c>> {
+    let losses = Losses::between(old, new);
+    let entries = new.configuration().children().flat_map(CibElement::children);
+    entries.filter(|entry| entry.tree().any(|element| losses.breaks_reference(element))).collect()
 }
 
 impl Editor<'_> {

@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use super::prepared::PreparedEdit;
 use super::record::{EditRecord, EditRecords, RecordedEpoch};
 use super::request::{EditNeed, Unprepared};
-use crate::action::edit::apply::{SecretSource, UnreadSecret};
+use crate::action::edit::apply::{SecretSource, UnreadSecret, dangling_entries, is_constraint};
 use crate::action::remark::{Remark, RemarkLevel};
-use crate::model::cib::{CibDocument, CibEdit, EditConflict, MissingSecret};
+use crate::model::cib::{CibDocument, CibEdit, CibElement, EditConflict, MissingSecret};
+use crate::model::fixes::quoted;
 use crate::model::listing::differences;
 use crate::model::units::joined;
 use crate::model::{Cluster, Text};
@@ -61,8 +62,15 @@ impl SelectedUndo {
         }
     }
 
-    pub(super) fn prepare(&self, cib: &CibDocument, cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
+    /// The configuration after the undo, or the reasons against it.
+    fn restored(&self, cib: &CibDocument) -> Result<CibDocument, Vec<Remark>> {
         let restored = self.inverse.apply(cib).map_err(|conflicts| self.refusal(&conflicts, cib))?;
+        let reasons: Vec<_> = dangling_entries(cib, &restored).into_iter().map(dangling_refusal).collect();
+        if reasons.is_empty() { Ok(restored) } else { Err(reasons) }
+    }
+
+    pub(super) fn prepare(&self, cib: &CibDocument, cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
+        let restored = self.restored(cib).map_err(Unprepared::Refused)?;
         if let Some(MissingSecret { owner, name }) = self.inverse.missing_secret() {
             let sources = &self.request.sources;
             let given = sources.get(&format!("{owner}.{name}")).or_else(|| sources.get(name.as_str()));
@@ -89,7 +97,7 @@ impl SelectedUndo {
         )
     }
 
-    fn refusal(&self, conflicts: &[EditConflict], cib: &CibDocument) -> Unprepared {
+    fn refusal(&self, conflicts: &[EditConflict], cib: &CibDocument) -> Vec<Remark> {
         let expected = self.inverse.expectation(cib);
         let since = differences(expected.configuration(), cib.configuration());
         let mut lines: Vec<_> = since.iter().filter(|line| line.depth == 0).map(ToString::to_string).collect();
@@ -102,8 +110,20 @@ impl SelectedUndo {
         if let Some(last) = reasons.last_mut() {
             last.fix = Some(format!("set the values that you want with a new change{}", older.unwrap_or_default()));
         }
-        Unprepared::Refused(reasons)
+        reasons
     }
+}
+
+fn dangling_refusal(entry: CibElement<'_>) -> Remark {
+    let id = Text::new(entry.id());
+    let kind = if is_constraint(entry) { "constraint" } else { entry.name() };
+    let message = format!("{} {id} still refers to what the undo would delete", Text::new(kind));
+    let fix = if is_constraint(entry) {
+        format!("first run `hatui constraint remove {}`", quoted(&id))
+    } else {
+        format!("first remove that reference from {id}")
+    };
+    Remark::new(RemarkLevel::Refuse, message).help(fix)
 }
 
 #[cfg(test)]
