@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::command::native;
 use super::expect::{Expect, ExpectResult};
+use super::intent::Intent;
 use super::situation::Situation;
 use crate::model::{NodeName, ResourceId, Text};
 use crate::wire::Argv;
@@ -34,6 +35,14 @@ impl TemporaryChange {
         match self {
             Self::Constraint { id } => native::remove_constraint(id),
             Self::TargetRole { resource, before } => native::meta(resource, native::TARGET_ROLE, before.as_deref()),
+        }
+    }
+
+    /// The action that undoes it after its own action has ended.
+    pub(crate) fn undo_intent(&self) -> Intent {
+        match self.clone() {
+            Self::Constraint { id } => Intent::Clear(vec![id]),
+            Self::TargetRole { resource, before } => Intent::PutBack { resource, role: before },
         }
     }
 

@@ -11,6 +11,7 @@
 //! | `forecast` | previews, what-if and why |
 //! | `execution` | the verdict |
 //! | `stopwatch`, `service_snapshot` | the downtimes |
+//! | `record`, `undo_list` | what is stored of an ended action; the list of all changes, each with its undo |
 //! | `drbd_quorum` | whether a running DRBD volume keeps its quorum without some copies |
 //! | `full_stop` | the stop of all services and daemons, also for provisioning |
 //!
@@ -54,6 +55,7 @@ pub mod operands;
 mod options;
 #[doc(hidden)]
 pub mod plan;
+pub(crate) mod record;
 mod released;
 #[doc(hidden)]
 pub mod remark;
@@ -64,6 +66,7 @@ mod stack_state;
 mod stopwatch;
 #[doc(hidden)]
 pub mod syntax;
+pub(crate) mod undo_list;
 mod verdict;
 
 pub use crate::model::outage::downtime::{Downtime, TimeRange};

@@ -139,6 +139,8 @@ pub enum KeyPage {
     Rolling,
     /// The list of clusters.
     Clusters,
+    /// The list of one's own changes.
+    Changes,
     /// A preview that is confirmed by a choice.
     Preview,
     /// A preview that is confirmed by typing a name.

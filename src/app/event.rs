@@ -6,8 +6,9 @@ use std::sync::Arc;
 use super::command::Command;
 pub use super::history::HistoryPanel;
 use super::{Audit, ClusterSummary, DurationRecord, HistoryState, Pane, ReportFormat};
-use crate::action::edit::prepare::{LocalAnswer, LocalQuestion};
+use crate::action::edit::prepare::{LocalAnswer, LocalQuestion, StoredChanges};
 use crate::action::forecast::preview::PreviewStep;
+use crate::action::record::ActionRecord;
 use crate::action::{JournalEntry, native};
 use crate::history::{History, Period};
 use crate::model::{Contact, DrbdName, Feed, NodeName, Text};
@@ -76,6 +77,8 @@ pub enum Event {
     History(HistoryState),
     /// What an edit needed from this machine.
     ReadForEdit(LocalQuestion, LocalAnswer),
+    /// The stored actions and edits, or why they cannot be read.
+    Changes(Result<StoredChanges, String>),
     /// A message for the footer.
     Notice(String),
     /// A part of hatui failed; the rest keeps running.
@@ -282,6 +285,10 @@ pub enum Effect {
     Audit(Audit),
     /// Store the duration of a failover or action.
     KeepTime(DurationRecord),
+    /// Store an ended action, for its undo.
+    KeepAction(ActionRecord),
+    /// Read the stored actions and edits.
+    ReadChanges,
     /// Make a node send Pacemaker documents, or headers only.
     Pace {
         node: NodeKey,

@@ -64,6 +64,7 @@ impl App {
             KeyPage::Reboots => self.run_on_reboots(command),
             KeyPage::Fencing => self.run_on_fencing(command),
             KeyPage::Rolling => self.run_on_rolling(command),
+            KeyPage::Changes => self.run_on_changes(command),
             KeyPage::Clusters => self.run_on_clusters(command),
             _ => self.run_on_text(command),
         }

@@ -109,6 +109,11 @@ impl AppContext {
         self.start(node, job, deadline, true, None)
     }
 
+    /// The id of the action with this number, unique among sessions.
+    pub(super) fn plan_id(&self, number: u64) -> String {
+        format!("{:x}-{number}", self.started_at.micros())
+    }
+
     /// Runs a command that changes something, for the action with this number and title.
     pub(super) fn run_change(
         &mut self,
@@ -125,7 +130,7 @@ impl AppContext {
             exit: None,
             stderr: Text::new(""),
             took: Duration::ZERO,
-            plan: format!("{:x}-{plan}", self.started_at.micros()),
+            plan: self.plan_id(plan),
             title: title.to_owned(),
         };
         self.start(node, NodeJob::Change(argv), deadline, true, Some(audit))

@@ -213,6 +213,8 @@ pub enum Overlay {
         /// Lines scrolled from the newest.
         scroll: usize,
     },
+    /// One's own actions and edits, each with its undo.
+    Changes { scroll: usize },
     /// All that can be done.
     Menu(Menu),
     /// The actions of one key.
@@ -271,6 +273,7 @@ impl Overlay {
             Self::Reboots { .. } => KeyPage::Reboots,
             Self::Fencing { .. } => KeyPage::Fencing,
             Self::Rolling { .. } => KeyPage::Rolling,
+            Self::Changes { .. } => KeyPage::Changes,
             Self::Clusters { .. } => KeyPage::Clusters,
             _ => return None,
         })
@@ -300,6 +303,7 @@ impl Overlay {
             | Self::CommandLog { scroll }
             | Self::Action { scroll }
             | Self::Times { scroll }
+            | Self::Changes { scroll }
             | Self::Matrix { scroll, .. }
             | Self::Answer { scroll, .. }
             | Self::Reboots { scroll }

@@ -73,6 +73,7 @@ impl Overlay {
             Self::History { .. } => Command::History,
             Self::Events { .. } => Command::Events,
             Self::Times { .. } => Command::Times,
+            Self::Changes { .. } => Command::Undo,
             Self::Logs { .. } => Command::Logs,
             Self::PerNode { .. } => Command::PerNode,
             Self::Raw { .. } => Command::Raw,

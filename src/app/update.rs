@@ -64,6 +64,7 @@ impl App {
             Event::ClusterRead(summary) => self.add_summary(summary),
             Event::History(state) => self.set_history(state),
             Event::ReadForEdit(question, answer) => self.answer_edit(&EditNeed::Local(question), answer),
+            Event::Changes(stored) => self.take_stored_changes(stored),
             Event::Notice(text) => context.notify(text),
             Event::Failed(message) => {
                 let failure = Overlay::Failure { message: message.to_string() };
@@ -80,6 +81,7 @@ impl App {
             self.refresh();
         }
         self.poll_config();
+        self.poll_changes();
         self.take_effects()
     }
 

@@ -16,12 +16,9 @@ pub(super) fn answer(question: &LocalQuestion, state: &StateDir) -> LocalAnswer 
         LocalQuestion::Commands(path) => commands(path),
         LocalQuestion::SecretFile(path) => secret(&Secret::File(path.clone()), "put the secret into its first line"),
         LocalQuestion::SecretVariable(name) => secret(&Secret::Env(name.clone()), "export it before hatui starts"),
-        LocalQuestion::Records => match state.edits() {
+        LocalQuestion::Records => match state.changes() {
             Ok(records) => LocalAnswer::Records(records),
-            Err(newer) => {
-                let cause = format!("cannot read the list of changes in {}: {newer}", state.place());
-                LocalAnswer::Failed { cause, fix: NewerFormat::FIX }
-            }
+            Err(cause) => LocalAnswer::Failed { cause, fix: NewerFormat::FIX },
         },
     }
 }

@@ -62,6 +62,11 @@ pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Resul
         Effect::KeepTime(time) => {
             report_failure(pool, state.write("the list of times", move |state| state.keep_time(&time)))
         }
+        Effect::KeepAction(action) => report_failure(pool, state.record_action(action)),
+        Effect::ReadChanges => {
+            pool.send_when_ready(state.clone().load_changes());
+            None
+        }
         effect @ (Effect::Quit
         | Effect::Suspend
         | Effect::Redraw

@@ -3,6 +3,7 @@
 //! Each session holds a lock while it runs, so that no other session undoes its changes.
 #![expect(clippy::disallowed_methods, reason = "these are files")]
 
+mod audited;
 mod edits;
 mod lines;
 mod writer;

@@ -80,9 +80,10 @@ async fn a_value_is_found_changed_and_restored() {
     type_keys(session, "\n");
     session.run_action("the edit").await;
     expect(session, "", "parameter   ip = 10.0.0.9").await;
-    type_keys(session, "Z");
+    expect(session, "Z", "undo: revert this edit").await;
+    type_keys(session, "\n");
     session.run_action("the undo").await;
-    expect(session, "", "parameter   ip = 10.10.0.100").await;
+    expect(session, "⎋", "parameter   ip = 10.10.0.100").await;
 }
 
 #[tokio::test(start_paused = true)]

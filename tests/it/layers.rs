@@ -40,10 +40,10 @@ static CRATES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
 /// their suggestions, and `released` converts for all.
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
-    "operands", "command", "change", "remark", "edit::apply", "edit::validation", "edit::prepare", "intent", "full_stop", "lease",
+    "operands", "command", "change", "remark", "record", "edit::apply", "edit::validation", "edit::prepare", "intent", "full_stop", "lease",
     "situation", "dependencies", "stack_state", "expect", "basis", "danger", "headline", "journal", "forecast::settle", "plan", "drbd_quorum",
     "evidence", "forecast::preview", "forecast::why", "forecast::whatif", "rolling", "options", "names", "draft", "edit::plan",
-    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax",
+    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax", "undo_list",
 ];
 
 /// The place in [`ACTION`] of the module that has a path; `None`: it is none of them.

@@ -57,6 +57,7 @@ fn way_to(page: KeyPage) -> Option<&'static [&'static str]> {
         KeyPage::Form => &["o", "E"],
         KeyPage::History => &["H"],
         KeyPage::Logs => &["H", "L"],
+        KeyPage::Changes => &["H", "Z"],
         KeyPage::PerNode => &["v"],
         KeyPage::Raw => &["v", "y"],
         KeyPage::Why => &["w"],

@@ -206,6 +206,9 @@ impl Actions {
                 self.replan(&plan.intent, Some(reason), LineEdit::default(), context);
             }
         } else {
+            if has_begun {
+                self.record(&plan, started_at, &verdict.outcome, context);
+            }
             self.forget_undone(&plan, &verdict.outcome, context);
             let outage = self.stopwatch.of_action(started_at).cloned();
             self.set_stage(Stage::Over { plan: Box::new(plan), verdict, course: outage }, context);

@@ -82,14 +82,12 @@ impl Actions {
     pub(in crate::app) fn left_over_offers(&self, context: &AppContext) -> Vec<Offer> {
         let mut offers = Vec::new();
         for entry in self.leftovers(context) {
-            let (label, intent) = match entry.left() {
-                Some(TemporaryChange::Constraint { id }) => (format!("remove {id}"), Intent::Clear(vec![id])),
-                Some(TemporaryChange::TargetRole { resource, before }) => {
-                    (format!("start {resource} again"), Intent::PutBack { resource, role: before })
-                }
-                None => continue,
+            let Some(leftover) = entry.left() else { continue };
+            let label = match &leftover {
+                TemporaryChange::Constraint { id } => format!("remove {id}"),
+                TemporaryChange::TargetRole { resource, .. } => format!("start {resource} again"),
             };
-            offers.push(Offer { intent, label, doc: format!("from: {}", entry.title) });
+            offers.push(Offer { intent: leftover.undo_intent(), label, doc: format!("from: {}", entry.title) });
         }
         // Stopped resources come first.
         offers.sort_by_key(|offer| matches!(offer.intent, Intent::Clear(_)));

@@ -14,6 +14,7 @@ mod quit;
 mod stack_offers;
 mod status_line;
 mod target;
+mod undo_list;
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -30,6 +31,7 @@ use crate::wire::{RunId, Stamp};
 pub use audit::{Audit, DurationRecord};
 pub use offers::Offer;
 pub use status_line::StatusLine;
+pub(crate) use undo_list::{StoreReading, UndoList};
 
 /// The number of stored durations.
 const MAX_TIMES: usize = 200;
@@ -40,6 +42,7 @@ pub struct Actions {
     stopwatch: Stopwatch,
     current: Option<CurrentAction>,
     edits: Box<edit::Edits>,
+    undo_list: UndoList,
     /// The running commands of the current action, with the tag that the execution gave them.
     runs: BTreeMap<RunId, RunTag>,
     queries: Box<previewing::PreviewQueries>,

@@ -89,7 +89,7 @@ pub const KEYS: &[PageKeys] = &[
         configure(&[Char('E')], Edit, "edit", "edit the selection, or fix a finding"),
         configure(&[Char('+')], Add, "add", "add a resource, a constraint …"),
         configure(&[Char('-')], Delete, "delete", "delete the selection"),
-        configure(&[Char('Z')], Undo, "undo", "undo the last change of the configuration"),
+        configure(&[Char('Z')], Undo, "undo", "list your changes, and undo one"),
         configure(&[Char('A')], Apply, "apply", "preview the collected changes, as one"),
     ]),
     on(KeyPage::AllInput, &[
@@ -162,6 +162,10 @@ pub const KEYS: &[PageKeys] = &[
         usual(Open, "take the next step"),
         key(&[Char('n')], Skip, "skip this node"),
         key(&[Char('x')], Cancel, "stop the rolling maintenance"),
+    ]),
+    on(KeyPage::Changes, &[
+        key(&[Enter, Char('u')], Open, "preview the undo of the selected change"),
+        key(&[Char('r')], Refresh, "read the changes of other sessions again"),
     ]),
     on(KeyPage::Clusters, &[
         usual(Open, "switch to the selected cluster"),

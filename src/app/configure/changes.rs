@@ -26,7 +26,7 @@ impl App {
                     self.drop_collected_edit();
                     self.context.notify(format!("dropped: {last}"));
                 }
-                None => self.undo_edit(),
+                None => self.open_changes(),
             },
             Command::Apply => self.send_collected_edits(),
             _ => self.change_selection(command),

@@ -14,6 +14,7 @@ mod action;
 mod action_edit;
 mod builder;
 mod cells;
+pub(crate) mod changes;
 mod clusters;
 mod commands;
 mod copies;
@@ -203,6 +204,7 @@ pub(crate) fn page_with_layout(app: &App, overlay: &Overlay, width: usize, layou
         Overlay::CommandLog { .. } => Some(commands::page(app, &context, width)),
         Overlay::Events { .. } => Some(events::page(&context, width)),
         Overlay::Action { .. } => Some(action::page(app, width, layout)),
+        Overlay::Changes { .. } => Some(changes::page(app, width)),
         Overlay::Times { .. } => Some(times::page(app, &context, width)),
         Overlay::Matrix { chosen, .. } => Some(matrix::page(app, &context, *chosen, width)),
         Overlay::Answer { row, .. } => Some(matrix::answer(app, *row, width, layout)),

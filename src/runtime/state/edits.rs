@@ -1,12 +1,24 @@
 //! `edits.jsonl`: the changes of the configuration, for their undo. Each has a line from before its patch, and one with the result.
+//!
+//! Each ended action adds a line with the one key `action`. Release 0.3.0 skips such a line.
 
 use std::io;
 
+use serde::{Deserialize, Serialize};
+
+use super::audited::audited_actions;
 use super::lines::EDITS;
 use super::{PendingWrite, StateDir};
-use crate::action::edit::prepare::{EditRecord, PatchResult};
+use crate::action::edit::prepare::{EditRecord, PatchResult, StoredChanges};
+use crate::action::record::ActionRecord;
+use crate::app::event::Event;
 use crate::format::NewerFormat;
 use crate::wire::Argv;
+
+#[derive(Serialize, Deserialize)]
+struct ActionLine {
+    action: ActionRecord,
+}
 
 impl StateDir {
     /// Starts to store the change that a command makes; `None`: it is another command.
@@ -21,9 +33,24 @@ impl StateDir {
         self.append(EDITS, &record)
     }
 
-    /// The stored changes, oldest first. If a line of a later release were skipped, an undo would take the wrong change.
-    pub(in crate::runtime) fn edits(&self) -> Result<Vec<EditRecord>, NewerFormat> {
-        let Some(directory) = &self.directory else { return Ok(Vec::new()) };
-        EDITS.newer_format(directory).map_or_else(|| Ok(EDITS.read(directory)), Err)
+    pub(in crate::runtime) fn record_action(&self, action: ActionRecord) -> PendingWrite {
+        self.write("the list of changes", move |state| state.append(EDITS, &ActionLine { action }))
+    }
+
+    /// The stored changes. If a line of a later release were skipped, an undo would take the wrong change: so that is the error.
+    pub(in crate::runtime) fn changes(&self) -> Result<StoredChanges, String> {
+        let Some(directory) = &self.directory else { return Ok(StoredChanges::default()) };
+        if let Some(newer) = EDITS.newer_format(directory) {
+            return Err(format!("cannot read the list of changes in {}: {newer}", self.place()));
+        }
+        let mut actions = audited_actions(directory);
+        actions.extend(EDITS.read::<ActionLine>(directory).into_iter().map(|line| line.action));
+        Ok(StoredChanges { edits: EDITS.read(directory), actions })
+    }
+
+    /// [`Self::changes`] outside the event loop, after all pending writes.
+    pub(in crate::runtime) async fn load_changes(self) -> Option<Event> {
+        let stored = self.in_background(Self::changes).await.ok()?;
+        Some(Event::Changes(stored.map_err(|cause| format!("{cause}; fix: {}", NewerFormat::FIX))))
     }
 }

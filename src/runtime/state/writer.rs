@@ -66,7 +66,10 @@ impl StateDir {
     }
 
     /// Runs `work` on another thread, after all earlier work, and sends the result to the returned channel.
-    fn in_background<T: Send + 'static>(&self, work: impl FnOnce(&Self) -> T + Send + 'static) -> oneshot::Receiver<T> {
+    pub(super) fn in_background<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&Self) -> T + Send + 'static,
+    ) -> oneshot::Receiver<T> {
         let (done, outcome) = oneshot::channel();
         if self.directory.is_none() {
             let _ = done.send(work(self));

@@ -6,12 +6,14 @@ pub(crate) mod cluster_file;
 mod members;
 mod prepared;
 mod record;
+mod records;
 mod request;
 mod undo;
 mod watchdog;
 
 pub(crate) use prepared::PreparedEdit;
-pub(crate) use record::{EditRecord, EditRecords, PatchResult};
+pub(crate) use record::{EditRecord, PatchResult};
+pub(crate) use records::{EditRecords, StoredChanges};
 pub(crate) use request::EditIntent;
 pub(crate) use request::{EditNeed, EditRequest, LocalAnswer, LocalQuestion, Unprepared};
 pub(crate) use undo::UndoRequest;

@@ -1,9 +1,8 @@
 //! The changes that hatui has sent. Each is stored before its patch is sent, so that it can be undone after a crash too.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use serde::{Deserialize, Serialize};
 
+use crate::action::record::RecordedCluster;
 use crate::model::CibVersion;
 use crate::model::cib::{CibDocument, CibEdit};
 use crate::wire::{Exit, Stamp};
@@ -22,7 +21,7 @@ pub(crate) struct EditRecord {
     cluster: String,
     /// The nodes, since many clusters have the same name.
     nodes: Vec<String>,
-    pub(super) title: String,
+    pub(in crate::action) title: String,
     /// The change that it undoes.
     pub(in crate::action) undoes: Option<u64>,
     pub(crate) result: PatchResult,
@@ -93,11 +92,15 @@ impl EditRecord {
         self.undoes.is_some()
     }
 
-    fn is_of(&self, cib: &CibDocument) -> bool {
+    pub(in crate::action) fn place(&self) -> RecordedCluster {
+        RecordedCluster { cluster: self.cluster.clone(), nodes: self.nodes.clone() }
+    }
+
+    pub(super) fn is_of(&self, cib: &CibDocument) -> bool {
         self.cluster == cluster_name(cib) && node_names(cib).any(|node| self.nodes.iter().any(|own| own == node))
     }
 
-    fn took_effect(&self, cib: &CibDocument) -> bool {
+    pub(in crate::action) fn took_effect(&self, cib: &CibDocument) -> bool {
         match self.result {
             PatchResult::Applied => true,
             PatchResult::Refused => false,
@@ -113,25 +116,4 @@ fn cluster_name(cib: &CibDocument) -> &str {
 
 fn node_names(cib: &CibDocument) -> impl Iterator<Item = &str> {
     cib.root().in_section("nodes", "node").map(|node| node.get("uname"))
-}
-
-/// The changes of all clusters, by their time.
-#[derive(Debug, Default)]
-pub(crate) struct EditRecords(BTreeMap<u64, EditRecord>);
-
-impl EditRecords {
-    /// Of a change that is known, only the result is taken: one of this session still has its secrets.
-    pub(crate) fn add(&mut self, record: EditRecord) {
-        let result = record.result;
-        self.0.entry(record.at).or_insert(record).result = result;
-    }
-
-    /// The changes of this cluster that are not undone, newest first.
-    pub(super) fn in_effect<'a>(&'a self, cib: &'a CibDocument) -> impl Iterator<Item = &'a EditRecord> {
-        let mut undone = BTreeSet::new();
-        self.0.values().rev().filter(|record| record.is_of(cib) && record.took_effect(cib)).filter(move |record| {
-            undone.extend(record.undoes);
-            !record.is_undo() && !undone.contains(&record.at)
-        })
-    }
 }

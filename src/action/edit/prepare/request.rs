@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use super::prepared::PreparedEdit;
-use super::record::{EditRecord, EditRecords};
+use super::record::EditRecord;
+use super::records::{EditRecords, StoredChanges};
 use super::undo::{SelectedUndo, UndoRequest};
 use crate::action::edit::apply;
 use crate::action::edit::apply::{ConfigEdit, EditCommand, EditError, EditSecret, SecretSource, UnreadSecret};
@@ -65,7 +66,7 @@ pub(crate) enum LocalQuestion {
 pub(crate) enum LocalAnswer {
     Commands(Vec<EditCommand>),
     Secret(EditSecret),
-    Records(Vec<EditRecord>),
+    Records(StoredChanges),
     Failed { cause: String, fix: &'static str },
 }
 
@@ -145,7 +146,7 @@ impl EditRequest {
             Self::File(path) => Err(Unprepared::Needs(EditNeed::Local(LocalQuestion::Commands(path.clone())))),
             Self::Undo(_) => Err(Unprepared::Needs(EditNeed::Local(LocalQuestion::Records))),
             Self::UndoAmongRecords(request) => {
-                *self = Self::UndoSelected(Box::new(request.select(records, present_cib(cluster)?)?));
+                *self = Self::UndoSelected(Box::new(request.select(records, present_cib(cluster)?, cluster)?));
                 self.prepare(cluster, records)
             }
             Self::UndoSelected(undo) => undo.prepare(present_cib(cluster)?, cluster),
@@ -160,9 +161,7 @@ impl EditRequest {
             }
             (LocalAnswer::Commands(commands), _) => *self = Self::Commands(commands),
             (LocalAnswer::Records(stored), Self::Undo(request)) => {
-                for record in stored {
-                    records.add(record);
-                }
+                records.add_stored(stored);
                 *self = Self::UndoAmongRecords(request.clone());
             }
             (LocalAnswer::Secret(secret), Self::Commands(commands)) => {

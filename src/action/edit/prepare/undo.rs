@@ -3,15 +3,19 @@
 use std::collections::BTreeMap;
 
 use super::prepared::PreparedEdit;
-use super::record::{EditRecord, EditRecords, RecordedEpoch};
+use super::record::{EditRecord, RecordedEpoch};
+use super::records::EditRecords;
 use super::request::{EditNeed, Unprepared};
 use crate::action::edit::apply::{SecretSource, UnreadSecret, dangling_entries, is_constraint};
+use crate::action::record::RecordedUndo;
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::model::cib::{CibDocument, CibEdit, CibElement, EditConflict, MissingSecret};
 use crate::model::fixes::quoted;
 use crate::model::listing::differences;
 use crate::model::units::joined;
 use crate::model::{Cluster, Text};
+
+const SEE_LIST: &str = "`hatui undo --list`, or Z in the monitor, shows the undo of each change";
 
 /// `undo [NUMBER] [NAME=SOURCE]…`.
 #[derive(Debug, Clone, Default)]
@@ -33,20 +37,50 @@ pub(crate) struct SelectedUndo {
     pub(super) inverse: CibEdit,
     /// The title of the change before it.
     older: Option<Text>,
+    /// The actions since the change, which the user may have meant.
+    passed_over: Option<String>,
 }
 
 impl UndoRequest {
-    pub(super) fn select(&self, records: &EditRecords, cib: &CibDocument) -> Result<SelectedUndo, Unprepared> {
+    pub(super) fn select(
+        &self,
+        records: &EditRecords,
+        cib: &CibDocument,
+        cluster: &Cluster,
+    ) -> Result<SelectedUndo, Unprepared> {
         let mut changes = records.in_effect(cib).skip(self.skipped);
         let record = changes.next().ok_or_else(|| {
+            if let Some(actions) = actions_since(0, records, cluster) {
+                let message = format!("no change left to undo in the configuration; `undo` passes over {actions}");
+                return Unprepared::because(message, SEE_LIST);
+            }
             let fix = "undo on the machine and as the user that made the change; `hatui history` lists all changes";
             Unprepared::because("no change left to undo on this cluster", fix)
         })?;
         Ok(SelectedUndo {
             request: self.clone(),
             older: changes.next().map(|older| Text::new(&older.title)),
+            passed_over: actions_since(record.at, records, cluster),
             ..SelectedUndo::of(record)
         })
+    }
+}
+
+/// Names the actions after a time that are no edits; `None`: there is none.
+fn actions_since(at: u64, records: &EditRecords, cluster: &Cluster) -> Option<String> {
+    let mut actions = records.other_actions(cluster, None);
+    actions.retain(|action| action.at > at && action.undo != RecordedUndo::Edit);
+    let newest = Text::new(&actions.first()?.title);
+    Some(match actions.len() - 1 {
+        0 => format!("the action \"{newest}\""),
+        others => format!("the action \"{newest}\" and {others} more"),
+    })
+}
+
+impl EditRecord {
+    /// Why it cannot be undone in this configuration; `None`: only its preview can still refuse that.
+    pub(in crate::action) fn undo_obstacle(&self, cib: &CibDocument) -> Option<Remark> {
+        SelectedUndo::of(self).restored(cib).err()?.into_iter().next()
     }
 }
 
@@ -59,6 +93,7 @@ impl SelectedUndo {
             title: format!("undo {}", Text::new(&record.title)),
             inverse: record.edit.inverted(),
             older: None,
+            passed_over: None,
         }
     }
 
@@ -82,6 +117,10 @@ impl SelectedUndo {
         let mut prepared = PreparedEdit::new(record, cib, &restored, cluster)?;
         if self.epoch != Some(RecordedEpoch::of(prepared.version)) {
             prepared.notes.extend(self.uncompared_secret());
+        }
+        if let Some(actions) = &self.passed_over {
+            let message = format!("not your last change: this undo passes over {actions}");
+            prepared.notes.insert(0, Remark::new(RemarkLevel::Warn, message).help(SEE_LIST));
         }
         Ok(prepared)
     }

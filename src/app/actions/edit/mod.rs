@@ -6,9 +6,7 @@ mod current;
 
 use super::{Actions, Stage};
 use crate::action::edit::apply::EditCommand;
-use crate::action::edit::prepare::{
-    EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PatchResult, UndoRequest,
-};
+use crate::action::edit::prepare::{EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PatchResult};
 use crate::action::intent::Intent;
 use crate::action::{Execution, Outcome, Preview, parse_request};
 use crate::app::context::AppContext;
@@ -26,7 +24,7 @@ pub(super) struct Edits {
     /// `None`: the current action is no change of the configuration.
     current: Option<CurrentEdit>,
     collection: EditCollection,
-    records: EditRecords,
+    pub(super) records: EditRecords,
 }
 
 impl Edits {
@@ -132,7 +130,7 @@ impl App {
         self.take_effects()
     }
 
-    fn begin_edit(&mut self, request: EditRequest) {
+    pub(super) fn begin_edit(&mut self, request: EditRequest) {
         let request = match request {
             // Changes of a simulated cluster are not stored.
             EditRequest::Undo(undo) if self.is_simulated() => EditRequest::UndoAmongRecords(undo),
@@ -143,10 +141,6 @@ impl App {
 
     pub(in crate::app) fn submit_edit(&mut self, commands: Vec<EditCommand>) {
         self.begin_edit(EditRequest::Commands(commands));
-    }
-
-    pub(in crate::app) fn undo_edit(&mut self) {
-        self.begin_edit(EditRequest::Undo(UndoRequest::default()));
     }
 
     /// Runs a line of the palette; `false`: it is no change of the configuration.
