@@ -4,6 +4,7 @@ use std::ffi::OsString;
 
 use clap::{Arg, Command, CommandFactory as _};
 
+use crate::action::undo_list::asks_for_list;
 use crate::action::{is_edit, join_command};
 use crate::cli::command::Cli;
 
@@ -35,7 +36,8 @@ pub(super) fn after_options(typed: &[OsString]) -> Option<Vec<OsString>> {
         }
     }
     let (command, action) = operands.split_first()?;
-    (matches!(command.as_str(), "plan" | "run") && is_edit(&quoted_line(action))).then(|| {
+    let line = quoted_line(action);
+    (matches!(command.as_str(), "plan" | "run") && (is_edit(&line) || asks_for_list(&line))).then(|| {
         let start = [program.clone(), command.into()].into_iter().chain(options);
         start.chain(["--".into()]).chain(action.iter().map(OsString::from)).collect()
     })

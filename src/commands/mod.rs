@@ -32,6 +32,7 @@ mod released;
 mod status;
 pub mod sudoers;
 mod test_panic;
+mod undo_list;
 mod watch;
 mod what_if;
 mod why;

@@ -13,6 +13,7 @@ use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::Refusal;
 use crate::action::syntax::parse;
+use crate::action::undo_list::asks_for_list;
 use crate::action::{Outcome, SyntaxError, names_action, nearest, parse_request};
 use crate::app::actions::Stage;
 use crate::app::event::Event;
@@ -53,6 +54,9 @@ async fn act(
     args: &QueryArgs,
     confirming: Option<&ConfirmArgs>,
 ) -> Result<ExitCode, UserError> {
+    if asks_for_list(&action.join(" ")) {
+        return Box::pin(super::undo_list::undo_list(context, args)).await;
+    }
     let mut session = context.session(args, true).await?;
     let outcome = ActionCall { session: &mut session, context, args }.act(action, confirming).await;
     session.stop().await;

@@ -4,6 +4,7 @@
 
 #[doc(hidden)]
 pub mod applying;
+pub(crate) mod changes;
 pub(crate) mod check;
 pub(crate) mod config;
 mod current;

@@ -29,5 +29,6 @@ mod secrets;
 mod shell;
 mod sudoers;
 mod transports;
+mod undo_list;
 mod versions;
 mod watcher;

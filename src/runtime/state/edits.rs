@@ -12,7 +12,6 @@ use super::{PendingWrite, StateDir};
 use crate::action::edit::prepare::{EditRecord, PatchResult, StoredChanges};
 use crate::action::record::ActionRecord;
 use crate::app::event::Event;
-use crate::format::NewerFormat;
 use crate::wire::Argv;
 
 #[derive(Serialize, Deserialize)]
@@ -50,7 +49,6 @@ impl StateDir {
 
     /// [`Self::changes`] outside the event loop, after all pending writes.
     pub(in crate::runtime) async fn load_changes(self) -> Option<Event> {
-        let stored = self.in_background(Self::changes).await.ok()?;
-        Some(Event::Changes(stored.map_err(|cause| format!("{cause}; fix: {}", NewerFormat::FIX))))
+        self.in_background(Self::changes).await.ok().map(Event::Changes)
     }
 }
