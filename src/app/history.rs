@@ -8,12 +8,14 @@ mod list;
 mod mouse;
 mod story;
 mod timeline;
+mod unmeasured;
 mod view;
 
 use std::sync::Arc;
 
 use lanes::TimeLane;
 pub use layout::HistoryPanel;
+use unmeasured::IncidentTime;
 pub(crate) use view::PanelView;
 pub(super) use view::listed;
 
@@ -62,6 +64,8 @@ pub(super) struct HistoryBrowser {
     /// The position in [`DAYS`].
     period: usize,
     lanes: Vec<TimeLane>,
+    /// Those of the last history that was read. They stay during the next reading.
+    times: Vec<IncidentTime>,
     pub(super) selected: HistoryEntry,
     story_row: usize,
     /// How far each panel is scrolled.
@@ -186,6 +190,11 @@ impl App {
         self.context.screen.open(Overlay::History { scroll: 0 });
         self.past.is_on_timeline = false;
         self.past.is_zoomed = false;
+        self.read_history();
+    }
+
+    /// Starts to read the records of the nodes.
+    pub(crate) fn read_history(&mut self) {
         if self.past.shown.is_none() && !matches!(self.past.state, Some(HistoryState::Reading(_))) {
             self.past.state = Some(HistoryState::Reading(0));
             self.context.effects.push(Effect::ReadHistory(Period::days_before(self.now(), DAYS[self.past.period])));
@@ -205,6 +214,9 @@ impl App {
             history.use_measurements(&self.measurements());
         }
         if matches!(self.past.state, Some(HistoryState::Reading(_))) {
+            if let HistoryState::Read(history) = &state {
+                self.past.times = IncidentTime::all(history, &self.context.name());
+            }
             self.past.state = Some(state);
             self.past.lanes = self.past.history().map(|history| TimeLane::all(history)).unwrap_or_default();
             let newest = self.past.history().and_then(|history| history.incidents.len().checked_sub(1));

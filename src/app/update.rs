@@ -82,6 +82,7 @@ impl App {
         }
         self.poll_config();
         self.poll_changes();
+        self.poll_times();
         self.take_effects()
     }
 

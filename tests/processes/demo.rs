@@ -227,3 +227,11 @@ fn the_manual_goes_through_man_on_a_terminal_that_has_it() {
     show()
         .wait("the lines that `wc -l -` got", Duration::from_secs(20), |screen| screen.trim() == format!("{lines} -"));
 }
+
+#[test]
+fn times_include_the_incidents_of_the_history() {
+    let mut terminal = Terminal::start(&[HATUI, "demo", "last-night"], 120, 35, &[]);
+    terminal.keys("T");
+    terminal.wait_for("ha-node-1 was lost: web down", 60);
+    terminal.wait_for("3 incidents in the history", 60);
+}

@@ -1,5 +1,6 @@
 //! The audit of changes, and the stored durations of failovers and actions.
 
+use core::cmp::Reverse;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
@@ -144,8 +145,16 @@ pub(super) fn kind(intent: &Intent) -> String {
 }
 
 impl App {
-    /// The durations of this and earlier sessions in this cluster, newest first.
+    /// The durations in this cluster, newest first: of this and earlier sessions, and of the history once that is read.
     pub fn times(&self) -> impl Iterator<Item = &DurationRecord> {
+        let incidents = self.unmeasured_incidents().map(|incident| &incident.time);
+        let mut times: Vec<_> = self.measured_times().chain(incidents).collect();
+        times.sort_by_key(|time| Reverse(time.at));
+        times.into_iter()
+    }
+
+    /// Those that the stopwatch has measured.
+    pub(in crate::app) fn measured_times(&self) -> impl Iterator<Item = &DurationRecord> {
         let cluster = self.context.name();
         self.actions.times.iter().rev().filter(move |time| time.cluster == cluster)
     }
@@ -154,7 +163,7 @@ impl App {
     #[doc(hidden)]
     pub fn last_duration(&self, intent: &Intent) -> Option<&DurationRecord> {
         let kind = kind(intent);
-        self.times().find(|time| time.kind == kind && time.is_measure()).filter(|_| !intent.is_edit())
+        self.measured_times().find(|time| time.kind == kind && time.is_measure()).filter(|_| !intent.is_edit())
     }
 
     /// The last downtime of one of these services during a move; `None`: unknown.
@@ -162,7 +171,7 @@ impl App {
         let moves = |time: &DurationRecord| ["move ", "standby "].iter().any(|kind| time.kind.starts_with(kind));
         let is_of_service =
             |time: &DurationRecord| services.iter().any(|id| time.service.as_deref() == Some(id.as_str()));
-        let mut times = self.times().filter(|time| moves(time) && time.is_measure() && !time.still_down);
+        let mut times = self.measured_times().filter(|time| moves(time) && time.is_measure() && !time.still_down);
         times.find(|time| is_of_service(time))?.down
     }
 }

@@ -37,6 +37,6 @@ impl App {
     pub(crate) fn measurements(&self) -> Vec<MeasuredDowntime> {
         let stopwatch = self.actions().stopwatch();
         let of_session = stopwatch.over().iter().chain(stopwatch.running()).flat_map(measurements_of);
-        of_session.chain(self.times().filter_map(DurationRecord::measurement)).collect()
+        of_session.chain(self.measured_times().filter_map(DurationRecord::measurement)).collect()
     }
 }

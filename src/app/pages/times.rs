@@ -16,9 +16,15 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         timeline(&mut page, outage, app.now(), context.utc_offset_s);
         page.blank();
     }
+    let incidents: Vec<_> = app.unmeasured_incidents().collect();
     for past in app.times() {
         let at = Stamp::from_micros(past.at);
         let start = Line::of(Tone::Dim, format!("{} {}  ", date(at, context.utc_offset_s), context.time(at)));
+        if let Some(incident) = incidents.iter().find(|incident| incident.time == *past) {
+            page.hanging(start, Line::plain(format!("{}: ", past.title)).and(Tone::Accent, &incident.effect));
+            page.note("from the records of the nodes");
+            continue;
+        }
         let length = exact_span(Duration::from_millis(past.took_ms));
         let tone = if past.is_measure() { Tone::Plain } else { Tone::Warn };
         let result = match &past.outcome {
@@ -38,8 +44,10 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         page.note(&units::joined(phases, " · "));
     }
     if app.times().next().is_none() && app.actions().stopwatch().running().is_none() {
-        page.put(Line::of(Tone::Dim, "no failover or action yet"));
+        page.put(Line::of(Tone::Dim, "nothing measured yet"));
     }
+    page.blank();
+    page.put(Line::of(Tone::Dim, app.incident_coverage()));
     let title = "failover and action times".to_owned();
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }
