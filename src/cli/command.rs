@@ -75,7 +75,7 @@ pub enum CliCommand {
     /// Try the monitor on a simulated cluster; `!` injects faults.
     Demo {
         /// Scenario. `provision` builds the cluster first, on simulated machines.
-        #[arg(default_value = "two-nodes")]
+        #[arg(default_value = "recovered")]
         scenario: String,
         /// Seed of the simulation: the same seed gives the same run.
         #[arg(long, default_value_t = 1, value_name = "NUMBER")]

@@ -16,12 +16,16 @@ const PROVISION: &str = "provision";
 
 /// Opens the monitor on a simulated cluster, until the user quits. The wizard builds the cluster first.
 pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> eyre::Result<ExitCode> {
-    let target = if scenario == PROVISION {
+    let mut target = if scenario == PROVISION {
         let Some(spec) = Box::pin(provision::demo(context)).await? else { return Ok(ExitCode::SUCCESS) };
         context.simulated("two-nodes", &scenario_from_spec(&spec)?, seed, Clock::start().now())
     } else {
         context.scenario(scenario, seed, Clock::start().now())?
     };
+    // The first screen then has the time of the last failover.
+    if scenario == Scenario::DEFAULT {
+        target.app.read_history();
+    }
     show(session(context, target, None)?).await?;
     Ok(ExitCode::SUCCESS)
 }

@@ -53,12 +53,19 @@ pub struct Scenario {
     /// The first DRBD resource begins with a split brain: the KiB that only one copy has, for each copy.
     #[serde(skip)]
     pub(super) split_kib: Option<[u64; 2]>,
-    /// Whether a night with incidents comes before the start.
+    /// The night with incidents that comes before the start.
     #[serde(skip)]
-    pub(super) has_past_night: bool,
+    pub(super) past_night: Option<PastNight>,
     /// Whether the menu has the faults of an outage.
     #[serde(default)]
     pub(super) rehearses_outage: bool,
+}
+
+/// What the operator has done about the failure in the night.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum PastNight {
+    FailureLeft,
+    CleanedUp,
 }
 
 const fn enabled() -> bool {
@@ -168,9 +175,12 @@ impl fmt::Display for ScenarioError {
 impl core::error::Error for ScenarioError {}
 
 impl Scenario {
+    /// The scenario of `hatui demo` without a name.
+    pub(crate) const DEFAULT: &str = "recovered";
+
     /// The names of the scenarios that come with hatui.
     pub const fn names() -> &'static [&'static str] {
-        &["two-nodes", "three-nodes", "split-brain", "last-night", "outage", "not-ready"]
+        &["two-nodes", "three-nodes", "split-brain", "last-night", "outage", "not-ready", Self::DEFAULT]
     }
 
     /// A scenario that comes with hatui; `None`: unknown name.
@@ -196,8 +206,17 @@ impl Scenario {
                 let about = "Two nodes after a night with a crash and a power loss: H tells what happened".to_owned();
                 return Self::from_toml(TWO_NODES).ok().map(|scenario| Self {
                     about,
-                    has_past_night: true,
+                    past_night: Some(PastNight::FailureLeft),
                     ..scenario
+                });
+            }
+            Self::DEFAULT => {
+                let about =
+                    "The default: two healthy nodes, with the incidents of the last night in the history".to_owned();
+                return Some(Self {
+                    about,
+                    past_night: Some(PastNight::CleanedUp),
+                    ..Self::from_toml(TWO_NODES).ok()?
                 });
             }
             _ => return None,

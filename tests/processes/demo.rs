@@ -13,7 +13,7 @@ use hatui_test_harness::terminal::Terminal;
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
 
 fn demo(columns: u16, rows: u16, environment: &[(&str, &str)]) -> Terminal {
-    let terminal = Terminal::start(&[HATUI, "demo"], columns, rows, environment);
+    let terminal = Terminal::start(&[HATUI, "demo", "two-nodes"], columns, rows, environment);
     terminal.wait_for("HEALTHY", 60);
     terminal
 }
@@ -234,4 +234,12 @@ fn times_include_the_incidents_of_the_history() {
     terminal.keys("T");
     terminal.wait_for("ha-node-1 was lost: web down", 60);
     terminal.wait_for("3 incidents in the history", 60);
+}
+
+#[test]
+fn default_demo_is_healthy_and_has_a_past() {
+    let mut terminal = Terminal::start(&[HATUI, "demo"], 120, 35, &[]);
+    terminal.wait_for("HEALTHY", 60);
+    terminal.keys("H");
+    terminal.wait_for("Incidents: 3", 60);
 }

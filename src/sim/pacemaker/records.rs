@@ -8,6 +8,7 @@ use super::status::Ix;
 use crate::sim::answers::logs::{self, SimLogLine};
 use crate::sim::answers::{ToolOutput, cib};
 use crate::sim::drbd::log::{LoggedCopy, split_brain_lines};
+use crate::sim::scenario::PastNight;
 use crate::sim::world::{SimNode, SimPartition, World};
 use crate::sim::{Scenario, Sim};
 use crate::wire::{Argv, RunId, Stamp};
@@ -219,9 +220,9 @@ impl Sim {
     #[doc(hidden)]
     pub fn with_records(scenario: &Scenario, seed: u64, start: Stamp) -> Self {
         let mut sim =
-            Self::new(scenario, seed, if scenario.has_past_night { start.before(Self::NIGHT) } else { start });
+            Self::new(scenario, seed, if scenario.past_night.is_some() { start.before(Self::NIGHT) } else { start });
         sim.keep_records();
-        if scenario.has_past_night {
+        if scenario.past_night.is_some() {
             sim.play_night();
         }
         sim
@@ -258,6 +259,10 @@ impl Sim {
                 &node,
                 &Argv::new("crm_standby").args(["-N", node.as_str(), "-v", value]),
             );
+        }
+        if self.world.scenario.past_night == Some(PastNight::CleanedUp) {
+            self.advance(after(21_900));
+            self.start(RunId(u64::MAX), &node, &Argv::new("crm_resource").arg("--cleanup"));
         }
         self.advance(evening + Self::NIGHT);
     }
