@@ -216,13 +216,24 @@ impl Context {
         let sim = Sim::with_records(scenario, seed, start);
         let clock = Clock::starting_at(start);
         let demo = SimulatedCluster::new(sim, move || clock.now());
+        self.on_simulator(name, scenario.cluster(), demo, clock)
+    }
+
+    /// A simulated cluster that runs already. `name` is that of its scenario.
+    pub(super) fn on_simulator(
+        &self,
+        name: &str,
+        title: &str,
+        demo: SimulatedCluster,
+        clock: Clock,
+    ) -> SelectedCluster {
         let watched = |key: NodeKey| MonitoredNode {
             transport: Transport::Simulated(demo.clone(), key.clone()),
             key,
             options: FeedOptions::default(),
         };
         let selection = Selection {
-            title: Some(scenario.cluster().to_owned()),
+            title: Some(title.to_owned()),
             nodes: demo.nodes().into_iter().map(watched).collect(),
             read_only: self.options.read_only,
             ssh: None,

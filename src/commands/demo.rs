@@ -8,7 +8,6 @@ use super::watch::{session, show};
 use super::{Context, print, provision};
 use crate::error::UserError;
 use crate::runtime::Clock;
-use crate::runtime::provision::scenario_from_spec;
 use crate::sim::Scenario;
 
 /// The name of the wizard among the scenarios.
@@ -17,8 +16,8 @@ const PROVISION: &str = "provision";
 /// Opens the monitor on a simulated cluster, until the user quits. The wizard builds the cluster first.
 pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> eyre::Result<ExitCode> {
     let mut target = if scenario == PROVISION {
-        let Some(spec) = Box::pin(provision::demo(context)).await? else { return Ok(ExitCode::SUCCESS) };
-        context.simulated("two-nodes", &scenario_from_spec(&spec)?, seed, Clock::start().now())
+        let Some(built) = Box::pin(provision::demo(context, seed)).await? else { return Ok(ExitCode::SUCCESS) };
+        built
     } else {
         context.scenario(scenario, seed, Clock::start().now())?
     };

@@ -21,11 +21,11 @@ pub struct SimulatedCluster {
 struct ClusterShared {
     state: Mutex<SimState>,
     changed: Notify,
-    now: Box<dyn Fn() -> Stamp + Send + std::marker::Sync>,
 }
 
 struct SimState {
     sim: Sim,
+    now: Box<dyn Fn() -> Stamp + Send>,
     next_run: u64,
     outputs: BTreeMap<RunId, mpsc::UnboundedSender<Output>>,
 }
@@ -44,14 +44,14 @@ impl SimulatedCluster {
     /// A cluster that runs by the clock `now`. A task on the current runtime drives it until the last clone of this handle is
     /// dropped.
     pub fn new(sim: Sim, now: impl Fn() -> Stamp + Send + std::marker::Sync + 'static) -> Self {
-        let state = SimState { sim, next_run: 0, outputs: BTreeMap::new() };
-        let shared = Arc::new(ClusterShared { state: Mutex::new(state), changed: Notify::new(), now: Box::new(now) });
+        let state = SimState { sim, now: Box::new(now), next_run: 0, outputs: BTreeMap::new() };
+        let shared = Arc::new(ClusterShared { state: Mutex::new(state), changed: Notify::new() });
         let weak = Arc::downgrade(&shared);
         tokio::spawn(async move {
             loop {
                 let Some(shared) = weak.upgrade() else { return };
                 let next = shared.advance();
-                let wait = next.map_or(Duration::from_millis(50), |next| next.since((shared.now)()));
+                let wait = next.map_or(Duration::from_millis(50), |next| next.since((shared.lock().now)()));
                 // Wakes regularly, so that the task ends with its cluster.
                 let wait = wait.clamp(Duration::from_millis(1), Duration::from_millis(250));
                 tokio::select! {
@@ -62,6 +62,11 @@ impl SimulatedCluster {
             }
         });
         Self { shared }
+    }
+
+    /// Lets the cluster run on by another clock, which must not be behind the old one.
+    pub(crate) fn set_clock(&self, now: impl Fn() -> Stamp + Send + 'static) {
+        self.shared.lock().now = Box::new(now);
     }
 
     /// This cluster as one of its scheduler inputs has it.
@@ -143,8 +148,8 @@ impl ClusterShared {
 
     /// Advances the cluster to the current time, and returns the time of its next event.
     fn advance(&self) -> Option<Stamp> {
-        let now = (self.now)();
         let mut state = self.lock();
+        let now = (state.now)();
         for (_, run, output) in state.sim.advance(now) {
             let is_exit = matches!(output, Output::Exit(_));
             if let Some(sender) = state.outputs.get(&run) {

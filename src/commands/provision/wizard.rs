@@ -7,14 +7,18 @@ use std::sync::Arc;
 
 use color_eyre::eyre::{self, WrapErr as _};
 
+use super::super::context::SelectedCluster;
 use super::super::watch::run_monitor;
 use super::super::{Context, print};
 use super::{FileText, clusters, provision_folder};
+use crate::app::event::Event;
 use crate::error::{UserError, UserErrorKind};
 use crate::provision::plan::plan_erasing;
 use crate::provision::spec::Spec;
 use crate::provision::{Erasure, Facts, Request};
-use crate::runtime::provision::{EffectRunner, LocalHost, WizardEnding, WizardFiles, refuse_read_only, run_wizard};
+use crate::runtime::provision::{
+    EffectRunner, LocalHost, TestedCluster, WizardEnding, WizardFiles, refuse_read_only, run_wizard, scenario_from_spec,
+};
 use crate::runtime::{Clock, user_file};
 use crate::wizard::event::WizardPlanFn;
 use crate::wizard::{DEMO_SPEED, Wizard};
@@ -51,7 +55,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     };
     let appearance = context.appearance(&config, 0);
     let ending =
-        run_wizard(&mut wizard, EffectRunner::real(files, clock), appearance).await.wrap_err(TERMINAL_FAILED)?;
+        run_wizard(&mut wizard, &mut EffectRunner::real(files, clock), appearance).await.wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
@@ -88,14 +92,25 @@ fn open(planner: WizardPlanFn, home: Option<&Path>) -> Result<(Wizard, Option<St
 }
 
 /// Opens the wizard on simulated machines. Returns the cluster for the monitor; `None`: the user quit.
-pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<Spec>> {
+pub(in crate::commands) async fn demo(context: &Context, seed: u64) -> eyre::Result<Option<SelectedCluster>> {
     refuse_read_only(&context.options, None)?;
     require_terminal()?;
     let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
     let mut wizard = Wizard::blank(true, None, Arc::new(plan_erasing));
-    let ending = run_wizard(&mut wizard, EffectRunner::simulated(clock), appearance).await.wrap_err(TERMINAL_FAILED)?;
-    Ok(wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor))
+    let mut runner = EffectRunner::simulated(clock);
+    let ending = run_wizard(&mut wizard, &mut runner, appearance).await.wrap_err(TERMINAL_FAILED)?;
+    let Some(spec) = wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor) else { return Ok(None) };
+    let Some(TestedCluster { cluster, times }) = runner.into_tested_cluster() else {
+        return Ok(Some(context.simulated(&spec.name, &scenario_from_spec(&spec)?, seed, Clock::start().now())));
+    };
+
+    // The monitor runs in real time, from where the faster clock of the wizard has arrived.
+    let clock = Clock::starting_at(clock.now());
+    cluster.set_clock(move || clock.now());
+    let mut selected = context.on_simulator(&spec.name, &spec.name, cluster, clock);
+    selected.app.handle(Event::Past { left: Vec::new(), times }, clock.now());
+    Ok(Some(selected))
 }
 
 fn require_terminal() -> Result<(), UserError> {

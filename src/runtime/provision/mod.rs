@@ -26,7 +26,7 @@ pub(crate) use known_hosts::KnownHosts;
 pub(crate) use local_host::{LocalHost, read_secret};
 pub(crate) use log::Log;
 pub(crate) use progress::ProgressLines;
-pub(crate) use test_run::{EndedTest, TestRun};
+pub(crate) use test_run::{EndedTest, TestRun, TestedCluster};
 pub(crate) use test_view::TestView;
 pub(crate) use wizard::WizardFiles;
 pub use wizard::{EffectRunner, WizardEnding};

@@ -1,12 +1,13 @@
 //! A whole failover test: the monitor for it, the test, and what it leaves on the nodes.
 
+use core::cell::Cell;
 use std::path::Path;
 use std::sync::Arc;
 
 use super::failover_test::{run_all, test_failover};
 use super::{Connections, Log, TestView, scenario_from_spec};
 use crate::app::clock::rfc3339;
-use crate::app::{App, ClusterKind};
+use crate::app::{App, ClusterKind, DurationRecord};
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
 use crate::provision::plan::record_failover_test;
@@ -33,6 +34,13 @@ pub(crate) struct EndedTest {
     pub(crate) state: String,
     /// Why the test records or the time of the test could not be removed or written.
     pub(crate) errors: Vec<String>,
+}
+
+/// The cluster of the demo after its failover test. The monitor continues with it.
+pub(crate) struct TestedCluster {
+    pub(crate) cluster: SimulatedCluster,
+    /// What the test has measured, oldest first.
+    pub(crate) times: Vec<DurationRecord>,
 }
 
 impl TestRun {
@@ -63,16 +71,21 @@ impl TestRun {
     }
 
     /// Runs the test of the demo: a move and two fencings on a simulated cluster.
-    pub(super) async fn simulated(self) -> Result<EndedTest, UserError> {
+    pub(super) async fn simulated(self, tested: &Cell<Option<TestedCluster>>) -> Result<EndedTest, UserError> {
         let Self { spec, facts, clock, mut view } = self;
-        let cluster = SimulatedCluster::new(Sim::new(&scenario_from_spec(&spec)?, 1, clock.now()), move || clock.now());
+        let sim = Sim::with_records(&scenario_from_spec(&spec)?, 1, clock.now());
+        let cluster = SimulatedCluster::new(sim, move || clock.now());
         let connections = Arc::new(Connections::simulated_cluster(&cluster, spec.names(), clock));
         let app = App::new(ClusterKind::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
         let mut session = HeadlessSession::start(app, connections.watched(), clock, StateDir::nowhere());
         let parts = [TestPart::Move, TestPart::FenceSecondary, TestPart::FencePrimary];
         let mut test = FailoverTest::with_parts(&spec, facts, &parts, clock.now());
         Box::pin(test_failover(&mut test, &mut session, &connections, clock, None, &mut view)).await;
+
+        let mut times: Vec<_> = session.app.times().cloned().collect();
+        times.reverse();
         session.stop().await;
+        tested.set(Some(TestedCluster { cluster, times }));
         Ok(EndedTest { test, state: String::new(), errors: Vec::new() })
     }
 }

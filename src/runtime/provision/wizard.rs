@@ -1,9 +1,11 @@
 //! Performs the effects of the wizard on real or simulated machines, and turns their reports into its events.
 
+use core::cell::Cell;
 use core::future::pending;
 use core::pin::Pin;
 use core::time::Duration;
 use std::path::PathBuf;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
@@ -13,7 +15,7 @@ use tokio::time::{Interval, MissedTickBehavior, interval};
 use super::demo::Demo;
 use super::driver::{self, log_output, log_start, perform};
 use super::survey::survey;
-use super::{Access, Connections, LocalHost, Log, Purpose, TestRun, TestView};
+use super::{Access, Connections, LocalHost, Log, Purpose, TestRun, TestView, TestedCluster};
 use crate::app::FaultOffer;
 use crate::cli::Options;
 use crate::error::UserError;
@@ -98,6 +100,8 @@ pub struct EffectRunner {
     /// The latest state of that test, until the wizard gets it.
     test_frame: watch::Sender<Option<TestFrame>>,
     test_cancel: watch::Sender<Cancel>,
+    /// Where the test of the demo leaves its cluster.
+    tested: Rc<Cell<Option<TestedCluster>>>,
 }
 
 impl EffectRunner {
@@ -127,6 +131,7 @@ impl EffectRunner {
             running_test: None,
             test_frame: watch::Sender::new(None),
             test_cancel: watch::Sender::new(Cancel::No),
+            tested: Rc::default(),
         }
     }
 
@@ -172,6 +177,10 @@ impl EffectRunner {
     /// The machines of the demo.
     pub fn simulated_machines(&self) -> Option<&SharedMachines> {
         if let Backend::Simulated(Some(demo)) = &self.backend { Some(&demo.machines) } else { None }
+    }
+
+    pub(crate) fn into_tested_cluster(self) -> Option<TestedCluster> {
+        self.tested.take()
     }
 
     fn send(&self, event: WizardEvent) {
@@ -308,6 +317,7 @@ impl EffectRunner {
             }
             Backend::Simulated(_) => None,
         };
+        let tested = Rc::clone(&self.tested);
         Some(Box::pin(async move {
             let mut run = TestRun { spec: Arc::clone(&spec), facts: connections.read().await, clock, view };
             let ended = match real {
@@ -323,7 +333,7 @@ impl EffectRunner {
                     }
                     Box::pin(run.on_machines(&connections, &TestPart::ALL, &folder, state)).await
                 }
-                None => Box::pin(run.simulated()).await,
+                None => Box::pin(run.simulated(&tested)).await,
             };
             match ended {
                 Ok(ended) => failover_test_text(&spec, &ended.test, clock.now(), false) + &ended.errors.join("\n"),
@@ -361,8 +371,8 @@ impl EffectRunner {
         Some(WizardEvent::Faults(faults))
     }
 
-    pub(super) async fn close(self) {
-        if let Some(connections) = self.connections {
+    pub(super) async fn close(&mut self) {
+        if let Some(connections) = self.connections.take() {
             connections.close().await;
         }
     }

@@ -17,11 +17,11 @@ use crate::wizard::event::WizardEvent;
 /// Runs the wizard until the user leaves it.
 pub(crate) async fn run_wizard(
     wizard: &mut Wizard,
-    mut runner: EffectRunner,
+    runner: &mut EffectRunner,
     appearance: Appearance,
 ) -> io::Result<WizardEnding> {
     let mut guard = TerminalGuard::take(false)?.marking_pastes()?;
-    let ending = event_loop(wizard, &mut runner, appearance, &mut guard).await;
+    let ending = event_loop(wizard, runner, appearance, &mut guard).await;
     drop(guard);
     runner.close().await;
     ending

@@ -166,6 +166,8 @@ fn the_wizard_needs_only_enter_on_simulated_machines() {
     terminal.wait_for("store-ip", 20);
     let monitor = terminal.screen();
     assert!(!monitor.contains("web"), "{monitor}");
+    terminal.keys("H");
+    terminal.wait_for("Incidents: 3", 20);
     terminal.keys("\x03");
     assert_eq!(terminal.wait_for_exit(10), 0);
 }
