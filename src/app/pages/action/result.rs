@@ -4,7 +4,7 @@ use super::operations::put_commands;
 use super::sections::{put_places, put_undo, remark};
 use super::{ActionKeys, COMMANDS, COPY};
 use crate::action::plan::{ActionPlan, Undo};
-use crate::action::remark::RemarkKind;
+use crate::action::undo_list::undo_refusal;
 use crate::action::{self, ActionVerdict, OutagePhase, OutageTimeline, Outcome};
 use crate::app::App;
 use crate::app::actions::{CurrentAction, Stage};
@@ -96,20 +96,9 @@ fn undo_now(plan: &ActionPlan, app: &App) -> Undo {
     }
     let undo = &plan.undo;
     let Undo::By(intent) = undo else { return undo.clone() };
-    // Its plan needs a new reading of the nodes.
-    if intent.is_of_stack() {
-        return undo.clone();
-    }
-    match action::catalog::plan(intent, app.situation()) {
-        Ok(_) => undo.clone(),
-        // The status can still show the constraint that this move has removed.
-        Err(refusal)
-            if refusal.reasons.iter().all(|reason| reason.kind == RemarkKind::PendingMove)
-                && app.leftovers().is_empty() =>
-        {
-            undo.clone()
-        }
-        Err(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.text).unwrap_or_default()),
+    match undo_refusal(intent, app.situation(), !app.leftovers().is_empty()) {
+        None => undo.clone(),
+        Some(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.text).unwrap_or_default()),
     }
 }
 
