@@ -1,11 +1,11 @@
 # A node of a two-node cluster loses power: fencing, failover, resync, and the move back.
 #
 # The cluster is simulated. The tape waits for text on the screen, never for a time; the pauses are for viewers. Play it with
-# `vhs demo.tape`; tests/processes/demo/tape.rs plays it on the built binary; docs/picture makes the pictures of the README.
+# `vhs demo.tape`; tests/processes/demo/tape.rs plays it on the built binary; packaging/pictures makes the pictures of the README.
 #
 # hatui-player: cols=120 rows=36
 
-Output docs/demo.gif
+Output docs/pictures/demo.gif
 Require hatui
 Set Shell bash
 Set FontSize 14
@@ -32,12 +32,12 @@ Type "k"
 # ha-node-2 fences it before it recovers the service. Meanwhile: the per-node view.
 Wait+Screen /ha-node-1 lost, fencing pending/
 Sleep 400ms
-Screenshot docs/overview.png
+Screenshot docs/pictures/overview.png
 Type "v"
 Wait+Screen /per-node view/
 Wait+Screen /d only differences/
 Sleep 100ms
-Screenshot docs/per-node.png
+Screenshot docs/pictures/per-node.png
 Sleep 1500ms
 Escape
 Wait+Screen /q quit/
@@ -47,7 +47,7 @@ Type "S"
 Wait+Screen /● fenced/
 Wait+Screen /web recovered in \d/
 Sleep 1s
-Screenshot docs/stage.png
+Screenshot docs/pictures/stage.png
 Sleep 2s
 
 # The downtime of each resource.
@@ -55,7 +55,7 @@ Type "T"
 Wait+Screen /Y copy/
 Wait+Screen /web-app down \d/
 Sleep 2s
-Screenshot docs/times.png
+Screenshot docs/pictures/times.png
 Escape
 Wait+Screen /P pause  Esc back/
 Type "S"
@@ -70,7 +70,7 @@ Type "Gkk"
 Enter
 Wait+Screen /systemd:nginx/
 Sleep 3s
-Screenshot docs/details.png
+Screenshot docs/pictures/details.png
 Escape
 Wait+Screen /q quit/
 Hide
@@ -94,7 +94,7 @@ Sleep 1s
 Type "p"
 Wait+Screen /store .Promoted. +ha-node-2 +→ +ha-node-1/
 Sleep 1s
-Screenshot docs/preview.png
+Screenshot docs/pictures/preview.png
 Sleep 2s
 Tab
 Sleep 600ms
@@ -129,7 +129,7 @@ Type "yes"
 Enter
 Wait+Screen /install packages/
 Sleep 300ms
-Screenshot docs/provision.png
+Screenshot docs/pictures/provision.png
 Ctrl+C
 Wait+Screen /Ctrl-C leaves now|cancelled/
 Ctrl+C

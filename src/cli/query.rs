@@ -13,7 +13,7 @@ use super::seconds;
 // clap leaves the group of a struct with a flattened field empty.
 #[group(args = ["json", "demo", "wait"])]
 pub struct QueryArgs {
-    /// Print JSON, as described in docs/*-json.md.
+    /// Print JSON, as described in docs/reference/json.
     #[arg(long)]
     pub json: bool,
     /// Use a simulated cluster.

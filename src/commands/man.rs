@@ -6,7 +6,7 @@ use std::process::{Command, ExitCode, ExitStatus, Stdio};
 use super::print;
 use crate::error::UserError;
 
-const MANUAL: &str = include_str!("../../docs/hatui.1");
+const MANUAL: &str = include_str!("../../docs/reference/hatui.1");
 
 pub(super) fn show() -> Result<ExitCode, UserError> {
     let was_shown = io::stdout().is_terminal() && run_man().is_ok_and(|status| status.success());

@@ -1,4 +1,4 @@
-//! The output of `hatui config`, as JSON (`docs/config-json.md`) and text.
+//! The output of `hatui config`, as JSON (`docs/reference/json/config.md`) and text.
 
 use std::collections::BTreeSet;
 

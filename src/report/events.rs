@@ -10,7 +10,7 @@ use crate::model::{LogEvent, Severity, Text};
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 1;
 
-/// An event in JSON (`docs/events-json.md`).
+/// An event in JSON (`docs/reference/json/events.md`).
 #[derive(Serialize)]
 struct JsonEvent<'a> {
     #[serde(rename = "hatui-events")]

@@ -1,4 +1,4 @@
-//! The result of a failover test, as text, Markdown and JSON (`docs/provision-json.md`).
+//! The result of a failover test, as text, Markdown and JSON (`docs/reference/json/provision.md`).
 
 use core::time::Duration;
 use std::fmt::Write as _;

@@ -10,7 +10,7 @@ use crate::model::{LogLine, NodeName};
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 1;
 
-/// The lines, oldest first, as JSON (`docs/logs-json.md`) or text.
+/// The lines, oldest first, as JSON (`docs/reference/json/logs.md`) or text.
 pub fn logs(app: &App, logs: &Logs, json: bool, ascii: bool) -> String {
     if json {
         plain(logs.lines.iter().map(|(node, line)| Line::plain(json_line(node, line))), false)

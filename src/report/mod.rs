@@ -1,4 +1,4 @@
-//! The output of the subcommands: text, JSON (`docs/*-json.md`) and exit codes.
+//! The output of the subcommands: text, JSON (`docs/reference/json`) and exit codes.
 //!
 //! Pure: a cluster and a time in, text out. Unknown facts are printed as unknown, never omitted.
 

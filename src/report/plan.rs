@@ -1,4 +1,4 @@
-//! An action with its preview and result, as JSON (`docs/plan-json.md`) and text.
+//! An action with its preview and result, as JSON (`docs/reference/json/plan.md`) and text.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! The plan of `hatui provision`, as text and JSON (`docs/provision-json.md`).
+//! The plan of `hatui provision`, as text and JSON (`docs/reference/json/provision.md`).
 
 use core::time::Duration;
 

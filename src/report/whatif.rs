@@ -1,4 +1,4 @@
-//! The answers of `hatui what-if`, as JSON (`docs/what-if-json.md`) and text.
+//! The answers of `hatui what-if`, as JSON (`docs/reference/json/what-if.md`) and text.
 
 use core::cmp::Reverse;
 use core::slice;

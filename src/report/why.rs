@@ -1,4 +1,4 @@
-//! The explanation of `hatui why`, as JSON (`docs/why-json.md`) and text.
+//! The explanation of `hatui why`, as JSON (`docs/reference/json/why.md`) and text.
 
 use serde_json::{Value, json};
 

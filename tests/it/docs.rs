@@ -21,6 +21,11 @@ fn files(folder: &str, extension: &str) -> Vec<String> {
     matching.map(|path| format!("{folder}/{}", path.file_name().unwrap().to_string_lossy())).collect()
 }
 
+/// The pages of the manual, without its index.
+fn pages() -> Vec<String> {
+    ["docs/start", "docs/guide", "docs/reference", "docs/reference/json"].map(|folder| files(folder, "md")).concat()
+}
+
 fn read(name: &str) -> String {
     std::fs::read_to_string(root().join(name)).unwrap()
 }
@@ -29,9 +34,12 @@ fn read(name: &str) -> String {
 fn the_manual_is_up_to_date() {
     let page = manual::page().unwrap();
     if std::env::var_os("HATUI_BLESS").is_some() {
-        std::fs::write(root().join("docs/hatui.1"), &page).unwrap();
+        std::fs::write(root().join("docs/reference/hatui.1"), &page).unwrap();
     }
-    assert!(page == read("docs/hatui.1"), "docs/hatui.1 is not up to date: HATUI_BLESS=1 cargo test --test it docs");
+    assert!(
+        page == read("docs/reference/hatui.1"),
+        "docs/reference/hatui.1 is not up to date: HATUI_BLESS=1 cargo test --test it docs"
+    );
 }
 
 #[test]

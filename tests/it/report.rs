@@ -166,7 +166,7 @@ async fn the_documentation_lists_exactly_the_keys() {
     for situation in &situations {
         keys(&status_json(situation), "", &mut written);
     }
-    let document = include_str!("../../docs/status-json.md");
+    let document = include_str!("../../docs/reference/json/status.md");
     let documented: BTreeSet<String> = document
         .lines()
         .filter_map(|line| line.strip_prefix("| `"))

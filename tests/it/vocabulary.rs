@@ -114,7 +114,7 @@ fn no_text_uses_a_replaced_term() {
     let mut paths: Vec<PathBuf> = folders.flat_map(|(folder, end)| files(&root.join(folder), end)).collect();
     let documents = ["README.md", "CHANGELOG.md", "BENCHMARKS.md", "CONTRIBUTING.md", "ARCHITECTURE.md"];
     // It lists the old terms.
-    paths.retain(|path| !path.ends_with("docs/upgrading.md"));
+    paths.retain(|path| !path.ends_with("docs/reference/upgrading.md"));
     paths.extend(documents.map(|name| root.join(name)));
     let mut found = Vec::new();
     for path in paths {

@@ -43,9 +43,9 @@ fn json_says_where_a_value_is_set_and_where_it_is_in_force() {
     let shared = written
         .iter()
         .map(|key| key.replace("needed_by[]", "needs[]").replace("entries[].force.", "entries[].values[].force."));
-    let in_manual = documented("docs/config-json.md");
+    let in_manual = documented("docs/reference/json/config.md");
     let missing: Vec<_> = shared.filter(|key| !in_manual.contains(key)).collect();
-    assert!(missing.is_empty(), "not in docs/config-json.md: {missing:#?}");
+    assert!(missing.is_empty(), "not in docs/reference/json/config.md: {missing:#?}");
 }
 
 #[test]

@@ -223,7 +223,7 @@ fn the_manual_goes_through_man_on_a_terminal_that_has_it() {
     let show = || Terminal::start(&[HATUI, "man"], 200, 2000, &[("PATH", home.0.to_str().unwrap())]);
     show().wait_for(".SH NAME", 60);
     std::os::unix::fs::symlink("/usr/bin/wc", home.0.join("man")).unwrap();
-    let lines = include_str!("../../docs/hatui.1").lines().count();
+    let lines = include_str!("../../docs/reference/hatui.1").lines().count();
     show()
         .wait("the lines that `wc -l -` got", Duration::from_secs(20), |screen| screen.trim() == format!("{lines} -"));
 }

@@ -23,7 +23,9 @@ const SELECTING: &[&str] = &["--node", "-n", "-H", "--cluster", "-c", "--all", "
 
 fn pages() -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let files = root.join("docs").read_dir().unwrap().map(|entry| entry.unwrap().path());
+    let folders = ["docs/start", "docs/guide", "docs/reference", "docs/reference/json"];
+    let files =
+        folders.iter().flat_map(|folder| root.join(folder).read_dir().unwrap()).map(|entry| entry.unwrap().path());
     files.filter(|path| path.extension().is_some_and(|end| end == "md")).chain([root.join("README.md")]).collect()
 }
 

@@ -129,13 +129,13 @@ fn promtool_accepts_metrics_and_alerts() {
 #[test]
 fn manual_lists_each_metric_and_alert() {
     let table = hatui::report::metrics::table();
-    assert!(include_str!("../../docs/metrics.md").contains(&format!("|---|\n{table}\n")), "{table}");
+    assert!(include_str!("../../docs/reference/metrics.md").contains(&format!("|---|\n{table}\n")), "{table}");
     let rules = include_str!("../../monitoring/alerts.yml");
     for name in regex::Regex::new("hatui_[a-z_]+").unwrap().find_iter(rules) {
         assert!(table.contains(&format!("`{}`", name.as_str())), "{name:?}");
     }
     for alert in rules.lines().filter_map(|line| line.trim().strip_prefix("- alert: ")) {
-        let places = [include_str!("../../docs/monitoring.md"), include_str!("../../monitoring/alerts.test.yml")];
+        let places = [include_str!("../../docs/guide/alerts.md"), include_str!("../../monitoring/alerts.test.yml")];
         assert!(places.iter().all(|text| text.contains(alert)), "{alert}");
     }
 }

@@ -251,25 +251,25 @@ fn json_keys_match_documentation() {
         assert_eq!(tops.get_or_insert(top.clone()), &top, "{call}: every key is always there");
         keys(&json, "", &mut written);
     }
-    let documented_keys = documented("docs/plan-json.md");
+    let documented_keys = documented("docs/reference/json/plan.md");
     let missing: Vec<_> = written.difference(&documented_keys).collect();
-    assert!(missing.is_empty(), "not in docs/plan-json.md: {missing:#?}");
+    assert!(missing.is_empty(), "not in docs/reference/json/plan.md: {missing:#?}");
     let stale: Vec<_> = documented_keys.difference(&written).collect();
-    assert!(stale.is_empty(), "only in docs/plan-json.md: {stale:#?}");
+    assert!(stale.is_empty(), "only in docs/reference/json/plan.md: {stale:#?}");
     let what_if = hatui(&home, "what-if|matrix|--json|--node|127.0.0.1:1|--wait|2").json();
     let mut written = BTreeSet::new();
     keys(&what_if, "", &mut written);
-    let missing: Vec<_> = written.difference(&documented("docs/what-if-json.md")).cloned().collect();
-    assert!(missing.is_empty(), "not in docs/what-if-json.md: {missing:#?}");
+    let missing: Vec<_> = written.difference(&documented("docs/reference/json/what-if.md")).cloned().collect();
+    assert!(missing.is_empty(), "not in docs/reference/json/what-if.md: {missing:#?}");
     let why = hatui(&home, "why|web|--demo|two-nodes|--json").json();
     let mut written = BTreeSet::new();
     keys(&why, "", &mut written);
-    let missing: Vec<_> = written.difference(&documented("docs/why-json.md")).cloned().collect();
-    assert!(missing.is_empty(), "not in docs/why-json.md: {missing:#?}");
+    let missing: Vec<_> = written.difference(&documented("docs/reference/json/why.md")).cloned().collect();
+    assert!(missing.is_empty(), "not in docs/reference/json/why.md: {missing:#?}");
     let logs = hatui(&home, "logs|web|--demo|two-nodes|--json").out;
     let mut written = BTreeSet::new();
     keys(&serde_json::from_str(logs.lines().next().unwrap()).unwrap(), "", &mut written);
-    assert_eq!(written, documented("docs/logs-json.md"));
+    assert_eq!(written, documented("docs/reference/json/logs.md"));
 }
 
 #[test]
@@ -286,7 +286,7 @@ fn events_print_documented_json_lines_and_follow_until_sigint() {
         last = at;
         keys(&event, "", &mut written);
     }
-    assert_eq!(written, documented("docs/events-json.md"));
+    assert_eq!(written, documented("docs/reference/json/events.md"));
     let mut following = Command::new(env!("CARGO_BIN_EXE_hatui"))
         .args(["events", "--demo", "two-nodes", "--follow"])
         .env("HOME", &home.0)

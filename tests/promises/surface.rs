@@ -127,7 +127,8 @@ fn documented_json_keys_of_the_release_are_still_documented() {
     assert!(promised.lines().count() > 300);
     for line in promised.lines() {
         let (document, key) = line.split_once(' ').unwrap();
-        let text = std::fs::read_to_string(format!("{}/docs/{document}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let page = document.strip_suffix("-json.md").map_or(document.to_owned(), |name| format!("json/{name}.md"));
+        let text = std::fs::read_to_string(format!("{}/docs/reference/{page}", env!("CARGO_MANIFEST_DIR"))).unwrap();
         assert!(text.contains(&format!("\n| `{key}`")), "{line}");
     }
 }
@@ -136,7 +137,8 @@ fn documented_json_keys_of_the_release_are_still_documented() {
 #[test]
 fn documented_metrics_keep_their_names_and_labels() {
     let promised = released(RELEASE_0_2, "documented-metrics.txt");
-    let gone: Vec<&str> = promised.lines().filter(|row| !include_str!("../../docs/metrics.md").contains(row)).collect();
+    let gone: Vec<&str> =
+        promised.lines().filter(|row| !include_str!("../../docs/reference/metrics.md").contains(row)).collect();
     assert!(gone.is_empty() && promised.lines().count() > 40, "gone: {gone:#?}");
 }
 

@@ -47,7 +47,7 @@ impl Cli {
 /// The source and the output format of a command.
 #[derive(Debug, Clone)]
 pub struct QueryArgs {
-    /// Print JSON, as described in docs/*-json.md.
+    /// Print JSON, as described in docs/reference/json.
     pub json: bool,
     /// Use a simulated cluster; `hatui demo --list` lists the scenarios.
     pub demo: Option<String>,

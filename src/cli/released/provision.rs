@@ -22,7 +22,7 @@ pub enum Provision {
     Plan {
         /// Cluster file.
         file: ClusterFile,
-        /// Print JSON, as described in docs/provision-json.md.
+        /// Print JSON, as described in docs/reference/json/provision.md.
         json: bool,
         /// Write the files of the plan and its parts of the CIB to this directory, without secrets, instead of printing it.
         /// Existing machines are read for that; machines that hatui makes need no connection.
@@ -53,7 +53,7 @@ pub enum Provision {
         only: Vec<String>,
         /// Also write the report to this file, as Markdown.
         report: Option<PathBuf>,
-        /// Print JSON, as described in docs/provision-json.md.
+        /// Print JSON, as described in docs/reference/json/provision.md.
         json: bool,
     },
     /// Remove what hatui made. Data stays, unless --delete-data names its volume.

@@ -1,4 +1,4 @@
-//! The keys of the cluster file. `docs/cluster-file.md` describes each one.
+//! The keys of the cluster file. `docs/reference/cluster-file.md` describes each one.
 
 use core::time::Duration;
 
@@ -116,7 +116,7 @@ pub(super) const FIELDS: &[Field] = &[
 mod tests {
     use super::*;
 
-    const REFERENCE: &str = include_str!("../../../docs/cluster-file.md");
+    const REFERENCE: &str = include_str!("../../../docs/reference/cluster-file.md");
 
     /// The keys in the table below a heading. Each must have a type and a default.
     fn documented(heading: &str) -> Vec<&'static str> {

@@ -1,4 +1,4 @@
-//! The JSON of `hatui status --json` (`docs/status-json.md`). Its format is independent of the model's types.
+//! The JSON of `hatui status --json` (`docs/reference/json/status.md`). Its format is independent of the model's types.
 //!
 //! Every key is always present; unknown values are `null`. States of the cluster are spelled as by the tools; hatui's own
 //! (`verdict`, `severity`, `freshness`, …) are lower case.

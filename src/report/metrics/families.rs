@@ -7,7 +7,7 @@ macro_rules! families {
         $(pub(super) const $constant: Family<{ <[&str]>::len(&[$(stringify!($label)),*]) }> =
             Family { name: $name, labels: [$(stringify!($label)),*], help: $help };)+
 
-        /// The rows of the table in `docs/metrics.md`.
+        /// The rows of the table in `docs/reference/metrics.md`.
         pub fn table() -> String {
             [$(format!("| `{}` | {} | {} |\n", $name, $constant.labels.join(", "), $help)),+].concat()
         }

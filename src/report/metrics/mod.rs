@@ -1,4 +1,4 @@
-//! The cluster as metrics for Prometheus (`docs/metrics.md`). What is unknown or old has no sample.
+//! The cluster as metrics for Prometheus (`docs/reference/metrics.md`). What is unknown or old has no sample.
 
 mod corosync;
 mod drbd;

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use super::{files, read, root};
+use super::{files, pages, read, root};
 
 /// The lines of a document outside its blocks of code.
 fn prose(text: &str) -> impl Iterator<Item = &str> {
@@ -28,7 +28,7 @@ fn has_anchor(path: &Path, wanted: &str) -> bool {
 #[test]
 fn every_relative_link_has_a_target() {
     let mut broken = Vec::new();
-    for page in [files(".", "md"), files("docs", "md")].concat() {
+    for page in [files(".", "md"), pages()].concat() {
         let (text, own) = (read(&page), root().join(&page));
         for target in prose(&text).flat_map(targets) {
             let (file, wanted) = target.split_once('#').unwrap_or((target, ""));
@@ -44,9 +44,9 @@ fn every_relative_link_has_a_target() {
 
 #[test]
 fn every_page_is_in_a_table_of_contents() {
-    for page in files("docs", "md") {
-        let (index, link) = if page.ends_with("-json.md") {
-            ("docs/json.md", page.trim_start_matches("docs/"))
+    for page in pages() {
+        let (index, link) = if page.contains("/json/") {
+            ("docs/reference/scripts.md", page.trim_start_matches("docs/reference/"))
         } else {
             ("README.md", page.as_str())
         };

@@ -6,21 +6,21 @@ use hatui::provision::{EXAMPLE, Probe};
 use hatui::report::overview_text;
 
 use super::tables::assert_generated;
-use super::{files, read};
+use super::{pages, read};
 use crate::support::provision_fixtures::{facts, host};
 
 /// The pages that are for looking something up, beside those of the JSON formats.
 const REFERENCES: &[&str] = &[
-    "docs/agents.md",
-    "docs/cluster-file.md",
-    "docs/configuration.md",
-    "docs/keys.md",
-    "docs/provision-files.md",
-    "docs/screen.md",
-    "docs/syntax.md",
-    "docs/systems.md",
-    "docs/testing.md",
-    "docs/upgrading.md",
+    "docs/reference/agents.md",
+    "docs/reference/cluster-file.md",
+    "docs/reference/clusters-toml.md",
+    "docs/reference/keys.md",
+    "docs/reference/provision-files.md",
+    "docs/reference/screen.md",
+    "docs/reference/edit-syntax.md",
+    "docs/reference/systems.md",
+    "docs/reference/tested.md",
+    "docs/reference/upgrading.md",
 ];
 
 /// Whether the text before the first section has an output that a test writes.
@@ -32,8 +32,8 @@ fn begins_with_output(page: &str) -> bool {
 
 #[test]
 fn each_page_about_a_task_begins_with_an_output() {
-    let mut pages = files("docs", "md");
-    pages.retain(|page| !page.ends_with("-json.md") && !REFERENCES.contains(&page.as_str()));
+    let mut pages = pages();
+    pages.retain(|page| !page.contains("/json/") && !REFERENCES.contains(&page.as_str()));
     pages.retain(|page| !begins_with_output(page));
     assert!(pages.is_empty(), "pages without a command and its output: {pages:?}");
 }
@@ -47,7 +47,7 @@ fn provisioning_begins_with_the_plan_of_the_example_file() {
     let plan = plan(&spec, &facts);
     let overview = overview_text(&spec, &facts, &plan, plan.is_new);
     assert_generated(
-        "docs/provision.md",
+        "docs/reference/provision.md",
         &[("plan", format!("```text\n$ hatui provision plan\n{overview}[…]\n```\n"))],
     );
 }

@@ -94,7 +94,7 @@ fn keys_are_those_of_the_help() {
         ("page keys", key_table(page_keys())),
         ("mouse", help_table("MOUSE", &["mouse", "effect"])),
     ];
-    assert_generated("docs/keys.md", &parts);
+    assert_generated("docs/reference/keys.md", &parts);
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn signs_and_terms_are_those_of_the_help() {
     });
     let parts =
         [("signs", table(&["sign", "ASCII", "meaning"], rows)), ("terms", help_table("TERMS", &["term", "meaning"]))];
-    assert_generated("docs/screen.md", &parts);
+    assert_generated("docs/reference/screen.md", &parts);
 }
 
 #[test]
@@ -119,22 +119,22 @@ fn actions_are_those_of_the_parser() {
         effects.push((verb.description, usages.map(|usage| format!("`{usage}`")).collect()));
     }
     let rows = effects.iter().map(|(effect, usages)| format!("{effect} | {}", usages.join(", ")));
-    assert_generated("docs/actions.md", &[("commands", table(&["effect", "commands"], rows))]);
+    assert_generated("docs/reference/actions.md", &[("commands", table(&["effect", "commands"], rows))]);
 }
 
 #[test]
 fn every_finding_has_a_row() {
-    assert_rows("docs/findings.md", rule_names().map(str::to_owned));
+    assert_rows("docs/reference/findings.md", rule_names().map(str::to_owned));
 }
 
 #[test]
 fn findings_have_the_levels_of_their_test_cases() {
-    let rows = groups::<2>(r"(?m)^\| `([a-z-]+)` \| ([a-z, ]+) \|", &read("docs/findings.md"));
+    let rows = groups::<2>(r"(?m)^\| `([a-z-]+)` \| ([a-z, ]+) \|", &read("docs/reference/findings.md"));
     let cases: String = files("tests/it/findings", "toml").iter().map(String::as_str).map(read).collect();
     for [level, id] in groups::<2>(r#""(info|warning|critical) ([a-z-]+) [^":]+:"#, &cases) {
         // Events have the same form, with a subject in place of the id.
         let row = rows.iter().find(|row| row[0] == id);
-        assert!(row.is_none_or(|row| row[1].contains(&level)), "docs/findings.md: {id} can also be {level}");
+        assert!(row.is_none_or(|row| row[1].contains(&level)), "docs/reference/findings.md: {id} can also be {level}");
     }
 }
 
@@ -143,12 +143,12 @@ fn every_key_of_the_configuration_has_a_row() {
     let fields = groups::<1>(r#"Field::\w+\(\s*"([a-z-]+)""#, &read("src/config.rs"));
     // `cluster` is the name of the tables; `version` is read before the fields.
     let keys = fields.into_iter().flatten().filter(|key| key != "cluster");
-    assert_rows("docs/configuration.md", keys.chain(["version".to_owned()]));
+    assert_rows("docs/reference/clusters-toml.md", keys.chain(["version".to_owned()]));
 }
 
 #[test]
 fn examples_of_the_configuration_are_valid() {
-    for [example] in groups::<1>(r"(?s)```toml\n(.*?)```", &read("docs/configuration.md")) {
+    for [example] in groups::<1>(r"(?s)```toml\n(.*?)```", &read("docs/reference/clusters-toml.md")) {
         Config::parse(&example, Path::new("clusters.toml")).unwrap();
     }
 }

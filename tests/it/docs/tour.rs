@@ -1,4 +1,4 @@
-//! Plays the tables of `docs/tour.md` on the demo, in paused time.
+//! Plays the tables of `docs/start/tour.md` on the demo, in paused time.
 //!
 //! The first column of a row has the keys, each in backticks. All that the second column has in backticks must then appear on
 //! the screen.
@@ -19,7 +19,7 @@ use super::tables::assert_generated;
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};
 
-const PAGE: &str = "docs/tour.md";
+const PAGE: &str = "docs/start/tour.md";
 
 /// The time that a reader needs for a screen. It is longer than the second in which a changed page refuses keys.
 const GLANCE: Duration = Duration::from_millis(1500);

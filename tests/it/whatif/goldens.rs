@@ -209,15 +209,17 @@ fn every_json_key_is_documented() {
     let app = answered_app(THREE, 'W', (80, 24));
     let json = what_if_json(&app, Ok(QueryKind::Matrix));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();
-    let document =
-        std::fs::read_to_string(std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/what-if-json.md")).unwrap();
+    let document = std::fs::read_to_string(
+        std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/json/what-if.md"),
+    )
+    .unwrap();
     let mut missing = std::collections::BTreeSet::new();
     keys(&value, "", &mut |path| {
         if !document.contains(&format!("| `{path}` |")) {
             missing.insert(path.to_owned());
         }
     });
-    assert!(missing.is_empty(), "docs/what-if-json.md does not tell of {missing:?}");
+    assert!(missing.is_empty(), "docs/reference/json/what-if.md does not tell of {missing:?}");
 }
 
 fn keys(value: &serde_json::Value, path: &str, visit: &mut impl FnMut(&str)) {

@@ -1,4 +1,4 @@
-//! `docs/first-cluster.md`: its keys are pressed in the demo, and its pictures are the screens. `HATUI_BLESS=1` writes them again.
+//! `docs/start/first-cluster.md`: its keys are pressed in the demo, and its pictures are the screens. `HATUI_BLESS=1` writes them again.
 
 use std::path::{Path, PathBuf};
 
@@ -9,7 +9,7 @@ use hatui::wizard::WizardPage;
 use super::demo::DemoSession;
 
 fn path() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/first-cluster.md")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/start/first-cluster.md")
 }
 
 /// Compares the screen with the picture of this name.

@@ -1,6 +1,6 @@
 //! Plays `demo.tape` on the real binary in a real terminal.
 //!
-//! `HATUI_CAST=FILE` plays it with pauses and writes an asciicast, and one more for each screenshot; the script `docs/picture`
+//! `HATUI_CAST=FILE` plays it with pauses and writes an asciicast, and one more for each screenshot; the script `packaging/pictures`
 //! converts them to pictures.
 
 mod cast;
@@ -68,7 +68,7 @@ fn the_demo_tape_needs_only_hatui_and_no_timing() {
             Command::Type(key) if key == ESCAPE => {
                 assert!(matches!(commands.get(place + 1), Some(Command::Wait { .. })), "no Wait after Escape");
             }
-            Command::Screenshot(path) => assert!(path.starts_with("docs/"), "{path}"),
+            Command::Screenshot(path) => assert!(path.starts_with("docs/pictures/"), "{path}"),
             _ => {}
         }
     }
@@ -83,7 +83,7 @@ fn the_readme_shows_the_pictures_of_the_tape() {
     for step in demo().steps {
         let (Command::Output(path) | Command::Screenshot(path)) = step.command else { continue };
         assert!(readme.contains(&format!("({path})")), "README does not show {path}");
-        assert!(folder.join(&path).is_file(), "no {path}: run docs/picture");
+        assert!(folder.join(&path).is_file(), "no {path}: run packaging/pictures");
     }
 }
 
