@@ -6,8 +6,8 @@
 //! no struct, enum or variant gains a field or a variant, unless it is `#[non_exhaustive]` or has private fields. Where a released
 //! type cannot hold newer data, the function returns an error instead of losing it.
 //!
-//! Release 0.2.0 did add fields and variants to types of 0.1.0; `docs/reference/upgrading.md` lists them. Hidden items, `Debug` output and
-//! texts for people can change at any time.
+//! Release 0.2.0 did add fields and variants to types of 0.1.0; `docs/reference/compatibility.md` lists them.
+//! Hidden items, `Debug` output and texts for people can change at any time.
 //!
 //! # Layers
 //!

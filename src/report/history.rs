@@ -1,4 +1,4 @@
-//! Incidents as text, as Markdown for a ticket, and as JSON (`docs/reference/history.md`).
+//! Incidents as text, as Markdown for a ticket, and as JSON (`docs/reference/json/history.md`).
 
 mod json;
 mod markdown;

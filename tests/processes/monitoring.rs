@@ -135,7 +135,8 @@ fn manual_lists_each_metric_and_alert() {
         assert!(table.contains(&format!("`{}`", name.as_str())), "{name:?}");
     }
     for alert in rules.lines().filter_map(|line| line.trim().strip_prefix("- alert: ")) {
-        let places = [include_str!("../../docs/guide/alerts.md"), include_str!("../../monitoring/alerts.test.yml")];
+        let places =
+            [include_str!("../../docs/reference/monitoring.md"), include_str!("../../monitoring/alerts.test.yml")];
         assert!(places.iter().all(|text| text.contains(alert)), "{alert}");
     }
 }

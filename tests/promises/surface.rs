@@ -127,8 +127,9 @@ fn documented_json_keys_of_the_release_are_still_documented() {
     assert!(promised.lines().count() > 300);
     for line in promised.lines() {
         let (document, key) = line.split_once(' ').unwrap();
-        let page = document.strip_suffix("-json.md").map_or(document.to_owned(), |name| format!("json/{name}.md"));
-        let text = std::fs::read_to_string(format!("{}/docs/reference/{page}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let page = document.replace("-json", "");
+        let text =
+            std::fs::read_to_string(format!("{}/docs/reference/json/{page}", env!("CARGO_MANIFEST_DIR"))).unwrap();
         assert!(text.contains(&format!("\n| `{key}`")), "{line}");
     }
 }

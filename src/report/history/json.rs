@@ -1,4 +1,4 @@
-//! A history as JSON. `docs/reference/history.md` lists the keys.
+//! A history as JSON. `docs/reference/json/history.md` lists the keys.
 
 use serde_json::{Value, json};
 

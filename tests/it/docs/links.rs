@@ -1,4 +1,4 @@
-//! Each link between the documents has a target, and each page can be found from the README.
+//! Each link between the documents has a target, and each page can be found from the index.
 
 use std::path::Path;
 
@@ -28,7 +28,7 @@ fn has_anchor(path: &Path, wanted: &str) -> bool {
 #[test]
 fn every_relative_link_has_a_target() {
     let mut broken = Vec::new();
-    for page in [files(".", "md"), pages()].concat() {
+    for page in [files(".", "md"), files("docs", "md"), files("tests", "md"), pages()].concat() {
         let (text, own) = (read(&page), root().join(&page));
         for target in prose(&text).flat_map(targets) {
             let (file, wanted) = target.split_once('#').unwrap_or((target, ""));
@@ -43,15 +43,13 @@ fn every_relative_link_has_a_target() {
 }
 
 #[test]
-fn every_page_is_in_a_table_of_contents() {
-    for page in pages() {
-        let (index, link) = if page.contains("/json/") {
-            ("docs/reference/scripts.md", page.trim_start_matches("docs/reference/"))
-        } else {
-            ("README.md", page.as_str())
-        };
-        let text = read(index);
-        let mut listed = text.lines().filter(|line| line.starts_with('|')).flat_map(targets);
-        assert!(listed.any(|target| target == link), "the table in {index} does not list {page}");
-    }
+fn every_page_is_in_the_index() {
+    let index = read("docs/README.md");
+    let rows = index.lines().filter(|line| line.starts_with('|'));
+    let listed: Vec<_> = rows.flat_map(targets).map(|target| format!("docs/{target}")).collect();
+
+    let mut missing = pages();
+    missing.retain(|page| !listed.contains(page));
+    assert!(missing.is_empty(), "docs/README.md does not list {missing:?}");
+    assert_eq!(files("docs", "md"), ["docs/README.md"], "a page belongs into one of the folders");
 }

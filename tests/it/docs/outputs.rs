@@ -1,4 +1,4 @@
-//! Each page about a task begins with a command and its output. `tests/processes/examples.rs` runs those that take `--demo`.
+//! Each page about a task shows a command and its output. `tests/processes/examples.rs` runs those that take `--demo`.
 
 use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
@@ -6,35 +6,13 @@ use hatui::provision::{EXAMPLE, Probe};
 use hatui::report::overview_text;
 
 use super::tables::assert_generated;
-use super::{pages, read};
+use super::{files, read};
 use crate::support::provision_fixtures::{facts, host};
 
-/// The pages that are for looking something up, beside those of the JSON formats.
-const REFERENCES: &[&str] = &[
-    "docs/reference/agents.md",
-    "docs/reference/cluster-file.md",
-    "docs/reference/clusters-toml.md",
-    "docs/reference/keys.md",
-    "docs/reference/provision-files.md",
-    "docs/reference/screen.md",
-    "docs/reference/edit-syntax.md",
-    "docs/reference/systems.md",
-    "docs/reference/tested.md",
-    "docs/reference/upgrading.md",
-];
-
-/// Whether the text before the first section has an output that a test writes.
-fn begins_with_output(page: &str) -> bool {
-    let text = read(page);
-    let opening = text.split("\n## ").next().unwrap();
-    ["```console", "<!-- generated: ", "<!-- wizard: "].iter().any(|mark| opening.contains(mark))
-}
-
 #[test]
-fn each_page_about_a_task_begins_with_an_output() {
-    let mut pages = pages();
-    pages.retain(|page| !page.contains("/json/") && !REFERENCES.contains(&page.as_str()));
-    pages.retain(|page| !begins_with_output(page));
+fn each_page_about_a_task_shows_an_output() {
+    let mut pages = [files("docs/start", "md"), files("docs/guide", "md")].concat();
+    pages.retain(|page| !["```console", "```text"].iter().any(|fence| read(page).contains(fence)));
     assert!(pages.is_empty(), "pages without a command and its output: {pages:?}");
 }
 
@@ -47,7 +25,7 @@ fn provisioning_begins_with_the_plan_of_the_example_file() {
     let plan = plan(&spec, &facts);
     let overview = overview_text(&spec, &facts, &plan, plan.is_new);
     assert_generated(
-        "docs/reference/provision.md",
+        "docs/guide/grow.md",
         &[("plan", format!("```text\n$ hatui provision plan\n{overview}[…]\n```\n"))],
     );
 }

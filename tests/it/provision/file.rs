@@ -67,7 +67,8 @@ fn invalid_value_error_names_node_and_reason() {
 
 #[test]
 fn each_example_of_the_documentation_is_valid() {
-    let blocks = include_str!("../../../docs/reference/provision.md").split("```toml\n").skip(1);
+    let pages = [include_str!("../../../docs/guide/grow.md"), include_str!("../../../docs/reference/provision.md")];
+    let blocks = pages.iter().flat_map(|page| page.split("```toml\n").skip(1));
     let texts: Vec<_> = blocks.filter_map(|block| block.split("```").next()).collect();
     assert!(texts.len() > 3);
     for text in texts {

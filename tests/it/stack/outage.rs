@@ -25,7 +25,7 @@ pub(super) fn assert_in_order(text: &str, parts: &[&str]) {
 
 /// The lines that the manual shows for this command of the palette.
 fn example_of_the_manual(command: &str) -> Vec<&'static str> {
-    let rest = include_str!("../../../docs/reference/outage.md").split_once(&format!("\n:{command}\n")).unwrap().1;
+    let rest = include_str!("../../../docs/guide/survive.md").split_once(&format!("\n:{command}\n")).unwrap().1;
     rest.lines().take_while(|line| *line != "```").map(str::trim).collect()
 }
 

@@ -1,4 +1,5 @@
-//! `docs/start/first-cluster.md`: its keys are pressed in the demo, and its pictures are the screens. `HATUI_BLESS=1` writes them again.
+//! `docs/start/first-cluster.md`: its keys are pressed in the demo, and its pictures are the screens.
+//! `HATUI_BLESS=1` writes them again.
 
 use std::path::{Path, PathBuf};
 
@@ -36,35 +37,51 @@ fn letters(screen: &str) -> String {
     screen.chars().filter(char::is_ascii_alphabetic).collect()
 }
 
-#[tokio::test(start_paused = true)]
-async fn keys_of_the_manual_lead_to_its_pictures() {
+async fn build_with_the_defaults() {
     let mut session = DemoSession::start();
-    assert_picture("kind", &session);
     session.go_to(WizardPage::Machines).await;
-    session.keys(" ubuntu");
+    session.keys(" ");
     assert_picture("system", &session);
     session.keys("\n");
-    session.go_to(WizardPage::Network).await;
-    assert_picture("network", &session);
-    session.go_to(WizardPage::Storage).await;
-    session.keys("\t\t\t git\n\n");
-    session.assert_shows("▸ Patch server ○ no ○ yes");
-    session.keys("y");
-    assert_picture("storage", &session);
-    session.go_to(WizardPage::Service).await;
-    assert_picture("service", &session);
+
     session.go_to(WizardPage::Review).await;
     session.wait_for("Type yes to start").await;
     assert_picture("review", &session);
+
     session.keys("yes\n");
-    session.wait_for("build DRBD").await;
-    assert_picture("build", &session);
     session.wait_for("Testing the failover").await;
     session.assert_service_runs();
     session.wait_for("(Primary)").await;
     session.wait_for("is OFFLINE").await;
     assert_picture("test", &session);
+
     session.wait_for("The cluster is ready").await;
     assert_picture("result", &session);
     assert_eq!(session.key(Key::Enter), Some(WizardEnding::Monitor));
+}
+
+async fn build_the_classic_tutorial() {
+    let mut session = DemoSession::start();
+    session.go_to(WizardPage::Machines).await;
+    session.keys(" ubuntu\n");
+    session.go_to(WizardPage::Storage).await;
+    session.keys("\t\t\t git\n\n");
+    session.assert_shows("▸ Patch server ○ no ○ yes");
+    session.keys("y");
+    assert_picture("storage", &session);
+
+    session.go_to(WizardPage::Review).await;
+    session.wait_for("Type yes to start").await;
+    session.keys("yes\n");
+    session.wait_for("build DRBD").await;
+    session.wait_for("Testing the failover").await;
+    session.assert_service_runs();
+    session.wait_for("The cluster is ready").await;
+}
+
+/// One test for both ways, because a blessing of either writes the same file.
+#[tokio::test(start_paused = true)]
+async fn keys_of_the_manual_lead_to_its_pictures() {
+    build_with_the_defaults().await;
+    build_the_classic_tutorial().await;
 }
