@@ -10,6 +10,7 @@ use tokio::task::JoinSet;
 
 use super::fleet::Fleet;
 use super::history::{files, read_history, save};
+use super::node_task::MonitoredNode;
 use super::state::StateDir;
 use super::{Clock, NodePool, edit_input};
 use crate::app::event::{Effect, Event, ReportRequest};
@@ -53,11 +54,7 @@ impl Background {
                 self.history_reading = JoinSet::new();
                 self.history_reading.spawn(async move {
                     let progress = |count| send(Event::History(HistoryState::Reading(count)));
-                    let state = match read_history(&nodes, period, clock, CONNECT_TIMEOUT, progress).await {
-                        Ok(history) => HistoryState::Read(Arc::new(history)),
-                        Err(error) => HistoryState::Failed(error.in_one_line()),
-                    };
-                    send(Event::History(state));
+                    send(Event::History(history_state(&nodes, period, clock, progress).await));
                 });
             }
             Effect::CancelHistory => self.history_reading = JoinSet::new(),
@@ -76,6 +73,18 @@ impl Background {
             other => return Some(other),
         }
         None
+    }
+}
+
+async fn history_state(
+    nodes: &[MonitoredNode],
+    period: Period,
+    clock: Clock,
+    progress: impl FnMut(usize),
+) -> HistoryState {
+    match read_history(nodes, period, clock, CONNECT_TIMEOUT, progress).await {
+        Ok(history) => HistoryState::Read(Arc::new(history)),
+        Err(error) => HistoryState::Failed(error.in_one_line()),
     }
 }
 
@@ -100,4 +109,11 @@ pub fn answer_history_from(app: &mut App, path: PathBuf) {
         Err(error) => HistoryState::Failed(error.in_one_line()),
     };
     app.handle(Event::History(state), app.now());
+}
+
+/// Gives an app that waits for its history the last day of the nodes: for tests that have no terminal.
+#[doc(hidden)]
+pub async fn answer_history_from_nodes(app: &mut App, pool: &NodePool, clock: Clock) {
+    let state = history_state(&pool.nodes(), Period::days_before(clock.now(), 1), clock, |_| ()).await;
+    app.handle(Event::History(state), clock.now());
 }

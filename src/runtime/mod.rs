@@ -46,7 +46,7 @@ pub(crate) mod user_file;
 pub use appearance::{Environment, appearance_for};
 pub(crate) use background::Background;
 #[doc(hidden)]
-pub use background::answer_history_from;
+pub use background::{answer_history_from, answer_history_from_nodes};
 pub use clock::Clock;
 pub(crate) use home::home_dir;
 pub use node_pool::NodePool;

@@ -34,11 +34,11 @@ impl Monitor {
     async fn open() -> Self {
         let scenario = Scenario::named("two-nodes").unwrap();
         let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
-        let demo = SimulatedCluster::new(Sim::new(&scenario, 1, clock.now()), move || clock.now());
+        let demo = SimulatedCluster::new(Sim::with_records(&scenario, 1, clock.now()), move || clock.now());
         let kind = ClusterKind::Simulated("two-nodes".to_owned());
         let app = App::new(kind, Some(scenario.cluster()), &demo.nodes(), clock.now());
         let mut monitor = Self(Session::on(demo, clock, StateDir::nowhere()));
-        monitor.0.app = app.checking(CheckScope::Failover);
+        monitor.0.app = app.checking(CheckScope::Failover).on_service();
         monitor.wait_for(&["HEALTHY"]).await;
         monitor
     }
@@ -48,10 +48,11 @@ impl Monitor {
         screen_text(&painted(&mut self.0.app, appearance, 80, 24))
     }
 
-    fn press(&mut self, key: Key) {
+    async fn press(&mut self, key: Key) {
         for effect in self.0.app.handle(Event::Key(key), self.0.clock.now()) {
             match effect {
                 Effect::Inject(fault) => self.0.demo.press(fault).unwrap(),
+                Effect::ReadHistory(..) => self.0.answer_history().await,
                 effect => self.0.perform(effect),
             }
         }
@@ -97,7 +98,7 @@ async fn each_step_of_the_tour_shows_what_it_promises() {
         assert!(!monitor.0.quit, "hatui has quit before: {row}");
         let cells: Vec<_> = row.split('|').collect();
         for key in in_backticks(cells[1]).into_iter().flat_map(keys) {
-            monitor.press(key);
+            monitor.press(key).await;
         }
         monitor.wait_for(&in_backticks(cells[2])).await;
     }

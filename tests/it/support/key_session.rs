@@ -144,6 +144,10 @@ impl Session {
         }
     }
 
+    pub(crate) async fn answer_history(&mut self) {
+        hatui::runtime::answer_history_from_nodes(&mut self.app, &self.pool, self.clock).await;
+    }
+
     /// Starts a command that hatui knows nothing of.
     pub(crate) fn run_on_first_node(&mut self, argv: Argv) {
         let (run, node, job) = (RunId(u64::MAX), self.demo.nodes().remove(0), NodeJob::Ask(argv));
