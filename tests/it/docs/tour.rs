@@ -32,10 +32,10 @@ struct Monitor(Session);
 
 impl Monitor {
     async fn open() -> Self {
-        let scenario = Scenario::named("two-nodes").unwrap();
+        let scenario = Scenario::named("recovered").unwrap();
         let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
         let demo = SimulatedCluster::new(Sim::with_records(&scenario, 1, clock.now()), move || clock.now());
-        let kind = ClusterKind::Simulated("two-nodes".to_owned());
+        let kind = ClusterKind::Simulated("recovered".to_owned());
         let app = App::new(kind, Some(scenario.cluster()), &demo.nodes(), clock.now());
         let mut monitor = Self(Session::on(demo, clock, StateDir::nowhere()));
         monitor.0.app = app.checking(CheckScope::Failover).on_service();
