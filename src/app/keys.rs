@@ -183,7 +183,8 @@ impl App {
             Command::Suspend => self.context.effects.push(Effect::Suspend),
             Command::Quit if screen.overlays.is_empty() => self.quit_unless_collecting(),
             Command::Quit => self.back(),
-            Command::Config | Command::Edit | Command::Add | Command::Delete | Command::Undo | Command::Apply => {
+            Command::Undo => self.open_changes(),
+            Command::Config | Command::Edit | Command::Add | Command::Delete | Command::Apply => {
                 self.run_config_command(command);
             }
             // The commands of single pages.

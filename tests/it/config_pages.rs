@@ -202,7 +202,7 @@ async fn read_only_offers_no_change_and_no_key_acts_on_a_hidden_row() {
     expect(&mut session, ":pcs property\nf", "close this page first").await;
     session.app = session.app.read_only(true);
     assert!(!screen(&mut session).contains("E edit"));
-    for key in ["E", "+", "-", "Z", "A"] {
+    for key in ["E", "+", "-", "A"] {
         expect(&mut session, key, "read-only: nothing can be changed").await;
     }
 }

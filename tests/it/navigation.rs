@@ -199,3 +199,18 @@ async fn the_end_of_maintenance_mode_is_preselected() {
     session.run_action("maintenance mode").await;
     expect(session, "m", "▸2 end maintenance of").await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_list_of_changes_drops_nothing_and_undoes_nothing_when_read_only() {
+    let mut session = first_screen().await;
+    type_keys(&mut session, ":resource meta web priority=3\n");
+    session.run_action("the edit").await;
+    expect(&mut session, ":config web-ip\nE", "Optional parameters").await;
+    expect(&mut session, "10.10.0.9^s", "1 change collected").await;
+
+    expect(&mut session, "eZ", "priority=3: done").await;
+    expect(&mut session, "o", "1 change collected").await;
+    session.app = session.app.read_only(true);
+    expect(&mut session, "0Z", "priority=3: done").await;
+    expect(&mut session, "\n", "read-only: nothing can be changed").await;
+}

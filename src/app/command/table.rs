@@ -89,7 +89,7 @@ pub const KEYS: &[PageKeys] = &[
         configure(&[Char('E')], Edit, "edit", "edit the selection, or fix a finding"),
         configure(&[Char('+')], Add, "add", "add a resource, a constraint …"),
         configure(&[Char('-')], Delete, "delete", "delete the selection"),
-        configure(&[Char('Z')], Undo, "undo", "list your changes, and undo one"),
+        view(&[Char('Z')], Undo, "undo", "list your changes, and undo one"),
         configure(&[Char('A')], Apply, "apply", "preview the collected changes, as one"),
     ]),
     on(KeyPage::AllInput, &[
@@ -104,6 +104,7 @@ pub const KEYS: &[PageKeys] = &[
         usual(Left, "list only the entries, with the details beside them"),
         usual(Right, "list all values"),
         key(&[Key::Delete, Char('-')], Delete, "delete the selection"),
+        usual(Undo, "drop the last collected change; without one, list your changes"),
     ]),
     on(KeyPage::History, &[
         usual(Up, "select an incident or a line of its story; scroll the lanes"),

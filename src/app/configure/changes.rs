@@ -1,4 +1,4 @@
-//! What the keys for edit, add, delete and undo do with the selection.
+//! What the keys for edit, add and delete do with the selection.
 
 use super::forms::{FormSubject, level_deletion, setting_verb, unsupported};
 use super::rows::RowTarget;
@@ -21,13 +21,6 @@ impl App {
             _ if self.context.paused.take().is_some() => {
                 self.context.notify("display resumed: check the current state, then press again");
             }
-            Command::Undo => match self.collected_edits().last().map(ToString::to_string) {
-                Some(last) => {
-                    self.drop_collected_edit();
-                    self.context.notify(format!("dropped: {last}"));
-                }
-                None => self.open_changes(),
-            },
             Command::Apply => self.send_collected_edits(),
             _ => self.change_selection(command),
         }

@@ -61,6 +61,15 @@ impl App {
             return true;
         }
 
+        if command == Command::Undo
+            && !self.actions.is_running()
+            && let Some(last) = self.collected_edits().last().map(ToString::to_string)
+        {
+            self.drop_collected_edit();
+            self.context.notify(format!("dropped: {last}"));
+            return true;
+        }
+
         let size = self.list_size();
         let Some(ConfigPage::List(list)) = self.config.pages.last_mut() else { return false };
         match command {
