@@ -1,4 +1,4 @@
-# A node of a two-node cluster loses power: fencing, failover, resync, and the move back.
+# A node of a two-node cluster loses power: fencing, failover, its story, the resync, and the move back from the menu.
 #
 # The cluster is simulated. The tape waits for text on the screen, never for a time; the pauses are for viewers. Play it with
 # `vhs demo.tape`; tests/processes/demo/tape.rs plays it on the built binary; packaging/pictures makes the pictures of the README.
@@ -15,63 +15,51 @@ Set Padding 20
 Set TypingSpeed 60ms
 Set WaitTimeout 60s
 
-# Healthy: the service runs on ha-node-1, both DRBD copies are UpToDate.
-Type "hatui demo two-nodes --seed 1"
+# Healthy: the service runs on ha-node-1.
+Type "hatui demo --seed 1"
 Sleep 500ms
 Enter
-Wait+Screen /HEALTHY/
-Wait+Screen /store +Promoted +ha-node-1/
-Sleep 2s
+Wait+Screen /web runs on ha-node-1; ha-node-2 can take over/
+Sleep 3s
 
-# ha-node-1 loses power.
+# What would happen after each failure.
+Type "W"
+Wait+Screen /9 cases: 9 recover/
+Sleep 3s
+Screenshot docs/pictures/failover.png
+
+# ha-node-1 loses power. ha-node-2 fences it, and recovers the service.
+Type "S"
+Wait+Screen /\[S Stage\]/
+Sleep 1500ms
 Type "!"
 Wait+Screen /k  . power off ha-node-1/
 Sleep 1500ms
 Type "k"
-
-# ha-node-2 fences it before it recovers the service. Meanwhile: the per-node view.
-Wait+Screen /ha-node-1 lost, fencing pending/
-Sleep 400ms
-Screenshot docs/pictures/overview.png
-Type "v"
-Wait+Screen /per-node view/
-Wait+Screen /d only differences/
-Sleep 100ms
-Screenshot docs/pictures/per-node.png
-Sleep 1500ms
-Escape
-Wait+Screen /q quit/
-
-# The recovery on the stage.
-Type "S"
 Wait+Screen /● fenced/
 Wait+Screen /web recovered in \d/
 Sleep 1s
 Screenshot docs/pictures/stage.png
 Sleep 2s
 
-# The downtime of each resource.
-Type "T"
-Wait+Screen /Y copy/
-Wait+Screen /web-app down \d/
+# The story of that incident, and what each node reports.
+Type "H"
+Wait+Screen /Incidents: 4/
+Sleep 4s
+Screenshot docs/pictures/history.png
+Type "v"
+Wait+Screen /d only differences/
 Sleep 2s
-Screenshot docs/pictures/times.png
-Escape
-Wait+Screen /P pause  Esc back/
-Type "S"
-Wait+Screen /q quit/
-Wait+Screen /store +Promoted +ha-node-2/
-Wait+Screen /web-app +Started +ha-node-2/
-Sleep 1s
+Screenshot docs/pictures/per-node.png
 
-# The service on ha-node-2, while ha-node-1 boots.
-Type "2"
-Type "Gkk"
-Enter
-Wait+Screen /systemd:nginx/
-Sleep 3s
-Screenshot docs/pictures/details.png
-Escape
+# The configuration, while ha-node-1 boots.
+Type "0o"
+Wait+Screen /Needed by/
+Type "jj"
+Wait+Screen /ip = 10.10.0.100/
+Sleep 2s
+Screenshot docs/pictures/config.png
+Type "0"
 Wait+Screen /q quit/
 Hide
 Wait+Screen@60s /ha-node-1 +online/
@@ -84,24 +72,25 @@ Sleep 4s
 Hide
 Wait+Screen@60s /[89]\d\.\d %/
 Show
-Wait+Screen@30s /HEALTHY/
+Wait+Screen@60s /web runs on ha-node-2; ha-node-1 can take over/
 Sleep 3s
+Screenshot docs/pictures/overview.png
 
-# The service moves back: preview, confirmation, verdict.
-Type "2g"
-Wait+Screen /▸. store-clone/
-Sleep 1s
-Type "p"
-Wait+Screen /store .Promoted. +ha-node-2 +→ +ha-node-1/
-Sleep 1s
+# The service moves back: menu, preview, confirmation, result.
+Type "M"
+Wait+Screen /▸ f +move web to ha-node-1/
+Sleep 3s
+Screenshot docs/pictures/menu.png
+Enter
+Wait+Screen /Run it/
+Sleep 3s
 Screenshot docs/pictures/preview.png
-Sleep 2s
 Tab
 Sleep 600ms
 Enter
 Wait+Screen /done in \d+\.\d s, web-app down \d/
-Sleep 500ms
 Sleep 3s
+Screenshot docs/pictures/result.png
 Escape
 Wait+Screen /q quit/
 
