@@ -26,11 +26,15 @@ pub(crate) struct RecordedCluster {
     pub(crate) cluster: String,
     /// The nodes, since many clusters have the same name.
     pub(crate) nodes: Vec<String>,
+    /// The name in `clusters.toml`, which tells a cluster from its copy; `None`: it was opened without one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) entry: Option<String>,
 }
 
 impl RecordedCluster {
-    pub(crate) fn of(cluster: &Cluster) -> Self {
+    pub(crate) fn of(cluster: &Cluster, title: Option<&str>) -> Self {
         Self {
+            entry: title.map(str::to_owned),
             cluster: cluster.name().map(Text::to_string).unwrap_or_default(),
             nodes: cluster.state().nodes.iter().map(|row| row.name.to_string()).collect(),
         }
@@ -38,6 +42,10 @@ impl RecordedCluster {
 
     /// `title`: the name in `clusters.toml`. A stopped cluster reports no name, so then the nodes decide.
     pub(super) fn is(&self, cluster: &Cluster, title: Option<&str>) -> bool {
+        if self.entry.as_deref().zip(title).is_some_and(|(own, present)| own != present) {
+            return false;
+        }
+
         let is_named = self.cluster.is_empty()
             || title == Some(self.cluster.as_str())
             || cluster.name().is_none_or(|name| name.as_str() == self.cluster);
@@ -90,4 +98,18 @@ pub(crate) enum RecordedUndo {
     Edit,
     /// Only the audit log has the action.
     Unrecorded,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::wire::Stamp;
+
+    #[test]
+    fn clusters_with_equal_nodes_differ_by_their_entry() {
+        let cluster = Cluster::new([NodeKey::new("a")], Stamp::default());
+        let record = RecordedCluster { nodes: vec!["a".to_owned()], ..RecordedCluster::of(&cluster, Some("test")) };
+
+        assert_eq!([Some("test"), None, Some("prod")].map(|title| record.is(&cluster, title)), [true, true, false]);
+    }
 }

@@ -50,7 +50,7 @@ impl Actions {
         let record = ActionRecord {
             plan: context.plan_id(self.plan_number),
             at: began.micros(),
-            place: RecordedCluster::of(&context.cluster),
+            place: RecordedCluster::of(&context.cluster, context.title.as_deref()),
             title: plan.title.clone(),
             result: ChangeResult::of(outcome),
             undo: RecordedUndo::of(plan, context.situation()),

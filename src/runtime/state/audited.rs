@@ -33,7 +33,7 @@ pub(super) fn audited_actions(directory: &Path) -> Vec<ActionRecord> {
         let action = actions.entry(command.plan.clone()).or_insert_with(|| ActionRecord {
             plan: command.plan,
             at,
-            place: RecordedCluster { cluster: command.cluster, nodes: Vec::new() },
+            place: RecordedCluster { cluster: command.cluster, nodes: Vec::new(), entry: None },
             title: command.title,
             result: ChangeResult::Sent,
             undo: RecordedUndo::Unrecorded,

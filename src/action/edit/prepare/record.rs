@@ -93,7 +93,7 @@ impl EditRecord {
     }
 
     pub(in crate::action) fn place(&self) -> RecordedCluster {
-        RecordedCluster { cluster: self.cluster.clone(), nodes: self.nodes.clone() }
+        RecordedCluster { cluster: self.cluster.clone(), nodes: self.nodes.clone(), entry: None }
     }
 
     pub(super) fn is_of(&self, cib: &CibDocument) -> bool {
