@@ -148,7 +148,7 @@ impl ChangeSources<'_> {
                 None => UndoWay::Command(format!("undo {}", position + 1).into()),
             },
             None if !edit.took_effect(cib) => UndoWay::No(Text::new(NOT_MADE)),
-            None if edit.is_undo() => UndoWay::Advice(Text::new("make the change again")),
+            None if edit.is_undo() => UndoWay::Advice(Text::new("run the original command again")),
             None => UndoWay::No(Text::new("already undone")),
         }
     }

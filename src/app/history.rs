@@ -140,6 +140,7 @@ impl App {
             | Command::Compare
             | Command::Stage
             | Command::Times
+            | Command::Undo
             | Command::Pause => !self.live().is_recorded(),
             _ => true,
         }

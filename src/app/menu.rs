@@ -37,6 +37,11 @@ impl Menu {
         self.chosen = self.chosen.saturating_add_signed(rows).min(self.entries.len().saturating_sub(1));
     }
 
+    fn only_entry_of(&self, key: Key) -> Option<usize> {
+        let first = self.entries.iter().position(|entry| entry.key == key);
+        first.filter(|_| self.entries.iter().filter(|entry| entry.key == key).count() == 1)
+    }
+
     fn next_section(&mut self) {
         let mut later = self.entries.iter().enumerate().skip(self.chosen + 1);
         self.chosen = later.find(|(_, entry)| entry.heading.is_some()).map_or(0, |(index, _)| index);
@@ -62,6 +67,8 @@ impl App {
             Some(Command::NextPane) => menu.next_section(),
             Some(Command::Back) => drop(self.context.screen.overlays.pop()),
             _ if let Some(rows) = Command::of_key(key).and_then(|command| delta(command, page)) => menu.move_by(rows),
+            // The service may have moved since the menu named its node.
+            _ if let Some(index) = menu.only_entry_of(key) => self.run_menu_entry(index),
             _ => {
                 self.context.screen.overlays.pop();
                 self.press(key);

@@ -84,7 +84,7 @@ impl App {
 
     /// Scrolls the page on top, or moves the selection.
     pub(super) fn step(&mut self, command: Command) {
-        if let Some(delta) = delta(command, PAGE)
+        if let Some(delta) = delta(command, PAGE.min(self.list_height()))
             && !self.scroll_overlay(delta)
         {
             self.move_selection(self.screen_state().focus, delta);

@@ -185,8 +185,9 @@ impl App {
             _ if input.is_empty() => return,
             // As a typed command, quit ends hatui, not only the page below.
             Some(Command::Quit) => return self.request_quit(),
+            Some(Command::Undo) if self.drop_last_collected() => return,
             // Typed, it means the same as on the command line.
-            Some(Command::Undo) if self.collected_edits().is_empty() => {}
+            Some(Command::Undo) => {}
             _ if action::undo_list::asks_for_list(input) => return self.open_changes(),
             Some(command) => return self.run(command),
             None => {}

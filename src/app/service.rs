@@ -4,8 +4,8 @@ use super::command::Command;
 use super::stage::is_service;
 use super::{App, DurationRecord, Pane, Subject};
 use crate::model::chain::VolumeChain;
-use crate::model::units::list;
-use crate::model::{Item, Takeover, Verdict};
+use crate::model::units::joined;
+use crate::model::{Failovers, Item, Role, Takeover, Verdict};
 
 impl App {
     /// Selects the first service as soon as the status has arrived, unless a key comes first.
@@ -43,22 +43,39 @@ impl App {
         }
     }
 
-    /// `web runs on a; b can take over`; `None`: there are several services, or the usual headline has more to say.
-    pub(crate) fn service_headline(&self) -> Option<String> {
+    /// The headline of a healthy cluster with one service, the longest form first. Empty if the usual headline has more to say.
+    pub(crate) fn service_headlines(&self) -> Vec<String> {
         let cluster = self.cluster();
-        let readiness = cluster.readiness();
-        let is_checked =
-            readiness.unusable_tool.is_none() && readiness.failovers.missing().is_none() && !cluster.is_recorded();
-        if cluster.verdict() != Verdict::Healthy || !is_checked || cluster.ignored_findings().next().is_some() {
-            return None;
+        let failovers = &cluster.readiness().failovers;
+        let has_caveat = cluster.readiness().unusable_tool.is_some()
+            || failovers.missing().is_some()
+            || cluster.is_recorded()
+            || cluster.ignored_findings().next().is_some();
+        let [service] = self.services().take(2).collect::<Vec<_>>()[..] else { return Vec::new() };
+        if has_caveat || cluster.verdict() != Verdict::Healthy {
+            return Vec::new();
         }
 
-        let mut services = self.services();
-        let service = services.next().filter(|_| services.next().is_none())?;
-        let Takeover::On(spares) = readiness.failovers.of_service(service)? else { return None };
-        let node = service.only_node().filter(|_| service.primitives().all(|part| !part.on.is_empty()))?;
-
-        Some(format!("{} runs on {node}; {} can take over", service.id(), list(&spares.iter().collect::<Vec<_>>())))
+        let id = service.id();
+        if let Some(part) = service.primitives().find(|part| part.on.is_empty()) {
+            let stopped = if service.primitives().all(|part| part.on.is_empty()) { id } else { &part.id };
+            return Vec::from_iter(
+                (part.target == Some(Role::Stopped)).then(|| format!("{stopped} is stopped on purpose")),
+            );
+        }
+        match (service.only_node(), failovers.of_service(service)) {
+            (Some(node), Some(Takeover::On(spares))) => {
+                let spares = joined(spares, ", ");
+                vec![format!("{id} runs on {node}; {spares} can take over"), format!("{id} on {node}, spare: {spares}")]
+            }
+            (Some(node), None) if *failovers == Failovers::Pending => {
+                vec![
+                    format!("{id} runs on {node}; checking which node can take over"),
+                    format!("{id} on {node}, checking the spare"),
+                ]
+            }
+            _ => Vec::new(),
+        }
     }
 
     /// What a key acts on in place of a service: promote on the clone of its volume, standby and fence on its node.

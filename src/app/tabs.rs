@@ -38,10 +38,10 @@ pub(crate) const TABS: [Tab; 6] = [
         label: label(Command::History, "History"),
         views: &[
             label(Command::History, "incidents"),
-            label(Command::Events, "events"),
+            label(Command::Events, "events and fencings"),
             label(Command::Times, "times"),
             label(Command::Logs, "logs"),
-            label(Command::Undo, "changes"),
+            label(Command::Undo, "changes and undo"),
         ],
     },
     Tab {

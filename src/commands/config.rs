@@ -27,7 +27,7 @@ pub(super) async fn config(context: &Context, args: &ConfigArgs) -> Result<ExitC
     if !context.files.paths.is_empty() {
         return Box::pin(from_files(context, args)).await;
     }
-    from_session(context, args, context.session(&args.query, false).await?).await
+    Box::pin(from_session(context, args, context.session(&args.query, false).await?)).await
 }
 
 async fn from_session(
@@ -48,7 +48,7 @@ async fn from_files(context: &Context, args: &ConfigArgs) -> Result<ExitCode, Us
         let mut session =
             HeadlessSession::start_with(past.app, vec![past.node], past.clock, StateDir::nowhere(), ReadMode::Watch);
         session.gather(args.query.wait.duration()).await;
-        return from_session(context, args, session).await;
+        return Box::pin(from_session(context, args, session)).await;
     }
     let history = &recorded.history;
     let state = history.states.get(recorded.position);

@@ -22,7 +22,7 @@ impl StatusFilter {
         for name in names {
             match name.strip_prefix("node=") {
                 Some(node) if kinds.contains(&OperandKind::Node) => {
-                    filter.add(node, &[OperandKind::Node], situation)?
+                    filter.add(node, &[OperandKind::Node], situation)?;
                 }
                 _ => filter.add(name, kinds, situation)?,
             }

@@ -207,7 +207,8 @@ pub(super) fn replication(context: &PageContext<'_>, filter: &StatusFilter, page
     for replica in shown {
         for volume in &replica.volumes {
             let size = volume.size_kib.map_or_else(|| "size unknown".to_owned(), units::size);
-            let copies = format!("{} of {} copies UpToDate", volume.up_to_date(), volume.wanted());
+            let caveat = if replica.split().is_some() { ", but they differ" } else { "" };
+            let copies = format!("{} of {} copies UpToDate{caveat}", volume.up_to_date(), volume.wanted());
             page.item(2, Line::plain(format!("{}/{}, {size}: {copies}", replica.name, volume.number)));
             self::copies(replica, volume, page);
             for resync in &volume.syncs {

@@ -20,10 +20,10 @@ const MAX_TARGET_WIDTH: usize = 24;
 /// The columns between two keys.
 const GAP: u16 = 2;
 
-/// Below this width, the key of the palette makes room for the keys of the selection.
+/// Below this width, the keys of the palette and the undo make room for the keys of the selection.
 const MIN_WIDTH_WITH_PALETTE: u16 = 100;
 
-/// Below this width, the key of the help does so too. The menu has both.
+/// Below this width, the key of the help does so too. The menu has all three.
 const MIN_WIDTH_WITH_HELP: u16 = 80;
 
 /// A key of the footer, with its place.
@@ -83,7 +83,7 @@ fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
     let mut hints = Vec::new();
     let mut free = Rect { x: row.x + 1, width: row.width.saturating_sub(2), ..row };
     let program_keys = scene.app.program_keys().into_iter().rev().filter(|key| match key.command {
-        Command::Palette => row.width >= MIN_WIDTH_WITH_PALETTE,
+        Command::Palette | Command::Undo => row.width >= MIN_WIDTH_WITH_PALETTE,
         Command::Help => row.width >= MIN_WIDTH_WITH_HELP,
         _ => true,
     });

@@ -7,7 +7,7 @@ use super::scene::Scene;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, cut, put, put_line, width};
 use super::{symbols, tabs};
-use crate::app::{Branch, ClusterKind, Line, RecoveryState, Tone, clock, labels};
+use crate::app::{Branch, ClusterKind, Line, RecoveryState, Tone, clock, first_fitting, labels};
 use crate::model::{Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Rule, Severity, verdict_word};
 
 /// The widest name of a DRBD resource.
@@ -62,7 +62,6 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         _ => format!(" {} ", clock::time(scene.app.now(), scene.utc_offset_s)),
     };
     let banners = banners(scene, short);
-    let service = scene.app.service_headline();
     let (tone, sign, word, text) = if let Some(text) = scene.app.planned_downtime() {
         (Tone::Warn, symbols::WARN, "PLANNED", text)
     } else if scene.cluster.is_stopped_as_planned() {
@@ -71,18 +70,21 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         (Tone::Dim, symbols::UNKNOWN, "UNKNOWN", "no cluster status in these records; H shows their history".to_owned())
     } else {
         let (tone, sign) = symbols::verdict(scene.cluster.verdict());
-        (tone, sign, verdict_word(scene.cluster), service.clone().unwrap_or_else(|| scene.app.headline()))
+        (tone, sign, verdict_word(scene.cluster), scene.app.headline())
     };
     let banners_width: usize = banners.iter().map(|(_, text)| width(text) + 1).sum();
     let room = usize::from(area.width).saturating_sub(banners_width);
     let name = cut(name(scene), room.saturating_sub(width(&clock)) / 3);
     let start = Line::of(Tone::Title, format!(" {name}  ")).and(tone, format!("{sign} {word}  "));
     let room = room.saturating_sub(start.columns() + 1);
-    // A problem, or the place of the service, matters more than the time of day.
-    if short && (tone != Tone::Good || service.is_some()) && width(&text) + width(&clock) > room {
+    // A problem matters more than the time of day.
+    if short && tone != Tone::Good && width(&text) + width(&clock) > room {
         clock.clear();
     }
-    let headline = scene.shortener().fit(&text, room.saturating_sub(width(&clock)));
+    let room = room.saturating_sub(width(&clock));
+    let mut of_service = if tone == Tone::Good { scene.app.service_headlines() } else { Vec::new() };
+    of_service.extend(of_service.last().map(|shortest| scene.shortener().with_short_names(shortest)));
+    let headline = first_fitting(of_service, room).unwrap_or_else(|| scene.shortener().fit(&text, room));
     let right = u16::try_from(banners_width + width(&clock)).unwrap_or(area.width).min(area.width);
     let left = Rect { width: area.width - right, ..area };
     put_line(buffer, left, &start.then(headline), scene);

@@ -78,17 +78,22 @@ fn way_to(page: KeyPage) -> Option<&'static [&'static str]> {
 }
 
 fn needs_hint(page: KeyPage, command: Command) -> bool {
-    match (page, command) {
-        // These exist only in a state that the way does not reach: the past, a long form, a statement, a move.
+    // The way does not reach their state: the past, a long form, a statement, a move that needs a name.
+    let is_absent = matches!(
+        (page, command),
         (_, Command::Earlier | Command::Later | Command::FindField)
-        | (KeyPage::PreviewWithName, Command::Toggle | Command::KeepConstraint)
-        // These are second ways to what has a hint.
-        | (_, Command::ChooseRun | Command::Pick | Command::ClearField)
-        | (KeyPage::Choice | KeyPage::RunningAction, Command::Quit | Command::Stage)
-        | (KeyPage::ActionResult, Command::Open) => false,
-        (_, Command::Overview | Command::NextTab | Command::PreviousTab | Command::Mark) => true,
-        _ => command.entry().is_none_or(|entry| entry.group != HelpGroup::Move),
-    }
+            | (KeyPage::PreviewWithName, Command::Toggle | Command::KeepConstraint)
+    );
+    let is_second_way = matches!(
+        (page, command),
+        (_, Command::ChooseRun | Command::Pick | Command::ClearField)
+            | (KeyPage::Choice | KeyPage::RunningAction, Command::Quit | Command::Stage)
+            | (KeyPage::ActionResult, Command::Open)
+    );
+    let only_moves = command.entry().is_some_and(|entry| entry.group == HelpGroup::Move)
+        && !matches!(command, Command::Overview | Command::NextTab | Command::PreviousTab | Command::Mark);
+
+    !(is_absent || is_second_way || only_moves)
 }
 
 #[tokio::test(start_paused = true)]
@@ -127,7 +132,7 @@ async fn the_first_screen_has_four_panes_the_service_and_its_keys() {
 
     let open: Vec<Pane> = ui::layout((80, 24), &session.app).panes.iter().map(|area| area.pane).collect();
     assert_eq!(open, [Pane::Nodes, Pane::Resources, Pane::Replication, Pane::Quorum]);
-    assert!(screen[0].contains("web runs on ha-node-1; ha-node-2 can take over"), "{screen:#?}");
+    assert!(screen[0].contains("web on ha-node-1, spare: ha-node-2"), "{screen:#?}");
     assert!(screen[23].contains("f failover web  p promote  F fence"), "{screen:#?}");
 
     type_keys(session, "f");
@@ -154,7 +159,7 @@ async fn tabs_change_by_key_and_by_mouse() {
     }
     expect(session, "<", "[v More]").await;
 
-    for view in ["y raw output", "S Stage", "S Stage", "H History", "e events"] {
+    for view in ["y raw output", "S Stage", "S Stage", "H History", "T times"] {
         click(session, view);
         expect(session, "", &format!("[{view}]")).await;
     }
@@ -210,6 +215,7 @@ async fn the_list_of_changes_drops_nothing_and_undoes_nothing_when_read_only() {
 
     expect(&mut session, "eZ", "priority=3: done").await;
     expect(&mut session, "o", "1 change collected").await;
+    expect(&mut session, "0:undo\n", "dropped: resource update web-ip").await;
     session.app = session.app.read_only(true);
     expect(&mut session, "0Z", "priority=3: done").await;
     expect(&mut session, "\n", "read-only: nothing can be changed").await;

@@ -59,7 +59,7 @@ fn the_screen_always_shows_that_it_is_a_demo() {
 fn keys_open_and_close_pages() {
     let mut terminal = demo(120, 40, &[]);
     for (keys, shown) in [
-        ("?", "show details of the selection"),
+        ("?", "Four things are enough"),
         ("v", "per-node view"),
         ("e", "events"),
         ("@", "hatui-watch"),

@@ -129,7 +129,7 @@ fn expired_lease<'a>(draft: &mut PlanDraft<'a>, lease: &Lease) -> Option<&'a Loc
         return Some(existing);
     }
     let fix = format!("remove it first: constraint remove {}", lease.id);
-    let text = format!("constraint {} of another hatui move exists", lease.id);
+    let text = format!("pinned by constraint {} of an earlier move", lease.id);
     draft.refuse(RemarkMessage { kind: RemarkKind::PendingMove, text }, fix);
     None
 }

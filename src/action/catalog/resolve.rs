@@ -78,13 +78,10 @@ pub(super) fn plan(
     }
     draft.finish(match kept.as_slice() {
         [] => Undo::No(format!("the changes on {discard} are discarded")),
-        kept => {
-            let remove = format!(
-                "it slows down writes, and is lost when it is full; to remove it: {}",
-                argv!["lvremove"].args(kept)
-            );
-            Undo::Words(format!("a snapshot on {discard} keeps the discarded data; {remove}"))
-        }
+        kept => Undo::Words(format!(
+            "a snapshot on {discard} keeps the discarded data until it is full: mount {} read-only, and copy what you need",
+            units::joined(kept, ", ")
+        )),
     })
 }
 

@@ -89,7 +89,7 @@ pub const KEYS: &[PageKeys] = &[
         configure(&[Char('E')], Edit, "edit", "edit the selection, or fix a finding"),
         configure(&[Char('+')], Add, "add", "add a resource, a constraint …"),
         configure(&[Char('-')], Delete, "delete", "delete the selection"),
-        view(&[Char('Z')], Undo, "undo", "list your changes, and undo one"),
+        view(&[Char('Z')], Undo, "undo", "list your changes, and undo one").footer("undo"),
         configure(&[Char('A')], Apply, "apply", "preview the collected changes, as one"),
     ]),
     on(KeyPage::AllInput, &[

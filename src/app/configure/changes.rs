@@ -26,6 +26,15 @@ impl App {
         }
     }
 
+    /// Drops the last collected change, and says so; `false`: there is none, or they are being applied.
+    pub(in crate::app) fn drop_last_collected(&mut self) -> bool {
+        let Some(last) = self.collected_edits().last().filter(|_| !self.actions.is_running()) else { return false };
+        let notice = format!("dropped: {last}");
+        self.drop_collected_edit();
+        self.context.notify(notice);
+        true
+    }
+
     /// The key that the footer of the overview offers before all others, with its label.
     pub(crate) fn likely_config_key(&self) -> Option<(Command, String)> {
         match self.collected_edits().len() {

@@ -61,12 +61,7 @@ impl App {
             return true;
         }
 
-        if command == Command::Undo
-            && !self.actions.is_running()
-            && let Some(last) = self.collected_edits().last().map(ToString::to_string)
-        {
-            self.drop_collected_edit();
-            self.context.notify(format!("dropped: {last}"));
+        if command == Command::Undo && self.drop_last_collected() {
             return true;
         }
 

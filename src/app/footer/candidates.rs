@@ -10,7 +10,8 @@ use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem
 const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "failover", |_| true);
 const PROMOTE: FooterKey = FooterKey::action(Command::Promote, "promote", |_| true);
 const PROMOTE_HERE: FooterKey = FooterKey { has_target: false, ..PROMOTE };
-const UNMOVE: FooterKey = FooterKey { has_target: false, ..FooterKey::action(Command::Unmove, "unmove", |_| true) };
+const UNMOVE: FooterKey =
+    FooterKey { has_target: false, ..FooterKey::action(Command::Unmove, "clear constraint", |_| true) };
 const DRBD: FooterKey = FooterKey::action(Command::Drbd, "drbd", |_| true);
 const CLEANUP: FooterKey = FooterKey::action(Command::Cleanup, "cleanup", |it| matches!(it, Intent::Cleanup(_)));
 const FENCE: FooterKey =
@@ -163,11 +164,11 @@ impl App {
                 likely: self
                     .move_key(root)
                     .into_iter()
-                    .chain([PROMOTE_HERE])
+                    .chain([UNMOVE, PROMOTE_HERE])
                     .chain(self.drill_key())
                     .chain([why])
                     .collect(),
-                others: vec![UNMOVE, STOP, MAINTENANCE],
+                others: vec![STOP, MAINTENANCE],
             }
         };
         if status.failed_resources().any(|id| parts.iter().any(|part| part.id == *id)) {

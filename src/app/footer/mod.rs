@@ -52,8 +52,12 @@ impl App {
     /// The keys of hatui itself, which end each footer.
     pub(crate) fn program_keys(&self) -> Vec<FooterKey> {
         let quit = if self.is_nested() { FooterKey::page(Command::Back, "back") } else { FooterKey::of(Command::Quit) };
-        let others = [Command::Menu, Command::Faults, Command::Palette, Command::Help].into_iter();
-        others.filter(|command| self.has_command(*command)).map(FooterKey::of).chain([quit]).collect()
+        let others = [Command::Menu, Command::Undo, Command::Faults, Command::Palette, Command::Help].into_iter();
+        others
+            .filter(|command| self.has_command(*command) && !(*command == Command::Undo && self.is_read_only()))
+            .map(FooterKey::of)
+            .chain([quit])
+            .collect()
     }
 
     /// Whether a key has an action for the current target that is not refused: only then the footer shows it.

@@ -11,7 +11,7 @@ use crate::wire::Stamp;
 
 /// The keys of the page. The first two need a split brain.
 const KEYS: &[(&str, &str)] =
-    &[("Tab", "select"), ("Enter", "plan"), ("f", "files"), ("r", "refresh"), ("d", "commands")];
+    &[("Tab", "select"), ("Enter", "plan"), ("f", "files"), ("r", "refresh"), ("d", "drbdadm")];
 
 /// The page that compares the copies. `keep`: the selected node.
 pub(super) fn page(

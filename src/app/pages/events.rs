@@ -45,5 +45,5 @@ pub(super) fn page(context: &PageContext<'_>, width: usize) -> Page {
         page.put(Line::of(Tone::Dim, context.no_match()));
     }
     let title = format!("{}, newest first{}", count(shown, "event"), context.filter_suffix());
-    Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[("/", "filter")] }
 }

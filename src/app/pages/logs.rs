@@ -38,5 +38,5 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         page.put(Line::of(Tone::Dim, format!("reading the logs of {}", waiting.join(", "))));
     }
     let title = format!("logs: {}, at {}{}", logs.of.name, context.time(logs.since), context.filter_suffix());
-    Page { title, lines: page.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[("/", "filter"), ("r", "refresh")] }
 }

@@ -239,7 +239,7 @@ impl App {
     }
 
     /// The number of lines that the page on top has for its rows.
-    fn list_height(&self) -> usize {
+    pub(super) fn list_height(&self) -> usize {
         self.screen_state().page_height().saturating_sub(self.top_page().map_or(0, |page| page.fixed)).max(1)
     }
 

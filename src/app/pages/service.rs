@@ -29,7 +29,9 @@ pub(crate) fn page(app: &App, service: &Item, width: usize) -> Page {
     let mut parts: Vec<&Primitive> = service.primitives().collect();
     parts.dedup_by_key(|part| &part.id);
     rows.extend(parts.iter().take(MAX_PARTS).map(|part| part_row(app, part, &volumes)));
-    list_lines(rows, width).into_iter().for_each(|line| page.verbatim(line));
+    for line in list_lines(rows, width) {
+        page.verbatim(line);
+    }
     if parts.len() > MAX_PARTS {
         page.note(&format!("{} more", parts.len() - MAX_PARTS));
     }

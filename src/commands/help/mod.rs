@@ -7,8 +7,10 @@ mod pages;
 mod table;
 
 use std::ffi::OsString;
+use std::io::Write;
 use std::process::ExitCode;
 
+use clap::builder::StyledStr;
 use clap::{Command, CommandFactory as _};
 
 pub(super) use completion::completion_script;
@@ -61,7 +63,8 @@ impl HelpRequest {
         let _ = match self {
             Self::Summary => print_styled(pages::first_screen(&root)),
             Self::Whole => pages::with_tasks(root).print_long_help(),
-            Self::Topic(name) | Self::MissingVerb(name) => print_styled(pages::topic(&root, name)),
+            Self::Topic(name) => print_styled(pages::topic(&root, name)),
+            Self::MissingVerb(name) => write!(std::io::stderr(), "{}", StyledStr::from(pages::topic(&root, name))),
         };
         ExitCode::from(if matches!(self, Self::MissingVerb(_)) { 64 } else { 0 })
     }

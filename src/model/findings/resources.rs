@@ -109,7 +109,11 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             let title = format!("{id} down: failed{what}");
             (critical(Rule::ResourceFailed, id, title), "failure not cleaned up")
         } else {
-            let title = format!("{id} runs on {}; had failed{what}", list(&nodes));
+            let title = if nodes.len() == 1 && own_failures.iter().all(|failure| nodes.contains(&&failure.node)) {
+                format!("{id} runs again; it failed{what}")
+            } else {
+                format!("{id} runs on {}; had failed{what}", list(&nodes))
+            };
             (warning(Rule::ResourceFailed, id, title), "failure not cleaned up")
         };
         let help = Fix::cleanup(id).after_repair();

@@ -132,6 +132,10 @@ impl Preview {
 
     /// The line for an action that interrupts no service.
     fn no_interruption(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Detail<SummaryLevel>> {
+        // No forecast knows what the probes will find.
+        if matches!(plan.intent, Intent::Refresh(_)) {
+            return None;
+        }
         if plan.intent.emptied().is_empty() {
             let is_settled = plan.forecast.as_ref().is_some_and(|forecast| forecast.unsettled.is_none());
             return Some(self.edit_effect(plan))

@@ -36,18 +36,12 @@ pub(crate) fn short_preview_lines(app: &App, width: usize) -> Vec<Line> {
 
 impl PreviewPage<'_> {
     pub(super) fn put(self, page: &mut PageBuilder) {
+        self.put_overview(page, self.current.is_unfolded || page.layout() == CommandLayout::Whole);
         if page.layout() == CommandLayout::Whole {
-            self.put_overview(page, true);
             self.put_forecast(page);
             self.put_commands_and_time(page);
         } else if self.current.is_unfolded {
-            for line in self.app.preview_summary(self.plan, self.preview).into_lines() {
-                put_summary_line(page, &line);
-            }
-            self.put_commands_and_time(page);
             self.put_forecast(page);
-        } else {
-            self.put_overview(page, false);
         }
     }
 
@@ -56,7 +50,9 @@ impl PreviewPage<'_> {
     fn summary(self) -> Vec<Detail<SummaryLevel>> {
         let mut lines = self.app.preview_summary(self.plan, self.preview).into_lines();
         let worst = lines.iter().find(|line| line.helps.is_some()).map(|line| line.level);
-        let worst = worst.filter(|level| *level >= SummaryLevel::Outage && !self.plan.intent.starts_stack());
+        let worst = worst.filter(|level| {
+            *level >= SummaryLevel::Outage && !self.plan.intent.starts_stack() && !self.current.is_unfolded
+        });
         for line in lines.iter_mut().filter(|line| Some(line.level) < worst) {
             line.helps = None;
         }
@@ -79,6 +75,9 @@ impl PreviewPage<'_> {
         }
 
         put_differences(page, app);
+        if current.is_unfolded && page.layout() == CommandLayout::Folded {
+            self.put_commands_and_time(page);
+        }
         let places = preview.place_changes(plan, app.situation());
         put_places(page, "Now → after:", places.as_deref().unwrap_or_default());
         // Where the table cannot be trusted, the scheduler's own words are not folded.

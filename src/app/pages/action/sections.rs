@@ -31,19 +31,19 @@ pub(super) fn put_places(page: &mut PageBuilder, heading: &str, changes: &[Place
 
 fn place_row(change: &PlaceChange) -> Vec<(Tone, String)> {
     let PlaceChange { part, resource, before, after } = change;
+    // Instances that only start or only stop have their nodes in the name.
+    let is_on_own_nodes = *part == PlacedPart::Instances && (before.is_empty() || after.is_empty());
     let name = match part {
         PlacedPart::Whole => resource.to_string(),
         PlacedPart::PromotedRole => format!("{resource} (Promoted)"),
+        PlacedPart::Instances if is_on_own_nodes => format!("{resource} on {}", joined(before.union(after), ", ")),
         PlacedPart::Instances => format!("{resource} (instance)"),
     };
     let tone = if after.is_empty() { Tone::Warn } else { Tone::Accent };
     let restart = if before == after { ", restarted" } else { "" };
-    vec![
-        (Tone::Plain, name),
-        (Tone::Plain, place(before, *part)),
-        (Tone::Dim, "→".to_owned()),
-        (tone, place(after, *part) + restart),
-    ]
+    let [from, to] = [before, after]
+        .map(|nodes| if is_on_own_nodes && !nodes.is_empty() { "running".to_owned() } else { place(nodes, *part) });
+    vec![(Tone::Plain, name), (Tone::Plain, from), (Tone::Dim, "→".to_owned()), (tone, to + restart)]
 }
 
 fn place(nodes: &BTreeSet<NodeName>, part: PlacedPart) -> String {
@@ -62,5 +62,5 @@ pub(super) fn put_undo(page: &mut PageBuilder, undo: &Undo, has_key: bool) {
         Undo::No(why) => ("No undo:", why.clone()),
     };
     page.heading(heading);
-    page.item(2, Line::plain(text).and(Tone::Key, if has_key { " (u)" } else { "" }));
+    page.item(2, Line::plain(text).and(Tone::Key, if has_key { " (u on this page; later Z)" } else { "" }));
 }

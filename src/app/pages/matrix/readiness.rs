@@ -59,6 +59,6 @@ fn fencing(app: &App) -> Line {
     match doubt {
         _ if !unfenceable.is_empty() => Line::of(Tone::Bad, format!("✗ cannot be fenced: {}", list(&unfenceable))),
         Some(doubt) => Line::of(Tone::Warn, doubt),
-        None => Line::of(Tone::Good, "● each node can be fenced"),
+        None => Line::of(Tone::Good, "● configured for each cluster node").and(Tone::Dim, " (B: check the devices)"),
     }
 }
