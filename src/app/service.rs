@@ -7,6 +7,9 @@ use crate::model::chain::VolumeChain;
 use crate::model::units::joined;
 use crate::model::{Failovers, Item, Role, Takeover, Verdict};
 
+/// With more services than this, the headline counts the resources.
+const FEW_SERVICES: usize = 3;
+
 impl App {
     /// Selects the first service as soon as the status has arrived, unless a key comes first.
     #[doc(hidden)]
@@ -43,7 +46,7 @@ impl App {
         }
     }
 
-    /// The headline of a healthy cluster with one service, the longest form first. Empty if the usual headline has more to say.
+    /// The headline of a healthy cluster about its first service, the longest form first. Empty if the usual headline has more to say.
     pub(crate) fn service_headlines(&self) -> Vec<String> {
         let cluster = self.cluster();
         let failovers = &cluster.readiness().failovers;
@@ -51,7 +54,9 @@ impl App {
             || failovers.missing().is_some()
             || cluster.is_recorded()
             || cluster.ignored_findings().next().is_some();
-        let [service] = self.services().take(2).collect::<Vec<_>>()[..] else { return Vec::new() };
+        let Some(service) = self.services().next().filter(|_| self.services().nth(FEW_SERVICES).is_none()) else {
+            return Vec::new();
+        };
         if has_caveat || cluster.verdict() != Verdict::Healthy {
             return Vec::new();
         }

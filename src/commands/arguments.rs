@@ -15,6 +15,9 @@ use crate::cli::options_with_value;
 use crate::model::units::joined;
 use crate::spelling::closest;
 
+/// What other tools call `plan`.
+const DRY_RUN: &str = "--dry-run";
+
 /// The translated command line.
 pub(super) struct Arguments {
     /// The program and its arguments.
@@ -46,6 +49,10 @@ impl Arguments {
             command.as_ref().is_none_or(|command| demo < command.position) && takes_command_as_scenario(&typed, demo)
         });
         match (command, demo) {
+            _ if is_run_implied && typed.iter().any(|word| word == DRY_RUN) => {
+                typed.retain(|word| word != DRY_RUN);
+                typed.insert(1, "plan".into());
+            }
             _ if is_run_implied => typed.insert(1, "run".into()),
             (Some(command), _) if command.word == "version" => typed.insert(1, "--version".into()),
             // A command that has no such option then refuses it: it never runs on a real cluster instead.

@@ -52,6 +52,7 @@ fn snapshot(session: &mut Session, name: &str) {
 async fn power_loss_is_shown_phase_by_phase() {
     let mut session = on_stage("two-nodes").await;
     assert!(text(&mut session).contains("if ha-node-1 is lost: web recovers on ha-node-2"));
+    assert!(screen_text(&painted(&mut session.app, DARK, 80, 24)).contains("Secondary"), "the copies have no boxes");
     snapshot(&mut session, "healthy");
     session.demo.inject('k').unwrap();
     let screens = until_shown(&mut session, "● lost ── ○ fenced ── ○ promoted ── ○ started").await;

@@ -92,6 +92,18 @@ fn piped_result_begins_and_ends_with_the_verdict() {
 }
 
 #[test]
+fn dry_run_only_previews() {
+    let mut terminal = shell("hatui node standby ha-node-1 --dry-run --demo two-nodes | sed -n 1p");
+    assert_ends(&mut terminal, 0, "Preview: standby ha-node-1");
+}
+
+#[test]
+fn why_names_what_the_next_node_lacks() {
+    let mut terminal = shell("hatui why web --demo not-ready | grep ^ha-node-2");
+    assert_ends(&mut terminal, 0, "would not start here: ha-node-2 lacks /usr/sbin/nginx");
+}
+
+#[test]
 fn preview_of_a_move_names_what_the_next_node_lacks() {
     let mut terminal = shell("hatui plan resource move web --demo not-ready | sed -n 2p");
     assert_ends(&mut terminal, 0, "web would not start: ha-node-2 lacks /usr/sbin/nginx");

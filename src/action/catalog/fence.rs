@@ -118,7 +118,7 @@ fn warn_if_online(draft: &mut PlanDraft<'_>, node: &NodeName, action: FenceActio
     let is_dc = situation.status().is_some_and(|status| status.dc.name() == Some(node));
     let dc = if is_dc { " and the DC" } else { "" };
     let then = if action == FenceAction::Off { "shut it down" } else { "reboot it" };
-    let fix = format!("if it still works: node standby {node}, then {then}");
+    let fix = format!("to avoid the power cut: node standby {node}, then {then}");
     draft.remark(RemarkLevel::Warn, format!("{node} is online{dc}"), fix);
 }
 

@@ -186,7 +186,7 @@ impl App {
             self.scopes(targets, true),
             in_maintenance,
             Intent::Maintenance,
-            "not started, stopped or monitored",
+            "the cluster then leaves it alone",
         );
         offers.push(if in_maintenance(&ActionTarget::Cluster) {
             titled(Intent::Maintenance(vec![ActionTarget::Cluster], Switch::Off), "")

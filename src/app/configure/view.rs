@@ -98,7 +98,7 @@ impl App {
             ConfigPage::Menu(menu) => menu.put(&mut view, size, &self.live().agents),
             ConfigPage::Form(form) => {
                 let keys = match self.collected_edits() {
-                    [] => vec![Command::Open.label("preview"), KeyPage::Form.label(&[Command::Collect], "collect")],
+                    [] => vec![Command::Open.label("preview"), KeyPage::Form.label(&[Command::Collect], "apply later")],
                     _ => vec![Command::Open.label("collect")],
                 };
                 form.put(&mut view, size, listing, self.live(), keys);

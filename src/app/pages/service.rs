@@ -94,7 +94,8 @@ fn put_outages(app: &App, context: &PageContext<'_>, service: &Item, page: &mut 
     for (record, downtime) in outages.take(MAX_OUTAGES) {
         let at = moment(Stamp::from_micros(record.at), context.now, context.utc_offset_s);
         let at_least = if record.still_down { "at least " } else { "" };
-        let start = Line::of(Tone::Dim, format!("  {at}  ")).and(Tone::Accent, format!("down {at_least}{downtime}  "));
+        let start =
+            Line::of(Tone::Dim, format!("  {at:>11}  ")).and(Tone::Accent, format!("down {at_least}{downtime}  "));
         let cause = Shortener::of(context.cluster).fit(&record.title, page.width().saturating_sub(start.columns()));
         page.verbatim(start.then(cause));
     }

@@ -7,7 +7,7 @@ use crate::app::clock::{moment, span};
 use crate::app::{App, labels};
 use crate::model::findings::manual_fencing_steps;
 use crate::model::units::{count, joined};
-use crate::model::{Cluster, Failure, Item, NodeName, Role};
+use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Role};
 
 /// With more nodes, the answer begins with its cause, and the nodes that matter come first.
 const FEW_NODES: usize = 3;
@@ -145,17 +145,25 @@ fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
     }
     let mut sections: Vec<NodeSection<'a>> = Vec::new();
     for place in places {
-        let (tone, text) = standing(place, why);
+        let lack = lack_of(cluster, place);
+        let (tone, text) = match &lack {
+            Some(lack) => (Tone::Bad, format!("would not start here: {}", lack.description)),
+            None => standing(place, why),
+        };
         // The score of a follower is -INFINITY until the other resource is promoted there.
         let score =
             place.score.filter(|_| !matches!(place.standing, PlacementStatus::Follows(_)) && !place.is_foreign());
         let state =
             Line::of(tone, text).and(Tone::Dim, score.map_or_else(String::new, |score| format!("  score {score}")));
         // The fix would be another command for each of many nodes that are left out on purpose.
-        let details = match not_selected(place).filter(|_| has_many && place.standing == PlacementStatus::Away) {
+        let mut details = match not_selected(place).filter(|_| has_many && place.standing == PlacementStatus::Away) {
             Some(reason) => with_details(reason, constraint_line(reason)),
             None => details(cluster, place),
         };
+        details.splice(
+            ..0,
+            lack.and_then(|lack| lack.fix).map(|fix| IndentedLine { indent: 2, line: Line::fix(fix.as_str()) }),
+        );
         let may_join = has_many || place.obstacles().any(|reason| !reason.behind.is_empty());
         match sections.iter_mut().find(|known| may_join && known.state == state && known.details == details) {
             Some(known) => known.nodes.push(&place.node),
@@ -163,6 +171,16 @@ fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
         }
     }
     sections
+}
+
+/// What a node lacks on which the scheduler would start the service.
+fn lack_of(cluster: &Cluster, place: &NodeAnswer) -> Option<FailoverObstacle> {
+    let is_allowed =
+        matches!(place.standing, PlacementStatus::Starts | PlacementStatus::Could | PlacementStatus::Follows(_));
+    let mut services = cluster.state().status.as_ref().filter(|_| is_allowed)?.resources.iter();
+    let service =
+        services.find(|item| *item.id() == place.about || item.primitives().any(|part| part.id == place.about))?;
+    cluster.lack_on(&place.node, service.id())
 }
 
 fn not_selected(place: &NodeAnswer) -> Option<&Reason> {

@@ -73,7 +73,9 @@ fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -
         }
     }
     let (first, others) = obstacles.split_first()?;
-    let title = format!("no failover for {}: {}", list(&services), first.description);
+    // The quorum is still there now.
+    let condition = if first.kind == ObstacleKind::Quorum { format!("without {node}, ") } else { String::new() };
+    let title = format!("no failover for {}: {condition}{}", list(&services), first.description);
     let others: Vec<_> = others.iter().map(|obstacle| obstacle.description.as_str()).collect();
     let more = if others.is_empty() { String::new() } else { format!(". Further causes: {}", list(&others)) };
     let fixes = obstacles.iter().filter_map(|obstacle| obstacle.fix.as_ref()).take(3).map(ToString::to_string);

@@ -36,7 +36,14 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, overlay: &Overlay, scene: &S
         // The confirmation stands below what it confirms.
         shown.rotate_left(fixed);
     }
+    let lead = 1 + shown.iter().skip(1).take_while(|line| line.text().starts_with("   ")).count();
     put_lines(buffer, inside, shown, scene);
+    if matches!(overlay, Overlay::Action { .. }) && from == 0 {
+        // The first remark says what clients notice. Its further lines are indented.
+        for row in inside.rows().take(lead) {
+            buffer.set_style(row, scene.tone(Tone::Title));
+        }
+    }
     let scrolls = (rest.len() > room).then(|| KeyPage::Any.label(&[Command::Up, Command::Down], "scroll"));
     // While a name is typed, another key copies.
     let copies = page.keys.iter().any(|(_, word)| *word == "copy");

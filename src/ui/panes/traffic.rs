@@ -2,11 +2,13 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Constraint, Layout, Rect};
+use ratatui::style::Style;
 use ratatui::widgets::{RenderDirection, Sparkline, Widget};
 
 use crate::app::{Line, Tone, units};
 use crate::model::{NodeName, ReplicaSet, Traffic};
 use crate::ui::scene::Scene;
+use crate::ui::symbols;
 use crate::ui::widgets::line::put_line;
 
 /// The rows of the smallest chart, with its title.
@@ -67,12 +69,15 @@ impl Chart {
         };
         put_line(buffer, area, &title, scene);
 
+        let axis = Line::of(Tone::Dim, symbols::INFO.repeat(area.width.into()));
+        put_line(buffer, Rect { y: area.bottom() - 1, ..area }, &axis, scene);
+
         // A bar has eight steps in each row. The lowest one marks a moment without traffic.
         let bars = Rect { y: area.y + 1, height: area.height - 1, ..area };
         let steps = u64::from(bars.height) * 8;
         let scale = peak.saturating_add(peak / 2).max(MIN_SCALE_KIB_S);
         let heights = shown.map(|rate| (rate.saturating_mul(steps) / scale).max(1));
         let chart = Sparkline::default().data(heights).max(steps).direction(RenderDirection::RightToLeft);
-        chart.style(scene.tone(self.tone)).render(bars, buffer);
+        chart.style(Style::reset().patch(scene.tone(self.tone))).render(bars, buffer);
     }
 }

@@ -93,8 +93,7 @@ impl Heights {
             Self { nodes, links, copies, outage, copies_are_boxes }
         };
         // After a failover, one node can have all services.
-        let wanted =
-            (BOX_HEIGHT_WITHOUT_SERVICES + at_most(scene.app.services().count(), WANTED_SERVICES)).max(MIN_BOX_HEIGHT);
+        let wanted = BOX_HEIGHT_WITHOUT_SERVICES + at_most(scene.app.services().count(), WANTED_SERVICES).max(1);
         let with_boxes = Some(with(is_one_row, outage::LARGE)).filter(|heights| heights.nodes >= wanted);
         let with_counter = Some(with(false, outage::LARGE)).filter(|heights| heights.nodes >= MIN_BOX_HEIGHT);
         with_boxes.or(with_counter).unwrap_or_else(|| with(false, outage::SMALL))
