@@ -165,7 +165,7 @@ impl ActionPlan {
             return Some("runs only if you confirm the consequence by its name".to_owned());
         }
         matches!(self.intent, Intent::Resolve { .. })
-            .then(|| format!("discards the changes on {}", self.confirmation.name))
+            .then(|| format!("{} is the node that loses its changes", self.confirmation.name))
     }
 
     /// Whether the action targets a resource, or a group or clone that contains it.

@@ -196,6 +196,9 @@ impl ChangeSources<'_> {
 
     fn refusal_of(&self, intent: &Intent) -> Option<UndoWay> {
         let refusal = undo_refusal(intent, self.situation, !self.leftovers.is_empty())?;
+        if refusal.is_needless() {
+            return Some(UndoWay::No(Text::new("already undone")));
+        }
         Some(UndoWay::No(refusal.reasons.into_iter().next()?.text.into()))
     }
 }

@@ -237,7 +237,7 @@ impl App {
         {
             return self.open_copies(&name);
         }
-        let offers = self.offers_of(command);
+        let mut offers = self.offers_of(command);
         match offers.as_slice() {
             [] => self.context.notify(format!("not possible here: {}", self.why_no_offer(command))),
             // An action on the whole cluster always needs a choice, even if it is the only one.
@@ -247,6 +247,11 @@ impl App {
                 let marks = if on_rows { self.marked().len() } else { 0 };
                 if marks > 0 {
                     title = format!("{title}, {marks} marked");
+                }
+                for offer in offers.iter_mut().take(KeyPage::Choice.keys(Command::Pick).len()) {
+                    if let Some(reason) = self.refusal_of(&offer.intent) {
+                        offer.doc = format!("○ {reason}");
+                    }
                 }
                 // In maintenance mode, only its end is possible.
                 let resuming =

@@ -53,6 +53,7 @@ impl App {
         let has_caveat = cluster.readiness().unusable_tool.is_some()
             || failovers.missing().is_some()
             || cluster.is_recorded()
+            || cluster.state().longest_unequal().is_some()
             || cluster.ignored_findings().next().is_some();
         let Some(service) = self.services().next().filter(|_| self.services().nth(FEW_SERVICES).is_none()) else {
             return Vec::new();
@@ -62,11 +63,16 @@ impl App {
         }
 
         let id = service.id();
+        if let Some(part) = service.primitives().find(|part| part.role.is_moving()) {
+            return vec![format!("{} {}", part.id, part.role)];
+        }
         if let Some(part) = service.primitives().find(|part| part.on.is_empty()) {
             let stopped = if service.primitives().all(|part| part.on.is_empty()) { id } else { &part.id };
-            return Vec::from_iter(
-                (part.target == Some(Role::Stopped)).then(|| format!("{stopped} is stopped on purpose")),
-            );
+            return match service {
+                _ if part.target == Some(Role::Stopped) => vec![format!("{stopped} is stopped on purpose")],
+                Item::Group(_) | Item::Primitive(_) => vec![format!("{stopped} is not running")],
+                Item::Clone(_) | Item::Bundle(_) => Vec::new(),
+            };
         }
         match (service.only_node(), failovers.of_service(service)) {
             (Some(node), Some(Takeover::On(spares))) => {

@@ -18,7 +18,7 @@ use crate::action::{Outcome, SyntaxError, names_action, nearest, parse_request};
 use crate::app::actions::Stage;
 use crate::app::event::Event;
 use crate::app::pages::short_preview_lines;
-use crate::app::{App, CheckScope, CopiesQuery, Key, Line, result_lines};
+use crate::app::{App, CheckScope, CopiesQuery, Key, Line, Tone, result_lines};
 use crate::cli::ConfirmArgs;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
@@ -225,6 +225,15 @@ impl ActionCall<'_> {
         if !self.args.json
             && let Some(mut lines) = result_lines(&self.session.app, prose_width(), &hatui)
         {
+            if self.session.app.is_simulated() {
+                lines.insert(
+                    0,
+                    Line::of(
+                        Tone::Dim,
+                        "Simulated: the next call gets a new cluster. `hatui demo` keeps your changes.",
+                    ),
+                );
+            }
             // A person reads the last line first. A script finds the verdict in the first one too.
             let verdict = lines.last().filter(|_| !std::io::stdout().is_terminal()).cloned();
             if lines.len() > 1 {

@@ -98,6 +98,12 @@ fn dry_run_only_previews() {
 }
 
 #[test]
+fn why_names_a_split_brain() {
+    let mut terminal = shell("hatui why web --demo split-brain | sed -n 2p");
+    assert_ends(&mut terminal, 0, "do not fail over");
+}
+
+#[test]
 fn why_names_what_the_next_node_lacks() {
     let mut terminal = shell("hatui why web --demo not-ready | grep ^ha-node-2");
     assert_ends(&mut terminal, 0, "would not start here: ha-node-2 lacks /usr/sbin/nginx");

@@ -85,7 +85,7 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
     let what = if ids.len() == 1 { "the constraint is" } else { "the constraints are" };
     draft.wait(format!("until {what} removed"), until, "removed constraints stay removed");
     draft.request = draft.preview_request();
-    draft.finish(Undo::Words("add the constraint again, or repeat its move or ban".to_owned()))
+    draft.finish(Undo::Words("repeat the move, ban or constraint".to_owned()))
 }
 
 /// The effect of a constraint as text.

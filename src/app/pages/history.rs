@@ -202,7 +202,7 @@ pub(in crate::app) fn period_rows(history: &History) -> Vec<ReportRow<'_>> {
 
 /// What those rows have that calls for attention.
 pub(in crate::app) fn period_summary(history: &History) -> Line {
-    let counts = [(history.gaps.len(), "gap"), (history.warnings.len(), "warning")];
+    let counts = [(history.gaps.len(), "missing record"), (history.warnings.len(), "warning")];
     let mut parts: Vec<String> =
         counts.into_iter().filter(|(number, _)| *number > 0).map(|(number, thing)| count(number, thing)).collect();
     let tone = if parts.is_empty() && history.coverage.missing.is_empty() { Tone::Dim } else { Tone::Warn };

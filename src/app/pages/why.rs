@@ -7,7 +7,7 @@ use crate::app::clock::{moment, span};
 use crate::app::{App, labels};
 use crate::model::findings::manual_fencing_steps;
 use crate::model::units::{count, joined};
-use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Role};
+use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Role, Rule};
 
 /// With more nodes, the answer begins with its cause, and the nodes that matter come first.
 const FEW_NODES: usize = 3;
@@ -63,6 +63,15 @@ fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
         for step in manual_fencing_steps(node).map(|step| cluster.render(&step)) {
             page.item(2, Line::fix(step));
         }
+    }
+    // The scores do not show a split brain, and would suggest to force the promotion.
+    for finding in cluster
+        .findings()
+        .iter()
+        .filter(|finding| cluster.problem(&finding.key).is_some_and(|problem| problem.rule == Rule::DrbdSplitBrain))
+    {
+        page.put(Line::of(Tone::Bad, finding.words.as_str()));
+        page.fix(2, finding.help.get(..1).unwrap_or_default());
     }
     if let Some(missing) = &why.missing {
         page.put(Line::of(Tone::Warn, format!("no scores from the scheduler: {missing}")));
@@ -154,7 +163,7 @@ fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
         let score =
             place.score.filter(|_| !matches!(place.standing, PlacementStatus::Follows(_)) && !place.is_foreign());
         let state =
-            Line::of(tone, text).and(Tone::Dim, score.map_or_else(String::new, |score| format!("  score {score}")));
+            Line::of(tone, text).and(Tone::Dim, score.map_or_else(String::new, |score| format!(" (score {score})")));
         // The fix would be another command for each of many nodes that are left out on purpose.
         let mut details = match not_selected(place).filter(|_| has_many && place.standing == PlacementStatus::Away) {
             Some(reason) => with_details(reason, constraint_line(reason)),

@@ -367,7 +367,7 @@ impl Narrator<'_> {
             }
             let id = self.begin_loss(occurrence, NodeLost, node, format!("{node} was lost"));
             if !self.timeline.has_log(node, at) {
-                self.doubt(id, format!("no log of {node} covers that time: it can have failed, or have been cut off"));
+                self.doubt(id, format!("no log of {node} covers that time: it may have failed, or have been cut off"));
             }
             self.require_all_logs(id, at);
             id

@@ -69,7 +69,7 @@ async fn promotion_of_an_old_copy_is_confirmed_by_name() {
     assert_has(&preview, &["store is promoted on ha-node-2, whose copy may lack", "cluster start ha-node-1"]);
     assert_eq!(pair.json()["confirm"], "data-loss:store");
 
-    pair.confirm().await;
+    assert_has(&pair.confirm().await, &["!! DATA LOSS !! as confirmed"]);
     assert!(pair.serves(1));
 }
 

@@ -27,10 +27,7 @@ pub(super) fn put(page: &mut PageBuilder, current: &CurrentAction, plan: &Action
         Danger::Name | Danger::Statement => {
             let typed = current.typed.text();
             let good = confirmation.is_named(typed);
-            // The title names the other node: the one that is kept.
-            let purpose =
-                if matches!(plan.intent, Intent::Resolve { .. }) { "  to discard them, type " } else { "  type " };
-            let line = Line::plain(purpose).and(Tone::Key, confirmation.name.as_str()).then(" to confirm: ");
+            let line = Line::plain("  type ").and(Tone::Key, confirmation.name.as_str()).then(" to confirm: ");
             let tone = if good { Tone::Good } else { Tone::Plain };
             page.verbatim(line.and(tone, format!("{typed}▏")));
             if confirmation.danger == Danger::Statement {

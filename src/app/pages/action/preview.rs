@@ -86,6 +86,9 @@ impl PreviewPage<'_> {
             self.put_forecast(page);
         }
         put_undo(page, &plan.undo, false);
+        if plan.intent.is_edit() && page.layout() == CommandLayout::Folded {
+            page.note("here: Z lists your changes");
+        }
     }
 
     fn put_forecast(self, page: &mut PageBuilder) {

@@ -11,6 +11,7 @@ use crate::app::actions::{CurrentAction, Stage};
 use crate::app::clock::{span, time};
 use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone, padded};
 use crate::app::screen::Overlay;
+use crate::model::values::phrases::DATA_LOSS;
 use crate::wire::{Argv, Stamp};
 
 const PLACES: &str = "Before → after:";
@@ -120,6 +121,11 @@ fn verdict_line(plan: &ActionPlan, verdict: &ActionVerdict, outage: Option<&Outa
         } else {
             line.and(Tone::Bad, format!(", {id} still down, {downtime} so far"))
         };
+    }
+
+    let is_done = matches!(verdict.outcome, Outcome::Done | Outcome::DoneWithWarnings);
+    if let Some(old) = plan.forecast.as_ref().and_then(|forecast| forecast.old_copies.first()).filter(|_| is_done) {
+        line = line.then("; ").and(Tone::Differs, DATA_LOSS).then(format!(" as confirmed: {old}"));
     }
     line
 }
