@@ -201,7 +201,7 @@ pub(super) fn killed(lab: &Lab) {
     operator.terminal.wait_for_stable_screen();
     operator.terminal.keys("\r");
     operator.wait_for_preview("remove constraint hatui-move-slow");
-    prediction.assert_shown(&operator.terminal.screen());
+    prediction.assert_shown(&mut operator);
     operator.confirm();
     let verdict = operator.verdict("remove constraint hatui-move-slow", VERDICT_TIMEOUT);
     assert!(verdict.first.contains(": done"), "{}", verdict.page);

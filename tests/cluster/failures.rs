@@ -27,7 +27,7 @@ pub(super) fn cleanup(lab: &Lab) {
     operator.select(2, "batch");
     operator.choose("c", "clean up batch");
     operator.wait_for_preview(title);
-    prediction.assert_shown(&operator.terminal.screen());
+    prediction.assert_shown(&mut operator);
     operator.confirm();
     let verdict = operator.verdict(title, VERDICT_TIMEOUT);
     eprintln!("       {}; foretold: {:?}", verdict.first, prediction.operations);

@@ -13,7 +13,7 @@ pub(super) fn group(lab: &Lab) {
     operator.select(2, "web");
     operator.choose("f", &format!("move web to {to}"));
     operator.wait_for_preview(&title);
-    prediction.assert_shown(&operator.terminal.screen());
+    prediction.assert_shown(&mut operator);
     operator.confirm();
     let verdict = operator.verdict(&title, hatui_test_harness::operator::VERDICT_TIMEOUT);
     eprintln!("       {}", verdict.first);

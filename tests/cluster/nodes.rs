@@ -24,7 +24,7 @@ pub(super) fn fence(lab: &Lab) {
     let before = power_log(lab);
     operator.choose("F", &format!("reboot {node}"));
     operator.wait_for_preview(&title);
-    prediction.assert_shown(&operator.terminal.screen());
+    prediction.assert_shown(&mut operator);
     operator.press("ha-node-9", "the typed name", |screen| screen.contains("to confirm: ha-node-9"));
     operator.press("\r", "the refusal", |screen| screen.contains("wrong name: nothing was run"));
     operator.press("\x15", "an empty field", |screen| screen.contains("to confirm: ▏"));
@@ -59,7 +59,7 @@ pub(super) fn standby(lab: &Lab) {
     let title = format!("end standby of {node}");
     operator.terminal.keys("u");
     operator.wait_for_preview(&title);
-    after_online.assert_shown(&operator.terminal.screen());
+    after_online.assert_shown(&mut operator);
     operator.confirm();
     let verdict = operator.verdict(&title, VERDICT_TIMEOUT);
     assert!(verdict.first.contains(": done"), "{}", verdict.page);

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::leftovers::running_node;
 use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::operator::Operator;
 
 /// Each resource, with its nodes and roles.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -116,11 +117,12 @@ pub(super) fn predict(lab: &Lab, args: &[&str]) -> Prediction {
 }
 
 impl Prediction {
-    /// Checks that the screen shows the same preview.
-    pub(super) fn assert_shown(&self, screen: &str) {
-        for operation in &self.operations {
-            assert!(screen.contains(operation.as_str()), "{operation:?} is not on the screen:\n{screen}");
-        }
+    /// Checks that the screen has the same operations behind the fold of its preview.
+    pub(super) fn assert_shown(&self, operator: &mut Operator) {
+        operator.press("@", &format!("the operations {:?}", self.operations), |screen| {
+            screen.contains("Commands:") && self.operations.iter().all(|operation| screen.contains(operation.as_str()))
+        });
+        operator.press("@", "the folded preview", |screen| !screen.contains("Commands:"));
     }
 
     /// Checks that the result is as in the preview.

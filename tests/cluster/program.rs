@@ -28,7 +28,8 @@ pub(super) fn read_only(lab: &Lab) {
         let screen = operator.terminal.screen();
         let footer = screen.trim_end().lines().last().unwrap_or_default();
         assert!(footer.contains("help"), "{screen}");
-        for word in ["failover", "promote", "fence", "standby", "maintenance", "cleanup", "start/stop", "unmove"] {
+        for word in ["failover", "promote", "fence", "standby", "maintenance", "cleanup", "start/stop", "clear", "undo"]
+        {
             assert!(!footer.contains(word), "{word} is in the footer:\n{screen}");
         }
         for key in ["f", "p", "F", "s", "m", "c", "t", "u", "d", "R", "U"] {
@@ -42,14 +43,14 @@ pub(super) fn read_only(lab: &Lab) {
     }
     operator.press("?", "the help", |screen| screen.contains("Views") && screen.contains("Navigation"));
     let help = operator.terminal.screen();
-    for phrase in ["fence the selected node", "move the selected resources", "put nodes in standby"] {
+    for phrase in ["fence a node", "move the selected resources", "put nodes in standby"] {
         assert!(!help.contains(phrase), "{phrase} is in the help:\n{help}");
     }
     operator.press("\x1b", "the panes", |screen| screen.contains("1 Nodes"));
     for phrase in ["resource move slow", "node standby", "stonith fence", "fence-node"] {
         operator.press(&format!(":{phrase}"), "the typed text", |screen| screen.contains(phrase));
         let screen = operator.terminal.screen();
-        for doc in ["move a resource to a node", "put nodes in standby", "fence a node", "fence the selected node"] {
+        for doc in ["move a resource to a node", "put nodes in standby", "fence a node"] {
             assert!(!screen.contains(doc), "{doc} is offered:\n{screen}");
         }
         operator.press("\r", "the palette gone", |screen| !screen.contains(" Command "));
