@@ -77,7 +77,7 @@ impl Intent {
     }
 
     /// The patches of an edit; `None`: it is another action, or they are not prepared yet.
-    pub(super) fn prepared_edit(&self) -> Option<&PreparedEdit> {
+    pub(crate) fn prepared_edit(&self) -> Option<&PreparedEdit> {
         if let Self::Edit(edit) = self { edit.prepared.as_deref().ok() } else { None }
     }
 

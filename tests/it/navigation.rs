@@ -27,8 +27,8 @@ fn rows(session: &mut Session) -> Vec<String> {
 /// The words in the tabs and the footer, and the keys in an open menu.
 fn hints(session: &mut Session) -> BTreeSet<String> {
     let screen = rows(session);
-    let words = [1, 2, 23].into_iter().flat_map(|y| screen[y].split([' ', '[', '/']));
-    let mut hints: BTreeSet<String> = words.map(str::to_owned).collect();
+    let tokens = [1, 2, 23].into_iter().flat_map(|y| screen[y].split([' ', '[', '/']));
+    let mut hints: BTreeSet<String> = tokens.map(str::to_owned).collect();
 
     let mut shown = Vec::new();
     while screen[3].contains(" menu ") && shown != rows(session) {
@@ -87,7 +87,7 @@ fn needs_hint(page: KeyPage, command: Command) -> bool {
     let is_second_way = matches!(
         (page, command),
         (_, Command::ChooseRun | Command::Pick | Command::ClearField)
-            | (KeyPage::Choice | KeyPage::RunningAction, Command::Quit | Command::Stage)
+            | (KeyPage::Choice | KeyPage::RunningAction, Command::Quit | Command::Stage | Command::Action)
             | (KeyPage::ActionResult, Command::Open)
     );
     let only_moves = command.entry().is_some_and(|entry| entry.group == HelpGroup::Move)
@@ -219,4 +219,17 @@ async fn the_list_of_changes_drops_nothing_and_undoes_nothing_when_read_only() {
     session.app = session.app.read_only(true);
     expect(&mut session, "0Z", "priority=3: done").await;
     expect(&mut session, "\n", "read-only: nothing can be changed").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_running_fencing_does_not_show_the_recovery_of_the_move_before() {
+    let session = &mut first_screen().await;
+    type_keys(session, "f");
+    session.run_action("the move").await;
+    session.pass(Duration::from_secs(30)).await;
+
+    type_keys(session, "F\n");
+    session.confirm("the fencing").await;
+    expect(session, "", "link 0").await;
+    assert!(!rows(session).concat().contains("recovered in"));
 }

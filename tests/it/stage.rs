@@ -103,7 +103,7 @@ async fn running_action_shows_the_stage_with_its_commands_one_key_away() {
     session.confirm("the standby").await;
     let stage = text(&mut session);
     assert!(
-        stage.contains("a commands") && stage.contains("standby ha-node-1") && !stage.contains("crm_standby"),
+        stage.contains("@ commands") && stage.contains("standby ha-node-1") && !stage.contains("crm_standby"),
         "{stage}"
     );
     session.press(&[Key::Char('a')]);

@@ -37,7 +37,7 @@ fn prepare(draft: &mut PlanDraft<'_>, resource: &ResourceId) -> Result<(Resource
         draft.refuse(format!("{} is blocked until a cleanup", stuck.id), fix);
     }
     let stopped = is_disabled(&found);
-    if part {
+    if part && found.root.primitives().last().is_some_and(|last| last.id != id) {
         draft.note(format!("{id} is part of {}: later members of the group are affected too", root_id(&found)));
     }
     Ok((id, stopped))

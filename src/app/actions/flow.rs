@@ -68,13 +68,14 @@ impl Actions {
             context.screen.turned.insert(KeyTarget::Action, context.now);
         }
         self.plan_number += 1;
+        let is_unfolded = reason.is_some() && self.current.as_ref().is_some_and(|current| current.is_unfolded);
         self.current = Some(CurrentAction {
             stage,
             typed,
             stated: false,
             chosen: false,
             refreshed: reason,
-            is_unfolded: false,
+            is_unfolded,
             places_before: Placement::new(),
             place_changes: Vec::new(),
         });

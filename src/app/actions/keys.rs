@@ -122,9 +122,11 @@ impl Actions {
         let is_letter = matches!(key, Key::Char(_));
         let scrolls = matches!(Command::of_key(key), Some(Command::Up | Command::Down));
         match (stage, key_page(stage).command(key)) {
-            // Scrolling does no harm, and the undo only opens a preview.
+            // Scrolling and unfolding do no harm, and the undo only opens a preview.
             _ if scrolls => false,
-            (Stage::Running { .. }, _) | (Stage::Over { .. }, Some(Command::Undo)) => false,
+            (Stage::Running { .. }, _) | (_, Some(Command::CommandLog)) | (Stage::Over { .. }, Some(Command::Undo)) => {
+                false
+            }
             // The status line shows the result.
             (Stage::Over { .. }, Some(Command::Back)) => context.screen.overlays.pop().is_some(),
             // Typing a name continues.

@@ -75,8 +75,7 @@ impl App {
         if self.is_action_on_stage() {
             let page = KeyPage::RunningAction;
             let cancel = self.can_cancel().then(|| page.label(&[Command::Cancel], "cancel"));
-            let others =
-                [page.label(&[Command::CommandLog, Command::Action], "commands"), page.label(&[Command::Back], "back")];
+            let others = [page.label(&[Command::CommandLog], "commands"), page.label(&[Command::Back], "back")];
             return cancel.into_iter().chain(others).collect();
         }
         let all = [

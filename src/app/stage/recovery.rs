@@ -3,6 +3,7 @@
 use super::is_service;
 use crate::action::{Downtime, OutagePhase, OutageTimeline, ServiceOutage, TimeRange};
 use crate::app::App;
+use crate::app::actions::Stage;
 use crate::model::{Item, ResourceId, Text};
 use crate::wire::Stamp;
 
@@ -64,6 +65,15 @@ impl App {
             is_present_loss || outage.down.values().any(|service| service.from.latest <= now)
         };
         let outage = stopwatch.over().iter().chain(stopwatch.running()).rfind(is_shown)?;
+        // While an action runs, the recovery from an earlier outage would look like its result.
+        if let Some(Stage::Running { execution, .. }) = self.actions().current_action().map(|current| &current.stage)
+            && outage.began < execution.began()
+            && !outage.is_down()
+            && !is_open(outage, now)
+        {
+            return None;
+        }
+
         let down = self.interrupted(outage, |service| is_down(service, now));
         let state = match outage.down.values().map(|service| downtime(service, now)).max_by_key(|down| down.most()) {
             None => RecoveryState::Uninterrupted,

@@ -348,7 +348,7 @@ impl ReplicaSet {
         let unchanged = self.volumes.iter().all(|volume| volume.out_of_sync_kib == Some(0));
         let mut steps = Vec::new();
         if lost.is_empty() {
-            steps.push("first connect again; DRBD refuses if both copies changed:".to_owned());
+            steps.push("or by hand: connect again; DRBD refuses if both copies changed:".to_owned());
         } else if unchanged {
             let risk = format!("if there are any, DRBD may discard those on {} (after-sb-* policy)", list(&lost));
             steps.push(format!("no changes reported: connect again; {risk}:"));

@@ -263,7 +263,7 @@ fn standalone_ends_are_first_connected_again_where_drbd_discards_nothing() {
         "ha-node-1# drbdadm connect store",
     ];
     let connect = [
-        "first connect again; DRBD refuses if both copies changed:",
+        "or by hand: connect again; DRBD refuses if both copies changed:",
         "ha-node-1# drbdadm connect store",
         "ha-node-2# drbdadm connect store",
         "if a node is StandAlone again, both copies changed:",

@@ -1,7 +1,7 @@
 //! The text of a preview.
 
 use super::operations::{put_commands, put_operations};
-use super::sections::{put_places, put_undo};
+use super::sections::{put_places, put_undo, undo_on};
 use crate::action::forecast::preview::SummaryLevel;
 use crate::action::plan::ActionPlan;
 use crate::action::{Detail, Preview, PreviewRequest, TemporaryChange, WorstFirst};
@@ -85,10 +85,7 @@ impl PreviewPage<'_> {
         if is_doubtful && !do_operations_follow {
             self.put_forecast(page);
         }
-        put_undo(page, &plan.undo, false);
-        if plan.intent.is_edit() && page.layout() == CommandLayout::Folded {
-            page.note("here: Z lists your changes");
-        }
+        put_undo(page, &undo_on(page, plan).unwrap_or_else(|| plan.undo.clone()), false);
     }
 
     fn put_forecast(self, page: &mut PageBuilder) {

@@ -1,7 +1,7 @@
 //! The text of an action that has ended.
 
 use super::operations::put_commands;
-use super::sections::{put_places, put_undo, remark};
+use super::sections::{put_places, put_undo, remark, undo_on};
 use super::{ActionKeys, COMMANDS, COPY};
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::undo_list::undo_refusal;
@@ -23,7 +23,7 @@ pub(super) fn put(page: &mut PageBuilder, app: &App, current: &CurrentAction) ->
     page.put(verdict_line(plan, verdict, outage, app));
     put_notes(page, verdict);
 
-    let undo = undo_now(plan, app);
+    let undo = undo_on(page, plan).filter(|_| app.can_undo_ended_edit()).unwrap_or_else(|| undo_now(plan, app));
     let has_undo = matches!(undo, Undo::By(_)) || app.can_undo_ended_edit();
     if current.is_unfolded {
         put_commands(page, plan, None);

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::action::forecast::preview::places::{PlaceChange, PlacedPart};
-use crate::action::plan::Undo;
-use crate::app::pages::{Line, PageBuilder, Tone};
+use crate::action::plan::{ActionPlan, Undo};
+use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone};
 use crate::model::NodeName;
 use crate::model::units::joined;
 
@@ -63,4 +63,10 @@ pub(super) fn put_undo(page: &mut PageBuilder, undo: &Undo, has_key: bool) {
     };
     page.heading(heading);
     page.item(2, Line::plain(text).and(Tone::Key, if has_key { " (u on this page; later Z)" } else { "" }));
+}
+
+/// The undo of an edit on the screen, where the plan's command for a shell would mislead.
+pub(super) fn undo_on(page: &PageBuilder, plan: &ActionPlan) -> Option<Undo> {
+    let edit = plan.intent.prepared_edit().filter(|_| page.layout() == CommandLayout::Folded)?;
+    (!edit.record.is_undo()).then(|| Undo::Words("revert this edit".to_owned()))
 }
