@@ -230,7 +230,7 @@ impl ActionCall<'_> {
                     0,
                     Line::of(
                         Tone::Dim,
-                        "Simulated: the next call gets a new cluster. `hatui demo` keeps your changes.",
+                        "Simulated: each call gets a new cluster, so an undo works only in `hatui demo`.",
                     ),
                 );
             }

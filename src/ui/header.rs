@@ -220,8 +220,8 @@ fn fencing(scene: &Scene<'_>) -> Line {
     match (devices.len(), failed, off) {
         (0, ..) => line.and(Tone::Warn, "none"),
         (all, 0, 0) => line.and(Tone::Plain, format!("{all}")),
-        (all, 0, off) => line.and(Tone::Warn, format!("{off}/{all} stopped")),
-        (all, failed, _) => line.and(Tone::Warn, format!("{failed}/{all} failed")),
+        (all, 0, off) => line.and(Tone::Warn, format!("{all} ({off} stopped)")),
+        (all, failed, _) => line.and(Tone::Warn, format!("{all} ({failed} failed)")),
     }
 }
 

@@ -63,7 +63,7 @@ fn keys_open_and_close_pages() {
         ("v", "per-node view"),
         ("e", "events"),
         ("@", "hatui-watch"),
-        ("y", "raw output of ha-node-1"),
+        ("1y", "raw output of ha-node-1"),
     ] {
         terminal.keys(keys);
         terminal.wait_for(shown, 60);

@@ -39,7 +39,8 @@ fn all_ways_to_ask_lead_to_the_same_page() {
     let home = Home::new("same-help");
     let noun = screen(&home, "resource -h");
     assert!(["\n  status", "\n  move", "\n  op add"].iter().all(|verb| noun.contains(verb)), "{noun}");
-    for call in ["resource", "help resource", "resource help", "-c shop crm resource --help"] {
+    assert_eq!(hatui(&home, "resource").err.trim_end(), noun.trim_end());
+    for call in ["help resource", "resource help", "-c shop crm resource --help"] {
         assert_eq!(screen(&home, call), noun, "{call}");
     }
 

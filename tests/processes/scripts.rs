@@ -90,7 +90,7 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
     ("node|standby|ha-node-2|--demo|two-nodes", 64, "Preview: standby ha-node-2", "fix:   add --yes"),
     ("--yes|pcs node online ha-node-1|--demo|two-nodes", 0, "nothing to do", ""),
     ("--read-only|cluster|start|--demo|two-nodes", 64, "", "the cluster is read-only"),
-    ("cluster", 64, "survive", ""),
+    ("cluster", 64, "", "survive"),
     ("resource|mve|check", 64, "", "fix:   hatui resource move RESOURCE"),
     ("plan|--demo|two-nodes|resource move web ha-node-2", 0, "Preview: move web to ha-node-2\n", ""),
     ("status|--all", 64, "", "hatui/clusters.toml: see"),

@@ -79,7 +79,7 @@ pub(super) fn cleanup(mut draft: PlanDraft<'_>, targets: &[ActionTarget]) -> Res
         until.push(expect.clone());
         draft.expected.push(expect);
     }
-    draft.warn("fails again unless the cause is fixed");
+    draft.warn("a cleanup repairs nothing: the failure can return");
     items.push(PreviewStep::Plan(Vec::new()));
     draft.wait("until no failures are left", until, "the cluster keeps trying");
     draft.request = PreviewRequest::Copy(items);

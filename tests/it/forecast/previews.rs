@@ -250,7 +250,7 @@ async fn service_follows_the_attribute_of_a_ping_clone() {
     pair.preview("resource ban ping-clone ha-node-1").await;
     assert_eq!(pair.places("web-app"), ["Started on ha-node-2"], "{}", pair.page());
     for command in ["resource delete ping-clone", "resource stop ping-clone"] {
-        assert_has(&pair.preview(command).await, &["web-app, web-ip would stay down"]);
+        assert_has(&pair.preview(command).await, &["web-app, web-ip", "would stay down"]);
     }
     pair.confirm().await;
     assert!(!pair.serves(0) && !pair.serves(1));

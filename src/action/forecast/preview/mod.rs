@@ -298,7 +298,11 @@ impl Preview {
             let is_unmanaged = matches!(plan.intent, Intent::Fence(..))
                 && situation.primitives().all(|part| part.managed == Some(false));
             let level = if is_unmanaged { RemarkLevel::Warn } else { RemarkLevel::Raise };
-            remarks.push(Remark::new(level, RemarkMessage::outage(format!("{names} would stay down"))));
+            let message = match &plan.intent {
+                Intent::Stop(_) => format!("this also stops {names}, which would stay down"),
+                _ => format!("{names} would stay down"),
+            };
+            remarks.push(Remark::new(level, RemarkMessage::outage(message)));
         }
         let mut demoted = self.stays_demoted(situation);
         demoted.retain(|id| !matches!(plan.intent, Intent::Demote(_)) || !plan.is_about(id, situation));

@@ -268,9 +268,13 @@ impl Loss<'_> {
                     _ => reason.fix_in_hatui(node),
                 };
                 let fix = fix.map(|fix| self.situation.cluster.render(&fix));
-                // A disabled resource is no fault of the node.
+                // A disabled resource and maintenance mode are no fault of the node.
                 let disabled = (reason.cause == Cause::Stopped).then(|| reason.resource.clone());
-                let place = if disabled.is_some() { String::new() } else { format!("{node}: ") };
+                let place = if matches!(reason.cause, Cause::Stopped | Cause::MaintenanceMode) {
+                    String::new()
+                } else {
+                    format!("{node}: ")
+                };
                 FailoverObstacle { disabled, ..obstacle(kind, place + &reason.description(), fix) }
             }
             None => known.unwrap_or_else(|| {
