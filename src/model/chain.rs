@@ -5,11 +5,13 @@
 pub(crate) mod agents;
 mod facts;
 mod hazard;
+mod known_data;
 
 use super::{DrbdName, Fix, NodeName, ResourceId, Text};
 
 pub(crate) use facts::{DeviceName, HostFacts, PresentMount};
 pub(crate) use hazard::{Hazard, MissingTie};
+pub(crate) use known_data::known_data_directory;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct Chains {
