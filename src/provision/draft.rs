@@ -84,15 +84,20 @@ impl Draft {
         let shared = draft.fencing.iter_mut().map(|fencing| &mut fencing.parameters);
         let more = draft.fences.iter_mut().flat_map(|fence| fence.nodes.values_mut().chain([&mut fence.parameters]));
         for parameters in of_nodes.chain(shared).chain(more) {
-            parameters.retain(|name, value| {
-                value.starts_with("file:") || value.starts_with("env:") || !needs_reference(name)
-            });
+            parameters.retain(|name, value| is_reference(value) || !needs_reference(name));
+        }
+        for service in &mut draft.services {
+            service.password.take_if(|value| !is_reference(value));
         }
         for url in draft.packages.iter_mut().flat_map(|packages| [&mut packages.mirror, &mut packages.proxy]) {
             url.take_if(|url| url.contains('@'));
         }
         toml::to_string(&draft).unwrap_or_default()
     }
+}
+
+fn is_reference(value: &str) -> bool {
+    value.starts_with("file:") || value.starts_with("env:")
 }
 
 /// Parameters of a fence agent. Manuals write them without quotes: `lanplus = 1`.
@@ -211,6 +216,9 @@ pub struct ServiceDraft {
     /// Its volume; needed if there are several.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub volume: Option<String>,
+    /// A ready service: `web`, `postgresql` or `nfs`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<String>,
     /// The service address with its prefix length: `192.168.122.230/24`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address: Option<String>,
@@ -220,6 +228,18 @@ pub struct ServiceDraft {
     /// The packages of these units.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub packages: Vec<String>,
+    /// The directories of these units that must be on the volume.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub data: Vec<String>,
+    /// The node whose data it begins with, or `volume`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub data_from: Option<String>,
+    /// The networks that a database or a share admits; default: that of its address.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub clients: Vec<String>,
+    /// The password of a database, as `file:PATH` or `env:NAME`; default: generated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub password: Option<String>,
     /// The timeout for starting and stopping its file system, address and units, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub timeout: Option<u32>,

@@ -1,5 +1,6 @@
 //! What the machines report. Read by one program per machine that changes nothing (`facts.sh`).
 
+mod data;
 mod details;
 mod firewalld;
 mod read;
@@ -13,6 +14,7 @@ use sha2::{Digest as _, Sha256};
 use super::spec::Spec;
 use super::{Input, MachineId, Net, Secret};
 
+pub(super) use data::{Account, Directory};
 pub(super) use details::{
     AptSource, ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, HostUser, Installer, LoginObstacle, MirrorAnswer,
     PathContent, ResourceFailures, Selinux,
@@ -84,6 +86,11 @@ impl NewKeys {
     /// The secret with which the copies of DRBD know each other. It may have 63 characters.
     pub(super) fn drbd_secret(&self) -> Input {
         Input::Hidden(self.derive("drbd secret", 48).into_bytes())
+    }
+
+    /// The password of a database for which the cluster file names none.
+    pub(super) fn service_password(&self) -> Input {
+        Input::Hidden(self.derive("service password", 32).into_bytes())
     }
 
     /// Hexadecimal digits that are as random as the key of Corosync, and tell nothing about it.

@@ -1,5 +1,5 @@
 # Prints the facts of a machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENTS POOL NETWORK VOLUMES PATH..., lists
-# with commas. It changes nothing.
+# with commas. A PATH with `local=` or `volume=` before it is a directory of a service. It changes nothing.
 # Each group of facts is read by a function. All run at the same time, each tool has a time limit, and what cannot be read is
 # reported as `unread`. Frames are described in ../observe/watch/PROTOCOL.md; the kinds are those of `read_machine`.
 # The files before this one share variables with it, and `name=` is an empty value.
@@ -336,13 +336,13 @@ replica() { # NAME DISK META-DISK
     filesystem="${filesystem%%,*}" size=$((${said:-0} * 512))
 }
 units() {
-  local line name file= state= wanted= aliases= enabled active asked=
+  local line name file= state= wanted= aliases= parts= is_idle= enabled active asked=
   for name in corosync pacemaker drbd chrony systemd-timesyncd multipathd ufw firewalld nftables netfilter-persistent \
     linstor-satellite linstor-controller ssh sbd corosync-qdevice corosync-qnetd $units; do
     asked+=" ${name%.service}.service"
   done
   # shellcheck disable=SC2086
-  ask systemctl show --property Names,LoadState,ActiveState,UnitFileState,WantedBy $asked
+  ask systemctl show --property Names,LoadState,ActiveState,UnitFileState,WantedBy,ConsistsOf,ExecStart $asked
   [ $code = 0 ] || { unread units "$said"; return; }
   # An empty line is between two units.
   while read -r line; do
@@ -352,6 +352,8 @@ units() {
       ActiveState=*) state=${line#*=} ;;
       UnitFileState=*) [ "$file" = none ] || file=${line#*=} ;;
       WantedBy=*) wanted=${line#*=} ;;
+      ConsistsOf=*) parts=${line#*=} ;;
+      ExecStart=*) [[ $line =~ path=(/usr)?/bin/true\  ]] && is_idle=${is_idle:-yes} || is_idle=no ;;
       '')
         enabled=no active=no
         # `generated`: from a script in /etc/init.d.
@@ -361,9 +363,12 @@ units() {
         # The unit of ufw is active also while the firewall is off.
         [ "$aliases" != ufw.service ] || ! grep -qsix 'ENABLED=no' /etc/ufw/ufw.conf || active=no
         [ "$file" = none ] || for name in $aliases; do
-          [[ "$asked " != *" $name "* ]] || say unit name="$name" enabled=$enabled active=$active
+          [[ "$asked " = *" $name "* ]] || continue
+          say unit name="$name" enabled=$enabled active=$active
+          [ "$file" != enabled-runtime ] || say generated name="$name"
+          [ "$is_idle" != yes ] || [ -z "$parts" ] || say umbrella name="$name" of="${parts// /,}"
         done
-        file= state= wanted= aliases= ;;
+        file= state= wanted= aliases= parts= is_idle= ;;
     esac
   done < <(printf '%s\n\n' "$said")
 }
@@ -523,7 +528,10 @@ system
 for name in $addresses; do begin taken "$name"; done
 for name in $names; do begin resolve "$name"; done
 for name in storage units packages files pacemaker corosync clock addresses modules parts selinux firewall busy; do begin $name; done
-for name in "${probed[@]}"; do begin probe "$name"; done
+for name in "${probed[@]}"; do
+  case $name in local=* | volume=*) begin directory "${name%%=*}" "${name#*=}" ;; *) begin probe "$name" ;; esac
+done
+[[ " ${probed[*]}" != *' volume='* ]] || begin servers
 for name in $agents; do begin agent "$name"; done
 # Also the program of a libvirt host (host.sh).
 if declare -F host >/dev/null; then begin host; else begin apt_sources; begin networkd; fi

@@ -1,7 +1,8 @@
 //! The failover test: a sequence of tests on the real cluster. A state machine without I/O.
 //!
 //! A test begins only while the cluster is healthy, and its result counts when the cluster is healthy again. Meanwhile records
-//! are written to the replicated volume: the last one that was on the disk must be found after each failover.
+//! are written to the replicated volume: the last one that was on the disk must be found after each failover. A ready
+//! service is also used by its own client (`client.rs`).
 //!
 //! It selects the next test when the scheduler is idle, and the runtime performs it. Moves and fencing are ordinary
 //! actions; downtimes come from the stopwatch. Links are cut by `IPsec` policies, because the kernel removes these by
@@ -10,6 +11,8 @@
 //! The test follows `apply` only if that run made the machines and the file system (`Plan::is_new`): then nobody can be
 //! using the cluster.
 
+#[doc(hidden)]
+pub mod client;
 mod estimate;
 mod health;
 mod improvements;
@@ -22,6 +25,7 @@ use core::time::Duration;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use self::client::{Client, ClientEvent, ClientResult};
 use self::order::TestOrder;
 use super::spec::{Spec, Volume};
 use super::{Check, Facts, Level, Section, Step, is_recorded};
@@ -162,6 +166,7 @@ pub struct FailoverTest {
     /// The boot ids before the running test.
     boot_ids: Vec<String>,
     records: Records,
+    clients: Vec<Client>,
     passed: Vec<PassedTest>,
     checks: Vec<Check>,
     is_cancelled: bool,
@@ -189,6 +194,7 @@ impl FailoverTest {
             omitted: TestPart::ALL.into_iter().filter(|part| !parts.contains(part)).collect(),
             earlier_records: 0,
             checks: improvements(&spec),
+            clients: (0..spec.volumes.len()).filter_map(|index| Client::of(&spec, &facts, index)).collect(),
             spec,
             facts,
             current: None,
@@ -230,6 +236,21 @@ impl FailoverTest {
                 }
             }
         }
+    }
+
+    /// Handles an event of the client for the volume with this index.
+    #[doc(hidden)]
+    pub fn handle_client(&mut self, volume: usize, event: ClientEvent, at: Stamp) {
+        let Some(client) = self.clients.iter_mut().find(|client| client.volume == volume) else { return };
+        let Err(why) = client.handle(event, at) else { return };
+        if self.outcome.is_some() {
+            return;
+        }
+        // The records are verified after a test has been counted.
+        let running = self.current.as_ref().map(|current| current.description.clone());
+        let test = running.or_else(|| self.passed.pop().map(|passed| passed.words));
+        let test = test.unwrap_or_else(|| "before the first test".to_owned());
+        self.fail(format!("{test}: data lost by the service of {}: {why}", self.spec.volumes[volume].name));
     }
 
     fn on_ended(&mut self, ended: Result<String, String>, at: Stamp) {
@@ -317,9 +338,12 @@ impl FailoverTest {
         if let Some(order) = self.ensure_writer(active, now)? {
             return Ok(Some(order));
         }
+        if let Some(order) = self.ensure_clients(situation)? {
+            return Ok(Some(order));
+        }
         if let TestStage::Checked(checked) = stage {
             self.conclude(checked?, active, now, stopwatch)?;
-            return Ok(self.begin(situation, active));
+            return Ok(self.ensure_clients(situation)?.or_else(|| self.begin(situation, active)));
         }
         if now < self.next_check {
             return Ok(None);
@@ -352,6 +376,35 @@ impl FailoverTest {
         }
     }
 
+    /// Between two tests, starts each client where it survives the next one. `Ok(None)`: all get answers.
+    fn ensure_clients(&mut self, situation: Situation<'_>) -> Result<Option<TestOrder>, String> {
+        let (spec, now) = (&self.spec, situation.now);
+        if self.current.is_some() || self.outcome.is_some() {
+            return self
+                .clients
+                .iter()
+                .find(|client| client.is_paused(now))
+                .map_or(Ok(None), |client| Err(client.missing(spec)));
+        }
+        let active = |volume: usize| {
+            let name = &spec.volumes[volume].name;
+            health::active_node(spec, name, situation).ok_or_else(|| format!("{name} is Primary on no node"))
+        };
+        let victim = match self.remaining.front().filter(|(_, test)| *test != TestCase::Move) {
+            Some((volume, test)) => Some(test.target(spec, &spec.volumes[*volume], active(*volume)?)),
+            None => None,
+        };
+        let mut missing = None;
+        for client in &mut self.clients {
+            match client.ensure(spec, active(client.volume)?, victim, now) {
+                Ok(Some(order)) => return Ok(Some(TestOrder::Client(order))),
+                Ok(None) => {}
+                Err(why) => missing = missing.or(Some(why)),
+            }
+        }
+        missing.map_or(Ok(None), Err)
+    }
+
     /// Adds the result of the running test. `Err`: what is missing.
     fn conclude(
         &mut self,
@@ -380,6 +433,7 @@ impl FailoverTest {
         let Some(RunningTest { test, description, active: before, began, .. }) = self.current.take() else {
             return Ok(());
         };
+        self.clients.iter_mut().for_each(Client::verify);
         let is_moved = active != before;
         if test.moves() && !is_moved {
             self.fail(format!("{description}: the service did not start on another node"));
@@ -406,7 +460,7 @@ impl FailoverTest {
         if self.outcome.is_some() || self.is_cancelled {
             return None;
         }
-        while let Some((volume, test)) = self.remaining.pop_front() {
+        if let Some((volume, test)) = self.remaining.pop_front() {
             if volume != self.volume {
                 // The writer on the next volume starts first.
                 self.remaining.push_front((volume, test));
@@ -426,10 +480,15 @@ impl FailoverTest {
             let order = match self.order(test, target, situation, active) {
                 Ok(order) => order,
                 Err(why) => {
+                    // The next test can need the clients on other nodes.
                     self.warn(format!("not tested: {description}: {why}"));
-                    continue;
+                    return None;
                 }
             };
+            if test == TestCase::Links {
+                // Either node can be fenced, so no client is waited for.
+                self.clients.iter_mut().for_each(Client::verify);
+            }
             let power_on = matches!(test, TestCase::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
             self.power_on = power_on.flatten().map(Box::new);
             let began = situation.now;
@@ -520,6 +579,11 @@ impl FailoverTest {
         self.earlier_records + self.records.last.map_or(0, |(number, _)| number)
     }
 
+    /// What the clients have shown, each with the name of its volume.
+    pub(crate) fn client_results(&self) -> impl Iterator<Item = (&str, ClientResult)> {
+        self.clients.iter().map(|client| (self.spec.volumes[client.volume].name.as_str(), client.result(&self.spec)))
+    }
+
     /// Whether hatui configured fence devices, each after a test. SBD has no such test.
     pub fn has_tested_devices(&self) -> bool {
         is_recorded(&self.facts) && self.spec.has_fence_devices()
@@ -529,13 +593,17 @@ impl FailoverTest {
     /// the other node.
     pub fn cleaning(&self) -> Vec<Step> {
         let written = self.spec.volumes.iter().take(self.volume + usize::from(self.records.writer.is_some()));
-        written.flat_map(|volume| volume.nodes.iter().map(|index| steps::clean(volume, *index))).collect()
+        let of_writer = written.flat_map(|volume| volume.nodes.iter().map(|index| steps::clean(volume, *index)));
+        of_writer.chain(self.clients.iter().flat_map(|client| client.cleaning(&self.spec))).collect()
     }
 
     /// The exit code: 0 passed, 1 passed with warnings, 2 failed or cancelled, 3 unknown.
     pub fn exit_code(&self) -> u8 {
         match &self.outcome {
-            Some(TestOutcome::Proved) => u8::from(self.checks.iter().any(|check| check.level == Level::Warning)),
+            Some(TestOutcome::Proved) => {
+                let has_warning = self.checks.iter().any(|check| check.level == Level::Warning);
+                u8::from(has_warning || self.clients.iter().any(Client::has_failed_to_start))
+            }
             Some(TestOutcome::Failed(_) | TestOutcome::Cancelled) => 2,
             Some(TestOutcome::Unknown(_)) | None => 3,
         }

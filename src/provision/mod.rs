@@ -16,6 +16,8 @@
 //!   is only read (`adopt.rs`).
 //! - **Only the forecast says "no downtime"** (`plan/forecast.rs`). Its answer is one more fact.
 //! - **Which DRBD copies are good** follows from the reports, not from the model (`plan/storage/checks.rs`).
+//! - **A ready service only describes itself** (`kinds.rs`). `plan/service` plans it, with the steps that any unit with
+//!   `data` gets.
 //! - **What depends on the operating system** is in `os.rs`. `medium.rs` tells the system of a machine that is still to
 //!   be made.
 //! - **Whether a release has ended** is a fact like any other: the answer of its mirror (`os/mirror.sh`,
@@ -45,6 +47,7 @@ pub mod facts;
 pub mod failover_test;
 mod inventory;
 mod job;
+mod kinds;
 mod medium;
 mod os;
 mod plain_secrets;

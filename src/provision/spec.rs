@@ -5,6 +5,7 @@ mod objection;
 mod options;
 mod origin;
 pub(super) mod reserved;
+mod service;
 
 use core::fmt;
 use core::net::IpAddr;
@@ -13,6 +14,8 @@ use std::collections::BTreeMap;
 
 pub(super) use objection::{Objected, Objection, is_system_unit, network_flaw};
 pub use origin::Origin;
+
+pub use super::kinds::ServiceKind;
 
 use super::MachineId;
 use crate::input::{self, Mistake};
@@ -126,10 +129,11 @@ impl Spec {
         self.agents().flat_map(|agent| agent.parameters.iter().chain(agent.nodes.values().flatten()))
     }
 
-    /// The secrets among the fence parameters.
+    /// The secrets among the fence parameters, and the passwords of the services.
     pub fn secrets(&self) -> impl Iterator<Item = &Secret> {
         self.fence_parameters()
             .filter_map(|(_, value)| if let Value::Secret(secret) = value { Some(secret) } else { None })
+            .chain(self.volumes.iter().filter_map(|volume| volume.service.password.as_ref()))
     }
 }
 
@@ -231,6 +235,8 @@ impl Filesystem {
 /// What runs on the node with the mounted volume.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Service {
+    /// The ready service; `None`: only the units.
+    pub kind: Option<ServiceKind>,
     /// The service address.
     pub address: Option<Net>,
     /// systemd units, in the order of their start.
@@ -239,6 +245,23 @@ pub struct Service {
     pub packages: Vec<String>,
     /// The timeout for each start and stop in seconds; `None`: the defaults.
     pub timeout: Option<u32>,
+    /// The networks that a database or a share admits.
+    pub clients: Vec<Net>,
+    /// The password of a database; `None`: it is generated.
+    pub password: Option<Secret>,
+    /// The directories of the units that are mounted from the volume.
+    pub data: Vec<String>,
+    /// Whose data the service begins with; `None`: that of the only one who has some.
+    pub data_from: Option<DataSource>,
+}
+
+/// Where the data of a new service is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DataSource {
+    /// On the node with this index.
+    Node(usize),
+    /// On the volume. If that has none, the service begins empty.
+    Volume,
 }
 
 /// How the cluster reacts to failures.

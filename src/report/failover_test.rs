@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::provision::{checks_json, checks_text, clean, level};
 use crate::app::clock::{date, span};
 use crate::app::units::{count, millis};
+use crate::provision::failover_test::client::ClientResult;
 use crate::provision::spec::Spec;
 use crate::provision::{FailoverTest, PassedTest, TestOutcome, TestPart};
 use crate::wire::Stamp;
@@ -28,6 +29,9 @@ pub fn outages_text(spec: &Spec, parts: &[TestPart]) -> String {
         text.push_str(
             "  With two network cards, the Primary first loses that of the service address: the service moves.\n",
         );
+    }
+    if spec.volumes.iter().any(|volume| volume.service.kind.is_some()) {
+        text.push_str("  A client uses each ready service, with a table or folder of its own. A move is followed by the move back.\n");
     }
     if spec.volumes.len() > 1 {
         text.push_str("  Each service is tested. A node that is fenced or turned off takes all its services down.\n");
@@ -50,7 +54,11 @@ pub fn failover_test_text(spec: &Spec, failover_test: &FailoverTest, now: Stamp,
         let _ = writeln!(text, "{item}{line}");
     }
     if failover_test.outcome() == Some(&TestOutcome::Proved) {
-        let _ = writeln!(text, "{item}data: no record lost, {} written", count_records(failover_test.records()));
+        let _ =
+            writeln!(text, "{item}data: no record lost, {} written", count_records(failover_test.records(), "record"));
+        for (volume, result) in failover_test.client_results() {
+            let _ = writeln!(text, "{item}service of {volume}: {}", client_text(&result));
+        }
     }
     if !failover_test.untested().is_empty() {
         let _ = writeln!(text, "{item}not tested: {}", untested(failover_test).join(", "));
@@ -75,8 +83,29 @@ fn untested(failover_test: &FailoverTest) -> Vec<&'static str> {
     failover_test.untested().into_iter().map(TestPart::word).collect()
 }
 
-fn count_records(number: u64) -> String {
-    count(usize::try_from(number).unwrap_or(usize::MAX), "record")
+fn count_records(number: u64, noun: &str) -> String {
+    count(usize::try_from(number).unwrap_or(usize::MAX), noun)
+}
+
+fn client_text(result: &ClientResult) -> String {
+    match result {
+        ClientResult::Proved { record, writes, acknowledged, longest_pause } => {
+            let outcome = if *writes { "acknowledged, none lost" } else { "answered from the volume" };
+            format!("{} {outcome}, longest pause {}", count_records(*acknowledged, record), span(*longest_pause))
+        }
+        ClientResult::OnlyVolume(why) => format!("only the volume was proved: {why}"),
+    }
+}
+
+fn client_json((volume, result): (&str, ClientResult)) -> Value {
+    match result {
+        ClientResult::Proved { acknowledged, longest_pause, .. } => {
+            json!({ "volume": volume, "acknowledged": acknowledged, "longest_pause_ms": millis(longest_pause), "why_not": null })
+        }
+        ClientResult::OnlyVolume(why) => {
+            json!({ "volume": volume, "acknowledged": null, "longest_pause_ms": null, "why_not": why })
+        }
+    }
 }
 
 fn result(test: &PassedTest) -> String {
@@ -126,6 +155,7 @@ pub fn failover_test_json(spec: &Spec, failover_test: &FailoverTest, now: Stamp)
         "tests": failover_test.passed().iter().map(test).collect::<Value>(),
         "not_tested": untested(failover_test),
         "records": failover_test.records(),
+        "clients": failover_test.client_results().map(client_json).collect::<Value>(),
         "checks": checks_json(&failover_test.checks()),
     });
     format!("{json:#}\n")

@@ -47,9 +47,9 @@ pub use line::line;
 pub(crate) use lines::plain;
 pub(crate) use logs::log_lines;
 pub use logs::logs;
-pub(crate) use overview::overview_lines;
 #[doc(hidden)]
 pub use overview::overview_text;
+pub(crate) use overview::{connection_lines, overview_lines};
 pub use plan::{plan_json, plan_text};
 pub(crate) use plan::{plan_lines, warning_lines};
 pub(crate) use provision::step_lines;

@@ -60,6 +60,11 @@ pub(crate) fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_fail
     lines
 }
 
+/// How to reach each ready service.
+pub(crate) fn connection_lines(spec: &Spec) -> Vec<String> {
+    spec.volumes.iter().filter_map(|volume| volume.service.connection()).collect()
+}
+
 const NOTHING: &str = "nothing";
 
 fn or_nothing(items: Vec<String>) -> Vec<String> {
@@ -111,7 +116,8 @@ fn made(spec: &Spec, facts: &Facts, plan: &Plan) -> Vec<String> {
         let (name, filesystem) = (&volume.name, volume.filesystem.word());
         items.push(format!("the volume {name}: {filesystem} at {}, on {}", volume.mount, copies.join(", ")));
         let address = volume.service.address.map(|net| net.to_string());
-        let parts: Vec<_> = address.into_iter().chain(volume.service.units.iter().cloned()).collect();
+        let parts: Vec<_> =
+            address.into_iter().chain(volume.service.summary()).chain(volume.service.units.iter().cloned()).collect();
         items.extend((!parts.is_empty()).then(|| format!("its service: {}", parts.join(", "))));
     }
     items

@@ -29,7 +29,7 @@ pub(crate) struct BuiltCluster<'a> {
     pub(crate) filesystem: &'a str,
     pub(crate) has_drbd_84: bool,
     pub(crate) address: Option<String>,
-    pub(crate) units: &'a [String],
+    pub(crate) units: Vec<&'a str>,
 }
 
 impl BuiltCluster<'_> {

@@ -53,6 +53,8 @@ pub(super) enum SimEvent {
     Beat(RunId),
     /// The writer of a failover test writes a record.
     Record(RunId),
+    /// The client of a failover test tries to add the record after this one.
+    Request(RunId, u64),
     Poll(RunId),
     Keepalive(RunId),
     Output(RunId, Output),
@@ -300,6 +302,7 @@ impl World {
             SimEvent::DrbdConnect(disk) => self.check_drbd_connection(disk),
             SimEvent::Resync(disk) => self.resync_step(disk),
             SimEvent::Record(run) => self.write_record(run, 1),
+            SimEvent::Request(run, last) => self.send_request(run, last),
             SimEvent::Beat(run) => self.beat(run),
             SimEvent::Poll(run) => self.poll(run),
             SimEvent::Keepalive(run) => self.check_keepalive(run),

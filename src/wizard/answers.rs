@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::fields::Field;
 use crate::provision::draft::{Draft, ServiceDraft};
+use crate::provision::spec::ServiceKind;
 use crate::provision::survey::is_iso;
 use crate::provision::{FencingDraft, MachinesDraft, NodeDraft, VolumeDraft};
 
@@ -16,6 +17,9 @@ pub(super) const LOGIN: [&str; 2] = ["username", "password"];
 /// The values of [`Field::Kind`].
 pub(super) const NEW_MACHINES: &str = "new";
 pub(super) const EXISTING_SERVERS: &str = "existing";
+
+/// The value of [`Field::Service`] for a service without a kind.
+pub(super) const OWN_UNITS: &str = "other";
 
 impl Field {
     /// Its value as text.
@@ -30,6 +34,7 @@ impl Field {
             Self::Memory => "2 GiB",
             Self::Pool | Self::Network => "default",
             Self::Filesystem => "ext4",
+            Self::Service => OWN_UNITS,
             _ => "",
         }
     }
@@ -61,6 +66,9 @@ impl Field {
             Self::Repository => draft.drbd.as_ref()?.git.clone()?,
             Self::PatchServer => if draft.drbd.as_ref()?.patch_server? { "yes" } else { "no" }.to_owned(),
             Self::ServiceAddress => draft.services.first()?.address.clone()?,
+            Self::Service => draft.services.first()?.kind.clone()?,
+            Self::Clients => draft.services.first()?.clients.join(" "),
+            Self::Data => draft.services.first()?.data.join(" "),
             Self::Units => draft.services.first()?.units.join(" "),
             Self::Packages => draft.services.first()?.packages.join(" "),
             Self::Bmc(_) => node?.fence.get("ip")?.clone(),
@@ -121,6 +129,16 @@ impl Field {
             Self::Repository => draft.drbd.as_mut()?.git = Some(text),
             Self::PatchServer => draft.drbd.as_mut()?.patch_server = Some(value == "yes"),
             Self::ServiceAddress => draft.services.first_mut()?.address = optional,
+            Self::Service => {
+                let service = draft.services.first_mut()?;
+                let kind = ServiceKind::named(value);
+                if !kind.is_some_and(ServiceKind::restricts_clients) {
+                    service.clients.clear();
+                }
+                service.kind = optional;
+            }
+            Self::Clients => draft.services.first_mut()?.clients = items(value),
+            Self::Data => draft.services.first_mut()?.data = items(value),
             Self::Units => draft.services.first_mut()?.units = items(value),
             Self::Packages => draft.services.first_mut()?.packages = items(value),
             Self::Bmc(index) => put(&mut draft.nodes.get_mut(index)?.fence, "ip", optional),

@@ -3,10 +3,11 @@
 use core::net::IpAddr;
 
 use super::Wizard;
-use super::answers::{EXISTING_SERVERS, NEW_MACHINES};
+use super::answers::{EXISTING_SERVERS, NEW_MACHINES, OWN_UNITS};
 use super::fields::Field;
 use crate::app::form::{ChoiceRisk, FieldChoice};
 use crate::app::units::{joined, size};
+use crate::provision::spec::ServiceKind;
 use crate::provision::survey::{HostNetwork, PoolMedium, is_iso};
 use crate::provision::{Disk, DrbdDraft, DrbdWay, Machine, MachineId, Medium, Net};
 
@@ -32,6 +33,7 @@ impl Wizard {
             Field::Pool => plain(&self.survey.pools),
             Field::Network => self.survey.networks.iter().map(network_choice).collect(),
             Field::NodeAddress(_) | Field::ServiceAddress => plain(&self.free_addresses(field)),
+            Field::Service => services(),
             Field::Link(index) => self.link_choices(index),
             Field::Filesystem => plain(&["ext4", "xfs"]),
             Field::Disk(index) => {
@@ -203,6 +205,23 @@ fn kinds() -> Vec<FieldChoice> {
             ..FieldChoice::new(EXISTING_SERVERS, "physical or virtual, with Linux installed")
         },
     ]
+}
+
+fn services() -> Vec<FieldChoice> {
+    let explanation = |kind| match kind {
+        ServiceKind::Web => {
+            "A web site, served by nginx from the volume. Its first page names the node that serves it."
+        }
+        ServiceKind::Postgresql => {
+            "A PostgreSQL server with its data on the volume. hatui makes a database and its password."
+        }
+        ServiceKind::Nfs => "An NFS share on the volume. In a failover, its clients wait and then continue.",
+    };
+    let own = "Any systemd units, or only the mounted volume. Left and Right choose a ready service: a web site, PostgreSQL or an \
+               NFS share.";
+    let ready = ServiceKind::ALL.map(|kind| (kind.word(), explanation(kind)));
+    let choice = |(value, explanation)| FieldChoice { explanation: Some(explanation), ..FieldChoice::new(value, "") };
+    ready.into_iter().chain([(OWN_UNITS, own)]).map(choice).collect()
 }
 
 fn network_choice(network: &HostNetwork) -> FieldChoice {

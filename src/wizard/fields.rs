@@ -6,6 +6,7 @@ use crate::app::form::{ChoiceRisk, FieldInput, FormField};
 use crate::app::units::count;
 use crate::provision::SpecError;
 use crate::provision::draft::Draft;
+use crate::provision::spec::ServiceKind;
 
 /// A field. An index is that of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,9 +36,13 @@ pub(super) enum Field {
     DrbdVersion,
     Repository,
     PatchServer,
+    /// The ready service, or units of one's own.
+    Service,
     ServiceAddress,
+    Clients,
     Units,
     Packages,
+    Data,
     Bmc(usize),
     Password,
     User,
@@ -67,7 +72,7 @@ impl Wizard {
                 .map(Field::Disk)
                 .chain(self.volume_fields())
                 .collect(),
-            WizardPage::Service => vec![Field::ServiceAddress, Field::Units, Field::Packages],
+            WizardPage::Service => self.service_fields(),
             WizardPage::Fencing => {
                 nodes.map(Field::Bmc).chain([Field::Password, Field::User, Field::Agent, Field::Options]).collect()
             }
@@ -82,6 +87,17 @@ impl Wizard {
             fields.extend(drbd.tarball.is_none().then_some(Field::DrbdVersion));
             fields.extend(drbd.git.is_some().then_some(Field::Repository));
             fields.extend(self.drbd_consent().map(|_| Field::PatchServer));
+        }
+        fields
+    }
+
+    fn service_fields(&self) -> Vec<Field> {
+        let kind = ServiceKind::named(&Field::Service.get(&self.draft));
+        let mut fields = vec![Field::Service, Field::ServiceAddress];
+        fields.extend(kind.filter(|kind| kind.restricts_clients()).map(|_| Field::Clients));
+        // A cluster file can have both a kind and units.
+        if kind.is_none() || !Field::Units.get(&self.draft).is_empty() {
+            fields.extend([Field::Units, Field::Packages, Field::Data]);
         }
         fields
     }
@@ -103,21 +119,25 @@ impl Wizard {
         };
         let input = match field {
             Field::Kind => FieldInput::Menu,
-            Field::NodeCount | Field::Filesystem | Field::PatchServer => FieldInput::Switch,
+            Field::NodeCount | Field::Filesystem | Field::PatchServer | Field::Service => FieldInput::Switch,
             Field::Drbd | Field::Disk(_) if !choices.is_empty() => FieldInput::List,
             Field::Password if !is_reference(&value) => FieldInput::Masked,
             _ => FieldInput::Text,
         };
         let can_pick = input == FieldInput::List && choices.iter().any(|choice| choice.risk != ChoiceRisk::Unavailable);
         let unpicked = (can_pick && value.is_empty()).then(|| "not chosen: Space opens the list".to_owned());
-        let consent = if field == Field::PatchServer { self.drbd_consent() } else { None };
+        let of_choice = match field {
+            Field::PatchServer => self.drbd_consent(),
+            Field::Service => choices.iter().find(|choice| choice.value == value).and_then(|choice| choice.explanation),
+            _ => None,
+        };
         FormField {
             label: field.label(&self.draft),
             value,
             placeholder: field.placeholder().to_owned(),
             input,
             choices,
-            explanation: consent.unwrap_or(field.explanation()).to_owned(),
+            explanation: of_choice.unwrap_or(field.explanation()).to_owned(),
             problem: field.problem(&self.draft, errors).or(unpicked),
             ..FormField::default()
         }
@@ -167,7 +187,10 @@ impl Field {
             Self::DrbdVersion => "Version",
             Self::Repository => "Repository",
             Self::PatchServer => "Patch server",
+            Self::Service => "Service",
             Self::ServiceAddress => "Address",
+            Self::Clients => "Clients",
+            Self::Data => "Data",
             Self::Units => "systemd units",
             Self::Packages => "Packages",
             Self::Bmc(_) => return format!("BMC of {node}"),
@@ -186,6 +209,7 @@ impl Field {
             Self::Password => "file:PATH or env:NAME",
             Self::Mirror => "that of the distribution",
             Self::Disk(_) => "not chosen",
+            Self::Clients => "the network of the address",
             _ => "none",
         }
     }
@@ -194,7 +218,7 @@ impl Field {
     fn explanation(self) -> &'static str {
         match self {
             // These are explained by their choices, and by the consent that they ask for.
-            Self::Kind | Self::PatchServer => "",
+            Self::Kind | Self::PatchServer | Self::Service => "",
             Self::System => {
                 "A cloud image is copied to each machine; an ISO is installed once, and then copied. Pick one, or \
                  type its path on the host."
@@ -264,6 +288,13 @@ impl Field {
                  the volume is mounted."
             }
             Self::Packages => "The packages of these units, such as nginx. hatui installs them on the nodes.",
+            Self::Clients => {
+                "The networks whose machines may connect, with spaces between them. All others are turned away."
+            }
+            Self::Data => {
+                "The directories in which these units keep their data, such as /var/lib/mysql. hatui puts them on \
+                 the volume. Data elsewhere stays behind in a failover."
+            }
             Self::Bmc(_) => {
                 "The address of the management board (IPMI, iLO, iDRAC) of this node. The cluster turns the node off \
                  with it before another node takes over."
@@ -308,6 +339,9 @@ impl Field {
             Self::DrbdVersion => key == "drbd.version",
             Self::Repository => key == "drbd.git",
             Self::ServiceAddress => key == "service.0.address",
+            Self::Service => key == "service.0.kind",
+            Self::Clients => key == "service.0.clients",
+            Self::Data => key == "service.0.data",
             Self::Units => key == "service.0.units",
             Self::Packages => key == "service.0.packages",
             Self::Bmc(_) => of_node == Some("fence.ip"),

@@ -5,7 +5,8 @@ use core::net::IpAddr;
 use super::fields::Field;
 use super::{Wizard, WizardPage};
 use crate::app::form::ChoiceRisk;
-use crate::provision::Medium;
+use crate::provision::spec::ServiceKind;
+use crate::provision::{Medium, Net};
 
 impl Wizard {
     /// Proposes values that fit the reports and the other answers.
@@ -26,6 +27,12 @@ impl Wizard {
         }
         if proposes_service && let Some(address) = self.free_addresses(Field::ServiceAddress).first() {
             Field::ServiceAddress.set(&mut self.draft, address);
+        }
+        // The network stands in its field, so that the next Enter confirms it.
+        let kind = ServiceKind::named(&Field::Service.get(&self.draft));
+        if kind.is_some_and(ServiceKind::restricts_clients) && self.is_unanswered(WizardPage::Service, Field::Clients) {
+            let network = Net::parse(&Field::ServiceAddress.get(&self.draft)).map(|net| net.network().to_string());
+            Field::Clients.set(&mut self.draft, &network.unwrap_or_default());
         }
     }
 

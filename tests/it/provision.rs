@@ -16,6 +16,7 @@ mod programs;
 mod replace;
 mod sandbox;
 mod service;
+mod service_data;
 mod sites;
 mod storage;
 mod system;

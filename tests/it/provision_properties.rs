@@ -10,6 +10,7 @@ mod forecast;
 mod mistakes;
 mod operator;
 mod outage;
+mod services;
 
 use std::time::Duration;
 

@@ -296,7 +296,7 @@ fn typing_replaces_a_proposed_value() {
 #[test]
 fn mistakes_in_the_service_are_found_on_its_page() {
     for (tabs, text, expected) in
-        [(0, "10.9.9.9/24", "is in none of its networks"), (1, "nginx", "nginx.service does not exist")]
+        [(1, "10.9.9.9/24", "is in none of its networks"), (2, "nginx", "nginx.service does not exist")]
     {
         let mut session = Session::new(true);
         (0..3).for_each(|_| session.key(Key::Enter));

@@ -4,6 +4,7 @@ mod changes;
 mod member;
 mod mistakes;
 mod module;
+mod services;
 mod site;
 mod systems;
 mod takeover;

@@ -142,7 +142,7 @@ fn wizard_is_refused_for_a_read_only_cluster_only_with_its_final_answers() {
     let argv =
         ["env", "-i", "-C", home, &format!("HOME={home}"), &format!("PATH={path}"), "TERM=xterm", HATUI, "provision"];
     let terminal = Terminal::start(&argv, 120, 40, &[]);
-    terminal.wait_for("What does the cluster serve?", 20);
+    terminal.wait_for("What will the cluster run?", 20);
     terminal.wait("a read of the machines", Duration::from_secs(20), |_| {
         std::fs::read_to_string(workstation.0.join("ssh.log")).is_ok_and(|log| log.contains("127.0.0.11"))
     });

@@ -16,7 +16,7 @@ use crate::provision::{
     Apply, ApplyOutcome, PlanState, Request, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage, Task,
     is_tested,
 };
-use crate::report::{applied_text, checks_text, overview_lines};
+use crate::report::{applied_text, checks_text, connection_lines, overview_lines};
 use crate::runtime::provision::{Log, Purpose, run_steps};
 
 /// The option that can confirm a plan without a question.
@@ -63,6 +63,9 @@ async fn apply_on(
         ChangeOutcome::Done => clusters::add_and_print(context, provisioning)?,
         // The run that made the cluster may have ended before this.
         ChangeOutcome::NothingToDo => drop(clusters::add(context, spec, &provisioning.folder)),
+    }
+    for line in connection_lines(spec) {
+        print(&format!("{line}\n"))?;
     }
     if session.stage() == SessionStage::Testing {
         return Ok(Box::pin(failover_test::after_apply(context, provisioning)).await?);

@@ -45,9 +45,14 @@ const VOLUME: Kind = Kind::table(&[
 
 const SERVICE: Kind = Kind::table(&[
     Field::optional("volume", Kind::Text),
+    Field::optional("kind", Kind::Text),
     Field::optional("address", Kind::Text),
     Field::optional("units", Kind::List),
     Field::optional("packages", Kind::List),
+    Field::optional("data", Kind::List),
+    Field::optional("data-from", Kind::Text),
+    Field::optional("clients", Kind::List),
+    Field::optional("password", Kind::Text),
     Field::optional("timeout", Kind::SECONDS),
 ]);
 

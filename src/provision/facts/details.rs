@@ -4,6 +4,7 @@ use core::net::{IpAddr, SocketAddr};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::firewalld::Zones;
+use super::{Account, Directory};
 use crate::action::forecast::preview::impact::Impact;
 
 /// More facts of a machine. What could not be read is in [`super::Machine::unread`].
@@ -11,6 +12,19 @@ use crate::action::forecast::preview::impact::Impact;
 pub struct MachineDetails {
     /// What is at the paths that the cluster file names.
     pub(in crate::provision) paths: BTreeMap<String, PathContent>,
+    /// The directories of the services, by their paths. A missing one is unknown.
+    pub(in crate::provision) directories: BTreeMap<String, Directory>,
+    /// The local users, and the names of the local groups by their ids. They are read only for a service with directories.
+    pub(in crate::provision) users: Vec<Account>,
+    pub(in crate::provision) groups: BTreeMap<u32, String>,
+    /// Where the servers of PostgreSQL that are configured in `/etc` have data.
+    pub(in crate::provision) postgresql_directories: Vec<String>,
+    /// The directories that its NFS server exports, except hatui's.
+    pub(in crate::provision) exports: Vec<String>,
+    /// The units that only start others, each with those.
+    pub(in crate::provision) umbrellas: BTreeMap<String, Vec<String>>,
+    /// The units that a generator of systemd enables at each boot.
+    pub(in crate::provision) generated_units: BTreeSet<String>,
     /// The metadata on the disks, by the names of the DRBD resources. A missing one is unknown.
     pub(in crate::provision) metadata: BTreeMap<String, CopyMetadata>,
     pub(in crate::provision) fail_counts: Vec<ResourceFailures>,
@@ -83,6 +97,21 @@ pub(in crate::provision) enum PathContent {
     Unwritable,
     File,
     Program,
+}
+
+impl PathContent {
+    /// From its name in a report. What is unknown may be data.
+    pub(super) fn named(name: &str) -> Self {
+        match name {
+            "missing" => Self::Missing,
+            "empty" => Self::Empty,
+            "mounted" => Self::Mounted,
+            "unwritable" => Self::Unwritable,
+            "file" => Self::File,
+            "program" => Self::Program,
+            _ => Self::Used,
+        }
+    }
 }
 
 /// DRBD's metadata on a disk.

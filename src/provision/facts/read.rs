@@ -14,8 +14,8 @@ use super::{
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::input::value;
 use crate::observe::node_program;
-use crate::provision::spec::Spec;
-use crate::provision::{Medium, Net, os, pool, signature};
+use crate::provision::spec::{Service, Spec};
+use crate::provision::{Medium, Net, kinds, os, pool, signature};
 use crate::wire::{Argv, Stamp};
 
 /// The program on a machine.
@@ -23,6 +23,7 @@ const PROGRAM: &str = concat!(
     include_str!("../common.sh"),
     include_str!("../os/debian.sh"),
     include_str!("../os/mirror.sh"),
+    include_str!("data.sh"),
     include_str!("../facts.sh")
 );
 
@@ -40,8 +41,11 @@ const HOST_PROGRAM: &str = concat!(
 pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
     let lists = spec.map(|spec| {
         let services = || spec.volumes.iter().map(|volume| &volume.service);
-        let units = services().flat_map(|service| service.units.clone()).collect();
-        let mut packages: Vec<_> = services().flat_map(|service| service.packages.clone()).collect();
+        let mut units: Vec<_> = services().flat_map(Service::all_units).map(str::to_owned).collect();
+        for kind in services().filter_map(Service::ready) {
+            units.extend(kinds::SYSTEMS.into_iter().flat_map(|os| kind.displaced_units(os)).collect::<BTreeSet<_>>());
+        }
+        let mut packages: Vec<_> = services().flat_map(Service::all_packages).map(str::to_owned).collect();
         packages.extend(spec.module.iter().flat_map(os::possible_module_packages));
         let agents: BTreeSet<_> = spec.agents().map(|agent| agent.name.clone()).collect();
         [spec.names(), service_addresses(spec), units, packages, agents.into_iter().collect()]
@@ -51,7 +55,8 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
     let program =
         node_program("hatui-facts", PROGRAM).arg(nonce).args(lists.unwrap_or_default().map(|list| list.join(",")));
     // Pool, network and volumes are for a libvirt host.
-    with_variables(program.args([""; 3]).args(paths), spec.map(mirror_variables).unwrap_or_default())
+    let program = program.args([""; 3]).args(paths).args(spec.map(super::data::arguments).unwrap_or_default());
+    with_variables(program, spec.map(mirror_variables).unwrap_or_default())
 }
 
 /// The command that prints the facts of a libvirt host, and what exists there for this cluster.
@@ -154,7 +159,7 @@ fn clock_offset(remote: (Stamp, Stamp), local: (Stamp, Stamp)) -> (Duration, Dur
 }
 
 /// A value without control characters; empty if it is missing.
-fn text(frame: &Frame, key: &str) -> String {
+pub(super) fn text(frame: &Frame, key: &str) -> String {
     frame.text(key).unwrap_or_default().chars().filter(|c| !c.is_control()).collect()
 }
 
@@ -163,7 +168,7 @@ fn plain(frame: &Frame, key: &str, more: &str) -> Option<String> {
     value::plain(frame.text(key)?, more).ok().filter(|text| !text.is_empty() && !text.starts_with(['-', '.']))
 }
 
-fn flag(frame: &Frame, key: &str) -> bool {
+pub(super) fn flag(frame: &Frame, key: &str) -> bool {
     frame.text(key) == Some("yes")
 }
 
@@ -171,12 +176,12 @@ fn list(frame: &Frame, key: &str) -> Vec<String> {
     text(frame, key).split(',').filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
-fn payload(frame: &Frame) -> Option<String> {
+pub(super) fn payload(frame: &Frame) -> Option<String> {
     frame.payload.as_deref().map(|bytes| String::from_utf8_lossy(bytes).into_owned())
 }
 
 /// A payload for the screen: in one line, without control characters.
-fn line(frame: &Frame) -> String {
+pub(super) fn line(frame: &Frame) -> String {
     let payload = payload(frame).unwrap_or_default();
     payload.split(char::is_control).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("; ")
 }
@@ -376,25 +381,16 @@ impl super::MachineDetails {
             "missing" => drop(self.missing.insert(text(frame, "name"))),
             "selinux" => self.selinux = if flag(frame, "drbd") { Selinux::AllowsDrbd } else { Selinux::DeniesDrbd },
             "firewalld" => self.firewalld = payload(frame).map(|zones| Zones::parse(&text(frame, "default"), &zones)),
-            "path" => {
-                let content = match text(frame, "kind").as_str() {
-                    "missing" => PathContent::Missing,
-                    "empty" => PathContent::Empty,
-                    "mounted" => PathContent::Mounted,
-                    "unwritable" => PathContent::Unwritable,
-                    "file" => PathContent::File,
-                    "program" => PathContent::Program,
-                    _ => PathContent::Used,
-                };
-                self.paths.insert(line(frame), content);
-            }
+            "path" => drop(self.paths.insert(line(frame), PathContent::named(&text(frame, "kind")))),
+            "umbrella" => drop(self.umbrellas.insert(text(frame, "name"), list(frame, "of"))),
+            "generated" => drop(self.generated_units.insert(text(frame, "name"))),
             "failures" => self.fail_counts.push(ResourceFailures {
                 node: text(frame, "node"),
                 resource: text(frame, "resource"),
                 // Pacemaker writes INFINITY after a failed start.
                 count: text(frame, "count").parse().unwrap_or(u32::MAX),
             }),
-            _ => {}
+            _ => self.add_data_frame(frame),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! What the failover test asks of its caller.
 
+use super::client::ClientOrder;
 use crate::action::intent::Intent;
 use crate::provision::Step;
 
@@ -14,4 +15,6 @@ pub enum TestOrder {
     Check,
     /// Start the writer on this node, instead of an earlier one.
     Write(usize),
+    /// Start the client of a service, and pass its events to `FailoverTest::handle_client`.
+    Client(ClientOrder),
 }

@@ -25,6 +25,10 @@ impl TestPart {
     pub(super) fn tests(self, spec: &Spec, volume: usize) -> Vec<TestCase> {
         let others = (0..spec.nodes.len() - 1).map(TargetRole::Other);
         match self {
+            // A server can fail on a node that it has just left.
+            Self::Move if spec.volumes.get(volume).is_some_and(|own| own.service.kind.is_some()) => {
+                vec![TestCase::Move; 2]
+            }
             Self::Move => vec![TestCase::Move],
             Self::FencePrimary => vec![TestCase::Fence(TargetRole::Primary)],
             Self::Links if volume > 0 => vec![TestCase::Card],

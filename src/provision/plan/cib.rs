@@ -9,7 +9,6 @@ use super::{Level, Planner};
 use crate::model::HANDLER_PREFIX;
 use crate::model::cib::{CibChange, CibDocument, CibElement, CibXml, SetKind, changes};
 use crate::observe::read_cib;
-use crate::provision::spec::Service;
 use crate::provision::{Input, Job, MachineId};
 use crate::wire::Argv;
 
@@ -36,7 +35,7 @@ pub(super) struct CibDiff {
 impl CibDiff {
     /// Compares the part with this name.
     pub(super) fn of(planner: &Planner<'_>, name: &str, wanted: String) -> Self {
-        let path = format!("/etc/hatui/cib-{name}.xml");
+        let path = record_path(name);
         let before: BTreeSet<&str> = planner.machines.iter().filter_map(|machine| machine.text(&path)).collect();
         let mut is_missing = true;
         let mut drifted = Vec::new();
@@ -96,6 +95,11 @@ impl CibDiff {
         }
     }
 
+    /// Whether an element is wanted in this part, or is deleted from it.
+    pub(super) fn is_about(&self, id: &str) -> bool {
+        self.stale.iter().any(|(_, stale)| stale == id) || ids(&self.wanted).iter().any(|wanted| wanted == id)
+    }
+
     /// The XML of this part.
     pub(super) fn wanted(&self) -> &str {
         &self.wanted
@@ -151,6 +155,16 @@ impl CibDiff {
     pub(super) fn path(&self) -> &str {
         &self.path
     }
+}
+
+fn record_path(name: &str) -> String {
+    format!("/etc/hatui/cib-{name}.xml")
+}
+
+/// The ids of what hatui configured last in the part with this name.
+pub(super) fn recorded_ids(planner: &Planner<'_>, name: &str) -> Vec<String> {
+    let path = record_path(name);
+    planner.inventory.nodes().filter_map(|node| node.report.text(&path)).flat_map(ids).collect()
 }
 
 /// Collects the elements below `actual` that hatui configured before, and that are not wanted there.
@@ -212,9 +226,8 @@ pub(super) fn delete(name: &str, id: &str) -> Job {
 
 /// Waits until Pacemaker has nothing left to do. `seconds`: how long that normally takes.
 pub(super) fn wait(planner: &mut Planner<'_>, until: &str, seconds: u64) {
-    // A service with a timeout of its own may need it for its file system, its address and each unit.
-    let own = |service: &Service| u64::from(service.timeout.unwrap_or_default()) * (2 + service.units.len() as u64);
-    let limit = 300 + planner.spec.volumes.iter().map(|volume| own(&volume.service)).max().unwrap_or_default();
+    let own = planner.spec.volumes.iter().map(|volume| super::service::further_seconds(planner, volume));
+    let limit = 300 + own.max().unwrap_or_default();
     let job = Job::run("crm_resource", &["--wait", &format!("--timeout={limit}s")]);
     planner.step(planner.leader_place(), format!("wait until {until}"), job, seconds);
 }

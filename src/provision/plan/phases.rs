@@ -53,8 +53,9 @@ fn steps_on_nodes(planner: &mut Planner<'_>) {
     let is_joining = planner.machines.iter().any(|machine| machine.online.is_empty());
     let is_early = |volume: &&Volume| is_joining && planner.manages(&volume.name);
     let (early, late): (Vec<_>, Vec<_>) = spec.volumes.iter().partition(is_early);
-    let (first, last): (Vec<_>, Vec<_>) =
-        spec.volumes.iter().partition(|volume| is_early(volume) && planner.leader().is_some());
+    let is_first =
+        |volume: &&Volume| is_early(volume) && planner.leader().is_some() && !service::needs_data(planner, volume);
+    let (first, last): (Vec<_>, Vec<_>) = spec.volumes.iter().partition(is_first);
     planner.section(Section::Storage, |planner| storage::steps(planner, &early));
     planner.section(Section::Service, |planner| service::steps(planner, &first));
     planner.section(Section::Network, |planner| cluster::steps(planner, &fencing));
@@ -64,6 +65,7 @@ fn steps_on_nodes(planner: &mut Planner<'_>) {
         remove::volumes(planner);
         storage::steps(planner, &late);
     });
+    planner.section(Section::Service, service::mount_for_data);
 
     planner.begin(Phase::Service);
     planner.section(Section::Service, |planner| {

@@ -3,6 +3,7 @@
 use core::ops::Deref;
 
 use super::machines;
+use crate::provision::facts::Account;
 use crate::provision::inventory::COROSYNC_CONF;
 use crate::provision::spec::Spec;
 use crate::provision::{Disk, DrbdCopy, Facts, File, Machine, MachineId};
@@ -41,6 +42,12 @@ impl Predicted {
         node.files.remove(COROSYNC_CONF);
         node.cib = None;
         leave_cluster(node);
+    }
+
+    pub(super) fn add_user(&mut self, node_index: usize, account: Account) {
+        let details = &mut self.nodes[node_index].details;
+        details.groups.entry(account.gid).or_insert_with(|| account.name.clone());
+        details.users.push(account);
     }
 
     pub(super) fn stop_resources(&mut self) {

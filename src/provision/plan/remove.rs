@@ -148,6 +148,7 @@ pub(super) fn volumes(planner: &mut Planner<'_>) {
                 planner.step(MachineId::Node(index), format!("stop {name}"), Job::run("drbdadm", &["down", name]), 1);
             }
             planner.remove(index, &[&resource_file::path(name), change.path()]);
+            service::files::remove_others(planner, name, index, &[]);
         }
         if planner.plan().steps.len() == steps {
             planner.check(

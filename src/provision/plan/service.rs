@@ -1,72 +1,147 @@
 //! The resources of the service in Pacemaker: the replicated volume, and a group with its file system, address and units.
 
 pub(in crate::provision) mod card;
+mod data;
+pub(super) mod files;
 pub(super) mod mount_point;
+mod ready;
 mod resources;
+mod source;
+mod units;
+mod users;
 
 use std::collections::BTreeSet;
 
-use resources::{configuration, unit_id};
+use data::DataPlan;
+pub(super) use resources::further_seconds;
+use resources::{configuration, mount_configuration};
 
 use super::{Level, Planner, cib, fencing, machines, restart};
-use crate::provision::spec::{Volume, is_system_unit};
-use crate::provision::{Input, Job, Machine, MachineId, Probe};
-use crate::wire::Argv;
+use crate::provision::facts::PathContent;
+use crate::provision::spec::Volume;
+use crate::provision::{Job, MachineId, Probe};
 
 /// The name of the part of the CIB for a volume.
 pub(super) fn cib_part_name(volume: &str) -> String {
     format!("service-{volume}")
 }
 
-pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
-    for volume in volumes {
+/// What a node needs before the packages of its services are installed.
+pub(super) fn before_installation(planner: &mut Planner<'_>, node_index: usize) {
+    mount_point::before_installation(planner, node_index);
+    for volume in planner.spec.volumes_on(node_index) {
+        users::create(planner, volume, node_index);
+        if !planner.due_packages(volume, node_index).is_empty() {
+            let is_new = data::before_installation(planner, volume, node_index);
+            files::before_installation(planner, volume, node_index, is_new);
+        }
+    }
+}
+
+/// Whether a service has directories that are still to be put on its volume.
+pub(super) fn needs_data(planner: &Planner<'_>, volume: &Volume) -> bool {
+    !data::pending(planner, volume).is_empty()
+}
+
+/// Lets Pacemaker mount the volumes whose services need data, so that the next reading shows what they have.
+pub(super) fn mount_for_data(planner: &mut Planner<'_>) {
+    for volume in &planner.spec.volumes {
         let name = &volume.name;
-        let change = cib::CibDiff::of(planner, &cib_part_name(name), configuration(planner, volume));
-        for &index in &volume.nodes {
-            prepare(planner, volume, index, &change);
+        if !needs_data(planner, volume) || data::mounted_on(planner, volume).is_some() {
+            continue;
         }
-        check_ids(planner, volume, &change);
-        check_fail_counts(planner, volume);
-        let stops: Vec<_> = change.stops.iter().filter(|id| **id != card::id(name)).map(String::as_str).collect();
-        let runs = planner.active_node(name).is_some();
-        // After a restart of the cluster the service runs again, and is then stopped a second time.
-        let ran = planner.facts.nodes.iter().filter_map(Probe::read).any(|machine| machine.replica(name).is_primary());
-        if (ran || restart::was_interrupted(planner)) && !stops.is_empty() {
-            restart::require_managed(planner);
-            let what = format!("{name} down for about 30 s: the change stops {}", stops.join(", "));
-            planner.check(Level::Downtime, None, what, "");
-        }
-        if change.is_due() {
-            let (spec, facts) = (planner.spec, planner.facts);
-            if spec.machines.is_some()
-                && !spec
-                    .nodes
-                    .iter()
-                    .any(|node| machines::is_made(spec, facts, node) || machines::has_data(spec, facts, node))
-            {
-                planner.mark_as_new();
-            } else if spec.volumes.iter().all(|volume| !planner.manages(&volume.name))
-                && volume.name == spec.volumes[0].name
-            {
-                let what = "no failover test follows, because it powers off machines that this run did not make";
-                planner.check(Level::Note, None, what, "afterwards: hatui provision test");
+        planner.barrier();
+        if !planner.manages(name) {
+            let change = cib::CibDiff::of(planner, &cib_part_name(name), mount_configuration(planner, volume));
+            for &index in &volume.nodes {
+                create_mount_point(planner, volume, index);
             }
             planner.barrier();
-            // An old unit can use the port of a new one.
-            change.delete(planner, true);
-            if runs && !change.is_recorded(planner) {
-                let what =
-                    format!("no record of what hatui configured for {name}: resources that the file has lost stay");
-                planner.check(Level::Warning, None, what, "apply the unchanged file first");
-            }
-            change.add(planner, &format!("the service of {name}"));
-            cib::wait(planner, &format!("the service of {name} runs"), 30);
-        } else if !runs && planner.leader().is_some() {
-            let what = format!("the service does not run: {name} is Primary on no node");
-            planner.check(Level::Warning, None, what, "hatui status");
+            change.add(planner, &format!("the mount of {name}"));
         }
-        change.record(planner);
-        mount_point::finish(planner, volume);
+        cib::wait(planner, &format!("{name} is mounted"), 30);
+    }
+}
+
+pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
+    for volume in volumes {
+        if ready::check_system(planner, volume) {
+            volume_steps(planner, volume);
+        }
+    }
+}
+
+fn volume_steps(planner: &mut Planner<'_>, volume: &Volume) {
+    let name = &volume.name;
+    let change = cib::CibDiff::of(planner, &cib_part_name(name), configuration(planner, volume));
+    for &index in &volume.nodes {
+        prepare(planner, volume, index, &change);
+    }
+    check_ids(planner, volume, &change);
+    check_fail_counts(planner, volume);
+    units::check(planner, volume);
+    ready::check(planner, volume, &change);
+    announce_stops(planner, volume, &change);
+    let data = DataPlan::of(planner, volume);
+    let runs = planner.active_node(name).is_some();
+
+    if change.is_due() {
+        decide_on_test(planner, volume);
+        planner.barrier();
+        // An old unit can use the port of a new one.
+        change.delete(planner, true);
+    }
+    if volume.service.kind.is_some() || !volume.service.data.is_empty() {
+        planner.barrier();
+        units::displace(planner, volume, &change, data.is_kind_new());
+        data.steps(planner, volume);
+    }
+    let steps = planner.plan().steps.len();
+    files::write(planner, volume, data.is_kind_new());
+    if data.is_due() || planner.plan().steps.len() > steps {
+        planner.barrier();
+    }
+
+    if change.is_due() {
+        // Before its data, hatui has configured only the mount of a new service.
+        if runs && !change.is_recorded(planner) && !data.is_due() && !data::is_in_use(planner, volume) {
+            let what = format!("no record of what hatui configured for {name}: resources that the file has lost stay");
+            planner.check(Level::Warning, None, what, "apply the unchanged file first");
+        }
+        change.add(planner, &format!("the service of {name}"));
+        cib::wait(planner, &format!("the service of {name} runs"), 30);
+    } else if !runs && planner.leader().is_some() {
+        let what = format!("the service does not run: {name} is Primary on no node");
+        planner.check(Level::Warning, None, what, "hatui status");
+    }
+    change.record(planner);
+    files::reload(planner, volume, if data.is_due() { Some(data.node) } else { data::mounted_on(planner, volume) });
+    data::finish(planner, volume);
+    mount_point::finish(planner, volume);
+}
+
+/// Names the resources that a change stops.
+fn announce_stops(planner: &mut Planner<'_>, volume: &Volume, change: &cib::CibDiff) {
+    let name = &volume.name;
+    let stops: Vec<_> = change.stops.iter().filter(|id| **id != card::id(name)).map(String::as_str).collect();
+    // After a restart of the cluster the service runs again, and is then stopped a second time.
+    let ran = planner.facts.nodes.iter().filter_map(Probe::read).any(|machine| machine.replica(name).is_primary());
+    if (ran || restart::was_interrupted(planner)) && !stops.is_empty() {
+        restart::require_managed(planner);
+        let time = if needs_data(planner, volume) { "until its data is on the volume" } else { "for about 30 s" };
+        planner.check(Level::Downtime, None, format!("{name} down {time}: the change stops {}", stops.join(", ")), "");
+    }
+}
+
+/// A failover test follows only on machines that this run makes.
+fn decide_on_test(planner: &mut Planner<'_>, volume: &Volume) {
+    let (spec, facts) = (planner.spec, planner.facts);
+    let exists = |node| machines::is_made(spec, facts, node) || machines::has_data(spec, facts, node);
+    if spec.machines.is_some() && !spec.nodes.iter().any(exists) {
+        planner.mark_as_new();
+    } else if spec.volumes.iter().all(|volume| !planner.manages(&volume.name)) && volume.name == spec.volumes[0].name {
+        let what = "no failover test follows, because it powers off machines that this run did not make";
+        planner.check(Level::Note, None, what, "afterwards: hatui provision test");
     }
 }
 
@@ -105,7 +180,7 @@ fn check_fail_counts(planner: &mut Planner<'_>, volume: &Volume) {
 
 /// Leaves the mount point and the units on a node to Pacemaker.
 fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, change: &cib::CibDiff) {
-    let (place, mount) = (MachineId::Node(node_index), &volume.mount);
+    let mount = &volume.mount;
     if planner.machines[node_index].fstab_line(mount).is_some() {
         planner.refuse(
             node_index,
@@ -114,56 +189,18 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, change
         );
     }
     mount_point::check(planner, volume, node_index);
-    for name in &volume.service.units {
-        if !planner.machines[node_index].units.contains_key(name) {
-            check_missing(planner, volume, node_index, name);
-        }
-        let unit = planner.machines[node_index].unit(name);
-        // The unit must not run before Pacemaker starts it.
-        let is_new = planner.cib().find(&unit_id(volume, name)).is_none();
-        if is_new && planner.cib().resource_of_unit(name).is_some() {
-            planner.refuse(
-                node_index,
-                format!("{name} is in Pacemaker already, outside the service of {}", volume.name),
-                "remove it there first",
-            );
-        }
-        // Pacemaker would find it on two nodes, and restart the service.
-        let is_outside = |machine: &Machine| machine.online.is_empty() && !machine.replica(&volume.name).is_primary();
-        let is_new = is_new || planner.facts.nodes[node_index].read().is_some_and(is_outside);
-        if unit.active && is_new {
-            let what = format!("{name} runs, and is down until Pacemaker starts it on the volume");
-            planner.check(Level::Downtime, Some(&planner.spec.nodes[node_index].name), what, "");
-        }
-        // Someone has enabled it again to keep the node reachable.
-        if (unit.enabled || (unit.active && is_new)) && !is_system_unit(name) {
-            let argv = Argv::new("systemctl").arg("disable").args(is_new.then_some("--now")).arg(name);
-            planner.step(place, format!("disable {name}: Pacemaker starts it"), Job::Run(argv, Input::Empty), 2);
-        }
-    }
-    if change.is_due() || !planner.machines[node_index].files.contains_key(change.path()) {
-        planner.step(place, format!("create the mount point {mount}"), Job::run("mkdir", &["-p", mount]), 1);
+    units::prepare(planner, volume, node_index, change);
+    let is_created = needs_data(planner, volume) && !planner.manages(&volume.name);
+    if !is_created && (change.is_due() || !planner.machines[node_index].files.contains_key(change.path())) {
+        create_mount_point(planner, volume, node_index);
     }
 }
 
-/// Reports a unit that does not exist, unless a package is still to be installed.
-fn check_missing(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, unit: &str) {
-    let spec = planner.spec;
-    if !planner.due_packages(volume, node_index).is_empty() {
-        return;
+fn create_mount_point(planner: &mut Planner<'_>, volume: &Volume, node_index: usize) {
+    let (mount, place) = (&volume.mount, MachineId::Node(node_index));
+    let exists = matches!(planner.machines[node_index].details.paths.get(mount), Some(content) if *content != PathContent::Missing);
+    // With data, the step can have run a phase earlier.
+    if !exists || !needs_data(planner, volume) {
+        planner.step(place, format!("create the mount point {mount}"), Job::run("mkdir", &["-p", mount]), 1);
     }
-    let (level, what) = if planner.facts.nodes[node_index].read().is_some() {
-        (Level::Refused, format!("{unit} does not exist"))
-    } else {
-        (Level::Warning, format!("{unit} does not exist on a new machine, unless its image contains it"))
-    };
-    let package = unit.split(['.', '@']).next().unwrap_or_default();
-    let os = planner.os(node_index);
-    let fix = if os.installs() {
-        format!("check its name; add its package to the packages of the service, for example: {package}")
-    } else {
-        let named: Vec<_> = volume.service.packages.iter().map(String::as_str).collect();
-        os.install_commands(if named.is_empty() { core::slice::from_ref(&package) } else { &named })
-    };
-    planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
 }

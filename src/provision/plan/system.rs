@@ -21,10 +21,11 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         // The record comes first: it lists what hatui did here, and what `destroy` purges. It omits the service: some packages
         // delete their data when purged.
         write_record(planner, index, &missing);
-        service::mount_point::before_installation(planner, index);
+        service::before_installation(planner, index);
         module::set_patch_server(planner, index);
         missing.retain(|name| !module::from_vendor(spec).contains(name));
-        missing.extend(spec.volumes_on(index).flat_map(|volume| planner.due_packages(volume, index)).cloned());
+        missing
+            .extend(spec.volumes_on(index).flat_map(|volume| planner.due_packages(volume, index)).map(str::to_owned));
         let is_drbd_new = missing.iter().any(|name| name == "drbd-utils");
         if machine.drbd.module.is_empty()
             && missing.iter().any(|name| machine.os().extra_modules(&machine).contains(name))
@@ -47,8 +48,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         let units: Vec<_> = spec
             .volumes_on(index)
             .filter(|_| planner.upgrades())
-            .flat_map(|volume| &volume.service.units)
-            .map(String::as_str)
+            .flat_map(|volume| volume.service.all_units())
             .collect();
         for guard @ RestartGuard { package, path, .. } in &RESTART_GUARDS {
             if machine.packages.contains_key(*package)

@@ -129,7 +129,7 @@ impl TryFrom<WorkingService> for ServiceDraft {
 
 impl From<ServiceDraft> for WorkingService {
     fn from(ServiceDraft { volume, address, units, packages, timeout }: ServiceDraft) -> Self {
-        Self { volume, address, units, packages, timeout }
+        Self { volume, address, units, packages, timeout, ..Self::default() }
     }
 }
 

@@ -1,9 +1,9 @@
 //! The orders of the failover test as released.
 
 use crate::action::{Intent, Situation, Stopwatch};
+use crate::provision::failover_test::client::ClientEvent;
 use crate::provision::failover_test::order::TestOrder as WorkingOrder;
 use crate::provision::{FailoverTest, Step};
-use crate::wire::released::convert;
 
 /// An order of [`FailoverTest`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -21,7 +21,19 @@ pub enum TestOrder {
 impl FailoverTest {
     /// Returns the next order, if any. Call it after each event, and about once a second.
     pub fn poll(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<TestOrder> {
-        let order = self.next_order(situation, stopwatch)?;
-        Some(convert!(order, WorkingOrder => TestOrder: Act(intent), Run(step), Check, Write(node)))
+        Some(match self.next_order(situation, stopwatch)? {
+            WorkingOrder::Act(intent) => TestOrder::Act(intent.into()),
+            WorkingOrder::Run(step) => TestOrder::Run(step),
+            WorkingOrder::Check => TestOrder::Check,
+            WorkingOrder::Write(node) => TestOrder::Write(node),
+            WorkingOrder::Client(order) => {
+                self.handle_client(
+                    order.volume,
+                    ClientEvent::Ended("this program starts no clients".to_owned()),
+                    situation.now,
+                );
+                return None;
+            }
+        })
     }
 }

@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use super::{
-    Corosync, Failover, Filesystem, Machines, Module, Net, Node, Origin, PackageAccess, Sbd, Service, Spec, SpecError,
+    Corosync, Failover, Filesystem, Machines, Module, Node, Origin, PackageAccess, Sbd, Service, Spec, SpecError,
     Volume, objection, options,
 };
 use crate::input::{quoted, value};
 use crate::provision::NodeDraft;
-use crate::provision::draft::{Draft, ServiceDraft};
+use crate::provision::draft::Draft;
 
 /// Collects the errors of a draft.
 #[derive(Default)]
@@ -127,7 +127,7 @@ pub(super) fn position_among<'n>(
 }
 
 /// Whether a volume on this directory would hide files of the system.
-fn is_system_path(path: &str) -> bool {
+pub(super) fn is_system_path(path: &str) -> bool {
     let trees = ["/bin", "/boot", "/dev", "/etc", "/lib", "/proc", "/run", "/sbin", "/sys", "/usr"];
     let folders = ["/", "/home", "/opt", "/root", "/srv", "/tmp", "/var"];
     let of_var = ["cache", "lib", "log", "spool", "tmp"];
@@ -241,7 +241,7 @@ fn assign_services(draft: &Draft, volumes: &mut [Volume], origin: &mut Origin, c
     let mut unnamed =
         draft.volumes.iter().map(|volume| &volume.name).find(|name| !origin.with_named_service.contains(name));
     for (index, service) in draft.services.iter().enumerate() {
-        let (key, checked) = (format!("service.{index}.volume"), Service::of(index, service, checker));
+        let (key, checked) = (format!("service.{index}.volume"), Service::of(draft, index, checker));
         if service.volume.is_none() {
             origin.with_unnamed_service = unnamed.cloned();
         }
@@ -341,31 +341,5 @@ impl Volume {
         }
         let (name, service) = (draft.name.clone(), Service::default());
         Some(Self { name, size, mount: mount?, filesystem: filesystem?, nodes, tiebreaker, service })
-    }
-}
-
-impl Service {
-    fn of(index: usize, draft: &ServiceDraft, checker: &mut Checker) -> Self {
-        let key = |name: &str| format!("service.{index}.{name}");
-        let net = |text: &str| match value::address_with_prefix(text)? {
-            (address, Some(prefix)) => Ok(Net { address, prefix }),
-            (address, None) => Err(format!("prefix length missing: write for example `{address}/24`")),
-        };
-        let address = draft.address.as_ref().and_then(|text| checker.read(&key("address"), text, "an IP address", net));
-        if let Some(net) = address {
-            checker.check_unique(&key("address"), "address", net.address);
-        }
-        let mut units = Vec::new();
-        for text in &draft.units {
-            let unit = checker.read(&key("units"), text, "a unit such as `nginx`", value::unit);
-            units.extend(unit.inspect(|unit| checker.check_unique(&key("units"), "unit", unit)));
-        }
-        let packages = checker.packages(&key("packages"), &draft.packages);
-        Self {
-            address,
-            units,
-            packages,
-            timeout: checker.within(&key("timeout"), draft.timeout, " seconds", 20..=3600),
-        }
     }
 }

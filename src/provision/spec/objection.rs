@@ -117,11 +117,8 @@ impl Objections {
         let reserved =
             reserved::volume_name_conflict(&volume.name).map(|meaning| format!("{meaning}; choose another name"));
         self.add(about, format!("volume.{index}.name"), &volume.name, reserved);
-        let is_state = |name: &str| Path::new(&volume.mount).starts_with(format!("/var/lib/{name}"));
-        let hides = SYSTEM_STATE
-            .split(' ')
-            .any(is_state)
-            .then_some("each node needs its own files there: use another directory");
+        let hides =
+            is_system_state(&volume.mount).then_some("each node needs its own files there: use another directory");
         self.add(about, format!("volume.{index}.mount"), &volume.mount, hides);
         let is_xfs = volume.filesystem.as_ref().is_some_and(|name| name.eq_ignore_ascii_case("xfs"));
         let size = volume.size.as_deref().unwrap_or_default();
@@ -147,6 +144,11 @@ impl Objections {
             self.add(&Objected::Unit(unit), format!("service.{index}.units"), text, flaw);
         }
     }
+}
+
+/// Whether a directory has the state of a program that each node runs for itself.
+pub(super) fn is_system_state(path: &str) -> bool {
+    SYSTEM_STATE.split(' ').any(|name| Path::new(path).starts_with(format!("/var/lib/{name}")))
 }
 
 /// Whether a node is unreachable or leaves the cluster without this unit.

@@ -65,7 +65,7 @@ impl Spec {
         let candidates: Vec<_> = (0..self.volumes.len()).filter(is_open).filter(has_service).collect();
         let address = service.address.and_then(|net| cib.resource_of_address(net.address));
         let own: Vec<_> =
-            address.into_iter().chain(service.units.iter().filter_map(|unit| cib.resource_of_unit(unit))).collect();
+            address.into_iter().chain(service.all_units().filter_map(|unit| cib.resource_of_unit(unit))).collect();
         let has_own = |index: &&usize| {
             group(index).is_some_and(|group| own.iter().any(|part| group.find(part.get("id")).is_some()))
         };

@@ -5,7 +5,7 @@ use core::net::IpAddr;
 use crate::app::FaultOffer;
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::spec::Spec;
+use crate::provision::spec::{ServiceKind, Spec};
 use crate::provision::{Node, Value};
 use crate::runtime::Clock;
 use crate::sim::machines::{HOST, InitialMachine, PriorCluster, SimulatedMachines, StepFault};
@@ -132,6 +132,12 @@ fn built_cluster(spec: &Spec) -> Option<BuiltCluster<'_>> {
         filesystem: volume.filesystem.word(),
         has_drbd_84: spec.module.as_ref().is_none_or(|module| module.version.starts_with("8.")),
         address: volume.service.address.map(|net| net.address.to_string()),
-        units: &volume.service.units,
+        units: volume
+            .service
+            .kind
+            .map(ServiceKind::server)
+            .into_iter()
+            .chain(volume.service.units.iter().map(String::as_str))
+            .collect(),
     })
 }

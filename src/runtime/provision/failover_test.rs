@@ -1,14 +1,16 @@
 //! Tests the failover on the machines: performs the orders of [`FailoverTest`], shows the progress, and handles Ctrl-C.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::future::join_all;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tokio::task::JoinHandle;
 
-use super::connections::{Connections, describe_error};
+use super::connections::Connections;
 use super::log::Log;
+use super::records::{use_service, write};
 use super::step;
 use super::test_view::TestView;
 use crate::action::{Outcome, RemarkLevel};
@@ -17,15 +19,14 @@ use crate::app::units::format_seconds;
 use crate::model::Text;
 use crate::observe::tool_path;
 use crate::provision::failover_test::order::TestOrder;
-use crate::provision::{FailoverTest, MachineId, Step, TestEvent, writer_argv};
+use crate::provision::{FailoverTest, MachineId, Step, TestEvent};
 use crate::runtime::Clock;
 use crate::runtime::headless::{self, HeadlessSession};
 use crate::steps::Cancel;
-use crate::transport::Lane;
-use crate::wire::{Exit, Output, Stamp};
+use crate::wire::Stamp;
 
 /// The timeout of a short query.
-const QUERY_TIMEOUT: Duration = Duration::from_secs(10);
+pub(super) const QUERY_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The timeout of the wait for an idle scheduler: `crm_resource --wait` itself waits for 20 s.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(40);
@@ -46,6 +47,8 @@ pub(super) async fn test_failover(
 ) {
     let (events, mut receiver) = unbounded_channel();
     let mut writer: Option<JoinHandle<()>> = None;
+    let (client_events, mut client_receiver) = unbounded_channel();
+    let mut clients: BTreeMap<usize, JoinHandle<()>> = BTreeMap::new();
     let mut is_acting = false;
     let mut shown = [String::new(), String::new()];
     while failover_test.outcome().is_none() {
@@ -61,6 +64,9 @@ pub(super) async fn test_failover(
         }
         while let Ok((event, at)) = receiver.try_recv() {
             failover_test.handle(event, at);
+        }
+        while let Ok((volume, event, at)) = client_receiver.try_recv() {
+            failover_test.handle_client(volume, event, at);
         }
         let ended = if is_acting { advance(session) } else { None };
         if let Some(ended) = ended {
@@ -85,6 +91,13 @@ pub(super) async fn test_failover(
                     old.abort();
                 }
             }
+            Some(TestOrder::Client(order)) => {
+                let volume = order.volume;
+                let task = use_service(Arc::clone(connections), order, client_events.clone(), clock);
+                if let Some(old) = clients.insert(volume, tokio::spawn(task)) {
+                    old.abort();
+                }
+            }
             Some(order) => perform(order, connections, clock, events.clone()),
             None => {}
         }
@@ -93,8 +106,8 @@ pub(super) async fn test_failover(
             show(failover_test, &mut shown, clock.now(), log, view);
         }
     }
-    if let Some(writer) = writer {
-        writer.abort();
+    for task in writer.into_iter().chain(clients.into_values()) {
+        task.abort();
     }
 }
 
@@ -127,7 +140,7 @@ fn perform(order: TestOrder, connections: &Arc<Connections>, clock: Clock, event
         let event = match order {
             TestOrder::Run(step) => TestEvent::Ended(run(&connections, &step).await.map(|()| String::new())),
             TestOrder::Check => TestEvent::Checked(check(&connections).await),
-            TestOrder::Act(_) | TestOrder::Write(_) => return,
+            TestOrder::Act(_) | TestOrder::Write(_) | TestOrder::Client(_) => return,
         };
         // The receiver is closed after the user left.
         let _ = events.send((event, clock.now()));
@@ -196,66 +209,4 @@ async fn check(connections: &Connections) -> Result<Vec<String>, String> {
         .await
         .map_err(|why| format!("the cluster is still working: {why}"))?;
     Ok(boots)
-}
-
-/// Runs the writer on a node, and reports each record. The writer ends when this task is aborted.
-async fn write(
-    connections: Arc<Connections>,
-    at: usize,
-    mount: String,
-    events: UnboundedSender<StampedEvent>,
-    clock: Clock,
-) {
-    let why = run_writer(&connections, MachineId::Node(at), &mount, &events, clock).await;
-    let _ = events.send((TestEvent::Silent(why), clock.now()));
-}
-
-/// Runs the writer, and returns why it ended.
-async fn run_writer(
-    connections: &Connections,
-    place: MachineId,
-    mount: &str,
-    events: &UnboundedSender<StampedEvent>,
-    clock: Clock,
-) -> String {
-    // This opens a new connection, if the node was restarted.
-    if let Err(why) = connections.query(place, &tool_path("true"), QUERY_TIMEOUT).await {
-        connections.forget(place);
-        return why;
-    }
-    let connection = match connections.connection(place).await {
-        Ok(connection) => connection,
-        Err(error) => return describe_error(&error),
-    };
-    let mut process = match connection.start(&connections.as_root(place, &writer_argv(mount)), Lane::Command).await {
-        Ok(process) => process,
-        Err(exit) => return exit.to_string(),
-    };
-    let (mut line, mut stderr, mut is_first) = (Vec::new(), Vec::new(), true);
-    loop {
-        match process.next().await {
-            Output::Stdout(bytes) => {
-                for byte in bytes {
-                    if byte != b'\n' {
-                        // A `u64` has at most 20 digits.
-                        if line.len() < 20 {
-                            line.push(byte);
-                        }
-                        continue;
-                    }
-                    let Ok(number) = String::from_utf8_lossy(&core::mem::take(&mut line)).parse::<u64>() else {
-                        return "the writer printed something else than a number".to_owned();
-                    };
-                    let is_found = core::mem::take(&mut is_first);
-                    let event = if is_found { TestEvent::Found(number) } else { TestEvent::Wrote(number) };
-                    let _ = events.send((event, clock.now()));
-                }
-            }
-            Output::Stderr(bytes) => stderr = bytes,
-            Output::Exit(Exit::Code(_)) if !stderr.is_empty() => {
-                return Text::from_bytes(stderr.trim_ascii()).to_string();
-            }
-            Output::Exit(exit) => return exit.to_string(),
-        }
-    }
 }

@@ -180,6 +180,9 @@ impl SimulatedMachines {
         if self.machines[at].runs(name) {
             return Ok(());
         }
+        if self.machines[at].fails_assertion(name, |path| self.mounted(at, path).is_some()) {
+            return Err(format!("Assertion failed on job for {name}."));
+        }
         match name {
             "corosync.service" => {
                 self.machines[at].start_corosync(now)?;

@@ -7,6 +7,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::cluster::Ring;
 use super::config::ConfigSection;
+use super::data::SimData;
 use super::packages;
 use super::replica::{ActiveResource, CopyData};
 use super::step::DetachedStep;
@@ -63,6 +64,9 @@ pub(super) struct SimMachine {
     pub(super) folders: BTreeSet<String>,
     /// The folders with files of someone else.
     pub(super) used_folders: BTreeSet<String>,
+    /// The directories of servers on its system disk, and the ids of its users and their groups.
+    pub(super) directories: BTreeMap<String, SimData>,
+    pub(super) users: BTreeMap<String, u32>,
     pub(super) disks: Vec<SimDisk>,
     pub(super) ring: Option<Ring>,
     /// Pacemaker's configuration on its system disk.
@@ -182,6 +186,8 @@ impl SimMachine {
             fault: None,
             read_fault: None,
             used_folders: BTreeSet::new(),
+            directories: BTreeMap::new(),
+            users: BTreeMap::new(),
             is_foreign: false,
         };
         machine.put("/etc/hosts", 0o644, hosts.as_bytes());
@@ -233,6 +239,7 @@ impl SimMachine {
                     SimUnit { is_enabled: *unit != "corosync-qdevice", since: None },
                 );
             }
+            self.set_up_server(package);
             if package == "drbd-dkms" {
                 "9.2.12".clone_into(&mut self.built);
             }

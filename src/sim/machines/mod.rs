@@ -7,6 +7,7 @@
 
 mod cluster;
 mod config;
+mod data;
 mod extras;
 mod host;
 mod machine;

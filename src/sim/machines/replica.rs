@@ -3,6 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::data::SimData;
 use super::machine::{NO_DISK, SimMachine};
 use super::{CommandOutput, SimulatedMachines};
 use crate::wire::Stamp;
@@ -23,6 +24,8 @@ pub(super) struct CopyData {
     pub(super) uuid: u64,
     /// The writes of the service that reached it.
     pub(super) writes: BTreeSet<usize>,
+    /// The directories of services, by their paths when it is mounted.
+    pub(super) directories: BTreeMap<String, SimData>,
     /// Whether its metadata has the format of DRBD 9.
     pub(super) is_drbd_9: bool,
     /// Where its metadata ends on the disk, the size of the replicated device, and that of the file system; in bytes.
@@ -308,6 +311,7 @@ impl SimulatedMachines {
         let uuid = disk.data.as_ref().map_or(0, |data| data.uuid);
         let filesystem = disk.data.take().and_then(|data| data.filesystem).or(imported);
         disk.data = Some(CopyData {
+            directories: BTreeMap::new(),
             is_new: true,
             is_complete: false,
             filesystem,

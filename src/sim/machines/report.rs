@@ -84,7 +84,16 @@ impl SimulatedMachines {
         self.report_cluster(at, &mut report);
         self.report_host(at, arg(6), &mut report);
         for path in args.iter().skip(9) {
-            self.report_path(at, path, &mut report);
+            match path.strip_prefix("local=").or_else(|| path.strip_prefix("volume=")) {
+                Some(path) => report.payload(&self.directory_frame(at, path), path.as_bytes()),
+                None => self.report_path(at, path, &mut report),
+            }
+        }
+        if !machine.users.is_empty() {
+            let lines = |line: fn((&String, &u32)) -> String| machine.users.iter().map(line).collect::<String>();
+            report
+                .payload("users", lines(|(name, id)| format!("{name}:{id}:{id}:/nonexistent:/bin/false\n")).as_bytes());
+            report.payload("groups", lines(|(name, id)| format!("{name}:{id}\n")).as_bytes());
         }
         if report.fault != Some(ReadFault::Truncated) {
             report.line(&format!("bye now={}", self.now.micros()));

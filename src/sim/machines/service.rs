@@ -122,6 +122,7 @@ impl SimulatedMachines {
         }
         for (name, at) in active {
             self.set_role(at, &name, true);
+            self.check_hidden_data(at);
             let hidden = self.machines[at].used_folders.iter().find(|folder| self.mounted(at, folder).is_some());
             if let Some(folder) = hidden {
                 self.record_violation(4, format!("{}: a volume hides the files in {folder}", self.machines[at].name));
@@ -180,13 +181,15 @@ impl SimulatedMachines {
         primitives(clone, &mut service);
         service.extend(colocated);
         let mut nodes = self.online(dc);
+        let tied = constraints(cib, "rsc_colocation").filter(|tie| tie.get("with-rsc") == clone.get("id"));
+        let ids: Vec<_> = tied.map(|tie| tie.get("rsc")).chain([clone.get("id")]).collect();
         nodes.retain(|at| {
             !constraints(cib, "rsc_location")
-                .any(|ban| ban.get("rsc") == clone.get("id") && excludes(ban, &self.machines[*at].name))
+                .any(|ban| ids.contains(&ban.get("rsc")) && excludes(ban, &self.machines[*at].name))
         });
         nodes.sort_by_key(|at| !self.serves(*at, name));
         for at in nodes {
-            match service.iter().find_map(|element| self.start_error(at, name, element)) {
+            match service.iter().find_map(|element| self.start_error(at, name, element, &service)) {
                 None => return Ok(at),
                 Some(reason) => why = format!("{}: {reason}", self.machines[at].name),
             }
@@ -202,10 +205,11 @@ impl SimulatedMachines {
     }
 
     /// Why a resource cannot start on a machine.
-    fn start_error(&self, at: usize, name: &str, resource: &Element) -> Option<String> {
+    fn start_error(&self, at: usize, name: &str, resource: &Element, service: &[&Element]) -> Option<String> {
         let machine = &self.machines[at];
         let parameter = |name: &str| value(resource, name).unwrap_or_default();
         let volume = machine.replicas.get_key_value(name);
+        let stored = |path: &str| machine.copy(name)?.directories.get(path);
         match resource.get("type").unwrap_or_default() {
             "drbd" => {
                 let others = (0..self.machines.len()).filter(|other| *other != at && !self.serves(*other, name));
@@ -215,6 +219,20 @@ impl SimulatedMachines {
                 }
                 let Some(data) = machine.copy(name) else { return Some(format!("{name} cannot start")) };
                 (!self.may_promote(at, name, data)).then(|| format!("{name} has no UpToDate data"))
+            }
+            "Filesystem" if parameter("options") == "bind" => {
+                let Some(data) = stored(parameter("device")) else {
+                    return Some("special device does not exist".to_owned());
+                };
+                let user = machine.users.get("mysql").filter(|_| parameter("directory") == "/var/lib/mysql");
+                user.is_some_and(|id| *id != data.owner).then(|| "Permission denied".to_owned())
+            }
+            "pgsql" => {
+                let is_writable =
+                    stored(parameter("pgdata")).is_some_and(|data| machine.users.get("postgres") == Some(&data.owner));
+                let is_ready = is_writable && machine.files.contains_key(parameter("config"));
+                let is_free = !machine.runs("postgresql@15-main.service");
+                (!is_ready || !is_free).then(|| "Can't start PostgreSQL.".to_owned())
             }
             "Filesystem" => {
                 let (folder, kind) = (parameter("directory"), parameter("fstype"));
@@ -228,6 +246,11 @@ impl SimulatedMachines {
             }
             unit if resource.get("class") == Some("systemd") => {
                 let name = format!("{}.service", unit.trim_end_matches(".service"));
+                if machine
+                    .fails_assertion(&name, |path| service.iter().any(|mount| value(mount, "directory") == Some(path)))
+                {
+                    return Some(format!("Assertion failed on job for {name}"));
+                }
                 (!machine.units.contains_key(&name)).then(|| format!("Unit {name} not found"))
             }
             _ => None,

@@ -48,6 +48,8 @@ impl SimulatedMachines {
                 u8::from(!self.machines.iter().any(|other| other.runs("corosync-qnetd.service"))),
                 "",
             ),
+            "bash" if args.starts_with(&["-s", "service"]) => self.prepare_data(at, &args[2..]),
+            "mountpoint" => CommandOutput::failed(u8::from(self.mounted(at, args.last().unwrap_or(&"")).is_none()), ""),
             "drbdsetup" if has("del-peer") || has("forget-peer") => CommandOutput::ok("", 1),
             "bash" if args.first().is_none_or(|path| !self.machines[at].files.contains_key(*path)) => {
                 CommandOutput::unknown(name, args)

@@ -4,7 +4,7 @@ use core::fmt::Write as _;
 
 use super::cib_files::{CIB_FOLDER, CibFile};
 use super::edit::{edit, has, value};
-use super::status::{AgentTask, FenceAttempt, FenceState, FinishedOperation, Ix, NodeStatus, SimRole};
+use super::status::{AgentTask, FenceAttempt, FenceState, FinishedOperation, Instance, Ix, NodeStatus, SimRole};
 use super::xml::Element;
 use crate::sim::answers::{self, ToolOutput, cib, split_command};
 use crate::sim::corosync::votes::VoteCommand;
@@ -26,6 +26,12 @@ impl World {
             "crm_resource" if has(&args, &["--wait"]) => Some(ToolOutput::text("", 2000)),
             "bash" if has(&args, &["hatui-proof"]) => {
                 self.write_record(id, 0);
+                return None;
+            }
+            "bash" if has(&args, &["hatui-client"]) => {
+                let last = args.last()?.parse().ok()?;
+                self.emit(id, Output::Stdout(format!("{last}\n").into_bytes()));
+                self.soon(300, SimEvent::Request(id, last));
                 return None;
             }
             "systemctl" => return self.systemctl(id, node, &args),
@@ -50,6 +56,22 @@ impl World {
         };
         // All other commands are queries.
         Some(answer.unwrap_or_else(|| answers::answer(self, node, program, &args)))
+    }
+
+    /// The client of a failover test gets an answer while all members of the group run on one node. No record is lost.
+    pub(in crate::sim) fn send_request(&mut self, id: RunId, last: u64) {
+        if !self.runs.contains_key(&id) {
+            return;
+        }
+        let group = self.scenario.configuration.child("resources").and_then(|resources| resources.child("group"));
+        let server = group.and_then(|group| group.children.last()?.get("id")).unwrap_or_default();
+        let is_started =
+            |instance: &Instance| instance.role != SimRole::Stopped && instance.pending != Some(AgentTask::Stop);
+        let is_answered = self.machines.iter().any(|node| node.runs() && node.lrm.get(server).is_some_and(is_started));
+        if is_answered {
+            self.emit(id, Output::Stdout(format!("{}\n", last + 1).into_bytes()));
+        }
+        self.soon(300, SimEvent::Request(id, last + u64::from(is_answered)));
     }
 
     fn take_snapshot(&mut self, node: Ix, args: &[&str]) -> Option<ToolOutput> {

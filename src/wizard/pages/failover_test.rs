@@ -6,6 +6,7 @@ use super::{WizardScreen, chain, paragraph, wrapped};
 use crate::app::units::format_seconds;
 use crate::app::{Line, Tone};
 use crate::provision::TestPart;
+use crate::report::connection_lines;
 use crate::report::failover_test::outages_text;
 use crate::steps::Cancel;
 use crate::wizard::Wizard;
@@ -57,13 +58,15 @@ impl Wizard {
             (true, true) => "The cluster is ready",
             (true, false) => "The failover is not proved",
         };
-        let lines = if is_tested {
+        let mut lines = if is_tested {
             self.report_lines()
         } else {
             let offer = "The failover was not tested now. The test powers nodes off, and this cluster may be in use. Press t to \
                          read what the test does, and to start it.";
             paragraph(Tone::Plain, offer, self.width())
         };
+        let connections = self.session.iter().flat_map(|session| connection_lines(session.spec()));
+        lines.splice(0..0, wrapped(connections.map(|text| Line::of(Tone::Title, text)), self.width()));
         let mut screen = self.empty_screen(title, 0);
         let times = self.session.iter().flat_map(|session| session.apply().times(self.now));
         let took: Duration = times.map(|(_, took)| took).sum();

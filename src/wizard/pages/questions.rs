@@ -22,7 +22,7 @@ impl Wizard {
             WizardPage::Machines => "Which servers?",
             WizardPage::Network => "Which addresses?",
             WizardPage::Storage => "Where is the data?",
-            WizardPage::Service => "What does the cluster serve?",
+            WizardPage::Service => "What will the cluster run?",
             _ => "How is a failed node turned off?",
         }
     }

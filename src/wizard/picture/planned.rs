@@ -42,7 +42,7 @@ impl Wizard {
         let Some(service) = service else { return vec!["service".to_owned()] };
         let address = service.address.iter().filter_map(|address| address.split('/').next());
         let units = service.units.iter().map(|unit| unit.trim_end_matches(".service"));
-        let parts: Vec<String> = address.chain(units).map(str::to_owned).collect();
+        let parts: Vec<String> = address.chain(service.kind.as_deref()).chain(units).map(str::to_owned).collect();
         if parts.is_empty() { vec![Field::Mount.get(&self.draft)] } else { parts }
     }
 

@@ -7,7 +7,9 @@ use std::time::Duration;
 use hatui::app::Key;
 use hatui::app::actions::Stage;
 use hatui::model::{NodeConnection, NodeName};
+use hatui::provision::failover_test::client::ClientEvent;
 use hatui::provision::failover_test::order::TestOrder;
+use hatui::provision::spec::ServiceKind;
 use hatui::provision::{FailoverTest, Input, Job, Step, TestEvent, TestOutcome, TestPart, writer_argv};
 use hatui::report::failover_test::{failover_test_json, failover_test_text};
 use hatui::wire::{Argv, Stamp};
@@ -26,14 +28,20 @@ fn failover_test(parts: &[TestPart], now: Stamp) -> FailoverTest {
 
 /// Performs the orders of a failover test on a simulated cluster. Returns the steps.
 async fn run_test(session: &mut Session, test: &mut FailoverTest) -> Vec<Step> {
-    run_test_with(session, test, |boots| boots.to_string()).await
+    run_test_with(session, test, |boots| boots.to_string(), |last| last).await
 }
 
-/// Runs a failover test; `id` gives the boot id for each number of restarts.
-async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u32) -> String) -> Vec<Step> {
+/// Runs a failover test; `id` gives the boot id for each number of restarts, and `found` the records that a client finds.
+async fn run_test_with(
+    session: &mut Session,
+    test: &mut FailoverTest,
+    id: fn(u32) -> String,
+    found: fn(u64) -> u64,
+) -> Vec<Step> {
     let (mut boots, mut is_lost) = ([0, 0], [false; 2]);
     let (mut is_writing, mut record, mut restored) = (false, 0, None);
     let mut steps = Vec::new();
+    let mut client: Option<u64> = None;
     let start = session.clock.now();
     while test.outcome().is_none() {
         // A test that takes minutes waits for a timeout.
@@ -53,6 +61,10 @@ async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u3
         if is_writing {
             record += 1;
             test.handle(TestEvent::Wrote(record), now);
+        }
+        if let Some(number) = &mut client {
+            *number += 1;
+            test.handle_client(0, ClientEvent::Acknowledged(*number), now);
         }
         match test.next_order(session.app.situation(), session.app.actions().stopwatch()) {
             Some(TestOrder::Act(intent)) => {
@@ -96,6 +108,11 @@ async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u3
                 is_writing = true;
                 test.handle(TestEvent::Found(record), now);
             }
+            Some(TestOrder::Client(order)) => {
+                let last = order.argv.as_slice().last().unwrap().parse().unwrap();
+                test.handle_client(0, ClientEvent::Found(found(last)), now);
+                client = Some(last);
+            }
             None => {}
         }
     }
@@ -122,11 +139,49 @@ async fn simulated_cluster_passes_failover_test() {
     assert_eq!((json["state"].as_str(), json["tests"].as_array().map(Vec::len)), (Some("proved"), Some(4)));
 }
 
+/// The report of a test with a client. `network`: whom the database admits.
+async fn report_with_client(network: &str, found: fn(u64) -> u64) -> String {
+    let mut spec = existing();
+    let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
+    spec.volumes[0].service.kind = Some(ServiceKind::Postgresql);
+    spec.volumes[0].service.clients = hatui::provision::Net::parse(network).into_iter().collect();
+    let mut session = Session::start("two-nodes").await;
+    let mut test = FailoverTest::with_parts(&spec, facts, &[TestPart::Move], session.clock.now());
+    run_test_with(&mut session, &mut test, |boots| boots.to_string(), found).await;
+    failover_test_text(&spec, &test, session.clock.now(), false)
+}
+
+#[tokio::test(start_paused = true)]
+async fn client_judges_a_move_and_the_move_back() {
+    let report = report_with_client("0.0.0.0/0", |last| last).await;
+    assert!(
+        report.contains("move the service to ha-node-2") && report.contains("move the service to ha-node-1"),
+        "{report}"
+    );
+    assert!(
+        Regex::new(r"store: \d+ commits acknowledged, none lost, longest pause ").unwrap().is_match(&report),
+        "{report}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn record_that_the_client_misses_fails_test() {
+    let report = report_with_client("0.0.0.0/0", |last| last.min(5)).await;
+    assert!(report.contains("failed: move the service to ha-node-2: data lost by the service of store"), "{report}");
+    assert!(report.contains("number 6 is missing") && !report.contains("none lost"), "{report}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn report_without_a_client_says_that_only_the_volume_was_proved() {
+    let report = report_with_client("203.0.113.0/24", |_| unreachable!()).await;
+    assert!(report.contains("store: only the volume was proved: `clients` does not admit the nodes"), "{report}");
+}
+
 #[tokio::test(start_paused = true)]
 async fn fencing_with_unchanged_boot_id_fails_test() {
     let mut session = Session::start("two-nodes").await;
     let mut test = failover_test(&[TestPart::FenceSecondary], session.clock.now());
-    run_test_with(&mut session, &mut test, |_| "same".to_owned()).await;
+    run_test_with(&mut session, &mut test, |_| "same".to_owned(), |last| last).await;
     let Some(TestOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
     assert!(why.contains("did not restart") && test.passed().is_empty(), "{why}");
 }

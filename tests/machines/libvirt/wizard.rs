@@ -6,10 +6,10 @@ use hatui_test_harness::terminal::Terminal;
 
 use super::{Host, NODES, host_script, ubuntu_iso};
 
-const REVIEW: &str = "Type yes to start";
+pub(super) const REVIEW: &str = "Type yes to start";
 const NEW_PLAN: &str = "this is the new plan";
-const TESTING: &str = "Testing the failover";
-const DONE: &str = "open the monitor";
+pub(super) const TESTING: &str = "Testing the failover";
+pub(super) const DONE: &str = "open the monitor";
 
 /// What the wizard shows when it cannot continue.
 const FAILURES: [&str; 3] = ["Build stopped", "Solve what is refused", "failover test failed"];
@@ -43,7 +43,7 @@ fn answer(host: &Host) -> Terminal {
         ("Which addresses?", "\r"),
         ("Where is the data?", "400 MiB\t\t\t git\r\t8.4.99\thttp://linbit.test/drbd\t"),
         ("spaas.drbd.io", "y\r"),
-        ("What does the cluster serve?", "192.168.122.230/24\r"),
+        ("What will the cluster run?", "\t192.168.122.230/24\r"),
     ] {
         wizard.wait_for(question, 120);
         wizard.keys(keys);
@@ -56,7 +56,7 @@ fn answer(host: &Host) -> Terminal {
 }
 
 /// Waits for one of the texts, and prints the screen every minute.
-fn follow(wizard: &Terminal, texts: &[&str], limit: Duration) {
+pub(super) fn follow(wizard: &Terminal, texts: &[&str], limit: Duration) {
     let start = Instant::now();
     let mut next_print = Duration::from_mins(1);
     loop {

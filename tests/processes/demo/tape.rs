@@ -151,7 +151,9 @@ fn a_wait_without_a_timeout_uses_the_setting() {
 #[test]
 fn the_wizard_needs_only_enter_on_simulated_machines() {
     let mut terminal = terminal::Terminal::start(&[env!("CARGO_BIN_EXE_hatui"), "demo", "provision"], 80, 24, &[]);
-    for page in ["Where will", "Which machines?", "Which addresses?", "Where is the data?", "cluster serve?"] {
+    for page in
+        ["Where will", "Which machines?", "Which addresses?", "Where is the data?", "What will the cluster run?"]
+    {
         terminal.wait_for(page, 20);
         assert!(terminal.screen().contains("DEMO"));
         terminal.keys("\r");

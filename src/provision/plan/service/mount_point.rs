@@ -21,7 +21,7 @@ pub(in crate::provision::plan) fn is_in_use(planner: &Planner<'_>, volume: &Volu
 }
 
 /// Records which mount points are empty, before packages may put their first files there.
-pub(in crate::provision::plan) fn before_installation(planner: &mut Planner<'_>, node_index: usize) {
+pub(super) fn before_installation(planner: &mut Planner<'_>, node_index: usize) {
     for volume in planner.spec.volumes_on(node_index) {
         let installs = !planner.due_packages(volume, node_index).is_empty();
         let is_empty = matches!(content(planner, volume, node_index), Some(PathContent::Missing | PathContent::Empty));

@@ -2,10 +2,14 @@
 
 use super::{card, mount_point};
 use crate::model::cib::{CibXml, SetKind};
+use crate::provision::kinds::{DataDirectory, Kind, KindResource};
 use crate::provision::plan::{Planner, cib, module, resource_file, storage};
-use crate::provision::spec::Volume;
+use crate::provision::spec::{Net, Volume};
 
-pub(super) fn unit_id(volume: &Volume, unit: &str) -> String {
+/// The timeout of a unit with data, in seconds. It may have to recover from a crash; MariaDB's own unit allows as much.
+const RECOVERY_TIMEOUT: u32 = 900;
+
+fn unit_id(volume: &Volume, unit: &str) -> String {
     let name = unit.trim_end_matches(".service");
     format!("{}-{}", volume.name, name.replace(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c), "_"))
 }
@@ -40,15 +44,22 @@ fn constraints(planner: &Planner<'_>, volume: &Volume, promoted: &str) -> Vec<Ci
 
 /// The configuration of a service, to be merged by id.
 pub(super) fn configuration(planner: &Planner<'_>, volume: &Volume) -> String {
+    with_members(planner, volume, members(planner, volume))
+}
+
+/// The part of that configuration that only mounts the volume.
+pub(super) fn mount_configuration(planner: &Planner<'_>, volume: &Volume) -> String {
+    with_members(planner, volume, vec![file_system(planner, volume)])
+}
+
+fn with_members(planner: &Planner<'_>, volume: &Volume, members: Vec<CibXml>) -> String {
     let pacemaker = planner.machines[0].packages.get("pacemaker");
     // Pacemaker 2.1 renamed the roles.
     let is_old = pacemaker.is_some_and(|version| version.starts_with("2.0.") || version.starts_with("1."));
     let [promoted, unpromoted] = if is_old { ["Master", "Slave"] } else { ["Promoted", "Unpromoted"] };
     let card = card::configuration(planner, volume);
     let id = format!("{}-group", volume.name);
-    let group = CibXml::with_id("group", &id)
-        .children(cib::failure_settings(planner, &id, true))
-        .children(members(planner, volume));
+    let group = CibXml::with_id("group", &id).children(cib::failure_settings(planner, &id, true)).children(members);
     cib::part([
         CibXml::new("resources")
             .child(drbd_clone(planner, volume, promoted, unpromoted))
@@ -90,24 +101,69 @@ fn drbd_clone(planner: &Planner<'_>, volume: &Volume, promoted: &str, unpromoted
 
 /// The members of the group, in the order of their start.
 fn members(planner: &Planner<'_>, volume: &Volume) -> Vec<CibXml> {
+    let service = &volume.service;
     let mut members = vec![file_system(planner, volume)];
-    if let Some(net) = volume.service.address {
-        let id = format!("{}-ip", volume.name);
-        let ip = net.address.to_string();
-        let prefix = net.prefix.to_string();
-        let parameters = cib::parameters(&id, [("ip", ip.as_str()), ("cidr_netmask", prefix.as_str())]);
-        let timeout = volume.service.timeout.unwrap_or(60);
-        let operations = start_and_stop(&id, timeout, timeout).child(cib::operation(&id, "monitor", "10s", 60));
-        members.push(cib::ocf_primitive(&id, "heartbeat", "IPaddr2").child(parameters).child(operations));
+    let mut server: Vec<_> = service.address.map(|net| address(volume, net)).into_iter().collect();
+    server.extend(ready_service(planner, volume));
+    if service.ready().is_some_and(Kind::precedes_address) {
+        server.reverse();
     }
-    for unit in &volume.service.units {
-        let id = unit_id(volume, unit);
-        let timeout = volume.service.timeout.unwrap_or(100);
-        let operations = start_and_stop(&id, timeout, timeout).child(cib::operation(&id, "monitor", "30s", 100));
-        let primitive = CibXml::with_id("primitive", &id).attribute("class", "systemd");
-        members.push(primitive.attribute("type", unit.trim_end_matches(".service")).child(operations));
-    }
+    members.extend(server);
+    members.extend(volume.data_directories(planner.cluster_os()).iter().filter(|data| data.is_bound).map(bind_mount));
+    let timeout = service.timeout.unwrap_or(if service.data.is_empty() { 100 } else { RECOVERY_TIMEOUT });
+    members.extend(service.units.iter().map(|unit| systemd_unit(&unit_id(volume, unit), unit, timeout, timeout)));
     members
+}
+
+/// How much longer than usual a service may take to start, in seconds.
+pub(in crate::provision::plan) fn further_seconds(planner: &Planner<'_>, volume: &Volume) -> u64 {
+    let service = &volume.service;
+    let of_kind = service.ready().zip(volume.site(planner.cluster_os())).map(|(kind, site)| kind.resource(&site).start);
+    match service.timeout {
+        // It applies to the file system, the address and each server.
+        Some(timeout) => u64::from(timeout) * (2 + service.units.len() + usize::from(of_kind.is_some())) as u64,
+        None => u64::from(of_kind.unwrap_or_default() + if service.data.is_empty() { 0 } else { RECOVERY_TIMEOUT }),
+    }
+}
+
+fn address(volume: &Volume, net: Net) -> CibXml {
+    let id = format!("{}-ip", volume.name);
+    let ip = net.address.to_string();
+    let prefix = net.prefix.to_string();
+    let parameters = cib::parameters(&id, [("ip", ip.as_str()), ("cidr_netmask", prefix.as_str())]);
+    let timeout = volume.service.timeout.unwrap_or(60);
+    let operations = start_and_stop(&id, timeout, timeout).child(cib::operation(&id, "monitor", "10s", 60));
+    cib::ocf_primitive(&id, "heartbeat", "IPaddr2").child(parameters).child(operations)
+}
+
+fn systemd_unit(id: &str, unit: &str, start: u32, stop: u32) -> CibXml {
+    let operations = start_and_stop(id, start, stop).child(cib::operation(id, "monitor", "30s", 100));
+    let primitive = CibXml::with_id("primitive", id).attribute("class", "systemd");
+    primitive.attribute("type", unit.trim_end_matches(".service")).child(operations)
+}
+
+fn ready_service(planner: &Planner<'_>, volume: &Volume) -> Option<CibXml> {
+    let (kind, id) = (volume.service.ready()?, volume.kind_id()?);
+    let KindResource { agent, parameters, start, stop } = kind.resource(&volume.site(planner.cluster_os())?);
+    let [start, stop] = [start, stop].map(|usual| volume.service.timeout.unwrap_or(usual));
+    let Some(agent) = agent else { return Some(systemd_unit(&id, kind.unit()?, start, stop)) };
+    let parameters = cib::parameters(&id, parameters.iter().map(|(name, value)| (*name, value.as_str())));
+    let operations = start_and_stop(&id, start, stop).child(cib::operation(&id, "monitor", "30s", 100));
+    Some(cib::ocf_primitive(&id, "heartbeat", agent).child(parameters).child(operations))
+}
+
+/// Without `safe`, the stop would kill each program that uses any part of the volume.
+fn bind_mount(data: &DataDirectory) -> CibXml {
+    let DataDirectory { id, on_volume, local, .. } = data;
+    let parameters = [
+        ("device", on_volume.as_str()),
+        ("directory", local.as_deref().unwrap_or_default()),
+        ("fstype", "none"),
+        ("options", "bind"),
+        ("force_unmount", "safe"),
+    ];
+    let operations = start_and_stop(id, 60, 60).child(cib::operation(id, "monitor", "60s", 60));
+    cib::ocf_primitive(id, "heartbeat", "Filesystem").child(cib::parameters(id, parameters)).child(operations)
 }
 
 fn file_system(planner: &Planner<'_>, volume: &Volume) -> CibXml {

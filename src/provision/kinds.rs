@@ -1,0 +1,268 @@
+//! The ready services. Each kind is one file that describes it, and one that has its shell functions.
+//!
+//! A kind plans nothing itself. `plan/service` turns its description into checks and steps, the same that a service of plain
+//! units with `data` gets. The shell functions of a kind are called by `kinds/steps.sh` and by the client of the failover test.
+
+mod nfs;
+mod postgresql;
+mod web;
+
+use core::net::IpAddr;
+
+use super::os::Os;
+use super::spec::{Service, Volume};
+use super::{Input, Job, Machine};
+use crate::model::states;
+use crate::wire::Argv;
+
+states! {
+    /// A ready service.
+    ServiceKind {
+        /// A web site, served by nginx.
+        Web = "web",
+        /// A PostgreSQL server.
+        Postgresql = "postgresql",
+        /// An NFS share.
+        Nfs = "nfs",
+    }
+}
+
+/// The systems for which the kinds are written.
+pub(super) const SYSTEMS: [Os; 2] = [Os::Debian(12), Os::Debian(13)];
+
+/// The file with the password of a kind that has one.
+pub(super) const PASSWORD_FILE: &str = "/etc/hatui/postgresql-password";
+
+/// What the planner must know of a ready service.
+pub(super) trait Kind {
+    /// Its name for people: `PostgreSQL`.
+    fn title(&self) -> &'static str;
+
+    /// The packages of its server and its client.
+    fn packages(&self) -> &'static [&'static str];
+
+    /// The name of its directory on the volume.
+    fn folder(&self) -> &'static str;
+
+    /// Where its package keeps the data; `None`: nowhere.
+    fn local_directory(&self, os: Os) -> Option<String>;
+
+    /// The unit that Pacemaker starts; `None`: it uses an agent.
+    fn unit(&self) -> Option<&'static str>;
+
+    /// The units of its package that must not run by themselves.
+    fn displaced_units(&self, _os: Os) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// The OCF agents that run the same server. A cluster has one such server.
+    fn agents(&self) -> &'static [&'static str];
+
+    /// The user who owns the data; `None`: the ids are the same everywhere.
+    fn user(&self) -> Option<SystemUser> {
+        None
+    }
+
+    /// Whether it admits only the networks of `clients`.
+    fn restricts_clients(&self) -> bool;
+
+    /// Whether its clients need a password.
+    fn has_password(&self) -> bool {
+        false
+    }
+
+    /// Whether the service address starts after it, and so stops before it.
+    fn precedes_address(&self) -> bool {
+        false
+    }
+
+    /// The files that change how its packages are installed.
+    fn installation_files(&self) -> Vec<ServiceFile> {
+        Vec::new()
+    }
+
+    fn files(&self, site: &Site<'_>) -> Vec<ServiceFile>;
+
+    fn resource(&self, site: &Site<'_>) -> KindResource;
+
+    /// What on a node keeps it from being set up.
+    fn obstacle(&self, _site: &Site<'_>, _machine: &Machine) -> Option<Obstacle> {
+        None
+    }
+
+    /// How its users reach it.
+    fn connection(&self, address: IpAddr) -> String;
+
+    fn programs(&self) -> &'static KindPrograms;
+}
+
+/// The programs of a kind for a node, and the name of what its client counts.
+pub(super) struct KindPrograms {
+    pub(super) steps: &'static str,
+    pub(super) client: &'static str,
+    /// `commit`.
+    pub(super) record: &'static str,
+    /// Whether the client writes; otherwise it only reads.
+    pub(super) writes: bool,
+}
+
+/// A ready service in its place.
+pub(super) struct Site<'a> {
+    pub(super) volume: &'a Volume,
+    pub(super) address: IpAddr,
+    /// Its directory on the volume.
+    pub(super) directory: String,
+    pub(super) os: Os,
+}
+
+/// A file that each node with a copy gets.
+pub(super) struct ServiceFile {
+    pub(super) path: String,
+    pub(super) text: String,
+}
+
+/// The resource of a ready service in Pacemaker.
+pub(super) struct KindResource {
+    /// The agent of the provider `heartbeat`; `None`: the unit of the kind.
+    pub(super) agent: Option<&'static str>,
+    pub(super) parameters: Vec<(&'static str, String)>,
+    /// The timeouts of start and stop, in seconds.
+    pub(super) start: u32,
+    pub(super) stop: u32,
+}
+
+/// A user as its package would create it.
+pub(super) struct SystemUser {
+    pub(super) name: &'static str,
+    pub(super) home: &'static str,
+    pub(super) shell: &'static str,
+}
+
+pub(super) struct Obstacle {
+    pub(super) what: String,
+    pub(super) fix: String,
+}
+
+impl ServiceKind {
+    pub(super) fn get(self) -> &'static dyn Kind {
+        match self {
+            Self::Web => &web::Web,
+            Self::Postgresql => &postgresql::Postgresql,
+            Self::Nfs => &nfs::Nfs,
+        }
+    }
+
+    /// Whether it admits only the networks of `clients`.
+    pub(crate) fn restricts_clients(self) -> bool {
+        self.get().restricts_clients()
+    }
+
+    /// The name of its server: `nginx`.
+    pub(crate) fn server(self) -> &'static str {
+        self.get().unit().map_or(self.word(), |unit| unit.trim_end_matches(".service"))
+    }
+}
+
+impl Service {
+    pub(super) fn ready(&self) -> Option<&'static dyn Kind> {
+        self.kind.map(ServiceKind::get)
+    }
+
+    /// The units that Pacemaker starts, that of its kind first.
+    pub(super) fn all_units(&self) -> impl Iterator<Item = &str> {
+        self.ready().and_then(Kind::unit).into_iter().chain(self.units.iter().map(String::as_str))
+    }
+
+    /// The packages that hatui installs for it. rsync copies data that exists.
+    pub(super) fn all_packages(&self) -> Vec<&str> {
+        let of_kind = self.ready().map(Kind::packages).unwrap_or_default();
+        let copies =
+            !self.data.is_empty() || self.ready().is_some_and(|kind| kind.local_directory(SYSTEMS[0]).is_some());
+        let mut packages: Vec<&str> = Vec::new();
+        let named = self.packages.iter().map(String::as_str);
+        for name in of_kind.iter().copied().chain(named).chain(copies.then_some("rsync")) {
+            if !packages.contains(&name) {
+                packages.push(name);
+            }
+        }
+        packages
+    }
+
+    /// How to connect; `None`: it has no kind.
+    pub(crate) fn connection(&self) -> Option<String> {
+        Some(self.ready()?.connection(self.address?.address))
+    }
+
+    /// Its kind in a few words: `PostgreSQL for 10.0.0.0/24`.
+    pub(crate) fn summary(&self) -> Option<String> {
+        let title = self.ready()?.title();
+        Some(if self.clients.is_empty() { title.to_owned() } else { format!("{title} for {}", self.client_list()) })
+    }
+
+    pub(super) fn client_list(&self) -> String {
+        crate::model::units::joined(&self.clients, ", ")
+    }
+}
+
+/// A directory of a service that is on the volume.
+pub(super) struct DataDirectory {
+    /// The id of the resource that uses it.
+    pub(super) id: String,
+    pub(super) on_volume: String,
+    /// Where the program keeps this data outside a cluster; `None`: nowhere.
+    pub(super) local: Option<String>,
+    /// Whether it is mounted on the local directory. Otherwise it belongs to a kind, which is configured to use it.
+    pub(super) is_bound: bool,
+}
+
+impl Volume {
+    /// The site of its ready service; `None`: it has none.
+    pub(super) fn site(&self, os: Os) -> Option<Site<'_>> {
+        Some(Site { volume: self, address: self.service.address?.address, directory: self.kind_directory()?, os })
+    }
+
+    /// The directory of its ready service.
+    pub(super) fn kind_directory(&self) -> Option<String> {
+        Some(format!("{}/{}", self.mount, self.service.ready()?.folder()))
+    }
+
+    /// The id of the resource of its ready service. No unit gets this id, because no name of a volume contains a dot.
+    pub(super) fn kind_id(&self) -> Option<String> {
+        Some(format!("{}.{}", self.name, self.service.kind?))
+    }
+
+    /// How the ids of its bind mounts begin.
+    pub(super) fn bind_id_prefix(&self) -> String {
+        format!("{}.data", self.name)
+    }
+
+    pub(super) fn data_directories(&self, os: Os) -> Vec<DataDirectory> {
+        let of_kind = self.kind_id().zip(self.kind_directory()).map(|(id, on_volume)| {
+            let local = self.service.ready().and_then(|kind| kind.local_directory(os));
+            DataDirectory { id, on_volume, local, is_bound: false }
+        });
+        let bound = self.service.data.iter().map(|path| DataDirectory {
+            id: self.bind_id_prefix() + &path.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-"),
+            on_volume: format!("{}{path}", self.mount),
+            local: Some(path.clone()),
+            is_bound: true,
+        });
+        of_kind.into_iter().chain(bound).collect()
+    }
+}
+
+/// A step of `kinds/steps.sh`, with the functions of a kind.
+pub(super) fn job(kind: Option<&dyn Kind>, arguments: &[&str]) -> Job {
+    let program = kind.map_or(include_str!("kinds/steps.sh"), |kind| kind.programs().steps);
+    Job::Run(Argv::new("bash").args(["-s", "service"]).args(arguments.iter().copied()), Input::Text(program.to_owned()))
+}
+
+/// The path of hatui's additions to a unit.
+pub(super) fn drop_in(unit: &str, name: &str) -> String {
+    format!("/etc/systemd/system/{unit}.d/hatui-{name}.conf")
+}
+
+/// An address as it stands before a port or a path.
+fn host(address: IpAddr) -> String {
+    if address.is_ipv6() { format!("[{address}]") } else { address.to_string() }
+}

@@ -1,0 +1,18 @@
+# Uses a service through its address: hatui-client ADDRESS DIRECTORY LAST. The functions of its kind stand before this file.
+# DIRECTORY is that of the service on the volume. LAST is the last record that was acknowledged; 0: the test begins, on the node
+# with the service. Prints up to which number all records are there, then each new number when it is acknowledged.
+# Ends with its standard input. Exit code 65: the service has lost something; 69: the client cannot begin.
+# shellcheck disable=SC2034,SC2154 # The functions of the kind read and set variables.
+address=$1 directory=$2 last=$3 host=$1
+[[ $host != *:* ]] || host="[$host]"
+lost() { echo "$1" >&2; exit 65; }
+cd / || exit 69
+trap exit HUP PIPE TERM
+
+open_records || exit 69
+case $found in '' | *[!0-9]*) exit 69 ;; esac
+echo "$found"
+while read -r -t 0.3 _; [ $? -gt 128 ]; do
+  # A record without an answer may be there or not, so it is tried again.
+  ! add_record $((found + 1)) || echo $((++found))
+done

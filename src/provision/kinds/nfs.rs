@@ -1,0 +1,116 @@
+//! An NFS share, of version 4.1 and later.
+//!
+//! It is a plain unit, because the agent `nfsserver` of Debian 12 and 13 leaves daemons running and then fails to stop. Version 4
+//! needs only the records of its clients on the volume, and the same name of the server on each node.
+
+use core::net::IpAddr;
+
+use super::{Kind, KindPrograms, KindResource, Obstacle, ServiceFile, Site, drop_in};
+use crate::model::units::joined;
+use crate::provision::Machine;
+use crate::provision::os::Os;
+
+const SERVER: &str = "nfs-server.service";
+
+/// The daemon that records which clients may reclaim their locks.
+const CLIENT_TRACKER: &str = "nfsdcld.service";
+
+pub(super) struct Nfs;
+
+impl Kind for Nfs {
+    fn title(&self) -> &'static str {
+        "an NFS share"
+    }
+
+    fn packages(&self) -> &'static [&'static str] {
+        &["nfs-kernel-server"]
+    }
+
+    fn folder(&self) -> &'static str {
+        "nfs"
+    }
+
+    fn local_directory(&self, _os: Os) -> Option<String> {
+        None
+    }
+
+    fn unit(&self) -> Option<&'static str> {
+        Some(SERVER)
+    }
+
+    fn displaced_units(&self, _os: Os) -> Vec<String> {
+        vec![CLIENT_TRACKER.to_owned()]
+    }
+
+    fn agents(&self) -> &'static [&'static str] {
+        &["nfsserver", "exportfs"]
+    }
+
+    fn restricts_clients(&self) -> bool {
+        true
+    }
+
+    /// A client that reaches a server without its export gets errors, instead of waiting.
+    fn precedes_address(&self) -> bool {
+        true
+    }
+
+    fn files(&self, site: &Site<'_>) -> Vec<ServiceFile> {
+        let Site { directory, address, volume, .. } = site;
+        let clients = volume.service.clients.iter();
+        let clients =
+            joined(clients.map(|network| format!("{network}(rw,sync,root_squash,no_subtree_check,fsid=0)")), " ");
+        let server = format!(
+            "[Unit]\n\
+             # The unit itself has no process that could fail.\n\
+             BindsTo=nfs-mountd.service {CLIENT_TRACKER}\n\
+             [Service]\n\
+             # Clients reclaim their locks only from a server with the same host name.\n\
+             ExecStart=\n\
+             ExecStart=/usr/bin/unshare --uts /bin/sh -c 'echo {address} >/proc/sys/kernel/hostname && exec /usr/sbin/rpc.nfsd'\n"
+        );
+        vec![
+            ServiceFile {
+                path: "/etc/nfs.conf.d/hatui.conf".to_owned(),
+                text: format!("[nfsd]\nvers3=n\nvers4.0=n\n[nfsdcld]\nstoragedir={directory}/state\n"),
+            },
+            ServiceFile {
+                path: "/etc/exports.d/hatui.exports".to_owned(),
+                text: format!("{directory}/share {clients}\n"),
+            },
+            ServiceFile { path: drop_in(SERVER, "nfs"), text: server },
+            ServiceFile {
+                path: drop_in(CLIENT_TRACKER, "nfs"),
+                text: format!("[Unit]\nPartOf={SERVER}\nAssertPathIsMountPoint={}\n", volume.mount),
+            },
+        ]
+    }
+
+    fn resource(&self, _site: &Site<'_>) -> KindResource {
+        KindResource { agent: None, parameters: Vec::new(), start: 100, stop: 100 }
+    }
+
+    fn obstacle(&self, site: &Site<'_>, machine: &Machine) -> Option<Obstacle> {
+        let export = machine.details.exports.first()?;
+        Some(Obstacle {
+            what: format!("its NFS server exports {export}, which would end"),
+            fix: format!(
+                "remove that from /etc/exports or /etc/exports.d; later copy its files to {}/share",
+                site.directory
+            ),
+        })
+    }
+
+    fn connection(&self, address: IpAddr) -> String {
+        format!("To use the NFS share: mount -t nfs4 {}:/ /mnt", super::host(address))
+    }
+
+    fn programs(&self) -> &'static KindPrograms {
+        &KindPrograms {
+            steps: concat!(include_str!("nfs.sh"), include_str!("steps.sh")),
+            client: concat!(include_str!("nfs.sh"), include_str!("client.sh")),
+            record: "write",
+            writes: true,
+        }
+    }
+}

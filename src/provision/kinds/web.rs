@@ -1,0 +1,65 @@
+//! A web site: nginx serves a directory of the volume at the service address.
+
+use core::net::{IpAddr, SocketAddr};
+
+use super::{Kind, KindPrograms, KindResource, ServiceFile, Site};
+use crate::provision::os::Os;
+
+pub(super) struct Web;
+
+impl Kind for Web {
+    fn title(&self) -> &'static str {
+        "a web site"
+    }
+
+    fn packages(&self) -> &'static [&'static str] {
+        &["nginx", "curl"]
+    }
+
+    fn folder(&self) -> &'static str {
+        "www"
+    }
+
+    fn local_directory(&self, _os: Os) -> Option<String> {
+        Some("/var/www/html".to_owned())
+    }
+
+    fn unit(&self) -> Option<&'static str> {
+        Some("nginx.service")
+    }
+
+    fn agents(&self) -> &'static [&'static str] {
+        &["nginx"]
+    }
+
+    fn restricts_clients(&self) -> bool {
+        false
+    }
+
+    /// nginx prefers a server that names the address, so the default site of the package can stay.
+    fn files(&self, site: &Site<'_>) -> Vec<ServiceFile> {
+        let (listen, root) = (SocketAddr::new(site.address, 80), &site.directory);
+        let text = format!(
+            "server {{\n\tlisten {listen};\n\troot {root};\n\tadd_header X-Served-By $hostname;\n\
+             \tlocation = /index.html {{\n\t\tssi on;\n\t}}\n}}\n"
+        );
+        vec![ServiceFile { path: "/etc/nginx/conf.d/hatui.conf".to_owned(), text }]
+    }
+
+    fn resource(&self, _site: &Site<'_>) -> KindResource {
+        KindResource { agent: None, parameters: Vec::new(), start: 100, stop: 100 }
+    }
+
+    fn connection(&self, address: IpAddr) -> String {
+        format!("The web site is at http://{}/", super::host(address))
+    }
+
+    fn programs(&self) -> &'static KindPrograms {
+        &KindPrograms {
+            steps: concat!(include_str!("web.sh"), include_str!("steps.sh")),
+            client: concat!(include_str!("web.sh"), include_str!("client.sh")),
+            record: "request",
+            writes: false,
+        }
+    }
+}

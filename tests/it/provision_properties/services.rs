@@ -1,0 +1,216 @@
+//! The laws for services with data: the ready ones, and a unit with its directory.
+
+use std::time::Duration;
+
+use hatui::provision::plan::plan;
+use hatui::provision::spec::Spec;
+use hatui::provision::{Level, Probe};
+use hatui::report::checks_text;
+use hatui::sim::machines::ReadFault;
+use proptest::prelude::*;
+use proptest::sample::select;
+
+use super::deployment::{Deployment, End};
+use super::{Situation, cases, interruption, repair};
+use crate::support::provision_fixtures::EXISTING;
+
+const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
+
+/// A service: its lines in the cluster file, its package, and its directory on a node and on the volume.
+#[derive(Debug, Clone, Copy)]
+struct Server {
+    lines: &'static str,
+    package: &'static str,
+    local: &'static str,
+    on_volume: &'static str,
+}
+
+const POSTGRESQL: Server = Server {
+    lines: "kind = 'postgresql'",
+    package: "postgresql",
+    local: "/var/lib/postgresql/15/main",
+    on_volume: "/srv/store/postgresql",
+};
+const MARIADB: Server = Server {
+    lines: "units = ['mariadb']\npackages = ['mariadb-server']\ndata = ['/var/lib/mysql']",
+    package: "mariadb-server",
+    local: "/var/lib/mysql",
+    on_volume: "/srv/store/var/lib/mysql",
+};
+const WEB: Server =
+    Server { lines: "kind = 'web'", package: "nginx", local: "/var/www/html", on_volume: "/srv/store/www" };
+const NFS: Server =
+    Server { lines: "kind = 'nfs'", package: "nfs-kernel-server", local: "", on_volume: "/srv/store/nfs" };
+
+fn spec(lines: &str) -> Spec {
+    Spec::parse(&EXISTING.replace("[[service]]", &format!("[[service]]\n{lines}"))).unwrap()
+}
+
+fn machines(lines: &str, order: u64) -> Deployment {
+    let packages = [Vec::new(), Vec::new()];
+    let mut deployment =
+        Situation { is_made: false, is_spread: false, packages, has_default: [false; 2], order }.simulate();
+    deployment.spec = spec(lines);
+    deployment
+}
+
+/// Applies the file, which must lead to a running service and an empty plan.
+fn complete(deployment: &mut Deployment) {
+    let end = deployment.apply(None);
+    let is_whole = end == End::Done && deployment.world.service().is_ok() && deployment.world.violations().is_empty();
+    assert!(is_whole, "{}", deployment.history(&end));
+}
+
+fn checks(deployment: &mut Deployment) -> String {
+    let facts = deployment.read();
+    checks_text(&plan(&deployment.spec, &facts).checks)
+}
+
+fn assert_refused(deployment: &mut Deployment, expected: &[&str]) {
+    let facts = deployment.read();
+    let plan = plan(&deployment.spec, &facts);
+    let text = checks_text(&plan.checks);
+    assert!(plan.is_refused() && expected.iter().all(|part| text.contains(part)), "{text}");
+}
+
+proptest! {
+    #![proptest_config(cases())]
+
+    #[test]
+    fn interrupted_set_up_ends_with_the_chosen_data_on_each_node(
+        server in select(vec![POSTGRESQL, MARIADB, WEB, NFS]),
+        has_data in any::<[bool; 2]>(),
+        (chosen, is_added, order) in (0..2_usize, any::<bool>(), any::<u64>()),
+        (step, interruption) in interruption(),
+    ) {
+        let mut deployment = machines("", order);
+        if is_added {
+            complete(&mut deployment);
+        }
+        // The packages of the first node get other ids than those of the second.
+        deployment.world.add_user(NODES[0], "messagebus", 100);
+        let holders: Vec<usize> = (0..2).filter(|at| has_data[*at] && !server.local.is_empty()).collect();
+        for &at in &holders {
+            deployment.world.run_server(NODES[at], server.package, server.local, 1 + at as u64);
+        }
+        deployment.spec = spec(server.lines);
+        let mut source = holders.first().copied();
+        if holders.len() == 2 {
+            assert_refused(&mut deployment, &["only one set of data"]);
+            deployment.spec = spec(&format!("{}\ndata-from = '{}'", server.lines, NODES[chosen]));
+            source = Some(chosen);
+        }
+
+        deployment.apply(Some((if is_added { step / 3 } else { step }, interruption)));
+        repair(&mut deployment, interruption);
+        complete(&mut deployment);
+
+        let expected = Some(source.map_or(0, |at| 1 + at as u64));
+        prop_assert_eq!(deployment.world.served_data(server.on_volume), expected);
+        for at in holders {
+            prop_assert!(deployment.world.local_data(NODES[at]).values().any(|content| *content == 1 + at as u64));
+        }
+        deployment.world.advance(Duration::from_mins(1));
+        let active = deployment.world.service().unwrap().to_owned();
+        deployment.world.cut_power(&active);
+        deployment.world.advance(Duration::from_mins(1));
+        prop_assert!(deployment.world.service().is_ok(), "{:?}", deployment.world.service());
+        prop_assert_eq!(deployment.world.served_data(server.on_volume), expected);
+    }
+}
+
+#[test]
+fn each_service_is_built_with_first_data() {
+    for server in [POSTGRESQL, MARIADB, WEB, NFS] {
+        let mut deployment = machines(server.lines, 0);
+        complete(&mut deployment);
+        assert_eq!(deployment.world.served_data(server.on_volume), Some(0), "{server:?}");
+        let facts = deployment.read();
+        assert!(plan(&deployment.spec, &facts).checks.iter().all(|check| check.level == Level::Note), "{server:?}");
+    }
+}
+
+#[test]
+fn database_of_the_passive_node_is_copied_when_it_is_chosen() {
+    let mut deployment = machines("units = ['postgresql@15-main']\npackages = ['postgresql']", 0);
+    assert!(checks(&mut deployment).contains("by default keeps its data in /var/lib/postgresql/15/main, not on store"));
+    complete(&mut deployment);
+    let passive = *NODES.iter().find(|name| deployment.world.service() != Ok(name)).unwrap();
+    deployment.world.run_server(passive, POSTGRESQL.package, POSTGRESQL.local, 7);
+
+    deployment.spec = spec(POSTGRESQL.lines);
+    assert_refused(&mut deployment, &["data-from = \"ha-node-1\" or data-from = \"ha-node-2\""]);
+    deployment.spec = spec(&format!("{}\ndata-from = '{passive}'", POSTGRESQL.lines));
+    let text = checks(&mut deployment);
+    assert!(text.contains("down until its data is on the volume") && text.contains("the original is kept"), "{text}");
+    complete(&mut deployment);
+    assert_eq!(deployment.world.served_data(POSTGRESQL.on_volume), Some(7));
+    assert_eq!(deployment.world.local_data(passive)[POSTGRESQL.local], 7);
+}
+
+#[test]
+fn old_choice_never_replaces_the_data_of_the_volume() {
+    let lines = format!("{}\ndata-from = 'ha-node-2'", POSTGRESQL.lines);
+    let mut deployment = machines(&lines, 0);
+    deployment.world.run_server(NODES[1], POSTGRESQL.package, POSTGRESQL.local, 7);
+    complete(&mut deployment);
+    deployment.spec = spec("");
+    complete(&mut deployment);
+
+    deployment.spec = spec(&lines);
+    assert_refused(&mut deployment, &["the volume has data in /srv/store/postgresql", "data-from = \"volume\""]);
+    deployment.spec = spec(&format!("{}\ndata-from = 'volume'", POSTGRESQL.lines));
+    complete(&mut deployment);
+}
+
+#[test]
+fn unit_is_not_left_without_its_directory() {
+    let mut deployment = machines(MARIADB.lines, 0);
+    complete(&mut deployment);
+    deployment.spec = spec("units = ['mariadb']");
+    assert_refused(&mut deployment, &["/var/lib/mysql is not in `data` any more"]);
+}
+
+#[test]
+fn node_that_cannot_be_read_refuses_the_plan() {
+    let mut deployment = machines(POSTGRESQL.lines, 0);
+    deployment.world.fail_reads(NODES[1], Some(ReadFault::Truncated));
+    assert_refused(&mut deployment, &["ha-node-2: cannot be read"]);
+}
+
+#[test]
+fn umbrella_unit_is_refused_before_it_is_installed() {
+    let mut deployment = machines("units = ['postgresql']\npackages = ['postgresql']", 0);
+    assert_refused(&mut deployment, &["postgresql.service is an umbrella", "kind = \"postgresql\""]);
+}
+
+#[test]
+fn kind_is_refused_on_a_system_for_which_it_is_not_written() {
+    let mut deployment = machines(NFS.lines, 0);
+    let mut facts = deployment.read();
+    for node in &mut facts.nodes {
+        let Probe::Read(machine) = node else { panic!("{node:?}") };
+        (machine.system, machine.version) = ("ubuntu".to_owned(), "24.04".to_owned());
+    }
+    let text = checks_text(&plan(&deployment.spec, &facts).checks);
+    assert!(text.contains("refused: ha-node-1, ha-node-2: kind = \"nfs\" is not written for ubuntu 24.04"), "{text}");
+}
+
+#[test]
+fn mistakes_in_a_service_are_named() {
+    for (lines, expected) in [
+        ("kind = 'mariadb'", "use `units` and `data`"),
+        ("kind = 'postgresql'\nunits = ['postgresql@17-main']", "`kind` starts this server already"),
+        ("kind = 'postgresql'\npassword = 'hunter2'", "does not belong into this file"),
+        ("kind = 'nfs'\nclients = ['10.0.0.5/24']", "write `10.0.0.0/24` for the network"),
+        ("kind = 'web'\nclients = ['10.0.0.0/24']", "only for the kinds"),
+        ("kind = 'web'\ndata-from = 'ha-node2'", "did you mean `ha-node-2`"),
+        ("data = ['/var/lib/mysql']", "needs `units`"),
+        ("units = ['a']\ndata = ['/var/lib']", "each node needs its own files"),
+        ("units = ['a']\ndata = ['/srv/store/a']", "on a volume already"),
+    ] {
+        let errors = Spec::parse(&EXISTING.replace("[[service]]", &format!("[[service]]\n{lines}"))).unwrap_err();
+        let text = errors[0].to_string();
+        assert!(text.contains(expected) && !text.contains("hunter2"), "{lines}: {text}");
+    }
+}
