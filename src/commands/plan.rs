@@ -22,6 +22,7 @@ use crate::app::{App, CheckScope, CopiesQuery, Key, Line, Tone, result_lines};
 use crate::cli::ConfirmArgs;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
+use crate::model::Role;
 use crate::report;
 use crate::runtime::console::{Console, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
@@ -141,6 +142,9 @@ impl ActionCall<'_> {
         require_status(self.session).inspect_err(|error| self.print_json_error(error))?;
         if request.needs_host_facts() {
             self.session.check(CheckScope::Fencing).await;
+        } else if self.has_volumes() {
+            // Most edits can move a service away from its data.
+            self.check_equipment().await;
         }
         self.session.catch_up().await;
         let effects = self.session.app.plan_edit(request);
@@ -165,21 +169,42 @@ impl ActionCall<'_> {
         self.session.catch_up().await;
         let effects = self.session.app.preview_action(&intent);
         self.session.perform(effects);
-        if matches!(intent, Intent::Move { .. } | Intent::Standby(..) | Intent::Ban { .. } | Intent::Clear(_)) {
+        let may_move = match intent {
+            Intent::Move { .. } | Intent::Standby(..) | Intent::Ban { .. } | Intent::Clear(_) => true,
+            Intent::Cleanup(_)
+            | Intent::Refresh(_)
+            | Intent::Restart(_)
+            | Intent::Start(_)
+            | Intent::Demote(_)
+            | Intent::PutBack { .. } => self.has_volumes(),
+            Intent::Stack(_) => !intent.stops_cluster() && self.has_volumes(),
+            _ => false,
+        };
+        if may_move {
             self.check_next_nodes(&intent).await;
         }
         Ok(())
     }
 
-    /// Asks the nodes for the programs and files of the services, beside the preview. Only a lack needs a second preview.
+    /// Asks the nodes for the programs and files of the services, beside the preview. Only a fault needs a second preview.
     async fn check_next_nodes(&mut self, intent: &Intent) {
-        self.session.check(CheckScope::Equipment).await;
-        self.session.check(CheckScope::Nothing).await;
-
-        if self.session.app.live().readiness().inspection.standbys.iter().any(|standby| !standby.lacks.is_empty()) {
+        self.check_equipment().await;
+        let inspection = &self.session.app.live().readiness().inspection;
+        if !inspection.data.is_empty() || inspection.standbys.iter().any(|standby| !standby.lacks.is_empty()) {
             let effects = self.session.app.preview_action(intent);
             self.session.perform(effects);
         }
+    }
+
+    async fn check_equipment(&mut self) {
+        self.session.check(CheckScope::Equipment).await;
+        self.session.check(CheckScope::Nothing).await;
+    }
+
+    /// Whether DRBD is promoted somewhere, so that a service can have a volume mounted.
+    fn has_volumes(&self) -> bool {
+        let status = self.session.app.live().state().status.iter();
+        status.flat_map(|status| status.primitives()).any(|part| part.is_drbd() && part.role == Role::Promoted)
     }
 
     /// Waits for the preview; `None`: the action is refused.

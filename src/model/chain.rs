@@ -3,12 +3,14 @@
 //! `observe::chains` derives it from a configuration. Findings, the objections to an edit, `why` and the forecast read it.
 
 pub(crate) mod agents;
+mod data;
 mod facts;
 mod hazard;
 mod known_data;
 
 use super::{DrbdName, Fix, NodeName, ResourceId, Text};
 
+pub(crate) use data::{DataLayout, DataSource, VolumeUser};
 pub(crate) use facts::{DeviceName, HostFacts, PresentMount};
 pub(crate) use hazard::{Hazard, MissingTie};
 pub(crate) use known_data::known_data_directory;
@@ -18,6 +20,8 @@ pub(crate) struct Chains {
     pub(crate) volumes: Vec<VolumeChain>,
     pub(crate) faults: Vec<AgentFault>,
     pub(crate) hazards: Vec<Hazard>,
+    /// The directories of the bind mounts.
+    pub(crate) bind_mounts: Vec<Text>,
 }
 
 /// A DRBD resource that Pacemaker promotes, with what uses its devices.

@@ -2,17 +2,19 @@
 //!
 //! `needs` derives the questions from the configuration, each node answers them with its [`Equipment`], and `comparison` compares
 //! the other nodes with the one that runs the service. A guess about a parameter can be wrong, so a thing counts as missing
-//! only if that node has it.
+//! only if that node has it. `data` judges from the same answers whether a service keeps its data on its volume.
 
 mod comparison;
+mod data;
 mod needs;
 
 use core::fmt;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{NodeName, Problem, Rule, Text};
+use super::{NodeName, Problem, ResourceId, Rule, Text};
 
 pub(crate) use comparison::{Lack, StandbyComparison, compare, have_same_accounts};
+pub(crate) use data::{DataCheck, DataReport, DataTrace, LocalData, TraceKind};
 pub(crate) use needs::ServiceNeeds;
 
 /// One thing that a node can have.
@@ -40,6 +42,8 @@ pub(crate) enum AssetKind {
     Owners,
     /// That a path does not exist.
     Absence,
+    /// Where an application keeps its data. The name is the question of a `VolumeUser`.
+    Data,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -76,6 +80,15 @@ pub(crate) struct Equipment {
     pub(crate) owners: BTreeMap<Text, BTreeSet<Asset>>,
     /// The users of the processes of each unit.
     pub(crate) unit_users: BTreeMap<Text, BTreeSet<Asset>>,
+    pub(crate) umbrellas: Vec<UmbrellaUnit>,
+    pub(crate) data: DataReport,
+}
+
+/// A unit that runs no program itself, and only starts and stops other units.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct UmbrellaUnit {
+    pub(crate) name: Text,
+    pub(crate) members: Vec<Text>,
 }
 
 /// The equipment of each node that was asked, or why it is unknown.
@@ -92,10 +105,13 @@ pub(crate) struct Inspection {
     pub(crate) has_qdevice: bool,
     pub(crate) hosts: super::chain::HostFacts,
     pub(crate) chains: super::chain::Chains,
+    pub(crate) data: DataCheck,
+    /// The primitives whose unit is one.
+    pub(crate) umbrellas: BTreeMap<ResourceId, UmbrellaUnit>,
 }
 
 impl AssetKind {
-    const ALL: [Self; 12] = [
+    const ALL: [Self; 13] = [
         Self::Agent,
         Self::Unit,
         Self::Program,
@@ -108,6 +124,7 @@ impl AssetKind {
         Self::MountPoint,
         Self::Owners,
         Self::Absence,
+        Self::Data,
     ];
 
     /// Its name for the program on the nodes.
@@ -125,6 +142,7 @@ impl AssetKind {
             Self::MountPoint => "mount",
             Self::Owners => "owners",
             Self::Absence => "absence",
+            Self::Data => "data",
         }
     }
 
@@ -170,7 +188,17 @@ impl fmt::Display for Asset {
     }
 }
 
+impl UmbrellaUnit {
+    pub(crate) fn description(&self) -> String {
+        format!("{} is only an umbrella unit for {}", self.name, super::units::joined(&self.members, ", "))
+    }
+}
+
 impl Equipment {
+    pub(crate) fn umbrella(&self, unit: &Asset) -> Option<&UmbrellaUnit> {
+        self.umbrellas.iter().find(|umbrella| unit.kind == AssetKind::Unit && umbrella.name == unit.name)
+    }
+
     pub(crate) fn state(&self, asset: &Asset) -> Option<AssetState> {
         self.states.get(asset).copied()
     }

@@ -1,8 +1,9 @@
 //! The configuration → the chain of each service.
 //!
 //! `model::chain::agents` describes each primitive by itself, and `ties` what the constraints and groups guarantee. `volumes` and
-//! `hazards` compare the two, and `edit` compares two configurations.
+//! `hazards` compare the two, and `edit` compares two configurations. `data` says which applications have a volume.
 
+mod data;
 mod edit;
 mod hazards;
 mod hosts;
@@ -13,7 +14,7 @@ use core::cell::OnceCell;
 
 use crate::model::Cluster;
 use crate::model::chain::agents::{AgentProfile, AgentPurpose};
-use crate::model::chain::{Chains, HostFacts};
+use crate::model::chain::{Chains, DataLayout, HostFacts};
 use crate::model::cib::CibElement;
 use ties::ResourceTies;
 
@@ -33,6 +34,10 @@ pub(crate) fn chains(cib: CibElement<'_>, cluster: &Cluster) -> Chains {
     ChainReader::new(cib, &host_facts(cluster)).chains()
 }
 
+pub(crate) fn data_layout(cib: CibElement<'_>, cluster: &Cluster) -> DataLayout {
+    ChainReader::new(cib, &host_facts(cluster)).data_layout()
+}
+
 impl<'c> ChainReader<'c> {
     pub(super) fn new(cib: CibElement<'c>, facts: &'c HostFacts) -> Self {
         // A container has its own paths, units and addresses.
@@ -47,6 +52,7 @@ impl<'c> ChainReader<'c> {
             faults: self.profiles.iter().filter_map(|profile| profile.fault.clone()).collect(),
             hazards: self.hazards(&volumes),
             volumes,
+            bind_mounts: self.bind_mounts().filter_map(AgentProfile::directory).cloned().collect(),
         }
     }
 
@@ -56,6 +62,10 @@ impl<'c> ChainReader<'c> {
 
     fn with_purpose(&self, purpose: AgentPurpose) -> impl Iterator<Item = &AgentProfile<'c>> {
         self.profiles.iter().filter(move |profile| profile.purpose == purpose)
+    }
+
+    fn bind_mounts(&self) -> impl Iterator<Item = &AgentProfile<'c>> {
+        self.profiles.iter().filter(|profile| profile.is_bind_mount())
     }
 
     fn profile(&self, id: &str) -> Option<&AgentProfile<'c>> {

@@ -5,9 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::node_program;
 use super::setup::{ConfiguredResource, CorosyncConf};
 use crate::model::Text;
-use crate::model::equipment::{Asset, AssetKind, AssetNeed, AssetState, Equipment};
+use crate::model::equipment::{Asset, AssetKind, AssetNeed, AssetState, DataTrace, Equipment, TraceKind, UmbrellaUnit};
 use crate::model::findings::setup::NodeFault;
 use crate::wire::Argv;
+
+const PROGRAM: &str = concat!(include_str!("chain/hosts.sh"), include_str!("data.sh"), include_str!("equipment.sh"));
 
 /// The most bytes of arguments. ssh passes a command as one argument of a shell, which Linux limits to 128 KiB.
 const MOST_BYTES: usize = 100_000;
@@ -39,8 +41,7 @@ pub(crate) fn equipment_argv(assets: &BTreeSet<Asset>) -> Result<Argv, Text> {
     if arguments.iter().map(|argument| argument.len() + 3).sum::<usize>() > MOST_BYTES {
         return Err(Text::new("too many paths for one command"));
     }
-    Ok(node_program("hatui-equipment", concat!(include_str!("chain/hosts.sh"), include_str!("equipment.sh")))
-        .args(arguments))
+    Ok(node_program("hatui-equipment", PROGRAM).args(arguments))
 }
 
 pub(crate) fn read_equipment(output: &[u8]) -> Result<EquipmentReport, Text> {
@@ -93,6 +94,24 @@ impl EquipmentReport {
                 let user = equipment.account_with_id(AssetKind::User, id.parse().ok()?);
                 equipment.unit_users.entry(Text::new(unit)).or_default().extend(user);
             }
+            ["umbrella", unit, members] => {
+                let members = members.split_whitespace().map(Text::new).collect();
+                equipment.umbrellas.push(UmbrellaUnit { name: Text::new(unit), members });
+            }
+            ["mounted", device, folder] => equipment.data.devices.extend([(Text::new(folder), Text::new(device))]),
+            ["data", "hidden", resource, what] => {
+                let what = if what == "processes" { "its open files" } else { what };
+                equipment.data.hidden.insert(resource.into(), Text::new(what));
+            }
+            ["data", kind, resource, device, fstype, path] => {
+                let trace = DataTrace {
+                    kind: trace_kind(kind)?,
+                    path: path.into(),
+                    device: device.into(),
+                    fstype: fstype.into(),
+                };
+                equipment.data.traces.entry(resource.into()).or_default().push(trace);
+            }
             ["host", ref fact @ ..] => self.host.add(fact),
             ["fstab", folder] => self.mounted_at_boot.extend([Text::new(folder)]),
             ["alias", disk, link] => self.stable_names.extend([(Text::new(disk), Text::new(link))]),
@@ -108,6 +127,15 @@ impl EquipmentReport {
 
 fn asset(kind: &str, name: &str) -> Option<Asset> {
     Some(AssetKind::from_keyword(kind)?.named(name))
+}
+
+fn trace_kind(keyword: &str) -> Option<TraceKind> {
+    Some(match keyword {
+        "folder" => TraceKind::Directory,
+        "file" => TraceKind::WrittenFile,
+        "cwd" => TraceKind::WorkingDirectory,
+        _ => return None,
+    })
 }
 
 fn asset_state(keyword: &str) -> Option<AssetState> {

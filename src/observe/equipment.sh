@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Prints what a node has of that which the services need: hatui-equipment KIND:NAME... Changes nothing, and needs no privileges.
-# A process costs an emulated node a tenth of a second, so a sound node starts only one, for the checksums.
+# A process costs an emulated node a tenth of a second, so a sound node starts one for the checksums, and one
+# `find` for each running application that has a volume.
 #
 # Each line has fields between tabs:
 #   has KIND STATE NAME [TARGET]       TARGET: where the symbolic links in the path lead
@@ -9,11 +10,13 @@
 #   account user|group ID NAME
 #   owner user|group ID DIRECTORY
 #   runs UID UNIT                      of each process of the unit; only together with the owners
+#   umbrella UNIT MEMBERS              MEMBERS: units between spaces
 #   fstab DIRECTORY
 #   alias DISK STABLE-NAME
 #   node NAME VALUE
 #   text corosync|drbd LINE            `unread corosync|drbd` if a file may not be read
 #   end
+# and the lines of data.sh.
 exec </dev/null 2>/dev/null
 shopt -s nullglob
 volumes=() summed=() with_owners=''
@@ -101,6 +104,7 @@ mount_point() {
     if [[ $state = hidden ]]; then :; elif [[ -d $parent && -z $dangling ]]; then state=present; else state=unusable; fi
   fi
   row has mount "$state" "$1" "$target"
+  mounted "$1" "${target:-$1}"
 }
 
 card() {
@@ -152,12 +156,20 @@ starts_at_boot() {
 }
 
 process_users() { # UNIT
-  local file pid key id
-  for file in /sys/fs/cgroup/system.slice/{,*.slice/}"$1"/cgroup.proc[s]; do
-    while read -r pid; do
-      while read -r key id _; do [[ $key != Uid: ]] || { row runs "$id" "$1"; break; }; done <"/proc/$pid/status"
-    done <"$file"
+  local pid pids key id
+  find_processes "$1"
+  for pid in "${pids[@]}"; do
+    while read -r key id _; do [[ $key != Uid: ]] || { row runs "$id" "$1"; break; }; done <"/proc/$pid/status"
   done
+}
+
+# A unit that runs only `true`, and has other units as its parts or a template of its name.
+umbrella() {
+  local folder members
+  [[ ${settings[ExecStart]:-} == \ ?(-)?(/usr)/bin/true ]] || return
+  members=$(timeout 2 systemctl show -p ConsistsOf --value -- "$1")
+  for folder in "${unit_folders[@]}"; do [[ $members || ! -e $folder/${1%.*}@.service ]] || members=${1%.*}@INSTANCE.service; done
+  [[ -z $members ]] || row umbrella "$1" "$members"
 }
 
 # Notes the script that a command gives to an interpreter. It stops at any option that could have a secret as its value.
@@ -250,6 +262,8 @@ unit() {
     row uses optional file "$file" "$1"
     path file "$file"
   done
+  umbrella "$1"
+  note_unit "$1" "$own" "${settings[StateDirectory]:-}"
   unit_setting "$1" program ExecStart
   unit_setting "$1" program ExecStartPre
   unit_setting "$1" file EnvironmentFile
@@ -264,7 +278,7 @@ unit() {
 
 examine() { # KIND NAME
   case $1 in
-    absence | agent | card | network | owners | unit) "$1" "$2" ;;
+    absence | agent | card | data | network | owners | unit) "$1" "$2" ;;
     file | path) path "$@" ;;
     program) program "$@" ;;
     user | group) account "$@" ;;

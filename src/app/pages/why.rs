@@ -126,6 +126,9 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) 
         if let Some(line) = cluster.journal_of(failure) {
             page.item(4, Line::plain(format!("journal: {line}")));
         }
+        if let Some(umbrella) = cluster.umbrella_of(failure) {
+            page.item(4, Line::plain(umbrella.description()));
+        }
     }
 }
 

@@ -15,11 +15,12 @@ use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
+use crate::model::chain::DataLayout;
 use crate::model::cib::CibDocument;
-use crate::model::equipment::{Asset, AssetKind, Equipments, ServiceNeeds, compare, have_same_accounts};
+use crate::model::equipment::{Asset, AssetKind, DataCheck, Equipments, ServiceNeeds, compare, have_same_accounts};
 use crate::model::{Cluster, NodeName, PacemakerStatus, Placement, ReplicaSet, Severity, Text, placements_of};
 use crate::observe::setup::{EquipmentReports, inspect};
-use crate::observe::{equipment_argv, read_equipment};
+use crate::observe::{data_layout, equipment_argv, read_equipment};
 use crate::wire::{RunId, Stamp};
 
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -37,6 +38,7 @@ const PAUSE: Duration = Duration::from_secs(10);
 pub(super) struct EquipmentQuery {
     document: Option<Arc<CibDocument>>,
     needs: ServiceNeeds,
+    data: DataLayout,
     status: Option<Arc<PacemakerStatus>>,
     layout: ServiceLayout,
     /// What the configuration and the status make worth asking for.
@@ -84,7 +86,7 @@ impl NodeQuery for EquipmentQuery {
         if is_changed {
             let parts = self.status.iter().flat_map(|status| status.primitives());
             let agents = parts.filter_map(|part| Asset::of_agent(&part.agent));
-            self.assets = self.needs.assets().cloned().chain(agents).collect();
+            self.assets = self.needs.assets().cloned().chain(agents).chain(self.data.assets()).collect();
         }
         if !context.cluster.is_recorded() && self.is_due(context) {
             self.start_round(context);
@@ -127,6 +129,7 @@ impl EquipmentQuery {
             return false;
         }
         self.needs = document.map(|document| ServiceNeeds::of(document.configuration())).unwrap_or_default();
+        self.data = document.map(|document| data_layout(document.configuration(), cluster)).unwrap_or_default();
         self.document = document.cloned();
         true
     }
@@ -223,7 +226,7 @@ impl EquipmentQuery {
     }
 
     fn publish(&self, cluster: &mut Cluster) -> ModelChange {
-        let mut inspection = inspect(cluster, &self.reports);
+        let mut inspection = inspect(cluster, &self.reports, DataCheck::of(&self.data, &self.equipments()));
         if let Some(status) = self.status.as_ref().filter(|_| !cluster.is_recorded()) {
             inspection.standbys = compare(status, &self.needs, &self.equipments());
         }

@@ -27,7 +27,7 @@ pub(crate) struct AgentProfile<'c> {
     /// The block device that it opens.
     pub(crate) device: Option<&'c str>,
     /// The files and folders that it uses.
-    pub(crate) paths: Vec<&'c str>,
+    pub(crate) paths: Vec<String>,
     pub(crate) fault: Option<AgentFault>,
     pub(crate) hazard: Option<Hazard>,
 }
@@ -78,6 +78,10 @@ impl<'c> AgentProfile<'c> {
         if let Some(Claim::MountPoint(directory)) = &self.claim { Some(directory) } else { None }
     }
 
+    pub(crate) fn is_bind_mount(&self) -> bool {
+        self.purpose == AgentPurpose::Mount && filesystem::has_option(self.primitive, &["bind", "rbind"])
+    }
+
     pub(crate) fn is_storage(&self) -> bool {
         matches!(self.purpose, AgentPurpose::Drbd | AgentPurpose::VolumeGroup | AgentPurpose::Mount)
     }
@@ -87,11 +91,13 @@ impl<'c> AgentProfile<'c> {
     }
 
     /// The path or device that it uses, and that is there only while `provider` runs.
-    pub(crate) fn need_of(&self, provider: &AgentProfile<'_>) -> Option<&'c str> {
+    pub(crate) fn need_of(&self, provider: &AgentProfile<'_>) -> Option<&str> {
         match provider.claim.as_ref().filter(|_| provider.claim != self.claim)? {
-            Claim::MountPoint(directory) => {
-                self.paths.iter().copied().find(|path| std::path::Path::new(path).starts_with(directory.as_str()))
-            }
+            Claim::MountPoint(directory) => self
+                .paths
+                .iter()
+                .map(String::as_str)
+                .find(|path| std::path::Path::new(path).starts_with(directory.as_str())),
             Claim::Volumes { group, only } => {
                 self.device.filter(|device| lvm::has_device(group, only.as_deref(), device))
             }

@@ -32,6 +32,37 @@ pub(crate) fn known_data_directory(unit: &str) -> Option<String> {
     DIRECTORIES.iter().find(|(names, _)| names.contains(&name)).map(|(_, directory)| (*directory).to_owned())
 }
 
+/// The setting that gives a program another data directory.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct DataSetting {
+    pub(super) key: &'static str,
+    /// Patterns between spaces, in the order in which the program reads the files.
+    pub(super) files: String,
+}
+
+pub(super) fn known_data_setting(unit: &str) -> Option<DataSetting> {
+    let directory = known_data_directory(unit)?;
+    if let Some(cluster) = directory.strip_prefix("/var/lib/postgresql") {
+        let folder = format!("/etc/postgresql{}", if cluster.is_empty() { "/*/*" } else { cluster });
+        let files = format!("{folder}/postgresql.conf {folder}/conf.d/*.conf");
+        return Some(DataSetting { key: "data_directory", files });
+    }
+    let (key, files) = match directory.strip_prefix("/var/")? {
+        "lib/mysql" => ("datadir", "/etc/my.cnf /etc/my.cnf.d/*.cnf /etc/mysql/my.cnf /etc/mysql/*conf.d/*.cnf"),
+        "lib/redis" => ("dir", "/etc/redis.conf /etc/redis/redis.conf"),
+        "lib/valkey" => ("dir", "/etc/valkey/valkey.conf"),
+        "lib/samba" => ("private dir", "/etc/samba/smb.conf"),
+        "spool/postfix" => ("queue_directory", "/etc/postfix/main.cf"),
+        "lib/ldap" => ("olcDbDirectory", "/etc/*ldap/slapd.d/cn=config/*.ldif"),
+        "lib/mosquitto" => ("persistence_location", "/etc/mosquitto/mosquitto.conf /etc/mosquitto/conf.d/*.conf"),
+        "lib/docker" => ("data-root", "/etc/docker/daemon.json"),
+        "lib/grafana" => ("data", "/etc/grafana/grafana.ini"),
+        other if other.starts_with("lib/pgsql") => ("data_directory", ""),
+        _ => return None,
+    };
+    Some(DataSetting { key, files: files.to_owned() })
+}
+
 #[cfg(test)]
 mod tests {
     use super::known_data_directory;

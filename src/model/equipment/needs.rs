@@ -8,7 +8,7 @@ use crate::model::cib::{CibElement, CibValue, SetKind};
 use crate::model::{ResourceId, Text};
 
 /// Files in these folders exist only while a service runs, or since it has first run.
-const RUNTIME_FOLDERS: [&str; 10] =
+pub(super) const RUNTIME_FOLDERS: [&str; 10] =
     ["/run", "/var/run", "/tmp", "/var/tmp", "/var/log", "/var/lock", "/var/cache", "/proc", "/sys", "/dev"];
 
 /// Files in these folders are installed, and not written by a service.

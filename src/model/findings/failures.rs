@@ -32,6 +32,9 @@ pub(super) fn with_failures(
         finding = finding.evidence(source, time_of(context, other), text);
     }
 
+    if let Some(umbrella) = context.cluster.umbrella_of(first) {
+        finding = finding.further_meaning(&umbrella.description());
+    }
     let mut journals: BTreeMap<String, Vec<&NodeName>> = BTreeMap::new();
     for failure in failures {
         if let Some(line) = context.cluster.journal_of(failure) {

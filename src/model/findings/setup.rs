@@ -5,6 +5,7 @@
 //! a fault has one id, one severity and one fix.
 
 mod chain;
+mod data;
 mod fencing;
 mod manual;
 mod nodes;

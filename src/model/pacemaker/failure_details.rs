@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::model::equipment::UmbrellaUnit;
 use crate::model::{Cluster, DrbdName, Failure, FenceEvent, FenceStatus, NodeName, ResourceId, Text};
 use crate::wire::Stamp;
 
@@ -64,6 +65,11 @@ impl Cluster {
             UnitJournal::Empty => "no entry of that time".to_owned(),
             UnitJournal::Unread(why) => format!("not read: {why}"),
         })
+    }
+
+    /// The unit of a failed resource, if it is only an umbrella.
+    pub(crate) fn umbrella_of(&self, failure: &Failure) -> Option<&UmbrellaUnit> {
+        self.readiness().inspection.umbrellas.get(&failure.resource)
     }
 
     /// The failure after which the agent of a DRBD resource does not run on a node.

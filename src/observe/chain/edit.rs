@@ -5,9 +5,9 @@ use super::ties::TieEnd;
 use crate::model::chain::agents::{AgentProfile, AgentPurpose, drbd};
 use crate::model::chain::{DeviceName, Hazard};
 
-/// A file system on DRBD.
-struct ReplicatedMount<'r, 'c> {
-    profile: &'r AgentProfile<'c>,
+/// A file system on DRBD, or a bind mount from one.
+pub(super) struct ReplicatedMount<'r, 'c> {
+    pub(super) profile: &'r AgentProfile<'c>,
     /// The primitive of the DRBD resource.
     agent: &'c str,
 }
@@ -39,7 +39,7 @@ impl<'c> ChainReader<'c> {
         doubts
     }
 
-    fn replicated_mounts(&self) -> Vec<ReplicatedMount<'_, 'c>> {
+    pub(super) fn replicated_mounts(&self) -> Vec<ReplicatedMount<'_, 'c>> {
         let mut mounts = Vec::new();
         for volume in self.volumes() {
             let Some(agent) = self.profile(&volume.primitive).map(AgentProfile::id) else { continue };
@@ -47,6 +47,11 @@ impl<'c> ChainReader<'c> {
             mounts.extend(
                 holders.filter(|one| one.directory().is_some()).map(|profile| ReplicatedMount { profile, agent }),
             );
+        }
+        for profile in self.bind_mounts() {
+            let has_source = |mount: &&ReplicatedMount<'_, 'c>| profile.need_of(mount.profile) == profile.device;
+            let agent = mounts.iter().find(has_source).map(|mount| mount.agent);
+            mounts.extend(agent.map(|agent| ReplicatedMount { profile, agent }));
         }
         mounts
     }
@@ -60,7 +65,11 @@ impl<'c> ChainReader<'c> {
             let awaited = old.ties().starts_after.reach(TieEnd::started(before.id()));
             let own = mounts.iter().filter(|mount| awaited.contains_key(&TieEnd::started(mount.profile.id())));
             let own: Vec<_> = own.filter(|mount| old.runs_beside(before, mount.profile)).collect();
-            hazards.extend(own.iter().find_map(|mount| self.loss(application, mount, own.len() == 1)));
+            let devices = own.iter().filter(|mount| !mount.profile.is_bind_mount()).count();
+            let losses = own
+                .iter()
+                .filter_map(|mount| self.loss(application, mount, devices == 1 && !mount.profile.is_bind_mount()));
+            hazards.extend(losses.min_by_key(|loss| matches!(loss, Hazard::MountLeft { .. })));
         }
         if hazards.is_empty() {
             hazards.extend(mounts.iter().filter_map(|mount| self.loss_without_application(mount.profile)));

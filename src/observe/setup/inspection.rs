@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{ConfiguredResource, CorosyncConf, configured_setup, members, mount_of, volume_placement, with_agent};
 use crate::model::chain::HostFacts;
 use crate::model::cib::CibElement;
-use crate::model::equipment::{Asset, AssetKind, AssetState, Inspection};
+use crate::model::equipment::{Asset, AssetKind, AssetState, DataCheck, Inspection, LocalData, UmbrellaUnit};
 use crate::model::findings::setup::{
     BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, NodeSetup, VolumeSetup, Voting, stray_node,
 };
-use crate::model::{Cluster, FenceSetup, Item, NodeName, PacemakerStatus, Problem, Rule, Text};
+use crate::model::{Cluster, FenceSetup, Item, NodeName, PacemakerStatus, Problem, ResourceId, Rule, Text};
 use crate::observe::chain::reported_facts;
 use crate::observe::{EquipmentReport, fence_setup};
 
@@ -26,7 +26,7 @@ struct Inspector<'a> {
 }
 
 /// The problems that no rule on the cluster status finds. The comparisons of the standbys are left to the caller.
-pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports) -> Inspection {
+pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -> Inspection {
     let cib = cluster.whole_cib().map(|document| document.configuration());
     let mut inspector =
         Inspector { cib, status: cluster.state().status.as_deref(), reports: BTreeMap::new(), unchecked: Vec::new() };
@@ -41,6 +41,10 @@ pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports) -> Inspecti
     let setup = inspector.setup(&fencing, &hosts);
     let mut problems = setup.problems();
     problems.extend(inspector.stray_nodes());
+    let umbrellas = inspector.umbrellas();
+    problems.extend(umbrellas.iter().map(|(resource, unit)| unit.problem(resource)));
+    problems.extend(data.local.iter().map(LocalData::problem));
+    inspector.unchecked.extend(data.unchecked.values().map(|why| (Rule::DataOutsideVolume, why.clone())));
     problems.retain(|problem| Rule::OF_SETUP.contains(&problem.rule));
     // With a quorum device, only one side of a split can fence.
     problems.retain(|problem| problem.rule != Rule::FenceRace || setup.voting != Voting::Unknown);
@@ -52,6 +56,7 @@ pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports) -> Inspecti
             Rule::SbdStopped,
             Rule::FenceLevelBroken,
             Rule::AgentRefuses,
+            Rule::DataOutsideVolume,
         ] {
             inspector.skip(rule, "whole configuration not read".to_owned());
         }
@@ -64,6 +69,8 @@ pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports) -> Inspecti
         has_qdevice,
         hosts,
         chains: setup.chains,
+        data,
+        umbrellas,
     }
 }
 
@@ -125,6 +132,15 @@ impl<'a> Inspector<'a> {
         let units = parts.filter_map(|part| Asset::of_agent(&part.agent));
         let enabled = units.filter(|unit| equipment.state(unit) == Some(AssetState::Enabled));
         node.service_units = enabled.map(|unit| (unit.name, BootState::Enabled)).collect();
+    }
+
+    fn umbrellas(&self) -> BTreeMap<ResourceId, UmbrellaUnit> {
+        let umbrellas = self.status.iter().flat_map(|status| status.primitives()).filter_map(|part| {
+            let unit = Asset::of_agent(&part.agent)?;
+            let umbrella = self.reports.values().find_map(|report| report.equipment.umbrella(&unit))?;
+            Some((part.id.clone(), umbrella.clone()))
+        });
+        umbrellas.collect()
     }
 
     /// Compares a node with the first one of those that most others agree with.

@@ -4,7 +4,10 @@ use core::fmt::Write as _;
 
 use super::super::pacemaker::status::Ix;
 use super::super::world::World;
-use super::{ToolOutput, drbd_config};
+use super::{ToolOutput, copies, drbd_config};
+
+/// As on Debian.
+const UMBRELLA: &str = "postgresql.service";
 
 /// The program that a simulated unit runs.
 fn program_of(unit: &str) -> String {
@@ -42,14 +45,31 @@ pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
         text.push_str("node\tsbd\tstopped\n");
     }
     for (kind, name) in needs.iter().filter_map(|need| need.split_once(':')) {
-        text.push_str(&state_line(world, node, kind, name));
+        match (kind, name) {
+            ("data", question) => text.extend(data_line(question)),
+            _ => text.push_str(&state_line(world, node, kind, name)),
+        }
+        if name == UMBRELLA {
+            let _ = writeln!(text, "umbrella\t{UMBRELLA}\tpostgresql@15-main.service");
+        }
         if kind == "unit" && !world.lacks(node, name) {
             let program = program_of(name);
             let _ = writeln!(text, "uses\trequired\tprogram\t{program}\t{name}");
             text.push_str(&state_line(world, node, "program", &program));
         }
     }
+    for disk in &world.disks {
+        for (_, directory) in copies::uses(world, node, disk).iter().filter(|(kind, _)| *kind == "mount") {
+            let _ = writeln!(text, "mounted\t147:{}\t{directory}", disk.spec.minor);
+        }
+    }
     ToolOutput::text(text + "end\n", 15)
+}
+
+/// Each simulated program has filled its usual directory, and has no other file open.
+fn data_line(question: &str) -> Option<String> {
+    let [resource, _, _, _, directory] = question.splitn(5, '|').collect::<Vec<_>>()[..] else { return None };
+    (!directory.is_empty()).then(|| format!("data\tfolder\t{resource}\t254:1\text4\t{directory}\n"))
 }
 
 fn state_line(world: &World, node: Ix, kind: &str, name: &str) -> String {

@@ -12,11 +12,12 @@ use crate::action::edit::apply;
 use crate::action::edit::apply::{Assignment, ConfigEdit, EditCommand, SettingTarget};
 use crate::action::edit::validation::Validation;
 use crate::action::remark::Remark;
-use crate::model::chain::Chains;
+use crate::model::chain::{Chains, DataLayout};
 use crate::model::cib::{CibChange, CibDocument, CibEdit, CibElement, SetKind, changes};
+use crate::model::equipment::{Asset, AssetKind};
 use crate::model::listing::{ConfigDifference, differences};
 use crate::model::{CibVersion, Cluster, Problem, ResourceId, Text};
-use crate::observe::{chains, new_problems};
+use crate::observe::{chains, data_layout, new_problems};
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct PreparedEdit {
@@ -29,6 +30,10 @@ pub(crate) struct PreparedEdit {
     pub(crate) overwritten: Vec<OverwrittenElement>,
     /// Those of the configuration after it.
     pub(crate) chains: Chains,
+    /// The units that it creates, or puts into another group.
+    pub(crate) new_units: BTreeMap<ResourceId, Asset>,
+    /// With only the applications that it gives a volume, or another place for their data.
+    pub(crate) new_data: DataLayout,
     /// The stops before a deletion. Each raises the epoch by one, and the next patch is bound to that.
     pub(in crate::action) stops: Vec<DeletionStop>,
     pub(in crate::action) patch: ConfigChange,
@@ -86,6 +91,8 @@ impl PreparedEdit {
             validations: BTreeMap::new(),
             overwritten: changes.iter().filter_map(|change| OverwrittenElement::of(*change)).collect(),
             chains: chains(new.configuration(), cluster),
+            new_units: new_units(old, new),
+            new_data: new_data(old, new, cluster),
             stops,
             patch: patch_between(stopped.as_ref().unwrap_or(old), new, next)?,
             deleted: deleted.iter().map(|resource| ResourceId::new(resource.id())).collect(),
@@ -125,6 +132,20 @@ fn deleted_resources<'c>(old: &'c CibDocument, new: &CibDocument) -> Vec<CibElem
     let kept: BTreeSet<_> = new.root().resources().map(CibElement::id).collect();
     let deleted = old.root().resources().filter(|resource| !kept.contains(resource.id()));
     deleted.filter(|resource| matches!(resource.name(), "primitive" | "bundle")).collect()
+}
+
+fn new_units(old: &CibDocument, new: &CibDocument) -> BTreeMap<ResourceId, Asset> {
+    let known: BTreeSet<_> = old.root().resources().map(|one| [one.id(), one.top_resource().id()]).collect();
+    let mut primitives = new.configuration().all("primitive");
+    primitives.retain(|one| !known.contains(&[one.id(), one.top_resource().id()]));
+    let agents = primitives.iter().filter_map(|one| Some((one.id().into(), Asset::of_agent(&one.agent_name())?)));
+    agents.filter(|(_, agent)| agent.kind == AssetKind::Unit).collect()
+}
+
+fn new_data(old: &CibDocument, new: &CibDocument, cluster: &Cluster) -> DataLayout {
+    let [before, mut after] = [old, new].map(|document| data_layout(document.configuration(), cluster));
+    after.users.retain(|user| !before.users.contains(user));
+    after
 }
 
 fn changed_resources(changes: &[CibChange<'_>], new: &CibDocument) -> Vec<ResourceId> {

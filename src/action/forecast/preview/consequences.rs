@@ -6,10 +6,11 @@ use crate::action::forecast::settle::{Forecast, ForeseenFailure, Instance, OldCo
 use crate::action::intent::Intent;
 use crate::action::operands::list;
 use crate::action::plan::{ActionPlan, PreviewRequest};
-use crate::action::remark::{Consequence, Remark, RemarkLevel};
+use crate::action::remark::{Consequence, Remark, RemarkLevel, RemarkMessage};
 use crate::action::situation::Situation;
+use crate::model::equipment::LocalData;
 use crate::model::units::joined;
-use crate::model::{DrbdName, NodeName, NodeState};
+use crate::model::{DrbdName, NodeName, NodeState, Rule};
 
 pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situation<'_>) -> Vec<Remark> {
     // The copy to keep after a split brain was chosen.
@@ -40,6 +41,10 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
         let remark = Remark::new(RemarkLevel::Warn, Forecast::risk(id, problem));
         remarks.extend(Some(remark.citing(problem, situation.cluster)).filter(|remark| !has_objection(plan, remark)));
     }
+    remarks.extend(forecast.left_data(situation).into_iter().map(left_data));
+    let unchecked = situation.cluster.readiness().inspection.data.unchecked.iter();
+    let moving = unchecked.filter(|(id, _)| forecast.moves(id, situation));
+    remarks.extend(moving.map(|(_, text)| Remark::new(RemarkLevel::Note, text.as_str())));
     for (id, nodes) in &forecast.rivals {
         if nodes.iter().any(|node| Instance::new(id, node).is_promoted_in(&forecast.placements)) {
             let text = format!("the services on {id} will run on {}: the faster copy can win", joined(nodes, " or "));
@@ -51,6 +56,13 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     let level = if situation.cluster.is_recorded() { RemarkLevel::Note } else { RemarkLevel::Warn };
     remarks.extend(forecast.unchecked.iter().map(|text| Remark::new(level, text.as_str())));
     remarks
+}
+
+/// Nothing is destroyed, and a move can be the way back to the data, so this needs no confirmation of its own.
+fn left_data(data: &LocalData) -> Remark {
+    let text = format!("{} [{}]", data.loss(), Rule::DataOutsideVolume);
+    Remark::new(RemarkLevel::Warn, RemarkMessage::lost_data(text))
+        .help("first copy the data to the volume: the finding has the steps")
 }
 
 /// Whether an edit has named the same mistake already.

@@ -152,7 +152,9 @@ impl Operations<'_> {
                 let openers = self.inputs.openers.get(node).into_iter().flatten().flatten();
                 let Some(own) = openers.clone().find(|opener| is_mount_of(opener, holder)) else { continue };
                 let others = openers.filter(|opener| {
-                    opener.minor == own.minor && !holders.iter().any(|holder| is_mount_of(opener, holder))
+                    opener.minor == own.minor
+                        && !holders.iter().any(|holder| is_mount_of(opener, holder))
+                        && !self.present.bind_mounts.contains(&opener.place)
                 });
                 ended.extend(others.map(|Opener { place, .. }| {
                     format!("the stop of {} also unmounts {place} on {node}, and kills what uses it", holder.primitive)

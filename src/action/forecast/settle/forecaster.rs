@@ -69,7 +69,7 @@ impl Forecast {
         forecaster.lost.extend(lost.iter().cloned());
         forecaster.inputs.disks.get_or_insert_default();
         forecaster.examine(simulation, situation);
-        forecaster.forecast
+        Self { placements: forecaster.placement, ..forecaster.forecast }
     }
 }
 

@@ -42,6 +42,7 @@ use crate::action::situation::Situation;
 use crate::model::chain::Chains;
 use crate::model::cib::CibDocument;
 use crate::model::drbd::openers::Openers;
+use crate::model::equipment::LocalData;
 use crate::model::outage::stored::StoredState;
 use crate::model::units::joined;
 use crate::model::{
@@ -140,6 +141,21 @@ pub(crate) struct WaitingCopy {
 }
 
 impl Forecast {
+    /// The applications that end on another node than their data.
+    pub(crate) fn left_data<'a>(&self, situation: Situation<'a>) -> Vec<&'a LocalData> {
+        let local = situation.cluster.readiness().inspection.data.local.iter();
+        let ends_elsewhere = |data: &&LocalData| {
+            self.placements.get(&data.user.resource).into_iter().flatten().any(|(node, _)| *node != data.node)
+        };
+        local.filter(ends_elsewhere).collect()
+    }
+
+    /// Whether a primitive ends on a node where it does not run now.
+    pub(crate) fn moves(&self, id: &ResourceId, situation: Situation<'_>) -> bool {
+        let mut nodes = self.placements.get(id).into_iter().flatten();
+        nodes.any(|(node, _)| !situation.primitives().any(|part| part.id == *id && part.on.contains(node)))
+    }
+
     pub(crate) fn deferred_changes(&self) -> &[Change] {
         self.deferred.as_ref().and_then(|deferred| deferred.simulation.changes.as_deref()).unwrap_or_default()
     }

@@ -143,8 +143,13 @@ impl Loss<'_> {
         let endangered = self.forecast.endangered.iter().map(|(id, problem)| {
             AnswerReason::new(Outlook::Degraded, format!("{} [{}]", Forecast::risk(id, problem), problem.rule))
         });
+        let without_data =
+            self.forecast.left_data(self.situation).into_iter().map(|data| {
+                AnswerReason::new(Outlook::Degraded, format!("{} [{}]", data.loss(), Rule::DataOutsideVolume))
+            });
         failures
             .chain(endangered)
+            .chain(without_data)
             .chain(self.forecast.unchecked.iter().map(|text| AnswerReason::new(Outlook::Fine, text)))
             .collect()
     }

@@ -1,7 +1,7 @@
 //! The checks of a change that run on the nodes beside its preview. They only warn, so the preview does not wait for them.
 
 use core::time::Duration;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::action::RemarkLevel;
 use crate::action::edit::prepare::{PreparedEdit, cluster_file};
@@ -10,8 +10,10 @@ use crate::action::remark::Remark;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
+use crate::model::equipment::{DataCheck, Equipment, Equipments};
 use crate::model::units::joined;
-use crate::model::{NodeName, ResourceId, Text};
+use crate::model::{Cluster, NodeName, ResourceId, Text};
+use crate::observe::{equipment_argv, read_equipment};
 use crate::wire::{Argv, NodeKey, RunId};
 
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -26,6 +28,9 @@ pub(super) struct NodeChecks {
     /// The nodes that have each complaint.
     complaints: BTreeMap<AgentComplaint, Vec<NodeName>>,
     of_cluster_file: Vec<Remark>,
+    /// What the nodes have of the new units and applications.
+    equipments: BTreeMap<NodeName, Result<Equipment, Text>>,
+    of_equipment: Vec<Remark>,
 }
 
 #[derive(Debug)]
@@ -38,6 +43,7 @@ struct NodeCheck {
 #[derive(Debug)]
 enum CheckSubject {
     ClusterFile,
+    Equipment(NodeName),
     Parameters { resource: ResourceId, node: NodeName },
 }
 
@@ -61,6 +67,17 @@ impl NodeChecks {
                 command: cluster_file::query(),
                 subject: CheckSubject::ClusterFile,
             });
+        }
+        let assets: BTreeSet<_> = edit.new_units.values().cloned().chain(edit.new_data.assets()).collect();
+        if let Some(command) = equipment_argv(&assets).ok().filter(|_| !assets.is_empty()) {
+            for (name, _) in situation.cluster.connected() {
+                let subject = CheckSubject::Equipment(name.clone());
+                checks.due.extend(situation.key_of(name).map(|node| NodeCheck {
+                    node,
+                    command: command.clone(),
+                    subject,
+                }));
+            }
         }
         for (resource, validation) in &edit.validations {
             for name in validating_nodes(resource, context) {
@@ -103,6 +120,15 @@ impl NodeChecks {
             Some(CheckSubject::ClusterFile) => {
                 self.of_cluster_file = cluster_file::warnings(&edit.overwritten, &ended.stdout);
             }
+            Some(CheckSubject::Equipment(node)) => {
+                let report = if ended.exit.success() {
+                    read_equipment(&ended.stdout)
+                } else {
+                    Err(ended.error_message().into())
+                };
+                self.equipments.insert(node, report.map(|report| report.equipment));
+                self.of_equipment = self.equipment_remarks(edit, &context.cluster);
+            }
             Some(CheckSubject::Parameters { resource, node }) => {
                 let result =
                     edit.validations.get(&resource).map(|validation| validation.read(&ended.stdout, &ended.stderr));
@@ -117,8 +143,24 @@ impl NodeChecks {
         true
     }
 
+    fn equipment_remarks(&self, edit: &PreparedEdit, cluster: &Cluster) -> Vec<Remark> {
+        let all: Equipments<'_> = self.equipments.iter().map(|(node, report)| (node, report.as_ref())).collect();
+        let umbrellas = edit.new_units.iter().filter_map(|(resource, unit)| {
+            Some(all.values().flatten().find_map(|equipment| equipment.umbrella(unit))?.problem(resource))
+        });
+        let mut remarks: Vec<_> = umbrellas.map(|problem| Remark::of_problem(&problem, cluster)).collect();
+
+        let data = DataCheck::of(&edit.new_data, &all);
+        remarks.extend(data.local.iter().map(|local| {
+            let fix = format!("keep the data in {}, or bind a folder of it to {}", local.user.volume, local.path);
+            Remark::of_problem(&local.problem(), cluster).help(fix)
+        }));
+        remarks.extend(data.unchecked.values().map(|text| Remark::new(RemarkLevel::Note, text.as_str())));
+        remarks
+    }
+
     pub(super) fn remarks(&self) -> Vec<Remark> {
-        let mut remarks = self.of_cluster_file.clone();
+        let mut remarks = [self.of_cluster_file.as_slice(), &self.of_equipment].concat();
         for (AgentComplaint { resource, level, reason }, nodes) in &self.complaints {
             let result = if *level == RemarkLevel::Note { "did not run" } else { "fails" };
             remarks.push(Remark::new(

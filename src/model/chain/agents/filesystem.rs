@@ -19,7 +19,7 @@ pub(super) fn profile<'c>(primitive: CibElement<'c>, facts: &HostFacts) -> Agent
         claim: directory(primitive).map(|directory| Claim::MountPoint(directory.into())),
         device,
         // The source of a bind mount, and a mount point within another one.
-        paths: device.into_iter().chain(directory(primitive)).collect(),
+        paths: device.into_iter().chain(directory(primitive)).map(str::to_owned).collect(),
         fault: fault.filter(|_| primitive.provider() == "heartbeat"),
         hazard: hazard(primitive, facts),
         ..AgentProfile::new(primitive, AgentPurpose::Mount)
@@ -30,8 +30,8 @@ fn directory(primitive: CibElement<'_>) -> Option<&str> {
     Some(value(primitive, "directory")?.trim_end_matches('/')).filter(|directory| !directory.is_empty())
 }
 
-fn is_read_only(primitive: CibElement<'_>) -> bool {
-    primitive.parameter("options").is_some_and(|options| options.split(',').any(|option| option == "ro"))
+pub(super) fn has_option(primitive: CibElement<'_>, names: &[&str]) -> bool {
+    primitive.parameter("options").is_some_and(|options| options.split(',').any(|option| names.contains(&option)))
 }
 
 fn wrong_place(primitive: CibElement<'_>, facts: &HostFacts) -> Option<AgentFault> {
@@ -50,7 +50,7 @@ fn refused_clone(primitive: CibElement<'_>) -> Option<AgentFault> {
     let is_refused = if JOURNALED.contains(&fstype) {
         !is_on(primitive, "force_clones")
     } else {
-        LOCAL.contains(&fstype) && !is_read_only(primitive)
+        LOCAL.contains(&fstype) && !has_option(primitive, &["ro"])
     };
     is_refused.then(|| match fstype {
         "" => AgentFault::of_parameter(primitive, "fstype", ""),

@@ -1,6 +1,7 @@
 //! Any other agent: only its name and the paths in its parameters are known.
 
 use super::{AgentProfile, AgentPurpose};
+use crate::model::chain::known_data_directory;
 use crate::model::cib::{CibElement, CibSetting, SetKind};
 
 /// A link may be created before its target exists.
@@ -41,27 +42,28 @@ pub(super) fn profile(primitive: CibElement<'_>) -> AgentProfile<'_> {
     }
 
     let values = primitive.usual_settings(SetKind::Instance).into_iter().filter_map(CibSetting::text);
-    let mut paths: Vec<_> =
+    let paths: Vec<_> =
         values.flat_map(|value| value.split([' ', '=', ','])).filter(|word| word.starts_with('/')).collect();
-    if paths.is_empty() {
-        paths.extend(usual_data(agent));
-    }
     let has_files = WITH_FILES.contains(&agent) || (agent == "Dummy" && !paths.is_empty());
     let purpose = if has_files { AgentPurpose::Application } else { AgentPurpose::Unknown };
     AgentProfile {
         device: paths.iter().copied().find(|path| path.starts_with("/dev/") && *path != "/dev/null"),
-        paths,
+        paths: if paths.is_empty() && has_files {
+            usual_paths(agent)
+        } else {
+            paths.into_iter().map(str::to_owned).collect()
+        },
         ..AgentProfile::new(primitive, purpose)
     }
 }
 
-/// Where the packages of a program keep its data.
-pub(super) fn usual_data(program: &str) -> &'static [&'static str] {
-    match program {
-        "mariadb" | "mysql" | "mysqld" => &["/var/lib/mysql"],
-        "postgresql" | "pgsql" => &["/var/lib/postgresql", "/var/lib/pgsql/data"],
-        "redis" | "redis-server" => &["/var/lib/redis"],
+/// Where the packages of a program keep its data, or its pages.
+pub(super) fn usual_paths(program: &str) -> Vec<String> {
+    let others: &[&str] = match program {
+        "postgresql" => &["/var/lib/pgsql/data"],
+        "pgsql" => &["/var/lib/postgresql", "/var/lib/pgsql/data"],
         "apache" | "apache2" | "httpd" => &["/var/www/html"],
         _ => &[],
-    }
+    };
+    known_data_directory(program).into_iter().chain(others.iter().map(|path| (*path).to_owned())).collect()
 }

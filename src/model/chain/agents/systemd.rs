@@ -18,7 +18,7 @@ pub(super) fn profile(primitive: CibElement<'_>) -> AgentProfile<'_> {
     let is_of_node = OF_NODE.contains(&unit) && !is_cloned(primitive);
     AgentProfile {
         claim: Some(Claim::Unit(unit.into())),
-        paths: other::usual_data(unit.split('@').next().unwrap_or(unit)).to_vec(),
+        paths: other::usual_paths(unit),
         fault: unit.ends_with('@').then(|| {
             let fix = "create the resource again, with the name of an instance after the @";
             AgentFault::of(primitive, format!("{unit} is only a template"), fix).with_code(GENERIC_ERROR)

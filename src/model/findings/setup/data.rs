@@ -1,0 +1,53 @@
+//! Applications that do not do what their configuration suggests: data beside the volume, and units that run nothing.
+
+use super::super::warning;
+use crate::model::chain::VolumeUser;
+use crate::model::equipment::{LocalData, UmbrellaUnit};
+use crate::model::units::{joined, list};
+use crate::model::{Fix, Problem, Remedy, ResourceId, Rule, argv, fix};
+
+impl LocalData {
+    pub(crate) fn problem(&self) -> Problem {
+        let Self { user: VolumeUser { resource, volume, .. }, node, path, also_on, .. } = self;
+        let title = format!("{resource} keeps data in {path} on {node}, outside the replicated {volume}");
+        let choice = (!also_on.is_empty()).then(|| {
+            format!("{path} also has files on {}: check that {node} has those to keep, or move first", list(also_on))
+        });
+        warning(Rule::DataOutsideVolume, resource, title)
+            .meaning(format!("After a move or a failover, {resource} runs without this data"))
+            .steps(choice)
+            .steps(self.way_to_volume())
+    }
+
+    /// The original stays where it is, and `mkdir` fails unless the target is new.
+    fn way_to_volume(&self) -> Vec<Fix> {
+        let Self { user: VolumeUser { resource, volume, group, .. }, node, path, .. } = self;
+        let Some(group) = group.as_ref().filter(|_| self.is_directory) else {
+            let advice = format!("stop {resource}, copy {path} to {volume} on {node}, and configure the new path");
+            return vec![fix![advice, " on all nodes; keep the original"]];
+        };
+
+        let id = format!("{resource}-data");
+        let target = format!("{volume}/{id}");
+        let copy = fix![argv!["mkdir", target], " && ", argv!["cp", "-aT", path, target]];
+        let mount = argv!["resource", "create", id, "ocf:heartbeat:Filesystem"]
+            .args([format!("device={target}"), format!("directory={path}")])
+            .args(["fstype=none", "options=bind", "--group", group.as_str(), "--before", resource.as_str()]);
+        let steps = [
+            fix![Remedy::Edit(argv!["resource", "stop", resource])],
+            fix![format!("then on {node}: "), copy],
+            fix!["then mount the copy over the original: ", Remedy::Edit(mount)],
+            fix!["then: ", Remedy::Start(resource.clone())],
+        ];
+        steps.map(Fix::without_keys).into()
+    }
+}
+
+impl UmbrellaUnit {
+    pub(crate) fn problem(&self, resource: &ResourceId) -> Problem {
+        let agents = self.members.iter().map(|unit| format!("systemd:{}", unit.trim_end_matches(".service")));
+        warning(Rule::UnitUmbrella, resource, format!("{resource}: {}", self.description()))
+            .meaning("Its start can fail, and its monitor never notices a failure of the program")
+            .help(format!("use {} in its place", joined(agents, " or ")))
+    }
+}
