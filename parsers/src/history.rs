@@ -58,7 +58,8 @@ pub const SECRET_KEYWORDS: &str = "requirepass|masterauth|auth[-_]pass|shared-se
 /// `--password `, `-p`, `-u user:`, a URL with a user. A name before a space counts only where it is no prose: `requirepass `.
 pub fn secret_pattern() -> String {
     let names = crate::cib::SECRET_WORDS.join("|");
-    let named = format!(r#"({names})[a-z_-]*("|&quot;|[[][^ ]*[]])? *[=:]|--[a-z-]*({names})|({SECRET_KEYWORDS}) "#);
+    let named =
+        format!(r#"({names})[a-z_-]*("|&quot;|[[][^ ]*[]])? *(=|:[^/])|--[a-z-]*({names})|({SECRET_KEYWORDS}) "#);
     let programs = r#"(redis-cli|snmp(get|walk|set|trap|bulk))[^"]* -[acx]|sqlplus |://[^ ]*hook| sent: "#;
     // A path after `-p` is no password, as in `mkdir -p /srv`.
     format!(r#"{named}|{programs}|[ "(]-(p[^ ]|p +[^ /]|u *[^ ]*:)|(sshpass|ipmitool|fence_)[^"]* -p |://[^ ]*@"#)

@@ -54,9 +54,9 @@ pub(crate) fn cleaned_text(text: &str) -> Text {
 
 /// A value of the configuration without the secrets in it; `None`: it contains none.
 pub(super) fn public_part(value: &str) -> Option<String> {
-    // Most values are one name, number or path, and are spared the search.
+    // Most values are one name, number or path, and are spared the search. A token is longer.
     let is_simple = value.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'/'));
-    if is_simple && !value.starts_with('-') {
+    if is_simple && !value.starts_with('-') && (value.len() < 19 || value.starts_with('/')) {
         return None;
     }
     let mut secrets = free_text::secrets(value);

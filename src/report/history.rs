@@ -11,13 +11,16 @@ use crate::model::units::count;
 
 const WIDTH: usize = 100;
 
+const ABOUT_SECRETS: &str = "No rule finds every secret in free text: read this report before you pass it on.";
+
 /// The report about some or all incidents of a history.
 pub(crate) fn report(history: &History, incidents: &[Incident], format: ReportFormat, ascii: bool) -> String {
-    match format {
-        ReportFormat::Text => plain(lines(history, incidents, WIDTH, None), ascii),
-        ReportFormat::Markdown => plain(markdown::lines(history, incidents).into_iter().map(Line::plain), ascii),
-        ReportFormat::Json => format!("{:#}\n", json::document(history, incidents)),
-    }
+    let body = match format {
+        ReportFormat::Text => lines(history, incidents, WIDTH, None),
+        ReportFormat::Markdown => markdown::lines(history, incidents).into_iter().map(Line::plain).collect(),
+        ReportFormat::Json => return format!("{:#}\n", json::document(history, incidents)),
+    };
+    plain(body.into_iter().chain(["", ABOUT_SECRETS].map(Line::plain)), ascii)
 }
 
 fn title(history: &History, incidents: &[Incident]) -> String {

@@ -174,6 +174,7 @@ fn the_demo_logs_a_night_with_certain_causes_and_a_whole_report() {
         assert!(report.contains(text), "{text}\n{report}");
     }
     assert!(!report.contains("probably") && !report.contains("Gaps"), "{report}");
+    assert!(report.contains("No rule finds every secret"), "{report}");
 }
 
 #[test]

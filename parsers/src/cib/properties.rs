@@ -51,13 +51,27 @@ pub const SECRET_WORDS: &[&str] = &[
     "community",
     "auth",
     "cookie",
-    "bindpw",
+    "pw",
     "psk",
     "hexadecimal_kg",
 ];
 
 /// Words that contain such a part but are no secrets. They are removed from a name before the check.
-const PUBLIC: &[&str] = &["bypass", "passive", "operation_key", "op_key", "transition_key", "reskey"];
+const PUBLIC: &[&str] = &[
+    "bypass",
+    "passive",
+    "passenger",
+    "passthrough",
+    "operation_key",
+    "op_key",
+    "transition_key",
+    "reskey",
+    "keyboard",
+    "keycloak",
+    "keymap",
+    "keystone",
+    "valkey",
+];
 
 /// Whether a parameter, option or attribute with this name is a secret. In doubt it is one.
 pub fn is_secret(name: &str) -> bool {
@@ -68,15 +82,25 @@ pub fn is_secret(name: &str) -> bool {
     for word in PUBLIC {
         name = name.replace(word, "");
     }
-    name == "pin" || SECRET_WORDS.iter().any(|part| name.contains(part))
+    name == "pin"
+        || SECRET_WORDS.iter().any(|part| if *part == "pw" { ends_word(&name, part) } else { name.contains(part) })
+}
+
+/// Two letters also meet by chance, as in `stopwatch`.
+fn ends_word(name: &str, end: &str) -> bool {
+    name.split(|c: char| !c.is_ascii_alphabetic()).any(|word| word.ends_with(end))
 }
 
 /// Whether a name contains the beginning of a secret word. Each attribute of each document is checked, and this allocates nothing.
 fn may_be_secret(name: &str) -> bool {
-    name.as_bytes().array_windows::<3>().any(|letters| {
-        let letters = letters.map(|letter| letter.to_ascii_lowercase());
-        &letters == b"pin" || SECRET_WORDS.iter().any(|word| word.as_bytes().first_chunk() == Some(&letters))
-    })
+    name.eq_ignore_ascii_case("pw")
+        || name.as_bytes().array_windows::<3>().any(|letters| {
+            let letters = letters.map(|letter| letter.to_ascii_lowercase());
+            &letters == b"pin"
+                || letters.starts_with(b"pw")
+                || letters.ends_with(b"pw")
+                || SECRET_WORDS.iter().any(|word| word.as_bytes().first_chunk() == Some(&letters))
+        })
 }
 
 /// The names and values in the sets of an element.
@@ -113,6 +137,9 @@ mod tests {
             "snmp_auth",
             "erlang_cookie",
             "bindpw",
+            "db_pw",
+            "rootPW2",
+            "keystone_password",
             "tls-psk",
             "hexadecimal-kg",
             "bypass_pwd",
@@ -127,6 +154,8 @@ mod tests {
             "OCF_RESKEY_ip",
             "no-quorum-policy",
             "ping",
+            "stopwatch",
+            "keystone_url",
             "op_key",
             "transition-key",
         ] {
