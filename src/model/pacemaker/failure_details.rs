@@ -86,7 +86,9 @@ impl Cluster {
 
     /// The newest fencing of a node, if it succeeded and nothing shows that the node has been a member since.
     pub(crate) fn standing_fencing(&self, node: &NodeName) -> Option<&FenceEvent> {
-        let newest = self.state().status.as_ref()?.fencing.as_ref()?.iter().find(|event| event.target == *node)?;
+        let status = self.state().status.as_ref()?;
+        let newest =
+            status.fencing.as_ref()?.iter().find(|event| event.target == *node && !status.is_overtaken(event))?;
         let was_back = self.time_of_fencing(newest).is_some_and(|at| self.was_member_after(node, at));
         (newest.status == FenceStatus::Success && newest.action != "on" && !was_back).then_some(newest)
     }

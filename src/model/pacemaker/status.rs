@@ -43,6 +43,9 @@ pub struct PacemakerStatus {
     pub operations: Vec<CompletedOperation>,
 }
 
+/// The history has no start times. An attempt that tries several devices, each until its timeout, ends within this time.
+const LONGEST_FENCING_S: u64 = 600;
+
 impl PacemakerStatus {
     /// The resource of each failed operation and of each fail count.
     pub(crate) fn failed_resources(&self) -> impl Iterator<Item = &ResourceId> {
@@ -73,7 +76,23 @@ impl PacemakerStatus {
             };
             later && event.status == FenceStatus::Success
         });
-        (!succeeded).then_some(failed)
+        (!succeeded && !self.is_overtaken(failed)).then_some(failed)
+    }
+
+    /// Whether an attempt no longer matters, because another fencing of its node has succeeded while it ran. A manual
+    /// confirmation cancels no attempt, so its failure is recorded after the success.
+    pub(in crate::model) fn is_overtaken(&self, attempt: &FenceEvent) -> bool {
+        let mut targets = self.members.iter().filter(|member| member.name == attempt.target).map(Member::state);
+        if attempt.status == FenceStatus::Success || !targets.any(|state| state.is_gone() && !state.is_unclean()) {
+            return false;
+        }
+
+        let of_target = self.fencing.iter().flatten().filter(|event| event.target == attempt.target);
+        let mut successes = of_target.filter(|event| event.status == FenceStatus::Success && event.action != "on");
+        successes.any(|success| match (success.completed_epoch, attempt.completed_epoch) {
+            (Some(done), Some(ended)) => ended.saturating_sub(done) <= LONGEST_FENCING_S,
+            _ => attempt.status == FenceStatus::Pending,
+        })
     }
 }
 
