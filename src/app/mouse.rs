@@ -34,7 +34,7 @@ impl App {
                 self.scroll_config(isize::from(delta));
             }
             Mouse::Wheel(Hit::Overlay, delta) => {
-                self.scroll_overlay(isize::from(delta));
+                self.scroll_overlay(isize::from(delta), self.scroll_range().last);
             }
             Mouse::Click(Hit::Overlay | Hit::Nothing) | Mouse::Wheel(..) => {}
         }

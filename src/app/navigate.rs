@@ -84,16 +84,16 @@ impl App {
 
     /// Scrolls the page on top, or moves the selection.
     pub(super) fn step(&mut self, command: Command) {
-        if let Some(delta) = delta(command, PAGE.min(self.list_height()))
-            && !self.scroll_overlay(delta)
+        let range = self.scroll_range();
+        if let Some(delta) = delta(command, PAGE.min(range.height))
+            && !self.scroll_overlay(delta, range.last)
         {
             self.move_selection(self.screen_state().focus, delta);
         }
     }
 
-    /// Scrolls the page on top; `false`: there is none.
-    pub(super) fn scroll_overlay(&mut self, delta: isize) -> bool {
-        let last = self.max_scroll();
+    /// Scrolls the page on top, at most to the position `last`; `false`: there is none.
+    pub(super) fn scroll_overlay(&mut self, delta: isize, last: usize) -> bool {
         let Some(scroll) = self.context.screen.overlays.last_mut().and_then(Overlay::scroll_mut) else { return false };
         *scroll = (*scroll).min(last).saturating_add_signed(delta).min(last);
         true

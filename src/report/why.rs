@@ -6,9 +6,10 @@ use super::JsonError;
 use super::lines::plain;
 use crate::action::forecast::why::answer::{NodeAnswer, PlacementStatus};
 use crate::action::forecast::why::cause::{ChainLink, Reason};
+use crate::app::pages::why::{lack_of, split_brains};
 use crate::app::screen::Overlay;
 use crate::app::{App, CommandLayout, Line, page_with_layout};
-use crate::model::{NodeName, ResourceId};
+use crate::model::{Cluster, Finding, NodeName, ResourceId};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHY_VERSION: u32 = 1;
@@ -44,13 +45,18 @@ fn wait(reason: &Reason, node: &NodeName) -> Value {
     json!({ "kind": reason.kind(), "words": reason.description(), "fix": reason.fix(node) })
 }
 
-fn on_node(place: &NodeAnswer) -> Value {
+fn split_brain(finding: &Finding) -> Value {
+    json!({ "words": finding.words, "fix": finding.help.first() })
+}
+
+fn on_node(cluster: &Cluster, place: &NodeAnswer) -> Value {
     json!({
         "node": place.node,
         "standing": place.standing.word(),
         "role": if let PlacementStatus::Runs(role) = &place.standing { Some(role.word()) } else { None },
         "about": place.about,
         "score": place.score.map(|score| score.to_string()),
+        "lacks": lack_of(cluster, place).map(|lack| json!({ "words": lack.description, "fix": lack.fix })),
         "reasons": reasons(&place.reasons, &place.node),
         "unpromoted": reasons(&place.unpromoted, &place.node),
         "waits": place.waits.iter().map(|reason| wait(reason, &place.node)).collect::<Value>(),
@@ -70,8 +76,9 @@ pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) 
         "cib": why.and_then(|why| why.revision).map(|version| version.to_string()),
         "no_scores": why.and_then(|why| why.missing.as_ref()),
         "fencing": why.and_then(|why| why.fencing.as_ref()),
+        "split_brains": why.into_iter().flat_map(|_| split_brains(app.cluster())).map(split_brain).collect::<Value>(),
         "causes": why.into_iter().flat_map(|why| &why.causes).map(link).collect::<Value>(),
-        "nodes": why.into_iter().flat_map(|why| &why.nodes).map(on_node).collect::<Value>(),
+        "nodes": why.into_iter().flat_map(|why| &why.nodes).map(|place| on_node(app.cluster(), place)).collect::<Value>(),
         "settings": explanation.map(|explanation| explanation.settings.as_slice()).unwrap_or_default(),
         "error": error,
     });

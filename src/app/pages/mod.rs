@@ -31,7 +31,7 @@ mod raw;
 mod rolling;
 pub(crate) mod service;
 mod times;
-mod why;
+pub(crate) mod why;
 
 pub(crate) use action::{result_lines, short_preview_lines};
 pub(crate) use builder::{CommandLayout, PageBuilder, columns, cut, cut_middle, padded};
@@ -238,14 +238,12 @@ impl App {
         page(self, self.screen_state().overlays.last()?, self.screen_state().page_width())
     }
 
-    /// The number of lines that the page on top has for its rows.
-    pub(super) fn list_height(&self) -> usize {
-        self.screen_state().page_height().saturating_sub(self.top_page().map_or(0, |page| page.fixed)).max(1)
-    }
-
     /// Scrolls the page on top, which has one line for each row, until a row is visible.
     pub(super) fn scroll_to_row(&mut self, row: usize) {
-        let height = self.list_height();
+        self.scroll_within(row, self.scroll_range().height);
+    }
+
+    fn scroll_within(&mut self, row: usize, height: usize) {
         if let Some(scroll) = self.context.screen.overlays.last_mut().and_then(Overlay::scroll_mut) {
             *scroll = (*scroll).clamp((row + 1).saturating_sub(height), row);
         }
@@ -253,14 +251,25 @@ impl App {
 
     /// The row of that page that a command moves to; `None`: it moves nothing.
     pub(super) fn move_in_list(&mut self, command: Command, from: usize, rows: usize) -> Option<usize> {
-        let row = from.saturating_add_signed(delta(command, self.list_height())?).min(rows.saturating_sub(1));
-        self.scroll_to_row(row);
+        let height = self.scroll_range().height;
+        let row = from.saturating_add_signed(delta(command, height)?).min(rows.saturating_sub(1));
+        self.scroll_within(row, height);
         Some(row)
     }
 
-    /// The largest scroll position of the page on top: its last line is at the bottom.
-    pub(super) fn max_scroll(&self) -> usize {
+    /// This builds the page on top, so a key asks once.
+    pub(super) fn scroll_range(&self) -> ScrollRange {
         let room = self.screen_state().page_height();
-        self.top_page().map_or(0, |page| page.lines.len().saturating_sub(room.max(page.fixed + 1)))
+        let (lines, fixed) = self.top_page().map_or((0, 0), |page| (page.lines.len(), page.fixed));
+        ScrollRange { height: room.saturating_sub(fixed).max(1), last: lines.saturating_sub(room.max(fixed + 1)) }
     }
+}
+
+/// How a page scrolls.
+#[derive(Clone, Copy)]
+pub(super) struct ScrollRange {
+    /// The number of lines for its rows.
+    pub(super) height: usize,
+    /// The largest scroll position: its last line is at the bottom.
+    pub(super) last: usize,
 }

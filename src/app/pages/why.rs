@@ -7,7 +7,7 @@ use crate::app::clock::{moment, span};
 use crate::app::{App, labels};
 use crate::model::findings::manual_fencing_steps;
 use crate::model::units::{count, joined};
-use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Role, Rule};
+use crate::model::{Cluster, FailoverObstacle, Failure, Finding, Item, NodeName, Role, Rule};
 
 /// With more nodes, the answer begins with its cause, and the nodes that matter come first.
 const FEW_NODES: usize = 3;
@@ -64,12 +64,7 @@ fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
             page.item(2, Line::fix(step));
         }
     }
-    // The scores do not show a split brain, and would suggest to force the promotion.
-    for finding in cluster
-        .findings()
-        .iter()
-        .filter(|finding| cluster.problem(&finding.key).is_some_and(|problem| problem.rule == Rule::DrbdSplitBrain))
-    {
+    for finding in split_brains(cluster) {
         page.put(Line::of(Tone::Bad, finding.words.as_str()));
         page.fix(2, finding.help.get(..1).unwrap_or_default());
     }
@@ -185,8 +180,14 @@ fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
     sections
 }
 
+/// The scores do not show a split brain, and would suggest to force the promotion.
+pub(crate) fn split_brains(cluster: &Cluster) -> impl Iterator<Item = &Finding> {
+    let findings = cluster.findings().iter();
+    findings.filter(|finding| cluster.problem(&finding.key).is_some_and(|problem| problem.rule == Rule::DrbdSplitBrain))
+}
+
 /// What a node lacks on which the scheduler would start the service.
-fn lack_of(cluster: &Cluster, place: &NodeAnswer) -> Option<FailoverObstacle> {
+pub(crate) fn lack_of(cluster: &Cluster, place: &NodeAnswer) -> Option<FailoverObstacle> {
     let is_allowed =
         matches!(place.standing, PlacementStatus::Starts | PlacementStatus::Could | PlacementStatus::Follows(_));
     let mut services = cluster.state().status.as_ref().filter(|_| is_allowed)?.resources.iter();
