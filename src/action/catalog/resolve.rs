@@ -79,7 +79,8 @@ pub(super) fn plan(
     draft.finish(match kept.as_slice() {
         [] => Undo::No(format!("the changes on {discard} are discarded")),
         kept => Undo::Words(format!(
-            "a snapshot on {discard} keeps the discarded data until it is full: mount {} read-only, and copy what you need",
+            "a snapshot on {discard} keeps the discarded data: mount {} read-only, and copy what you need soon, \
+             because heavy writes to the volume can destroy the snapshot",
             units::joined(kept, ", ")
         )),
     })
