@@ -248,14 +248,19 @@ impl App {
                 if marks > 0 {
                     title = format!("{title}, {marks} marked");
                 }
-                for offer in offers.iter_mut().take(KeyPage::Choice.keys(Command::Pick).len()) {
-                    if let Some(reason) = self.refusal_of(&offer.intent) {
-                        offer.doc = format!("○ {reason}");
+                // In maintenance mode, only its end is possible.
+                let mut resuming = None;
+                for (at, offer) in offers.iter_mut().enumerate() {
+                    let is_candidate = resuming.is_none() && offer.intent.resumes();
+                    if at >= KeyPage::Choice.keys(Command::Pick).len() && !is_candidate {
+                        continue;
+                    }
+                    match self.refusal_of(&offer.intent) {
+                        Some(reason) => offer.doc = format!("○ {reason}"),
+                        None if is_candidate => resuming = Some(at),
+                        None => {}
                     }
                 }
-                // In maintenance mode, only its end is possible.
-                let resuming =
-                    offers.iter().position(|offer| offer.intent.resumes() && self.refusal_of(&offer.intent).is_none());
                 self.context.screen.open(Overlay::Choose { title, offers, chosen: resuming.unwrap_or(0) });
             }
         }
