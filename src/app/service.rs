@@ -4,6 +4,7 @@ use super::command::Command;
 use super::stage::is_service;
 use super::{App, DurationRecord, Pane, Subject};
 use crate::model::chain::VolumeChain;
+use crate::model::headline::{Caveat, caveats};
 use crate::model::units::joined;
 use crate::model::{Failovers, Item, Role, Takeover, Verdict};
 
@@ -50,15 +51,12 @@ impl App {
     pub(crate) fn service_headlines(&self) -> Vec<String> {
         let cluster = self.cluster();
         let failovers = &cluster.readiness().failovers;
-        let has_caveat = cluster.readiness().unusable_tool.is_some()
-            || failovers.missing().is_some()
-            || cluster.is_recorded()
-            || cluster.state().longest_unequal().is_some()
-            || cluster.ignored_findings().next().is_some();
         let Some(service) = self.services().next().filter(|_| self.services().nth(FEW_SERVICES).is_none()) else {
             return Vec::new();
         };
-        if has_caveat || cluster.verdict() != Verdict::Healthy {
+        // These headlines say themselves that the check is pending.
+        let has_caveat = caveats(cluster).iter().any(|caveat| *caveat != Caveat::CheckPending);
+        if has_caveat || cluster.state().longest_unequal().is_some() || cluster.verdict() != Verdict::Healthy {
             return Vec::new();
         }
 
@@ -106,8 +104,8 @@ impl App {
     }
 
     /// The measured outages of a service, newest first.
-    pub(super) fn outages_of<'a>(&'a self, service: &'a Item) -> impl Iterator<Item = &'a DurationRecord> {
-        self.times().filter(|record| {
+    pub(super) fn outages_of(&self, service: &Item, most: usize) -> Vec<&DurationRecord> {
+        self.newest_outages(most, |record| {
             let mut ids = service.primitives().map(|part| &part.id).chain([service.id()]);
             ids.any(|id| record.service.as_deref() == Some(id.as_str()))
         })

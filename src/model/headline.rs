@@ -1,5 +1,7 @@
 //! The line beside the verdict: the worst finding in short, or the size of a healthy cluster.
 
+use core::fmt;
+
 use super::units::{count, list};
 use super::{
     Cluster, Failovers, Feed, FenceStatus, FindingGroup, Item, NodeName, Primitive, Problem, ResourceId, Rule,
@@ -30,23 +32,47 @@ fn actionable_findings(cluster: &Cluster) -> Vec<&Problem> {
 
 /// The line beside the verdict at `now`. `(+2 more)`: two more warnings or critical findings have other causes.
 pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
-    let line = match cluster.ignored_findings().count() {
-        0 => summary(cluster, now),
-        ignored => Text::from(format!("{}; {} ignored", summary(cluster, now), count(ignored, "finding"))),
-    };
-    if let Some(tool) = cluster.readiness().unusable_tool.as_ref().filter(|_| cluster.state().status.is_some()) {
-        return Text::from(format!("{line}; {}", tool.description()));
-    }
-    let failovers = &cluster.readiness().failovers;
-    match cluster.verdict() {
-        _ if cluster.state().status.is_none() => line,
-        _ if cluster.is_recorded() => Text::from(format!("{line}; DRBD and Corosync not recorded")),
-        Verdict::Healthy if *failovers == Failovers::Pending => Text::from(format!("{line}; {NOT_CHECKED} yet")),
-        Verdict::Healthy | Verdict::Degraded if failovers.missing().is_some() => {
-            Text::from(format!("{line}; {NOT_CHECKED}"))
+    let line = summary(cluster, now).to_string();
+    Text::from(caveats(cluster).iter().fold(line, |line, caveat| format!("{line}; {caveat}")))
+}
+
+/// What limits the verdict, and so belongs to any headline.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Caveat {
+    IgnoredFindings(usize),
+    /// With its description.
+    UnusableTool(String),
+    Recorded,
+    CheckPending,
+    NotChecked,
+}
+
+impl fmt::Display for Caveat {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::IgnoredFindings(number) => write!(f, "{} ignored", count(*number, "finding")),
+            Self::UnusableTool(description) => f.write_str(description),
+            Self::Recorded => f.write_str("DRBD and Corosync not recorded"),
+            Self::CheckPending => write!(f, "{NOT_CHECKED} yet"),
+            Self::NotChecked => f.write_str(NOT_CHECKED),
         }
-        _ => line,
     }
+}
+
+pub(crate) fn caveats(cluster: &Cluster) -> Vec<Caveat> {
+    let readiness = cluster.readiness();
+    let of_check = match (cluster.verdict(), &readiness.unusable_tool) {
+        _ if cluster.state().status.is_none() => None,
+        (_, Some(tool)) => Some(Caveat::UnusableTool(tool.description())),
+        _ if cluster.is_recorded() => Some(Caveat::Recorded),
+        (Verdict::Healthy, _) if readiness.failovers == Failovers::Pending => Some(Caveat::CheckPending),
+        (Verdict::Healthy | Verdict::Degraded, _) if readiness.failovers.missing().is_some() => {
+            Some(Caveat::NotChecked)
+        }
+        _ => None,
+    };
+    let ignored = cluster.ignored_findings().count();
+    (ignored > 0).then_some(Caveat::IgnoredFindings(ignored)).into_iter().chain(of_check).collect()
 }
 
 fn summary(cluster: &Cluster, now: Stamp) -> Text {

@@ -36,7 +36,7 @@ mod event_log;
 pub(crate) mod fencing;
 pub mod findings;
 pub(crate) mod fixes;
-mod headline;
+pub(crate) mod headline;
 #[doc(hidden)]
 pub mod listing;
 pub(crate) mod outage;

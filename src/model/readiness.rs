@@ -86,7 +86,7 @@ pub(crate) enum Takeover {
     NotChecked(Text),
 }
 
-/// Why a service would stay down.
+/// Why a service would stay down, or lose data.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct FailoverObstacle {
     pub(crate) kind: ObstacleKind,
@@ -108,6 +108,9 @@ pub(crate) enum ObstacleKind {
     Quorum,
     /// No DRBD copy can be promoted.
     Copies,
+    /// The service recovers, but on a copy that lacks writes.
+    #[serde(rename = "copies")]
+    OldCopy,
     /// The fence-peer handler of DRBD hangs.
     Handler,
     /// No other node is online.
@@ -116,6 +119,18 @@ pub(crate) enum ObstacleKind {
     Placement,
     /// The next node lacks something that the service needs.
     Equipment,
+}
+
+impl FailoverObstacle {
+    /// Its description beside the present state, in which the cluster still has its quorum.
+    pub(crate) fn after_loss_of(&self, node: &NodeName) -> String {
+        let condition = if self.kind == ObstacleKind::Quorum { format!("without {node}, ") } else { String::new() };
+        format!("{condition}{}", self.description)
+    }
+
+    pub(crate) fn loses_data(&self) -> bool {
+        self.kind == ObstacleKind::OldCopy
+    }
 }
 
 impl Takeover {

@@ -170,7 +170,7 @@ fn last_downtime(scene: &Scene<'_>) -> Line {
         Some(RecoveryState::Recovered(downtime)) => Some(downtime),
         Some(RecoveryState::Down(_) | RecoveryState::Uninterrupted) => None,
         None => {
-            let last = scene.app.times().find(|record| record.down.is_some());
+            let last = scene.app.newest_outages(1, |_| true).pop();
             last.filter(|record| !record.still_down).and_then(|record| record.down)
         }
     };

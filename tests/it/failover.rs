@@ -186,3 +186,32 @@ async fn a_fix_is_a_command_in_text_and_a_key_on_the_screen() {
     let details = screen(&mut session, 120, 30);
     assert!(details.contains("press s, or: crm_standby -N ha-node-2 -D"), "{details}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn service_box_names_the_node_without_which_the_quorum_is_lost() {
+    let mut session = checked("three-nodes").await;
+    session.press(&":cluster stop ha-node-3".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
+    session.run_action("the stop").await;
+    let answers = |app: &App| status(app)["failover"].to_string();
+    wait(&mut session, "the answer", |app| answers(app).contains("\"quorum\"")).await;
+    session.press(&[Key::Char('1')]);
+    let screen = screen(&mut session, 200, 60);
+    assert!(screen.contains("▲ no failover: without ha-node-"), "{screen}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn manual_confirmation_ends_the_failed_fencing() {
+    let mut session = checked("two-nodes").await;
+    session.demo.inject('1').unwrap();
+    session.demo.inject('k').unwrap();
+    let is_retried = |app: &App| app.live().findings().iter().any(|one| one.words.contains("last attempt"));
+    wait(&mut session, "a second attempt", is_retried).await;
+    run(&mut session, "stonith_admin", &["--confirm", "ha-node-1"]);
+    wait(&mut session, "the offline node", |app| has_finding(app, "node-offline")).await;
+
+    let findings: Vec<_> = session.app.live().findings().iter().map(|finding| finding.words.as_str()).collect();
+    assert!(
+        findings.contains(&"ha-node-1 OFFLINE: fenced") && !has_finding(&session.app, "fencing-failed"),
+        "{findings:?}"
+    );
+}

@@ -2,6 +2,8 @@
 
 use hatui_test_harness::terminal::Terminal;
 
+use crate::scripts::{Home, hatui};
+
 /// Runs a line of the shell. The user's `clusters.toml` is not read.
 fn shell(line: &str) -> Terminal {
     let line = line.replacen("hatui ", "\"$HATUI\" ", 1);
@@ -107,6 +109,29 @@ fn why_names_a_split_brain() {
 fn why_names_what_the_next_node_lacks() {
     let mut terminal = shell("hatui why web --demo not-ready | grep ^ha-node-2");
     assert_ends(&mut terminal, 0, "would not start here: ha-node-2 lacks /usr/sbin/nginx");
+}
+
+#[test]
+fn json_of_why_has_the_split_brain_and_the_lack() {
+    let home = Home::new("why-json");
+    let split = hatui(&home, "why|web|--json|--demo|split-brain").json();
+    assert!(split["split_brains"][0]["words"].as_str().unwrap().contains("split brain"), "{split}");
+
+    let lacking = hatui(&home, "why|web|--json|--demo|not-ready").json();
+    assert!(lacking["nodes"][0]["lacks"].is_null() && lacking["split_brains"][0].is_null(), "{lacking}");
+    assert!(lacking["nodes"][1]["lacks"]["words"].as_str().unwrap().contains("lacks /usr/sbin/nginx"), "{lacking}");
+}
+
+#[test]
+fn status_what_if_and_preview_agree_that_a_split_brain_loses_data() {
+    let home = Home::new("old-copy");
+    let loss = "data would be lost: store is promoted on ha-node-2, whose copy lacks the last writes of ha-node-1";
+    for call in ["status", "what-if|node-down|ha-node-1", "what-if|reboot|ha-node-1", "plan|node|standby|ha-node-1"] {
+        let output = hatui(&home, &format!("{call}|--demo|split-brain"));
+        let text = output.out.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(output.code == 2 && text.contains(loss), "{call}: {}", output.out);
+        assert!(!text.contains("STAYS DOWN") && !text.contains("stays down: web"), "{call}: {}", output.out);
+    }
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::app::clock::moment;
 use crate::app::units::joined;
 use crate::app::{App, Shortener};
 use crate::model::chain::VolumeChain;
-use crate::model::{Item, Primitive, ReplicaVolume, Takeover};
+use crate::model::{Item, NodeName, Primitive, ReplicaVolume, Takeover};
 use crate::wire::Stamp;
 
 const MAX_OUTAGES: usize = 10;
@@ -19,8 +19,8 @@ pub(crate) fn page(app: &App, service: &Item, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
 
     page.put(place(&context, service));
-    if let Some(takeover) = context.cluster.readiness().failovers.of_service(service) {
-        page.put(takeover_line(takeover));
+    if let Some((node, takeover)) = service.only_node().zip(context.cluster.readiness().failovers.of_service(service)) {
+        page.put(takeover_line(node, takeover));
     }
 
     page.heading("Chain, in the order of the start");
@@ -58,11 +58,14 @@ fn place(context: &PageContext<'_>, service: &Item) -> Line {
     }
 }
 
-fn takeover_line(takeover: &Takeover) -> Line {
+fn takeover_line(node: &NodeName, takeover: &Takeover) -> Line {
     match takeover {
         Takeover::On(nodes) => Line::of(Tone::Good, format!("● {} can take over", joined(nodes, ", "))),
         Takeover::Confined => Line::of(Tone::Dim, "· no other node may run it"),
-        Takeover::Impossible(obstacle) => Line::of(Tone::Warn, format!("▲ no failover: {}", obstacle.description)),
+        Takeover::Impossible(obstacle) => {
+            let state = if obstacle.loses_data() { "no safe failover" } else { "no failover" };
+            Line::of(Tone::Warn, format!("▲ {state}: {}", obstacle.after_loss_of(node)))
+        }
         Takeover::NotChecked(why) => Line::of(Tone::Dim, format!("? failover not checked: {why}")),
     }
 }
@@ -86,12 +89,12 @@ fn part_row(app: &App, part: &Primitive, volumes: &[&VolumeChain]) -> Vec<(Tone,
 }
 
 fn put_outages(app: &App, context: &PageContext<'_>, service: &Item, page: &mut PageBuilder) {
-    let mut outages = app.outages_of(service).filter_map(|record| Some((record, record.down?))).peekable();
-    if outages.peek().is_none() {
+    let outages = app.outages_of(service, MAX_OUTAGES);
+    if outages.is_empty() {
         page.note("none measured; H reads the records of the nodes");
     }
 
-    for (record, downtime) in outages.take(MAX_OUTAGES) {
+    for (record, downtime) in outages.into_iter().filter_map(|record| Some((record, record.down?))) {
         let at = moment(Stamp::from_micros(record.at), context.now, context.utc_offset_s);
         let at_least = if record.still_down { "at least " } else { "" };
         let start =

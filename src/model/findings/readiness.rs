@@ -51,7 +51,7 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
         }
         ObstacleKind::Quorum => matches!(problem.rule, Rule::QuorumFragile | Rule::NoQuorum),
         ObstacleKind::Handler => problem.rule == Rule::FailoverHangs,
-        ObstacleKind::Copies => problem.subject.drbd().is_some(),
+        ObstacleKind::Copies | ObstacleKind::OldCopy => problem.subject.drbd().is_some(),
         ObstacleKind::Nodes => problem.rule.is_node_unavailable(),
         ObstacleKind::Equipment => problem.rule == Rule::UnitMissing && lacks_only_units(context, obstacle),
         ObstacleKind::Placement => false,
@@ -73,9 +73,7 @@ fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -
         }
     }
     let (first, others) = obstacles.split_first()?;
-    // The quorum is still there now.
-    let condition = if first.kind == ObstacleKind::Quorum { format!("without {node}, ") } else { String::new() };
-    let title = format!("no failover for {}: {condition}{}", list(&services), first.description);
+    let title = format!("no failover for {}: {}", list(&services), first.after_loss_of(node));
     let others: Vec<_> = others.iter().map(|obstacle| obstacle.description.as_str()).collect();
     let more = if others.is_empty() { String::new() } else { format!(". Further causes: {}", list(&others)) };
     let fixes = obstacles.iter().filter_map(|obstacle| obstacle.fix.as_ref()).take(3).map(ToString::to_string);

@@ -60,6 +60,9 @@ pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, ro
             let short = scene.shortener().with_short_names(&note);
             (Tone::Dim, vec![note, short])
         }
+        Some(Takeover::Impossible(obstacle)) if obstacle.loses_data() => {
+            (Tone::Warn, vec!["failover loses data".to_owned(), "data at risk".to_owned()])
+        }
         Some(Takeover::Impossible(_)) => (Tone::Warn, vec!["no failover".to_owned()]),
         Some(Takeover::Confined) => (Tone::Dim, vec!["only this node".to_owned()]),
         Some(Takeover::NotChecked(_)) | None => (Tone::Dim, Vec::new()),

@@ -105,7 +105,7 @@ pub(super) fn fencing(node: &NodeName, cause: Option<&ForeseenFailure>, situatio
     Remark::of_consequence(consequence, failure.fencing()).help(situation.cluster.render(&failure.fix))
 }
 
-pub(super) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
+pub(in crate::action) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
     let loss = if old.is_certain { "data would be lost" } else { "data may be lost" };
     Remark::of_consequence(Consequence::DataLoss(old.name.as_str().into()), format!("{loss}: {old}"))
         .help(way_to_newer_copy(&old.name, &old.newer, situation))

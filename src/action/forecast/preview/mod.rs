@@ -39,6 +39,7 @@ use crate::model::{
 
 pub use super::settle::interrupted;
 pub use crate::action::change::{Owner, PreviewStep};
+pub(in crate::action) use consequences::lost_writes;
 pub(in crate::action) use copies::{chosen_copy_remark, copies_in_use, promotions};
 pub(crate) use summary::SummaryLevel;
 

@@ -31,7 +31,7 @@ states! {
         Degraded = "degraded",
         /// Unknown.
         Unknown = "unknown",
-        /// A service that runs now would stay down; a reboot is not safe.
+        /// A service that runs now would stay down or lose data; a reboot is not safe.
         Down = "down",
     }
 }
@@ -277,6 +277,7 @@ impl Assessment {
         reasons.extend(devices_down(&question, &services, situation));
         // A service that is down is worse than all other reasons of its level.
         reasons.splice(..0, already_down(&question, &services, situation));
+        reasons.splice(..0, takeover::lost_data(&takeovers));
         reasons.extend(takeover::reasons(&takeovers));
         let undecided = services.iter().filter(|service| service.fate == ResourceOutcome::Unknown);
         reasons.extend(undecided.filter_map(|service| takeover::undecided(takeovers.get(&service.id)?)));

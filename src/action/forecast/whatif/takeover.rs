@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use super::super::preview::promotions;
+use super::super::preview::{lost_writes, promotions};
 use super::super::settle::{Forecast, ForeseenFailure};
 use super::super::why::Exclusions;
 use super::super::why::cause::{Cause, Reason};
@@ -18,7 +18,7 @@ use crate::action::remark::RemarkLevel;
 use crate::action::situation::Situation;
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
-    ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Task, Text, Topic,
+    Primitive, ReplicaSet, ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Task, Text, Topic, VolumeCopy,
 };
 
 /// The loss of nodes, with its simulation.
@@ -69,6 +69,12 @@ pub(super) fn reasons(takeovers: &Takeovers) -> Vec<AnswerReason> {
     reasons
 }
 
+/// The loss of data, which is worse than all other reasons.
+pub(super) fn lost_data(takeovers: &Takeovers) -> impl Iterator<Item = AnswerReason> {
+    let obstacles = takeovers.values().filter_map(Takeover::obstacle);
+    obstacles.filter(|obstacle| obstacle.loses_data()).map(|obstacle| as_reason(obstacle, Outlook::Down))
+}
+
 /// The reason why the fate of a service is unknown.
 pub(super) fn undecided(takeover: &Takeover) -> Option<AnswerReason> {
     let Takeover::NotChecked(why) = takeover else { return None };
@@ -92,9 +98,12 @@ impl Loss<'_> {
             let root = self.situation.find(&failure.resource).map(|found| found.root.id().clone());
             blocked.extend(root.map(|root| (root, self.failure_obstacle(failure))));
         }
+        let mut on_old_data = Blocked::new();
         for root in self.situation.status().into_iter().flat_map(|status| &status.resources) {
-            blocked.extend(self.storage_obstacle(root).map(|obstacle| (root.id().clone(), obstacle)));
+            let Some(obstacle) = self.storage_obstacle(root) else { continue };
+            if obstacle.loses_data() { &mut on_old_data } else { &mut blocked }.insert(root.id().clone(), obstacle);
         }
+        self.situation.add_dependents(&mut on_old_data);
         if let Some(obstacle) = fence_obstacle(self.question, self.situation) {
             let waiting = services.iter().filter(|service| self.is_hit(service) && self.needs_fencing(&service.id));
             blocked.extend(waiting.map(|service| (service.id.clone(), obstacle.clone())));
@@ -125,6 +134,11 @@ impl Loss<'_> {
                 (_, Some(obstacle)) => {
                     service.fate = ResourceOutcome::Down;
                     Takeover::Impossible(obstacle)
+                }
+                (ResourceOutcome::Recovered(_) | ResourceOutcome::Promoted(_), None)
+                    if let Some(loss) = on_old_data.remove(&service.id) =>
+                {
+                    Takeover::Impossible(loss)
                 }
                 (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes), None) if missing.is_none() => {
                     Takeover::On(nodes.clone())
@@ -208,7 +222,7 @@ impl Loss<'_> {
         let own = self.changes.iter().filter(|change| change.resource == disk.id);
         let mut remarks = promotions(own, situation).into_iter().map(|(_, remark)| remark);
         if let Some(remark) = remarks.find(|remark| remark.level > RemarkLevel::Warn) {
-            return Some(obstacle(ObstacleKind::Copies, remark.text, remark.fix));
+            return self.old_copy(disk).or_else(|| Some(obstacle(ObstacleKind::Copies, remark.text, remark.fix)));
         }
         let is_lost = |node: &NodeName| matches!(self.question, Question::NodesDown(lost) if lost.contains(node));
         let (replica, is_hit) = (situation.replica_of(disk)?, is_lost(root.only_node()?));
@@ -217,9 +231,7 @@ impl Loss<'_> {
             let loses_copy = is_hit || volume.copies.iter().any(|copy| is_lost(&copy.node) && !copy.client);
             is_known && loses_copy && replica.without(volume, self.question.lost()).current.is_empty()
         };
-        let leaving =
-            LeavingCopies { situation, replica, nodes: self.question.lost(), departure: self.question.departure() };
-        if replica.volumes.iter().any(is_short) || leaving.shortage().is_some() {
+        if replica.volumes.iter().any(is_short) || self.lacks_drbd_quorum(replica) {
             let fix = "wait until another copy is connected and UpToDate".to_owned();
             return Some(obstacle(
                 ObstacleKind::Copies,
@@ -232,6 +244,22 @@ impl Loss<'_> {
             situation.cluster.problems().iter().find(|problem| is_hit && problem.is(Rule::FailoverHangs, &subject))?;
         let fix = hangs.steps.first().map(|step| situation.cluster.render(step));
         Some(obstacle(ObstacleKind::Handler, hangs.title.clone(), fix))
+    }
+
+    /// The loss of data if DRBD would promote an old copy. It refuses none that is UpToDate and has quorum.
+    fn old_copy(&self, disk: &Primitive) -> Option<FailoverObstacle> {
+        let replica = self.situation.replica_of(disk).filter(|replica| !self.lacks_drbd_quorum(replica))?;
+        let mut promoted = self.forecast.old_copies.iter().filter(|old| old.name == replica.name);
+        let old = promoted.find(|old| replica.copies_on(&old.node).all(VolumeCopy::is_good))?;
+        let remark = lost_writes(old, self.situation);
+        Some(obstacle(ObstacleKind::OldCopy, remark.text, remark.fix))
+    }
+
+    fn lacks_drbd_quorum(&self, replica: &ReplicaSet) -> bool {
+        let Self { situation, question, .. } = *self;
+        LeavingCopies { situation, replica, nodes: question.lost(), departure: question.departure() }
+            .shortage()
+            .is_some()
     }
 
     /// Why the scheduler would leave a service down. If no node is excluded, it waits for the `known` obstacle.

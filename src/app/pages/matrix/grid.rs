@@ -184,6 +184,9 @@ fn verdict(answer: &Answer) -> &'static str {
     match answer.outlook {
         Outlook::Fine => "recovers",
         Outlook::Down if answer.quorum == Some(false) => "no quorum",
+        Outlook::Down if answer.services.iter().all(|one| one.fence_device || one.fate != ResourceOutcome::Down) => {
+            "not safe"
+        }
         outlook => outlook.word(),
     }
 }
