@@ -1,5 +1,6 @@
 //! The options and commands of the command line. Their doc comments are the text of `--help` and of the manual.
 
+mod agents;
 #[doc(hidden)]
 pub mod command;
 mod config;
@@ -19,6 +20,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+pub(crate) use agents::AgentsArgs;
 pub(crate) use config::ConfigArgs;
 pub(crate) use from::{GivenFiles, RecordsNeed};
 pub use history::HistoryArgs;

@@ -74,6 +74,8 @@ pub(crate) enum Consequence {
     /// A node loses its address, or a unit that it needs.
     NodeLoss,
     ClusterExit,
+    /// The configuration of the cluster with this name is written.
+    OtherCluster(Text),
 }
 
 impl Consequence {
@@ -95,6 +97,7 @@ impl fmt::Display for Consequence {
             Self::Fencing(node) => write!(f, "fence:{node}"),
             Self::NodeLoss => f.write_str("node-loss"),
             Self::ClusterExit => f.write_str("cluster-exit"),
+            Self::OtherCluster(name) => write!(f, "other-cluster:{name}"),
         }
     }
 }

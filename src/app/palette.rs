@@ -210,6 +210,9 @@ impl App {
             Some(("show", name)) if self.show(name) => return,
             _ => {}
         }
+        if let Some(notice) = super::configure::only_in_shell(&input.split_whitespace().collect::<Vec<_>>()) {
+            return self.context.notify(notice);
+        }
         if let Some(refusal) = action::refused_edit(input) {
             return self.context.notify(refusal);
         }

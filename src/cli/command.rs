@@ -9,8 +9,8 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use super::provision::Provision;
 use super::query::QueryArgs;
 use super::{
-    ActionArgs, CheckArgs, ConfigArgs, ConfirmArgs, HistoryArgs, MetricsArgs, Options, PartArgs, SudoDialect, VERSION,
-    WhatIf, from, scope,
+    ActionArgs, AgentsArgs, CheckArgs, ConfigArgs, ConfirmArgs, HistoryArgs, MetricsArgs, Options, PartArgs,
+    SudoDialect, VERSION, WhatIf, from, scope,
 };
 
 /// Monitor and manage Pacemaker, Corosync and DRBD clusters from a terminal.
@@ -242,4 +242,8 @@ pub enum CliCommand {
     /// For a resource, it also prints what the resource inherits, what it needs, and what needs it. Exit code: 0 done, 3 the
     /// configuration or a part of it cannot be read.
     Config(ConfigArgs),
+    /// List the installed agents, or describe one with its parameters.
+    ///
+    /// One node is asked. Exit code: 0 done, 3 no answer, 64 no such agent.
+    Agents(AgentsArgs),
 }

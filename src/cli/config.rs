@@ -10,6 +10,12 @@ pub struct ConfigArgs {
     /// properties, defaults, nodes, templates, tags, alerts, acls.
     #[arg(value_name = "ID|SECTION")]
     pub(crate) names: Vec<String>,
+    /// What `config backup FILE` is translated to: `backup` alone is an id.
+    #[arg(long, hide = true, conflicts_with = "json")]
+    pub(crate) backup: bool,
+    /// With `config backup FILE`: overwrite the file.
+    #[arg(long, hide = true, requires = "backup")]
+    pub(crate) force: bool,
     #[command(flatten)]
     pub(crate) query: QueryArgs,
 }

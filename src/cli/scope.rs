@@ -50,6 +50,7 @@ const SCOPES: &[Scope] = &[
     Scope { command: "completions", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "man", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "config", unused: SCREEN_BUT_THEME, refused: &[] },
+    Scope { command: "agents", unused: SCREEN_BUT_THEME, refused: &[] },
 ];
 
 /// The commands that can read a file in place of a cluster; the first is the monitor.

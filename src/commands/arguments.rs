@@ -26,6 +26,8 @@ pub(super) struct Arguments {
     lacks_scenario: bool,
     /// Whether an action was typed without `run`.
     pub(super) is_run_implied: bool,
+    /// What else the words can mean.
+    pub(super) tip: Option<&'static str>,
     /// The help that is asked for, unless it is that of a subcommand, which clap prints.
     pub(super) help: Option<HelpRequest>,
 }
@@ -38,12 +40,14 @@ pub fn parse_command_line(typed: Vec<OsString>) -> Result<Cli, clap::Error> {
 impl Arguments {
     pub(super) fn new(mut typed: Vec<OsString>) -> Self {
         let help = HelpRequest::asked(&operand_text(&typed), &typed);
+        let tip = reading_verbs::tip(&operand_text(&typed));
+        let is_restore = translate_backup_verb(&mut typed);
         translate_to_config(&mut typed);
         translate_reading_verb(&mut typed);
         let help = help.or_else(|| HelpRequest::for_bare_noun(&operand_text(&typed)));
 
         let command = first_operand(&typed);
-        let is_run_implied = command.as_ref().is_some_and(|command| begins_verb(&command.word));
+        let is_run_implied = is_restore || command.as_ref().is_some_and(|command| begins_verb(&command.word));
         let demo = typed.iter().position(|word| word.to_string_lossy().split('=').next() == Some("--demo"));
         let lacks_scenario = demo.is_some_and(|demo| {
             command.as_ref().is_none_or(|command| demo < command.position) && takes_command_as_scenario(&typed, demo)
@@ -68,7 +72,7 @@ impl Arguments {
             _ => {}
         }
         let typed = edit_words::after_options(&typed).unwrap_or(typed);
-        Self { typed, lacks_scenario, is_run_implied, help }
+        Self { typed, lacks_scenario, is_run_implied, tip, help }
     }
 
     pub(super) fn is_check(&self) -> bool {
@@ -109,6 +113,25 @@ impl Arguments {
         let verb = reading_verbs::similar(&meant).map(str::to_owned).or_else(|| nearest(&meant));
         Some(verb.unwrap_or_else(|| first.to_owned()))
     }
+}
+
+/// Makes an option of the word in `config backup FILE`. Returns whether the command is `config restore FILE`, which is an action.
+fn translate_backup_verb(typed: &mut Vec<OsString>) -> bool {
+    let positions = operand_positions(typed);
+    let tool = positions.first().copied().filter(|first| typed[*first] == "pcs");
+    let Some(&[config, verb, _, ..]) = positions.get(usize::from(tool.is_some())..) else { return false };
+    if typed[config] != "config" {
+        return false;
+    }
+
+    let is_restore = typed[verb] == "restore";
+    if typed[verb] == "backup" {
+        typed[verb] = "--backup".into();
+        if let Some(tool) = tool {
+            typed.remove(tool);
+        }
+    }
+    is_restore
 }
 
 /// Replaces a command of pcs or crmsh that shows the configuration with `config`. The options stay.
@@ -223,6 +246,13 @@ mod tests {
             ("hatui -c a pcs constraint --full --json", "hatui -c a config constraints --json"),
             ("hatui crm configure show web", "hatui config web"),
             ("hatui resource defaults --yes priority=1", "hatui run --yes -- resource defaults priority=1"),
+            ("hatui pcs config backup --force a", "hatui config --backup --force a"),
+            ("hatui config restore a --yes", "hatui run config restore a --yes"),
+            ("hatui config backup", "hatui config backup"),
+            ("hatui config show restore a", "hatui config restore a"),
+            ("hatui crm resource list", "hatui status resources"),
+            ("hatui pcs resource list ipaddr", "hatui agents ipaddr"),
+            ("hatui resource list ocf:heartbeat", "hatui agents ocf:heartbeat"),
             ("hatui why version", "hatui why version"),
             ("hatui -n node", "hatui -n node"),
             ("hatui plan node standby a", "hatui plan node standby a"),

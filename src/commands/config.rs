@@ -8,6 +8,7 @@ use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
 use crate::app::{App, ConfigListing};
 use crate::cli::ConfigArgs;
+use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::history::CibVersions;
 use crate::model::cib::CibReading;
@@ -81,11 +82,17 @@ fn print_listing(
     print(&text).map(|_| ExitCode::from(if listing.denied.is_some() { 3 } else { 0 }))
 }
 
-async fn read(session: &mut HeadlessSession, args: &ConfigArgs) -> Result<ConfigListing, UserError> {
+/// Waits until the configuration has arrived, or the time is over.
+pub(super) async fn read_configuration(session: &mut HeadlessSession, query: &QueryArgs) -> Result<(), UserError> {
     require_status(session)?;
     let effects = session.app.read_cib();
     session.perform(effects);
-    session.wait_while(args.query.wait.duration(), |app| app.live().current_cib().is_none()).await;
+    session.wait_while(query.wait.duration(), |app| app.live().current_cib().is_none()).await;
+    Ok(())
+}
+
+async fn read(session: &mut HeadlessSession, args: &ConfigArgs) -> Result<ConfigListing, UserError> {
+    read_configuration(session, &args.query).await?;
     let cluster = session.app.live();
     let document = match cluster.cib() {
         CibReading::Whole(document) | CibReading::Partial { document, .. } => Arc::clone(document),
@@ -101,6 +108,9 @@ async fn read(session: &mut HeadlessSession, args: &ConfigArgs) -> Result<Config
 
 fn with_known_names(listing: ConfigListing, args: &ConfigArgs) -> Result<ConfigListing, UserError> {
     match args.names.iter().find_map(|name| listing.unknown(name)) {
+        Some(_) if matches!(&args.names[..], [verb] if verb == "backup" || verb == "restore") => {
+            Err(UserError::usage("missing argument: FILE", format!("hatui config {} FILE", args.names.join(" "))))
+        }
         Some(error) if listing.denied.is_none() => Err(UserError::usage(error, "`hatui config` lists all ids")),
         _ => Ok(listing),
     }

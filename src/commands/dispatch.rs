@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 use std::ffi::OsString;
+use std::io::Write as _;
 use std::process::ExitCode;
 
 use color_eyre::eyre::{Result, WrapErr as _};
@@ -14,8 +15,8 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, print_edit_rules, print_rules};
 use super::watch::run_monitor;
 use super::{
-    Context, check, config, connect, events, help, history, logs, man, metrics, plan, print, scenarios, status,
-    test_panic, what_if, why,
+    Context, agents, backup, check, config, connect, events, help, history, logs, man, metrics, plan, print, scenarios,
+    status, test_panic, what_if, why,
 };
 use crate::cli::command::{Cli, CliCommand};
 use crate::cli::{GivenFiles, RecordsNeed};
@@ -52,6 +53,9 @@ fn execute(arguments: &Arguments, Cli { options, command, from }: Cli, runtime: 
     {
         plan::require_action(&action.clone().words().join(" "))?;
     }
+    if let Some(tip) = arguments.tip {
+        let _ = writeln!(std::io::stderr(), "hatui: {tip}");
+    }
     if let Some(path) = &options.log {
         log_file::start(path)?;
     }
@@ -74,6 +78,8 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Status { line, query, validate, selection, .. }) => {
             status::status(context, &query, line, validate, &selection).await?
         }
+        Some(CliCommand::Agents(args)) => Box::pin(agents::agents(context, &args)).await?,
+        Some(CliCommand::Config(args)) if args.backup => Box::pin(backup::backup(context, &args)).await?,
         Some(CliCommand::Config(args)) => Box::pin(config::config(context, &args)).await?,
         Some(CliCommand::Check(args)) => Box::pin(check::check(context, &args)).await?,
         Some(CliCommand::Metrics(args)) => Box::pin(metrics::metrics(context, &args)).await?,

@@ -3,7 +3,9 @@
 //! An action on the command line is `run`, in `plan.rs`: `arguments.rs` adds that word before clap reads the arguments.
 //! The session keeps running while `question.rs` asks, so that an answer counts only for the plan that was shown.
 
+mod agents;
 mod arguments;
+mod backup;
 mod check;
 mod config;
 mod confirmation;

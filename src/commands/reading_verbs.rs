@@ -1,4 +1,4 @@
-//! The verbs of pcs, crmsh and drbdadm that only print. Each stands for `hatui status` or `hatui config`.
+//! The verbs of pcs, crmsh and drbdadm that only print. Each stands for `hatui status`, `hatui config` or `hatui agents`.
 
 use crate::action::syntax::help::{VerbHelp, VerbKind};
 use crate::action::{refused_edit, without_tool};
@@ -66,7 +66,7 @@ const VERBS: &[ReadingVerb] = &[
     },
     ReadingVerb {
         names: &["stonith status"],
-        aliases: &["stonith list"],
+        aliases: &[],
         arguments: "[DEVICE...] [NODE...]",
         description: "print where the fence devices run",
         examples: &[""],
@@ -120,6 +120,38 @@ const VERBS: &[ReadingVerb] = &[
         examples: &["", "web"],
         command: "config",
     },
+    ReadingVerb {
+        names: &["resource agents", "ra list"],
+        aliases: &[],
+        arguments: "[CLASS] [PROVIDER] [FILTER]",
+        description: "list the installed agents",
+        examples: &["", "ocf heartbeat", "ipaddr"],
+        command: "agents",
+    },
+    ReadingVerb {
+        names: &["resource describe", "ra info"],
+        aliases: &["ra meta"],
+        arguments: "AGENT",
+        description: "print the parameters of an agent",
+        examples: &["IPaddr2", "ocf:linbit:drbd"],
+        command: "agents --describe",
+    },
+    ReadingVerb {
+        names: &["stonith list"],
+        aliases: &[],
+        arguments: "[FILTER]",
+        description: "list the installed fence agents",
+        examples: &["", "ipmi"],
+        command: "agents stonith",
+    },
+    ReadingVerb {
+        names: &["stonith describe"],
+        aliases: &[],
+        arguments: "FENCE-AGENT",
+        description: "print the parameters of a fence agent",
+        examples: &["fence_ipmilan"],
+        command: "agents --describe",
+    },
 ];
 
 impl ReadingVerb {
@@ -139,6 +171,12 @@ pub(super) fn help() -> impl Iterator<Item = VerbHelp> {
     })
 }
 
+/// `resource list` prints the resources in crmsh and in the monitor, and the agents in pcs.
+pub(super) fn tip(command: &str) -> Option<&'static str> {
+    let is_ambiguous = command.starts_with("resource list") && translate(command)?.first() == Some(&"status");
+    is_ambiguous.then_some("these are the resources; `hatui resource agents` lists the installed agents")
+}
+
 /// The subcommand that a command stands for, with its arguments; `None`: it has no such verb.
 pub(super) fn translate(command: &str) -> Option<Vec<&str>> {
     if refused_edit(command).is_some() {
@@ -147,6 +185,8 @@ pub(super) fn translate(command: &str) -> Option<Vec<&str>> {
     let mut tokens = without_tool(command);
     match tokens[..] {
         ["resource" | "stonith"] if command.starts_with("pcs ") => tokens.push("status"),
+        ["resource", "list", ..] if command.starts_with("pcs ") => tokens[1] = "agents",
+        ["resource", "list", filter] if filter.contains(':') && !command.starts_with("crm ") => tokens[1] = "agents",
         // crmsh has the resource before the verb.
         ["resource", "failcount", _, "show", ..] => tokens.swap(2, 3),
         _ => {}

@@ -2,6 +2,7 @@
 //!
 //! Pure: a cluster and a time in, text out. Unknown facts are printed as unknown, never omitted.
 
+pub(crate) mod agents;
 #[doc(hidden)]
 pub mod applying;
 pub(crate) mod changes;

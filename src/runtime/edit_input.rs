@@ -14,6 +14,7 @@ use crate::provision::Secret;
 pub(super) fn answer(question: &LocalQuestion, state: &StateDir) -> LocalAnswer {
     match question {
         LocalQuestion::Commands(path) => commands(path),
+        LocalQuestion::Backup { path, may_be_commands } => super::backup_file::read(path, *may_be_commands),
         LocalQuestion::SecretFile(path) => secret(&Secret::File(path.clone()), "put the secret into its first line"),
         LocalQuestion::SecretVariable(name) => secret(&Secret::Env(name.clone()), "export it before hatui starts"),
         LocalQuestion::Records => match state.changes() {
@@ -25,10 +26,16 @@ pub(super) fn answer(question: &LocalQuestion, state: &StateDir) -> LocalAnswer 
 
 fn commands(path: &str) -> LocalAnswer {
     let path = if path == "-" { "/dev/stdin" } else { path };
-    match read_text(Path::new(path)).map(|text| parse_edit_file(&text)) {
-        Ok(Ok(commands)) => LocalAnswer::Commands(commands),
-        Ok(Err(mistake)) => LocalAnswer::Failed { cause: format!("{path}: {mistake}"), fix: "correct the file" },
+    match read_text(Path::new(path)) {
+        Ok(text) => commands_in(path, &text),
         Err(error) => LocalAnswer::Failed { cause: format!("cannot read {path}: {}", error.cause), fix: error.fix },
+    }
+}
+
+pub(super) fn commands_in(path: &str, text: &str) -> LocalAnswer {
+    match parse_edit_file(text) {
+        Ok(commands) => LocalAnswer::Commands(commands),
+        Err(mistake) => LocalAnswer::Failed { cause: format!("{path}: {mistake}"), fix: "correct the file" },
     }
 }
 

@@ -15,6 +15,7 @@
 mod appearance;
 mod background;
 pub mod backoff;
+pub(crate) mod backup_file;
 mod clipboard;
 pub mod clock;
 pub(crate) mod console;

@@ -57,7 +57,8 @@ fn every_spelling_of_every_verb_has_valid_examples() {
                     assert_eq!(parse_edit_file(&action.words().join(" ")).map(|edits| edits.len()), Ok(1), "{example}");
                 }
                 // The tests of the program run these.
-                (VerbKind::Reading, CliCommand::Status { .. } | CliCommand::Config(_))
+                (VerbKind::Reading, CliCommand::Status { .. } | CliCommand::Config(_) | CliCommand::Agents(_))
+                | (VerbKind::Saving, CliCommand::Config(_))
                 | (VerbKind::StoredEdit, CliCommand::Run { .. }) => {}
                 (_, other) => panic!("{example}: {other:?}"),
             }

@@ -5,6 +5,7 @@
     reason = "tests use real files, clocks and processes, and end at what they cannot set up"
 )]
 
+mod backup;
 mod causes;
 mod config;
 mod demo;

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `syntax` | a command of pcs or crmsh → `EditCommand` |
 //! | `apply` | commands and a CIB → a new CIB, or refusals. `pairs.rs` decides where a value is written, `references.rs` what goes with a deleted element |
-//! | `prepare` | a request → what must be read first, then the patch and its record: `Intent::Edit` |
+//! | `prepare` | a request → what must be read first, then the patch and its record: `Intent::Edit`. `restore.rs` makes the new CIB from a backup in place of commands |
 //! | `validation` | the agents' own check of new parameters |
 //! | `plan` | that intent → an ordinary `ActionPlan` |
 //!

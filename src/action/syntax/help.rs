@@ -9,6 +9,8 @@ use crate::action::edit::syntax::edit_help;
 pub enum VerbKind {
     /// It only prints.
     Reading,
+    /// It writes a file on this machine.
+    Saving,
     /// It has steps of its own.
     Action,
     /// It is a change of the configuration in the syntax of pcs or crmsh.

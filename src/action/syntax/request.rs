@@ -1,9 +1,9 @@
-//! The commands that change the configuration: those of pcs and crmsh, `edit FILE` and `undo`.
+//! The commands that change the configuration: those of pcs and crmsh, `edit FILE`, a restore and `undo`.
 
 use super::help::{HelpTerm, term};
 use super::{LiteralSecrets, SyntaxError, is_edit_in, parse_edit, split_command};
 use crate::action::edit::apply::SecretSource;
-use crate::action::edit::prepare::{EditRequest, UndoRequest};
+use crate::action::edit::prepare::{EditRequest, RestoreRequest, RestoreScope, UndoRequest};
 use crate::action::situation::Situation;
 
 /// One of hatui's own commands.
@@ -35,7 +35,30 @@ const UNDO: OwnVerb = OwnVerb {
     ],
 };
 
-pub(super) const OWN_VERBS: [OwnVerb; 2] = [EDIT, UNDO];
+const RESTORE: OwnVerb = OwnVerb {
+    name: "config restore",
+    arguments: "FILE [ID|SECTION|NODE|STATE...]",
+    description: "restore the configuration, or parts of it",
+    examples: &["shop.xml", "shop.xml web", "shop.xml all target-roles"],
+    terms: &[
+        term("FILE", "From config backup, or from cibadmin -Q"),
+        term("ID", "A constraint, or a resource with its constraints"),
+        term("SECTION", "resources, constraints, fencing, properties,"),
+        term("", "defaults, tags, alerts, acls, or all (default)"),
+        term("NODE", "Its attributes; nodes: those of all nodes"),
+        term("STATE", "target-roles, maintenance; default: as now"),
+    ],
+};
+
+const LOAD: OwnVerb = OwnVerb {
+    name: "configure load update",
+    arguments: "FILE",
+    description: "add and change what a file has, and delete nothing",
+    examples: &["shop.xml", "database.crm"],
+    terms: &[term("FILE", "A backup, or commands; - is standard input")],
+};
+
+pub(super) const OWN_VERBS: [OwnVerb; 4] = [EDIT, UNDO, RESTORE, LOAD];
 
 impl OwnVerb {
     fn error(&self, what: &str) -> SyntaxError {
@@ -44,7 +67,11 @@ impl OwnVerb {
 }
 
 pub(in crate::action) fn has_own_verb(command: &str) -> bool {
-    OWN_VERBS.iter().any(|verb| command.split_whitespace().next() == Some(verb.name))
+    let tokens = super::without_tool(command);
+    matches!(command.split_whitespace().next(), Some(word) if word == EDIT.name || word == UNDO.name)
+        // Alone, `config restore` prints a resource of that name.
+        || matches!(tokens[..], ["config", "restore", _, ..])
+        || matches!(tokens[..], ["configure", "load", "update", ..] | ["configure", "load", "xml", "update", ..])
 }
 
 /// Parses a typed command; `None`: it is no change of the configuration.
@@ -55,12 +82,28 @@ pub(crate) fn parse_request(command: &str, situation: Situation<'_>) -> Option<R
 fn request_of(command: &str) -> Result<EditRequest, SyntaxError> {
     let argv = split_command(command)
         .map_err(|what| SyntaxError::Wrong { what, usage: "COMMAND NAME='VALUE WITH SPACES'".to_owned() })?;
+    let tokens: Vec<&str> = argv.iter().map(String::as_str).skip_while(|word| matches!(*word, "crm" | "pcs")).collect();
+    match tokens[..] {
+        ["config", "restore", path, ref names @ ..] => {
+            let scope = RestoreScope::Parts(names.iter().map(|name| (*name).to_owned()).collect());
+            return Ok(restore_request(&tokens, path, scope));
+        }
+        ["configure", "load", "update", path] | ["configure", "load", "xml", "update", path] => {
+            return Ok(restore_request(&tokens, path, RestoreScope::Update));
+        }
+        ["configure", "load", ..] => return Err(LOAD.error("one file expected")),
+        _ => {}
+    }
     match argv.as_slice() {
         [verb, path] if verb == EDIT.name => Ok(EditRequest::File(path.clone())),
         [verb, ..] if verb == EDIT.name => Err(EDIT.error("one file expected")),
         [verb, arguments @ ..] if verb == UNDO.name => parse_undo(arguments).map(EditRequest::Undo),
         _ => Ok(EditRequest::Commands(vec![parse_edit(&argv, LiteralSecrets::Refused)?])),
     }
+}
+
+fn restore_request(tokens: &[&str], path: &str, scope: RestoreScope) -> EditRequest {
+    EditRequest::Restore(RestoreRequest { title: tokens.join(" "), path: path.to_owned(), scope, backup: None })
 }
 
 /// No error repeats an argument, because it can be a secret.

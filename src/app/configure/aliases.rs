@@ -33,7 +33,8 @@ pub(crate) fn shown_by<'t>(typed: &[&'t str]) -> Option<Vec<&'t str>> {
         ["config" | "configure", "show", names @ ..]
         | ["resource" | "stonith", "config" | "show" | "relations", names @ ..]
         | ["constraint", "ref", names @ ..] => Some(names.to_vec()),
-        // `pcs config backup` and its like do something else.
+        // These and other verbs of `pcs config` do something else. Without a file, the word is an id.
+        ["config", "backup" | "restore", _, ..] => None,
         ["config", names @ ..] if names.is_empty() || typed.first() == Some(&"config") => Some(names.to_vec()),
         ["node", "attribute" | "utilization", name] | ["resource", "utilization", name] | ["tag", "config", name]
             if !name.contains('=') =>
@@ -44,6 +45,18 @@ pub(crate) fn shown_by<'t>(typed: &[&'t str]) -> Option<Vec<&'t str>> {
             let subject = subject.join(" ");
             SUBJECTS.iter().find(|(known, _)| *known == subject).map(|(_, section)| vec![*section])
         }
+    }
+}
+
+/// The answer of the monitor to a command that works only in a shell; `None`: it is another command.
+pub(crate) fn only_in_shell(typed: &[&str]) -> Option<&'static str> {
+    match typed {
+        ["pcs" | "crm", rest @ ..] => only_in_shell(rest),
+        ["config", "backup", ..] => Some("run it in a shell: hatui config backup FILE"),
+        ["resource" | "stonith", "agents" | "describe" | "list", ..] | ["ra" | "agents", ..] => {
+            Some("+ lists the agents with their parameters; in a shell: hatui agents")
+        }
+        _ => None,
     }
 }
 

@@ -18,7 +18,7 @@ use core::fmt;
 use core::time::Duration;
 use std::sync::Arc;
 
-pub(crate) use aliases::{DETAIL_OPTIONS, shown_by};
+pub(crate) use aliases::{DETAIL_OPTIONS, only_in_shell, shown_by};
 pub(crate) use listing::ConfigListing;
 pub(crate) use rows::RowSelection;
 pub(crate) use view::ConfigView;

@@ -6,8 +6,9 @@ use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery};
 use crate::action::forecast::whatif;
+use crate::app::App;
 use crate::app::context::AppContext;
-use crate::app::event::NodeJob;
+use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
 use crate::model::Text;
 use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
@@ -72,5 +73,15 @@ fn store(question: AgentQuestion, ended: &CommandResult, known: &mut Agents) {
     } else {
         let metadata = output.and_then(|output| read_agent_metadata(output).map_err(AgentFailure::Unknown));
         known.described.insert(question, metadata.map(Arc::new));
+    }
+}
+
+impl App {
+    /// Asks a node. The answers arrive in the model.
+    pub(crate) fn ask_agents(&mut self, questions: &[AgentQuestion]) -> Vec<Effect> {
+        for question in questions {
+            self.context.want_agent(question.clone());
+        }
+        self.take_effects()
     }
 }

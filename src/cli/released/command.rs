@@ -190,7 +190,7 @@ impl CliCommand {
             WorkingCommand::Sudoers { user, preview, act, .. } => Self::Sudoers { user, preview, act },
             WorkingCommand::Completions { shell } => Self::Completions { shell },
             WorkingCommand::Man => Self::Man,
-            WorkingCommand::Config(_) => return None,
+            WorkingCommand::Config(_) | WorkingCommand::Agents(_) => return None,
         })
     }
 

@@ -19,6 +19,10 @@ fn with_verbs(root: &Command, mut parent: Command, prefix: &str) -> Command {
     let names = VERBS.iter().flat_map(|verb| &verb.names).filter(|name| !name.contains('='));
     for word in names.filter_map(|name| name.strip_prefix(prefix)?.split(' ').next()) {
         if parent.find_subcommand(word).is_some() {
+            // `config` is a subcommand with verbs.
+            if prefix.is_empty() && root.find_subcommand(word).is_some() {
+                parent = parent.mut_subcommand(word, |command| with_verbs(root, command, &format!("{word} ")));
+            }
             continue;
         }
         let name = format!("{prefix}{word}");

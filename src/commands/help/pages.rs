@@ -72,10 +72,9 @@ pub(super) fn topic(root: &Command, name: &str) -> String {
         let verbs = VERBS.iter().filter(|verb| table::task_of(verb.kind) == task.title);
         HelpList { title: task.title, rows: verbs.filter_map(|verb| verb_row(name, verb)).collect() }
     });
-    paragraphs([
-        format!("{} hatui {name} VERB ...    (VERB -h shows examples)", heading("Usage")),
-        aligned(&lists.collect::<Vec<_>>()),
-    ])
+    // An empty line would push the verbs of `resource` beyond one screen.
+    let usage = format!("{} hatui {name} VERB ...    (VERB -h shows examples)", heading("Usage"));
+    format!("{usage}\n{}", aligned(&lists.collect::<Vec<_>>()))
 }
 
 fn verb_page(root: &Command, name: &str, verb: &VerbHelp) -> String {
@@ -90,7 +89,8 @@ fn verb_page(root: &Command, name: &str, verb: &VerbHelp) -> String {
     let spellings: Vec<_> =
         verb.names.iter().filter(|other| **other != name).map(|other| format!("hatui {other}")).collect();
     let more = match verb.kind {
-        VerbKind::Reading => "All options: hatui status --help, hatui config --help",
+        VerbKind::Reading => "All options: hatui status --help, hatui config --help, hatui agents --help",
+        VerbKind::Saving => "The way back: hatui config restore -h. All options: hatui config --help",
         _ => "hatui shows a preview and asks first. All options, exit codes: hatui run --help",
     };
     paragraphs([
@@ -134,7 +134,8 @@ fn with_examples_below(parent: Command, path: &str) -> Command {
 /// Each effect once, in its first spelling.
 fn all_actions() -> String {
     let mut effects = BTreeSet::new();
-    let verbs = VERBS.iter().filter(|verb| verb.kind != VerbKind::Reading && effects.insert(verb.description));
+    let changing = VERBS.iter().filter(|verb| !matches!(verb.kind, VerbKind::Reading | VerbKind::Saving));
+    let verbs = changing.filter(|verb| effects.insert(verb.description));
     let usages = verbs.filter_map(|verb| Some(format!("{} {}", verb.names.first()?, verb.arguments)));
     let mut lines: Vec<_> = usages.map(|usage| usage.trim_end().to_owned()).collect();
     lines.sort();

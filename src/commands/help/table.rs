@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use clap::{Arg, Command};
 
 use crate::action::syntax::help::{VerbHelp, VerbKind, changing_verbs};
-use crate::commands::reading_verbs;
+use crate::commands::{backup, reading_verbs};
 
 /// The commands for one task. Each is a subcommand, a noun or a verb.
 #[derive(Debug)]
@@ -30,7 +30,7 @@ pub const TASKS: &[Task] = &[
     Task {
         title: LOOK,
         common: &["status", "why", "what-if", "history", "logs", "config"],
-        rare: &["events", "quorum", "corosync"],
+        rare: &["events", "agents", "ra", "quorum", "corosync"],
     },
     Task {
         title: OPERATE,
@@ -56,6 +56,10 @@ const EXAMPLES: &[&str] = &[
     "logs web",
     "config web",
     "config constraints",
+    "config backup shop.xml",
+    "config restore shop.xml",
+    "agents ipaddr",
+    "agents --describe IPaddr2",
     "events --follow",
     "plan node standby ha-node-1",
     "run --yes resource move web ha-node-2",
@@ -77,7 +81,8 @@ const EXAMPLES: &[&str] = &[
 ];
 
 /// Every verb, from the tables that parse them.
-pub static VERBS: LazyLock<Vec<VerbHelp>> = LazyLock::new(|| reading_verbs::help().chain(changing_verbs()).collect());
+pub static VERBS: LazyLock<Vec<VerbHelp>> =
+    LazyLock::new(|| reading_verbs::help().chain([backup::help()]).chain(changing_verbs()).collect());
 
 /// What a subcommand, noun or verb is for, in one line.
 pub fn summary(root: &Command, name: &str) -> Option<String> {
@@ -95,6 +100,7 @@ fn noun_summary(noun: &str) -> Option<&'static str> {
         "constraint" => "set where resources run, with what, and in which order",
         "property" => "set and reset cluster properties",
         "configure" => "change the configuration in the syntax of crmsh",
+        "ra" => "list and describe agents, in the syntax of crmsh",
         "quorum" => "print the votes and the Corosync links, in the syntax of pcs",
         "corosync" => "print the votes and the Corosync links, in the syntax of crmsh",
         _ => return None,
@@ -116,9 +122,9 @@ pub(super) fn verb(name: &str) -> Option<&'static VerbHelp> {
     VERBS.iter().find(|verb| verb.names.contains(&name))
 }
 
-/// Whether verbs follow these words, as after `resource` and `resource op`.
+/// Whether verbs follow these words, as after `resource` and `resource op`. `config` has verbs too, but is a subcommand.
 pub(super) fn is_noun(name: &str) -> bool {
-    VERBS.iter().flat_map(|verb| &verb.names).any(|verb| after(name, verb).is_some())
+    name != "config" && VERBS.iter().flat_map(|verb| &verb.names).any(|verb| after(name, verb).is_some())
 }
 
 /// The rest of a name that begins with the words of a noun.
@@ -131,14 +137,14 @@ pub(super) fn task_of(kind: VerbKind) -> &'static str {
     match kind {
         VerbKind::Reading => LOOK,
         VerbKind::Action => OPERATE,
-        VerbKind::Edit | VerbKind::StoredEdit => CONFIGURE,
+        VerbKind::Saving | VerbKind::Edit | VerbKind::StoredEdit => CONFIGURE,
     }
 }
 
 /// The most used options of all such verbs, without the global ones.
 pub(super) fn shared_options(root: &Command, kind: VerbKind) -> impl Iterator<Item = &Arg> {
     let ids: &[&str] = match kind {
-        VerbKind::Reading => &["demo"],
+        VerbKind::Reading | VerbKind::Saving => &["demo"],
         VerbKind::Action | VerbKind::StoredEdit => &["yes", "confirm", "json", "demo"],
         VerbKind::Edit => &["force", "yes", "confirm", "json", "demo"],
     };

@@ -194,6 +194,16 @@ impl<'c> CibElement<'c> {
         other.all_attributes().iter().all(|attribute| self.value(&attribute.name) == Some(&attribute.value))
     }
 
+    /// Whether one of its attributes is a secret, or contains one.
+    pub(crate) fn has_secret_value(self) -> bool {
+        self.all_attributes().iter().any(|attribute| matches!(attribute.value, CibValue::Secret { .. }))
+    }
+
+    /// Whether one of its attributes has stars in place of a secret.
+    pub(crate) fn has_withheld_value(self) -> bool {
+        self.all_attributes().iter().any(|attribute| attribute.value.exact().is_none())
+    }
+
     /// A hash of its name and attributes, in whichever order they are written.
     pub(crate) fn fingerprint(self) -> u64 {
         let mut attributes: Vec<_> = self.all_attributes().iter().collect();

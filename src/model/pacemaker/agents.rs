@@ -92,6 +92,14 @@ impl AgentMetadata {
 }
 
 impl Agents {
+    pub(crate) fn has_answer(&self, question: &AgentQuestion) -> bool {
+        if *question == AgentQuestion::Installed {
+            self.installed.is_some()
+        } else {
+            self.described.contains_key(question)
+        }
+    }
+
     pub(crate) fn metadata(&self, agent: &str) -> Option<Result<&AgentMetadata, &AgentFailure>> {
         self.described.get(&AgentQuestion::Metadata(agent.to_owned())).map(Result::as_deref)
     }

@@ -126,6 +126,10 @@ impl<'a> Editor<'a> {
         }
     }
 
+    pub(super) fn remarks(&self) -> &[Remark] {
+        &self.remarks
+    }
+
     fn remark(&mut self, remark: Remark) {
         if !self.remarks.contains(&remark) {
             self.remarks.push(remark);

@@ -8,11 +8,13 @@
 //! | `editor` | the document so far, its ids, and the remarks |
 //! | `known`, `values` | the names and values that Pacemaker and its schemas allow |
 //! | `agents`, `parameters` | the checks against the metadata |
+//! | `agent_lookup` | the agent that a name means, for `hatui agents` |
 //! | `pairs` | where a value is written so that it is in force |
 //! | `references` | what goes with a removed element |
 //! | `dependencies` | cycles of orders, and services that lose what they need |
 //! | the others | one kind of change each |
 
+mod agent_lookup;
 mod agents;
 mod constraints;
 mod dependencies;
@@ -38,10 +40,11 @@ use crate::model::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion
 use crate::model::{ResourceId, Text};
 use editor::Editor;
 
+pub(crate) use agent_lookup::described_agent;
 pub(crate) use agents::usual_agent_name;
 pub(crate) use editor::node_names;
-pub(super) use references::dangling_entries;
 pub(crate) use references::is_constraint;
+pub(super) use references::{RESOURCE_ATTRIBUTES, dangling_entries, is_definition};
 pub use types::EditCommand;
 pub(crate) use types::*;
 pub(crate) use values::is_unprintable;
@@ -74,11 +77,15 @@ pub(crate) fn apply(commands: &[EditCommand], old: &CibDocument, agents: &Agents
     for command in commands {
         editor.run(command)?;
     }
-    let mut edited = editor.finish();
+    Ok(completed(editor.finish(), old, agents))
+}
+
+/// Adds what follows from the new document, however that was made.
+pub(super) fn completed(mut edited: EditedCib, old: &CibDocument, agents: &Agents) -> EditedCib {
     edited.document.hide_private_parameters(agents);
     edited.deleted = old.root().section("resources").map(|all| vanished(all, &edited.document)).unwrap_or_default();
     edited.notes.extend(dependencies::lost_needs(&edited.deleted, old, &edited.document));
-    Ok(edited)
+    edited
 }
 
 fn vanished(outer: CibElement<'_>, new: &CibDocument) -> Vec<ResourceId> {

@@ -7,16 +7,21 @@ use super::levels::devices_of;
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
 
 /// The attributes in which a constraint names a resource.
-pub(super) const RESOURCE_ATTRIBUTES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
+pub(crate) const RESOURCE_ATTRIBUTES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
 
 pub(crate) fn is_constraint(element: CibElement<'_>) -> bool {
     matches!(element.name(), "rsc_location" | "rsc_colocation" | "rsc_order" | "rsc_ticket")
 }
 
-/// The elements that others can refer to, by their ids. A remote node has the id of its resource.
+/// Whether its id is its own. A reference and a remote node have that of something else.
+pub(crate) fn is_definition(element: CibElement<'_>) -> bool {
+    !matches!(element.name(), "resource_ref" | "obj_ref" | "role" | "node")
+}
+
+/// The elements that others can refer to, by their ids.
 fn definitions(document: &CibDocument) -> BTreeMap<&str, CibElement<'_>> {
     let all = document.configuration().tree();
-    all.filter(|element| !matches!(element.name(), "resource_ref" | "obj_ref" | "role" | "node"))
+    all.filter(|element| is_definition(*element))
         .filter_map(|element| Some((element.attribute("id")?, element)))
         .collect()
 }

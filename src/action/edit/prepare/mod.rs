@@ -3,11 +3,14 @@
 //! `EditRequest` → `PreparedEdit` → `Intent::Edit` → `edit/plan.rs` → an ordinary `ActionPlan`.
 
 pub(crate) mod cluster_file;
+mod kept;
 mod members;
 mod prepared;
 mod record;
 mod records;
 mod request;
+mod restore;
+mod transplant;
 mod undo;
 mod watchdog;
 
@@ -16,4 +19,5 @@ pub(crate) use record::{EditRecord, PatchResult};
 pub(crate) use records::{EditRecords, StoredChanges};
 pub(crate) use request::EditIntent;
 pub(crate) use request::{EditNeed, EditRequest, LocalAnswer, LocalQuestion, Unprepared};
+pub(crate) use restore::{RestoreRequest, RestoreScope};
 pub(crate) use undo::UndoRequest;

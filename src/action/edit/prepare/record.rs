@@ -97,7 +97,7 @@ impl EditRecord {
     }
 
     pub(super) fn is_of(&self, cib: &CibDocument) -> bool {
-        self.cluster == cluster_name(cib) && node_names(cib).any(|node| self.nodes.iter().any(|own| own == node))
+        is_cluster(cib, &self.cluster, &self.nodes)
     }
 
     pub(in crate::action) fn took_effect(&self, cib: &CibDocument) -> bool {
@@ -108,6 +108,15 @@ impl EditRecord {
             PatchResult::Unknown => self.edit.is_in_effect(cib) || self.edit.apply(cib).is_err(),
         }
     }
+}
+
+/// Many clusters have the same name, so one node must be the same too.
+pub(super) fn is_same_cluster(one: &CibDocument, other: &CibDocument) -> bool {
+    is_cluster(other, cluster_name(one), &node_names(one).collect::<Vec<_>>())
+}
+
+fn is_cluster(cib: &CibDocument, name: &str, nodes: &[impl AsRef<str>]) -> bool {
+    name == cluster_name(cib) && node_names(cib).any(|node| nodes.iter().any(|own| own.as_ref() == node))
 }
 
 fn cluster_name(cib: &CibDocument) -> &str {

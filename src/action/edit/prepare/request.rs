@@ -2,12 +2,17 @@
 
 use std::sync::Arc;
 
+use super::kept;
 use super::prepared::PreparedEdit;
 use super::record::EditRecord;
 use super::records::{EditRecords, StoredChanges};
+use super::restore::{RestoreRequest, RestoreScope, restored};
+use super::transplant::is_equal;
 use super::undo::{SelectedUndo, UndoRequest};
 use crate::action::edit::apply;
-use crate::action::edit::apply::{ConfigEdit, EditCommand, EditError, EditSecret, SecretSource, UnreadSecret};
+use crate::action::edit::apply::{
+    ConfigEdit, EditCommand, EditError, EditSecret, EditedCib, SecretSource, UnreadSecret,
+};
 use crate::action::edit::validation::Validation;
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::model::chain::HostFacts;
@@ -30,6 +35,7 @@ pub(crate) enum EditRequest {
     Commands(Vec<EditCommand>),
     /// The path of a file of commands; `-` is standard input.
     File(String),
+    Restore(RestoreRequest),
     /// An undo, before the stored changes are read.
     Undo(UndoRequest),
     /// An undo, before its change is selected.
@@ -57,6 +63,7 @@ pub(crate) enum EditNeed {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum LocalQuestion {
     Commands(String),
+    Backup { path: String, may_be_commands: bool },
     SecretFile(String),
     SecretVariable(String),
     Records,
@@ -65,6 +72,7 @@ pub(crate) enum LocalQuestion {
 #[derive(Debug, Clone)]
 pub(crate) enum LocalAnswer {
     Commands(Vec<EditCommand>),
+    Backup(Arc<CibDocument>),
     Secret(EditSecret),
     Records(StoredChanges),
     Failed { cause: String, fix: &'static str },
@@ -107,7 +115,10 @@ impl EditNeed {
             Self::Agents(_) => "reading the metadata of the agents".to_owned(),
             Self::Local(LocalQuestion::Records) => "reading the earlier changes".to_owned(),
             Self::Local(
-                LocalQuestion::Commands(name) | LocalQuestion::SecretFile(name) | LocalQuestion::SecretVariable(name),
+                LocalQuestion::Commands(name)
+                | LocalQuestion::Backup { path: name, .. }
+                | LocalQuestion::SecretFile(name)
+                | LocalQuestion::SecretVariable(name),
             ) => format!("reading {}", Text::new(name)),
             Self::Prompt(label) => format!("{label} needed"),
         }
@@ -123,6 +134,7 @@ impl EditRequest {
         match self {
             Self::Commands(commands) => title_of(commands),
             Self::File(path) => format!("edit {}", Text::new(path)),
+            Self::Restore(restore) => Text::new(&restore.title).to_string(),
             Self::Undo(_) | Self::UndoAmongRecords(_) => "undo".to_owned(),
             Self::UndoSelected(undo) => undo.title.clone(),
         }
@@ -130,7 +142,7 @@ impl EditRequest {
 
     /// Whether its checks may need [`HostFacts`]. The monitor always has them; a single command reads them only then.
     pub(crate) fn needs_host_facts(&self) -> bool {
-        let Self::Commands(commands) = self else { return matches!(self, Self::File(_)) };
+        let Self::Commands(commands) = self else { return matches!(self, Self::File(_) | Self::Restore(_)) };
         let mut settings = commands.iter().flat_map(|command| &command.edits).flat_map(|edit| match edit {
             ConfigEdit::Set { values, .. } | ConfigEdit::Clone { meta: values, .. } => values.as_slice(),
             ConfigEdit::Create(resource) => &resource.parameters,
@@ -144,6 +156,7 @@ impl EditRequest {
         match self {
             Self::Commands(commands) => prepare_commands(commands, cluster),
             Self::File(path) => Err(Unprepared::Needs(EditNeed::Local(LocalQuestion::Commands(path.clone())))),
+            Self::Restore(restore) => prepare_restore(restore, cluster),
             Self::Undo(_) => Err(Unprepared::Needs(EditNeed::Local(LocalQuestion::Records))),
             Self::UndoAmongRecords(request) => {
                 *self = Self::UndoSelected(Box::new(request.select(records, present_cib(cluster)?, cluster)?));
@@ -160,6 +173,7 @@ impl EditRequest {
                 return Err(Unprepared::because(Text::from(cause).as_str(), fix));
             }
             (LocalAnswer::Commands(commands), _) => *self = Self::Commands(commands),
+            (LocalAnswer::Backup(backup), Self::Restore(restore)) => restore.backup = Some(backup),
             (LocalAnswer::Records(stored), Self::Undo(request)) => {
                 records.add_stored(stored);
                 *self = Self::UndoAmongRecords(request.clone());
@@ -170,7 +184,7 @@ impl EditRequest {
                 }
             }
             (LocalAnswer::Secret(secret), Self::UndoSelected(undo)) => undo.inverse.provide_secret(secret.0),
-            (LocalAnswer::Records(_) | LocalAnswer::Secret(_), _) => {}
+            (LocalAnswer::Backup(_) | LocalAnswer::Records(_) | LocalAnswer::Secret(_), _) => {}
         }
         Ok(())
     }
@@ -200,8 +214,32 @@ fn prepare_commands(commands: &[EditCommand], cluster: &Cluster) -> Result<Prepa
     if let Some(secret) = commands.iter().find_map(EditCommand::unread_secret) {
         return Err(Unprepared::Needs(EditNeed::of_secret(secret)));
     }
-    let edited = apply::apply(commands, cib, &cluster.agents)?;
-    let record = EditRecord::new(title_of(commands), None, cib, &edited.document);
+    prepare_edited(title_of(commands), apply::apply(commands, cib, &cluster.agents)?, cib, cluster)
+}
+
+fn prepare_restore(restore: &RestoreRequest, cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
+    let Some(backup) = &restore.backup else {
+        let may_be_commands = restore.scope == RestoreScope::Update;
+        let question = LocalQuestion::Backup { path: restore.path.clone(), may_be_commands };
+        return Err(Unprepared::Needs(EditNeed::Local(question)));
+    };
+    let cib = present_cib(cluster)?;
+    let edited = restored(&restore.scope, backup, cib, &cluster.agents)?;
+    if is_equal(cib.configuration(), edited.document.configuration())
+        && let Some(kept) = kept::note(cib, backup)
+    {
+        return Err(Unprepared::Refused(vec![Remark { fix: kept.fix, ..Remark::needless(&kept.text) }]));
+    }
+    prepare_edited(Text::new(&restore.title).to_string(), edited, cib, cluster)
+}
+
+fn prepare_edited(
+    title: String,
+    edited: EditedCib,
+    cib: &CibDocument,
+    cluster: &Cluster,
+) -> Result<PreparedEdit, Unprepared> {
+    let record = EditRecord::new(title, None, cib, &edited.document);
     let mut prepared = PreparedEdit::new(record, cib, &edited.document, cluster)?;
     prepared.notes.extend(edited.notes);
     for id in edited.configured {

@@ -79,7 +79,7 @@ pub(super) fn complete(forecast: &mut Forecast, plan: &ActionPlan) {
                 forecast.down = forecast.placements.keys().cloned().collect();
             }
             Consequence::NodeLoss => forecast.unsettled = Some("a node can be lost".into()),
-            Consequence::DataLoss(_) | Consequence::Fencing(_) => {}
+            Consequence::DataLoss(_) | Consequence::Fencing(_) | Consequence::OtherCluster(_) => {}
         }
     }
 }

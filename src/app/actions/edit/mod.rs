@@ -154,6 +154,7 @@ impl App {
                 self.collect_edit(commands);
             }
             Some(Ok(EditRequest::File(path))) if path == "-" => self.context.notify("name a file: edit FILE"),
+            Some(Ok(EditRequest::Restore(restore))) if restore.path == "-" => self.context.notify("name a file"),
             Some(Ok(request)) => self.begin_edit(request),
         }
         true

@@ -72,6 +72,16 @@ impl CibBranch {
         self
     }
 
+    /// Replaces its withheld values by those that another element has.
+    pub(crate) fn with_withheld_values_of(mut self, other: CibElement<'_>) -> Self {
+        for attribute in self.attributes.iter_mut().filter(|attribute| attribute.value.exact().is_none()) {
+            if let Some(value) = other.value(&attribute.name) {
+                attribute.value = value.clone();
+            }
+        }
+        self
+    }
+
     pub(crate) fn with_children(mut self, children: impl IntoIterator<Item = Self>) -> Self {
         self.content.extend(children.into_iter().map(BranchContent::Element));
         self
