@@ -91,7 +91,7 @@ pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
 pub(crate) use syntax::parse_request;
 pub(crate) use syntax::{
     LiteralSecrets, completion_question, edit_completions, is_edit, join_command, names_action, parse_edit,
-    refused_edit, usage_with, without_tool,
+    refused_edit, usage_with, without_prompt, without_tool,
 };
 pub use syntax::{SyntaxError, completions, nearest};
 #[doc(hidden)]

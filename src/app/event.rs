@@ -23,8 +23,8 @@ pub enum Event {
     Key(Key),
     /// Text was pasted.
     Paste(String),
-    /// Several lines were pasted into a terminal that does not mark a paste.
-    PastedLines,
+    /// Several lines were pasted into a terminal that does not mark a paste. These follow the one in the open field.
+    PastedLines(String),
     /// A click or the wheel.
     Mouse(Mouse),
     /// The new size of the terminal, in cells.

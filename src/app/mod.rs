@@ -125,6 +125,8 @@ pub struct App {
     changed: bool,
     /// Whether the first service is still to be selected.
     awaits_service: bool,
+    /// The pasted lines before the one in the palette.
+    held_lines: String,
 }
 
 impl App {
@@ -161,6 +163,7 @@ impl App {
             utc_offset_s: 0,
             changed: true,
             awaits_service: false,
+            held_lines: String::new(),
         }
     }
 

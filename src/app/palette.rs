@@ -164,6 +164,9 @@ fn ranked(app: &App, typed: &str, measure: fn(&str, &str) -> Option<usize>) -> V
 impl App {
     /// Opens the palette with this text. The completions stay as shown until the text changes.
     pub(super) fn open_palette(&mut self, line: LineEdit) {
+        if !matches!(self.context.screen.overlays.last(), Some(Overlay::Palette { .. })) {
+            self.held_lines.clear();
+        }
         if !self.is_read_only() && action::is_edit(line.text()) {
             self.context.want_cib();
             if let Some(question) = action::completion_question(line.text(), self.document_with_collected().as_deref())
@@ -178,6 +181,9 @@ impl App {
 
     /// Runs a typed or chosen command.
     pub(super) fn run_input(&mut self, input: &str) {
+        if self.run_held_lines(input) {
+            return;
+        }
         if let Some(names) = shown_by(&input.split_whitespace().collect::<Vec<_>>()) {
             return self.open_config(names.into_iter().map(str::to_owned).collect(), None);
         }

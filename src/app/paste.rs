@@ -1,7 +1,8 @@
-//! Pasted text. It goes only into a field: as keys, its letters would run commands.
+//! Pasted text. It goes into a field or into a preview: as keys, its letters would run commands.
 
 use super::screen::Overlay;
-use super::{App, Key};
+use super::{App, Key, LineEdit};
+use crate::action::without_prompt;
 
 impl App {
     /// Whether a letter is text now, and no command.
@@ -15,13 +16,14 @@ impl App {
         }
     }
 
-    /// Puts one line into the open field. The end of that line confirms nothing.
+    /// Puts one line into the open field, or previews several as one change. The end of a line confirms nothing.
     #[doc(hidden)]
     pub fn paste(&mut self, text: &str) {
         let line = text.trim_matches(['\r', '\n']);
         if line.contains(['\r', '\n']) {
-            return self.refuse_pasted_lines();
+            return self.paste_lines(text);
         }
+        let line = if self.palette_line() == Some("") { without_prompt(line) } else { line.to_owned() };
         for letter in line.replace('\t', " ").chars().filter(|letter| !letter.is_control()) {
             // A space can open the list of a field, in which letters select.
             if !self.is_typing() {
@@ -31,11 +33,45 @@ impl App {
         }
     }
 
-    pub(crate) fn refuse_pasted_lines(&mut self) {
-        let fix = match self.context.screen.overlays.last() {
-            Some(Overlay::Palette { .. }) => "save them, then use :edit FILE",
-            _ => "paste one line into an empty field",
-        };
-        self.context.notify(format!("several lines pasted, none run: {fix}"));
+    fn palette_line(&self) -> Option<&str> {
+        match self.context.screen.overlays.last() {
+            Some(Overlay::Palette { line, .. }) if self.is_typing() => Some(line.text()),
+            _ => None,
+        }
+    }
+
+    fn paste_lines(&mut self, text: &str) {
+        if let Some(typed) = self.palette_line() {
+            let text = format!("{typed}{text}");
+            self.context.screen.overlays.pop();
+            self.edit_pasted_lines(&text);
+        } else if matches!(self.context.screen.overlays.last(), None | Some(Overlay::Config)) && !self.is_typing() {
+            self.edit_pasted_lines(text);
+        } else {
+            self.refuse_pasted_lines();
+        }
+    }
+
+    /// Keeps the lines of a paste that is not marked until Enter is pressed. More of it can follow after a pause, and the end
+    /// of a line must not confirm the preview.
+    pub(super) fn hold_pasted_lines(&mut self, lines: &str) {
+        let Some(first) = self.palette_line().map(str::to_owned) else { return self.refuse_pasted_lines() };
+        let (whole, unfinished) = lines.rsplit_once('\n').unwrap_or(("", lines));
+        self.held_lines.extend([first].into_iter().chain(whole.lines().map(str::to_owned)).map(|line| line + "\n"));
+        self.open_palette(LineEdit::new(unfinished));
+        self.context.notify("several lines pasted: press Enter for their preview");
+    }
+
+    /// Previews the held lines, with this one as their last; `false`: there are none.
+    pub(super) fn run_held_lines(&mut self, last: &str) -> bool {
+        let held = core::mem::take(&mut self.held_lines);
+        if !held.is_empty() {
+            self.edit_pasted_lines(&format!("{held}{last}"));
+        }
+        !held.is_empty()
+    }
+
+    fn refuse_pasted_lines(&mut self) {
+        self.context.notify("several lines pasted, none run: close this page first (Esc)");
     }
 }

@@ -32,7 +32,7 @@ impl App {
         match event {
             Event::Key(key) => self.press(key),
             Event::Paste(text) => self.paste(&text),
-            Event::PastedLines => self.refuse_pasted_lines(),
+            Event::PastedLines(lines) => self.hold_pasted_lines(&lines),
             Event::Mouse(mouse) => self.mouse(mouse),
             Event::Resize { columns, rows } => {
                 context.screen.size = (columns, rows);

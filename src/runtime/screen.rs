@@ -19,6 +19,7 @@ use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::state::StateDir;
 use super::terminal::TerminalGuard;
+use super::unmarked_paste::AfterEnter;
 use super::{fault_menu, input, unmarked_paste};
 use crate::app::event::{Effect, Event};
 use crate::app::{App, CheckScope, Key};
@@ -265,9 +266,11 @@ impl MonitorSession {
     /// Handles a key, the mouse or a paste.
     async fn handle_input(&mut self, first: Raw, keys: &mut EventStream, guard: &mut TerminalGuard) -> LoopAction {
         let ends_line = input::key(&first) == Some(Key::Enter) && self.app.is_typing();
-        let ahead = if ends_line { unmarked_paste::keys_after_enter(keys).await } else { Some(Vec::new()) };
-        let Some(ahead) = ahead else {
-            return self.handle(Event::PastedLines, guard);
+        let ahead =
+            if ends_line { unmarked_paste::keys_after_enter(keys).await } else { AfterEnter::Typed(Vec::new()) };
+        let ahead = match ahead {
+            AfterEnter::Typed(ahead) => ahead,
+            AfterEnter::Pasted(lines) => return self.handle(Event::PastedLines(lines), guard),
         };
 
         let mut action = LoopAction::default();

@@ -17,31 +17,48 @@ const KEY_GAP: Duration = Duration::from_millis(20);
 /// The longest pause within a paste that is already recognised: a long one comes in several packets.
 const PACKET_GAP: Duration = Duration::from_millis(300);
 
-/// Reads what follows an Enter at once. Returns it if it was typed ahead, and `None` if it is pasted text, which is dropped.
-pub(super) async fn keys_after_enter(keys: &mut EventStream) -> Option<Vec<Raw>> {
+/// What follows an Enter at once.
+pub(super) enum AfterEnter {
+    Typed(Vec<Raw>),
+    Pasted(String),
+}
+
+pub(super) async fn keys_after_enter(keys: &mut EventStream) -> AfterEnter {
     let mut events = Vec::new();
     let mut text = String::new();
     while let Ok(Some(Ok(raw))) = timeout(KEY_GAP, keys.next()).await {
-        let key = input::key(&raw);
+        let letter = letter_of(&raw);
         events.push(raw);
-        match key {
+        match letter {
             // A further command is meant for hatui.
-            Some(Key::Char(':')) if text.is_empty() => break,
-            Some(Key::Char(letter)) => text.push(letter),
-            Some(Key::Tab) => text.push(' '),
-            Some(Key::Enter | Key::Ctrl('j')) => text.push('\n'),
-            _ => break,
+            Some(':') if text.is_empty() => break,
+            Some(letter) => text.push(letter),
+            None => break,
         }
         if is_text(&text) {
-            while let Ok(Some(Ok(_))) = timeout(PACKET_GAP, keys.next()).await {}
-            return None;
+            while let Ok(Some(Ok(raw))) = timeout(PACKET_GAP, keys.next()).await {
+                text.extend(letter_of(&raw));
+            }
+            // The Enter was the first half of a line break that has two characters.
+            let text = text.strip_prefix('\n').unwrap_or(&text);
+            return AfterEnter::Pasted(text.replace("\r\n", "\n").replace('\r', "\n"));
         }
     }
-    Some(events)
+    AfterEnter::Typed(events)
+}
+
+fn letter_of(raw: &Raw) -> Option<char> {
+    match input::key(raw)? {
+        Key::Char(letter) => Some(letter),
+        Key::Tab => Some(' '),
+        Key::Enter => Some('\r'),
+        Key::Ctrl('j') => Some('\n'),
+        _ => None,
+    }
 }
 
 /// Whether this is more than a person types ahead: a whole line, or a word as long as `exit`.
 fn is_text(text: &str) -> bool {
     let letters = text.chars().filter(|letter| !letter.is_whitespace()).count();
-    letters >= "exit".len() || (letters > 0 && text.ends_with('\n'))
+    letters >= "exit".len() || (letters > 0 && text.ends_with(['\r', '\n']))
 }

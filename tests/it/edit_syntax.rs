@@ -1,6 +1,7 @@
 //! Commands that change the configuration, without a cluster. `tests/processes/oracles.rs` compares them with pcs and crmsh.
 
 mod laws;
+mod pasted;
 
 use hatui::action::parse_edit_file;
 use hatui::action::remark::Remark;

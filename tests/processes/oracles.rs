@@ -97,14 +97,10 @@ fn fault(line: &str, own: Meaning, theirs: Meaning) -> Option<String> {
         return (own.is_ok() || theirs.is_ok()).then_some(text);
     }
 
-    let (mut own, theirs) = match (own, theirs) {
+    let (own, theirs) = match (own, theirs) {
         (Ok(own), Ok(theirs)) => (own, theirs),
         (own, theirs) => return Some(format!("{line}\n  hatui: {:?}\n  tool: {:?}", own.err(), theirs.err())),
     };
-    if line.starts_with("crm configure primitive") {
-        // crmsh 4.4 does not add the advised operations.
-        own.retain(|element| !element.contains("/op#") || theirs.contains(element));
-    }
 
     let only_own: Vec<_> = own.iter().filter(|element| !theirs.contains(element)).collect();
     let only_theirs: Vec<_> = theirs.iter().filter(|element| !own.contains(element)).collect();

@@ -23,9 +23,6 @@ fn line_goes_only_into_a_field_and_does_not_submit_it() {
     terminal.wait_for("paste ignored", 60);
 
     terminal.keys(":");
-    paste(&mut terminal, LINES);
-    terminal.wait_for("several lines pasted, none run", 60);
-
     paste(&mut terminal, "show web\r");
     terminal.keys("-ip\r");
     terminal.wait_for("agent", 60);
@@ -33,12 +30,43 @@ fn line_goes_only_into_a_field_and_does_not_submit_it() {
 }
 
 #[test]
-fn lines_are_recognised_on_a_terminal_that_does_not_mark_them() {
-    for lines in [LINES, "pcs resource config web\rq\r"] {
+fn lines_become_one_preview_with_or_without_the_palette() {
+    for keys in ["", ":"] {
+        let mut terminal = demo();
+        terminal.keys(keys);
+        paste(&mut terminal, LINES);
+        terminal.wait_for("starts Db", 60);
+        assert!(terminal.screen().contains("line 1 (resource config)"), "{}", terminal.screen());
+
+        paste(&mut terminal, LINES);
+        terminal.wait_for("several lines pasted, none run", 60);
+    }
+}
+
+#[test]
+fn refused_line_of_a_paste_has_its_number() {
+    let mut terminal = demo();
+    paste(&mut terminal, "pcs status\rpcs resource update web-ip ip=“10.10.0.7”\r");
+    terminal.wait_for("line 2: typographic quote", 60);
+}
+
+#[test]
+fn one_line_loses_its_prompt() {
+    let mut terminal = demo();
+    terminal.keys(":");
+    paste(&mut terminal, "crm(live)configure# primitive Db ocf:pacemaker:Dummy");
+    terminal.wait_for("configure primitive Db", 60);
+}
+
+#[test]
+fn lines_wait_for_enter_on_a_terminal_that_does_not_mark_them() {
+    for lines in [LINES.to_owned(), LINES.replace('\r', "\r\n")] {
         let mut terminal = demo();
         terminal.keys(&format!(":{lines}"));
-        terminal.wait_for("several lines pasted, none run", 60);
-        assert!(terminal.screen().contains("pcs resource config web"));
+        terminal.wait_for("press Enter for their preview", 60);
+        terminal.keys("\r");
+        terminal.wait_for("starts Db", 60);
+        assert!(terminal.screen().contains("line 3 (quit)"), "{}", terminal.screen());
     }
 }
 

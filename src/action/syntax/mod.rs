@@ -9,6 +9,7 @@ mod verbs;
 pub use super::edit::syntax::parse_edit_file;
 pub(crate) use super::edit::syntax::{
     LiteralSecrets, completion_question, edit_completions, join_command, parse_edit, refused_edit, split_command,
+    without_prompt,
 };
 pub(crate) use request::parse_request;
 pub use to_command::to_command;

@@ -43,7 +43,7 @@ mod writer;
 
 pub use diff::{CibChange, changes};
 pub(crate) use edit::MissingSecret;
-pub(crate) use edit::{CibBranch, CibRevision};
+pub(crate) use edit::{CibBranch, CibEntries, CibRevision};
 pub use edit::{CibEdit, EditConflict};
 pub(crate) use node_attributes::NodeAttributes;
 pub(crate) use reading::{CibReading, CibStore};

@@ -247,6 +247,11 @@ impl<'c> CibElement<'c> {
         self.contents().filter(|inner| inner.is_element())
     }
 
+    /// The elements directly in it that have this id. It does not visit the others.
+    pub(super) fn children_with_id(self, id: &str) -> impl Iterator<Item = Self> {
+        self.document.with_id(id).filter(move |element| element.part.parent == Some(self.position))
+    }
+
     /// The elements directly in it that have this name.
     pub(crate) fn each(self, name: &'static str) -> impl Iterator<Item = Self> {
         self.contents().filter(move |child| child.name() == name)

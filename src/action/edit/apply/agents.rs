@@ -33,8 +33,9 @@ pub(super) fn require_foreseeable(commands: &[EditCommand], document: &CibDocume
     if open.is_empty() { Ok(()) } else { Err(EditError::Needs(open.into_iter().collect())) }
 }
 
-/// An agent is a file in a folder, so its name must not lead out of that folder.
+/// An agent is a file in a folder, so its name must not lead out of that folder. `stonith:external/sbd` is in one below.
 fn is_agent_name(name: &str) -> bool {
+    let name = if name.starts_with("stonith:") { name.replacen('/', ":", 1) } else { name.to_owned() };
     name.split(':').all(|part| !part.is_empty() && !part.starts_with(['.', '-']))
         && name.chars().all(|c| c.is_ascii_alphanumeric() || r":-_.@+\".contains(c))
         && (!name.starts_with("ocf:") || name.split(':').count() == 3)

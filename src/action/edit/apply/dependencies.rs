@@ -1,8 +1,9 @@
 //! What a change does to the dependencies between resources: cycles of orders, and services that lose what they need.
 
+use core::iter::successors;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use super::editor::Editor;
+use super::{ConfigEdit, ConstraintType, EditCommand};
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::model::cib::{CibDocument, CibElement, parse_bool};
 use crate::model::units::{joined, list};
@@ -36,7 +37,7 @@ impl<'c> OrderGraph<'c> {
             if resource.name() == "primitive" {
                 graph.add(&actions_of(resource, "start"), &actions_of(resource, "promote"), None);
             } else if resource.name() == "group" && resource.meta("ordered").and_then(parse_bool) != Some(false) {
-                let group = Text::from(format!("group {}", resource.id()));
+                let group = group_label(resource.id());
                 for pair in actions_of(resource, "start").windows(2) {
                     graph.add(&pair[..1], &pair[1..], Some(&group));
                 }
@@ -51,37 +52,61 @@ impl<'c> OrderGraph<'c> {
         }
     }
 
+    /// Removes the actions that wait for no cycle. Usually none remains.
+    fn keep_blocked(&mut self) {
+        let mut awaited: BTreeMap<_, usize> = BTreeMap::new();
+        for then in self.0.values().flat_map(BTreeMap::keys) {
+            *awaited.entry(*then).or_default() += 1;
+        }
+        let mut free: Vec<_> = self.0.keys().copied().filter(|action| !awaited.contains_key(action)).collect();
+        while let Some(action) = free.pop() {
+            for then in self.0.remove(&action).unwrap_or_default().into_keys() {
+                if *awaited.entry(then).and_modify(|count| *count -= 1).or_default() == 0 {
+                    free.push(then);
+                }
+            }
+        }
+    }
+
     /// The constraints and groups on the shortest way from one action to another.
     fn path(&self, from: OrderedAction<'c>, to: OrderedAction<'c>) -> Option<BTreeSet<&Text>> {
-        let mut seen = BTreeSet::from([from]);
-        let mut queue = VecDeque::from([(from, BTreeSet::<&Text>::new())]);
-        while let Some((action, sources)) = queue.pop_front() {
+        let mut reached_from = BTreeMap::new();
+        let mut queue = VecDeque::from([from]);
+        while let Some(action) = queue.pop_front() {
             if action == to {
-                return Some(sources);
+                let way: Vec<_> = successors(Some(to), |step| reached_from.get(step).copied()).collect();
+                return Some(way.windows(2).filter_map(|pair| self.0.get(&pair[1])?.get(&pair[0])?.as_ref()).collect());
             }
-            for (next, source) in self.0.get(&action).into_iter().flatten() {
-                if seen.insert(*next) {
-                    queue.push_back((*next, sources.iter().copied().chain(source).collect()));
+            for next in self.0.get(&action).into_iter().flat_map(BTreeMap::keys) {
+                if *next != from && !reached_from.contains_key(next) {
+                    reached_from.insert(*next, action);
+                    queue.push_back(*next);
                 }
             }
         }
         None
     }
 
-    /// The constraints and groups of a cycle that `old` lacks.
-    fn new_cycle(&self, old: &Self) -> Option<String> {
+    /// The constraints and groups of each cycle that `old` lacks.
+    fn new_cycles(&self, old: &Self) -> Vec<BTreeSet<&Text>> {
+        let mut cycles: Vec<BTreeSet<&Text>> = Vec::new();
         for (first, waiting) in &self.0 {
             for (then, source) in waiting {
                 if old.0.get(first).is_none_or(|known| !known.contains_key(then))
+                    && source.as_ref().is_none_or(|source| cycles.iter().all(|cycle| !cycle.contains(source)))
                     && let Some(mut sources) = self.path(*then, *first)
                 {
                     sources.extend(source.as_ref());
-                    return Some(joined(sources, ", "));
+                    cycles.push(sources);
                 }
             }
         }
-        None
+        cycles
     }
+}
+
+fn group_label(id: &str) -> Text {
+    Text::from(format!("group {id}"))
 }
 
 fn resources_by_id(document: &CibDocument) -> BTreeMap<&str, CibElement<'_>> {
@@ -93,15 +118,41 @@ fn actions_of<'c>(resource: CibElement<'c>, action: &'static str) -> Vec<Ordered
     innermost.map(|inner| OrderedAction { resource: inner.id(), action }).collect()
 }
 
-impl Editor<'_> {
-    /// The scheduler's preview cannot show a cycle while its resources run.
-    pub(super) fn check_order_cycles(&mut self, old: &CibDocument) {
-        let new = self.document();
-        let cycle = OrderGraph::of(&new).new_cycle(&OrderGraph::of(old));
-        if let Some(cycle) = cycle {
-            let message = format!("a cycle of mandatory orders would block the next start or stop: {cycle}");
-            self.object(message, "delete one of these orders first");
-        }
+/// The commands that can close a cycle of orders. The scheduler's preview cannot show one while its resources run.
+#[derive(Default)]
+pub(super) struct OrderingCommands<'a> {
+    commands: Vec<&'a EditCommand>,
+    /// For each order and group, the index of the last command that has changed what it orders.
+    last: BTreeMap<Text, usize>,
+}
+
+impl<'a> OrderingCommands<'a> {
+    /// `document` has what the change has needed, and its result.
+    pub(super) fn add(&mut self, edit: &ConfigEdit, command: &'a EditCommand, document: &CibDocument) {
+        let orders = document.root().in_section("constraints", "rsc_order").map(|order| Text::new(order.id()));
+        let sources: Vec<_> = match edit {
+            ConfigEdit::Constrain(new) if new.kind == ConstraintType::Order => orders.last().into_iter().collect(),
+            ConfigEdit::Group { group, .. } => orders.chain([group_label(group)]).collect(),
+            _ => return,
+        };
+        self.last.extend(sources.into_iter().map(|source| (source, self.commands.len())));
+        self.commands.push(command);
+    }
+
+    /// The message for each new cycle, with the command that has closed it.
+    pub(super) fn new_cycles(&self, old: &CibDocument, new: &CibDocument) -> Vec<(String, &'a EditCommand)> {
+        let Some(last_command) = self.commands.len().checked_sub(1) else { return Vec::new() };
+        let mut graph = OrderGraph::of(new);
+        graph.keep_blocked();
+        let cycles = graph.new_cycles(&OrderGraph::of(old)).into_iter().map(|sources| {
+            let closing = sources.iter().filter_map(|source| self.last.get(*source)).max().unwrap_or(&last_command);
+            let names = joined(sources, ", ");
+            (
+                format!("a cycle of mandatory orders would block the next start or stop: {names}"),
+                self.commands[*closing],
+            )
+        });
+        cycles.collect()
     }
 }
 

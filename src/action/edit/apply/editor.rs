@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use super::dependencies::OrderingCommands;
+use super::scope::SetAside;
 use super::values::{Schema, is_id};
 use super::{Checked, ConfigEdit, EditCommand, EditError, EditedCib};
 use crate::action::remark::{Remark, RemarkKind, RemarkLevel, RemarkMessage, no_such};
@@ -11,8 +13,10 @@ use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
 use crate::model::pacemaker::agents::Agents;
 
 pub(super) struct Editor<'a> {
-    /// Shared, so that a step can read the elements of one revision while it makes the next.
+    /// What the present change needs. It is shared, so that a step can read one revision while it makes the next.
     document: Rc<CibDocument>,
+    pub(super) set_aside: SetAside,
+    pub(super) ordering: OrderingCommands<'a>,
     pub(super) agents: &'a Agents,
     pub(super) schema: Schema,
     is_forced: bool,
@@ -33,6 +37,8 @@ impl<'a> Editor<'a> {
     pub(super) fn new(document: &CibDocument, agents: &'a Agents) -> Self {
         Self {
             document: Rc::new(document.clone()),
+            set_aside: SetAside::all_of(document),
+            ordering: OrderingCommands::default(),
             agents,
             schema: Schema::of(document),
             is_forced: false,
@@ -43,19 +49,37 @@ impl<'a> Editor<'a> {
     }
 
     /// Applies one command. A refusal has all reasons that were found in it.
-    pub(super) fn run(&mut self, command: &EditCommand) -> Checked {
+    pub(super) fn run(&mut self, command: &'a EditCommand) -> Checked {
         self.is_forced = command.forced;
-        let before = self.document();
-        match command.edits.iter().try_for_each(|edit| self.apply(edit)) {
+        match command.edits.iter().try_for_each(|edit| self.apply_in_scope(edit, command)) {
             Err(EditError::Refused(reasons)) => self.remarks.extend(reasons),
             other => other?,
         }
-        if command.edits.iter().any(|edit| matches!(edit, ConfigEdit::Constrain(_) | ConfigEdit::Group { .. })) {
-            self.check_order_cycles(&before);
-        }
+        self.require_no_refusal(command)
+    }
+
+    fn require_no_refusal(&self, command: &EditCommand) -> Checked {
         let reasons = self.remarks.iter().filter(|remark| remark.level == RemarkLevel::Refuse);
         let reasons: Vec<_> = reasons.map(|reason| with_line(reason.clone(), command.line)).collect();
         if reasons.is_empty() { Ok(()) } else { Err(EditError::Refused(reasons)) }
+    }
+
+    fn apply_in_scope(&mut self, edit: &ConfigEdit, command: &'a EditCommand) -> Checked {
+        let needed = Rc::new(self.set_aside.take_for(edit, self.agents));
+        let earlier_remarks = self.remarks.len();
+        self.document = Rc::clone(&needed);
+        let mut result = self.apply(edit);
+        // The refusal of a name suggests a similar one, which can be anywhere.
+        if matches!(result, Err(EditError::Refused(_))) {
+            self.remarks.truncate(earlier_remarks);
+            self.reserved.clear();
+            self.set_aside.put_back(&needed);
+            self.document = Rc::new(self.set_aside.take_all());
+            result = self.apply(edit);
+        }
+        self.ordering.add(edit, command, &self.document);
+        self.set_aside.put_back(&self.document);
+        result
     }
 
     fn apply(&mut self, edit: &ConfigEdit) -> Checked {
@@ -77,14 +101,28 @@ impl<'a> Editor<'a> {
             ConfigEdit::AddLevel { index, target, devices } => self.add_level(*index, target, devices),
             ConfigEdit::DeleteLevels { index, target, devices } => self.delete_levels(*index, target.as_ref(), devices),
             ConfigEdit::AddTopology(targets) => self.add_topology(targets),
+            ConfigEdit::PassOver { text, fix } => {
+                match fix {
+                    Some(fix) => self.warn(text.clone(), *fix),
+                    None => self.note(text.clone()),
+                }
+                Ok(())
+            }
         }
     }
 
-    pub(super) fn finish(self) -> EditedCib {
+    pub(super) fn finish(mut self, old: &CibDocument) -> Checked<EditedCib> {
+        self.document = Rc::new(self.set_aside.take_all());
+        for (message, command) in self.ordering.new_cycles(old, &self.document) {
+            self.is_forced = command.forced;
+            self.object(message, "delete one of these orders first");
+            self.require_no_refusal(command)?;
+        }
+
         let document = Rc::unwrap_or_clone(self.document);
         let remaining = self.configured.iter().filter(|id| document.root().lookup("primitive", id).is_some());
         let configured = remaining.map(|id| ResourceId::new(id)).collect();
-        EditedCib { document, notes: self.remarks, deleted: Vec::new(), configured }
+        Ok(EditedCib { document, notes: self.remarks, deleted: Vec::new(), configured })
     }
 
     pub(super) fn document(&self) -> Rc<CibDocument> {
@@ -168,7 +206,9 @@ impl<'a> Editor<'a> {
     }
 
     fn reserve(&mut self, id: &str) -> bool {
-        self.document.configuration().find(id).is_none() && self.reserved.insert(id.to_owned())
+        self.document.configuration().find(id).is_none()
+            && !self.set_aside.has_id(id)
+            && self.reserved.insert(id.to_owned())
     }
 
     pub(super) fn check_node(&mut self, name: &str) {
@@ -230,8 +270,10 @@ pub(crate) fn node_names(document: &CibDocument) -> BTreeSet<&str> {
 }
 
 pub(super) fn remote_nodes(document: &CibDocument) -> impl Iterator<Item = &str> {
-    document.configuration().all("primitive").into_iter().filter_map(|resource| {
-        let is_connection = resource.provider() == "pacemaker" && resource.agent() == "remote";
-        if is_connection { Some(resource.id()) } else { resource.meta("remote-node") }
-    })
+    document.configuration().all("primitive").into_iter().filter_map(remote_node_of)
+}
+
+pub(super) fn remote_node_of(primitive: CibElement<'_>) -> Option<&str> {
+    let is_connection = primitive.provider() == "pacemaker" && primitive.agent() == "remote";
+    if is_connection { Some(primitive.id()) } else { primitive.meta("remote-node") }
 }

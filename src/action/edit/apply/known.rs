@@ -2,7 +2,9 @@
 
 use super::values::Schema;
 pub(crate) use super::values::ValueType;
-use ValueType::{Boolean, Choice, Count, Date, Duration, Integer, Percentage, Range, Role, Score, Text};
+use ValueType::{
+    Boolean, Choice, Count, Date, Duration, Integer, Percentage, Range, Role, Score, SignedDuration, Text,
+};
 
 #[derive(Clone, Copy)]
 pub(crate) struct KnownNames {
@@ -49,7 +51,7 @@ pub(crate) const PROPERTIES: KnownNames = KnownNames {
         ),
         row(
             Duration,
-            "stonith-timeout stonith-watchdog-timeout priority-fencing-delay cluster-recheck-interval \
+            "stonith-timeout priority-fencing-delay cluster-recheck-interval \
              cluster-delay dc-deadtime election-timeout shutdown-escalation shutdown-lock-limit \
              join-integration-timeout join-finalization-timeout transition-delay",
         ),
@@ -59,6 +61,7 @@ pub(crate) const PROPERTIES: KnownNames = KnownNames {
              pe-warn-series-max pe-input-series-max",
         ),
         row(Score, "stonith-max-attempts node-health-base node-health-green node-health-yellow node-health-red"),
+        row(SignedDuration, "stonith-watchdog-timeout"),
         row(Percentage, "load-threshold"),
         row(Text, "cluster-name"),
         row(Choice(&["stop", "freeze", "ignore", "demote", "suicide"]), "no-quorum-policy"),

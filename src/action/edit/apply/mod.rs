@@ -6,6 +6,7 @@
 //! |---|---|
 //! | `types` | the changes, as the grammars and the forms describe them |
 //! | `editor` | the document so far, its ids, and the remarks |
+//! | `scope` | the part of that document which one change needs |
 //! | `known`, `values` | the names and values that Pacemaker and its schemas allow |
 //! | `agents`, `parameters` | the checks against the metadata |
 //! | `agent_lookup` | the agent that a name means, for `hatui agents` |
@@ -27,6 +28,7 @@ mod parameters;
 mod references;
 mod resources;
 mod rules;
+mod scope;
 mod settings;
 mod types;
 mod values;
@@ -77,7 +79,7 @@ pub(crate) fn apply(commands: &[EditCommand], old: &CibDocument, agents: &Agents
     for command in commands {
         editor.run(command)?;
     }
-    Ok(completed(editor.finish(), old, agents))
+    Ok(completed(editor.finish(old)?, old, agents))
 }
 
 /// Adds what follows from the new document, however that was made.

@@ -16,6 +16,8 @@ use crate::observe::read_milliseconds;
 
 /// This option is a parameter of the operation, and no attribute.
 const CHECK_LEVEL: &str = "OCF_CHECK_LEVEL";
+/// Guides copy this from the metadata. crmsh makes a parameter of the operation of it, which no agent reads.
+const DEPTH: &str = "depth";
 /// Pacemaker runs these for each resource, also if the metadata lacks them.
 const BASIC: [&str; 3] = ["start", "stop", "monitor"];
 /// Pacemaker never runs these as operations.
@@ -97,7 +99,7 @@ impl Editor<'_> {
         self.copy_inherited(resource, &spec.name);
         match old {
             Some(old) => self.update_operation(id, old, &spec),
-            None => self.add_operation(id, spec),
+            None => self.add_advised_operation(id, spec),
         }
     }
 
@@ -140,7 +142,21 @@ impl Editor<'_> {
         });
     }
 
-    fn add_operation(&mut self, id: &str, mut spec: OperationSpec) -> Checked {
+    /// `op stop on-fail=block` must not cost the advised timeout: a stop that times out gets its node fenced.
+    fn add_advised_operation(&mut self, id: &str, mut spec: OperationSpec) -> Checked {
+        let document = self.document();
+        let resource = find_with_agent(&document, id)?;
+        spec.properties.retain(|property| property.value != EditValue::Unset);
+        if spec.name != "monitor"
+            && assigned(&spec.properties, "timeout").or(resource.operation_default("timeout")).is_none()
+        {
+            let advised = advised_timeout(self.answer(&resource.agent_name())?.ok(), &spec.name, None);
+            spec.properties.extend(advised.map(|timeout| Assignment::plain("timeout", timeout)));
+        }
+        self.add_operation(id, &spec, default_interval(&spec.name))
+    }
+
+    fn add_operation(&mut self, id: &str, spec: &OperationSpec, default_interval: &str) -> Checked {
         let document = self.document();
         let resource = find_with_agent(&document, id)?;
         let metadata = self.answer(&resource.agent_name())?.ok();
@@ -151,19 +167,11 @@ impl Editor<'_> {
                 self.object(no_such(&format!("operation of {}", resource.agent_name()), name, known), "check the name");
             }
         }
-        spec.properties.retain(|property| property.value != EditValue::Unset);
-        // `op stop on-fail=block` must not cost the advised timeout: a stop that times out gets its node fenced.
-        if name != "monitor"
-            && assigned(&spec.properties, "timeout").or(resource.operation_default("timeout")).is_none()
-        {
-            spec.properties
-                .extend(advised_timeout(metadata, name, None).map(|timeout| Assignment::plain("timeout", timeout)));
-        }
-        let interval = assigned(&spec.properties, "interval").unwrap_or(default_interval(name));
+        let interval = assigned(&spec.properties, "interval").unwrap_or(default_interval);
         let own_id = self.id_or(assigned(&spec.properties, "id"), &format!("{id}-{name}-interval-{interval}"))?;
         let operation = element("op", &own_id, &[]).with("name", name).with("interval", interval);
-        self.append_operations(resource, vec![with_properties(operation, &spec)?]);
-        self.complete_operation(id, &own_id, &spec)
+        self.append_operations(resource, vec![with_properties(operation, spec)?]);
+        self.complete_operation(id, &own_id, spec)
     }
 
     /// `old` can be the operation of the template, of which the resource has a copy by now.
@@ -189,10 +197,10 @@ impl Editor<'_> {
         self.complete_operation(id, &own_id, spec)
     }
 
-    /// Writes the check level of an operation, and checks the result.
+    /// Writes the parameters of an operation, and checks the result.
     fn complete_operation(&mut self, id: &str, own_id: &str, spec: &OperationSpec) -> Checked {
-        let level = spec.properties.iter().find(|property| property.name == CHECK_LEVEL).cloned();
-        self.write_pairs(SetOwner::Element { name: "op", id: own_id }, SetKind::Instance, level.as_slice())?;
+        let parameters: Vec<_> = spec.properties.iter().filter(|property| is_parameter(property)).cloned().collect();
+        self.write_pairs(SetOwner::Element { name: "op", id: own_id }, SetKind::Instance, &parameters)?;
         let document = self.document();
         let resource = find_with_agent(&document, id)?;
         let Some(operation) = resource.lookup("op", own_id) else { return Ok(()) };
@@ -208,14 +216,18 @@ impl Editor<'_> {
             self.object(format!("{name} cannot recur, so Pacemaker would ignore its interval"), "give interval=0s");
         }
         let timeout = operation.operation_property("timeout").or(operation.operation_default("timeout"));
-        let timeout = timeout.unwrap_or(DEFAULT_TIMEOUT);
         let advised = advised_timeout(self.answer(&resource.agent_name())?.ok(), name, operation.attribute("role"));
+        self.check_timeout(id, name, timeout, advised);
+        Ok(())
+    }
+
+    fn check_timeout(&mut self, id: &str, name: &str, timeout: Option<&str>, advised: Option<&str>) {
+        let timeout = timeout.unwrap_or(DEFAULT_TIMEOUT);
         if let Some(advised) = advised.filter(|advised| read_milliseconds(timeout) < read_milliseconds(advised)) {
             let unit = if advised.bytes().all(|byte| byte.is_ascii_digit()) { "s" } else { "" };
             let message = format!("{name} of {id} times out after {timeout}; the agent advises {advised}{unit}");
             self.warn(message, format!("give the operation timeout={advised}{unit}"));
         }
-        Ok(())
     }
 
     fn remove_operations(&mut self, resource: CibElement<'_>, spec: &OperationSpec) -> Checked {
@@ -239,9 +251,12 @@ impl Editor<'_> {
 
     /// Gives a new resource the operations of the command, and the advised ones with other names.
     pub(super) fn add_first_operations(&mut self, new: &NewResource, metadata: Option<&AgentMetadata>) -> Checked {
+        if new.advised == AdvisedOperations::None {
+            return self.add_given_operations(new, metadata);
+        }
         for given in &new.operations {
             let properties = self.attributes(OPERATION, &given.properties)?;
-            self.add_operation(&new.id, OperationSpec { name: given.name.clone(), properties })?;
+            self.add_advised_operation(&new.id, OperationSpec { name: given.name.clone(), properties })?;
         }
         let is_device = find_with_agent(&self.document(), &new.id)?.is_fence_device();
         let wants_all = new.advised == AdvisedOperations::All && !is_device;
@@ -255,7 +270,29 @@ impl Editor<'_> {
             advised.push(OperationSpec { name: "monitor".to_owned(), properties: Vec::new() });
         }
         advised.retain(|operation| new.operations.iter().all(|given| given.name != operation.name));
-        with_distinct_intervals(advised).into_iter().try_for_each(|operation| self.add_operation(&new.id, operation))
+        with_distinct_intervals(advised)
+            .into_iter()
+            .try_for_each(|operation| self.add_advised_operation(&new.id, operation))
+    }
+
+    /// As in crmsh, an operation without an interval does not recur, not even a monitor.
+    fn add_given_operations(&mut self, new: &NewResource, metadata: Option<&AgentMetadata>) -> Checked {
+        for given in &new.operations {
+            let (depth, others): (Vec<_>, Vec<_>) = given.properties.iter().cloned().partition(|one| one.name == DEPTH);
+            let properties = [self.attributes(OPERATION, &others)?, depth].concat();
+            self.add_operation(&new.id, &OperationSpec { name: given.name.clone(), properties }, "0")?;
+        }
+        let document = self.document();
+        let resource = find_with_agent(&document, &new.id)?;
+        for name in ["start", "stop"].into_iter().filter(|name| named(resource, name).is_empty()) {
+            let advised = advised_timeout(metadata, name, None).filter(|_| resource.class() == "ocf");
+            self.check_timeout(&new.id, name, resource.operation_default("timeout"), advised);
+        }
+        if named(resource, "monitor").iter().all(|monitor| read_milliseconds(monitor.get("interval")) == Some(0)) {
+            let message = format!("{} has no recurring monitor, so its failure is not noticed", new.id);
+            self.warn(message, "add `op monitor interval=30s`");
+        }
+        Ok(())
     }
 
     /// Advice that the schema does not allow is left out.
@@ -292,8 +329,11 @@ fn with_distinct_intervals(mut operations: Vec<OperationSpec>) -> Vec<OperationS
     operations
 }
 
+fn is_parameter(property: &Assignment) -> bool {
+    matches!(property.name.as_str(), CHECK_LEVEL | DEPTH)
+}
+
 fn with_properties(operation: CibBranch, spec: &OperationSpec) -> Checked<CibBranch> {
-    let mut attributes =
-        spec.properties.iter().filter(|property| !matches!(property.name.as_str(), "id" | CHECK_LEVEL));
+    let mut attributes = spec.properties.iter().filter(|property| property.name != "id" && !is_parameter(property));
     attributes.try_fold(operation, |operation, property| Ok(operation.with_value(&property.name, cib_value(property)?)))
 }

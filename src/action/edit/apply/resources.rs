@@ -4,7 +4,7 @@ use super::agents::with_agent;
 use super::editor::{Editor, SEE_CONFIG, find, find_resource, is_clone, refusal};
 use super::references::{RESOURCE_ATTRIBUTES, is_constraint};
 use super::values::{cib_value, element};
-use super::{Assignment, Checked, DeletionScope, GroupPosition, NewResource};
+use super::{AdvisedOperations, Assignment, Checked, DeletionScope, GroupPosition, NewResource};
 use crate::action::remark::no_such;
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
 use crate::spelling::closest;
@@ -69,7 +69,10 @@ impl Editor<'_> {
         self.set_parameters(&id, &new.parameters)?;
         if let Some(metadata) = metadata {
             self.require_parameters(find_resource(&self.document(), &id)?, metadata, &[]);
-            if metadata.actions.iter().any(|action| action.name == "on" && action.is_automatic) {
+            let unfences = metadata.actions.iter().any(|action| action.name == "on" && action.is_automatic);
+            if unfences && new.advised == AdvisedOperations::None {
+                self.note(format!("{id} lets a node back in only with `meta provides=unfencing`"));
+            } else if unfences {
                 self.set_meta(&id, &[Assignment::plain("provides", "unfencing")])?;
             }
         }
@@ -87,8 +90,14 @@ impl Editor<'_> {
                 self.check_unshared(owner, doomed, "the list of operations");
             }
             match doomed.name() {
-                "group" if scope == DeletionScope::Object => self.ungroup(id, &[])?,
-                "clone" | "master" if scope == DeletionScope::Object => self.unclone(id)?,
+                "group" if scope == DeletionScope::Object => {
+                    self.hand_down_constraints(doomed);
+                    self.ungroup(id, &[])?;
+                }
+                "clone" | "master" if scope == DeletionScope::Object => {
+                    self.hand_down_constraints(doomed);
+                    self.unclone(id)?;
+                }
                 _ => self.commit_removal(CibRevision::default().remove([doomed])),
             }
         }
@@ -123,14 +132,27 @@ impl Editor<'_> {
             GroupPosition::Last | GroupPosition::InNewGroup => {
                 let Some(first) = moved.first() else { return Ok(()) };
                 let groups = document.configuration().all("group").into_iter().map(CibElement::id);
-                if let Some(meant) = closest(id, groups).filter(|_| matches!(position, GroupPosition::Last)) {
+                let groups = groups.chain(self.set_aside.groups());
+                if let Some(meant) = (*position == GroupPosition::Last).then(|| closest(id, groups)).flatten() {
                     self.warn(format!("{id} is a new group; did you mean {meant}?"), SEE_CONFIG);
                 }
                 revision.append(top(*first), [element("group", &self.chosen_id(id)?, &[]).with_children(copies)])
             }
         };
         self.commit_move(revision, &moved);
+        if *position == GroupPosition::InNewGroup {
+            let document = self.document();
+            let referrers = document.root().section("constraints").into_iter().flat_map(CibElement::tree);
+            self.commit_removal(redirected(CibRevision::default(), referrers, members, id));
+        }
         Ok(())
+    }
+
+    /// As in crmsh, the first member of a dissolved group or clone gets its constraints, except for those with sets.
+    fn hand_down_constraints(&mut self, outer: CibElement<'_>) {
+        let Some(heir) = members_of(outer).first().map(|member| member.id()) else { return };
+        let constraints = outer.section("constraints").into_iter().flat_map(CibElement::children);
+        self.commit(redirected(CibRevision::default(), constraints, &[outer.id().to_owned()], heir));
     }
 
     /// A group that loses its last member is removed, but a move must not take the constraints of that group by surprise.
@@ -184,17 +206,10 @@ impl Editor<'_> {
         }
         let id = self.id_or(id, &format!("{inner}-clone"))?;
         let clone = element("clone", &id, &[]).with_children([CibBranch::of(resource)]);
-        let mut revision = CibRevision::default().remove([resource]).append(top(resource), [clone]);
+        let revision = CibRevision::default().remove([resource]).append(top(resource), [clone]);
         // A constraint must name the clone, and not the resource in it.
-        for referrer in resource.section("constraints").into_iter().flat_map(CibElement::tree) {
-            let names: &[&str] = if referrer.name() == "resource_ref" { &["id"] } else { &RESOURCE_ATTRIBUTES };
-            let mut stale = names.iter().filter(|name| referrer.get(name) == inner).peekable();
-            if stale.peek().is_some() {
-                revision = revision
-                    .replace(referrer, [stale.fold(CibBranch::of(referrer), |copy, name| copy.with(name, &id))]);
-            }
-        }
-        self.commit_move(revision, &[resource]);
+        let referrers = resource.section("constraints").into_iter().flat_map(CibElement::tree);
+        self.commit_move(redirected(revision, referrers, &[inner.to_owned()], &id), &[resource]);
         self.set_meta(&id, meta)
     }
 
@@ -211,6 +226,32 @@ impl Editor<'_> {
         self.commit_removal(CibRevision::default().remove([resource]).append(top(clone), copies));
         Ok(())
     }
+}
+
+/// Lets these parts of constraints name `new` in place of the `old` resources. What then names it twice is removed.
+fn redirected<'c>(
+    mut revision: CibRevision,
+    referrers: impl Iterator<Item = CibElement<'c>>,
+    old: &[String],
+    new: &str,
+) -> CibRevision {
+    let is_old = |id: &str| old.iter().any(|own| own == id);
+    for referrer in referrers {
+        let names: &[&str] = if referrer.name() == "resource_ref" { &["id"] } else { &RESOURCE_ATTRIBUTES };
+        let stale: Vec<_> = names.iter().filter(|name| is_old(referrer.get(name))).collect();
+        let constraint = referrer.parent().and_then(CibElement::parent).filter(|outer| is_constraint(*outer));
+        let members = constraint.map(|constraint| constraint.all("resource_ref")).unwrap_or_default();
+        let is_repeated =
+            members.iter().find(|first| is_old(first.id())).is_some_and(|first| first.id() != referrer.id());
+        revision = match stale[..] {
+            [] => revision,
+            [name] if !is_repeated && names.iter().all(|other| referrer.get(other) != new) => {
+                revision.replace(referrer, [CibBranch::of(referrer).with(name, new)])
+            }
+            _ => revision.remove([referrer]),
+        };
+    }
+    revision
 }
 
 fn groupable<'c>(document: &'c CibDocument, id: &str) -> Checked<CibElement<'c>> {

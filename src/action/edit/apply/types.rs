@@ -78,6 +78,11 @@ pub(crate) enum ConfigEdit {
     },
     /// Adds the levels of several targets.
     AddTopology(Vec<TargetLevels>),
+    /// Changes nothing, and says what was left out. With a fix it is a warning.
+    PassOver {
+        text: String,
+        fix: Option<&'static str>,
+    },
 }
 
 /// A set of names and values, with the id of its resource or the name of its node.
@@ -168,6 +173,8 @@ pub(crate) enum AdvisedOperations {
     All,
     /// `--no-default-ops`.
     OnlyMonitor,
+    /// As in crmsh, it has only what the command says: no other operation, and no advised value.
+    None,
 }
 
 /// What an id can name in a deletion.
@@ -187,7 +194,7 @@ pub(crate) enum DeletionScope {
 pub(crate) enum GroupPosition {
     /// At the end. A missing group is created.
     Last,
-    /// In a group that must not exist yet.
+    /// In a group that must not exist yet. As in crmsh, it takes over the constraints of its members.
     InNewGroup,
     /// At the end of a group that must exist.
     InExistingGroup,
@@ -277,6 +284,34 @@ impl EditCommand {
         if let Some(unread) = values.find(|assignment| matches!(assignment.value, EditValue::Unread(_))) {
             unread.value = EditValue::Secret(EditSecret(text));
         }
+    }
+}
+
+impl ConfigEdit {
+    /// The resources, constraints and operations that it names, and the pattern of a location.
+    pub(crate) fn named_ids(&self) -> Vec<&str> {
+        let ids: Vec<&String> = match self {
+            Self::Set { target, .. } => return vec![target.owner()],
+            Self::Constrain(constraint) => {
+                let sides = ["rsc", "rsc-pattern", "with-rsc", "first", "then"].into_iter();
+                let in_sets = constraint.sets.iter().flat_map(|set| &set.resources).map(String::as_str);
+                return sides.filter_map(|name| assigned(&constraint.attributes, name)).chain(in_sets).collect();
+            }
+            Self::Enable { resource }
+            | Self::Operation { resource, .. }
+            | Self::Clone { resource, .. }
+            | Self::Unclone { resource } => vec![resource],
+            Self::Delete { ids, .. } | Self::DeleteOrders { resources: ids } | Self::AddLevel { devices: ids, .. } => {
+                ids.iter().collect()
+            }
+            Self::Group { group, members, .. } | Self::Ungroup { group, members } => {
+                members.iter().chain([group]).collect()
+            }
+            Self::DeleteColocation { resource, with } => vec![resource, with],
+            Self::AddTopology(targets) => targets.iter().flat_map(|target| &target.levels).flatten().collect(),
+            Self::Create(_) | Self::DeleteLevels { .. } | Self::PassOver { .. } => Vec::new(),
+        };
+        ids.into_iter().map(String::as_str).collect()
     }
 }
 

@@ -56,6 +56,8 @@ pub(crate) enum ValueType {
     Count,
     Score,
     Duration,
+    /// A time, for which a negative value has a meaning of its own.
+    SignedDuration,
     Percentage,
     Role,
     Date,
@@ -87,6 +89,7 @@ impl ValueType {
             Self::Count => text.parse::<u32>().is_ok(),
             // Pacemaker would read 0.5h as 0.
             Self::Duration => read_milliseconds(text).is_some() && !text.contains('.'),
+            Self::SignedDuration => Self::Duration.spelling(text.strip_prefix('-').unwrap_or(text), schema).is_some(),
             Self::Percentage => text.trim_end_matches('%').parse::<u32>().is_ok(),
             Self::Date => is_rule_date(text),
             Self::Range => {
@@ -105,7 +108,7 @@ impl ValueType {
             Self::Integer => "a whole number",
             Self::Count => "a whole number from 0",
             Self::Score => "a whole number, INFINITY or -INFINITY",
-            Self::Duration => "a time such as 30s or 2min",
+            Self::Duration | Self::SignedDuration => "a time such as 30s or 2min",
             Self::Percentage => "a percentage such as 80%",
             Self::Date => "a date such as 2030-01-31 or '2030-01-31 18:00:00'",
             Self::Range => "a number or a rising range such as 9-16",

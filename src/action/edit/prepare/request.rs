@@ -36,6 +36,8 @@ pub(crate) enum EditRequest {
     /// The path of a file of commands; `-` is standard input.
     File(String),
     Restore(RestoreRequest),
+    /// Pasted lines that give no change, with the cause.
+    RefusedPaste(String),
     /// An undo, before the stored changes are read.
     Undo(UndoRequest),
     /// An undo, before its change is selected.
@@ -135,6 +137,7 @@ impl EditRequest {
             Self::Commands(commands) => title_of(commands),
             Self::File(path) => format!("edit {}", Text::new(path)),
             Self::Restore(restore) => Text::new(&restore.title).to_string(),
+            Self::RefusedPaste(_) => "use the pasted lines".to_owned(),
             Self::Undo(_) | Self::UndoAmongRecords(_) => "undo".to_owned(),
             Self::UndoSelected(undo) => undo.title.clone(),
         }
@@ -157,6 +160,7 @@ impl EditRequest {
             Self::Commands(commands) => prepare_commands(commands, cluster),
             Self::File(path) => Err(Unprepared::Needs(EditNeed::Local(LocalQuestion::Commands(path.clone())))),
             Self::Restore(restore) => prepare_restore(restore, cluster),
+            Self::RefusedPaste(cause) => Err(Unprepared::because(cause.as_str(), "correct them, and paste them again")),
             Self::Undo(_) => Err(Unprepared::Needs(EditNeed::Local(LocalQuestion::Records))),
             Self::UndoAmongRecords(request) => {
                 *self = Self::UndoSelected(Box::new(request.select(records, present_cib(cluster)?, cluster)?));
@@ -209,12 +213,27 @@ fn present_cib(cluster: &Cluster) -> Result<&CibDocument, Unprepared> {
     }
 }
 
+/// Without a preview, the refusal must list them: "nothing to do" is true only of the other lines.
+fn with_passed_lines(mut unprepared: Unprepared, commands: &[EditCommand]) -> Unprepared {
+    if let Unprepared::Refused(reasons) = &mut unprepared
+        && let Some(reason) = reasons.first_mut()
+    {
+        for edit in commands.iter().flat_map(|command| &command.edits) {
+            if let ConfigEdit::PassOver { text, .. } = edit {
+                reason.text.extend(["; ", text]);
+            }
+        }
+    }
+    unprepared
+}
+
 fn prepare_commands(commands: &[EditCommand], cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
     let cib = present_cib(cluster)?;
     if let Some(secret) = commands.iter().find_map(EditCommand::unread_secret) {
         return Err(Unprepared::Needs(EditNeed::of_secret(secret)));
     }
-    prepare_edited(title_of(commands), apply::apply(commands, cib, &cluster.agents)?, cib, cluster)
+    let edited = apply::apply(commands, cib, &cluster.agents)?;
+    prepare_edited(title_of(commands), edited, cib, cluster).map_err(|why| with_passed_lines(why, commands))
 }
 
 fn prepare_restore(restore: &RestoreRequest, cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
@@ -243,7 +262,7 @@ fn prepare_edited(
     let mut prepared = PreparedEdit::new(record, cib, &edited.document, cluster)?;
     prepared.notes.extend(edited.notes);
     for id in edited.configured {
-        let primitive = edited.document.root().resources().find(|resource| resource.id() == id.as_str());
+        let primitive = edited.document.root().lookup("primitive", id.as_str());
         match primitive.filter(|primitive| primitive.class() == "ocf").map(Validation::of) {
             Some(Ok(validation)) => prepared.validations.extend([(id, validation)]),
             Some(Err(why)) => {

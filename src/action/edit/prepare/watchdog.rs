@@ -20,6 +20,13 @@ pub(super) fn check(old: &CibDocument, new: &CibDocument) -> Option<Remark> {
         return Some(Remark::of_consequence(Consequence::ClusterExit, message).help(fix));
     }
 
+    if timeout.starts_with('-') {
+        let message = format!("with a negative {TIMEOUT}, each node waits twice its own SBD_WATCHDOG_TIMEOUT");
+        return Some(
+            Remark::new(RemarkLevel::Warn, message).help("check that SBD runs on each node, with one timeout"),
+        );
+    }
+
     let timeout = Text::new(timeout);
     let message = format!("Pacemaker exits on a node without SBD, or whose SBD_WATCHDOG_TIMEOUT is above {timeout}");
     Some(Remark::new(RemarkLevel::Warn, message).help("check both on each node; use twice SBD's timeout"))

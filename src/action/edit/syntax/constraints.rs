@@ -79,7 +79,8 @@ fn qualifier<'a>(operands: &mut Operands<'a>, known: &[&str]) -> Option<&'a str>
 
 pub(super) fn colocation(operands: &mut Operands<'_>) -> ParsedEdits {
     let mut attributes = colocated("rsc", operands)?;
-    operands.keyword(&["with"])?;
+    // pcs 0.9 needs no `with`.
+    operands.accept("with");
     attributes.extend(colocated("with-rsc", operands)?);
     attributes.extend(score_and_options(operands));
     Ok(vec![ConfigEdit::Constrain(constraint(ConstraintType::Colocation, attributes))])

@@ -1,14 +1,17 @@
 //! `crm configure`.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::constraints::constraint;
 use super::resources::{operation, position, promotable_meta};
-use super::settings::set;
+use super::settings::{accept_id, set};
 use super::{Operands, Parsed, ParsedEdits, rules};
 use crate::action::edit::apply::{
-    AdvisedOperations, Assignment, ConfigEdit, ConstraintType, DeletionScope, GroupPosition, NewConstraint,
-    NewResource, NewResourceSet, NewRule, OperationChange, OperationSpec, SettingTarget, assigned,
+    AdvisedOperations, Assignment, ConfigEdit, ConstraintType, DeletionScope, EditCommand, GroupPosition,
+    NewConstraint, NewResource, NewResourceSet, NewRule, OperationChange, OperationSpec, SettingTarget, assigned,
 };
 use crate::model::Score;
+use crate::model::cib::is_true;
 
 pub(super) fn primitive(operands: &mut Operands<'_>) -> ParsedEdits {
     let id = operands.name("ID")?;
@@ -22,16 +25,39 @@ pub(super) fn primitive(operands: &mut Operands<'_>) -> ParsedEdits {
     let mut operations = Vec::new();
     let mut edits = Vec::new();
     loop {
-        match operands.take_one_of(&["params", "meta", "utilization", "op"]) {
-            Some("params") => parameters.extend(operands.some_settings()?),
+        match operands.take_one_of(&["params", "meta", "utilization", "operations", "op"]) {
+            Some("params") => parameters.extend(operands.settings()?),
+            Some("operations") if accept_id(operands) => {}
+            Some("operations") => return Err(operands.expected("$id=ID")),
             Some("meta") => edits.extend(set(SettingTarget::Meta(id.clone()), operands.some_settings()?)),
             Some("utilization") => edits.extend(set(SettingTarget::Utilization(id.clone()), operands.some_settings()?)),
-            Some(_) => operations.push(operation(operands)?),
+            Some(_) => operations.push(operation_with_parameters(operands)?),
             None => break,
         }
     }
-    let resource = NewResource { id, agent, description, parameters, operations, advised: AdvisedOperations::All };
+    let resource = NewResource { id, agent, description, parameters, operations, advised: AdvisedOperations::None };
     edits.insert(0, ConfigEdit::Create(resource));
+    Ok(edits)
+}
+
+fn operation_with_parameters(operands: &mut Operands<'_>) -> Parsed<OperationSpec> {
+    let mut spec = operation(operands)?;
+    if operands.accept("op_params") {
+        spec.properties.extend(operands.attributes());
+    }
+    Ok(spec)
+}
+
+/// The nodes are those of Corosync, so a line without values changes nothing.
+pub(super) fn node(operands: &mut Operands<'_>) -> ParsedEdits {
+    operands.take_if(|token| token.starts_with("$id=") || token.ends_with(':'));
+    let name = operands.name("NODE")?.split(':').next().unwrap_or_default().to_owned();
+    let mut edits = Vec::from_iter(set(SettingTarget::NodeAttributes(name.clone()), operands.settings()?));
+    while let Some(keyword) = operands.take_one_of(&["attributes", "utilization"]) {
+        let target =
+            if keyword == "attributes" { SettingTarget::NodeAttributes } else { SettingTarget::NodeUtilization };
+        edits.extend(set(target(name.clone()), operands.settings()?));
+    }
     Ok(edits)
 }
 
@@ -50,7 +76,14 @@ fn around_colon(token: &str, first: &str, second: &str) -> Vec<Assignment> {
 }
 
 fn meta(operands: &mut Operands<'_>) -> Parsed<Vec<Assignment>> {
-    if operands.accept("meta") { operands.some_settings() } else { Ok(Vec::new()) }
+    if operands.peek().is_some_and(|token| token == "params" || token.contains('=')) {
+        return Err("without `meta` before them, crmsh makes parameters of these values".to_owned());
+    }
+    let mut meta = Vec::new();
+    while operands.accept("meta") {
+        meta.extend(operands.settings()?);
+    }
+    Ok(meta)
 }
 
 pub(super) fn group(operands: &mut Operands<'_>) -> ParsedEdits {
@@ -152,8 +185,10 @@ pub(super) fn colocation(operands: &mut Operands<'_>) -> ParsedEdits {
 
 pub(super) fn order(operands: &mut Operands<'_>) -> ParsedEdits {
     let mut order = with_id(ConstraintType::Order, operands)?;
-    order.attributes.extend(label(operands).map(|label| {
-        if label.eq_ignore_ascii_case("mandatory") { Assignment::plain("kind", label) } else { score_or("kind", label) }
+    order.attributes.extend(label(operands).map(|label| match score_of(label) {
+        Some(Score::Of(0)) => Assignment::plain("kind", "Optional"),
+        Some(_) => Assignment::plain("kind", "Mandatory"),
+        None => Assignment::plain("kind", label),
     }));
     relate(order, ["first", "then"], "action", operands)
 }
@@ -167,7 +202,7 @@ fn relate(
 ) -> ParsedEdits {
     let mut tokens = Operands::of(operands.rest().iter().flat_map(|token| rules::apart_from_brackets(token)).collect());
     operands.skip(operands.rest().len());
-    if tokens.rest().iter().filter(|token| !token.contains('=')).count() > 2 {
+    if tokens.rest().iter().filter(|token| !token.contains('=') || is_option_of_set(token)).count() > 2 {
         constraint.sets = sets(&mut tokens, qualifier)?;
     } else {
         for side in sides {
@@ -181,7 +216,7 @@ fn relate(
 
 /// The resources in parentheses are not sequential. Of those in square brackets, one is enough too.
 fn sets(operands: &mut Operands<'_>, qualifier: &str) -> Parsed<Vec<NewResourceSet>> {
-    let mut sets = Vec::new();
+    let mut sets: Vec<NewResourceSet> = Vec::new();
     while sets.is_empty() || operands.peek().is_some_and(|token| token != "}" && !token.contains('=')) {
         let bracket = operands.take_one_of(&["(", "["]);
         let members = operands.names("RESOURCE", &["(", ")", "[", "]", "}"])?;
@@ -190,6 +225,7 @@ fn sets(operands: &mut Operands<'_>, qualifier: &str) -> Parsed<Vec<NewResourceS
             Some(_) => bracket_attributes(operands, &["sequential", "require-all"], "]")?,
             None => Vec::new(),
         };
+        let members: Vec<_> = members.into_iter().filter(|member| member != "_rsc_set_").collect();
         // A role or action belongs to a whole set.
         for alike in members.chunk_by(|one, other| after_colon(one) == after_colon(other)) {
             let resources = alike.iter().filter_map(|member| member.split(':').next()).map(str::to_owned).collect();
@@ -197,8 +233,17 @@ fn sets(operands: &mut Operands<'_>, qualifier: &str) -> Parsed<Vec<NewResourceS
                 alike.first().and_then(|member| after_colon(member)).map(|value| Assignment::plain(qualifier, value));
             sets.push(NewResourceSet { resources, attributes: attributes.iter().cloned().chain(own).collect() });
         }
+        while let Some((name, value)) = operands.take_if(is_option_of_set).and_then(|token| token.split_once('=')) {
+            if let Some(set) = sets.last_mut().filter(|_| !is_true(Some(value))) {
+                set.attributes.push(Assignment::plain(name, value));
+            }
+        }
     }
     Ok(sets)
+}
+
+fn is_option_of_set(token: &str) -> bool {
+    token.starts_with("sequential=") || token.starts_with("require-all=")
 }
 
 fn bracket_attributes(
@@ -217,4 +262,46 @@ fn bracket_attributes(
 
 fn after_colon(member: &str) -> Option<&str> {
     member.split_once(':').map(|(_, qualifier)| qualifier)
+}
+
+pub(super) fn is_configure(command: &EditCommand) -> bool {
+    command.text.starts_with("configure ")
+}
+
+/// crmsh loads a file as a whole, so a line can name a resource that a later one defines. That one is put first.
+pub(super) fn defined_before_use(commands: Vec<EditCommand>) -> Vec<EditCommand> {
+    let mut order = Vec::new();
+    let mut is_placed = vec![false; commands.len()];
+    let numbers: Vec<_> = (0..commands.len()).collect();
+    for run in numbers.chunk_by(|one, next| is_definition(&commands[*one]) && is_definition(&commands[*next])) {
+        let defined: BTreeMap<_, _> =
+            run.iter().rev().filter_map(|at| Some((defined_id(&commands[*at])?, *at))).collect();
+        let mut stack: Vec<_> = run.iter().rev().copied().collect();
+        let mut is_expanded = BTreeSet::new();
+        while let Some(at) = stack.pop() {
+            if is_expanded.insert(at) {
+                let named = commands[at].edits.iter().flat_map(ConfigEdit::named_ids);
+                let needed: Vec<_> = named.filter_map(|id| defined.get(id).copied()).collect();
+                stack.push(at);
+                stack.extend(needed.into_iter().rev().filter(|other| !is_expanded.contains(other)));
+            } else if !core::mem::replace(&mut is_placed[at], true) {
+                order.push(at);
+            }
+        }
+    }
+    let mut commands: Vec<_> = commands.into_iter().map(Some).collect();
+    order.into_iter().filter_map(|at| commands[at].take()).collect()
+}
+
+fn is_definition(command: &EditCommand) -> bool {
+    is_configure(command) && !matches!(command.edits.first(), Some(ConfigEdit::Delete { .. }))
+}
+
+fn defined_id(command: &EditCommand) -> Option<&str> {
+    match command.edits.first()? {
+        ConfigEdit::Create(NewResource { id, .. })
+        | ConfigEdit::Group { group: id, position: GroupPosition::InNewGroup, .. }
+        | ConfigEdit::Clone { id: Some(id), .. } => Some(id),
+        _ => None,
+    }
 }

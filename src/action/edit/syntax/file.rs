@@ -1,80 +1,134 @@
-//! A file of commands, which is one change.
+//! A file of commands or a pasted block, which is one change.
 
 use std::collections::BTreeMap;
 
-use super::tokens::Tokenizer;
-use super::{LiteralSecrets, Operands, Parsed, parse_as, require_printable, verbs};
-use crate::action::edit::apply::EditCommand;
+use super::passed::{PassReason, PassedLines};
+use super::programs::{is_beside_changes, is_subject, is_tool, only_shows, without_sudo};
+use super::tokens::ShellCommand;
+use super::transcript::{LinePlace, Reading, RefusedLine, Transcript, has_hash_prompts};
+use super::typography::require_as_typed;
+use super::{LiteralSecrets, Operands, Parsed, crmsh, parse_as, verbs};
+use crate::action::edit::apply::{ConfigEdit, EditCommand};
+use crate::model::Text;
+use crate::model::units::joined;
 
-/// The words of pcs and crmsh that only name a subject. Without a verb, pcs prints that subject.
-const SUBJECTS: [&str; 14] = [
-    "cluster",
-    "colocation",
-    "configure",
-    "constraint",
-    "defaults",
-    "group",
-    "level",
-    "location",
-    "node",
-    "op",
-    "order",
-    "property",
-    "resource",
-    "stonith",
-];
+/// The most commands in one change. Up to here the time grows linearly; beyond, that of Pacemaker's scheduler prevails.
+const MOST_COMMANDS: usize = 2000;
 
-/// The verbs that change nothing.
-const READING: [&str; 10] =
-    ["agents", "commit", "config", "describe", "list", "providers", "show", "standards", "status", "verify"];
+/// The most refused lines whose causes are given.
+const MOST_CAUSES: usize = 5;
 
+/// The commands of pcs and crmsh in a text.
 #[derive(Default)]
-struct CommandFile {
+pub(super) struct CommandFile {
     commands: Vec<EditCommand>,
-    /// The commands with `-f`, by the name of that copy of the CIB, until it is pushed.
+    /// The commands for a copy of the CIB, by its name, until it is pushed.
     copies: BTreeMap<String, Vec<EditCommand>>,
+    /// The copy that crmsh has been told to use.
+    shadow: Option<String>,
+    pub(super) passed: PassedLines,
 }
 
-/// Parses a file of commands. The error names the line.
+#[derive(PartialEq, Eq)]
+pub(super) enum CommandResult {
+    Changes,
+    Passed,
+}
+
+/// Parses a file of commands. The error names the lines. The first command also lists the lines that are passed over.
 pub fn parse_edit_file(text: &str) -> Result<Vec<EditCommand>, String> {
-    let mut tokenizer = Tokenizer::new(text.trim_start_matches('\u{feff}'));
-    let mut file = CommandFile::default();
-    while !tokenizer.is_at_end() {
-        let line = tokenizer.line;
-        tokenizer
-            .command()
-            .and_then(|tokens| file.read(tokens, line))
-            .map_err(|error| format!("line {line}: {error}"))?;
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let reading = Reading { hash_is_prompt: has_hash_prompts(&text), takes_listings: false };
+    let mut transcript = Transcript::read(&text, reading);
+    // Beside changes, `crm configure show` displays their result. Alone, it is there to be copied.
+    if transcript.refused.is_empty() && transcript.file.commands.is_empty() {
+        transcript = Transcript::read(&text, Reading { takes_listings: true, ..reading });
     }
-    if let Some((name, line)) = file.copies.iter().find_map(|(name, commands)| Some((name, commands.first()?.line?))) {
-        return Err(format!("line {line}: {name} is changed but never pushed: add `pcs cluster cib-push {name}`"));
+
+    let Transcript { file, mut refused, .. } = transcript;
+    if refused.is_empty() {
+        refused.extend(file.unpushed().or_else(|| file.beyond_limit()));
     }
-    if file.commands.is_empty() {
-        return Err("no command changes the configuration".to_owned());
+    if !refused.is_empty() {
+        return Err(Text::from(refusal(refused)).to_string());
     }
-    Ok(file.commands)
+
+    let mut commands = crmsh::defined_before_use(file.commands);
+    let first = commands.first_mut().ok_or("no command changes the configuration")?;
+    first.edits.extend(file.passed.into_edits());
+    if reading.hash_is_prompt {
+        first.edits.push(ConfigEdit::PassOver { text: "# is read as the prompt of root".to_owned(), fix: None });
+    }
+    Ok(commands)
+}
+
+fn refusal(mut refused: Vec<RefusedLine>) -> String {
+    refused.sort_by_key(|one| one.line);
+    let causes = refused.iter().take(MOST_CAUSES).map(|RefusedLine { line, cause }| format!("line {line}: {cause}"));
+    let more = refused.get(MOST_CAUSES..).filter(|more| !more.is_empty());
+    joined(causes.chain(more.map(|more| format!("{} more from line {} on", more.len(), more[0].line))), "; ")
 }
 
 impl CommandFile {
-    fn read(&mut self, mut tokens: Vec<String>, line: usize) -> Parsed<()> {
-        require_printable(&tokens)?;
-        if is_within_configure(&tokens) {
-            tokens.insert(0, "configure".to_owned());
-        }
-        let mut operands = Operands::new(&tokens, LiteralSecrets::Accepted);
+    /// Reads one command of pcs or crmsh.
+    pub(super) fn read(&mut self, words: &[String], shell: &ShellCommand, place: &LinePlace) -> Parsed<CommandResult> {
+        let mut operands = Operands::new(words, LiteralSecrets::Accepted);
         let copy = operands.option("-f");
-        match *operands.rest() {
-            ["cluster", "cib"] => return Ok(()),
-            ["cluster", "cib", name] | ["cluster", "cib", ">", name] if copy.is_none() => return self.save(name),
-            ["cluster", "cib-push", ..] if copy.is_none() => return self.push(&mut operands),
-            _ if changes_nothing(operands.rest()) => return Ok(()),
-            _ => {}
+        let shows = only_shows(operands.rest()) || operands.flag("--help");
+        if shows || is_beside_changes(operands.rest()) {
+            let reason = if shows { PassReason::Shows } else { PassReason::NotRun };
+            self.passed.add(reason, place.lines.clone(), &verb_words(operands.rest()));
+            return Ok(CommandResult::Passed);
         }
+
+        place.require_exact()?;
+        require_as_typed(words)?;
+        if self.follows_copies(&mut operands, shell, place)? {
+            return Ok(CommandResult::Passed);
+        }
+        shell.require_no_redirection()?;
         let verb = verbs::find_in_file(operands.rest()).ok_or_else(|| no_edit(operands.rest()))?;
         let command = parse_as(verb, &mut operands).map_err(|what| verb.error(what).to_string())?;
+        if command.edits.is_empty() {
+            self.passed.add(PassReason::NoEffect, place.lines.clone(), verb.name);
+            return Ok(CommandResult::Passed);
+        }
+        let copy = copy.or_else(|| self.shadow.clone());
         let commands = copy.map_or(&mut self.commands, |name| self.copies.entry(name).or_default());
-        commands.push(EditCommand { line: Some(line), ..command });
-        Ok(())
+        commands.push(EditCommand { line: Some(place.lines.start), ..command });
+        Ok(CommandResult::Changes)
+    }
+
+    /// Follows a command that makes, selects or pushes a copy of the CIB; `false`: it is another one.
+    fn follows_copies(&mut self, operands: &mut Operands<'_>, shell: &ShellCommand, place: &LinePlace) -> Parsed<bool> {
+        let is_option = |word: &&str| word.starts_with("scope=") || word.starts_with("diff-against=");
+        let words: Vec<_> = operands.rest().iter().copied().filter(|word| !is_option(word)).collect();
+        match words[..] {
+            ["cluster", "cib"] => match &shell.output {
+                Some(name) => self.save(name)?,
+                None => self.passed.add(PassReason::Shows, place.lines.clone(), "cluster cib"),
+            },
+            ["cluster", "cib", name] => self.save(name)?,
+            ["cluster", "cib-push", name] | ["cluster", "push", "cib", name] => {
+                if operands.rest().iter().any(|word| word.starts_with("scope=") && *word != "scope=configuration") {
+                    return Err("only the whole configuration can be pushed: remove scope=".to_owned());
+                }
+                operands.skip(operands.rest().len());
+                operands.flag("--config");
+                operands.require_end()?;
+                self.push(name)?;
+            }
+            ["cib", "new", name] => {
+                self.save(name)?;
+                self.shadow = Some(name.to_owned());
+            }
+            ["cib", "use"] | ["cib", "use", "live"] => self.shadow = None,
+            ["cib", "use", name] if self.copies.contains_key(name) => self.shadow = Some(name.to_owned()),
+            ["cib", "commit", name] => self.push(name)?,
+            ["cib", "commit"] => self.push(&self.shadow.clone().ok_or("no copy of the CIB is in use")?)?,
+            _ => return Ok(false),
+        }
+        Ok(true)
     }
 
     fn save(&mut self, name: &str) -> Parsed<()> {
@@ -85,39 +139,82 @@ impl CommandFile {
         }
     }
 
-    fn push(&mut self, operands: &mut Operands<'_>) -> Parsed<()> {
-        operands.skip(2);
-        let name = operands.name("FILE")?;
-        operands.flag("--config");
-        operands.take_if(|token| token == "scope=configuration" || token.starts_with("diff-against="));
-        operands.require_end()?;
-        let commands = self.copies.get_mut(&name);
+    fn push(&mut self, name: &str) -> Parsed<()> {
+        let commands = self.copies.get_mut(name);
         self.commands
             .append(commands.ok_or_else(|| format!("no earlier line writes {name}; XML files are not supported"))?);
         Ok(())
     }
+
+    /// Whether the last change is in the syntax of crmsh, so that an `exit` leaves only that program.
+    pub(super) fn ends_with_crmsh(&self) -> bool {
+        self.commands.last().is_some_and(crmsh::is_configure)
+    }
+
+    fn unpushed(&self) -> Option<RefusedLine> {
+        let (name, first) = self.copies.iter().find_map(|(name, commands)| Some((name, commands.first()?)))?;
+        let push = if self.shadow.is_some() { "crm cib commit" } else { "pcs cluster cib-push" };
+        Some(RefusedLine {
+            line: first.line?,
+            cause: format!("{name} is changed but never pushed: add `{push} {name}`"),
+        })
+    }
+
+    fn beyond_limit(&self) -> Option<RefusedLine> {
+        let cause = format!("one change has at most {MOST_COMMANDS} commands: divide them");
+        Some(RefusedLine { line: self.commands.get(MOST_COMMANDS)?.line?, cause })
+    }
+}
+
+/// The words of a command with the level of crmsh before them; `None`: they are no command of pcs or crmsh.
+pub(super) fn in_level(words: &[String], level: Option<&str>) -> Option<Vec<String>> {
+    if is_tool(words.first()?) {
+        return Some(words.to_vec());
+    }
+    let own: Vec<_> = words.iter().map(String::as_str).collect();
+    let levels = level.into_iter().chain(is_within_configure(&own).then_some("configure")).chain([""]);
+    let mut candidates = levels.map(|level| level.split_whitespace().chain(own.iter().copied()).collect::<Vec<_>>());
+    let known = candidates.find(|command| {
+        verbs::find_in_file(command).is_some()
+            || verbs::refusal(command).is_some()
+            || only_shows(command)
+            || crate::action::syntax::begins_with_verb(command)
+    });
+    Some(known?.into_iter().map(str::to_owned).collect())
+}
+
+/// Whether a line begins as a change of the configuration does, even one that is not supported.
+pub(super) fn is_change(line: &str) -> bool {
+    let words: Vec<_> = line.split_whitespace().collect();
+    let operands = Operands::new(&words, LiteralSecrets::Refused);
+    let rest = operands.rest();
+    let has_tool = without_sudo(&words).first().is_some_and(|word| is_tool(word));
+    let is_edit = verbs::find_in_file(rest).is_some() || (has_tool && verbs::refusal(rest).is_some());
+    // The output of pcs has lines such as `monitor interval=10s`.
+    let is_definition = is_within_configure(rest) && !matches!(rest, ["monitor", ..] | [_]);
+    (is_edit && !only_shows(rest)) || is_definition
 }
 
 /// Whether this is a line as `crm configure show` prints it. pcs has `property` and `node` too.
-fn is_within_configure(tokens: &[String]) -> bool {
-    let Some(first) = tokens.first() else { return false };
-    let is_shared = matches!(first.as_str(), "property" | "node");
-    let command = ["configure", first];
-    (!is_shared || tokens.get(1).is_some_and(|second| second.contains(['=', ':'])))
-        && first != "set"
-        && (verbs::find(&command).is_some() || verbs::refusal(&command).is_some())
+fn is_within_configure(words: &[&str]) -> bool {
+    let command = ["configure", words.first().copied().unwrap_or_default()];
+    match words {
+        ["property", second, ..] => second.contains(['=', ':']),
+        ["node", _, ..] => {
+            verbs::find(words).is_none()
+                && verbs::refusal(words).is_none()
+                && !only_shows(words)
+                && !crate::action::syntax::begins_with_verb(words)
+        }
+        ["property" | "node" | "set", ..] => false,
+        _ => verbs::find(&command).is_some() || verbs::refusal(&command).is_some(),
+    }
 }
 
-/// Whether a line is empty, or only prints something.
-fn changes_nothing(operands: &[&str]) -> bool {
-    let subjects = operands.iter().take_while(|token| SUBJECTS.contains(token)).count();
-    // After the verb of an edit, `config` or `node` can be the id of a resource.
-    let arguments = verbs::find(operands).map(|verb| operands.len() - verb.length());
-    match operands.get(subjects..).unwrap_or_default() {
-        [] => arguments.is_none_or(|count| count == 0),
-        ["config", "restore" | "checkpoint" | "update", ..] => false,
-        [verb, ..] => READING.contains(verb) && arguments.is_none_or(|count| count == 1),
-    }
+/// The subjects and the verb of a command, without its arguments.
+fn verb_words(operands: &[&str]) -> String {
+    let subjects = operands.iter().take_while(|word| is_subject(word) || **word == "host").count();
+    joined(operands.iter().take(subjects + 1).filter(|word| !word.contains('=')), " ")
 }
 
 fn no_edit(operands: &[&str]) -> String {
@@ -126,6 +223,8 @@ fn no_edit(operands: &[&str]) -> String {
         refusal
     } else if crate::action::syntax::begins_with_verb(operands) {
         format!("`{name}` is an action with steps of its own: run it apart from this file")
+    } else if let [first @ ("params" | "meta" | "op"), ..] = operands {
+        format!("`{first}` begins no command: if it continues the line before, add \\ there")
     } else {
         let nearest = crate::action::syntax::nearest(&operands.join(" ")).map(|usage| format!("; nearest: {usage}"));
         format!("unknown command `{name}`{}", nearest.unwrap_or_default())

@@ -3,12 +3,15 @@
 //! | file | reads |
 //! |---|---|
 //! | `tokens` | quotes, comments and continuation lines |
+//! | `typography` | the characters that a web page has replaced |
 //! | `operands` | options, assignments and secrets |
 //! | `verbs` | the first words: which grammar applies, or that none does |
 //! | `settings`, `resources`, `constraints`, `levels` | the commands of pcs |
 //! | `crmsh` | `crm configure` |
 //! | `rules` | the expressions of both |
 //! | `file` | several commands as one change |
+//! | `transcript`, `prompts` | which lines of a guide or a terminal are commands |
+//! | `programs`, `passed` | the commands that make no change, and their list for the preview |
 //! | `completion` | an unfinished command |
 
 mod completion;
@@ -17,18 +20,24 @@ mod crmsh;
 mod file;
 mod levels;
 mod operands;
+mod passed;
+mod programs;
+mod prompts;
 mod resources;
 mod rules;
 mod settings;
 mod tokens;
+mod transcript;
+mod typography;
 mod verbs;
 
 pub(crate) use completion::{completion_question, edit_completions};
 pub use file::parse_edit_file;
+pub(crate) use prompts::without_prompt;
 pub(crate) use tokens::split_command;
 pub(in crate::action) use verbs::{edit_help, edit_verbs};
 
-use crate::action::edit::apply::{ConfigEdit, EditCommand, is_unprintable};
+use crate::action::edit::apply::{ConfigEdit, EditCommand};
 use crate::action::syntax::SyntaxError;
 use crate::model::units::joined;
 use operands::Operands;
@@ -51,7 +60,7 @@ pub(crate) enum LiteralSecrets {
 pub(crate) fn parse_edit(tokens: &[String], literals: LiteralSecrets) -> Result<EditCommand, SyntaxError> {
     let mut operands = Operands::new(tokens, literals);
     let verb = verbs::find(operands.rest()).ok_or(SyntaxError::NoAction)?;
-    require_printable(tokens).and_then(|()| parse_as(verb, &mut operands)).map_err(|what| verb.error(what))
+    typography::require_as_typed(tokens).and_then(|()| parse_as(verb, &mut operands)).map_err(|what| verb.error(what))
 }
 
 fn parse_as(verb: EditVerb, operands: &mut Operands<'_>) -> Parsed<EditCommand> {
@@ -60,13 +69,6 @@ fn parse_as(verb: EditVerb, operands: &mut Operands<'_>) -> Parsed<EditCommand> 
     let edits = (verb.grammar.parse)(operands)?;
     operands.require_end()?;
     Ok(EditCommand { text: operands.public_text(), line: None, forced, edits })
-}
-
-fn require_printable(tokens: &[String]) -> Parsed<()> {
-    match tokens.iter().position(|token| token.contains(is_unprintable)) {
-        Some(position) => Err(format!("argument {} contains a control character", position + 1)),
-        None => Ok(()),
-    }
 }
 
 /// The verb of a command, whatever its arguments and quotes are.

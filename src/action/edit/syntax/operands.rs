@@ -1,5 +1,6 @@
 //! The arguments of one command. A grammar takes those that it understands, and any that remains is an error.
 
+use super::programs::{is_tool, without_sudo};
 use super::tokens::quoted;
 use super::{LiteralSecrets, Parsed};
 use crate::action::edit::apply::{Assignment, EditSecret, EditValue, SecretSource};
@@ -30,10 +31,13 @@ impl<'a> Operands<'a> {
     pub(super) fn new(tokens: &'a [impl AsRef<str>], literals: LiteralSecrets) -> Self {
         let mut all = Vec::new();
         let mut options = Vec::new();
-        let mut rest = tokens.iter().map(AsRef::as_ref).skip_while(|token| matches!(*token, "sudo" | "pcs" | "crm"));
+        let mut rest = without_sudo(tokens).iter().map(AsRef::as_ref).skip_while(|token| is_tool(token));
         while let Some(token) = rest.next() {
             if token == "--" {
                 all.extend(rest.by_ref());
+            } else if matches!(token, "--clone" | "--master") && all.starts_with(&["resource", "create"]) {
+                // In pcs 0.9, the assignments after these are those of the clone.
+                all.push(token.trim_start_matches('-'));
             } else if token.starts_with("--") || matches!(token, "-f" | "-F" | "-w") {
                 let name = token.split('=').next().unwrap_or(token);
                 let attached = token.get(name.len() + 1..);

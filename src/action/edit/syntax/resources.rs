@@ -75,6 +75,7 @@ fn parent(id: &str, operands: &mut Operands<'_>) -> Parsed<Option<ConfigEdit>> {
     let group = match operands.take_one_of(KEYWORDS) {
         Some("clone") => return clone_of(id.to_owned(), Vec::new(), operands).map(Some),
         Some("promotable") => return clone_of(id.to_owned(), promotable_meta(), operands).map(Some),
+        Some("master") => return master_of(id.to_owned(), None, operands).map(Some),
         Some("group") => Some(operands.name("GROUP")?),
         Some(other) => return Err(format!("`{other}` is not supported")),
         None => operands.option("--group"),
@@ -104,6 +105,23 @@ fn clone_of(resource: String, mut meta: Vec<Assignment>, operands: &mut Operands
     operands.accept("meta");
     meta.extend(operands.settings()?);
     Ok(ConfigEdit::Clone { resource, id, meta })
+}
+
+/// The promotable clone of pcs 0.9, with the id that later lines expect.
+fn master_of(resource: String, id: Option<String>, operands: &mut Operands<'_>) -> Parsed<ConfigEdit> {
+    let id = id.unwrap_or_else(|| format!("{resource}-master"));
+    operands.accept("meta");
+    let meta = promotable_meta().into_iter().chain(operands.settings()?).collect();
+    Ok(ConfigEdit::Clone { resource, id: Some(id), meta })
+}
+
+/// `[ID] RESOURCE`.
+pub(super) fn master(operands: &mut Operands<'_>) -> ParsedEdits {
+    let first = operands.name("RESOURCE")?;
+    Ok(vec![match operands.optional_name(KEYWORDS) {
+        Some(resource) => master_of(resource, Some(first), operands)?,
+        None => master_of(first, None, operands)?,
+    }])
 }
 
 pub(super) fn update(operands: &mut Operands<'_>) -> ParsedEdits {

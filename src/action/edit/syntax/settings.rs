@@ -2,6 +2,18 @@
 
 use super::{Operands, ParsedEdits};
 use crate::action::edit::apply::{Assignment, ConfigEdit, SettingTarget};
+use crate::model::Score;
+use crate::model::units::joined;
+
+/// The properties in a listing that nobody has set, and that do not suit another cluster.
+const OF_PACEMAKER: [&str; 6] = [
+    "cluster-infrastructure",
+    "cluster-name",
+    "dc-version",
+    "expected-quorum-votes",
+    "have-watchdog",
+    "last-lrm-refresh",
+];
 
 pub(super) fn parameters(operands: &mut Operands<'_>) -> ParsedEdits {
     of_element(SettingTarget::Parameters(operands.name("RESOURCE")?), operands)
@@ -38,21 +50,31 @@ fn of_element(target: SettingTarget, operands: &mut Operands<'_>) -> ParsedEdits
 }
 
 pub(super) fn resource_defaults(operands: &mut Operands<'_>) -> ParsedEdits {
-    of_section(SettingTarget::ResourceDefaults, "rsc-options:", operands)
+    accept_id(operands);
+    Ok(vec![ConfigEdit::Set { target: SettingTarget::ResourceDefaults, values: operands.some_settings()? }])
 }
 
 pub(super) fn operation_defaults(operands: &mut Operands<'_>) -> ParsedEdits {
-    of_section(SettingTarget::OperationDefaults, "op-options:", operands)
+    accept_id(operands);
+    Ok(vec![ConfigEdit::Set { target: SettingTarget::OperationDefaults, values: operands.some_settings()? }])
 }
 
 pub(super) fn properties(operands: &mut Operands<'_>) -> ParsedEdits {
-    of_section(SettingTarget::Properties, "cib-bootstrap-options:", operands)
+    let is_listing = accept_id(operands);
+    let mut values = operands.some_settings()?;
+    let own: Vec<_> =
+        values.extract_if(.., |value| is_listing && OF_PACEMAKER.contains(&value.name.as_str())).collect();
+    let passed = (!own.is_empty()).then(|| ConfigEdit::PassOver {
+        text: format!("passed over, set by Pacemaker itself: {}", joined(own.iter().map(|value| &value.name), ", ")),
+        fix: None,
+    });
+    Ok(set(SettingTarget::Properties, values).into_iter().chain(passed).collect())
 }
 
-/// `crm configure show` prints the id of the usual set before the values.
-fn of_section(target: SettingTarget, usual_set: &str, operands: &mut Operands<'_>) -> ParsedEdits {
-    operands.accept(usual_set);
-    Ok(vec![ConfigEdit::Set { target, values: operands.some_settings()? }])
+/// Takes the id that `crm configure show` prints before the values of a set. They are written where they are in force.
+pub(super) fn accept_id(operands: &mut Operands<'_>) -> bool {
+    let is_id = |id: &str| !id.contains('=') && !id.eq_ignore_ascii_case("inf") && Score::parse(id).is_none();
+    operands.take_if(|token| token.starts_with("$id=") || token.strip_suffix(':').is_some_and(is_id)).is_some()
 }
 
 pub(super) fn unset_properties(operands: &mut Operands<'_>) -> ParsedEdits {

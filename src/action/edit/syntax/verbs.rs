@@ -148,6 +148,14 @@ const GRAMMARS: &[EditGrammar] = &[
         parse: resources::promotable,
     },
     EditGrammar {
+        names: &["resource master"],
+        arguments: "[ID] RESOURCE [META=VALUE...]",
+        description: "make a promotable clone, as in pcs 0.9",
+        examples: &["db-clone db notify=true"],
+        terms: &[],
+        parse: resources::master,
+    },
+    EditGrammar {
         names: &["resource unclone"],
         arguments: "RESOURCE",
         description: "remove a clone and keep its resource",
@@ -441,7 +449,7 @@ const GRAMMARS: &[EditGrammar] = &[
     },
 ];
 
-/// Alone, each of these is an action. In a file it sets a meta attribute, together with the other changes.
+/// Alone, each of these is an action or adds a node. In a file it sets attributes, together with the other changes.
 const IN_FILES: &[EditGrammar] = &[
     EditGrammar {
         names: &["resource enable", "resource start", "stonith enable"],
@@ -458,6 +466,14 @@ const IN_FILES: &[EditGrammar] = &[
         examples: &[],
         terms: &[],
         parse: settings::disable,
+    },
+    EditGrammar {
+        names: &["configure node"],
+        arguments: "[ID:] NODE [attributes ...] [utilization ...]",
+        description: "set permanent attributes of a node",
+        examples: &[],
+        terms: &[],
+        parse: crmsh::node,
     },
 ];
 
@@ -498,7 +514,6 @@ const UNSUPPORTED: &[&str] = &[
     "node status-attr",
     "resource bundle",
     "resource defaults set",
-    "resource master",
     "resource op defaults set",
     "resource relocate",
     "resource secret",
@@ -559,6 +574,6 @@ pub(super) fn refusal(operands: &[&str]) -> Option<String> {
     UNSUPPORTED.iter().find(|name| begins_with(operands, name)).map(|name| format!("`{name}` is not supported"))
 }
 
-fn begins_with(operands: &[&str], name: &str) -> bool {
+pub(super) fn begins_with(operands: &[&str], name: &str) -> bool {
     name.split(' ').enumerate().all(|(at, word)| operands.get(at) == Some(&word))
 }

@@ -1,6 +1,6 @@
 //! What a change of the configuration does to the resources, in one line: `restarts db and 2 more`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Preview, SummaryLevel};
 use crate::action::headline::Detail;
@@ -82,7 +82,8 @@ impl Preview {
 }
 
 fn clause(effect: ResourceEffect, mut ids: Vec<&ResourceId>, plan: &ActionPlan) -> String {
-    ids.sort_by_key(|id| !plan.about.contains(id));
+    let changed: BTreeSet<_> = plan.about.iter().collect();
+    ids.sort_by_key(|id| !changed.contains(id));
     let verb = effect.verb();
     match ids.as_slice() {
         [] => String::new(),

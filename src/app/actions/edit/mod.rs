@@ -8,7 +8,7 @@ use super::{Actions, Stage};
 use crate::action::edit::apply::EditCommand;
 use crate::action::edit::prepare::{EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PatchResult};
 use crate::action::intent::Intent;
-use crate::action::{Execution, Outcome, Preview, parse_request};
+use crate::action::{Execution, Outcome, Preview, parse_edit_file, parse_request};
 use crate::app::context::AppContext;
 use crate::app::event::Effect;
 use crate::app::runs::CommandResult;
@@ -158,6 +158,15 @@ impl App {
             Some(Ok(request)) => self.begin_edit(request),
         }
         true
+    }
+
+    /// Previews pasted lines as one change, or adds them to the collected ones.
+    pub(in crate::app) fn edit_pasted_lines(&mut self, text: &str) {
+        match parse_edit_file(text) {
+            Ok(commands) if self.collected_edits().is_empty() => self.submit_edit(commands),
+            Ok(commands) => self.collect_edit(commands),
+            Err(cause) => self.begin_edit(EditRequest::RefusedPaste(cause)),
+        }
     }
 
     fn current_edit(&self) -> Option<&CurrentEdit> {

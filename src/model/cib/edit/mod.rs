@@ -5,13 +5,14 @@
 
 mod apply;
 mod branch;
+mod entries;
 mod patch;
 mod revision;
 mod secrets;
 
 use core::fmt;
 use core::iter::successors;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -20,6 +21,7 @@ use branch::ElementKey;
 
 pub use apply::EditConflict;
 pub(crate) use branch::CibBranch;
+pub(crate) use entries::CibEntries;
 pub(crate) use revision::CibRevision;
 pub(crate) use secrets::MissingSecret;
 
@@ -58,18 +60,20 @@ impl CibEdit {
         let differences = changes(old.configuration(), new.configuration());
         let replaced: BTreeSet<_> = differences.iter().flat_map(|change| replaced_paths(*change)).collect();
         let mut edit = Self::default();
+        let mut old_places = Places::default();
+        let mut new_places = Places::default();
         for path in &replaced {
-            if !replaced.iter().any(|outer| outer != path && path.starts_with(outer)) {
-                edit.deleted.extend(element_at(old, path).map(PlacedElement::of));
-                edit.created.extend(element_at(new, path).map(PlacedElement::of));
+            if !(0..path.len()).any(|length| replaced.contains(&path[..length])) {
+                edit.deleted.extend(element_at(old, path).map(|element| old_places.of(element)));
+                edit.created.extend(element_at(new, path).map(|element| new_places.of(element)));
             }
         }
         for change in differences {
             let path = path_of(change.element());
             match change {
-                _ if replaced.iter().any(|outer| path.starts_with(outer)) => {}
-                CibChange::Added(element) => edit.created.push(PlacedElement::of(element)),
-                CibChange::Removed(element) => edit.deleted.push(PlacedElement::of(element)),
+                _ if (0..=path.len()).any(|length| replaced.contains(&path[..length])) => {}
+                CibChange::Added(element) => edit.created.push(new_places.of(element)),
+                CibChange::Removed(element) => edit.deleted.push(old_places.of(element)),
                 CibChange::Modified { old, new } => edit.modified.push(ModifiedElement {
                     path,
                     old: CibBranch::without_content(old),
@@ -108,14 +112,21 @@ impl fmt::Debug for CibEdit {
     }
 }
 
-impl PlacedElement {
-    fn of(element: CibElement<'_>) -> Self {
-        let siblings = element.parent().into_iter().flat_map(CibElement::contents);
-        let before: Vec<_> = siblings.take_while(|sibling| sibling.position < element.position).collect();
-        Self {
+/// The contents of the parents in one document, by their positions. Each is listed once, however many elements it gets.
+#[derive(Default)]
+struct Places<'c>(BTreeMap<usize, Vec<CibElement<'c>>>);
+
+impl<'c> Places<'c> {
+    fn of(&mut self, element: CibElement<'c>) -> PlacedElement {
+        let siblings = match element.parent() {
+            Some(parent) => self.0.entry(parent.position).or_insert_with(|| parent.contents().collect()).as_slice(),
+            None => &[],
+        };
+        let before = &siblings[..siblings.partition_point(|sibling| sibling.position < element.position)];
+        PlacedElement {
             parent: element.parent().map(path_of).unwrap_or_default(),
             position: before.len(),
-            after: before.into_iter().rfind(|sibling| !sibling.name().is_empty()).map(ElementKey::of),
+            after: before.iter().copied().rfind(|sibling| !sibling.name().is_empty()).map(ElementKey::of),
             element: CibBranch::of(element),
         }
     }
@@ -139,10 +150,13 @@ fn around_ambiguity(element: CibElement<'_>) -> Option<CibElement<'_>> {
 }
 
 fn is_ambiguous(element: CibElement<'_>) -> bool {
-    let key = ElementKey::of(element);
-    let siblings = element.parent().into_iter().flat_map(CibElement::children);
+    let Some(parent) = element.parent() else { return false };
+    let same = match element.id() {
+        "" => parent.children().filter(|sibling| sibling.name() == element.name()).count(),
+        id => parent.children_with_id(id).filter(|sibling| sibling.name() == element.name()).count(),
+    };
     // Pacemaker's paths have no escapes.
-    key.id.contains(['\'', '/']) || siblings.filter(|sibling| key.names(sibling.name(), sibling.id())).count() > 1
+    element.id().contains(['\'', '/']) || same > 1
 }
 
 fn path_of(element: CibElement<'_>) -> Vec<ElementKey> {
