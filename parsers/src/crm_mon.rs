@@ -30,6 +30,8 @@ pub struct Document<'a> {
     /// The cluster status. `None` without a summary, so that an empty document does not look like a cluster without
     /// nodes and resources; [`Document::status`] may contain the reason.
     body: Option<Status<'a>>,
+    /// The number of resource instances in the summary.
+    counted: Option<usize>,
 }
 
 impl<'a> Document<'a> {
@@ -40,6 +42,17 @@ impl<'a> Document<'a> {
         let failed = self.status.as_ref().is_some_and(ToolStatus::failed);
         self.body.as_ref().filter(|_| !failed)
     }
+
+    /// How many resources the summary counts and the list lacks, as without `--inactive` or with `--group-by-node`.
+    #[doc(hidden)]
+    pub fn unlisted_resources(&self) -> usize {
+        let listed = self.body.iter().flat_map(|status| &status.resources).flatten().map(instances).sum();
+        self.counted.map_or(0, |counted| counted.saturating_sub(listed))
+    }
+}
+
+fn instances(resource: &Resource<'_>) -> usize {
+    usize::from(resource.element == "resource") + resource.members.iter().map(instances).sum::<usize>()
 }
 
 /// The status of a tool.
@@ -130,7 +143,13 @@ pub struct ClusterOptions<'a> {
 /// Parses a document.
 pub fn parse(document: &[u8]) -> Result<Document<'_>, ParseError> {
     xml::read("crm_mon", &["pacemaker-result", "crm_mon"], document, |root| {
-        Ok(Document { status: tool_status(root)?, body: root.child("summary").map(|e| status(root, e)).transpose()? })
+        let summary = root.child("summary");
+        let count = summary.and_then(|summary| summary.child("resources_configured")?.text("number"));
+        Ok(Document {
+            status: tool_status(root)?,
+            body: summary.map(|e| status(root, e)).transpose()?,
+            counted: count.and_then(|number| number.parse().ok()),
+        })
     })
 }
 

@@ -18,6 +18,10 @@ impl CibVersions {
     pub(crate) fn of(cib: &str) -> Self {
         Self { feature_set: version(cib, FEATURE_SET), schema: version(cib, SCHEMA) }
     }
+
+    pub(crate) fn is_newer_than(&self, tools: &Self) -> bool {
+        self.schema > tools.schema || self.feature_set > tools.feature_set
+    }
 }
 
 fn version(cib: &str, attribute: &str) -> Option<Vec<u32>> {

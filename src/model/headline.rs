@@ -40,6 +40,7 @@ pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Caveat {
     IgnoredFindings(usize),
+    UnlistedResources,
     /// With its description.
     UnusableTool(String),
     Recorded,
@@ -51,6 +52,7 @@ impl fmt::Display for Caveat {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::IgnoredFindings(number) => write!(f, "{} ignored", count(*number, "finding")),
+            Self::UnlistedResources => f.write_str("resource list incomplete"),
             Self::UnusableTool(description) => f.write_str(description),
             Self::Recorded => f.write_str("DRBD and Corosync not recorded"),
             Self::CheckPending => write!(f, "{NOT_CHECKED} yet"),
@@ -72,7 +74,9 @@ pub(crate) fn caveats(cluster: &Cluster) -> Vec<Caveat> {
         _ => None,
     };
     let ignored = cluster.ignored_findings().count();
-    (ignored > 0).then_some(Caveat::IgnoredFindings(ignored)).into_iter().chain(of_check).collect()
+    let is_cut_short = cluster.unlisted_resources() > 0 && cluster.verdict() != Verdict::Unknown;
+    let of_findings = (ignored > 0).then_some(Caveat::IgnoredFindings(ignored));
+    [of_findings, is_cut_short.then_some(Caveat::UnlistedResources), of_check].into_iter().flatten().collect()
 }
 
 fn summary(cluster: &Cluster, now: Stamp) -> Text {

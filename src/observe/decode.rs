@@ -335,7 +335,7 @@ impl FeedDecoder {
                 Some(failure) => Observed::NoPacemaker(failure),
                 None => Observed::Pacemaker(Arc::new(status)),
             };
-            return vec![running, observed];
+            return vec![running, Observed::UnlistedResources(document.unlisted_resources()), observed];
         }
         let status = document.status.as_ref();
         let errors: Vec<_> = status.iter().flat_map(|status| &status.errors).map(AsRef::as_ref).collect();

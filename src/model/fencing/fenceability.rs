@@ -146,6 +146,7 @@ impl Cluster {
         let Some(status) = self.state().status.as_deref() else { return false };
         status.options.fencing_enabled == Some(true)
             && !status.primitives().any(Primitive::is_fence_device)
+            && self.unlisted_resources() == 0
             && !self.has_watchdog_fencing()
     }
 

@@ -1,5 +1,6 @@
 //! Whether the nodes have sent all their data once. Until then, a missing finding means nothing.
 
+use crate::model::units::count;
 use crate::model::{Cluster, DrbdMode, Feed, View};
 
 impl Cluster {
@@ -13,8 +14,17 @@ impl Cluster {
         connected.filter(|(_, view)| !is_complete(view)).map(|(node, _)| node.as_str()).collect()
     }
 
-    /// Names those nodes, if the verdict needs their data.
+    /// How many resources the status counts, but does not list.
+    pub(in crate::model) fn unlisted_resources(&self) -> usize {
+        let source = self.state().source.as_ref().and_then(|(node, _)| self.views().get(node));
+        source.map_or(0, |view| view.unlisted_resources)
+    }
+
+    /// What the verdict needs and lacks: resources in the status, or the data of those nodes.
     pub(in crate::model) fn incomplete_data(&self) -> Option<String> {
+        if let unlisted @ 1.. = self.unlisted_resources() {
+            return Some(format!("{} counted, but not listed: use `crm_mon --inactive`", count(unlisted, "resource")));
+        }
         let nodes = self.needs_complete_data.then(|| self.incomplete_nodes())?;
         (!nodes.is_empty()).then(|| format!("data of {} incomplete", nodes.join(", ")))
     }

@@ -50,6 +50,8 @@ macro_rules! facts {
             Tickets(TicketStates),
             /// The operations in the Pacemaker status that have no result yet.
             RunningOperations(Vec<RunningOperation>),
+            /// How many resources the Pacemaker status counts, but does not list.
+            UnlistedResources(usize),
             /// The CIB on the disk, while Pacemaker does not run; `None`: the node has none that the user may read.
             LastCib(Option<LastCib>),
             /// Events of DRBD were lost: its status is unknown until the next one.
@@ -78,7 +80,8 @@ macro_rules! facts {
                     $( Self::$fact(_) => Some(Feed::$feed), )+
                     Self::Contact(_) | Self::Ended(..) | Self::Copies(..) => None,
                     // These come with a status or a failure, which counts as the update.
-                    Self::Tickets(_) | Self::RunningOperations(_) | Self::LastCib(_) => None,
+                    Self::Tickets(_) | Self::RunningOperations(_) | Self::UnlistedResources(_) => None,
+                    Self::LastCib(_) => None,
                     Self::Hello(feed, _)
                     | Self::Beat(feed)
                     | Self::ToolFailed(feed, ..)

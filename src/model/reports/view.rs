@@ -71,6 +71,8 @@ pub struct View {
     pub(in crate::model) last_cib: Option<crate::model::LastCib>,
     pub(in crate::model) tickets: Option<crate::model::TicketStates>,
     pub(in crate::model) running_operations: Vec<crate::model::RunningOperation>,
+    /// How many resources its status counts, but does not list.
+    pub(in crate::model) unlisted_resources: usize,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
     pub latency_trail: BTreeMap<(crate::model::NodeId, u32), Vec<u32>>,
     /// How far its clock is ahead of hatui's, in milliseconds: of the last two reports the one with the smaller delay.
@@ -254,6 +256,7 @@ impl View {
             }
             Observed::Tickets(tickets) => self.tickets = Some(Arc::clone(tickets)),
             Observed::RunningOperations(running) => self.running_operations.clone_from(running),
+            Observed::UnlistedResources(count) => self.unlisted_resources = *count,
             Observed::LastCib(cib) => self.last_cib = *cib,
             Observed::DrbdLost => self.latest.drbd = None,
             Observed::DrbdMode(mode) => {

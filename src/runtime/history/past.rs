@@ -15,6 +15,10 @@ use crate::wire::{Exit, NodeKey};
 
 const TOOL_TIMEOUT: Duration = Duration::from_secs(20);
 
+/// The fixes for a CIB that `crm_mon` cannot read.
+const NEWER_TOOLS: &str = "use a host with a Pacemaker as new as that of the cluster";
+const VERIFY: &str = "find the invalid part with `crm_verify -V --xml-file FILE`";
+
 pub(crate) struct PastCluster {
     pub(crate) app: App,
     pub(crate) node: MonitoredNode,
@@ -45,10 +49,11 @@ impl PastCluster {
             let shift = TimeShift { recorded: at, present: Clock::start().now() };
             let text = shift.dated(&history.document(state, &tools));
             let cib = RecordedCib::new(&key, &shift.to_present(&text)).map_err(|why| no_memory_file(&why))?;
-            let status = shift.to_past(
-                &read_status(&Transport::Recorded(cib.clone()), &state.source.file, wait.unwrap_or(TOOL_TIMEOUT))
-                    .await?,
-            );
+            let is_newer = CibVersions::of(&history.document(state, &CibVersions::default())).is_newer_than(&tools);
+            let fix = if is_newer { NEWER_TOOLS } else { VERIFY };
+            let reader = Transport::Recorded(cib.clone());
+            let status =
+                shift.to_past(&read_status(&reader, &state.source.file, fix, wait.unwrap_or(TOOL_TIMEOUT)).await?);
             (
                 ClusterKind::Real,
                 Transport::Recorded(cib.with_record(&text, &status).map_err(|why| no_memory_file(&why))?),
@@ -90,14 +95,8 @@ fn no_memory_file(why: &std::io::Error) -> UserError {
     UserError::outside("cannot hand the CIB to Pacemaker's tools", why.to_string(), "check that /proc is mounted")
 }
 
-async fn read_status(transport: &Transport, file: &str, limit: Duration) -> Result<String, UserError> {
-    let unreadable = |cause: String| {
-        UserError::outside(
-            format!("crm_mon of this host cannot read {file}"),
-            cause,
-            "use a host with a Pacemaker as new as that of the cluster",
-        )
-    };
+async fn read_status(transport: &Transport, file: &str, fix: &str, limit: Duration) -> Result<String, UserError> {
+    let unreadable = |cause: String| UserError::outside(format!("crm_mon of this host cannot read {file}"), cause, fix);
     let connection = transport.connect(TOOL_TIMEOUT).await.map_err(|error| unreadable(error.0))?;
     let command = tool_path("crm_mon").args(RecordedCib::STATUS_OPTIONS);
     let mut finished = connection.run_attended(&command, Lane::Command, limit).await;

@@ -219,6 +219,18 @@ fn status_comes_from_a_pasted_cib_with_a_newer_schema_and_from_the_xml_of_crm_mo
 }
 
 #[test]
+fn only_a_newer_cib_gets_the_advice_to_use_a_newer_pacemaker() {
+    if !has_tools() {
+        return;
+    }
+    let invalid = running_db().replace("<resources>", "<resources><nonsense/>");
+    for (schema, fix) in [("pacemaker-3.2", "crm_verify"), ("pacemaker-9.9", "as new as")] {
+        let output = run(&Home::new("intake-invalid"), "status|--from|-", invalid.replace("pacemaker-3.2", schema));
+        assert!(output.err.contains(fix), "{}{}", output.out, output.err);
+    }
+}
+
+#[test]
 fn times_are_read_as_the_tools_print_them_and_unclear_ones_are_refused() {
     let home = Home::new("intake-times");
     let log = failure_after("2021-12-17T08:03:32Z a") + &failure_after("2021-12-18T01:00:00Z a");
