@@ -7,15 +7,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::coverage::times_off;
 use super::downtime::{DowntimeOnset, Interruption, MissingRecord, NEVER, ServiceDowntime, TimeSpan};
-use super::occurrence::{
-    NodeNews, Occurrence, OccurrenceKind, PlannedAction, PlannedVerb, SchedulingNews, end_of_second,
-};
+use super::occurrence::{Occurrence, OccurrenceKind, PlannedVerb, SchedulingNews, end_of_second};
 use super::story::IncidentKind;
 use super::time_set::TimeSet;
-use super::timeline::{MOST_COMPARED, REACTION, SAME_TIME, Timeline};
-use super::uptime::{PastService, ServiceKind, silence_before};
+use super::timeline::{REACTION, Timeline};
+use super::uptime::{ServiceKind, silence_before};
 use super::{Incident, Records, presence};
 use crate::model::NodeName;
+use crate::model::outage::downtime::TimeRange;
 use crate::wire::Stamp;
 
 /// The longest time from a stop to the start elsewhere.
@@ -26,9 +25,6 @@ const SHORTEST_DETOUR: Duration = Duration::from_secs(5);
 
 /// The usual time from a failure to the stop or the fencing that it leads to, at the most.
 const PROMPT_REACTION: Duration = Duration::from_secs(10);
-
-/// A downtime that is recorded for this long is worth a figure, also if the rest of it is unknown.
-const SHORTEST_PART: Duration = Duration::from_mins(1);
 
 pub(super) struct BlindSpots<'a> {
     timeline: &'a Timeline,
@@ -42,11 +38,10 @@ pub(super) struct BlindSpots<'a> {
     blind: TimeSet,
     /// Whether the cluster seems to have nodes that no record names.
     pub(super) lacks_nodes: bool,
-    records_end: Stamp,
 }
 
 impl<'a> BlindSpots<'a> {
-    pub(super) fn of(records: &Records, timeline: &'a Timeline, records_end: Stamp) -> Self {
+    pub(super) fn of(records: &Records, timeline: &'a Timeline) -> Self {
         let running: BTreeMap<_, _> = timeline
             .pacemaker_logs
             .keys()
@@ -61,7 +56,7 @@ impl<'a> BlindSpots<'a> {
         let between_inputs = between_inputs(timeline);
         let blind = TimeSet::of(unlogged.values().flat_map(TimeSet::spans).chain(unnamed))
             .without(between_inputs.spans().chain(logged_by_dc(timeline, &running)));
-        Self { timeline, unlogged, without_logs, between_inputs, blind, lacks_nodes, records_end }
+        Self { timeline, unlogged, without_logs, between_inputs, blind, lacks_nodes }
     }
 
     /// The nodes whose logs lack a notable part of these times.
@@ -92,140 +87,79 @@ impl<'a> BlindSpots<'a> {
         }
     }
 
-    /// The time that lies within a downtime by all its bounds.
-    fn core_of(&self, downtime: &ServiceDowntime) -> TimeSpan {
-        let to = downtime.back.as_ref().map_or(self.records_end, |(back, _)| back.earliest);
-        TimeSpan { from: downtime.began.latest, to }
-    }
-
     /// Only the node itself logs that its writes go on.
     fn doubt_freeze(&self, freeze: &mut ServiceDowntime) {
-        let core = self.core_of(freeze);
-        let last_line = self.timeline.logged.get(&freeze.from_node).and_then(|lines| lines.last());
-        if self.timeline.holes.overlap(&freeze.from_node, core)
-            || freeze.interruption == Interruption::Frozen && last_line < Some(&core.to.before(REACTION))
-        {
-            freeze.mark_unknown(MissingRecord::End);
+        let core = core_of(freeze);
+        let last_line = self.timeline.logged.get(&freeze.from_node).and_then(|lines| lines.last().copied());
+        if self.timeline.holes.overlap(&freeze.from_node, core) {
+            freeze.mark_unknown(MissingRecord::ANY_END);
+        } else if freeze.interruption == Interruption::Frozen && last_line < Some(core.to.before(REACTION)) {
+            freeze.mark_unknown(MissingRecord::End(TimeRange::between(last_line.unwrap_or_default(), NEVER)));
         }
     }
 
-    /// A service that seems down can have run meanwhile.
+    /// A service is known to be down only until the first moment at which it can have started without a record.
     fn doubt_course(&self, downtime: &mut ServiceDowntime, cause: IncidentKind) {
-        let core = self.core_of(downtime);
+        let core = core_of(downtime);
+        let first_blind = self.blind.within(core).next().map(|span| span.from);
+        let Some((back, _)) = &mut downtime.back else {
+            let shown_until = first_blind.unwrap_or(core.from).min(self.planned_start(downtime).unwrap_or(NEVER));
+            return downtime.mark_unknown(MissingRecord::End(TimeRange::between(shown_until, NEVER)));
+        };
+        back.earliest = first_blind.unwrap_or(back.earliest);
+        let end = *back;
         // Before a monitor has failed, the cluster starts the service nowhere else.
         let is_noticed_late = downtime.onset == DowntimeOnset::FailedMonitor;
-        let likely =
-            if is_noticed_late { core } else { TimeSpan { from: core.from.min(downtime.likely.from), ..core } };
-        let unseen = self.unseen_run(downtime, likely).filter(|_| cause != IncidentKind::AllNodesLost);
-        let first_blind = self.blind.within(core).next().map(|span| span.from);
-        if (unseen.is_some() || downtime.back.is_none())
-            && self.lacks_planned_start(downtime, unseen.unwrap_or(core.to))
-        {
-            downtime.mark_unknown(MissingRecord::End);
-        } else if unseen.is_some() && self.may_have_run_on(downtime) {
-            downtime.mark_unknown(MissingRecord::Fencing);
-        } else if let Some(unseen) = unseen {
-            let missing = match &downtime.back {
-                _ if unseen.since(core.from) >= SHORTEST_PART => MissingRecord::After(unseen),
-                Some((back, _)) => MissingRecord::Before(back.latest),
-                None => MissingRecord::Course,
-            };
-            downtime.mark_unknown(missing);
-        } else if let Some(((back, _), first_blind)) = downtime.back.as_mut().zip(first_blind) {
-            back.earliest = first_blind;
+        let from = if is_noticed_late { core.from } else { core.from.min(downtime.likely.from) };
+        if cause != IncidentKind::AllNodesLost && self.hides_run(downtime, TimeSpan { from, ..core }) {
+            downtime.mark_unknown(MissingRecord::End(end));
         }
     }
 
-    /// The first moment from which a run without a record is as likely as a downtime.
-    fn unseen_run(&self, downtime: &ServiceDowntime, time: TimeSpan) -> Option<Stamp> {
-        self.blind.within(time).next()?;
+    /// Whether a run without a record is as likely in this time as a downtime.
+    fn hides_run(&self, downtime: &ServiceDowntime, time: TimeSpan) -> bool {
+        if !self.blind.overlaps(time) {
+            return false;
+        }
         let calls = self.timeline.between(time.from, time.to).iter();
         let actions = calls.filter(|known| known.agent_call().is_some_and(|call| !call.only_checks()));
         let busy = actions.map(|action| TimeSpan { from: action.earliest.unwrap_or(action.at), to: action.at });
         let idle = TimeSet::of(self.blind.within(time)).without(busy);
-        let unseen = idle.spans().find(|span| match &downtime.back {
-            None => span.length() >= SAME_TIME,
-            // After a failure, a restart on the same node is the usual recovery.
-            Some((_, node)) if *node == downtime.from_node && downtime.onset != DowntimeOnset::FailedMonitor => {
-                span.length() >= SHORTEST_DETOUR
-            }
+        // After a failure, a restart on the same node is the usual recovery.
+        let can_be_detour = downtime.onset != DowntimeOnset::FailedMonitor
+            && downtime.back.as_ref().is_some_and(|(_, node)| *node == downtime.from_node);
+        idle.spans().any(|span| {
             // The first input has only the last operations of the time before it.
-            Some(_) if Some(&span.to) <= self.timeline.transitions.first() && self.without_logs.overlaps(*span) => {
-                span.length() >= SHORTEST_DETOUR
-            }
-            Some(_) => {
-                span.length() >= LONGEST_MOVE || self.without_logs.within(*span).any(|part| part.length() >= REACTION)
-            }
-        });
-        unseen.map(|span| span.from)
-    }
-
-    /// A node that is lost and not fenced can have been cut off, and run its services on.
-    fn may_have_run_on(&self, downtime: &ServiceDowntime) -> bool {
-        let node = &downtime.from_node;
-        let mut later = self.timeline.between(downtime.began.earliest, NEVER).iter();
-        downtime.onset == DowntimeOnset::NodeLoss
-            && downtime.back.is_none()
-            && !self.timeline.has_log(node, downtime.began.latest)
-            && !later.any(|next| matches!(next.news_of(node), Some(NodeNews::Fenced { is_done: true, .. })))
-    }
-
-    /// The last decision about a service that is down, with the position of its run.
-    fn last_plan(&self, downtime: &ServiceDowntime, until: Stamp) -> Option<(usize, &PlannedAction)> {
-        let service = self.service_of(downtime)?;
-        let runs = self.timeline.runs.until(until).iter().enumerate();
-        let in_force = self.timeline.runs.until(downtime.likely.from).len().saturating_sub(1);
-        runs.skip(in_force).rev().take(MOST_COMPARED).find_map(|(position, run)| {
-            let plan = run.log.as_ref()?.plan.iter().filter(|action| service.has(&action.resource));
-            let plan = plan.filter(|action| {
-                service.kind != ServiceKind::Promotable || action.is_promoted || action.verb == PlannedVerb::Promote
-            });
-            Some((position, plan.max_by_key(|action| action.verb == PlannedVerb::Promote)?))
+            let is_before_inputs =
+                Some(&span.to) <= self.timeline.transitions.first() && self.without_logs.overlaps(span);
+            span.length() >= if can_be_detour || is_before_inputs { SHORTEST_DETOUR } else { LONGEST_MOVE }
+                || self.without_logs.within(span).any(|part| part.length() >= REACTION)
         })
     }
 
-    /// Whether the scheduler has asked for a start before `until`, and no record shows that it did not happen.
-    fn lacks_planned_start(&self, downtime: &ServiceDowntime, until: Stamp) -> bool {
-        let Some((position, action)) = self.last_plan(downtime, until) else { return false };
-        let Some((run, later_runs)) = self.timeline.runs.all[position..].split_first() else { return false };
-        let at = run.at;
-        if action.reason.as_deref() == Some("no quorum") {
-            // The DC of a partition with quorum would have planned the start.
-            return later_runs.last().is_some_and(|last| last.input.node != run.input.node && !last.has_input);
-        }
-        let serves = !action.is_blocked && action.verb != PlannedVerb::Demote;
-        let Some(target) = action.to.as_ref().filter(|_| serves) else { return false };
-        let is_target_unlogged = self.is_unlogged(target, TimeSpan { from: at, to: until.min(at + LONGEST_MOVE) });
-        let is_replaced = later_runs.first().is_some_and(|next| next.input.node == run.input.node);
-        let mut awaits_fencing = false;
-        let end = until.min(at.max(downtime.began.latest) + LONGEST_MOVE);
-        for later in self.timeline.between(at.before(SAME_TIME), end) {
-            match &later.what {
-                OccurrenceKind::Node(_, NodeNews::WillBeFenced { .. }) => awaits_fencing = true,
-                OccurrenceKind::Node(_, NodeNews::Fenced { is_done: true, .. }) => awaits_fencing = false,
-                _ if later.at <= at => {}
-                OccurrenceKind::Operation(call) if call.is_failure() && call.node == *target => return false,
-                OccurrenceKind::Node(node, NodeNews::Lost) if node == target => return false,
-                _ if is_replaced && !is_target_unlogged && ends_transition(later) => return false,
-                _ => {}
+    /// The time of the last decision about a service that stays down, if a start without a record can have followed.
+    fn planned_start(&self, downtime: &ServiceDowntime) -> Option<Stamp> {
+        let Timeline { services, occurrences, members, .. } = self.timeline;
+        let (_, services) = services.iter().rfind(|(since, _)| *since <= downtime.began.latest)?;
+        let service = services.iter().find(|service| service.id == downtime.service)?;
+        let since = downtime.likely.from.before(LONGEST_MOVE);
+        occurrences.iter().rev().take_while(|known| known.at >= since).find_map(|known| match &known.what {
+            OccurrenceKind::Operation(call)
+                if call.is_failure() && !call.only_checks() && service.has(&call.resource) =>
+            {
+                Some(None)
             }
-        }
-        // A plan from long before the downtime was for an earlier start, and a fresh one is still being carried out.
-        !awaits_fencing
-            && (action.from.is_some() || at >= downtime.began.earliest)
-            && downtime.began.earliest.since(at) <= LONGEST_MOVE
-            && (is_target_unlogged || until.since(at) > SAME_TIME)
-    }
-
-    fn service_of(&self, downtime: &ServiceDowntime) -> Option<&PastService> {
-        let (_, services) = self.timeline.services.iter().rfind(|(since, _)| *since <= downtime.began.latest)?;
-        services.iter().find(|service| service.id == downtime.service)
-    }
-
-    /// Whether neither its log nor the inputs show all operations of a node in a time.
-    fn is_unlogged(&self, node: &NodeName, time: TimeSpan) -> bool {
-        let mut parts = self.unlogged.get(node).into_iter().flat_map(|times| times.within(time));
-        parts.any(|part| self.between_inputs.within(part).next() != Some(part))
+            OccurrenceKind::Scheduling(SchedulingNews::Planned(action)) if service.has(&action.resource) => {
+                let is_of_role = action.is_promoted || action.verb == PlannedVerb::Promote;
+                let starts = action.to.is_some() && !action.is_blocked && action.verb != PlannedVerb::Demote;
+                // A partition with quorum plans the start.
+                let is_left_to_others = action.reason.as_deref() == Some("no quorum")
+                    && members.iter().any(|node| !self.timeline.has_log(node, known.at));
+                (is_of_role || service.kind != ServiceKind::Promotable)
+                    .then_some(known.earliest.filter(|_| starts || is_left_to_others))
+            }
+            _ => None,
+        })?
     }
 
     /// A service can have failed or begun to stop before the first record of its downtime.
@@ -253,11 +187,7 @@ impl<'a> BlindSpots<'a> {
                     && silence_before(timeline, began.latest, span).is_some();
                 is_blind && !is_first_fault && cause != IncidentKind::AllNodesLost
             }
-            DowntimeOnset::Operation => {
-                // The log of the DC stands in only for a node that has no results of its own.
-                let is_delegated = timeline.transitions.is_empty() && !timeline.pacemaker_logs.contains_key(node);
-                self.is_unlogged(node, before) && (is_blind || !is_delegated)
-            }
+            DowntimeOnset::Operation => is_blind && self.unlogged.get(node).is_some_and(|times| times.overlaps(before)),
         };
         if is_doubtful {
             downtime.began.earliest = from.before(REACTION).max(downtime.ran_since).min(began.earliest);
@@ -265,12 +195,9 @@ impl<'a> BlindSpots<'a> {
     }
 }
 
-fn ends_transition(occurrence: &Occurrence) -> bool {
-    match &occurrence.what {
-        OccurrenceKind::Operation(call) => call.is_failure(),
-        OccurrenceKind::Scheduling(SchedulingNews::Aborted { .. }) | OccurrenceKind::Node(_, NodeNews::Lost) => true,
-        _ => false,
-    }
+/// The time that lies within a downtime by all its bounds.
+fn core_of(downtime: &ServiceDowntime) -> TimeSpan {
+    TimeSpan { from: downtime.began.latest, to: downtime.back.as_ref().map_or(NEVER, |(back, _)| back.earliest) }
 }
 
 fn logged_time(timeline: &Timeline, node: &NodeName) -> TimeSet {
@@ -311,12 +238,10 @@ fn between_inputs(timeline: &Timeline) -> TimeSet {
 /// From each logged run to the next run, as far as the log of its node goes.
 fn logged_by_dc(timeline: &Timeline, running: &BTreeMap<&NodeName, TimeSet>) -> Vec<TimeSpan> {
     let runs = &timeline.runs.all;
-    // Only the plans show what other nodes do.
-    if runs.iter().filter_map(|run| run.log.as_ref()).all(|log| log.plan.is_empty()) {
-        return Vec::new();
-    }
     let ends = runs.iter().skip(1).map(|run| run.at).chain([NEVER]);
-    let spans = runs.iter().zip(ends).filter(|(run, _)| run.log.is_some()).filter_map(|(run, to)| {
+    let logged =
+        runs.iter().zip(ends).filter(|(run, _)| run.log.is_some() && timeline.initiators.contains(&run.input.node));
+    let spans = logged.filter_map(|(run, to)| {
         running.get(&run.input.node)?.within(TimeSpan { from: run.at, to }).next().filter(|span| span.from == run.at)
     });
     spans.collect()

@@ -5,8 +5,7 @@
 
 use core::time::Duration;
 
-use super::changes::{ChangeOrigin, InputChange};
-use super::inputs::{attribute_change, failure_expired};
+use super::changes::ChangeOrigin;
 use super::occurrence::{
     AbortTrigger, AgentCall, CallTask, NodeNews, Occurrence, OccurrenceKind, PlannedAction, SchedulingNews,
     end_of_second,
@@ -14,7 +13,7 @@ use super::occurrence::{
 use super::runs::{InputNumber, SchedulerRun, is_same_input};
 use super::story::IncidentKind;
 use super::timeline::{AT_ONCE, REACTION, SAME_TIME, Timeline};
-use crate::model::{LeftoverKind, Text};
+use crate::model::Text;
 use crate::wire::Stamp;
 
 /// The most runs that are followed back from one.
@@ -59,57 +58,19 @@ struct Suspect<'a> {
 
 /// What the scheduler reacts to, in the form in which inputs tell it.
 pub(super) fn trigger_of(occurrence: &Occurrence) -> Option<Occurrence> {
-    let change = match &occurrence.what {
-        OccurrenceKind::Operation(call) => return call.is_failure().then(|| occurrence.clone()),
+    use NodeNews::{Apart, DaemonFailed, Joined, Lost, QuorumLost, Shutdown, WillBeFenced};
+    match &occurrence.what {
+        OccurrenceKind::Operation(call) => call.is_failure().then(|| occurrence.clone()),
         OccurrenceKind::Changed(_)
         | OccurrenceKind::Node(
             _,
-            NodeNews::Lost
-            | NodeNews::Apart
-            | NodeNews::Joined
-            | NodeNews::Shutdown
-            | NodeNews::QuorumLost
-            | NodeNews::WillBeFenced { .. }
-            | NodeNews::DaemonFailed { .. },
-        ) => return Some(occurrence.clone()),
-        OccurrenceKind::AttributeSet(write) => attribute_change(write.node.as_str(), &write.name, write.to.as_deref())?,
-        OccurrenceKind::Scheduling(news) => logged_change(news)?,
-        _ => return None,
-    };
-    let what = OccurrenceKind::Changed(change);
-    Some(Occurrence { at: occurrence.at, earliest: occurrence.earliest, what, source: occurrence.source.clone() })
-}
-
-fn logged_change(news: &SchedulingNews) -> Option<InputChange> {
-    Some(match news {
-        SchedulingNews::Aborted { trigger: AbortTrigger::Configuration, change, .. } => {
-            let detail = change.as_ref().map(|change| format!(": {change}")).unwrap_or_default();
-            let is_own = detail.contains("last-lrm-refresh")
-                || detail.split([' ', '.', '\'']).any(|id| LeftoverKind::of(id) == Some(LeftoverKind::DrbdHandler));
-            let change = InputChange::of_configuration(format!("the configuration changed{detail}"));
-            if is_own { change.by_cluster() } else { change }
+            Lost | Apart | Joined | Shutdown | QuorumLost | WillBeFenced { .. } | DaemonFailed { .. },
+        ) => Some(occurrence.clone()),
+        OccurrenceKind::Scheduling(SchedulingNews::Trigger(change)) => {
+            Some(Occurrence { what: OccurrenceKind::Changed(change.clone()), ..occurrence.clone() })
         }
-        SchedulingNews::Aborted { trigger: AbortTrigger::Ticket, .. } => {
-            InputChange::new(IncidentKind::TicketChanged, None, "a ticket was granted or revoked".to_owned())
-        }
-        SchedulingNews::Planned(action) if action.reason.as_deref() == Some("resource definition change") => {
-            InputChange::of_configuration(format!("the definition of {} changed", action.resource))
-        }
-        SchedulingNews::RecheckTimer => {
-            let text = "the recheck timer ran out, probably at the date of a rule".to_owned();
-            InputChange::new(IncidentKind::DateReached, None, text).by_cluster()
-        }
-        SchedulingNews::FailureExpired { resource, node } => failure_expired(resource, node.as_str()),
-        SchedulingNews::FailureCleared { resource, node } => {
-            let text = format!("{resource} was cleaned up on {node}");
-            InputChange::new(IncidentKind::FailureCleared, Some(resource), text)
-        }
-        SchedulingNews::ActiveTwice { resource } => {
-            let text = format!("{resource} was active on more than one node");
-            InputChange::new(IncidentKind::ActiveTwice, Some(resource), text)
-        }
-        _ => return None,
-    })
+        _ => None,
+    }
 }
 
 impl Occurrence {

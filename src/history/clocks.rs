@@ -10,7 +10,6 @@ mod summer_time;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use hatui_parsers::history::meaning::Meaning;
 use jiff::tz::TimeZone;
 
 use self::local_times::{NodeCalendar, anchors, has_local_times};
@@ -134,12 +133,11 @@ impl<'a> DatedLogs<'a> {
         dated
     }
 
-    /// Without the oldest lines, if files have too many in the period.
+    /// Without the oldest lines, if files have too many in the period. Routine lines do not count.
     pub(super) fn within_limit(records: &'a Records, period: Period, zone: &TimeZone) -> Self {
         let mut dated = Self::of(records, zone);
         let lines = dated.logs.iter().flat_map(|log| &log.lines);
-        let reported =
-            lines.filter(|line| !matches!(line.message, None | Some(Meaning::Warning(_) | Meaning::Requested { .. })));
+        let reported = lines.filter(|line| line.message.is_some_and(|message| !message.is_background()));
         let mut times: Vec<_> = reported
             .map(|line| line.at)
             .filter(|at| (period.first_record()..=period.last_record()).contains(at))

@@ -72,7 +72,7 @@ first_time() { grep -a -m 1 -oE '^([A-Z][a-z]{2} +[0-9]+ [0-9:.]+|[0-9-]+T[0-9:.
 routine='pacemaker-based +\[[0-9]+\] \([a-z_]+|rsc_action_default|unassign_resource|recurring_op_for_active|attrd_cib_callback'
 candidates() {
   grep -avE "($routine)\)[[:blank:]]+info: " | grep -aF -e "$phrases" |
-    grep -aE "^([A-Z][a-z][a-z] +[0-9]+ )?[^ ]+ (\[[0-9]+\] )?[^ ]* +($programs|[^ (]+\([^ ]+\))[ :[]"
+    grep -aE "^([A-Z][a-z][a-z] +[0-9]+ )?[^ ]+ (\[[0-9]+\] )?[^ ]* +($programs|[^ (]+\([^ ]+\))[ :[]|^[^ (]+\([^ ]+\)[:[]"
 }
 # The lines that can have a meaning, each cut at its first secret.
 wanted() {

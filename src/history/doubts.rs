@@ -40,7 +40,7 @@ impl RecordDoubt {
                     ended.earliest = ended.earliest.before(error);
                     ended.latest = ended.latest + error;
                 }
-                _ if downtime.missing.is_none() => downtime.mark_unknown(MissingRecord::Course),
+                _ if downtime.missing.is_none() => downtime.mark_unknown(MissingRecord::ANY_END),
                 _ => {}
             }
         }

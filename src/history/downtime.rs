@@ -86,18 +86,17 @@ pub(super) enum DowntimeOnset {
 }
 
 /// Why the length of an interruption is unknown.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy)]
 pub(super) enum MissingRecord {
     Beginning,
-    End,
-    /// Its node was lost, and may have run it on.
-    Fencing,
-    /// The service may have run on a node whose records of that time are missing.
-    Course,
-    /// The same, but only from this time on.
-    After(Stamp),
-    /// The same, but it has a recorded start at this time.
-    Before(Stamp),
+    /// It failed or its node was lost, and it may have run on.
+    Stop,
+    /// It ran again within these bounds. The later one can be [`NEVER`].
+    End(TimeRange),
+}
+
+impl MissingRecord {
+    pub(super) const ANY_END: Self = Self::End(TimeRange { earliest: Stamp::from_secs(0), latest: NEVER });
 }
 
 #[derive(Debug, Clone)]
@@ -149,7 +148,7 @@ impl ServiceDowntime {
     pub(super) fn recorded_span(&self) -> Option<TimeSpan> {
         match self.missing {
             None => Some(self.span()),
-            Some(MissingRecord::After(to)) => Some(TimeSpan { to, ..self.span() }),
+            Some(MissingRecord::End(end)) => Some(TimeSpan { from: self.began.latest, to: end.earliest }),
             Some(_) => None,
         }
     }
@@ -173,10 +172,15 @@ impl ServiceDowntime {
         self.measured.or_else(|| self.back.as_ref().map(|(ended, _)| Downtime::of(self.began, *ended)))
     }
 
+    /// The lower bound of its length.
+    pub(crate) fn least(&self) -> Duration {
+        self.length().map(Downtime::least).or(self.recorded_span().map(TimeSpan::length)).unwrap_or_default()
+    }
+
     /// The upper bound of its length, which also some interruptions of unknown length have.
     pub(crate) fn most(&self) -> Option<Duration> {
         match self.missing {
-            Some(MissingRecord::Before(start)) => Some(start.since(self.began.earliest)),
+            Some(MissingRecord::End(end)) if end.latest < NEVER => Some(end.latest.since(self.began.earliest)),
             _ => self.length().map(Downtime::most),
         }
     }
@@ -185,39 +189,39 @@ impl ServiceDowntime {
         self.length().map(|bounds| self.span().length().max(bounds.least()).min(bounds.most()))
     }
 
-    /// Whether the records leave much more time open than they show.
-    fn is_vague(&self) -> bool {
-        self.length().is_some_and(|bounds| bounds.most() > self.span().length() + LONGEST_GUESS)
+    /// Its place among others, the worst last. One without an end counts as the longest.
+    pub(super) fn gravity(&self) -> impl Ord + use<> {
+        (!self.is_frozen(), self.likeliest().or(self.most()).unwrap_or(Duration::MAX))
+    }
+
+    /// The likeliest length, unless the records leave much more time open than they show.
+    fn figure(&self) -> Option<Duration> {
+        self.likeliest().filter(|length| self.most() <= Some(*length + LONGEST_GUESS))
     }
 
     /// `web down 12 s`.
     pub(crate) fn short(&self) -> String {
-        let service = &self.service;
         let state = if self.is_frozen() { "frozen" } else { "down" };
-        match (self.measured, self.likeliest()) {
-            (Some(measured), _) => format!("{service} {state} {measured}"),
-            (_, Some(length)) if self.is_vague() => format!("{service} {state} {} or more", length_text(length)),
-            (_, Some(length)) => format!("{service} {state} {}", length_text(length)),
-            _ if self.missing == Some(MissingRecord::Fencing) => format!("{service} possibly down"),
-            _ if self.missing.is_none() => format!("{service} {state} to the end of the records"),
-            _ => match (self.recorded_span(), self.most()) {
-                (Some(part), _) => format!("{service} {state} {} or more", length_text(part.length())),
-                (_, Some(most)) => format!("{service} {state} at most {}", length_text(rounded_up(most))),
-                _ => format!("{service} {state} for an unknown time"),
-            },
-        }
+        let length = match (self.measured, self.figure(), self.most()) {
+            (Some(measured), ..) => measured.to_string(),
+            (_, Some(length), _) => length_text(length),
+            _ if self.least().as_secs() > 0 => format!("at least {}", length_text(self.least())),
+            (.., Some(most)) => format!("at most {}", length_text(rounded_up(most))),
+            _ if matches!(self.missing, Some(MissingRecord::Stop)) => return format!("{} possibly down", self.service),
+            _ => "for an unknown time".to_owned(),
+        };
+        format!("{} {state} {length}", self.service)
     }
 
     /// `web down 12 s (9–15 s)`.
     pub(crate) fn summary(&self) -> String {
-        match self.length() {
-            Some(_) if self.is_measured() => format!("{} (measured)", self.short()),
-            Some(bounds) if self.is_vague() => format!("{} (up to {})", self.short(), length_text(bounds.most())),
-            Some(bounds) if bounds.least() < bounds.most() => {
-                format!("{} ({})", self.short(), bounds_text(bounds))
-            }
-            _ => self.short(),
-        }
+        let bounds = match (self.figure().and(self.length()), self.most()) {
+            _ if self.is_measured() => "measured".to_owned(),
+            (Some(bounds), _) if bounds.least() < bounds.most() => bounds_text(bounds),
+            (None, Some(most)) if self.least().as_secs() > 0 => format!("up to {}", length_text(rounded_up(most))),
+            _ => return self.short(),
+        };
+        format!("{} ({bounds})", self.short())
     }
 
     pub(crate) fn description(&self) -> String {
@@ -226,12 +230,9 @@ impl ServiceDowntime {
         if let Some(missing) = self.missing {
             let reason = match missing {
                 MissingRecord::Beginning => "the records lack its stop",
-                MissingRecord::Fencing => "no record shows that this node was off",
-                MissingRecord::End if self.is_frozen() => "the records lack the end of the freeze",
-                MissingRecord::End => "the records lack its next start",
-                MissingRecord::Course | MissingRecord::After(_) | MissingRecord::Before(_) => {
-                    "it may have run again while records are missing"
-                }
+                MissingRecord::Stop => "no stop or fencing shows that it did not run on",
+                MissingRecord::End(end) if end.latest < NEVER => "it may have run again while records are missing",
+                MissingRecord::End(_) => "its end is not in the records",
             };
             return format!("{summary}, last on {from}: {reason}");
         }
@@ -293,11 +294,8 @@ impl Incident {
         self.downtimes.is_empty() && (self.has_open_plan || self.cause.kind == IncidentKind::AllNodesLost)
     }
 
-    /// The longest downtime, or one without an end.
     pub(crate) fn worst_downtime(&self) -> Option<&ServiceDowntime> {
-        self.downtimes
-            .iter()
-            .max_by_key(|down| (!down.is_frozen(), down.likeliest().or(down.most()).unwrap_or(Duration::MAX)))
+        self.downtimes.iter().max_by_key(|down| down.gravity())
     }
 
     /// The worst downtime, and how many other services were interrupted.

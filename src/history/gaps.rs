@@ -1,11 +1,11 @@
 //! What the records lack. Without it, "no incident" would say too much.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::runs::{SchedulerRun, is_same_input};
 use super::timeline::Timeline;
 use super::{History, Records, TimeSpan};
-use crate::model::units::{count, list};
+use crate::model::units::list;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
@@ -39,7 +39,6 @@ pub(super) fn find(records: &Records, timeline: &Timeline, history: &History) ->
         }
     }
     gaps.extend(holes(timeline, history));
-    gaps.extend(unknown_downtimes(history));
     gaps.into_iter().map(Text::from).chain(timeline.gaps.iter().cloned()).collect()
 }
 
@@ -56,16 +55,6 @@ fn holes(timeline: &Timeline, history: &History) -> Vec<String> {
     let more = holes.count();
     texts.extend((more > 0).then(|| format!("more holes in the logs: {more}")));
     texts
-}
-
-fn unknown_downtimes(history: &History) -> Option<String> {
-    let all = history.incidents.iter().flat_map(|incident| &incident.downtimes);
-    let unknown: Vec<_> = all.filter(|down| down.missing.is_some()).collect();
-    let services: BTreeSet<_> = unknown.iter().map(|down| down.service.as_str()).collect();
-    let services = list(&services.into_iter().collect::<Vec<_>>());
-    (!unknown.is_empty()).then(|| {
-        format!("{} of unknown length: the totals of {services} can be too low", count(unknown.len(), "outage"))
-    })
 }
 
 /// The inputs of one node that the records lack.

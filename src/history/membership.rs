@@ -140,9 +140,9 @@ impl Timeline {
 
     /// Whether the fencing of a node was decided before a time, and is carried out after it.
     pub(super) fn awaits_fencing(&self, node: &NodeName, at: Stamp) -> bool {
-        let earlier = self.between(at.before(SCHEDULER_DELAY), at).iter().filter_map(|known| known.news_of(node));
+        let earlier = self.between(at.before(SPLIT_DECIDED), at).iter().filter_map(|known| known.news_of(node));
         // A node that the cluster uses again is fenced for another reason.
-        let later = self.between(at, at + SCHEDULER_DELAY).iter().take_while(|known| {
+        let later = self.between(at, at + SPLIT_DECIDED).iter().take_while(|known| {
             !known
                 .agent_call()
                 .is_some_and(|call| call.node == *node && matches!(call.task, CallTask::Probe | CallTask::Start))

@@ -15,6 +15,7 @@
 //! - **A missing record makes a figure vaguer.** `holes.rs` finds the holes in logs, `uptime/signs.rs` ends a downtime
 //!   at any sign that the service ran, and `blind_spots.rs` widens or withdraws each figure that an unrecorded
 //!   operation could change. `measured.rs` prefers the stopwatch, and `totals.rs` adds up.
+//! - **Repeats are folded** (`repeats.rs`), after each has got its figure.
 //! - **`replication`** says when the redundancy was back, and whether writes were frozen.
 //! - **A wording is one row** in `parsers/src/history/meaning`; the filter on the nodes is made from the same rows.
 //!   `log_reader` reads each line with its neighbours. A warning without a row is kept: `warnings.rs` folds it and
@@ -53,6 +54,7 @@ mod period;
 mod presence;
 mod recorded_time;
 mod records;
+mod repeats;
 mod replication;
 mod runs;
 mod sentences;
@@ -136,18 +138,20 @@ impl History {
         records.put_in_order(period);
         let mut timeline = timeline::Timeline::of(&mut records, period, &zone);
         if timeline.services.is_empty() {
-            timeline.services.push((Stamp::from_secs(0), uptime::PastService::all_logged(&timeline.occurrences)));
+            timeline.services.push((Stamp::from_secs(0), uptime::PastService::all_logged(&timeline)));
         }
         let mut incidents = incidents::find(&timeline);
         let recorded = recorded_span(&timeline, &incidents);
         let since = period.since.unwrap_or(recorded.from.min(period.until.unwrap_or(recorded.from)));
         let until = period.until.unwrap_or(recorded.to.max(since));
-        let blind_spots = blind_spots::BlindSpots::of(&records, &timeline, recorded.to);
-        blind_spots.doubt(&mut incidents);
+        let blind_spots = blind_spots::BlindSpots::of(&records, &timeline);
         for incident in &mut incidents {
             timeline.doubts.iter().for_each(|doubt| doubt.weaken(incident));
         }
+        blind_spots.doubt(&mut incidents);
+        let mut incidents = repeats::join_series(incidents, &timeline, TimeSpan { from: since, to: until });
         let warnings = warnings::distribute(&timeline.warnings, &mut incidents, &(since..=until));
+        incidents.iter_mut().for_each(repeats::fold_story);
         let outside = incidents.extract_if(.., |incident| incident.ended() < since || incident.began > until).collect();
         let mut history = Self {
             cluster: timeline.cluster.clone(),
@@ -190,7 +194,7 @@ impl History {
 
     /// What an incident comes to, with a label for each line.
     pub(crate) fn results(&self, incident: &Incident) -> Vec<(&'static str, String)> {
-        let mut lines: Vec<_> = incident.downtimes.iter().map(|down| ("Downtime", down.description())).collect();
+        let mut lines: Vec<_> = repeats::downtime_texts(incident).map(|text| ("Downtime", text)).collect();
         if incident.has_unknown_downtime() {
             let reason = if incident.has_open_plan {
                 "lack the result of the scheduler's decision"

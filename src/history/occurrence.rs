@@ -26,6 +26,8 @@ pub(super) struct Occurrence {
     pub(super) earliest: Option<Stamp>,
     pub(super) what: OccurrenceKind,
     pub(super) source: RecordName,
+    /// Whether it is an operation that only other lines imply, without the line of its result.
+    pub(super) is_implied: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,8 +36,6 @@ pub(super) enum OccurrenceKind {
     Node(NodeName, NodeNews),
     Drbd(Box<DrbdRecord>),
     Scheduling(SchedulingNews),
-    /// The attribute manager has changed a value. Fail counts and `shutdown` are left out.
-    AttributeSet(Box<AttributeWrite>),
     /// Corosync has waited this long for the token.
     TokenLost(Option<Duration>),
     Changed(InputChange),
@@ -93,30 +93,14 @@ pub(super) enum NodeNews {
 /// Why the scheduler ran, and what it decided. The DC logs a trigger, then the findings and the plan, then `Saved`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum SchedulingNews {
-    /// The controller wants a new transition. `change` is `ID doing create NAME=VALUE` or `deletion of ELEMENT`.
-    Aborted {
-        trigger: AbortTrigger,
-        reason: Text,
-        change: Option<Text>,
-    },
-    /// The recheck timer has woken the scheduler, so nothing but the time has changed.
-    RecheckTimer,
-    FailureExpired {
-        resource: Text,
-        node: NodeName,
-    },
-    /// A cleanup or a refresh has erased the history of a resource.
-    FailureCleared {
-        resource: Text,
-        node: NodeName,
-    },
+    /// The controller wants a new transition.
+    Aborted(AbortTrigger),
+    /// What the scheduler reacts to, in the form in which inputs tell it.
+    Trigger(InputChange),
     /// The fail count has reached `migration-threshold`. Reported once, although each later run logs it again.
     ThresholdReached {
         resource: Text,
         node: NodeName,
-    },
-    ActiveTwice {
-        resource: Text,
     },
     Planned(Box<PlannedAction>),
     Saved {
@@ -141,16 +125,6 @@ pub(super) struct PlannedAction {
     pub(super) is_promoted: bool,
     /// Whether it is an instance of a clone.
     pub(super) is_instance: bool,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct AttributeWrite {
-    pub(super) node: NodeName,
-    pub(super) name: Text,
-    /// `None`: it was not set.
-    pub(super) from: Option<Text>,
-    /// `None`: it is deleted.
-    pub(super) to: Option<Text>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -184,9 +158,21 @@ pub(super) enum CallResult {
 }
 
 impl Occurrence {
+    pub(super) fn new(earliest: Option<Stamp>, at: Stamp, what: OccurrenceKind, source: &RecordName) -> Self {
+        Self { at, earliest, what, source: source.clone(), is_implied: false }
+    }
+
+    /// Whether this can be the result of an implied operation. The line about its failure can be missing.
+    pub(super) fn confirms(&self, implied: &AgentCall) -> bool {
+        self.agent_call().filter(|_| !self.is_implied).is_some_and(|call| {
+            (call.task, &call.resource, &call.node) == (implied.task, &implied.resource, &implied.node)
+                && (call.is_failure() || !implied.is_failure())
+        })
+    }
+
     /// One of which only the second is known.
-    pub(super) fn in_second(at: Stamp, what: OccurrenceKind, source: RecordName) -> Self {
-        Self { at: end_of_second(at), earliest: Some(Stamp::from_secs(at.secs())), what, source }
+    pub(super) fn in_second(at: Stamp, what: OccurrenceKind, source: &RecordName) -> Self {
+        Self::new(Some(Stamp::from_secs(at.secs())), end_of_second(at), what, source)
     }
 }
 

@@ -167,7 +167,7 @@ impl Records {
             let what =
                 OccurrenceKind::fenced(&fencing.target, fencing.delegate.as_deref(), &fencing.client, fencing.is_done);
             let source = RecordName { node: node.clone(), file: Text::new("fence history") };
-            self.fencings.push(Occurrence::in_second(at, what, source));
+            self.fencings.push(Occurrence::in_second(at, what, &source));
         }
     }
 

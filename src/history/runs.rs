@@ -7,6 +7,7 @@ use super::causes::trigger_of;
 use super::occurrence::{
     AbortTrigger, NodeNews, Occurrence, OccurrenceKind, PlannedAction, RecordName, SchedulingNews,
 };
+use super::story::IncidentKind;
 use super::timeline::{MOST_COMPARED, SAME_TIME, SCHEDULER_DELAY};
 use crate::model::NodeName;
 use crate::wire::Stamp;
@@ -68,9 +69,9 @@ pub(super) fn is_same_input(one: &RecordName, other: &RecordName) -> bool {
 }
 
 /// Whether a node that has just started only logs what it has found in the cluster.
-fn is_catching_up(occurrence: &Occurrence, starts: &BTreeMap<&NodeName, Stamp>) -> bool {
-    matches!(occurrence.what, OccurrenceKind::Node(_, NodeNews::Joined) | OccurrenceKind::AttributeSet(_))
-        && starts.get(&occurrence.source.node).is_some_and(|start| occurrence.at.since(*start) <= CATCHING_UP)
+fn is_catching_up(trigger: &Occurrence, starts: &BTreeMap<&NodeName, Stamp>) -> bool {
+    matches!(trigger.trigger_kind(), IncidentKind::NodeJoined | IncidentKind::AttributeChanged)
+        && starts.get(&trigger.source.node).is_some_and(|start| trigger.at.since(*start) <= CATCHING_UP)
 }
 
 impl SchedulerRuns {
@@ -83,13 +84,11 @@ impl SchedulerRuns {
             if let OccurrenceKind::Node(node, NodeNews::Started) = &occurrence.what {
                 starts.insert(node, occurrence.at);
             }
-            if !is_catching_up(occurrence, &starts) {
-                triggers.extend(trigger_of(occurrence));
-            }
+            triggers.extend(trigger_of(occurrence).filter(|trigger| !is_catching_up(trigger, &starts)));
             let OccurrenceKind::Scheduling(news) = &occurrence.what else { continue };
             let log = logs.entry(&occurrence.source.node).or_default();
             match news {
-                SchedulingNews::Aborted { trigger, .. } => log.reasons.push(*trigger),
+                SchedulingNews::Aborted(trigger) => log.reasons.push(*trigger),
                 SchedulingNews::Planned(action) => log.plan.push(PlannedAction::clone(action)),
                 SchedulingNews::Saved { transition, file } => {
                     triggers.retain(|trigger| occurrence.at.since(trigger.at) <= SCHEDULER_DELAY);

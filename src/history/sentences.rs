@@ -1,8 +1,8 @@
 //! The sentence of each occurrence, and of a cause.
 
 use super::occurrence::{
-    AgentCall, AttributeWrite, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, PlannedAction, PlannedVerb,
-    SchedulingNews, is_daemon,
+    AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, PlannedAction, PlannedVerb, SchedulingNews,
+    is_daemon,
 };
 use super::story::{FirstCause, Sentence};
 use crate::model::units::list;
@@ -15,8 +15,11 @@ impl Occurrence {
             OccurrenceKind::Operation(call) => call_text(call),
             OccurrenceKind::Node(node, news) => node_text(node, news, reporter),
             OccurrenceKind::Drbd(record) => record.text(reporter),
-            OccurrenceKind::Scheduling(news) => scheduling_text(news),
-            OccurrenceKind::AttributeSet(write) => attribute_text(write),
+            OccurrenceKind::Scheduling(SchedulingNews::Planned(action)) => plan_text(action),
+            OccurrenceKind::Scheduling(SchedulingNews::ThresholdReached { resource, node }) => {
+                format!("{resource} reached its migration-threshold on {node}")
+            }
+            OccurrenceKind::Scheduling(_) => format!("the scheduler ran on {reporter}"),
             OccurrenceKind::TokenLost(_) => format!("Corosync on {reporter} noticed that a node does not answer"),
             OccurrenceKind::Changed(change) => change.text.to_string(),
         })
@@ -40,6 +43,7 @@ impl FirstCause {
             clauses.ran_because.iter().map(|(task, change)| format!("; the {} ran because {change}", task.word())),
         );
         text.extend(clauses.has_lost_quorum.then_some("; the cluster lost quorum"));
+        text.extend((clauses.repeats > 0).then(|| format!("; {} times", clauses.repeats + 1)));
         if clauses.ran_twice.is_empty() {
             return text;
         }
@@ -94,6 +98,9 @@ fn node_text(node: &NodeName, news: &NodeNews, reporter: &NodeName) -> String {
             let action = if is_reboot { "reboot" } else { "shut down" };
             format!("{node} was asked to {action}: {detail}")
         }
+        NodeNews::DaemonFailed { .. } if news.is_own_fencing() => {
+            format!("Pacemaker ended on {node}, because that node was reported as fenced")
+        }
         NodeNews::DaemonFailed { daemon, reason } => format!("{daemon} ended on {node}: {reason}"),
         NodeNews::ResetsItself { reason } if reason.contains(" requested a ") => {
             format!("{node} was fenced by a message on its SBD disk ({reason})")
@@ -121,35 +128,6 @@ fn node_text(node: &NodeName, news: &NodeNews, reporter: &NodeName) -> String {
     }
 }
 
-fn scheduling_text(news: &SchedulingNews) -> String {
-    match news {
-        SchedulingNews::Aborted { reason, change: Some(change), .. } => {
-            format!("{}: {}", reason.to_lowercase(), change_text(change))
-        }
-        SchedulingNews::Aborted { reason, .. } => format!("the transition was aborted: {reason}"),
-        SchedulingNews::RecheckTimer => "the recheck timer started the scheduler".to_owned(),
-        SchedulingNews::FailureExpired { resource, node } => {
-            format!("the failure of {resource} on {node} expired (failure-timeout)")
-        }
-        SchedulingNews::FailureCleared { resource, node } => format!("{resource} was cleaned up on {node}"),
-        SchedulingNews::ThresholdReached { resource, node } => {
-            format!("{resource} reached its migration-threshold on {node}")
-        }
-        SchedulingNews::ActiveTwice { resource } => format!("{resource} was active on more than one node"),
-        SchedulingNews::Planned(action) => plan_text(action),
-        SchedulingNews::Saved { transition: Some(number), file } => {
-            format!("the scheduler calculated transition {number} from {file}")
-        }
-        SchedulingNews::Saved { file, .. } => format!("the scheduler calculated a transition from {file}"),
-    }
-}
-
-/// `ID doing modify NAME=VALUE` becomes `NAME=VALUE (ID)`.
-fn change_text(change: &str) -> String {
-    let pair = change.split_once(" doing ").and_then(|(id, rest)| Some(format!("{} ({id})", rest.split_once(' ')?.1)));
-    pair.unwrap_or_else(|| change.to_owned())
-}
-
 fn plan_text(action: &PlannedAction) -> String {
     let verb = match action.verb {
         PlannedVerb::Start => "start",
@@ -170,12 +148,4 @@ fn plan_text(action: &PlannedAction) -> String {
     let decision = if action.is_blocked { "could not" } else { "decided to" };
     let reason = action.reason.as_ref().map(|reason| format!(", due to {reason}")).unwrap_or_default();
     format!("the scheduler {decision} {verb} {}{place}{reason}", action.resource)
-}
-
-fn attribute_text(AttributeWrite { node, name, from, to }: &AttributeWrite) -> String {
-    match (from, to) {
-        (Some(from), Some(to)) => format!("the attribute {name} of {node} changed from {from} to {to}"),
-        (None, Some(to)) => format!("the attribute {name} of {node} was set to {to}"),
-        (_, None) => format!("the attribute {name} of {node} was deleted"),
-    }
 }

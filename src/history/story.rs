@@ -46,6 +46,8 @@ pub(super) struct CauseClauses {
     /// The operation that failed, and the change for which it ran.
     pub(super) ran_because: Option<(CallTask, Text)>,
     pub(super) has_lost_quorum: bool,
+    /// How often the same happened again.
+    pub(super) repeats: usize,
     /// The services that ran on both sides of a separation.
     pub(super) ran_twice: BTreeSet<String>,
 }

@@ -4,6 +4,7 @@ use core::ops::Range;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
+use hatui_parsers::history::meaning::Meaning;
 use jiff::tz::TimeZone;
 
 use super::clocks::{DatedLogs, NodeClocks, corrected};
@@ -31,6 +32,12 @@ pub(super) const REACTION: Duration = Duration::from_secs(30);
 
 /// How much later than a log an input can show a change of the membership: a DC is elected, and a transition ends.
 pub(super) const SCHEDULER_DELAY: Duration = Duration::from_mins(2);
+
+/// How far two clocks can be apart if the records have nothing to compare them by.
+const UNCORRECTED: Duration = Duration::from_mins(10);
+
+/// What stands before the id of a node without a known name. No name has a space.
+pub(super) const UNNAMED: &str = "node ";
 
 /// The most occurrences that are compared with one. An archive could have a million in one second.
 pub(super) const MOST_COMPARED: usize = 5000;
@@ -60,6 +67,10 @@ pub(super) struct Timeline {
     /// The time that the logs with lines of Pacemaker cover.
     pub(super) pacemaker_logs: BTreeMap<NodeName, TimeSpan>,
     pub(super) holes: LogHoles,
+    /// The nodes whose logs show which operations they initiate as the DC.
+    pub(super) initiators: BTreeSet<NodeName>,
+    /// The resources that the fencer has logged as its devices.
+    pub(super) fence_devices: BTreeSet<Text>,
     /// What was in maintenance from a time on.
     pub(super) maintenance: BTreeMap<Stamp, MaintenanceScope>,
 }
@@ -69,14 +80,14 @@ impl Timeline {
     pub(super) fn of(records: &mut Records, period: Period, zone: &TimeZone) -> Self {
         let mut timeline = Self { period, members: records.members.clone(), ..Self::default() };
         let dated = DatedLogs::within_limit(records, period, zone);
-        let others = log_reader::OtherRecords::of(&dated, records.cibs.iter().any(|cib| cib.is_input));
-        let clocks = timeline.read_logs(dated, &others, period);
+        let clocks = timeline.read_logs(dated, records.cibs.iter().any(|cib| cib.is_input));
         for (node, begin) in &timeline.logs_begin {
             // On a node itself, all logs are read, and a quiet one is complete too.
             if let Some(now) = records.nodes.get(node).and_then(|own| own.now) {
                 timeline.pacemaker_logs.entry(node.clone()).or_insert(TimeSpan { from: *begin, to: now }).to = now;
             }
         }
+        timeline.drop_implied(|_| true);
         timeline.runs = SchedulerRuns::in_logs(&timeline.occurrences);
         for cib in &mut records.cibs {
             cib.at = cib.at.map(|at| corrected(at, clocks.get(&cib.source.node).map_or(0, |clock| clock.lead_at(at))));
@@ -89,6 +100,7 @@ impl Timeline {
             correct_recorded(occurrence, &clocks);
         }
         timeline.merge(recorded, SCHEDULER_DELAY);
+        timeline.drop_implied(Occurrence::is_from_input);
         timeline.order_handovers();
         timeline.holes = LogHoles::of(&timeline);
         timeline.drop_remote_stops();
@@ -99,17 +111,23 @@ impl Timeline {
         timeline
     }
 
-    fn read_logs(&mut self, mut dated: DatedLogs<'_>, others: &log_reader::OtherRecords, period: Period) -> NodeClocks {
+    fn read_logs(&mut self, mut dated: DatedLogs<'_>, has_inputs: bool) -> NodeClocks {
+        let mut lines = dated.logs.iter().flat_map(|log| &log.lines).filter_map(|line| line.message);
+        let has_named_members = has_inputs || lines.any(log_reader::names_member);
         // Of two logs with the same line, that with the exact time counts.
         dated.logs.sort_by_key(|log| log.lines.iter().all(|line| line.at.micros() % 1_000_000 == 0));
         for mut log in dated.logs {
             let node = &log.source.node;
             let times: BTreeSet<_> = log.lines.iter().map(|line| line.at).collect();
-            log.lines.retain(|line| (period.first_record()..=period.last_record()).contains(&line.at));
-            let mut content = log_reader::read(&log.lines, &log.source, others);
+            log.lines.retain(|line| (self.period.first_record()..=self.period.last_record()).contains(&line.at));
+            let mut content = log_reader::read(&log.lines, &log.source, has_named_members);
             if content.occurrences.iter().any(is_by_pacemaker) {
                 self.add_pacemaker_log(node, &times);
             }
+            if log.lines.iter().any(|line| matches!(line.message, Some(Meaning::Initiated { .. }))) {
+                self.initiators.insert(node.clone());
+            }
+            self.fence_devices.append(&mut content.fence_devices);
             self.logged.entry(node.clone()).or_default().extend(times);
             self.warnings.append(&mut content.warnings);
             self.merge(content.occurrences, SAME_TIME);
@@ -158,7 +176,7 @@ impl Timeline {
 
     fn logged_members(&self) -> BTreeSet<NodeName> {
         let named = self.occurrences.iter().filter_map(|occurrence| match &occurrence.what {
-            OccurrenceKind::Node(node, _) => Some(node),
+            OccurrenceKind::Node(node, _) if !node.as_str().starts_with(UNNAMED) => Some(node),
             _ => None,
         });
         named.chain(self.pacemaker_logs.keys()).cloned().collect()
@@ -186,12 +204,10 @@ impl Timeline {
 
     /// The CIB has no duration for the start of a connection to a Remote node, so there it seems to end when it began.
     fn is_start_in_progress(&self, new: &Occurrence) -> bool {
+        let mut later = self.between(new.at, new.at + REACTION * 2).iter().filter(|known| !known.is_implied);
         new.agent_call().is_some_and(|call| call.task == CallTask::Start)
             && new.is_from_input()
-            && self
-                .between(new.at, new.at + REACTION * 2)
-                .iter()
-                .any(|known| known.earliest.is_some_and(|began| began <= new.at) && known.what.is_like(&new.what))
+            && later.any(|known| known.earliest.is_some_and(|began| began <= new.at) && known.what.is_like(&new.what))
     }
 
     /// Adds what is not there yet. `delay`: how late this record can tell news of a node.
@@ -202,7 +218,7 @@ impl Timeline {
             let around = self.positions(from, new.at + SAME_TIME);
             // Who has lost whom decides a split.
             let needs_reporter = delay == SAME_TIME && !is_call;
-            let twins = self.occurrences[around].iter_mut();
+            let twins = self.occurrences[around].iter_mut().filter(|known| known.is_implied == new.is_implied);
             let twins = twins.filter(|known| {
                 known.what.is_like(&new.what) && (!needs_reporter || known.source.node == new.source.node)
             });
@@ -215,6 +231,37 @@ impl Timeline {
         self.occurrences.append(&mut added);
         self.occurrences.sort_by_key(|occurrence| occurrence.at);
     }
+
+    /// Drops each implied operation whose result is among these occurrences. Logs end and pause at any line, so that is
+    /// decided for each operation, and not for its node.
+    fn drop_implied(&mut self, is_candidate: impl Fn(&Occurrence) -> bool) {
+        let mut is_paired = vec![false; self.occurrences.len()];
+        // The nodes whose clocks agree with that of the DC.
+        let mut in_step = BTreeSet::new();
+        for margin in [SAME_TIME, UNCORRECTED] {
+            let is_exact = margin == SAME_TIME;
+            for (position, implied) in self.occurrences.iter().enumerate().filter(|(_, known)| known.is_implied) {
+                let Some(call) = implied.agent_call().filter(|call| is_exact || !in_step.contains(&call.node)) else {
+                    continue;
+                };
+                let from = implied.earliest.unwrap_or(implied.at.before(REACTION));
+                let result = self.positions(from.before(margin), implied.at + margin).find(|other| {
+                    let result = &self.occurrences[*other];
+                    // Several lines mention one failure. A wrong clock shows only where two logs have the same time.
+                    result.confirms(call)
+                        && is_candidate(result)
+                        && (!is_paired[*other] || call.is_failure())
+                        && (is_exact
+                            || self.has_log(&implied.source.node, result.at)
+                            || self.has_log(&call.node, implied.at))
+                });
+                result.into_iter().flat_map(|result| [result, position]).for_each(|one| is_paired[one] = true);
+                in_step.extend(result.filter(|_| is_exact).map(|_| &call.node));
+            }
+        }
+        let mut is_paired = is_paired.into_iter();
+        self.occurrences.retain(|occurrence| is_paired.next() == Some(false) || !occurrence.is_implied);
+    }
 }
 
 fn is_by_pacemaker(occurrence: &Occurrence) -> bool {
@@ -222,7 +269,6 @@ fn is_by_pacemaker(occurrence: &Occurrence) -> bool {
         occurrence.what,
         OccurrenceKind::Operation(_)
             | OccurrenceKind::Scheduling(_)
-            | OccurrenceKind::AttributeSet(_)
             | OccurrenceKind::Node(_, NodeNews::Started | NodeNews::Fenced { .. })
     )
 }

@@ -42,7 +42,7 @@ pub(crate) struct ServiceTotal {
     pub(crate) down: Duration,
     pub(crate) frozen: Duration,
     /// The percentage of the time with a known state in which it ran and could write; `None`: that time is too short,
-    /// or none of its outages has a known length.
+    /// or an outage has an unknown length.
     pub(crate) availability: Option<f64>,
     /// The whole period, oldest first.
     pub(crate) lane: Vec<LaneSpan>,
@@ -152,13 +152,9 @@ fn claims(
     if let Some(life) = life.filter(|life| downtimes.iter().all(|down| down.span().from > life.known_since)) {
         unknown.push(TimeSpan { from: period.from, to: life.known_since });
     }
-    let records_end = missing.last().filter(|last| last.to == period.to).map_or(NEVER, |last| last.from);
     for downtime in downtimes {
         unknown.extend(downtime.missing.map(|_| downtime.span()));
-        let Some(mut span) = downtime.recorded_span() else { continue };
-        if span.to == NEVER {
-            span.to = records_end;
-        }
+        let Some(span) = downtime.recorded_span() else { continue };
         claims.push(LaneSpan { span, state: if downtime.is_frozen() { LaneState::Frozen } else { LaneState::Down } });
     }
     claims.extend(unknown.into_iter().map(|span| LaneSpan { span, state: LaneState::Unknown }));
@@ -198,11 +194,12 @@ impl ServiceTotal {
         let down = time_in(&lane, LaneState::Down);
         let frozen = time_in(&lane, LaneState::Frozen);
         let known = down + frozen + time_in(&lane, LaneState::Up);
-        let is_telling = outages.is_empty() || !(down + frozen).is_zero() && known >= SHORTEST_SAMPLE;
+        let unknown_outages = outages.iter().filter(|outage| outage.missing.is_some()).count();
+        let is_telling = outages.is_empty() || unknown_outages == 0 && known >= SHORTEST_SAMPLE;
         Self {
             service: service.clone(),
             outages: outages.len(),
-            unknown_outages: outages.iter().filter(|outage| outage.missing.is_some()).count(),
+            unknown_outages,
             down,
             frozen,
             availability: percent_without(down + frozen, known).filter(|_| is_telling),
@@ -213,7 +210,8 @@ impl ServiceTotal {
     /// `down 74 s, frozen 40 s`.
     pub(crate) fn downtime_text(&self) -> String {
         let times = [("down", self.down), ("frozen", self.frozen)].into_iter().filter(|(_, time)| !time.is_zero());
-        let mut parts: Vec<_> = times.map(|(state, time)| format!("{state} {}", length_text(time))).collect();
+        let bound = if self.unknown_outages > 0 { "at least " } else { "" };
+        let parts: Vec<_> = times.map(|(state, time)| format!("{state} {bound}{}", length_text(time))).collect();
         if parts.is_empty() {
             let text = match self.availability {
                 _ if self.outages > 0 => "downtime unknown",
@@ -222,11 +220,12 @@ impl ServiceTotal {
             };
             return text.to_owned();
         }
-        if self.unknown_outages > 0 {
-            parts.push(format!("{} of unknown length", count(self.unknown_outages, "outage")));
-        }
-        let remark = if self.availability.is_none() { "; records too short for a percentage" } else { "" };
-        parts.join(", ") + remark
+        let remark = match self.unknown_outages {
+            0 if self.availability.is_some() => String::new(),
+            0 => "; records too short for a percentage".to_owned(),
+            unknown => format!(", {} of unknown length", count(unknown, "outage")),
+        };
+        parts.join(", ") + &remark
     }
 
     /// `99.982 %`. Only figures close to 100 need all their digits.

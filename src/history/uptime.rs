@@ -8,13 +8,13 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) use loss_time::{longest_pause, silence_before};
-pub(super) use services::{PastService, ServiceKind, is_named_like_fence_device};
+pub(super) use services::{PastService, ServiceKind};
 
-use super::downtime::{DowntimeOnset, Interruption, LikelyTime, ServiceDowntime};
+use super::downtime::{DowntimeOnset, Interruption, LikelyTime, MissingRecord, ServiceDowntime};
 use super::occurrence::{
     AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, SchedulingNews, end_of_second,
 };
-use super::timeline::Timeline;
+use super::timeline::{SAME_TIME, Timeline};
 use crate::model::outage::downtime::TimeRange;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
@@ -25,6 +25,9 @@ const CLOCK_MARGIN: Duration = Duration::from_millis(125);
 /// The interval and the timeout of a monitor, where the records do not have them.
 const USUAL_INTERVAL: Duration = Duration::from_secs(10);
 const USUAL_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// Few monitors have a longer interval than this.
+const LONG_INTERVAL: Duration = Duration::from_mins(2);
 
 /// Whether a resource is known to have stopped. One on a lost node can serve its clients until the fencing.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -73,6 +76,8 @@ pub(super) struct Uptime<'a> {
     apart: BTreeSet<NodeName>,
     /// Whether the records show when the present occurrence began.
     has_beginning: bool,
+    /// Whether they only imply it, so that it can have ended long before its time.
+    is_implied: bool,
     open: BTreeMap<Text, OpenDowntime>,
     pub(super) downtimes: Vec<ServiceDowntime>,
 }
@@ -93,6 +98,7 @@ impl<'a> Uptime<'a> {
             lost: BTreeMap::new(),
             apart: BTreeSet::new(),
             has_beginning: false,
+            is_implied: false,
             open: BTreeMap::new(),
             downtimes: Vec::new(),
         }
@@ -109,6 +115,7 @@ impl<'a> Uptime<'a> {
             self.forget_deleted(*since);
         }
         self.has_beginning = occurrence.earliest.is_some();
+        self.is_implied = occurrence.is_implied;
         match &occurrence.what {
             OccurrenceKind::Node(node, NodeNews::Joined | NodeNews::Started) => {
                 self.lost.remove(node);
@@ -254,7 +261,11 @@ impl<'a> Uptime<'a> {
             }
             CallTask::Stop | CallTask::Demote => {
                 self.failed.remove(&instance);
-                self.remove(service, call, orderly(time, DowntimeOnset::Operation));
+                let mut stop = orderly(time, DowntimeOnset::Operation);
+                if self.is_implied {
+                    stop.time.likeliest = stop.time.likeliest.min(time.earliest + SAME_TIME);
+                }
+                self.remove(service, call, stop);
             }
             CallTask::Migrate => self.add(service, call, time),
             task if task == begins => {
@@ -289,7 +300,7 @@ impl<'a> Uptime<'a> {
         let began = range.latest.before(timeout);
         let usual = began.before(USUAL_INTERVAL);
         if !self.has_beginning && self.serving_since(call).is_none() {
-            range.earliest = range.earliest.min(usual);
+            range.earliest = range.earliest.min(began.before(LONG_INTERVAL));
         }
         if let Some(paused) = self.maintenance_before(call, began) {
             let paused = paused.before(USUAL_INTERVAL).max(self.serving_since(call).unwrap_or_default());
@@ -358,6 +369,13 @@ impl<'a> Uptime<'a> {
     pub(super) fn doubt_downtimes(&mut self) {
         for open in self.open.values_mut() {
             open.stopped = Stopped::Possibly;
+        }
+    }
+
+    /// After the last occurrence. Without a stop or a fencing, a service that failed or was lost can still run.
+    pub(super) fn finish(&mut self) {
+        for open in self.open.values().filter(|open| open.stopped == Stopped::Possibly) {
+            self.downtimes[open.position].mark_unknown(MissingRecord::Stop);
         }
     }
 

@@ -47,6 +47,19 @@ fn each_wording_has_its_meaning() {
 }
 
 #[test]
+fn only_lines_of_a_start_a_stop_or_a_failure_count_for_the_limit_of_lines() {
+    for (line, is_background) in [
+        ("pengine[1]: notice: Calculated transition 5, saving inputs in /x/pe-input-5.bz2", true),
+        ("attrd[1]: notice: Setting load[a]: 1 -> 2", true),
+        ("crmd[1]: notice: Result of monitor operation for db on a: 0 (ok)", true),
+        ("crmd[1]: notice: Result of monitor operation for db on a: not running", false),
+        ("crmd[1]: notice: Result of stop operation for db on a: ok", false),
+    ] {
+        assert_eq!(meanings(&format!("{HEAD}{line}\n"))[0].is_background(), is_background, "{line}");
+    }
+}
+
+#[test]
 fn filter_of_a_node_changes_no_meaning() {
     let log: String = rows().map(|row| row.line).collect();
     let Some(output) = filtered(&log) else { return };
@@ -67,6 +80,12 @@ fn filter_of_a_node_keeps_the_line_and_cuts_its_secret() {
     ];
     let Some(output) = filtered(&lines.map(|line| format!("{HEAD}{line}\n")).concat()) else { return };
     assert!(!output.contains("hunter2") && meanings(&output).len() == lines.len(), "{output}");
+}
+
+#[test]
+fn filter_of_a_node_keeps_the_error_of_an_agent_with_its_tag_first() {
+    let Some(output) = filtered("mysql(db)[1]:\tJan 01 00:20:00  ERROR: no folder\n") else { return };
+    assert!(output.contains("ERROR: no folder"), "{output}");
 }
 
 #[test]

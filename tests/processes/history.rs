@@ -1,6 +1,7 @@
 //! `hatui history` and `--from`, on reports of real clusters and on the demo.
 
 mod causes;
+mod claims;
 mod clocks;
 mod drbd;
 mod figure_law;

@@ -19,6 +19,8 @@ pub enum DrbdEvent {
     Resyncing,
     /// A resync is complete.
     Resynced,
+    /// The resync that has just ended could not copy some blocks.
+    ResyncFailed,
     /// The disk is being attached.
     Attaching,
     /// The local copy is no longer `UpToDate`.
@@ -145,6 +147,9 @@ const MESSAGES: [(&str, DrbdEvent); 8] = [
 ];
 
 pub(super) fn of_message(message: &str) -> Option<DrbdEvent> {
+    if message.split_once(' ').is_some_and(|(_, rest)| rest.starts_with("failed blocks")) {
+        return Some(DrbdEvent::ResyncFailed);
+    }
     let Some(outcome) = message.strip_prefix("Split-Brain detected") else {
         return MESSAGES.iter().find(|(start, _)| message.starts_with(start)).map(|(_, event)| *event);
     };

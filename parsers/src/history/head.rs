@@ -22,12 +22,21 @@ pub struct LogLine<'a> {
 pub fn log_line(line: &str) -> Option<LogLine<'_>> {
     let mut rest = line.trim_ascii_end().trim_start_matches([' ', '\t', '>']);
     for _ in 0..3 {
-        if let Some(line) = plain_line(rest) {
+        if let Some(line) = plain_line(rest).or_else(|| agent_line(rest)) {
             return Some(line);
         }
         rest = without_label(rest)?.trim_ascii_start();
     }
     None
+}
+
+/// In the file of Pacemaker, a resource agent can put its tag first: `IPaddr2(vip)[9]: Dec 27 03:00:00  ERROR: …`.
+fn agent_line(line: &str) -> Option<LogLine<'_>> {
+    let (tag, rest) = line.split_once(':')?;
+    let program = tag.split('[').next().filter(|program| program.ends_with(')') && !program.contains(' '))?;
+    let mut text = rest.trim_ascii_start();
+    let time = take_time(&mut text)?;
+    Some(LogLine { time, host: None, program, level: None, text }.with_bare_text())
 }
 
 /// After `messages:`, `12:`, `12-` and the `12` of `cat -n`.

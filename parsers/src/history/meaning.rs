@@ -66,6 +66,8 @@ pub enum Meaning<'a> {
     FencingReported { target: &'a str, delegate: Option<&'a str>, client: &'a str, is_done: bool },
     /// A program asks the fencer.
     FenceAsked { target: &'a str, client: &'a str },
+    /// The fencer names one of its devices.
+    FenceDevice(&'a str),
     /// A fence agent has ended.
     FenceAgent { target: &'a str, device: &'a str, failure: Option<&'a str> },
     /// A fencing has ended.
@@ -108,6 +110,33 @@ pub enum Meaning<'a> {
     Drbd(DrbdLine<'a>),
     /// Any other warning or error.
     Warning(LogWarning<'a>),
+}
+
+impl Meaning<'_> {
+    /// Whether a cluster can log this for weeks while nothing starts, stops or fails.
+    pub fn is_background(self) -> bool {
+        match self {
+            Self::Result { task, result, .. } | Self::LocalResult { task, result, .. } => {
+                let is_good = ["ok", "promoted", "master"].iter().any(|good| result.eq_ignore_ascii_case(good));
+                task == "probe" || task == "monitor" && is_good
+            }
+            Self::Initiated { task, .. } => task == "monitor",
+            Self::Planned(line) => line.is_blocked,
+            Self::Requested { .. }
+            | Self::FailureRecorded { .. }
+            | Self::TransitionEnded
+            | Self::FenceDevice(_)
+            | Self::Aborted { .. }
+            | Self::RecheckTimer
+            | Self::AttributeSet { .. }
+            | Self::FailureExpired { .. }
+            | Self::HistoryErased(_)
+            | Self::ThresholdReached { .. }
+            | Self::Saved { .. }
+            | Self::Warning(_) => true,
+            _ => false,
+        }
+    }
 }
 
 /// How a daemon has ended.
@@ -263,6 +292,9 @@ static GRAMMARS: &[Grammar] = &[
             "systemd",
             "systemd-logind",
             "systemd-oomd",
+            "systemd-journald",
+            "systemd-networkd",
+            "NetworkManager",
             "shutdown",
             "qemu-ga",
             "multipathd",

@@ -18,6 +18,8 @@ const DRBD_FAULTS: [IncidentKind; 4] =
 #[derive(Default)]
 pub(super) struct ResourcePast {
     last_failure: Option<IncidentMark>,
+    /// Whether its last start or promotion has failed.
+    awaits_start: bool,
     /// When its last operation other than a monitor ended on each node.
     last_actions: BTreeMap<NodeName, Stamp>,
 }
@@ -54,6 +56,9 @@ impl Narrator<'_> {
         };
         if let Some(id) = id {
             self.add_to_story(id, occurrence);
+        }
+        if matches!(call.task, CallTask::Start | CallTask::Promote) {
+            self.resources.entry(call.resource.clone()).or_default().awaits_start = call.is_failure();
         }
     }
 
@@ -115,9 +120,10 @@ impl Narrator<'_> {
         let began = occurrence.earliest.unwrap_or(at);
         let trigger = cause.and_then(|cause| cause.trigger.as_ref());
         let fault = trigger.filter(|trigger| trigger.trigger_kind().is_fault() && trigger.what != occurrence.what);
+        let is_retry = self.resources.get(&call.resource).is_some_and(|past| past.awaits_start);
         let known = owner
             .filter(|id| began.since(self.incidents[*id].ended()) <= SLOW_REACTION)
-            .or_else(|| self.failure_of(&call.resource, at, AT_ONCE))
+            .or_else(|| self.failure_of(&call.resource, began, if is_retry { SLOW_REACTION } else { AT_ONCE }))
             .or_else(|| self.incident_of_fault(fault?));
         let id =
             known.unwrap_or_else(|| self.begin_with(occurrence, IncidentKind::OperationFailed, Some(&call.resource)));
@@ -200,13 +206,7 @@ impl Narrator<'_> {
     ) -> IncidentId {
         let began = occurrence.earliest.unwrap_or(occurrence.at);
         self.recent_of(&[IncidentKind::Unknown], began, AT_ONCE).unwrap_or_else(|| {
-            let text = Text::from(format!("cause unknown: {}", occurrence.sentence().text));
-            let unknown = FirstCause {
-                certainty: CauseCertainty::Unknown,
-                evidence: Some(cause.evidence.clone()),
-                ..FirstCause::stated(IncidentKind::Unknown, Some(&call.resource), text)
-            };
-            self.begin(occurrence.at, unknown)
+            self.begin_unexplained(occurrence, IncidentKind::Unknown, &call.resource, cause.evidence.clone())
         })
     }
 

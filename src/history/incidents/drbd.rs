@@ -37,7 +37,9 @@ fn fault_of(event: DrbdEvent) -> Option<IncidentKind> {
             Some(SplitBrain)
         }
         DrbdEvent::DiskFailed | DrbdEvent::PeerDiskGone => Some(DiskFailed),
-        DrbdEvent::UnrelatedData | DrbdEvent::OutOfSync | DrbdEvent::NoData => Some(DrbdFault),
+        DrbdEvent::UnrelatedData | DrbdEvent::OutOfSync | DrbdEvent::NoData | DrbdEvent::ResyncFailed => {
+            Some(DrbdFault)
+        }
         _ => None,
     }
 }
@@ -64,7 +66,7 @@ impl Narrator<'_> {
             ReplicationLost => {
                 self.incident_of_absence(at).or_else(|| self.recent_of(&[kind, ClusterSplit], at, REACTION))
             }
-            DrbdFault if record.events.contains(&DrbdEvent::NoData) => {
+            DrbdFault if matches!(record.events[..], [DrbdEvent::NoData | DrbdEvent::ResyncFailed]) => {
                 waiting.last().copied().or_else(|| self.recent_of(&[kind], at, SLOW_REACTION))
             }
             // The failure of the second disk is an incident of its own.
@@ -72,18 +74,15 @@ impl Narrator<'_> {
             _ => unrepaired.or_else(|| self.recent_of(&[kind], at, AT_ONCE)),
         };
         let id = known.unwrap_or_else(|| self.begin_with(occurrence, kind, Some(&record.volume.name)));
-        let text = occurrence.sentence().text;
         let incident = &mut self.incidents[id];
         // The peer can log the loss of a disk first, but only its own node knows the reason.
         if record.events.contains(&DrbdEvent::DiskFailed)
             && incident.story.len() == 1
             && at.since(incident.began) < AT_ONCE
         {
-            incident.cause.statement = text.clone();
+            incident.cause.statement = occurrence.sentence().text;
         }
-        if kind == ReplicationLost || incident.story.iter().rev().take(50).all(|known| known.text != text) {
-            self.add_to_story(id, occurrence);
-        }
+        self.add_to_story(id, occurrence);
         id
     }
 

@@ -1,4 +1,4 @@
-//! A fencing from its decision to its result. It is a cause only if someone asked for it, or if nothing came before it.
+//! A fencing from its decision to its result. Its cause is a request or a decision, never the fencing itself.
 
 use super::super::occurrence::{NodeNews, Occurrence, is_daemon};
 use super::super::story::FirstCause;
@@ -6,8 +6,8 @@ use super::super::story::IncidentKind::{Fenced, FencedOnRequest, NodeLost, Opera
 use super::super::uptime::Stopped;
 use super::nodes::{Absence, AbsencePhase};
 use super::{AT_ONCE, IncidentId, Narrator, REACTION, SLOW_REACTION};
-use crate::model::NodeName;
 use crate::model::outage::downtime::TimeRange;
+use crate::model::{NodeName, Text};
 
 /// Whether someone other than the scheduler wants the fencing.
 fn is_requested(news: &NodeNews) -> bool {
@@ -71,6 +71,10 @@ impl Narrator<'_> {
             _ => self.recent_of(&[OperationFailed], at, AT_ONCE),
         });
         known.unwrap_or_else(|| {
+            if kind == Fenced && !matches!(news, NodeNews::WillBeFenced { .. }) {
+                let lack = Text::new("the records lack the decision to fence");
+                return self.begin_unexplained(occurrence, kind, node.as_str(), lack);
+            }
             let id = self.begin_with(occurrence, kind, Some(node.as_str()));
             if kind == Fenced || matches!(news, NodeNews::Fenced { .. }) {
                 self.require_all_logs(id, at);

@@ -18,7 +18,7 @@ use super::changes::InputChange;
 use super::occurrence::{AgentCall, CallTask, Occurrence, OccurrenceKind, PlannedAction, SchedulingNews};
 use super::sentences::connection_text;
 use super::story::{CauseCertainty, FirstCause, Incident, IncidentKind, Redundancy, Sentence};
-use super::timeline::{AT_ONCE, REACTION, Timeline};
+use super::timeline::{AT_ONCE, REACTION, Timeline, UNNAMED};
 use super::uptime::Uptime;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
@@ -84,6 +84,7 @@ pub(super) fn find(timeline: &Timeline) -> Vec<Incident> {
         narrator.uptime.advance(occurrence);
         narrator.read(occurrence);
     }
+    narrator.uptime.finish();
     narrator.finish()
 }
 
@@ -119,7 +120,7 @@ impl<'a> Narrator<'a> {
                 self.note_record(&occurrence.source.node, occurrence);
                 self.read_plan(occurrence, action);
             }
-            OccurrenceKind::Scheduling(_) | OccurrenceKind::AttributeSet(_) => {
+            OccurrenceKind::Scheduling(_) => {
                 self.note_record(&occurrence.source.node, occurrence);
                 if let Some(fault) = trigger_of(occurrence).filter(|trigger| trigger.trigger_kind().is_fault()) {
                     self.incident_of_fault(&fault);
@@ -170,6 +171,13 @@ impl<'a> Narrator<'a> {
         self.begin(occurrence.at, FirstCause::stated(kind, subject, occurrence.sentence().text))
     }
 
+    /// Begins an incident with an occurrence that is only the effect of something.
+    fn begin_unexplained(&mut self, effect: &Occurrence, kind: IncidentKind, subject: &str, lack: Text) -> IncidentId {
+        let cause =
+            FirstCause::stated(kind, Some(subject), format!("cause unknown: {}", effect.sentence().text).into());
+        self.begin(effect.at, FirstCause { certainty: CauseCertainty::Unknown, evidence: Some(lack), ..cause })
+    }
+
     /// Marks a certain cause as inferred.
     fn doubt(&mut self, id: IncidentId, reason: String) {
         let cause = &mut self.incidents[id].cause;
@@ -183,9 +191,18 @@ impl<'a> Narrator<'a> {
     fn require_all_logs(&mut self, id: IncidentId, at: Stamp) {
         let mut present = self.timeline.members.iter().filter(|node| !self.was_away_before(node, id));
         if let Some(node) = present.find(|node| !self.timeline.has_log(node, at)) {
-            let writer = if self.timeline.logged.contains_key(node) { "Pacemaker on " } else { "" };
-            self.doubt(id, format!("no log of {writer}{node} covers that time, and it can have an earlier cause"));
+            self.doubt_without_log(id, node, "there can be an earlier cause");
         }
+    }
+
+    /// Corosync logs only the id of a node, so that a log of that node can be among the records.
+    fn doubt_without_log(&mut self, id: IncidentId, node: &NodeName, consequence: &str) {
+        let lack = match self.timeline.logged.contains_key(node) {
+            _ if node.as_str().starts_with(UNNAMED) => format!("the records do not show which host is {node}"),
+            true => format!("no log of Pacemaker on {node} covers that time"),
+            false => format!("no log of {node} covers that time"),
+        };
+        self.doubt(id, format!("{lack}: {consequence}"));
     }
 
     /// Adds a sentence, and the downtimes that have begun with it.
@@ -200,8 +217,9 @@ impl<'a> Narrator<'a> {
 
     /// The replicas of a bundle are nodes too, but an operator knows them as parts of a service.
     fn is_of_connection(&self, call: &AgentCall) -> bool {
+        let stem = call.resource.rsplit_once('-').map(|(stem, _)| stem);
         self.node_names.contains(call.resource.as_str())
-            && !call.resource.contains("-bundle-")
+            && !self.uptime.services.iter().any(|service| service.is_bundle && Some(service.id.as_str()) == stem)
             && self.uptime.service_of(&call.resource).is_none_or(|service| service.id == call.resource)
     }
 

@@ -292,7 +292,7 @@ impl Narrator<'_> {
                 return self.begin_loss(occurrence, ClusterSplit, node, text);
             }
             let id = self.begin_loss(occurrence, ClusterSplit, reporter, format!("{reporter} was cut off, and fenced"));
-            self.doubt(id, format!("it lost {node}, and then went down itself; no log of {node} covers that time"));
+            self.doubt_without_log(id, node, &format!("{reporter} lost it, and then went down itself"));
             id
         });
         if self.absence_of(reporter).is_none() {
@@ -367,7 +367,7 @@ impl Narrator<'_> {
             }
             let id = self.begin_loss(occurrence, NodeLost, node, format!("{node} was lost"));
             if !self.timeline.has_log(node, at) {
-                self.doubt(id, format!("no log of {node} covers that time: it may have failed, or have been cut off"));
+                self.doubt_without_log(id, node, "it may have failed, or have been cut off");
             }
             self.require_all_logs(id, at);
             id
@@ -405,7 +405,8 @@ impl Narrator<'_> {
     fn read_join(&mut self, occurrence: &Occurrence, node: &NodeName) {
         if let Some(absence) = self.absence_of(node).filter(|_| self.timeline.awaits_fencing(node, occurrence.at)) {
             let incident = &mut self.incidents[absence.incident];
-            incident.add_sentence(occurrence.saying(format!("{node} was back, but its fencing went on")), false);
+            let text = format!("{node} was back, but its fencing went on; fix: delay its start (SBD_DELAY_START)");
+            incident.add_sentence(occurrence.saying(text), false);
             if incident.cause.kind == NodeLost && incident.cause.subject.as_deref() == Some(node.as_str()) {
                 incident.cause.statement = Text::from(format!("{node} was lost, and was back before it was fenced"));
             }

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::super::causes::CallQuestion;
 use super::super::occurrence::{AgentCall, CallResult, CallTask, Occurrence, PlannedAction, PlannedVerb};
 use super::super::timeline::SAME_TIME;
-use super::super::uptime::{ServiceKind, is_named_like_fence_device};
+use super::super::uptime::ServiceKind;
 use super::{IncidentId, Narrator, REACTION};
 use crate::model::NodeName;
 use crate::wire::Stamp;
@@ -32,7 +32,7 @@ impl Narrator<'_> {
         // Without a CIB, a resource that has no result is no known service.
         let is_single = match self.uptime.service_of(&action.resource) {
             Some(service) => service.kind == ServiceKind::Single,
-            None => self.timeline.transitions.is_empty() && !is_named_like_fence_device(&action.resource),
+            None => self.timeline.transitions.is_empty() && !self.timeline.fence_devices.contains(&action.resource),
         };
         let interrupts = match action.verb {
             PlannedVerb::Stop | PlannedVerb::Move | PlannedVerb::Recover | PlannedVerb::Restart => {

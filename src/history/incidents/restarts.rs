@@ -14,6 +14,10 @@ use crate::wire::Stamp;
 impl Narrator<'_> {
     /// `phase`: `Alone` when Pacemaker starts, `Gone` when only the kernel does.
     pub(super) fn read_start(&mut self, occurrence: &Occurrence, node: &NodeName, phase: AbsencePhase) {
+        // A node that starts before its fencing has ended is not back yet.
+        let is_gone = self.absence_of(node).is_some_and(|absence| absence.phase == AbsencePhase::Gone);
+        let phase =
+            if is_gone && self.timeline.awaits_fencing(node, occurrence.at) { AbsencePhase::Gone } else { phase };
         let absence = self.absence_of(node).or_else(|| self.read_unnoticed_end(occurrence, node));
         if let Some(split) = absence.filter(|absence| absence.phase == AbsencePhase::CutOff) {
             self.end_services(node, self.last_alive(node).unwrap_or(split.since).max(split.since), occurrence.at);

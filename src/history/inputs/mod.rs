@@ -72,7 +72,7 @@ impl ReadInput {
 
     /// A change comes before all that happens in its second.
     fn change(&self, at: Stamp, change: InputChange) -> Occurrence {
-        Occurrence { at, earliest: None, what: OccurrenceKind::Changed(change), source: self.source.clone() }
+        Occurrence::new(None, at, OccurrenceKind::Changed(change), &self.source)
     }
 
     fn author(&self) -> String {
@@ -173,9 +173,9 @@ impl InputReader {
             found.push(OccurrenceKind::Node(new.source.node.clone(), NodeNews::QuorumLost));
         }
         found.extend(new.nodes().filter_map(|node| self.read_name(node)));
-        let first = found.into_iter().map(|what| Occurrence { at, earliest: None, what, source: new.source.clone() });
+        let first = found.into_iter().map(|what| Occurrence::new(None, at, what, &new.source));
         let news = new.nodes().filter_map(|node| self.read_node(node, new));
-        first.chain(news.map(|what| Occurrence::in_second(at, what, new.source.clone()))).collect()
+        first.chain(news.map(|what| Occurrence::in_second(at, what, &new.source))).collect()
     }
 
     fn read_name(&mut self, node: CibElement<'_>) -> Option<OccurrenceKind> {

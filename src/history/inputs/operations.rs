@@ -83,7 +83,7 @@ fn occurrence(entry: CibElement<'_>, source: &RecordName) -> Option<Occurrence> 
     // The run before a failed monitor was good, and may have taken as long.
     let is_failed_monitor = call.task == CallTask::Monitor && call.is_failure();
     let earliest = if is_failed_monitor { second.before(milliseconds(entry, "interval") + took * 2) } else { second };
-    Some(Occurrence { at, earliest: Some(earliest), what: OccurrenceKind::Operation(call), source: source.clone() })
+    Some(Occurrence::new(Some(earliest), at, OccurrenceKind::Operation(call), source))
 }
 
 /// A result that changes the scheduler's plan: a failure, or a probe that finds a second copy.

@@ -1,4 +1,4 @@
-//! The operations on nodes that have no records, from the log of the DC.
+//! The operations that the log of the DC implies. The timeline drops each one whose result another record has.
 //!
 //! The DC logs when it initiates an operation and when one fails, but no success. An operation without a failure has
 //! succeeded when the next one of its resource begins, or when the transition ends.
@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use hatui_parsers::history::meaning::{Meaning, PlanLine, PlannedVerb, WarningKind};
 
 use super::super::logs::RECENT_FAILURE;
-use super::super::occurrence::{AgentCall, CallResult, OccurrenceKind};
+use super::super::occurrence::{AgentCall, CallResult, Occurrence, OccurrenceKind};
 use super::LogReader;
 use super::scheduling::primitive;
 use crate::model::Text;
@@ -57,11 +57,7 @@ impl<'a> LogReader<'a> {
             }
             Meaning::FailureRecorded { task, resource, node, result, is_recent } => {
                 self.add_failure_echo("pacemaker-schedulerd", meaning);
-                if is_recent
-                    && self.lacks_records(node)
-                    && !self.has_just_started(resource)
-                    && !self.is_left_running(resource)
-                {
+                if is_recent && !self.has_just_started(resource) && !self.is_left_running(resource) {
                     self.read_mentioned_failure(&DelegatedCall { task, resource, node, began: None }, result);
                 }
             }
@@ -105,10 +101,6 @@ impl<'a> LogReader<'a> {
         })
     }
 
-    fn lacks_records(&self, node: &str) -> bool {
-        !self.others.has_inputs && !self.others.nodes_with_results.contains(node)
-    }
-
     fn read_initiation(&mut self, next: DelegatedCall<'a>) {
         // The instances of a clone run side by side, but a start elsewhere waits for the stop.
         let ended = self.take_pending(next.resource, |call| {
@@ -120,7 +112,7 @@ impl<'a> LogReader<'a> {
         if next.task == "start" {
             self.delegated.failed.remove(&primitive(next.resource));
         }
-        if next.task != "monitor" && self.lacks_records(next.node) {
+        if next.task != "monitor" {
             self.delegated.pending.entry(primitive(next.resource)).or_default().push(next);
         }
     }
@@ -135,12 +127,9 @@ impl<'a> LogReader<'a> {
         }
     }
 
-    /// Several lines mention each failure. The first one stands in for a result that no record has.
+    /// Several lines mention each failure. The first one stands in for its result.
     fn read_mentioned_failure(&mut self, call: &DelegatedCall<'_>, result: &str) {
-        let resource = primitive(call.resource);
-        let has_result = self.others.has_inputs
-            || !self.lacks_records(call.node) && self.others.failed_resources.contains(resource.as_str());
-        if !has_result && call.task != "probe" && self.delegated.failed.insert(resource) {
+        if call.task != "probe" && self.delegated.failed.insert(primitive(call.resource)) {
             self.take_pending(call.resource, |pending| pending.task == call.task && pending.node == call.node);
             self.add_delegated(call, CallResult::failed(result));
         }
@@ -157,7 +146,8 @@ impl<'a> LogReader<'a> {
 
     fn add_delegated(&mut self, call: &DelegatedCall<'_>, result: CallResult) {
         if let Some(ended) = AgentCall::new(call.task, call.resource, call.node, result) {
-            self.add_since(call.began, OccurrenceKind::Operation(ended));
+            let occurrence = Occurrence::new(call.began, self.latest(), OccurrenceKind::Operation(ended), self.source);
+            self.content.occurrences.push(Occurrence { is_implied: true, ..occurrence });
         }
     }
 

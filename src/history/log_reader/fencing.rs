@@ -22,7 +22,9 @@ impl LogReader<'_> {
             Meaning::FenceAsked { target, client } => {
                 self.add_news(target, NodeNews::FenceAsked { program: program_of(client) });
             }
+            Meaning::FenceDevice(device) => drop(self.content.fence_devices.insert(Text::new(device))),
             Meaning::FenceAgent { target, device, failure } => {
+                self.content.fence_devices.insert(Text::new(device));
                 self.add_news(target, NodeNews::FenceAgent { device: Text::new(device), is_done: failure.is_none() });
                 if let Some(failure) = failure {
                     self.add_remark("pacemaker-fenced", WarningKind::Unknown, &format!("{device} {failure}"));

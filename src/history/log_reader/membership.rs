@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use hatui_parsers::history::meaning::{Meaning, TroubleTopic, WarningKind};
 
 use super::super::occurrence::{NodeNews, OccurrenceKind};
+use super::super::timeline::UNNAMED;
 use super::LogReader;
 use crate::wire::Stamp;
 
@@ -39,7 +40,7 @@ impl<'a> LogReader<'a> {
     pub(super) fn read_membership(&mut self, meaning: Meaning<'a>) {
         let own = self.own_node();
         // Corosync has only ids for the nodes, so any other record of the membership is preferred.
-        let by_corosync = !self.others.has_inputs && !self.others.has_named_members;
+        let by_corosync = !self.has_named_members;
         match meaning {
             Meaning::Start => {
                 self.peers.leaving.clear();
@@ -164,12 +165,12 @@ impl<'a> LogReader<'a> {
         const MOST_NODES: usize = 384;
         for id in left.split_whitespace().take(MOST_NODES) {
             if self.peers.absent_ids.insert(id) {
-                self.read_departure(&format!("node {id}"));
+                self.read_departure(&format!("{UNNAMED}{id}"));
             }
         }
         for id in joined.split_whitespace() {
             if self.peers.absent_ids.remove(id) {
-                self.read_join(&format!("node {id}"));
+                self.read_join(&format!("{UNNAMED}{id}"));
             }
         }
     }

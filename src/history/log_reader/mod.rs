@@ -15,12 +15,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::history::meaning::{LogWarning, Meaning, TroubleTopic, WarningKind};
 
-use super::clocks::DatedLogs;
 use super::logs::DatedLine;
 use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, RecordName, end_of_second};
 use super::replication::DrbdRecord;
 use super::warnings::LoggedWarning;
-use crate::model::NodeName;
+use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
 /// The most lines that are searched on each side of a line. An archive could have a million in one second.
@@ -33,55 +32,23 @@ const LINKS_COME_UP: Duration = Duration::from_secs(30);
 pub(super) struct LogContent {
     pub(super) occurrences: Vec<Occurrence>,
     pub(super) warnings: Vec<LoggedWarning>,
+    pub(super) fence_devices: BTreeSet<Text>,
 }
 
-/// What all records together have. A log stands in with its vaguer lines only for what they lack.
-#[derive(Default)]
-pub(super) struct OtherRecords {
-    has_inputs: bool,
-    has_named_members: bool,
-    nodes_with_results: BTreeSet<String>,
-    /// The resources with a result that is a failure.
-    failed_resources: BTreeSet<String>,
-}
-
-impl OtherRecords {
-    pub(super) fn of(dated: &DatedLogs<'_>, has_inputs: bool) -> Self {
-        let mut others = Self { has_inputs, ..Self::default() };
-        for log in &dated.logs {
-            for line in log.lines.iter().filter_map(|line| line.message) {
-                others.read_line(line, log.source.node.as_str());
-            }
-        }
-        others
-    }
-
-    fn read_line(&mut self, line: Meaning<'_>, own: &str) {
-        match line {
-            Meaning::Lost(_)
-            | Meaning::Member(_)
-            | Meaning::WillBeFenced { .. }
-            | Meaning::Fenced { .. }
-            | Meaning::FencingPlanned { .. }
-            | Meaning::FencingReported { .. } => self.has_named_members = true,
-            Meaning::LocalResult { task, resource, result } => {
-                self.read_line(Meaning::Result { task, resource, node: own, result }, own);
-            }
-            Meaning::Result { task, resource, node, result } => {
-                self.nodes_with_results.insert(node.to_owned());
-                if task != "probe" && operations::is_failure(result) {
-                    self.failed_resources.insert(scheduling::primitive(resource).to_string());
-                }
-            }
-            _ => {}
-        }
-    }
+/// Whether a line names a member of the cluster. Corosync has only ids.
+pub(super) fn names_member(line: Meaning<'_>) -> bool {
+    use Meaning::{Fenced, FencingPlanned, FencingReported, Lost, Member, WillBeFenced};
+    matches!(
+        line,
+        Lost(_) | Member(_) | WillBeFenced { .. } | Fenced { .. } | FencingPlanned { .. } | FencingReported { .. }
+    )
 }
 
 struct LogReader<'a> {
     lines: &'a [DatedLine<'a, Stamp>],
     source: &'a RecordName,
-    others: &'a OtherRecords,
+    /// Whether any record has the membership with names.
+    has_named_members: bool,
     has_fractions: bool,
     /// The position and the time of the current line.
     position: usize,
@@ -95,11 +62,11 @@ struct LogReader<'a> {
     content: LogContent,
 }
 
-pub(super) fn read(lines: &[DatedLine<'_, Stamp>], source: &RecordName, others: &OtherRecords) -> LogContent {
+pub(super) fn read(lines: &[DatedLine<'_, Stamp>], source: &RecordName, has_named_members: bool) -> LogContent {
     let mut reader = LogReader {
         lines,
         source,
-        others,
+        has_named_members,
         has_fractions: lines.iter().any(|line| line.at.micros() % 1_000_000 != 0),
         position: 0,
         at: Stamp::from_secs(0),
@@ -183,7 +150,7 @@ impl<'a> LogReader<'a> {
     }
 
     fn add_since(&mut self, earliest: Option<Stamp>, what: OccurrenceKind) {
-        self.content.occurrences.push(Occurrence { at: self.latest(), earliest, what, source: self.source.clone() });
+        self.content.occurrences.push(Occurrence::new(earliest, self.latest(), what, self.source));
     }
 
     fn add_news(&mut self, node: &str, news: NodeNews) {

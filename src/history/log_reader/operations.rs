@@ -54,10 +54,6 @@ impl<'a> LogReader<'a> {
     }
 }
 
-pub(super) fn is_failure(result: &str) -> bool {
-    matches!(call_result(&result.to_lowercase(), ""), Some(CallResult::NotRunning | CallResult::Failed(_)))
-}
-
 /// `status` is `text` in lower case. `None`: the operation was cancelled, or has not ended.
 fn call_result(status: &str, text: &str) -> Option<CallResult> {
     let name = status.split(" (").next()?;

@@ -3,9 +3,12 @@
 use hatui_parsers::cib::is_secret;
 use hatui_parsers::history::meaning::{Meaning, PlanLine, WarningKind};
 
-use super::super::occurrence::{AttributeWrite, OccurrenceKind, PlannedAction, SchedulingNews};
+use super::super::changes::InputChange;
+use super::super::inputs::{attribute_change, failure_expired};
+use super::super::occurrence::{AbortTrigger, OccurrenceKind, PlannedAction, SchedulingNews};
+use super::super::story::IncidentKind;
 use super::{LogReader, MOST_NEIGHBOURS};
-use crate::model::{NodeName, Text};
+use crate::model::{LeftoverKind, NodeName, Text};
 use crate::observe::cleaned_text;
 
 /// What the scheduler has found in this run and in the one before. It logs a finding for as long as that holds.
@@ -30,32 +33,15 @@ impl<'a> SchedulerFindings<'a> {
 
 impl<'a> LogReader<'a> {
     pub(super) fn read_scheduling(&mut self, meaning: Meaning<'a>) {
+        if let Some(change) = self.change_in(meaning) {
+            self.add(OccurrenceKind::Scheduling(SchedulingNews::Trigger(change)));
+        }
         let news = match meaning {
-            Meaning::AttributeSet { name, node, from, to } => {
-                return self.add(OccurrenceKind::AttributeSet(Box::new(AttributeWrite {
-                    node: NodeName::new(node),
-                    name: Text::new(name),
-                    from: from.map(|value| public_value(name, value)),
-                    to: to.map(|value| public_value(name, value)),
-                })));
-            }
-            Meaning::Aborted { trigger, reason, change } => {
-                SchedulingNews::Aborted { trigger, reason: cleaned_text(reason), change: change.map(public_change) }
-            }
-            Meaning::RecheckTimer => SchedulingNews::RecheckTimer,
-            Meaning::HistoryErased(resource) => {
-                SchedulingNews::FailureCleared { resource: primitive(resource), node: self.source.node.clone() }
-            }
-            Meaning::FailureExpired { resource, node } if self.findings.insert(meaning) => {
-                SchedulingNews::FailureExpired { resource: primitive(resource), node: NodeName::new(node) }
-            }
+            Meaning::Aborted { trigger, .. } => SchedulingNews::Aborted(trigger),
             Meaning::ThresholdReached { resource, node } if self.findings.insert(meaning) => {
                 let text = format!("{resource} has reached its migration-threshold on {node}");
                 self.add_remark("pacemaker-schedulerd", WarningKind::Echo, &text);
                 SchedulingNews::ThresholdReached { resource: primitive(resource), node: NodeName::new(node) }
-            }
-            Meaning::ActiveTwice(resource) if self.findings.insert(meaning) => {
-                SchedulingNews::ActiveTwice { resource: primitive(resource) }
             }
             Meaning::Planned(line) => SchedulingNews::Planned(Box::new(planned_action(line))),
             Meaning::Saved { transition, file } => {
@@ -65,6 +51,43 @@ impl<'a> LogReader<'a> {
             _ => return,
         };
         self.add(OccurrenceKind::Scheduling(news));
+    }
+
+    fn change_in(&mut self, meaning: Meaning<'a>) -> Option<InputChange> {
+        Some(match meaning {
+            Meaning::AttributeSet { name, node, to, .. } => {
+                attribute_change(node, name, to.map(|value| public_value(name, value)).as_deref())?
+            }
+            Meaning::Aborted { trigger: AbortTrigger::Configuration, change, .. } => {
+                let detail = change.map(|change| format!(": {}", public_change(change))).unwrap_or_default();
+                let is_own = detail.contains("last-lrm-refresh")
+                    || detail.split([' ', '.', '\'']).any(|id| LeftoverKind::of(id) == Some(LeftoverKind::DrbdHandler));
+                let change = InputChange::of_configuration(format!("the configuration changed{detail}"));
+                if is_own { change.by_cluster() } else { change }
+            }
+            Meaning::Aborted { trigger: AbortTrigger::Ticket, .. } => {
+                InputChange::new(IncidentKind::TicketChanged, None, "a ticket was granted or revoked".to_owned())
+            }
+            Meaning::Planned(PlanLine { resource, reason: Some("resource definition change"), .. }) => {
+                InputChange::of_configuration(format!("the definition of {} changed", primitive(resource)))
+            }
+            Meaning::RecheckTimer => {
+                let text = "the recheck timer ran out, probably at the date of a rule".to_owned();
+                InputChange::new(IncidentKind::DateReached, None, text).by_cluster()
+            }
+            Meaning::FailureExpired { resource, node } if self.findings.insert(meaning) => {
+                failure_expired(&primitive(resource), node)
+            }
+            Meaning::HistoryErased(instance) => {
+                let text = format!("{} was cleaned up on {}", primitive(instance), self.source.node);
+                InputChange::new(IncidentKind::FailureCleared, Some(&primitive(instance)), text)
+            }
+            Meaning::ActiveTwice(instance) if self.findings.insert(meaning) => {
+                let text = format!("{} was active on more than one node", primitive(instance));
+                InputChange::new(IncidentKind::ActiveTwice, Some(&primitive(instance)), text)
+            }
+            _ => return None,
+        })
     }
 }
 

@@ -58,6 +58,7 @@ fn part_lost_by(event: DrbdEvent) -> Option<MissingPart> {
         DrbdEvent::CopyStale | DrbdEvent::DiskFailed => Some(MissingPart::LocalCopy),
         DrbdEvent::PeerCopyStale | DrbdEvent::PeerDiskGone => Some(MissingPart::PeerCopy),
         DrbdEvent::Resyncing
+        | DrbdEvent::ResyncFailed
         | DrbdEvent::Congested
         | DrbdEvent::OutOfSync
         | DrbdEvent::SplitBrainSolvedByPolicy(_)

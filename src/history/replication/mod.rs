@@ -80,6 +80,7 @@ impl DrbdRecord {
             DrbdEvent::ConnectionLost => format!("{drbd} lost its connection to {peer}"),
             DrbdEvent::Congested => format!("{drbd} stopped replicating: the link is congested"),
             DrbdEvent::Resynced => format!("the resync of {drbd} ended"),
+            DrbdEvent::ResyncFailed => format!("the resync of {drbd} ended with failed blocks"),
             DrbdEvent::Replicating | DrbdEvent::PeerCopyCurrent => format!("{drbd} replicates again"),
             DrbdEvent::CopyCurrent => format!("{drbd} is UpToDate again on {reporter}"),
             DrbdEvent::DiskFailed => format!("the disk of {drbd} failed on {reporter}"),

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::super::changes::InputChange;
 use super::super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, SchedulingNews};
+use super::super::story::IncidentKind::ActiveTwice;
+use super::super::timeline::Timeline;
 use crate::model::cib::CibElement;
 use crate::model::{NodeName, Text};
 
@@ -17,7 +20,7 @@ pub(in crate::history) struct PastService {
     pub(in crate::history) kind: ServiceKind,
     /// The resources that must all run. A bundle without a primitive has its own id, which stands for its containers.
     pub(in crate::history) parts: Vec<Text>,
-    pub(super) is_bundle: bool,
+    pub(in crate::history) is_bundle: bool,
     /// The connection to a Remote node is followed like a service, but has no clients and so no downtime.
     pub(in crate::history) is_connection: bool,
     /// The DRBD resources that it manages.
@@ -113,14 +116,17 @@ impl PastService {
     }
 
     /// Without a CIB, each resource is a service of its own, because logs do not name groups.
-    pub(in crate::history) fn all_logged(occurrences: &[Occurrence]) -> Vec<Self> {
+    pub(in crate::history) fn all_logged(Timeline { occurrences, fence_devices, .. }: &Timeline) -> Vec<Self> {
         let mut resources: BTreeMap<&Text, LoggedResource<'_>> = BTreeMap::new();
-        let mut devices = BTreeSet::new();
         for occurrence in occurrences {
             match &occurrence.what {
                 _ if resources.len() >= MOST_LOGGED => break,
                 OccurrenceKind::Operation(call) => resources.entry(&call.resource).or_default().apply(call),
-                OccurrenceKind::Scheduling(SchedulingNews::ActiveTwice { resource }) => {
+                OccurrenceKind::Scheduling(SchedulingNews::Trigger(InputChange {
+                    kind: ActiveTwice,
+                    subject: Some(resource),
+                    ..
+                })) => {
                     resources.entry(resource).or_default().is_single = true;
                 }
                 OccurrenceKind::Scheduling(SchedulingNews::Planned(action)) if action.is_instance => {
@@ -133,7 +139,6 @@ impl PastService {
                 {
                     resources.entry(&action.resource).or_default().is_single = true;
                 }
-                OccurrenceKind::Node(_, NodeNews::FenceAgent { device, .. }) => drop(devices.insert(device)),
                 OccurrenceKind::Node(node, NodeNews::Lost | NodeNews::Started | NodeNews::Fenced { .. }) => {
                     for resource in resources.values_mut() {
                         resource.running.remove(node);
@@ -142,17 +147,12 @@ impl PastService {
                 _ => {}
             }
         }
-        resources.retain(|id, _| !devices.contains(id) && !is_named_like_fence_device(id));
+        resources.retain(|id, _| !fence_devices.contains(*id));
         let calls = occurrences.iter().filter_map(Occurrence::agent_call);
         let nodes: BTreeSet<_> = calls.map(|call| call.node.as_str()).collect();
         let services = resources.into_iter().map(|(id, resource)| Self::named(id.clone(), resource.kind()));
         services.map(|service| Self { is_connection: nodes.contains(service.id.as_str()), ..service }).collect()
     }
-}
-
-pub(in crate::history) fn is_named_like_fence_device(id: &str) -> bool {
-    let id = id.to_lowercase();
-    ["fenc", "stonith", "sbd", "ipmi"].iter().any(|part| id.contains(part))
 }
 
 fn bundle_kind(bundle: CibElement<'_>) -> ServiceKind {

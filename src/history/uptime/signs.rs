@@ -121,7 +121,7 @@ impl Uptime<'_> {
         if !started.is_empty() && !self.is_down(service) {
             self.open.remove(&service.id);
             let downtime = &mut self.downtimes[position];
-            downtime.mark_unknown(MissingRecord::End);
+            downtime.mark_unknown(MissingRecord::ANY_END);
             downtime.likely.to = sign.at.max(downtime.likely.from);
             // In so short a time, the resource was not started there: it had been active twice.
             if !sign.is_proof && sign.at.since(downtime.began.latest) <= SAME_TIME {

@@ -70,7 +70,7 @@ fn downtime(down: &ServiceDowntime) -> Value {
         "service": down.service,
         "from": down.from_node,
         "to": down.back.as_ref().map(|(_, node)| node),
-        "least_ms": down.length().map_or(0, |length| millis(length.least())),
+        "least_ms": millis(down.least()),
         "most_ms": down.most().map(millis),
         "likeliest_ms": down.likeliest().map(millis),
         "measured": down.is_measured(),

@@ -8,7 +8,7 @@ use super::handmade::{HandmadeRecords, START};
 use super::{Home, fixture, hatui, history};
 
 /// Each cause as `CERTAINTY KIND SUBJECT`.
-fn causes(history: &Value) -> Vec<String> {
+pub(super) fn causes(history: &Value) -> Vec<String> {
     let all = history["incidents"].as_array().unwrap().iter().map(|incident| &incident["cause"]);
     all.map(|cause| ["certainty", "kind", "subject"].map(|key| cause[key].as_str().unwrap_or("-")).join(" ")).collect()
 }

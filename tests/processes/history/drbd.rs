@@ -48,6 +48,13 @@ const CASES: &str = "
     = drbd-fault unknown
     10 a block drbd0: Online verify found 3 4k block out of sync!
     10 a block drbd0: conn( VerifyS -> Connected )
+    = replication-lost unknown
+    10 a drbd r0 b: conn( Connected -> NetworkFailure )
+    90 a drbd r0/0 drbd0 b: Resync done (total 1 sec; paused 0 sec; 4 K/sec)
+    90 a drbd r0/0 drbd0 b:             12 failed blocks
+    = drbd-fault 500
+    90 a block drbd0:             1 failed blocks
+    500 a block drbd0: Resync done (total 1 sec; paused 0 sec; 4 K/sec)
     = nothing
     10 a drbd r0 b: Failed: conn( Connected -> NetworkFailure )
     20 a drbd r0: peer( Primary -> Unknown ) conn( Connected -> Disconnecting ) pdsk( UpToDate -> DUnknown )

@@ -1,5 +1,5 @@
-//! A downtime from partial records has bounds that include the true one, or is marked as unknown. A service that had no
-//! downtime gets none.
+//! A downtime from partial records has bounds that include the true one. One of unknown length has a true lower bound, and
+//! its service has no availability. A service that had no downtime gets none.
 
 use serde_json::Value;
 
@@ -62,13 +62,27 @@ fn asserted(history: &Value, since: i64) -> impl Iterator<Item = &Value> {
             .as_array()
             .unwrap()
             .iter()
-            .filter(move |down| !(is_undecidable && down["likeliest_ms"].is_null()))
+            .filter(move |down| !(is_undecidable && down["likeliest_ms"].is_null() && down["least_ms"] == 0))
     })
+}
+
+/// Whether a downtime of a service has a likeliest length.
+pub(super) fn has_figure(history: &Value, service: &str, since: i64) -> bool {
+    let mut own =
+        asserted(history, since).filter(|down| configured_service(down["service"].as_str().unwrap()) == service);
+    own.any(|down| down["kind"] == "down" && !down["likeliest_ms"].is_null())
+}
+
+/// Bare logs need not show that a resource is a fence device, of whose stops the whole history has no figure.
+fn is_device(name: &str) -> bool {
+    name.starts_with("fence-")
 }
 
 pub(super) fn violations(partial: &Value, whole: &Value, truth: &Value, since: i64) -> Vec<String> {
     let mut found = Vec::new();
-    for down in asserted(partial, since) {
+    for down in
+        asserted(partial, since).filter(|down| partial["states"] != 0 || !is_device(down["service"].as_str().unwrap()))
+    {
         let name = down["service"].as_str().unwrap();
         let service = configured_service(name);
         let real = true_downtimes(whole, truth, service, down["kind"].as_str().unwrap());
@@ -81,14 +95,18 @@ pub(super) fn violations(partial: &Value, whole: &Value, truth: &Value, since: i
             found.push(format!("{down} excludes {real:?}"));
         }
     }
-    // A downtime without an end has no bounds, but counts in the total.
+    // The known part of a downtime without an end counts in the total.
     for total in partial["services"].as_array().unwrap() {
         let name = total["service"].as_str().unwrap();
         let real = Bounds::sum(&true_downtimes(whole, &Value::Null, configured_service(name), "down"));
         let own = downtimes(partial).filter(|down| down["service"] == name && !down["likeliest_ms"].is_null());
         let bounded: f64 = own.filter_map(|down| down["most_ms"].as_f64()).sum();
-        if total["down_ms"].as_f64().unwrap() > bounded + real.most {
+        if total["down_ms"].as_f64().unwrap() > bounded + real.most && !is_device(name) {
             found.push(format!("{total} exceeds {real:?}"));
+        }
+        let is_open = downtimes(partial).any(|down| down["service"] == name && down["likeliest_ms"].is_null());
+        if is_open && !total["availability_percent"].is_null() {
+            found.push(format!("{total} has a downtime of unknown length"));
         }
     }
     found

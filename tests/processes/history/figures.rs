@@ -158,7 +158,7 @@ fn run(transition: u32) -> String {
     format!("a pengine[1]: notice: Calculated transition {transition}, saving inputs in /x/pe-input-{transition}.bz2")
 }
 
-fn text_of(records: &HandmadeRecords) -> String {
+pub(super) fn text_of(records: &HandmadeRecords) -> String {
     hatui(&records.0, &format!("history|--from|{}/records", records.0.0.display())).out
 }
 
@@ -174,7 +174,7 @@ fn skipped_transitions_are_a_hole_whose_length_is_no_downtime() {
         let gaps = history["gaps"].to_string();
         assert_eq!(downtimes(&history), [figure]);
         assert_eq!(gaps.contains("follows transition 4; the logs of b pause too"), is_hole, "{gaps}");
-        assert_eq!(gaps.contains("1 outage of unknown length"), is_hole, "{gaps}");
+        assert_eq!(history["services"][0]["outages_of_unknown_length"] == 1, is_hole, "{history:#}");
         assert_eq!(history["coverage"]["missing"][0].is_object(), is_hole);
     }
 }

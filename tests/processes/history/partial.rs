@@ -1,5 +1,6 @@
-//! With all records, the true cause is certain. With any part removed, the story gets vaguer or names a gap, and no other
-//! cause is certain. The downtimes obey [`figure_law`]. `HATUI_SEEDS` sets the number of removals for each incident.
+//! With all records, the true cause is certain, and whole logs without inputs still have the cause of a fault and its figure.
+//! With any part removed, the story gets vaguer or names a gap, and no other cause is certain. With a further part removed,
+//! no answer gets better. The downtimes obey [`figure_law`]. `HATUI_SEEDS` sets the number of such pairs for each incident.
 
 use core::ops::RangeInclusive;
 use core::time::Duration;
@@ -25,7 +26,7 @@ struct Record {
 }
 
 /// Records are lost as whole files, from one end of a log, or from its middle.
-#[derive(Debug)]
+#[derive(Debug, PartialEq)]
 enum Removal {
     Logs,
     Inputs,
@@ -97,13 +98,18 @@ impl Removal {
         if rng.once_in(2) { Self::HoleInAll(seconds) } else { Self::Hole { node: one.node.clone(), seconds } }
     }
 
-    /// Each third set is a hole. Half of these have no inputs that could fill it.
+    fn random_part(rng: &mut Rng, records: &[Record]) -> Self {
+        if rng.once_in(3) { Self::random_hole(rng, records) } else { Self::random(rng, records) }
+    }
+
+    /// Half of the sets take the inputs, and half of those nothing else.
     fn random_set(rng: &mut Rng, records: &[Record]) -> Vec<Self> {
-        if rng.once_in(3) {
-            let hole = Self::random_hole(rng, records);
-            return if rng.once_in(2) { vec![hole, Self::Inputs] } else { vec![hole] };
+        match rng.below(4) {
+            0 => vec![Self::Inputs],
+            1 => vec![Self::Inputs, Self::random_part(rng, records)],
+            2 => vec![Self::random_part(rng, records)],
+            _ => vec![Self::random(rng, records), Self::random(rng, records)],
         }
-        (0..=rng.below(3)).map(|_| Self::random(rng, records)).collect()
     }
 
     fn takes(&self, record: &Record) -> bool {
@@ -166,31 +172,76 @@ impl Trial {
             return vec![format!("{name}: not certain: {}", json!(causes(&whole).collect::<Vec<_>>()))];
         }
         let mut found = Vec::new();
-        for seed in 0..seeds().unwrap_or(2) {
-            let removals = Removal::random_set(rng, &self.records);
-            let Some(partial) = self.history(home, &removals) else { continue };
-            let mut broken = if self.hides_split(&removals) { Vec::new() } else { self.wrong_causes(&partial, &whole) };
-            broken.extend(figure_law::violations(&partial, &whole, &self.truth, self.since));
-            if !broken.is_empty() {
-                let kept = std::env::temp_dir().join(format!(
-                    "hatui-partial-{}-{}-{seed}",
-                    self.truth["name"].as_str().unwrap(),
-                    self.since
-                ));
-                let _ = std::fs::remove_dir_all(&kept);
-                let _ = std::fs::rename(home.0.join("left"), &kept);
-                found.push(format!("{name} without {removals:?}, in {}:\n  {}", kept.display(), broken.join("\n  ")));
+        for seed in 0..seeds().unwrap_or(1) {
+            let mut removals = Removal::random_set(rng, &self.records);
+            let mut more = whole.clone();
+            for step in 0..2 {
+                let Some(partial) = self.history(home, &removals) else { break };
+                let mut broken =
+                    if self.hides_split(&removals) { Vec::new() } else { self.wrong_causes(&partial, &whole) };
+                broken.extend(figure_law::violations(&partial, &whole, &self.truth, self.since));
+                broken.extend(self.lost_answers(&more, &partial));
+                if removals == [Removal::Inputs] {
+                    broken.extend(self.missing_in_whole_logs(&partial, &whole));
+                }
+                if !broken.is_empty() {
+                    let kept = self.keep(home, &format!("{seed}-{step}"));
+                    found.push(format!(
+                        "{name} without {removals:?}, in {}:\n  {}",
+                        kept.display(),
+                        broken.join("\n  ")
+                    ));
+                }
+                more = partial;
+                removals.push(Removal::random_part(rng, &self.records));
             }
         }
         found
     }
 
+    /// Moves the records of the last history to a folder that outlasts the test.
+    fn keep(&self, home: &Home, suffix: &str) -> PathBuf {
+        let name = format!("hatui-partial-{}-{}-{suffix}", self.truth["name"].as_str().unwrap(), self.since);
+        let kept = std::env::temp_dir().join(name);
+        let _ = std::fs::remove_dir_all(&kept);
+        let _ = std::fs::rename(home.0.join("left"), &kept);
+        kept
+    }
+
+    fn service(&self) -> &str {
+        self.truth["service"].as_str().unwrap_or("web")
+    }
+
+    /// What a history of fewer records tells, and that of more records does not.
+    fn lost_answers(&self, more: &Value, fewer: &Value) -> Vec<String> {
+        let has_cause = |history| certain_causes(history).any(|cause| self.is_true(cause));
+        let has_figure = |history| figure_law::has_figure(history, self.service(), self.since);
+        let cause = (has_cause(fewer) && !has_cause(more)).then_some("more records lack the certain cause");
+        let figure = (has_figure(fewer) && !has_figure(more)).then_some("more records lack the figure");
+        cause.into_iter().chain(figure).map(str::to_owned).collect()
+    }
+
+    /// Only inputs show each change of the configuration, a ticket or a date.
+    fn missing_in_whole_logs(&self, logs: &Value, whole: &Value) -> Vec<String> {
+        let is_logged = !["configuration-changed", "date-reached", "ticket-changed"]
+            .iter()
+            .any(|kind| self.truth["cause"] == *kind);
+        let has_figure = |history| figure_law::has_figure(history, self.service(), self.since);
+        let cause =
+            (is_logged && !causes(logs).any(|cause| self.is_true(cause))).then_some("whole logs lack the cause");
+        let figure = (has_figure(whole) && !has_figure(logs)).then_some("whole logs lack the figure");
+        cause.into_iter().chain(figure).map(str::to_owned).collect()
+    }
+
     /// If a hole takes all that a node has logged between a split and its fencing, the records are those of a power loss.
     fn hides_split(&self, removals: &[Removal]) -> bool {
-        let [hole @ (Removal::Hole { .. } | Removal::HoleInAll(_)), ..] = removals else { return false };
+        let has_hole = removals.iter().any(|part| matches!(part, Removal::Hole { .. } | Removal::HoleInAll(_)));
         let own = self.records.iter().filter(|record| self.truth["subject"] == record.node.as_str());
         let mut losses = own.filter(|record| record.text.contains("is now lost")).peekable();
-        self.truth["cause"] == "cluster-split" && losses.peek().is_some() && losses.all(|line| hole.takes(line))
+        self.truth["cause"] == "cluster-split"
+            && has_hole
+            && losses.peek().is_some()
+            && losses.all(|line| removals.iter().any(|part| part.takes(line)))
     }
 
     fn wrong_causes(&self, partial: &Value, whole: &Value) -> Vec<String> {

@@ -18,6 +18,9 @@ pub(super) const FENCER: &[Wording] = &[
     means("Self-fencing (%) by % for ~ assumed complete", |[_, target, ..]| {
         Some(Meaning::FenceAgent { target, device: "watchdog", failure: None })
     }),
+    means("Added '%' to ~device list", device_named),
+    means("% is ~eligible to fence ", device_named),
+    means("% can~ fence (", device_named),
     notable("Couldn't find anyone to fence "),
     notable("Peer's ~ timed out"),
 ];
@@ -44,6 +47,11 @@ pub(super) const SBD: &[Wording] = &[
     trouble(Watchdog, "~Servant % is outdated"),
     trouble(Disk, "~Majority of devices lost"),
 ];
+
+#[expect(clippy::unnecessary_wraps, reason = "it is the reader of a row")]
+fn device_named([device, ..]: Parts<'_>) -> Option<Meaning<'_>> {
+    Some(Meaning::FenceDevice(device))
+}
 
 /// Unfencing and the monitors of devices have the same messages.
 fn takes_node_down(action: &str) -> bool {
