@@ -9,6 +9,7 @@ mod web;
 
 use core::net::IpAddr;
 
+use super::facts::Directory;
 use super::os::Os;
 use super::spec::{Service, Volume};
 use super::{Input, Job, Machine};
@@ -85,8 +86,11 @@ pub(super) trait Kind {
 
     fn resource(&self, site: &Site<'_>) -> KindResource;
 
-    /// What on a node keeps it from being set up.
-    fn obstacle(&self, _site: &Site<'_>, _machine: &Machine) -> Option<Obstacle> {
+    /// What on a node keeps it from being set up. `uses_volume`: whether the operator has chosen data that the volume has.
+    fn obstacle(&self, site: &Site<'_>, machine: &Machine, uses_volume: bool) -> Option<Obstacle>;
+
+    /// Why it cannot start on the data that the volume has.
+    fn obstacle_in_data(&self, _site: &Site<'_>, _found: &Directory) -> Option<Obstacle> {
         None
     }
 

@@ -260,7 +260,7 @@ pub struct Service {
 pub enum DataSource {
     /// On the node with this index.
     Node(usize),
-    /// On the volume. If that has none, the service begins empty.
+    /// On the volume.
     Volume,
 }
 

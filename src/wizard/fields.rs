@@ -292,8 +292,8 @@ impl Field {
                 "The networks whose machines may connect, with spaces between them. All others are turned away."
             }
             Self::Data => {
-                "The directories in which these units keep their data, such as /var/lib/mysql. hatui puts them on \
-                 the volume. Data elsewhere stays behind in a failover."
+                "The data directories of these units, such as /var/lib/mysql. hatui puts them on the volume: data \
+                 elsewhere stays behind in a failover."
             }
             Self::Bmc(_) => {
                 "The address of the management board (IPMI, iLO, iDRAC) of this node. The cluster turns the node off \

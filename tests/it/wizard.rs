@@ -274,6 +274,7 @@ fn going_back_keeps_entered_values() {
     session.key(Key::Ctrl('u'));
     session.text("7 GiB");
     session.key(Key::Enter);
+    session.key(Key::Tab);
     session.key(Key::Ctrl('u'));
     session.text("192.168.122.240/24");
     (0..3).for_each(|_| session.key(Key::Esc));
@@ -322,6 +323,7 @@ fn typed_values_are_never_replaced() {
     let mut session = Session::new(true);
     (0..3).for_each(|_| session.key(Key::Enter));
     assert!(session.wizard.checked_spec().unwrap().volumes[0].service.address.is_some());
+    session.key(Key::Tab);
     session.key(Key::Ctrl('u'));
     for key in [Key::Esc, Key::Enter, Key::Enter, Key::Esc, Key::Enter] {
         session.key(key);

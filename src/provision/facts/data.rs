@@ -109,6 +109,7 @@ impl MachineDetails {
                 self.groups = pairs.filter_map(|(name, gid)| Some((gid.parse().ok()?, name.to_owned()))).collect();
             }
             "postgresql" => self.postgresql_directories.push(line(frame)),
+            "site" => self.nginx_sites.push(line(frame)),
             "export" => self.exports.push(line(frame)),
             _ => {}
         }

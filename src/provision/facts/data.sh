@@ -56,4 +56,11 @@ servers() {
   for path in /etc/exports /etc/exports.d/*.exports; do
     [ "$path" = /etc/exports.d/hatui.exports ] || grep -oE '^\s*"?/\S*' "$path"
   done | while read -r path; do tell "$path" export; done
+  # The default site of the package counts only if it was changed.
+  for path in /etc/nginx/sites-enabled/* /etc/nginx/conf.d/*.conf; do
+    [ "$path" != /etc/nginx/conf.d/hatui.conf ] || continue
+    grep -qsE '^\s*server\s*(\{|$)' "$path" || continue
+    said=$(md5sum <"$path")
+    grep -qs "^ /etc/nginx/sites-available/default ${said%% *}" /var/lib/dpkg/status || tell "$path" site
+  done
 }

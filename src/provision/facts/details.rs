@@ -21,6 +21,8 @@ pub struct MachineDetails {
     pub(in crate::provision) postgresql_directories: Vec<String>,
     /// The directories that its NFS server exports, except hatui's.
     pub(in crate::provision) exports: Vec<String>,
+    /// The files that configure a site of nginx, except hatui's and the default of the package.
+    pub(in crate::provision) nginx_sites: Vec<String>,
     /// The units that only start others, each with those.
     pub(in crate::provision) umbrellas: BTreeMap<String, Vec<String>>,
     /// The units that a generator of systemd enables at each boot.

@@ -61,8 +61,11 @@ pub(crate) enum ClientResult {
 enum ClientState {
     /// It must be started, at this time or later.
     Due(Option<Stamp>),
-    /// It looks for its records on this node.
-    Starting(usize),
+    /// It looks for the records that were acknowledged before its start.
+    Starting {
+        node: usize,
+        expected: u64,
+    },
     Running(usize),
     /// It cannot run, with the reason.
     Impossible(String),
@@ -107,14 +110,10 @@ impl Client {
     pub(super) fn handle(&mut self, event: ClientEvent, at: Stamp) -> Result<(), String> {
         match (event, &self.state) {
             (_, ClientState::Impossible(_)) => {}
-            (ClientEvent::Found(found), _) if found < self.acknowledged => {
-                return Err(format!(
-                    "{} records were acknowledged, but number {} is missing",
-                    self.acknowledged,
-                    found + 1
-                ));
+            (ClientEvent::Found(found), ClientState::Starting { expected, .. }) if found < *expected => {
+                return Err(format!("{expected} records were acknowledged, but number {} is missing", found + 1));
             }
-            (ClientEvent::Found(_), ClientState::Starting(node)) => self.state = ClientState::Running(*node),
+            (ClientEvent::Found(_), ClientState::Starting { node, .. }) => self.state = ClientState::Running(*node),
             (ClientEvent::Found(_), _) => {}
             (ClientEvent::Acknowledged(number), state) => {
                 self.acknowledged = self.acknowledged.max(number);
@@ -177,7 +176,7 @@ impl Client {
         else {
             return Ok(None);
         };
-        (self.state, self.was_started) = (ClientState::Starting(node), true);
+        (self.state, self.was_started) = (ClientState::Starting { node, expected: self.acknowledged }, true);
         let arguments = [address.address.to_string(), directory, self.acknowledged.to_string()];
         let argv = node_program("hatui-client", kind.programs().client).args(arguments);
         Ok(Some(ClientOrder { volume: self.volume, node, argv }))

@@ -90,7 +90,7 @@ impl Kind for Nfs {
         KindResource { agent: None, parameters: Vec::new(), start: 100, stop: 100 }
     }
 
-    fn obstacle(&self, site: &Site<'_>, machine: &Machine) -> Option<Obstacle> {
+    fn obstacle(&self, site: &Site<'_>, machine: &Machine, _uses_volume: bool) -> Option<Obstacle> {
         let export = machine.details.exports.first()?;
         Some(Obstacle {
             what: format!("its NFS server exports {export}, which would end"),

@@ -6,10 +6,10 @@
 use core::fmt::Write as _;
 use core::net::IpAddr;
 
-use super::{Kind, KindPrograms, KindResource, Obstacle, PASSWORD_FILE, ServiceFile, Site, SystemUser};
+use super::{Kind, KindPrograms, KindResource, Obstacle, PASSWORD_FILE, ServiceFile, Site, SystemUser, drop_in};
 use crate::provision::Machine;
+use crate::provision::facts::Directory;
 use crate::provision::os::Os;
-use crate::provision::spec::DataSource;
 
 const CONFIGURATION: &str = "/etc/hatui/postgresql.conf";
 const ACCESS: &str = "/etc/hatui/postgresql-hba.conf";
@@ -71,7 +71,7 @@ impl Kind for Postgresql {
         let Site { directory, address, .. } = site;
         let configuration = format!(
             "# Your settings belong into the included file.\n\
-             include '{directory}/postgresql.conf'\n\
+             include_if_exists '{directory}/postgresql.conf'\n\
              data_directory = '{directory}'\n\
              hba_file = '{ACCESS}'\n\
              ident_file = '{directory}/pg_ident.conf'\n\
@@ -91,6 +91,12 @@ impl Kind for Postgresql {
         vec![
             ServiceFile { path: CONFIGURATION.to_owned(), text: configuration },
             ServiceFile { path: ACCESS.to_owned(), text: access },
+            ServiceFile {
+                path: drop_in(&self.displaced_units(site.os).concat(), "original"),
+                text: format!(
+                    "[Unit]\n# Its data is older than that on the volume.\nAssertPathExists=!{CONFIGURATION}\n"
+                ),
+            },
         ]
     }
 
@@ -108,24 +114,29 @@ impl Kind for Postgresql {
         KindResource { agent: Some("pgsql"), parameters, start: 600, stop: 120 }
     }
 
-    fn obstacle(&self, site: &Site<'_>, machine: &Machine) -> Option<Obstacle> {
+    fn obstacle_in_data(&self, site: &Site<'_>, found: &Directory) -> Option<Obstacle> {
         let (wanted, directory) = (version(site.os), &site.directory);
-        let found = machine.details.directories.get(directory).and_then(|found| found.version.as_deref());
-        if let Some(found) = found.filter(|found| *found != wanted) {
-            return Some(Obstacle {
+        Some(match found.version.as_deref() {
+            Some(found) if found == wanted => return None,
+            Some(found) => Obstacle {
                 what: format!("{directory} has data of PostgreSQL {found}, but this system has {wanted}"),
                 fix: "convert the data with pg_upgrade first".to_owned(),
-            });
-        }
-        if site.volume.service.data_from == Some(DataSource::Volume) {
-            return None;
-        }
+            },
+            None => Obstacle {
+                what: format!("{directory} has files, but is no data directory of PostgreSQL: it lacks PG_VERSION"),
+                fix: format!("mv {directory} {directory}.old; if it has a data directory, move that to {directory}"),
+            },
+        })
+    }
+
+    fn obstacle(&self, site: &Site<'_>, machine: &Machine, uses_volume: bool) -> Option<Obstacle> {
+        let directory = &site.directory;
         let usual = self.local_directory(site.os)?;
-        let other = machine.details.postgresql_directories.iter().find(|found| **found != usual)?;
+        let other = machine.details.postgresql_directories.iter().find(|found| **found != usual && !uses_volume)?;
         Some(Obstacle {
             what: format!("PostgreSQL has data in {other}, but hatui copies only {usual}"),
             fix: format!(
-                "stop that server, copy its data to {directory} if you need it, and set: data-from = \"volume\""
+                "stop that server, copy its data and its postgresql.conf to {directory}, and set: data-from = \"volume\""
             ),
         })
     }

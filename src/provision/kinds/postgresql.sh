@@ -23,7 +23,6 @@ complete_copy() { # COPY LOCAL
   for name in postgresql.conf conf.d pg_ident.conf; do
     [ -e "$1/$name" ] || [ ! -e "$settings/$name" ] || cp -aL "$settings/$name" "$1/" || return
   done
-  [ -e "$1/postgresql.conf" ] || as_postgres touch "$1/postgresql.conf"
 }
 
 # `\password` sends only a hash, so that no log can get the password.

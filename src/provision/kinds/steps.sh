@@ -14,6 +14,8 @@ require_unused() { # DIRECTORY
   local real link pid
   real=$(readlink -f "$1")
   while read -r link; do
+    # In a container, the same path is another file.
+    [ "$link" -ef "$(readlink "$link")" ] || continue
     pid=${link#/proc/} pid=${pid%%/*}
     [[ $link = */cwd && $(readlink "/proc/$pid/fd/0") =~ ^/dev/(pts|tty) ]] ||
       fail "$1 is in use by $(cat "/proc/$pid/comm") (pid $pid): stop that"
@@ -49,6 +51,9 @@ copy() { # MOUNT TARGET SOURCE
     is_copy "$3" "$2" || fail "$2 differs from $3: to copy it again, move $2 away"
     return
   fi
+  while IFS= read -r -d '' line; do
+    [[ $(readlink -m -- "$line")/ = "$(readlink -m -- "$3")"/* ]] || fail "$line is a link to a directory outside $3: move that into it"
+  done < <(find -H "$3" -mindepth 1 -type l -xtype d -print0)
   mkdir -p "$new" || return
   transfer --delete --partial --info=progress2 --no-inc-recursive "$3/" "$new/" |
     while read -r -d $'\r' line; do [[ ! $line =~ ([0-9]+%) ]] || echo "done: ${BASH_REMATCH[1]}"; done | uniq || return

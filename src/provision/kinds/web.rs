@@ -2,7 +2,8 @@
 
 use core::net::{IpAddr, SocketAddr};
 
-use super::{Kind, KindPrograms, KindResource, ServiceFile, Site};
+use super::{Kind, KindPrograms, KindResource, Obstacle, ServiceFile, Site};
+use crate::provision::Machine;
 use crate::provision::os::Os;
 
 pub(super) struct Web;
@@ -41,13 +42,25 @@ impl Kind for Web {
         let (listen, root) = (SocketAddr::new(site.address, 80), &site.directory);
         let text = format!(
             "server {{\n\tlisten {listen};\n\troot {root};\n\tadd_header X-Served-By $hostname;\n\
-             \tlocation = /index.html {{\n\t\tssi on;\n\t}}\n}}\n"
+             \tlocation = /index.html {{\n\t\tssi on;\n\t}}\n\
+             \t# Hidden files and the sources of programs can contain passwords.\n\
+             \tlocation ~ /\\.(?!hatui-test/|well-known/)|\\.php$ {{\n\t\treturn 404;\n\t}}\n}}\n"
         );
         vec![ServiceFile { path: "/etc/nginx/conf.d/hatui.conf".to_owned(), text }]
     }
 
     fn resource(&self, _site: &Site<'_>) -> KindResource {
         KindResource { agent: None, parameters: Vec::new(), start: 100, stop: 100 }
+    }
+
+    /// Such a site can have rules that protect its files, which the new one would serve.
+    fn obstacle(&self, _site: &Site<'_>, machine: &Machine, _uses_volume: bool) -> Option<Obstacle> {
+        let site = machine.details.nginx_sites.first()?;
+        Some(Obstacle {
+            what: format!("nginx has a site of your own in {site}, whose requests the new one would take"),
+            fix: "to keep that site, use in place of `kind`: units = [\"nginx\"], and its directory in `data`"
+                .to_owned(),
+        })
     }
 
     fn connection(&self, address: IpAddr) -> String {

@@ -97,10 +97,11 @@ impl SimulatedMachines {
     pub(super) fn directory_frame(&self, at: usize, path: &str) -> String {
         let data = self.data_at(at, path);
         let (content, owner) = data.map_or(("missing", String::new()), |data| ("used", data.owner.to_string()));
+        let version = if data.is_some() && path.contains("postgresql") { "15" } else { "" };
         let yes_no = |is: bool| if is { "yes" } else { "no" };
         let (mounted, used) = (yes_no(self.mounted(at, path).is_some()), yes_no(self.machines[at].has_open(path)));
         format!(
-            "directory content={content} real={path} uid={owner} mounted={mounted} used={used} size=40960 free=3900000"
+            "directory content={content} real={path} uid={owner} mounted={mounted} used={used} size=40960 free=3900000 version={version}"
         )
     }
 

@@ -189,7 +189,7 @@ impl SimulatedMachines {
         });
         nodes.sort_by_key(|at| !self.serves(*at, name));
         for at in nodes {
-            match service.iter().find_map(|element| self.start_error(at, name, element, &service)) {
+            match (0..service.len()).find_map(|next| self.start_error(at, name, service[next], &service[..next])) {
                 None => return Ok(at),
                 Some(reason) => why = format!("{}: {reason}", self.machines[at].name),
             }
@@ -205,7 +205,7 @@ impl SimulatedMachines {
     }
 
     /// Why a resource cannot start on a machine.
-    fn start_error(&self, at: usize, name: &str, resource: &Element, service: &[&Element]) -> Option<String> {
+    fn start_error(&self, at: usize, name: &str, resource: &Element, started: &[&Element]) -> Option<String> {
         let machine = &self.machines[at];
         let parameter = |name: &str| value(resource, name).unwrap_or_default();
         let volume = machine.replicas.get_key_value(name);
@@ -247,7 +247,7 @@ impl SimulatedMachines {
             unit if resource.get("class") == Some("systemd") => {
                 let name = format!("{}.service", unit.trim_end_matches(".service"));
                 if machine
-                    .fails_assertion(&name, |path| service.iter().any(|mount| value(mount, "directory") == Some(path)))
+                    .fails_assertion(&name, |path| started.iter().any(|mount| value(mount, "directory") == Some(path)))
                 {
                     return Some(format!("Assertion failed on job for {name}"));
                 }

@@ -172,6 +172,33 @@ fn unit_is_not_left_without_its_directory() {
 }
 
 #[test]
+fn kind_does_not_begin_empty_beside_the_data_of_a_dropped_directory() {
+    let mut deployment = machines("units = ['nginx']\npackages = ['nginx']\ndata = ['/var/www']", 0);
+    complete(&mut deployment);
+    deployment.spec = spec(WEB.lines);
+    assert_refused(&mut deployment, &["mv -T /srv/store/var/www/html /srv/store/www"]);
+}
+
+#[test]
+fn choice_of_an_empty_volume_is_refused() {
+    let mut deployment = machines("", 0);
+    complete(&mut deployment);
+    deployment.world.run_server(NODES[1], MARIADB.package, MARIADB.local, 7);
+    deployment.spec = spec(&format!("{}\ndata-from = 'volume'", MARIADB.lines));
+    assert_refused(
+        &mut deployment,
+        &["ha-node-2: `data-from` would start the service without the data in /var/lib/mysql"],
+    );
+}
+
+#[test]
+fn kind_and_unit_share_a_volume() {
+    let mut deployment = machines(&format!("{}\n{}", WEB.lines, MARIADB.lines), 0);
+    complete(&mut deployment);
+    assert_eq!([WEB, MARIADB].map(|server| deployment.world.served_data(server.on_volume)), [Some(0); 2]);
+}
+
+#[test]
 fn node_that_cannot_be_read_refuses_the_plan() {
     let mut deployment = machines(POSTGRESQL.lines, 0);
     deployment.world.fail_reads(NODES[1], Some(ReadFault::Truncated));
@@ -193,7 +220,7 @@ fn kind_is_refused_on_a_system_for_which_it_is_not_written() {
         (machine.system, machine.version) = ("ubuntu".to_owned(), "24.04".to_owned());
     }
     let text = checks_text(&plan(&deployment.spec, &facts).checks);
-    assert!(text.contains("refused: ha-node-1, ha-node-2: kind = \"nfs\" is not written for ubuntu 24.04"), "{text}");
+    assert!(text.contains("refused: ha-node-2: kind = \"nfs\" is not written for ubuntu 24.04"), "{text}");
 }
 
 #[test]

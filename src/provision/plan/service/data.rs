@@ -6,11 +6,12 @@
 use core::time::Duration;
 use std::path::Path;
 
-use super::source::{self, copy_marker, is_from_package, new_packages_marker};
+use super::source::{self, copy_marker, is_from_package, new_packages_marker, packages_marker_prefix};
 use super::{cib_part_name, files, users};
 use crate::model::cib::CibXml;
 use crate::provision::facts::{Directory, PathContent};
 use crate::provision::kinds::{self, DataDirectory, Kind};
+use crate::provision::plan::files::marker_path;
 use crate::provision::plan::{Level, Planner, cib};
 use crate::provision::spec::Volume;
 use crate::provision::{Job, MachineId};
@@ -54,7 +55,7 @@ pub(super) fn on_volume<'p>(planner: &'p Planner<'_>, volume: &Volume, data: &Da
 }
 
 fn has_local_data(planner: &Planner<'_>, node_index: usize, data: &DataDirectory) -> bool {
-    local(planner, node_index, data).is_some_and(|found| found.has_data() && !found.is_mounted)
+    local(planner, node_index, data).is_some_and(|found| found.has_data() && !(data.is_bound && found.is_mounted))
 }
 
 /// Records that the directories of a node are empty before its packages are installed. Returns whether they are.
@@ -62,8 +63,8 @@ pub(super) fn before_installation(planner: &mut Planner<'_>, volume: &Volume, no
     let directories = volume.data_directories(planner.cluster_os());
     let is_new = !directories.iter().any(|data| has_local_data(planner, node_index, data))
         && !volume.service.all_units().any(|unit| planner.machines[node_index].units.contains_key(unit));
-    if is_new && !volume.service.data.is_empty() {
-        planner.mark_due(node_index, &new_packages_marker(volume));
+    for data in directories.iter().filter(|data| is_new && data.is_bound) {
+        planner.mark_due(node_index, &new_packages_marker(data));
     }
     is_new
 }
@@ -87,7 +88,7 @@ impl DataPlan {
         let gives_first_data = |index: &usize| {
             pending.iter().any(|data| {
                 let is_filled = on_volume(planner, volume, data).is_some_and(Directory::has_data);
-                !is_filled && is_from_package(planner, volume, *index, data) && has_local_data(planner, *index, data)
+                !is_filled && is_from_package(planner, *index, data) && has_local_data(planner, *index, data)
             })
         };
         let with_first_data = mounted.into_iter().chain(volume.nodes.iter().copied()).find(gives_first_data);
@@ -118,26 +119,18 @@ impl DataPlan {
 
     fn fill(&self, planner: &mut Planner<'_>, volume: &Volume) {
         let (spec, place) = (planner.spec, MachineId::Node(self.node));
-        let ban_id = |index: usize| format!("{}.copy-not-on-{}", volume.name, spec.nodes[index].name);
-        let delete_ban = |planner: &mut Planner<'_>, index: usize| {
-            let id = ban_id(index);
-            planner.step(
-                planner.leader_place(),
-                format!("delete {id} from the CIB"),
-                cib::delete("rsc_location", &id),
-                1,
-            );
-        };
-        let is_banned = |planner: &Planner<'_>, index: usize| planner.cib().find(&ban_id(index)).is_some();
         let others: Vec<usize> = volume.nodes.iter().copied().filter(|index| *index != self.node).collect();
         let moves = mounted_on(planner, volume).map_or(self.source.is_some(), |index| index != self.node);
-        if is_banned(planner, self.node) {
-            delete_ban(planner, self.node);
+        if is_banned(planner, volume, self.node) {
+            delete_ban(planner, volume, self.node);
         }
         if moves {
             let group = format!("{}-group", volume.name);
-            let bans = others.iter().map(|index| cib::ban(&ban_id(*index), &group, &spec.nodes[*index].name));
-            self.move_volume(planner, volume, bans.collect());
+            let bans: Vec<_> = others
+                .iter()
+                .map(|index| cib::ban(&ban_id(planner, volume, *index), &group, &spec.nodes[*index].name))
+                .collect();
+            self.move_volume(planner, volume, bans);
         }
         if self.source.is_some() {
             planner.mark_due(self.node, &copy_marker(volume));
@@ -146,7 +139,7 @@ impl DataPlan {
             let kind = volume.service.ready().filter(|_| !data.is_bound);
             let (target, path) = (&data.on_volume, data.local.as_deref().unwrap_or_default());
             let is_filled = on_volume(planner, volume, data).is_some_and(Directory::has_data);
-            let is_first_data = !is_filled && is_from_package(planner, volume, self.node, data);
+            let is_first_data = !is_filled && is_from_package(planner, self.node, data);
             if has_local_data(planner, self.node, data) && (self.source.is_some() || is_first_data) {
                 let size = local(planner, self.node, data).and_then(|found| found.size).unwrap_or_default();
                 let seconds = planner.compute_time(self.node, 2 + size / COPY_RATE);
@@ -164,8 +157,8 @@ impl DataPlan {
         }
         planner.barrier();
         for index in others {
-            if moves || is_banned(planner, index) {
-                delete_ban(planner, index);
+            if moves || is_banned(planner, volume, index) {
+                delete_ban(planner, volume, index);
             }
         }
     }
@@ -197,12 +190,12 @@ impl DataPlan {
         for data in volume.data_directories(planner.cluster_os()).iter().filter(|data| data.is_bound) {
             let path = data.local.as_deref().unwrap_or_default();
             let is_pending = self.pending.iter().any(|pending| pending.id == data.id);
-            let is_from_package = is_from_package(planner, volume, node_index, data);
+            let is_from_package = is_from_package(planner, node_index, data);
             let is_new = is_pending || is_from_package || !files::has_guard(planner, volume, node_index, path);
             if !is_new || !has_local_data(planner, node_index, data) {
                 continue;
             }
-            if !is_from_package && Some(node_index) != self.source {
+            if Some(node_index) != self.source {
                 let what = format!("{path} becomes {path}.before-hatui, so that the volume does not hide it");
                 planner.check(Level::Note, Some(&planner.spec.nodes[node_index].name), what, "");
             }
@@ -250,14 +243,32 @@ fn check_owner(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, da
     }
 }
 
-/// Removes the markers, once Pacemaker uses the directories.
+/// The id of the constraint that keeps a volume off a node during a copy.
+fn ban_id(planner: &Planner<'_>, volume: &Volume, node_index: usize) -> String {
+    format!("{}.copy-not-on-{}", volume.name, planner.spec.nodes[node_index].name)
+}
+
+fn is_banned(planner: &Planner<'_>, volume: &Volume, node_index: usize) -> bool {
+    planner.cib().find(&ban_id(planner, volume, node_index)).is_some()
+}
+
+fn delete_ban(planner: &mut Planner<'_>, volume: &Volume, node_index: usize) {
+    let id = ban_id(planner, volume, node_index);
+    planner.step(planner.leader_place(), format!("delete {id} from the CIB"), cib::delete("rsc_location", &id), 1);
+}
+
+/// Removes the markers once Pacemaker uses the directories, and what is left of a copy that was given up.
 pub(super) fn finish(planner: &mut Planner<'_>, volume: &Volume) {
+    let of_packages = marker_path(&packages_marker_prefix(volume));
     for &index in &volume.nodes {
-        for marker in [copy_marker(volume), new_packages_marker(volume)] {
-            if planner.is_due(index, &marker) {
-                planner.barrier();
-                planner.clear_marker(index, &marker);
-            }
+        if is_banned(planner, volume, index) && pending(planner, volume).is_empty() {
+            delete_ban(planner, volume, index);
+        }
+        let is_marker = |path: &&String| path.starts_with(&of_packages) || **path == marker_path(&copy_marker(volume));
+        let markers: Vec<String> = planner.machines[index].files.keys().filter(is_marker).cloned().collect();
+        if !markers.is_empty() {
+            planner.barrier();
+            planner.remove(index, &markers.iter().map(String::as_str).collect::<Vec<_>>());
         }
     }
 }

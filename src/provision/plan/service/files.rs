@@ -1,8 +1,6 @@
 //! The files of a service on each node: the configuration of its kind, its password, and what keeps its units from starting
 //! without the volume.
 
-use core::fmt::Write as _;
-
 use crate::provision::kinds::{self, Kind, PASSWORD_FILE, ServiceFile};
 use crate::provision::plan::{Level, Planner};
 use crate::provision::spec::Volume;
@@ -41,11 +39,12 @@ fn wanted(planner: &Planner<'_>, volume: &Volume) -> Vec<ServiceFile> {
         files.extend(kind.files(&site));
     }
     if service.kind.is_some() || !service.data.is_empty() {
-        let mut text = "[Unit]\n".to_owned();
-        for path in [&volume.mount].into_iter().chain(&service.data) {
-            let _ = write!(text, "{}", assertion(path));
-        }
-        files.extend(service.all_units().map(|unit| ServiceFile { path: guard_path(unit), text: text.clone() }));
+        // The server of a kind starts before the directories of the units are mounted.
+        let of_kind = format!("[Unit]\n{}", assertion(&volume.mount));
+        let of_units = service.data.iter().fold(of_kind.clone(), |text, path| text + &assertion(path));
+        let guard = |unit: &str, text: &String| ServiceFile { path: guard_path(unit), text: text.clone() };
+        files.extend(service.ready().and_then(Kind::unit).map(|unit| guard(unit, &of_kind)));
+        files.extend(service.units.iter().map(|unit| guard(unit, &of_units)));
     }
     files
 }
@@ -63,7 +62,7 @@ fn ensure(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, files: 
 /// reboot can start it on a local directory either.
 pub(super) fn before_installation(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, is_new: bool) {
     let files = match volume.service.ready() {
-        _ if is_new => wanted(planner, volume),
+        _ if is_new && !super::data::is_in_use(planner, volume) => wanted(planner, volume),
         Some(kind) => kind.installation_files(),
         None => Vec::new(),
     };

@@ -1,9 +1,11 @@
 //! What keeps a ready service, or directories on the volume, from being set up.
 
+use std::path::Path;
+
 use super::data;
 use crate::provision::kinds::{self, Obstacle};
 use crate::provision::plan::{Level, Planner, cib};
-use crate::provision::spec::Volume;
+use crate::provision::spec::{DataSource, Volume};
 
 /// Refuses a system for which the steps are not written. Returns whether they are.
 pub(super) fn check_system(planner: &mut Planner<'_>, volume: &Volume) -> bool {
@@ -34,22 +36,14 @@ pub(super) fn check_system(planner: &mut Planner<'_>, volume: &Volume) -> bool {
 
 /// Refuses what would take data away from a service, or start a second server.
 pub(super) fn check(planner: &mut Planner<'_>, volume: &Volume, change: &cib::CibDiff) {
-    let keeps_unit = volume.service.units.iter().any(|unit| planner.cib().resource_of_unit(unit).is_some());
-    let wanted = cib::ids(change.wanted());
-    let is_dropped = |id: &&String| id.starts_with(&volume.bind_id_prefix()) && !wanted.contains(id);
-    for id in change.stops.iter().filter(|_| keeps_unit).filter(is_dropped) {
-        let path = planner.cib().find(id).and_then(|mount| mount.parameter("directory")).unwrap_or(id);
-        let what =
-            format!("{path} is not in `data` any more: the units of {} would run without their data", volume.name);
-        planner.check(
-            Level::Refused,
-            None,
-            what,
-            "add it again; to give it up, remove the units from the service first",
-        );
-    }
-
+    check_dropped(planner, volume, change);
     let Some((kind, site)) = volume.service.ready().zip(volume.site(planner.cluster_os())) else { return };
+    let mounted = data::mounted_on(planner, volume);
+    let stored = mounted.and_then(|index| planner.machines[index].details.directories.get(&site.directory)).cloned();
+    let filled = stored.as_ref().filter(|found| found.has_data());
+    if let Some(Obstacle { what, fix }) = filled.and_then(|found| kind.obstacle_in_data(&site, found)) {
+        planner.check(Level::Refused, None, what, fix);
+    }
     if data::pending(planner, volume).iter().all(|data| data.is_bound) {
         return;
     }
@@ -60,9 +54,32 @@ pub(super) fn check(planner: &mut Planner<'_>, volume: &Volume, change: &cib::Ci
         let what = format!("{} runs {} already, outside the service of {}", other.id(), kind.title(), volume.name);
         planner.check(Level::Refused, None, what, "remove it from Pacemaker first");
     }
+    let uses_volume = volume.service.data_from == Some(DataSource::Volume) && (mounted.is_none() || filled.is_some());
     for &index in &volume.nodes {
-        if let Some(Obstacle { what, fix }) = kind.obstacle(&site, &planner.machines[index]) {
+        if let Some(Obstacle { what, fix }) = kind.obstacle(&site, &planner.machines[index], uses_volume) {
             planner.refuse(index, what, fix);
         }
+    }
+}
+
+/// Refuses the loss of a bind mount whose data a unit or the ready service still needs.
+fn check_dropped(planner: &mut Planner<'_>, volume: &Volume, change: &cib::CibDiff) {
+    let keeps_unit = volume.service.units.iter().any(|unit| planner.cib().resource_of_unit(unit).is_some());
+    let of_kind = data::pending(planner, volume).into_iter().find(|data| !data.is_bound);
+    let wanted = cib::ids(change.wanted());
+    for id in change.stops.iter().filter(|id| id.starts_with(&volume.bind_id_prefix()) && !wanted.contains(id)) {
+        let path = planner.cib().find(id).and_then(|mount| mount.parameter("directory")).unwrap_or(id);
+        let needed = of_kind.as_ref().and_then(|data| Some((data.local.as_ref()?, &data.on_volume)));
+        let fix = match needed.filter(|(local, _)| Path::new(local).starts_with(path)) {
+            Some((local, target)) => format!(
+                "apply without `kind`, `units` and `data`; where {mount} is mounted: mv -T {mount}{local} {target}; then add `kind`",
+                mount = volume.mount
+            ),
+            None if keeps_unit => "add it again; to give it up, remove the units from the service first".to_owned(),
+            None => continue,
+        };
+        let what =
+            format!("{path} is not in `data` any more: the service of {} would run without its data", volume.name);
+        planner.check(Level::Refused, None, what, fix);
     }
 }

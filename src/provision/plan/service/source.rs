@@ -1,15 +1,20 @@
 //! Which data a service begins with: that of a node, or that of the volume. Where several have some, the operator chooses.
 
-use super::data::{local, mounted_on, on_volume};
+use super::data::{is_in_use, local, mounted_on, on_volume};
 use crate::model::units::{joined, size};
 use crate::provision::facts::{Directory, PathContent};
 use crate::provision::kinds::DataDirectory;
 use crate::provision::plan::{Level, Planner};
 use crate::provision::spec::{DataSource, Volume};
 
-/// The marker on a node whose directories were empty before hatui installed the packages of a service.
-pub(super) fn new_packages_marker(volume: &Volume) -> String {
-    format!("packages-{}", volume.name)
+/// The marker on a node on which a directory was empty before hatui installed the packages of its service.
+pub(super) fn new_packages_marker(data: &DataDirectory) -> String {
+    format!("packages-{}", data.id)
+}
+
+/// How the names of these markers begin.
+pub(super) fn packages_marker_prefix(volume: &Volume) -> String {
+    format!("packages-{}", volume.bind_id_prefix())
 }
 
 /// The marker on the node whose data is being copied. What the volume has in those directories is then that copy.
@@ -18,19 +23,13 @@ pub(super) fn copy_marker(volume: &Volume) -> String {
 }
 
 /// Whether a node has only what a new package has put into a directory, such as an empty database.
-pub(super) fn is_from_package(planner: &Planner<'_>, volume: &Volume, node_index: usize, data: &DataDirectory) -> bool {
-    data.is_bound && planner.is_due(node_index, &new_packages_marker(volume))
+pub(super) fn is_from_package(planner: &Planner<'_>, node_index: usize, data: &DataDirectory) -> bool {
+    data.is_bound && planner.is_due(node_index, &new_packages_marker(data))
 }
 
 /// What a node has of its own in a directory.
-fn own_data<'p>(
-    planner: &'p Planner<'_>,
-    volume: &Volume,
-    node_index: usize,
-    data: &DataDirectory,
-) -> Option<&'p Directory> {
-    local(planner, node_index, data)
-        .filter(|found| found.has_data() && !is_from_package(planner, volume, node_index, data))
+fn own_data<'p>(planner: &'p Planner<'_>, node_index: usize, data: &DataDirectory) -> Option<&'p Directory> {
+    local(planner, node_index, data).filter(|found| found.has_data() && !is_from_package(planner, node_index, data))
 }
 
 /// `/var/lib/mysql (120 MiB, last written 2026-01-05T14:00Z)`.
@@ -41,9 +40,8 @@ fn describe(path: &str, found: &Directory) -> String {
 }
 
 /// The data that a node has of its own, as text; `None`: it has none.
-fn holdings(planner: &Planner<'_>, volume: &Volume, node_index: usize, pending: &[DataDirectory]) -> Option<String> {
-    let described =
-        |data: &DataDirectory| Some(describe(data.local.as_ref()?, own_data(planner, volume, node_index, data)?));
+fn holdings(planner: &Planner<'_>, node_index: usize, pending: &[DataDirectory]) -> Option<String> {
+    let described = |data: &DataDirectory| Some(describe(data.local.as_ref()?, own_data(planner, node_index, data)?));
     Some(joined(pending.iter().filter_map(described), ", ")).filter(|text| !text.is_empty())
 }
 
@@ -56,7 +54,7 @@ pub(super) fn choose(planner: &mut Planner<'_>, volume: &Volume, pending: &[Data
         }
     }
     let holders: Vec<(usize, String)> =
-        volume.nodes.iter().filter_map(|&index| Some((index, holdings(planner, volume, index, pending)?))).collect();
+        volume.nodes.iter().filter_map(|&index| Some((index, holdings(planner, index, pending)?))).collect();
     let filled: Vec<&DataDirectory> =
         pending.iter().filter(|data| on_volume(planner, volume, data).is_some_and(Directory::has_data)).collect();
     let begun = volume.nodes.iter().copied().find(|index| planner.is_due(*index, &copy_marker(volume)));
@@ -65,7 +63,7 @@ pub(super) fn choose(planner: &mut Planner<'_>, volume: &Volume, pending: &[Data
         (Some(DataSource::Node(index)), _) if begun == Some(index) => Some(index),
         (Some(DataSource::Volume), _) | (_, []) => None,
         (Some(DataSource::Node(index)), _) if holders.iter().any(|(holder, _)| *holder == index) => {
-            if let Some(data) = filled.iter().find(|data| own_data(planner, volume, index, data).is_some()) {
+            if let Some(data) = filled.iter().find(|data| own_data(planner, index, data).is_some()) {
                 let path = &data.on_volume;
                 let what = format!(
                     "the volume has data in {path}, which the copy from {} would replace",
@@ -82,11 +80,36 @@ pub(super) fn choose(planner: &mut Planner<'_>, volume: &Volume, pending: &[Data
             return None;
         }
     };
+    if begun.is_none() || begun != source {
+        check_passed_over(planner, volume, source, pending);
+    }
     for (index, held) in holders.iter().filter(|(index, _)| Some(*index) != source) {
         let what = format!("its data stays on this node, and the service will not have it: {held}");
         planner.check(Level::Warning, Some(&spec.nodes[*index].name), what, "");
     }
     source.inspect(|index| check_copy(planner, volume, *index, pending))
+}
+
+/// Refuses a choice that is probably left from earlier: it would begin empty, or pass over the data of the running service.
+fn check_passed_over(planner: &mut Planner<'_>, volume: &Volume, source: Option<usize>, pending: &[DataDirectory]) {
+    let Some(mounted) = mounted_on(planner, volume) else { return };
+    let running = Some(mounted).filter(|index| is_in_use(planner, volume) && source != Some(*index));
+    for data in pending {
+        let has_data = |index: &usize| own_data(planner, *index, data).is_some();
+        let is_filled = on_volume(planner, volume, data).is_some_and(Directory::has_data);
+        let passed_over = match source.filter(has_data) {
+            _ if is_filled => None,
+            Some(_) => running.filter(has_data),
+            None => volume.nodes.iter().copied().find(has_data),
+        };
+        if let Some((index, path)) = passed_over.zip(data.local.as_ref()) {
+            let fix = format!(
+                "data-from = \"{}\"; or, if nobody needs it: mv {path} {path}.old",
+                planner.spec.nodes[index].name
+            );
+            planner.refuse(index, format!("`data-from` would start the service without the data in {path}"), fix);
+        }
+    }
 }
 
 fn ask_for_choice(planner: &mut Planner<'_>, volume: &Volume, holders: &[(usize, String)], filled: &[&DataDirectory]) {
@@ -121,7 +144,7 @@ fn check_copy(planner: &mut Planner<'_>, volume: &Volume, source: usize, pending
     let node = Some(planner.spec.nodes[source].name.as_str());
     let mut needed = 0;
     for data in pending {
-        let (Some(path), Some(found)) = (&data.local, own_data(planner, volume, source, data).cloned()) else {
+        let (Some(path), Some(found)) = (&data.local, own_data(planner, source, data).cloned()) else {
             continue;
         };
         if let Some(link) = &found.outside_link {
