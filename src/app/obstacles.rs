@@ -33,7 +33,7 @@ impl App {
             Command::Drbd => "select a DRBD resource (3)",
             Command::Fence | Command::Standby => "select a node (1)",
             Command::Promote => "select a promotable clone (2)",
-            Command::Unmove => "no move or ban to clear; undo is Z",
+            Command::Unmove => "no constraint to clear: a move removes its own; undo is Z",
             _ => "select a resource (2)",
         }
     }

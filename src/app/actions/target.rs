@@ -121,7 +121,11 @@ impl App {
     pub(in crate::app) fn selected_split_brain(&self) -> Option<DrbdName> {
         let targets = self.targets();
         let [subject] = targets.as_slice() else { return None };
-        self.replica_of(subject).filter(|replica| replica.split().is_some()).map(|replica| replica.name.clone())
+        let only = || if let [only] = self.cluster().state().replicas.as_slice() { Some(only) } else { None };
+        self.replica_of(subject)
+            .or_else(only)
+            .filter(|replica| replica.split().is_some())
+            .map(|replica| replica.name.clone())
     }
 
     /// The top-level resource of a row, and the ID for actions on the row: members of a group have their own, else it is the ID

@@ -63,7 +63,7 @@ fn takeover_line(node: &NodeName, takeover: &Takeover) -> Line {
         Takeover::On(nodes) => Line::of(Tone::Good, format!("● {} can take over", joined(nodes, ", "))),
         Takeover::Confined => Line::of(Tone::Dim, "· no other node may run it"),
         Takeover::Impossible(obstacle) => {
-            let state = if obstacle.loses_data() { "no safe failover" } else { "no failover" };
+            let state = if obstacle.loses_data() { format!("if {node} fails") } else { "no failover".to_owned() };
             Line::of(Tone::Warn, format!("▲ {state}: {}", obstacle.after_loss_of(node)))
         }
         Takeover::NotChecked(why) => Line::of(Tone::Dim, format!("? failover not checked: {why}")),
