@@ -19,7 +19,7 @@ impl LocalData {
             .steps(self.way_to_volume())
     }
 
-    /// The original stays where it is, and `mkdir` fails unless the target is new.
+    /// The original stays where it is. The target gets its name last, so that half a copy cannot be mounted.
     fn way_to_volume(&self) -> Vec<Fix> {
         let Self { user: VolumeUser { resource, volume, group, .. }, node, path, .. } = self;
         let Some(group) = group.as_ref().filter(|_| self.is_directory) else {
@@ -29,13 +29,16 @@ impl LocalData {
 
         let id = format!("{resource}-data");
         let target = format!("{volume}/{id}");
-        let copy = fix![argv!["mkdir", target], " && ", argv!["cp", "-aT", path, target]];
+        let partial = format!("{target}.new");
+        let copy = fix![argv!["mkdir", partial], " && ", argv!["cp", "-aT", path, partial]];
+        let finish = fix![argv!["sync", "-f", partial], " && ", argv!["mv", "-T", partial, target]];
         let mount = argv!["resource", "create", id, "ocf:heartbeat:Filesystem"]
             .args([format!("device={target}"), format!("directory={path}")])
-            .args(["fstype=none", "options=bind", "--group", group.as_str(), "--before", resource.as_str()]);
+            .args(["fstype=none", "options=bind", "force_unmount=safe"])
+            .args(["--group", group.as_str(), "--before", resource.as_str()]);
         let steps = [
             fix![Remedy::Edit(argv!["resource", "stop", resource])],
-            fix![format!("then on {node}: "), copy],
+            fix![format!("then on {node}: "), copy, " && ", finish],
             fix!["then mount the copy over the original: ", Remedy::Edit(mount)],
             fix!["then: ", Remedy::Start(resource.clone())],
         ];
