@@ -95,7 +95,7 @@ pub(super) trait Kind {
     }
 
     /// How its users reach it.
-    fn connection(&self, address: IpAddr) -> String;
+    fn connection(&self, address: IpAddr, directory: &str) -> String;
 
     fn programs(&self) -> &'static KindPrograms;
 }
@@ -192,11 +192,6 @@ impl Service {
         packages
     }
 
-    /// How to connect; `None`: it has no kind.
-    pub(crate) fn connection(&self) -> Option<String> {
-        Some(self.ready()?.connection(self.address?.address))
-    }
-
     /// Its kind in a few words: `PostgreSQL for 10.0.0.0/24`.
     pub(crate) fn summary(&self) -> Option<String> {
         let title = self.ready()?.title();
@@ -223,6 +218,11 @@ impl Volume {
     /// The site of its ready service; `None`: it has none.
     pub(super) fn site(&self, os: Os) -> Option<Site<'_>> {
         Some(Site { volume: self, address: self.service.address?.address, directory: self.kind_directory()?, os })
+    }
+
+    /// How to connect to its ready service.
+    pub(crate) fn connection(&self) -> Option<String> {
+        Some(self.service.ready()?.connection(self.service.address?.address, &self.kind_directory()?))
     }
 
     /// The directory of its ready service.

@@ -8,7 +8,7 @@ use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::model::values::phrases::NOT_FORECAST;
 use crate::provision::plan::is_new_machine;
-use crate::provision::spec::Spec;
+use crate::provision::spec::{Spec, Volume};
 use crate::provision::{Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate};
 
 /// The width of the labels.
@@ -62,7 +62,7 @@ pub(crate) fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_fail
 
 /// How to reach each ready service.
 pub(crate) fn connection_lines(spec: &Spec) -> Vec<String> {
-    spec.volumes.iter().filter_map(|volume| volume.service.connection()).collect()
+    spec.volumes.iter().filter_map(Volume::connection).collect()
 }
 
 const NOTHING: &str = "nothing";

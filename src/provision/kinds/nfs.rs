@@ -10,6 +10,10 @@ use crate::model::units::joined;
 use crate::provision::Machine;
 use crate::provision::os::Os;
 
+/// The unit for Pacemaker. That of the server is inactive while it waits for its helpers, and Pacemaker 3.0.0 takes that for a
+/// failed start. This one waits for nothing.
+const SHARE: &str = "hatui-nfs.service";
+
 const SERVER: &str = "nfs-server.service";
 
 /// The daemon that records which clients may reclaim their locks.
@@ -35,11 +39,11 @@ impl Kind for Nfs {
     }
 
     fn unit(&self) -> Option<&'static str> {
-        Some(SERVER)
+        Some(SHARE)
     }
 
     fn displaced_units(&self, _os: Os) -> Vec<String> {
-        vec![CLIENT_TRACKER.to_owned()]
+        vec![SERVER.to_owned(), CLIENT_TRACKER.to_owned()]
     }
 
     fn agents(&self) -> &'static [&'static str] {
@@ -60,8 +64,22 @@ impl Kind for Nfs {
         let clients = volume.service.clients.iter();
         let clients =
             joined(clients.map(|network| format!("{network}(rw,sync,root_squash,no_subtree_check,fsid=0)")), " ");
+        let guard = format!("AssertPathIsMountPoint={}", volume.mount);
+        let share = format!(
+            "[Unit]\n\
+             Description=NFS share\n\
+             BindsTo={SERVER}\n\
+             [Service]\n\
+             Type=oneshot\n\
+             RemainAfterExit=yes\n\
+             ExecStart=/usr/bin/systemctl start {SERVER}\n\
+             ExecStop=/usr/bin/systemctl stop {SERVER} nfs-mountd.service {CLIENT_TRACKER}\n"
+        );
         let server = format!(
             "[Unit]\n\
+             {guard}\n\
+             # In a shutdown, Pacemaker stops it.\n\
+             Before=pacemaker.service\n\
              # The unit itself has no process that could fail.\n\
              BindsTo=nfs-mountd.service {CLIENT_TRACKER}\n\
              [Service]\n\
@@ -79,10 +97,8 @@ impl Kind for Nfs {
                 text: format!("{directory}/share {clients}\n"),
             },
             ServiceFile { path: drop_in(SERVER, "nfs"), text: server },
-            ServiceFile {
-                path: drop_in(CLIENT_TRACKER, "nfs"),
-                text: format!("[Unit]\nPartOf={SERVER}\nAssertPathIsMountPoint={}\n", volume.mount),
-            },
+            ServiceFile { path: drop_in(CLIENT_TRACKER, "nfs"), text: format!("[Unit]\nPartOf={SERVER}\n{guard}\n") },
+            ServiceFile { path: format!("/etc/systemd/system/{SHARE}"), text: share },
         ]
     }
 
@@ -101,7 +117,7 @@ impl Kind for Nfs {
         })
     }
 
-    fn connection(&self, address: IpAddr) -> String {
+    fn connection(&self, address: IpAddr, _directory: &str) -> String {
         format!("To use the NFS share: mount -t nfs4 {}:/ /mnt", super::host(address))
     }
 

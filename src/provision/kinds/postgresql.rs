@@ -141,7 +141,7 @@ impl Kind for Postgresql {
         })
     }
 
-    fn connection(&self, address: IpAddr) -> String {
+    fn connection(&self, address: IpAddr, _directory: &str) -> String {
         format!("To use PostgreSQL: psql -h {address} -U hatui (password: {PASSWORD_FILE} on a node)")
     }
 

@@ -63,8 +63,8 @@ impl Kind for Web {
         })
     }
 
-    fn connection(&self, address: IpAddr) -> String {
-        format!("The web site is at http://{}/", super::host(address))
+    fn connection(&self, address: IpAddr, directory: &str) -> String {
+        format!("The web site is at http://{}/, and its pages are in {directory}", super::host(address))
     }
 
     fn programs(&self) -> &'static KindPrograms {

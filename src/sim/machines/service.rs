@@ -251,7 +251,8 @@ impl SimulatedMachines {
                 {
                     return Some(format!("Assertion failed on job for {name}"));
                 }
-                (!machine.units.contains_key(&name)).then(|| format!("Unit {name} not found"))
+                let has_file = machine.files.contains_key(&format!("/etc/systemd/system/{name}"));
+                (!has_file && !machine.units.contains_key(&name)).then(|| format!("Unit {name} not found"))
             }
             _ => None,
         }

@@ -192,8 +192,10 @@ fn choice_of_an_empty_volume_is_refused() {
 }
 
 #[test]
-fn kind_and_unit_share_a_volume() {
-    let mut deployment = machines(&format!("{}\n{}", WEB.lines, MARIADB.lines), 0);
+fn unit_joins_a_kind_on_its_volume() {
+    let mut deployment = machines(WEB.lines, 0);
+    complete(&mut deployment);
+    deployment.spec = spec(&format!("{}\n{}", WEB.lines, MARIADB.lines));
     complete(&mut deployment);
     assert_eq!([WEB, MARIADB].map(|server| deployment.world.served_data(server.on_volume)), [Some(0); 2]);
 }

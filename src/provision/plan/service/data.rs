@@ -58,12 +58,15 @@ fn has_local_data(planner: &Planner<'_>, node_index: usize, data: &DataDirectory
     local(planner, node_index, data).is_some_and(|found| found.has_data() && !(data.is_bound && found.is_mounted))
 }
 
-/// Records that the directories of a node are empty before its packages are installed. Returns whether they are.
+/// Records which directories of a node are empty before its packages are installed. Returns whether it has nothing of the service.
 pub(super) fn before_installation(planner: &mut Planner<'_>, volume: &Volume, node_index: usize) -> bool {
     let directories = volume.data_directories(planner.cluster_os());
-    let is_new = !directories.iter().any(|data| has_local_data(planner, node_index, data))
-        && !volume.service.all_units().any(|unit| planner.machines[node_index].units.contains_key(unit));
-    for data in directories.iter().filter(|data| is_new && data.is_bound) {
+    let is_installed = |unit: &str| planner.machines[node_index].units.contains_key(unit);
+    let is_empty = |data: &&DataDirectory| !has_local_data(planner, node_index, data);
+    let is_new = directories.iter().all(|data| is_empty(&data)) && !volume.service.all_units().any(is_installed);
+    let has_units = volume.service.units.iter().any(|unit| is_installed(unit));
+    let empty: Vec<_> = directories.iter().filter(|data| data.is_bound && !has_units).filter(is_empty).collect();
+    for data in empty {
         planner.mark_due(node_index, &new_packages_marker(data));
     }
     is_new

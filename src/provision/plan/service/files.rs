@@ -158,7 +158,7 @@ pub(super) fn reload(planner: &mut Planner<'_>, volume: &Volume, node_index: Opt
     planner.barrier();
     if let Some(kind) = volume.service.ready() {
         let job = kinds::job(Some(kind), &["reload", &volume.mount]);
-        planner.step(MachineId::Node(node_index), format!("put the settings of {} into force", kind.title()), job, 3);
+        planner.step(MachineId::Node(node_index), format!("apply the settings of {}", kind.title()), job, 3);
         planner.barrier();
     }
     for index in marked {
