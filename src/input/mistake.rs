@@ -26,12 +26,12 @@ pub(crate) fn is_secret(key: &str) -> bool {
     hatui_parsers::cib::is_secret(key) || (key.len() < 12 && strsim::damerau_levenshtein(key, "password") <= 2)
 }
 
-/// Whether the cluster file must give the value of a key by `file:` or `env:`. Release 0.2.0 accepted some secrets as plain text,
-/// and its files must still open.
+/// Whether the cluster file must give the value of a key by `file:` or `env:`. Releases 0.2.0 and 0.3.0 accepted some secrets as
+/// plain text, and their files must still open.
 pub(crate) fn needs_reference(key: &str) -> bool {
     const ONCE_ACCEPTED: [&str; 5] = ["cookie", "bindpw", "psk", "hexadecimal_kg", "hexadecimal-kg"];
     let rest = ONCE_ACCEPTED.iter().fold(key.to_ascii_lowercase(), |rest, part| rest.replace(part, "x"));
-    is_secret(key) && is_secret(&rest)
+    is_secret(key) && is_secret(&rest.replace("pwd", "pass").replace("pw", "x"))
 }
 
 /// A value for a message.
@@ -112,6 +112,13 @@ mod tests {
 
     fn shown(text: &str, at: usize) -> String {
         render(&[Mistake { message: "wrong".to_owned(), span: Some(at..at + 2) }], text, "a.toml")
+    }
+
+    #[test]
+    fn secret_that_a_release_accepted_as_plain_text_needs_no_reference() {
+        for (key, is_needed) in [("db_pw", false), ("bindpw", false), ("login_pwd", true), ("pw_secret", true)] {
+            assert_eq!(needs_reference(key), is_needed, "{key}");
+        }
     }
 
     #[test]
