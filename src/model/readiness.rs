@@ -111,6 +111,9 @@ pub(crate) enum ObstacleKind {
     /// The service recovers, but on a copy that lacks writes.
     #[serde(rename = "copies")]
     OldCopy,
+    /// The service recovers, but its data is on a disk of the lost node.
+    #[serde(rename = "copies")]
+    LocalData,
     /// The fence-peer handler of DRBD hangs.
     Handler,
     /// No other node is online.
@@ -129,7 +132,7 @@ impl FailoverObstacle {
     }
 
     pub(crate) fn loses_data(&self) -> bool {
-        self.kind == ObstacleKind::OldCopy
+        matches!(self.kind, ObstacleKind::OldCopy | ObstacleKind::LocalData)
     }
 }
 

@@ -95,6 +95,8 @@ impl DataCheck {
 }
 
 impl LocalData {
+    pub(crate) const FIX: &str = "first copy the data to the volume: the finding has the steps";
+
     /// What a move means for it.
     pub(crate) fn loss(&self) -> String {
         let Self { user, node, path, .. } = self;

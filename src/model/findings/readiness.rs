@@ -52,6 +52,7 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
         ObstacleKind::Quorum => matches!(problem.rule, Rule::QuorumFragile | Rule::NoQuorum),
         ObstacleKind::Handler => problem.rule == Rule::FailoverHangs,
         ObstacleKind::Copies | ObstacleKind::OldCopy => problem.subject.drbd().is_some(),
+        ObstacleKind::LocalData => problem.rule == Rule::DataOutsideVolume,
         ObstacleKind::Nodes => problem.rule.is_node_unavailable(),
         ObstacleKind::Equipment => problem.rule == Rule::UnitMissing && lacks_only_units(context, obstacle),
         ObstacleKind::Placement => false,

@@ -61,8 +61,7 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
 /// Nothing is destroyed, and a move can be the way back to the data, so this needs no confirmation of its own.
 fn left_data(data: &LocalData) -> Remark {
     let text = format!("{} [{}]", data.loss(), Rule::DataOutsideVolume);
-    Remark::new(RemarkLevel::Warn, RemarkMessage::lost_data(text))
-        .help("first copy the data to the volume: the finding has the steps")
+    Remark::new(RemarkLevel::Warn, RemarkMessage::lost_data(text)).help(LocalData::FIX)
 }
 
 /// Whether an edit has named the same mistake already.

@@ -16,6 +16,7 @@ use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Vo
 use crate::action::drbd_quorum::LeavingCopies;
 use crate::action::remark::RemarkLevel;
 use crate::action::situation::Situation;
+use crate::model::equipment::LocalData;
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
     Primitive, ReplicaSet, ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Task, Text, Topic, VolumeCopy,
@@ -104,6 +105,9 @@ impl Loss<'_> {
             if obstacle.loses_data() { &mut on_old_data } else { &mut blocked }.insert(root.id().clone(), obstacle);
         }
         self.situation.add_dependents(&mut on_old_data);
+        for (service, obstacle) in self.data_on_lost_nodes() {
+            on_old_data.entry(service).or_insert(obstacle);
+        }
         if let Some(obstacle) = fence_obstacle(self.question, self.situation) {
             let waiting = services.iter().filter(|service| self.is_hit(service) && self.needs_fencing(&service.id));
             blocked.extend(waiting.map(|service| (service.id.clone(), obstacle.clone())));
@@ -150,6 +154,20 @@ impl Loss<'_> {
         takeovers
     }
 
+    /// The services that keep data on a lost node, unless the operator has accepted that.
+    fn data_on_lost_nodes(&self) -> Blocked {
+        let cluster = self.situation.cluster;
+        let local = cluster.readiness().inspection.data.local.iter().filter(|data| self.is_lost(&data.node));
+        let obstacles = local.filter_map(|data| {
+            let subject = Topic::from(&data.user.resource);
+            let mut problems = cluster.problems().iter();
+            let is_accepted = problems.any(|own| own.is_ignored && own.is(Rule::DataOutsideVolume, &subject));
+            let service = self.situation.find(&data.user.resource).filter(|_| !is_accepted)?.root.id().clone();
+            Some((service, obstacle(ObstacleKind::LocalData, data.loss(), Some(LocalData::FIX.to_owned()))))
+        });
+        obstacles.collect()
+    }
+
     /// A reason for each operation that must fail, and for each check that lacks its data.
     pub(super) fn foreseen_reasons(&self) -> Vec<AnswerReason> {
         let failures =
@@ -157,10 +175,9 @@ impl Loss<'_> {
         let endangered = self.forecast.endangered.iter().map(|(id, problem)| {
             AnswerReason::new(Outlook::Degraded, format!("{} [{}]", Forecast::risk(id, problem), problem.rule))
         });
-        let without_data =
-            self.forecast.left_data(self.situation).into_iter().map(|data| {
-                AnswerReason::new(Outlook::Degraded, format!("{} [{}]", data.loss(), Rule::DataOutsideVolume))
-            });
+        // That of a lost node is part of the answer for its service.
+        let left = self.forecast.left_data(self.situation).into_iter().filter(|data| !self.is_lost(&data.node));
+        let without_data = left.map(|data| AnswerReason::new(Outlook::Degraded, data.loss()).help(LocalData::FIX));
         failures
             .chain(endangered)
             .chain(without_data)
