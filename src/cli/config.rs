@@ -10,7 +10,7 @@ pub struct ConfigArgs {
     /// properties, defaults, nodes, templates, tags, alerts, acls.
     #[arg(value_name = "ID|SECTION")]
     pub(crate) names: Vec<String>,
-    /// What `config backup FILE` is translated to: `backup` alone is an id.
+    /// Save the configuration to the named file, as `config backup FILE` does.
     #[arg(long, hide = true, conflicts_with = "json")]
     pub(crate) backup: bool,
     /// With `config backup FILE`: overwrite the file.

@@ -118,6 +118,7 @@ mod tests {
     use crate::wire::Stamp;
 
     async fn run(session: &mut HeadlessSession, line: &str) {
+        session.catch_up().await;
         let effects = session.app.plan_edit(parse_request(line, session.app.situation()).unwrap().unwrap());
         session.perform(effects);
         complete_preview(session).await.unwrap();
@@ -141,7 +142,7 @@ mod tests {
         save(&mut session, &context, &path, &args).await.unwrap();
 
         let restore = format!("config restore {path}");
-        for (line, is_set) in [("property set stonith-timeout=77s", true), (&restore, false), ("undo", true)] {
+        for (line, is_set) in [("property set stonith-timeout=77s", true), (restore.as_str(), false), ("undo", true)] {
             run(&mut session, line).await;
             read_configuration(&mut session, &args.query).await.unwrap();
             let cib = session.app.live().current_cib().unwrap().unwrap();

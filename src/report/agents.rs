@@ -12,7 +12,7 @@ use crate::model::units::joined;
 const AGENTS_VERSION: u32 = 1;
 
 /// The actions that Pacemaker never runs as an operation.
-const NO_OPERATIONS: [&str; 5] = ["meta-data", "metadata", "validate-all", "methods", "manpage"];
+const NO_OPERATIONS: [&str; 6] = ["meta-data", "metadata", "status", "validate-all", "methods", "manpage"];
 
 fn kind_word(kind: ParameterKind) -> &'static str {
     match kind {

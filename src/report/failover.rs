@@ -74,7 +74,7 @@ fn description(takeover: &Takeover) -> String {
     match takeover {
         Takeover::On(nodes) => format!("recovers on {}", joined(nodes, ", ")),
         Takeover::Confined => "stays down: allowed on no other node".to_owned(),
-        Takeover::Impossible(obstacle) if obstacle.loses_data() => format!("OLD DATA: {}", obstacle.description),
+        Takeover::Impossible(obstacle) if obstacle.loses_data() => format!("recovers, but {}", obstacle.description),
         Takeover::Impossible(obstacle) => format!("STAYS DOWN: {}", obstacle.description),
         Takeover::NotChecked(why) => format!("not checked: {why}"),
     }

@@ -206,7 +206,8 @@ async fn manual_confirmation_ends_the_failed_fencing() {
     session.demo.inject('k').unwrap();
     let is_retried = |app: &App| app.live().findings().iter().any(|one| one.words.contains("last attempt"));
     wait(&mut session, "a second attempt", is_retried).await;
-    run(&mut session, "stonith_admin", &["--confirm", "ha-node-1"]);
+    session.press(&":stonith confirm ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
+    session.run_action("the confirmation").await;
     wait(&mut session, "the offline node", |app| has_finding(app, "node-offline")).await;
 
     let findings: Vec<_> = session.app.live().findings().iter().map(|finding| finding.words.as_str()).collect();

@@ -52,7 +52,7 @@ fn restore_without_effect_names_the_state_that_it_keeps() {
     let mode = "<nvpair id='mode' name='maintenance-mode' value='true'/></cluster_property_set>";
     let home = with_backup("kept", "</cluster_property_set>", mode);
     let output = on_demo(&home, "config restore FILE --yes");
-    assert!(output.code == 0 && output.out.contains("config restore FILE maintenance"), "{}", output.out);
+    assert!(output.code == 0 && output.out.contains("differs: maintenance; to restore"), "{}", output.out);
 }
 
 #[test]

@@ -14,6 +14,7 @@ const USAGE: &str = "hatui [OPTIONS] [COMMAND]    (no command: the full-screen m
 
 /// In a list of verbs, further spellings stand beside the first one if all fit these columns.
 const SPELLINGS_WIDTH: usize = 22;
+const SCREEN_LINES: usize = 40;
 const RARE_COMMANDS_PER_LINE: usize = 8;
 
 struct HelpRow {
@@ -72,9 +73,11 @@ pub(super) fn topic(root: &Command, name: &str) -> String {
         let verbs = VERBS.iter().filter(|verb| table::task_of(verb.kind) == task.title);
         HelpList { title: task.title, rows: verbs.filter_map(|verb| verb_row(name, verb)).collect() }
     });
-    // An empty line would push the verbs of `resource` beyond one screen.
-    let usage = format!("{} hatui {name} VERB ...    (VERB -h shows examples)", heading("Usage"));
-    format!("{usage}\n{}", aligned(&lists.collect::<Vec<_>>()))
+    let page = paragraphs([
+        format!("{} hatui {name} VERB ...    (VERB -h shows examples)", heading("Usage")),
+        aligned(&lists.collect::<Vec<_>>()),
+    ]);
+    if page.lines().count() > SCREEN_LINES { page.replace("\n\n", "\n") } else { page }
 }
 
 fn verb_page(root: &Command, name: &str, verb: &VerbHelp) -> String {

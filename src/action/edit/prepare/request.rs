@@ -247,7 +247,8 @@ fn prepare_restore(restore: &RestoreRequest, cluster: &Cluster) -> Result<Prepar
     if is_equal(cib.configuration(), edited.document.configuration())
         && let Some(kept) = kept::note(cib, backup)
     {
-        return Err(Unprepared::Refused(vec![Remark { fix: kept.fix, ..Remark::needless(&kept.text) }]));
+        let message = format!("{}; {}", kept.text, kept.fix.unwrap_or_default());
+        return Err(Unprepared::Refused(vec![Remark::needless(&message)]));
     }
     prepare_edited(Text::new(&restore.title).to_string(), edited, cib, cluster)
 }

@@ -82,7 +82,8 @@ fn whole_restore_adds_changes_and_deletes() {
 #[test]
 fn state_is_neither_brought_back_nor_removed() {
     let unmanaged = STOPPED.replace("target-role", "is-managed").replace("Stopped", "false");
-    let states = [FENCE, MARKS, MAINTENANCE, STANDBY, ("{web}", STOPPED), ("{ip}", STOPPED), ("{ip}", &unmanaged)];
+    let states =
+        [FENCE, MARKS, MAINTENANCE, STANDBY, ("{web}", STOPPED), ("{ip}", STOPPED), ("{ip}", unmanaged.as_str())];
     for scope in [parts(""), parts("web properties constraints"), RestoreScope::Update] {
         for state in states {
             assert_gives(&scope, &[state], &[LONGER], &[]);
@@ -138,7 +139,7 @@ fn part_that_does_not_fit_is_refused() {
     for (names, backup, present, message) in [
         ("db-first", &[DB, DB_FIRST][..], &[][..], "db-first needs db"),
         ("resources", &[], &[DB, DB_FIRST], "db-first still refers to"),
-        ("", &[], &[DB, ("{constraint}", &fence_of_db)], "drbd-fence-by-handler-r0-web still refers to"),
+        ("", &[], &[DB, ("{constraint}", fence_of_db.as_str())], "drbd-fence-by-handler-r0-web still refers to"),
         ("db", &[DB, DB_FIRST], &[other_home], "id already in use: db-first"),
         ("wbe", &[], &[], "did you mean web?"),
         ("", &[("<constraints>", "<!--"), ("</constraints>", "-->")], &[], "has no section constraints"),
