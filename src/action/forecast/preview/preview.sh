@@ -69,7 +69,7 @@ change() {
   report "tried n=$n rc=$rc"
   [ $rc = 0 ] || leave failed
 }
-is_large() { [ ${#configuration} -gt $largest_configuration ] || [ "$size" -gt $largest_simulated ]; }
+is_large() { [ $((${#configuration} + patched)) -gt $largest_configuration ] || [ "$size" -gt $largest_simulated ]; }
 # before_status FILE END EDITS: prints a CIB up to the end of its configuration, changed by these commands of sed, and then END.
 before_status() { sed -E -e "$3" -e "/<\/configuration>/{s,(</configuration>).*,\1$2,;q;}" "$1"; }
 # on_configuration COMMAND…: runs cibadmin without the status and without the schema, which take most of its time. The schema
@@ -193,7 +193,7 @@ if [ $rc != 0 ]; then
 fi
 configuration=$(masked_configuration)
 frame 'cib rc=0' "$configuration"
-size=$(wc -c <"$d/cib.xml")
+size=$(wc -c <"$d/cib.xml") patched=0
 ! is_large || trim_status
 
 n=0 graph='' brief=''
@@ -247,6 +247,7 @@ while [ $# -gt 0 ]; do
     patch)
       case ${1-} in ''|*[!0-9]*) refuse patch ;; esac
       change apply_patch "$1"
+      patched=$((patched + $1))
       shift
       ;;
     brief) brief=yes ;;
