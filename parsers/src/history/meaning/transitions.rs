@@ -117,7 +117,7 @@ fn without_number(result: &str) -> &str {
     numbered.and_then(|(_, name)| name.strip_suffix(')')).unwrap_or(result)
 }
 
-/// `RESOURCE_TASK_INTERVAL`.
+/// `RESOURCE_TASK_INTERVAL`. A notification has the key of the operation that it announces, with an infix.
 struct OperationKey<'a> {
     task: &'a str,
     resource: &'a str,
@@ -129,7 +129,9 @@ impl<'a> OperationKey<'a> {
         let long_task = ["_migrate_to", "_migrate_from"].iter().find_map(|task| operation.strip_suffix(task));
         let resource = long_task.or_else(|| Some(operation.rsplit_once('_')?.0))?;
         let task = operation.get(resource.len() + 1..)?;
-        Some(Self { task: if task == "monitor" && interval == "0" { "probe" } else { task }, resource })
+        let task = if task == "monitor" && interval == "0" { "probe" } else { task };
+        let is_notification = resource.ends_with("_pre_notify") || resource.ends_with("_post_notify");
+        (!is_notification).then_some(Self { task, resource })
     }
 }
 
