@@ -194,9 +194,10 @@ impl ServiceDowntime {
         (!self.is_frozen(), self.likeliest().or(self.most()).unwrap_or(Duration::MAX))
     }
 
-    /// The likeliest length, unless the records leave much more time open than they show.
+    /// The likeliest length, unless the records leave much more time open than they show. A monitor runs often.
     fn figure(&self) -> Option<Duration> {
-        self.likeliest().filter(|length| self.most() <= Some(*length + LONGEST_GUESS))
+        let is_monitored = self.onset == DowntimeOnset::FailedMonitor;
+        self.likeliest().filter(|length| is_monitored || self.most() <= Some(*length + LONGEST_GUESS))
     }
 
     /// `web down 12 s`.

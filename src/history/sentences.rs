@@ -12,6 +12,9 @@ impl Occurrence {
     pub(super) fn sentence(&self) -> Sentence {
         let reporter = &self.source.node;
         self.saying(match &self.what {
+            OccurrenceKind::Operation(call) if self.is_implied && !call.is_failure() => {
+                format!("{}, at the latest", call_text(call))
+            }
             OccurrenceKind::Operation(call) => call_text(call),
             OccurrenceKind::Node(node, news) => node_text(node, news, reporter),
             OccurrenceKind::Drbd(record) => record.text(reporter),

@@ -236,14 +236,14 @@ impl Timeline {
     /// decided for each operation, and not for its node.
     fn drop_implied(&mut self, is_candidate: impl Fn(&Occurrence) -> bool) {
         let mut is_paired = vec![false; self.occurrences.len()];
+        let mut beginnings: Vec<(usize, Stamp)> = Vec::new();
         // The nodes whose clocks agree with that of the DC.
         let mut in_step = BTreeSet::new();
         for margin in [SAME_TIME, UNCORRECTED] {
             let is_exact = margin == SAME_TIME;
             for (position, implied) in self.occurrences.iter().enumerate().filter(|(_, known)| known.is_implied) {
-                let Some(call) = implied.agent_call().filter(|call| is_exact || !in_step.contains(&call.node)) else {
-                    continue;
-                };
+                let call = implied.agent_call().filter(|_| !is_paired[position]);
+                let Some(call) = call.filter(|call| is_exact || !in_step.contains(&call.node)) else { continue };
                 let from = implied.earliest.unwrap_or(implied.at.before(REACTION));
                 let result = self.positions(from.before(margin), implied.at + margin).find(|other| {
                     let result = &self.occurrences[*other];
@@ -255,9 +255,18 @@ impl Timeline {
                             || self.has_log(&implied.source.node, result.at)
                             || self.has_log(&call.node, implied.at))
                 });
-                result.into_iter().flat_map(|result| [result, position]).for_each(|one| is_paired[one] = true);
-                in_step.extend(result.filter(|_| is_exact).map(|_| &call.node));
+                let Some(result) = result else { continue };
+                is_paired[result] = true;
+                is_paired[position] = true;
+                let at = self.occurrences[result].at;
+                if is_exact && at.since(from).min(implied.at.since(at)) <= SAME_TIME {
+                    in_step.insert(&call.node);
+                    beginnings.extend(implied.earliest.filter(|began| *began <= at).map(|began| (result, began)));
+                }
             }
+        }
+        for (result, began) in beginnings {
+            self.occurrences[result].earliest.get_or_insert(began);
         }
         let mut is_paired = is_paired.into_iter();
         self.occurrences.retain(|occurrence| is_paired.next() == Some(false) || !occurrence.is_implied);

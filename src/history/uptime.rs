@@ -7,7 +7,7 @@ mod signs;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) use loss_time::{longest_pause, silence_before};
+pub(super) use loss_time::{TOKEN_MARGIN, longest_pause, silence_before};
 pub(super) use services::{PastService, ServiceKind};
 
 use super::downtime::{DowntimeOnset, Interruption, LikelyTime, MissingRecord, ServiceDowntime};

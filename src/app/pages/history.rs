@@ -11,7 +11,7 @@ use crate::model::units::count;
 use crate::wire::Stamp;
 
 /// The most warnings that are listed in one place. JSON has all.
-const MOST_WARNINGS: usize = 10;
+const MOST_WARNINGS: usize = 20;
 
 /// The columns of a source that stands beside its sentence.
 const SOURCE_WIDTH: usize = 30;

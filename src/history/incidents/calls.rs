@@ -120,7 +120,10 @@ impl Narrator<'_> {
         let began = occurrence.earliest.unwrap_or(at);
         let trigger = cause.and_then(|cause| cause.trigger.as_ref());
         let fault = trigger.filter(|trigger| trigger.trigger_kind().is_fault() && trigger.what != occurrence.what);
-        let is_retry = self.resources.get(&call.resource).is_some_and(|past| past.awaits_start);
+        // A start has also failed if the monitor right after it does.
+        let past = self.resources.get(&call.resource);
+        let acted = past.and_then(|past| past.last_actions.get(&call.node)).filter(|_| call.only_checks());
+        let is_retry = past.is_some_and(|past| past.awaits_start) || acted.is_some_and(|end| at.since(*end) <= AT_ONCE);
         let known = owner
             .filter(|id| began.since(self.incidents[*id].ended()) <= SLOW_REACTION)
             .or_else(|| self.failure_of(&call.resource, began, if is_retry { SLOW_REACTION } else { AT_ONCE }))

@@ -8,14 +8,11 @@ use super::super::story::IncidentKind::{
 };
 use super::super::story::{FirstCause, Redundancy};
 use super::super::timeline::SCHEDULER_DELAY;
-use super::super::uptime::Stopped;
+use super::super::uptime::{Stopped, TOKEN_MARGIN};
 use super::{AT_ONCE, IncidentId, IncidentMark, Narrator, REACTION, SLOW_REACTION, within};
 use crate::model::outage::downtime::TimeRange;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
-
-/// The others can pass the token on for a moment after a node has failed.
-const TOKEN_MARGIN: Duration = Duration::from_secs(1);
 
 /// Nodes that one command stops follow each other within this time.
 const ONE_STOP: Duration = Duration::from_secs(10);

@@ -11,7 +11,7 @@ use crate::model::outage::downtime::TimeRange;
 use crate::wire::Stamp;
 
 /// The others can pass the token on for a moment after a node has failed.
-const TOKEN_MARGIN: Duration = Duration::from_secs(1);
+pub(in crate::history) const TOKEN_MARGIN: Duration = Duration::from_secs(1);
 
 /// Corosync before 3.1 does not log its timeout. Few clusters have a longer one than this.
 const LONG_TOKEN: Duration = Duration::from_secs(30);

@@ -284,7 +284,9 @@ fn failed_connection_is_the_loss_of_a_remote_node_and_a_cleanup_is_none() {
 
 #[test]
 fn second_copies_belong_to_the_split_or_the_daemon_that_led_to_them() {
-    let lines = "10 a start db ok
+    let lines = "5 a stonith-ng[1]: notice: Added 'fence-a' to device list (1 active device)
+                 5 a stonith-ng[1]: notice: Added 'fence-b' to device list (2 active devices)
+                 10 a start db ok
                  100 a crmd[1]: notice: Node b state is now lost
                  100 b crmd[1]: notice: Node a state is now lost
                  103 b start db ok

@@ -41,8 +41,12 @@ fn any_part_of_the_log_of_a_node_gives_the_figures_of_the_log_of_the_dc() {
     for part in [0..0, 0..1, 0..3, 1..3, 3..5, 0..5] {
         let lines = RECOVERY.to_owned() + &results_of_a(&RESULTS[part.clone()], 0);
         let history = HandmadeRecords::new("claims-parts", BOTH, &lines).history(1000);
-        assert_eq!(downtimes(&history), ["fs down 107", "app down 102"], "{part:?}");
+        // The result of its stop moves the likeliest beginning to the middle of that operation.
+        let app = if part.contains(&1) { "app down 103" } else { "app down 102" };
+        assert_eq!(downtimes(&history), ["fs down 107", app], "{part:?}");
         assert_eq!(causes(&history).len(), 1, "{part:?}");
+        let least_ms = history["incidents"][0]["downtimes"][1]["least_ms"].as_u64().unwrap();
+        assert_eq!(least_ms > 99_000, part.contains(&1), "{part:?}");
     }
 }
 
@@ -117,10 +121,16 @@ fn a_fencing_is_not_its_own_cause() {
 
 #[test]
 fn a_start_that_fails_on_each_node_is_one_incident() {
-    let lines = "1 a start ip ok\n100 a start db error\n101 a stop db ok\n102 a stop ip ok\n116 b start ip ok
-                 150 b start db error\n151 b stop db ok";
-    let history = HandmadeRecords::new("claims-both-fail", BOTH, lines).history(1000);
-    assert_eq!(causes(&history), ["certain operation-failed db"]);
+    for [on_a, on_b] in [
+        ["start db error"; 2].map(str::to_owned),
+        ["100 a", "150 b"].map(|head| format!("start db ok\n{head} monitor db error")),
+    ] {
+        let lines = format!(
+            "1 a start ip ok\n100 a {on_a}\n101 a stop db ok\n102 a stop ip ok\n116 b start ip ok\n150 b {on_b}\n151 b stop db ok"
+        );
+        let history = HandmadeRecords::new("claims-both-fail", BOTH, &lines).history(1000);
+        assert_eq!(causes(&history), ["inferred operation-failed db"], "{lines}");
+    }
 }
 
 #[test]
