@@ -9,6 +9,9 @@ use crate::action::remark::no_such;
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
 use crate::spelling::closest;
 
+/// Among so many, a similar name is no sign of a mistake, and each new group would be compared with all.
+const MANY_GROUPS: usize = 100;
+
 fn members_of(outer: CibElement<'_>) -> Vec<CibElement<'_>> {
     outer.children().filter(|child| child.is_resource()).collect()
 }
@@ -132,8 +135,9 @@ impl Editor<'_> {
             GroupPosition::Last | GroupPosition::InNewGroup => {
                 let Some(first) = moved.first() else { return Ok(()) };
                 let groups = document.configuration().all("group").into_iter().map(CibElement::id);
-                let groups = groups.chain(self.set_aside.groups());
-                if let Some(meant) = (*position == GroupPosition::Last).then(|| closest(id, groups)).flatten() {
+                let groups: Vec<_> = groups.chain(self.set_aside.groups()).take(MANY_GROUPS).collect();
+                let may_be_misspelled = *position == GroupPosition::Last && groups.len() < MANY_GROUPS;
+                if let Some(meant) = may_be_misspelled.then(|| closest(id, groups)).flatten() {
                     self.warn(format!("{id} is a new group; did you mean {meant}?"), SEE_CONFIG);
                 }
                 revision.append(top(*first), [element("group", &self.chosen_id(id)?, &[]).with_children(copies)])

@@ -12,7 +12,7 @@ use crate::action::edit::apply::{ConfigEdit, EditCommand};
 use crate::model::Text;
 use crate::model::units::joined;
 
-/// The most commands in one change. Up to here the time grows linearly; beyond, that of Pacemaker's scheduler prevails.
+/// The most commands in one change. The time of `cibadmin --patch` grows with their square.
 const MOST_COMMANDS: usize = 2000;
 
 /// The most refused lines whose causes are given.
@@ -183,15 +183,17 @@ pub(super) fn in_level(words: &[String], level: Option<&str>) -> Option<Vec<Stri
     Some(known?.into_iter().map(str::to_owned).collect())
 }
 
-/// Whether a line begins as a change of the configuration does, even one that is not supported.
+/// Whether a line begins as a change of the configuration does. After `pcs` or `crm`, it can be one that is not supported.
 pub(super) fn is_change(line: &str) -> bool {
     let words: Vec<_> = line.split_whitespace().collect();
     let operands = Operands::new(&words, LiteralSecrets::Refused);
     let rest = operands.rest();
     let has_tool = without_sudo(&words).first().is_some_and(|word| is_tool(word));
     let is_edit = verbs::find_in_file(rest).is_some() || (has_tool && verbs::refusal(rest).is_some());
-    // The output of pcs has lines such as `monitor interval=10s`.
-    let is_definition = is_within_configure(rest) && !matches!(rest, ["monitor", ..] | [_]);
+    // Lines of output begin with these words too, as `monitor interval=10s` does.
+    let is_definition = is_within_configure(rest)
+        && !matches!(rest, ["monitor" | "delete", ..] | [_])
+        && verbs::find(&["configure", rest[0]]).is_some();
     (is_edit && !only_shows(rest)) || is_definition
 }
 

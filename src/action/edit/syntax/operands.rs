@@ -1,6 +1,6 @@
 //! The arguments of one command. A grammar takes those that it understands, and any that remains is an error.
 
-use super::programs::{is_tool, without_sudo};
+use super::programs::{begins_with_crm, is_tool, whole_level, without_sudo};
 use super::tokens::quoted;
 use super::{LiteralSecrets, Parsed};
 use crate::action::edit::apply::{Assignment, EditSecret, EditValue, SecretSource};
@@ -46,6 +46,9 @@ impl<'a> Operands<'a> {
             } else {
                 all.push(token);
             }
+        }
+        if let Some(first) = all.first_mut().filter(|_| begins_with_crm(tokens)) {
+            *first = whole_level(first);
         }
         // hatui always waits for the result, and always runs the validation of the agent.
         options.retain(|option| !matches!(option.name, "--wait" | "-w" | "--future" | "--agent-validation"));

@@ -13,8 +13,10 @@ const READING: &str = "agents classes config describe help info list providers p
                        standards status verify";
 
 /// The commands of pcs and crmsh that prepare the nodes or retry an operation. No change means something else without them.
-const BESIDE_CHANGES: [&str; 11] = [
+const BESIDE_CHANGES: [&str; 13] = [
     "cluster auth",
+    "cluster destroy",
+    "cluster disable",
     "cluster enable",
     "cluster init",
     "cluster join",
@@ -60,6 +62,15 @@ pub(super) fn program_name(word: &str) -> &str {
 
 pub(super) fn is_tool(word: &str) -> bool {
     matches!(program_name(word), "pcs" | "crm")
+}
+
+pub(super) fn begins_with_crm(words: &[impl AsRef<str>]) -> bool {
+    without_sudo(words).first().is_some_and(|word| program_name(word.as_ref()) == "crm")
+}
+
+/// crmsh takes the beginning of a level for its name: `crm conf`.
+pub(super) fn whole_level(word: &str) -> &str {
+    ["configure", "resource"].into_iter().find(|level| word.len() >= 3 && level.starts_with(word)).unwrap_or(word)
 }
 
 pub(super) fn is_subject(word: &str) -> bool {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::file::{CommandFile, CommandResult, in_level, is_change};
 use super::passed::PassReason;
-use super::programs::{self, is_known_program, is_subject, is_tool, program_name, without_sudo};
+use super::programs::{self, begins_with_crm, is_known_program, is_subject, is_tool, program_name, without_sudo};
 use super::prompts::{Prompt, without_second_prompt};
 use super::tokens::{CommandLine, LineReader, ShellCommand, ShellInput, Tokenizer, unescaped};
 use super::{LiteralSecrets, Operands, Parsed};
@@ -99,8 +99,8 @@ fn is_tool_command(text: &str) -> bool {
 
 fn is_listing(command: &str) -> bool {
     let words: Vec<_> = command.split_whitespace().collect();
-    matches!(without_sudo(&words), ["cat" | "show", ..] | [_, "configure", "show", ..] | ["configure", "show", ..])
-        || command.contains("--output-format")
+    let operands = Operands::new(&words, LiteralSecrets::Refused);
+    matches!(operands.rest(), ["cat" | "show", ..] | ["configure", "show", ..]) || command.contains("--output-format")
 }
 
 impl Transcript {
@@ -221,7 +221,9 @@ impl Transcript {
             _ => None,
         };
         if self.changes_level(words, input.is_some() || command.input.is_none(), place) {
-            self.file.passed.add(PassReason::NoEffect, place.lines.clone(), first);
+            if !matches!(first, "crm" | "configure" | "resource" | "node" | "ra" | "cib") {
+                self.file.passed.add(PassReason::NoEffect, place.lines.clone(), first);
+            }
             if let Some(input) = input {
                 self.read_document(&input);
             } else if first == "crm" && self.level.is_some() {
@@ -246,7 +248,7 @@ impl Transcript {
 
     /// Follows a command that only enters or leaves crmsh or one of its levels, or sets an option of the shell.
     fn changes_level(&mut self, words: &[String], has_known_input: bool, place: &LinePlace) -> bool {
-        let is_crm = words.first().is_some_and(|word| program_name(word) == "crm");
+        let is_crm = begins_with_crm(words);
         let mut operands = Operands::new(words, LiteralSecrets::Refused);
         let reads_commands = operands.option("-f").is_none_or(|file| file == "-") && has_known_input;
         let is_in_crmsh = self.level.is_some();
@@ -307,7 +309,7 @@ impl Transcript {
         place: &LinePlace,
     ) -> Parsed<()> {
         let mut operands = Operands::new(words, LiteralSecrets::Refused);
-        let script = operands.option("-f").filter(|_| words.first().is_some_and(|word| program_name(word) == "crm"));
+        let script = operands.option("-f").filter(|_| begins_with_crm(words));
         let loaded = match *operands.rest() {
             ["configure", "load", "update", "-"] => input,
             ["configure", "load", "update", name] => self.written.remove(name),

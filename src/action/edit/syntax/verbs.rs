@@ -148,14 +148,6 @@ const GRAMMARS: &[EditGrammar] = &[
         parse: resources::promotable,
     },
     EditGrammar {
-        names: &["resource master"],
-        arguments: "[ID] RESOURCE [META=VALUE...]",
-        description: "make a promotable clone, as in pcs 0.9",
-        examples: &["db-clone db notify=true"],
-        terms: &[],
-        parse: resources::master,
-    },
-    EditGrammar {
         names: &["resource unclone"],
         arguments: "RESOURCE",
         description: "remove a clone and keep its resource",
@@ -449,6 +441,16 @@ const GRAMMARS: &[EditGrammar] = &[
     },
 ];
 
+/// These are understood, but neither the help nor the completion offers them.
+const OUTDATED: &[EditGrammar] = &[EditGrammar {
+    names: &["resource master"],
+    arguments: "[ID] RESOURCE [META=VALUE...]",
+    description: "make a promotable clone, as in pcs 0.9",
+    examples: &[],
+    terms: &[],
+    parse: resources::master,
+}];
+
 /// Alone, each of these is an action or adds a node. In a file it sets attributes, together with the other changes.
 const IN_FILES: &[EditGrammar] = &[
     EditGrammar {
@@ -561,7 +563,8 @@ fn spellings(grammars: &'static [EditGrammar]) -> impl Iterator<Item = EditVerb>
 
 /// The longest verb with which the operands begin.
 pub(super) fn find(operands: &[&str]) -> Option<EditVerb> {
-    let found = edit_verbs().filter(|verb| begins_with(operands, verb.name)).max_by_key(|verb| verb.length());
+    let all = edit_verbs().chain(spellings(OUTDATED));
+    let found = all.filter(|verb| begins_with(operands, verb.name)).max_by_key(|verb| verb.length());
     found.filter(|_| refusal(operands).is_none())
 }
 
