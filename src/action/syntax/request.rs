@@ -53,7 +53,7 @@ const RESTORE: OwnVerb = OwnVerb {
 const LOAD: OwnVerb = OwnVerb {
     name: "configure load update",
     arguments: "FILE",
-    description: "add and change what a file has, and delete nothing",
+    description: "apply a file, and delete nothing",
     examples: &["shop.xml", "database.crm"],
     terms: &[term("FILE", "A backup, or commands; - is standard input")],
 };
