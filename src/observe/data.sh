@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 # The functions of equipment.sh that find where a service keeps its data. They open no file on a volume.
 #   mounted DEVICE DIRECTORY           DEVICE: major:minor
 #   data folder|file|cwd RESOURCE DEVICE TYPE PATH

@@ -17,6 +17,8 @@ EXCUSED = {
     "drbd pause-sync": "a resync of the stand-in for DRBD takes one second",
     "drbd resume-sync": "a resync of the stand-in for DRBD cannot be paused",
     "drbd first-sync": "the lab's only volume has had its initial sync",
+    "config restore": "the steps write no files, and it needs a backup",
+    "configure load update": "a form of `config restore`",
     "configure delete": "a form of `resource delete` and `constraint remove`",
     "configure modgroup": "a form of `resource group add` and `resource ungroup`",
     "constraint colocation set": "a form of `constraint colocation add`",
