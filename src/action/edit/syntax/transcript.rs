@@ -38,6 +38,15 @@ struct HereDocument {
     is_quoted: bool,
 }
 
+/// A command with its input.
+struct ProgramCall<'c> {
+    /// Without `sudo`, and with the level of crmsh.
+    words: &'c [String],
+    command: &'c ShellCommand,
+    input: Option<HereDocument>,
+    place: &'c LinePlace,
+}
+
 pub(super) struct RefusedLine {
     pub(super) line: usize,
     pub(super) cause: String,
@@ -240,10 +249,10 @@ impl Transcript {
         if in_crmsh.is_none() {
             programs::require_no_control(words)?;
             if is_of_shell && !is_near_tool && !is_subject(first) {
-                return self.pass_program(words, command, input, place);
+                return self.pass_program(ProgramCall { words, command, input, place });
             }
         }
-        self.read_change(in_crmsh.as_deref().unwrap_or(words), command, input, place)
+        self.read_change(ProgramCall { words: in_crmsh.as_deref().unwrap_or(words), command, input, place })
     }
 
     /// Follows a command that only enters or leaves crmsh or one of its levels, or sets an option of the shell.
@@ -272,13 +281,8 @@ impl Transcript {
         true
     }
 
-    fn pass_program(
-        &mut self,
-        words: &[String],
-        command: &ShellCommand,
-        input: Option<HereDocument>,
-        place: &LinePlace,
-    ) -> Parsed<()> {
+    fn pass_program(&mut self, call: ProgramCall<'_>) -> Parsed<()> {
+        let ProgramCall { words, command, input, place } = call;
         let name = words.first().map_or("sudo", |word| program_name(word));
         let reason = programs::reason_to_pass(words, command.output.is_some())?;
         self.file.passed.add(reason, place.lines.clone(), name);
@@ -301,13 +305,8 @@ impl Transcript {
         Ok(())
     }
 
-    fn read_change(
-        &mut self,
-        words: &[String],
-        command: &ShellCommand,
-        input: Option<HereDocument>,
-        place: &LinePlace,
-    ) -> Parsed<()> {
+    fn read_change(&mut self, call: ProgramCall<'_>) -> Parsed<()> {
+        let ProgramCall { words, command, input, place } = call;
         let mut operands = Operands::new(words, LiteralSecrets::Refused);
         let script = operands.option("-f").filter(|_| begins_with_crm(words));
         let loaded = match *operands.rest() {
