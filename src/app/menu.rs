@@ -8,7 +8,7 @@ mod entries;
 use super::command::{Command, KeyPage};
 use super::navigate::delta;
 use super::screen::Overlay;
-use super::{App, Key};
+use super::{App, Key, LineEdit};
 use crate::action::intent::Intent;
 
 /// The open menu.
@@ -16,6 +16,15 @@ use crate::action::intent::Intent;
 pub struct Menu {
     pub(crate) entries: Vec<MenuEntry>,
     pub(crate) chosen: usize,
+    search: Option<MenuSearch>,
+}
+
+/// A search that is being typed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct MenuSearch {
+    line: LineEdit,
+    /// The entries of the whole menu.
+    all: Vec<MenuEntry>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -32,9 +41,40 @@ pub(crate) struct MenuEntry {
     intent: Option<Intent>,
 }
 
+impl MenuEntry {
+    fn matches(&self, typed: &str) -> bool {
+        let name = Command::of_key(self.key).and_then(Command::entry).map_or("", |entry| entry.footer);
+        let text = format!("{} {} {name}", self.label, self.note).to_lowercase();
+        typed.split_whitespace().all(|word| text.contains(word))
+    }
+}
+
 impl Menu {
     pub(super) fn move_by(&mut self, rows: isize) {
         self.chosen = self.chosen.saturating_add_signed(rows).min(self.entries.len().saturating_sub(1));
+    }
+
+    pub(crate) fn search_text(&self) -> Option<&str> {
+        self.search.as_ref().map(|search| search.line.text())
+    }
+
+    /// Handles a key of the search; `false`: it has its usual meaning in the menu.
+    fn press_search(&mut self, key: Key) -> bool {
+        let Some(search) = &mut self.search else { return false };
+        if key == Key::Esc {
+            *self = Self { entries: core::mem::take(&mut search.all), chosen: 0, search: None };
+            return true;
+        }
+        if !search.line.press(key) {
+            return false;
+        }
+
+        let typed = search.line.text().to_lowercase();
+        let found = search.all.iter().filter(|entry| entry.matches(&typed));
+        self.entries = found.map(|entry| MenuEntry { heading: None, ..entry.clone() }).collect();
+        self.entries.sort_by_key(|entry| entry.obstacle.is_some());
+        self.chosen = 0;
+        true
     }
 
     fn only_entry_of(&self, key: Key) -> Option<usize> {
@@ -53,18 +93,24 @@ impl App {
         self.context.screen.close(|overlay| matches!(overlay, Overlay::Help { .. }));
         if self.can_navigate() {
             let entries = self.menu_entries();
-            self.context.screen.open(Overlay::Menu(Menu { entries, chosen: 0 }));
+            self.context.screen.open(Overlay::Menu(Menu { entries, chosen: 0, search: None }));
         }
     }
 
     pub(super) fn press_menu(&mut self, key: Key) {
         let page = self.screen_state().page_height();
         let Some(Overlay::Menu(menu)) = self.context.screen.overlays.last_mut() else { return };
+        if menu.press_search(key) {
+            return;
+        }
         let chosen = menu.chosen;
 
         match KeyPage::Menu.command(key) {
             Some(Command::Open) => self.run_menu_entry(chosen),
             Some(Command::NextPane) => menu.next_section(),
+            Some(Command::Filter) => {
+                menu.search = Some(MenuSearch { line: LineEdit::default(), all: menu.entries.clone() });
+            }
             Some(Command::Back) => drop(self.context.screen.overlays.pop()),
             _ if let Some(rows) = Command::of_key(key).and_then(|command| delta(command, page)) => menu.move_by(rows),
             // The service may have moved since the menu named its node.

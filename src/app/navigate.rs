@@ -143,6 +143,7 @@ impl App {
                 self.context.screen.closed.insert(path.clone());
             }
             (_, _, false) => self.select(pane, rows.iter().take(at).rfind(|above| above.depth < row.depth)),
+            (_, None, true) => self.context.notify("nothing to open here: Enter shows the details, L the logs"),
             _ => {}
         }
     }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::command::{Command, HelpGroup, KeyPage};
 use super::event::Effect;
 use super::navigate::delta;
-use super::screen::Overlay;
+use super::screen::{CoveredFilter, Overlay};
 use super::{App, LineEdit, Pane, Row, Subject, shown_by};
 use crate::action;
 use crate::model::{NodeConnection, NodeName, ResourceId};
@@ -195,6 +195,9 @@ impl App {
             // Typed, it means the same as on the command line.
             Some(Command::Undo) => {}
             _ if action::undo_list::asks_for_list(input) => return self.open_changes(),
+            Some(Command::Events) if input.to_lowercase().contains("stonith") => {
+                return self.open_events_with("fencing");
+            }
             Some(command) => return self.run(command),
             None => {}
         }
@@ -228,6 +231,13 @@ impl App {
         let near = near.take(MAX_SUGGESTIONS).collect::<Vec<_>>().join(", ");
         let near = if near.is_empty() { near } else { format!("; nearest: {near}") };
         self.context.notify(format!("unknown command `{input}`{near}"));
+    }
+
+    fn open_events_with(&mut self, filter: &str) {
+        let page = Overlay::Events { scroll: 0 };
+        self.covered_filter = Some(CoveredFilter::new(&page, filter));
+        self.context.screen.open(page);
+        filter.clone_into(&mut self.context.screen.page_filter);
     }
 
     /// Whether the input is an action without all its arguments.

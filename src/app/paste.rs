@@ -10,6 +10,7 @@ impl App {
         match self.context.screen.overlays.last() {
             _ if self.context.screen.is_too_small() => false,
             Some(Overlay::Palette { .. } | Overlay::FilterInput { .. }) => true,
+            Some(Overlay::Menu(menu)) => menu.search_text().is_some(),
             Some(Overlay::Action { .. }) => self.action_takes_text(),
             Some(Overlay::Config) => self.config_takes_text(),
             _ => false,

@@ -50,11 +50,17 @@ pub struct Screen {
     pub turned: BTreeMap<KeyTarget, Stamp>,
 }
 
-/// The filter of a page that the help covers.
+/// The filter of a page that is not on top yet, or that the help covers.
 #[derive(Debug)]
 pub(super) struct CoveredFilter {
     page: Discriminant<Overlay>,
     text: String,
+}
+
+impl CoveredFilter {
+    pub(super) fn new(page: &Overlay, text: &str) -> Self {
+        Self { page: core::mem::discriminant(page), text: text.to_owned() }
+    }
 }
 
 /// What a key acts on; it can change without user input.

@@ -95,6 +95,12 @@ fn a_night_has_its_lanes_incidents_and_story_at_each_size() {
 }
 
 #[test]
+fn the_logs_are_those_of_the_selected_incident() {
+    let mut app = on_page("logs", "9004 1 pacemaker-controld[9]: notice: Node ha-node-2 state is now lost");
+    assert_shown(&mut app, "GL", "logs: ha-node-2");
+}
+
+#[test]
 fn without_incidents_the_page_tells_the_period() {
     let mut app = on_page("quiet", "");
     snapshot("quiet-80x24", &screen_text(&painted(&mut app, DARK, 80, 24)));

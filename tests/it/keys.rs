@@ -219,7 +219,7 @@ const TABLE: &[(&str, &str, Expected)] = &[
     (HEALTHY, "d", Shows("not possible here")),
     (HEALTHY, "3d", Shows("resize store")),
     // A split brain: the copies first, then the commands.
-    (STANDALONE, "6", Shows("D compare copies")),
+    (STANDALONE, "6", Shows("D end split brain")),
     (STANDALONE, "6d", Shows("split brain of store")),
     (STANDALONE, "6d", Shows("reading the copies of store")),
     (STANDALONE, "3d", Shows("split brain of store")),
@@ -243,7 +243,7 @@ const TABLE: &[(&str, &str, Expected)] = &[
     (LOST, "", Shows("F fence ha-node-1")),
     (LOST, "j", Hides("F fence")),
     // The footer does not offer actions that are of no use for the selected row.
-    (STANDALONE, "3", Shows("D compare copies")),
+    (STANDALONE, "3", Shows("D end split brain")),
     (STANDALONE, "3", Hides("f failover")),
     (STANDALONE, "3", Hides("p promote")),
     (HEALTHY, "4", Hides("w why")),

@@ -188,6 +188,27 @@ async fn the_menu_previews_an_action_and_gives_the_reason_against_another() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn the_menu_is_searched_and_typed_letters_run_nothing() {
+    let session = &mut first_screen().await;
+    expect(session, "M/fFq", "no match").await;
+    expect(session, "\n", "search: fFq").await;
+    assert!(stage(&session.app).is_none());
+
+    session.press(&[Key::Esc]);
+    expect(session, "", "Selection: web").await;
+    expect(session, "/Node reports", "1 of 1").await;
+    expect(session, "\n", "only differences").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_fence_history_has_only_fencings_and_a_row_without_branch_names_its_keys() {
+    let session = &mut first_screen().await;
+    expect(session, ":pcs stonith history\n", "filter \"fencing\"").await;
+    expect(session, "01l", "L the logs").await;
+    expect(session, "\n", "L logs").await;
+}
+
+#[tokio::test(start_paused = true)]
 async fn the_menu_starts_nothing_on_a_paused_or_read_only_screen() {
     let mut session = first_screen().await;
     expect(&mut session, "PM\n", "display resumed").await;

@@ -212,6 +212,7 @@ pub const KEYS: &[PageKeys] = &[
     on(KeyPage::Menu, &[
         usual(Open, "do what is selected; an action shows its preview first"),
         usual(NextPane, "go to the next section"),
+        usual(Filter, "search for entries that contain each word"),
         key(&[Esc, Char('q'), Char('M')], Back, "close the menu"),
     ]),
     on(KeyPage::Choice, &[

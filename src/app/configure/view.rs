@@ -205,12 +205,12 @@ impl App {
         keys
     }
 
-    /// The keys for the configuration on the details of a subject.
-    pub(in crate::app) fn config_keys_of(&self, subject: &Subject) -> &'static [(&'static str, &'static str)] {
+    /// The keys on the details of a subject.
+    pub(in crate::app) fn details_keys_of(&self, subject: &Subject) -> &'static [(&'static str, &'static str)] {
         match subject {
-            Subject::Resource(_) | Subject::Node(_) if self.is_read_only() => &[("o", "config")],
-            Subject::Resource(_) => &[("o", "config"), ("E", "edit"), ("+", "add"), ("-", "delete")],
-            Subject::Node(_) => &[("o", "config"), ("E", "edit")],
+            Subject::Resource(_) | Subject::Node(_) if self.is_read_only() => &[("L", "logs"), ("o", "config")],
+            Subject::Resource(_) => &[("L", "logs"), ("o", "config"), ("E", "edit"), ("+", "add"), ("-", "delete")],
+            Subject::Node(_) => &[("L", "logs"), ("o", "config"), ("E", "edit")],
             _ if !self.is_read_only() && self.fix_of(subject).is_some() => &[("E", "fix")],
             _ => &[],
         }

@@ -90,7 +90,7 @@ impl App {
         let mut keys = [Command::Earlier, Command::Later].map(FooterKey::of).to_vec();
         keys.extend(self.paused_since().map(|_| FooterKey::page(Command::Pause, "resume")));
         keys.extend(self.actions.is_running().then_some(FooterKey::page(Command::Action, "show action")));
-        keys.extend(self.has_split_brain().then(|| FooterKey::of(Command::Compare)));
+        keys.extend(self.has_split_brain().then_some(FooterKey::page(Command::Compare, "end split brain")));
         keys.extend(cluster.has_problem(Rule::ClusterDown).then_some(START_STACK));
         let maintenance_mode = cluster.state().status.as_ref().and_then(|status| status.options.maintenance_mode);
         keys.extend((maintenance_mode == Some(true)).then_some(END_MAINTENANCE_MODE));

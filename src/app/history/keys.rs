@@ -38,6 +38,11 @@ impl App {
         keys
     }
 
+    /// The node or resource with which the selected incident began.
+    pub(in crate::app) fn incident_subject(&self) -> Option<String> {
+        Some(self.history_view()?.incident()?.cause.subject.as_ref()?.to_string())
+    }
+
     /// Runs a command on the page; `false`: it has its usual meaning.
     pub(in crate::app) fn run_on_history(&mut self, command: Command) -> bool {
         let is_reading = matches!(self.past.state, Some(HistoryState::Reading(_)));

@@ -182,6 +182,7 @@ impl App {
     pub(in crate::app) fn log_target(&self) -> Option<LogSubject> {
         match self.context.screen.overlays.last() {
             Some(Overlay::Logs { .. }) => self.logs().map(|logs| logs.of.clone()),
+            Some(Overlay::History { .. }) if let Some(subject) = self.incident_subject() => self.logs_of(&subject),
             _ => self.logs_about(&self.targets().into_iter().next().or_else(|| self.selected())?),
         }
     }

@@ -34,9 +34,13 @@ pub(super) fn area(body: Rect) -> Rect {
 }
 
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, menu: &Menu, scene: &Scene<'_>) {
-    let place = Line::of(Tone::Dim, format!(" {} of {} ", menu.chosen + 1, menu.entries.len()));
+    let place = match menu.entries.len() {
+        0 => Line::of(Tone::Warn, " no match "),
+        all => Line::of(Tone::Dim, format!(" {} of {all} ", menu.chosen + 1)),
+    };
+    let title = menu.search_text().map_or_else(|| " menu ".to_owned(), |text| format!(" menu, search: {text}_ "));
     buffer.set_style(Rect { x: 0, width: area.x, ..area }, scene.tone(Tone::Dim));
-    let inside = boxes::draw(buffer, area, (&Line::of(Tone::Key, " menu "), &place), scene);
+    let inside = boxes::draw(buffer, area, (&Line::of(Tone::Key, title), &place), scene);
     let rows = rows_from_top(menu, inside);
 
     for (place, row) in inside.rows().zip(&rows) {

@@ -123,11 +123,14 @@ fn keys_of(overlay: &Overlay) -> Option<KeyLabels> {
             KeyPage::Choice.label(&[Up, Down], "choose"),
             Back.label("back"),
         ]),
+        Overlay::Menu(menu) if menu.search_text().is_some() => {
+            Some(vec![KeyPage::Palette.label(&[Up, Down], "choose"), Open.label("open"), Back.label("whole menu")])
+        }
         Overlay::Menu(_) => Some(vec![
             KeyPage::Any.label(&[Up, Down], "choose"),
             Open.label("open"),
+            Command::Filter.label("search"),
             Command::NextPane.label("next section"),
-            ("letter", "short cut").into(),
             Back.label("back"),
         ]),
         Overlay::Faults => Some(vec![("letter", "run").into(), Back.label("back")]),

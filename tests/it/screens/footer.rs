@@ -81,7 +81,7 @@ fn the_likeliest_key_comes_first_at_each_width() {
         ("a stopped group", Pane::Resources, "web", "w why"),
         ("a disabled group", Pane::Resources, "web", "t start web"),
         ("a resource that was recovered", Pane::Resources, "web", "c cleanup web"),
-        ("Pacemaker is all green while both ends", Pane::Resources, "web", "D compare copies"),
+        ("Pacemaker is all green while both ends", Pane::Resources, "web", "D end split brain"),
     ] {
         let mut app = after_keys(demo(situation), &pane.number().to_string());
         for _ in app.rows(pane) {
