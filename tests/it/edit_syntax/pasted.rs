@@ -25,6 +25,9 @@ fn each_line_is_understood_listed_or_refused() {
         let (title, text) = block.split_once('\n').unwrap();
         let result = reading(text);
         assert_eq!(reading(&text.replace('\n', "\r\n")), result, "{title}");
+        if text.contains("\\\n") {
+            assert_eq!(reading(&text.replace('\n', "\r\r")), result, "{title}");
+        }
         assert!(!result.concat().contains("hunter2"), "{title}: {result:?}");
         writeln!(all, "{title}\n  {}", result.join("\n  ")).unwrap();
     }
@@ -48,6 +51,9 @@ fn a_prompt_does_not_change_a_command() {
         "admin@desk ~ % ",
         "  $ ",
         "> sudo ",
+        "tux > sudo ",
+        "➜  ~ ",
+        "[10:12:01] root@n1:~# ",
         "# ",
     ] {
         let block = format!("{prompt}pcs resource meta a \\\n> priority=1\n{prompt}crm resource meta b set priority 2");

@@ -18,6 +18,8 @@ const MOST_COMMANDS: usize = 2000;
 /// The most refused lines whose causes are given.
 const MOST_CAUSES: usize = 5;
 
+const MAINTENANCE_SETTINGS: [&str; 3] = ["maintenance-mode", "maintenance", "is-managed"];
+
 /// The commands of pcs and crmsh in a text.
 #[derive(Default)]
 pub(super) struct CommandFile {
@@ -32,12 +34,14 @@ pub(super) struct CommandFile {
 #[derive(PartialEq, Eq)]
 pub(super) enum CommandResult {
     Changes,
+    /// The changes of a copy take effect.
+    Pushes,
     Passed,
 }
 
 /// Parses a file of commands. The error names the lines. The first command also lists the lines that are passed over.
 pub fn parse_edit_file(text: &str) -> Result<Vec<EditCommand>, String> {
-    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let text = with_plain_line_ends(text.trim_start_matches('\u{feff}'));
     let reading = Reading { hash_is_prompt: has_hash_prompts(&text), takes_listings: false };
     let mut transcript = Transcript::read(&text, reading);
     // Beside changes, `crm configure show` displays their result. Alone, it is there to be copied.
@@ -54,12 +58,42 @@ pub fn parse_edit_file(text: &str) -> Result<Vec<EditCommand>, String> {
     }
 
     let mut commands = crmsh::defined_before_use(file.commands);
+    let bracket = maintenance_bracket(&commands);
     let first = commands.first_mut().ok_or("no command changes the configuration")?;
     first.edits.extend(file.passed.into_edits());
+    first.edits.extend(bracket);
     if reading.hash_is_prompt {
         first.edits.push(ConfigEdit::PassOver { text: "# is read as the prompt of root".to_owned(), fix: None });
     }
     Ok(commands)
+}
+
+/// tmux pastes each CR LF as two line ends, which would cut a line after its `\`.
+fn with_plain_line_ends(text: &str) -> String {
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let is_doubled = text.contains("\\\n\n") && !text.trim_end().replace("\n\n", "").contains('\n');
+    if is_doubled { text.replace("\n\n", "\n") } else { text }
+}
+
+/// A warning if one line begins a maintenance and a later one ends it. It would protect nothing.
+fn maintenance_bracket(commands: &[EditCommand]) -> Option<ConfigEdit> {
+    let mut earlier = BTreeMap::new();
+    for command in commands {
+        for edit in &command.edits {
+            let ConfigEdit::Set { target, values } = edit else { continue };
+            for own in values.iter().filter(|own| MAINTENANCE_SETTINGS.contains(&own.name.as_str())) {
+                let (before, first) = *earlier.entry((target, &own.name)).or_insert((&own.value, command.line));
+                if *before != own.value {
+                    let text = format!(
+                        "line {} undoes the {} of line {}: all lines take effect at once, so it protects nothing",
+                        command.line?, own.name, first?
+                    );
+                    return Some(ConfigEdit::PassOver { text, fix: Some("run these two lines apart from the others") });
+                }
+            }
+        }
+    }
+    None
 }
 
 fn refusal(mut refused: Vec<RefusedLine>) -> String {
@@ -83,8 +117,9 @@ impl CommandFile {
 
         place.require_exact()?;
         require_as_typed(words)?;
+        let before = self.commands.len();
         if self.follows_copies(&mut operands, shell, place)? {
-            return Ok(CommandResult::Passed);
+            return Ok(if self.commands.len() > before { CommandResult::Pushes } else { CommandResult::Passed });
         }
         shell.require_no_redirection()?;
         let verb = verbs::find_in_file(operands.rest()).ok_or_else(|| no_edit(operands.rest()))?;
@@ -220,7 +255,9 @@ fn verb_words(operands: &[&str]) -> String {
 }
 
 fn no_edit(operands: &[&str]) -> String {
-    let name = operands.iter().take(2).filter_map(|token| token.split('=').next()).collect::<Vec<_>>().join(" ");
+    // The second word of any other line can be a password.
+    let shown = if operands.iter().take(2).any(|word| is_subject(word)) { 2 } else { 1 };
+    let name = operands.iter().take(shown).filter_map(|token| token.split('=').next()).collect::<Vec<_>>().join(" ");
     if let Some(refusal) = verbs::refusal(operands) {
         refusal
     } else if crate::action::syntax::begins_with_verb(operands) {

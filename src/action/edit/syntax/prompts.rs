@@ -6,8 +6,8 @@ use regex_lite::Regex;
 
 use super::programs::is_tool;
 
-/// `[root@n1 ~]#`, `root@n1:~#`, `n1:~ #`, `root #`, `n1#` and `$`, each also after `(venv)`.
-const SHELL: &str = r"^(\([\w.-]+\) )?(\[[^\]=]*\] ?[#$%>]|[\w.-]+(@[^\s=]+|:[~/][^\s=]*)( [~/]\S*)? ?[#$%>]|(root|user) [#$>]|([A-Za-z~/][\w.~/-]*)?[#$%❯])";
+/// `[root@n1 ~]#`, `root@n1:~#`, `n1:~ #`, `root #`, `n1#` and `$`, each also after `(venv)` or a time.
+const SHELL: &str = r"^(\([\w.-]+\) |\[[\d:]+\] )?(➜ +\S+|\[[^\]=]*\] ?[#$%>]|[\w.-]+(@[^\s=]+|:[~/][^\s=]*)( [~/]\S*)? ?[#$%>]|(root|user|tux) [#$>]|([A-Za-z~/][\w.~/-]*)?[#$%❯])";
 
 /// A line that begins with a prompt. A `#` alone is none here, because it can also begin a comment.
 #[derive(Clone, Copy)]
@@ -34,7 +34,7 @@ impl<'t> Prompt<'t> {
     }
 }
 
-fn begins_with_tool(command: &str) -> bool {
+pub(super) fn begins_with_tool(command: &str) -> bool {
     command.split_whitespace().next().is_some_and(|word| word == "sudo" || is_tool(word))
 }
 

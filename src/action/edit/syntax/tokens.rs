@@ -22,6 +22,8 @@ pub(super) struct CommandLine {
     pub(super) commands: Vec<ShellCommand>,
     /// Why its words may differ from those that their program would get.
     pub(super) fault: Option<String>,
+    /// A quote that begins a word is not closed, so the next lines can be its text.
+    pub(super) has_open_quote: bool,
 }
 
 #[derive(Default)]
@@ -74,6 +76,12 @@ impl OpenLine {
         self.line.fault.get_or_insert(fault);
     }
 
+    /// After `&&`, `||` and `|`, a shell goes on in the next line.
+    fn awaits_command(&self) -> bool {
+        let follows_operator = self.command.is_conditional || matches!(self.command.input, Some(ShellInput::Pipe));
+        follows_operator && self.word.is_none() && self.command.words.is_empty()
+    }
+
     fn end_word(&mut self) {
         let Some(word) = self.word.take() else { return };
         match take(&mut self.word_use) {
@@ -122,6 +130,10 @@ impl<'t> Tokenizer<'t> {
         self.rest.as_str().split('\n').next().unwrap_or_default()
     }
 
+    pub(super) fn peek_next_line(&self) -> &'t str {
+        self.rest.as_str().split('\n').nth(1).unwrap_or_default()
+    }
+
     /// Goes on to `end`, with which the present line ends.
     pub(super) fn skip_to(&mut self, end: &str) {
         self.rest = self.rest.as_str().get(self.peek_line().len() - end.len()..).unwrap_or_default().chars();
@@ -134,6 +146,19 @@ impl<'t> Tokenizer<'t> {
 
     pub(super) fn command_line(&mut self, reader: LineReader) -> CommandLine {
         let mut open = OpenLine::default();
+        loop {
+            self.read_to_line_end(reader, &mut open);
+            self.skip_line();
+            if !open.awaits_command() || self.is_at_end() {
+                break;
+            }
+            self.skip_to(without_second_prompt(self.peek_line()));
+        }
+        open.end_command();
+        open.line
+    }
+
+    fn read_to_line_end(&mut self, reader: LineReader, open: &mut OpenLine) {
         while let Some(c) = self.peek().filter(|c| *c != '\n') {
             self.rest.next();
             let is_first = open.word.is_none() && open.command.words.is_empty();
@@ -144,19 +169,17 @@ impl<'t> Tokenizer<'t> {
                 // Continuation lines that were joined have kept their backslash.
                 '\\' if open.word.is_none() && self.is_before(char::is_whitespace) => {}
                 '\\' => open.word.get_or_insert_default().extend(self.rest.next()),
-                '\'' | '"' => self.quoted(c, reader, &mut open),
+                '\'' | '"' => self.quoted(c, reader, open),
+                '^' if self.peek_line().trim_end() == "C" => open.fail("aborted with ^C: remove this line".to_owned()),
                 _ if c.is_whitespace() => open.end_word(),
                 _ if is_typographic(c) => {
                     open.fail(typographic(c));
                     open.push(c);
                 }
-                _ if reader == LineReader::Shell => self.shell_character(c, &mut open),
+                _ if reader == LineReader::Shell => self.shell_character(c, open),
                 _ => open.push(c),
             }
         }
-        self.skip_line();
-        open.end_command();
-        open.line
     }
 
     fn shell_character(&mut self, c: char, open: &mut OpenLine) {
@@ -207,7 +230,7 @@ impl<'t> Tokenizer<'t> {
 
     fn quoted(&mut self, quote: char, reader: LineReader, open: &mut OpenLine) {
         let escaped = if reader == LineReader::Shell { "\"\\$`" } else { "\"\\" };
-        open.word.get_or_insert_default();
+        let begins_word = open.word.get_or_insert_default().chars().last().is_none_or(|c| c == '=');
         while let Some(c) = self.peek().filter(|c| *c != '\n') {
             self.rest.next();
             match c {
@@ -225,6 +248,7 @@ impl<'t> Tokenizer<'t> {
                 }
             }
         }
+        open.line.has_open_quote = begins_word;
         let in_its_place = open.word.iter().flat_map(|word| word.chars()).find(|c| is_typographic(*c));
         open.fail(in_its_place.map_or_else(|| format!("missing closing quote: {quote}"), typographic));
     }
@@ -232,7 +256,7 @@ impl<'t> Tokenizer<'t> {
     /// Goes on after a backslash at the end of a line, unless a prompt or a comment shows that the command is complete.
     fn continue_line(&mut self) {
         self.skip_to("");
-        let next = self.rest.as_str().split('\n').nth(1).unwrap_or_default();
+        let next = self.peek_next_line();
         let is_comment = next.trim_start().starts_with("# ");
         if without_second_prompt(next) != next || !(is_comment || Prompt::of(next).is_some()) {
             self.skip_line();
@@ -301,7 +325,7 @@ impl ShellCommand {
 /// The arguments of one command.
 pub(crate) fn split_command(text: &str) -> Parsed<Vec<String>> {
     let mut tokenizer = Tokenizer::new(text.trim(), 1);
-    let CommandLine { mut commands, fault } = tokenizer.command_line(LineReader::Shell);
+    let CommandLine { mut commands, fault, .. } = tokenizer.command_line(LineReader::Shell);
     fault.map_or(Ok(()), Err)?;
     let last = commands.pop().unwrap_or_default();
     last.require_no_redirection()?;

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::file::{CommandFile, CommandResult, in_level, is_change};
 use super::passed::PassReason;
 use super::programs::{self, begins_with_crm, is_known_program, is_subject, is_tool, program_name, without_sudo};
-use super::prompts::{Prompt, without_second_prompt};
+use super::prompts::{Prompt, begins_with_tool, without_second_prompt};
 use super::tokens::{CommandLine, LineReader, ShellCommand, ShellInput, Tokenizer, unescaped};
 use super::{LiteralSecrets, Operands, Parsed};
 
@@ -63,6 +63,8 @@ pub(super) struct Transcript {
     written: BTreeMap<String, HereDocument>,
     /// The line of the `exit` that has ended the script.
     exit: Option<usize>,
+    /// Whether the last command lacked the name of its tool, as in a file for crmsh.
+    is_bare: bool,
 }
 
 /// Whether the commands of a text follow the prompt `#`. Where others have no prompt or another one, they may be comments.
@@ -122,6 +124,7 @@ impl Transcript {
             level: None,
             written: BTreeMap::new(),
             exit: None,
+            is_bare: false,
         };
         transcript.read_lines(Tokenizer::new(text, 1), LineReader::Shell);
         for document in core::mem::take(&mut transcript.written).into_values() {
@@ -153,12 +156,12 @@ impl Transcript {
                 false => Unprompted::Output,
             };
             reader = if level.is_some() { LineReader::Crmsh } else { LineReader::Shell };
-        } else if !self.is_command(text, first).inspect_err(|_| tokenizer.skip_line())? {
+        } else if !self.is_command(text, tokenizer).inspect_err(|_| tokenizer.skip_line())? {
             tokenizer.skip_line();
             return Ok(());
         }
 
-        let CommandLine { commands, fault } = tokenizer.command_line(reader);
+        let CommandLine { commands, fault, has_open_quote } = tokenizer.command_line(reader);
         let place = LinePlace { lines: first..tokenizer.line, has_prompt: prompt.is_some(), fault };
         let mut document = None;
         for command in &commands {
@@ -166,7 +169,7 @@ impl Transcript {
                 document = Some(HereDocument::read(tokenizer, end, *is_quoted, place.has_prompt)?);
             }
         }
-        if commands.is_empty() {
+        if commands.is_empty() || has_open_quote {
             return place.require_exact();
         }
         require_no_condition(&commands)?;
@@ -188,7 +191,7 @@ impl Transcript {
     }
 
     /// Whether a line without a prompt is a command. Any other is listed, unless it is empty or a plain comment.
-    fn is_command(&mut self, text: &str, line: usize) -> Parsed<bool> {
+    fn is_command(&mut self, text: &str, tokenizer: &Tokenizer<'_>) -> Parsed<bool> {
         let Some(word) = text.split_whitespace().next() else { return Ok(false) };
         let is_clearly_one = is_change(text) || is_tool_command(text) || is_known_program(word);
         let reason = match self.unprompted {
@@ -196,10 +199,18 @@ impl Transcript {
             _ if word.starts_with("```") || word.starts_with("~~~") => PassReason::NoEffect,
             _ if word.starts_with('#') => {
                 let command = text.trim_start().trim_start_matches('#');
+                let is_continued =
+                    command.trim_end().ends_with('\\') && after_hash(tokenizer.peek_next_line()).is_none();
+                if is_continued && begins_with_tool(command) {
+                    return Err("this comment ends with \\: put # before its other lines too, or remove it".to_owned());
+                }
                 if !is_tool_command(command) || !is_change(command) {
                     return Ok(false);
                 }
                 PassReason::CommentOrPrompt
+            }
+            _ if text.contains("commit them (y/n)? n") => {
+                return Err("the changes before it were not committed: remove them, or this line".to_owned());
             }
             Unprompted::Command => return Ok(true),
             _ if is_clearly_one => return Ok(true),
@@ -212,7 +223,7 @@ impl Transcript {
             }
             Unprompted::Output | Unprompted::OutputOfChange(_) => PassReason::Output,
         };
-        self.file.passed.add(reason, line..line + 1, "");
+        self.file.passed.add(reason, tokenizer.line..tokenizer.line + 1, "");
         Ok(false)
     }
 
@@ -252,6 +263,7 @@ impl Transcript {
                 return self.pass_program(ProgramCall { words, command, input, place });
             }
         }
+        self.is_bare = !is_tool(first);
         self.read_change(ProgramCall { words: in_crmsh.as_deref().unwrap_or(words), command, input, place })
     }
 
@@ -261,6 +273,7 @@ impl Transcript {
         let mut operands = Operands::new(words, LiteralSecrets::Refused);
         let reads_commands = operands.option("-f").is_none_or(|file| file == "-") && has_known_input;
         let is_in_crmsh = self.level.is_some();
+        let leaves_crmsh = words.len() == 1 && self.is_bare && self.file.ends_with_crmsh();
         match *operands.rest() {
             [] if is_crm && reads_commands => self.level = Some(String::new()),
             [level @ ("configure" | "resource" | "node" | "ra" | "cib")]
@@ -269,7 +282,7 @@ impl Transcript {
                 self.level = Some(level.to_owned());
             }
             ["up" | "end" | "back"] | ["cd", ..] if is_in_crmsh => self.level = Some(String::new()),
-            ["exit", ..] if !is_in_crmsh && !place.has_prompt && (words.len() > 1 || !self.file.ends_with_crmsh()) => {
+            ["exit", ..] if !is_in_crmsh && !place.has_prompt && !leaves_crmsh => {
                 self.exit = Some(place.lines.start);
             }
             ["exit" | "quit" | "bye", ..] => self.level = None,
@@ -325,11 +338,13 @@ impl Transcript {
         }
 
         let result = self.file.read(words, command, place);
-        if result != Ok(CommandResult::Passed) && self.unprompted != Unprompted::Command {
+        if matches!(result, Ok(CommandResult::Changes) | Err(_)) && self.unprompted != Unprompted::Command {
             self.unprompted = Unprompted::OutputOfChange(place.lines.start);
         }
         match (result?, self.exit) {
-            (CommandResult::Changes, Some(exit)) => Err(format!("the `exit` in line {exit} ends the script before")),
+            (CommandResult::Changes | CommandResult::Pushes, Some(exit)) => {
+                Err(format!("the `exit` in line {exit} ends the script before"))
+            }
             _ => Ok(()),
         }
     }
@@ -351,6 +366,7 @@ impl Transcript {
         self.written = written;
         self.unprompted = unprompted;
         self.level = None;
+        self.is_bare = false;
     }
 }
 
