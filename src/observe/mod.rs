@@ -86,7 +86,7 @@ pub(crate) use preview::graph::read_graph;
 pub(crate) use preview::{PreviewReading, preview_argv_within};
 pub(crate) use recorded_operations::read_recorded_operations;
 pub(crate) use redact::{cleaned_text, errors_without_secrets};
-pub(crate) use secrecy::public_value;
+pub(crate) use secrecy::{is_mask, public_value};
 pub(crate) use sections::locations;
 pub(crate) use setup::new_problems;
 pub(crate) use skeleton::of as skeleton_of;

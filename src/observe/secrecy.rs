@@ -39,9 +39,9 @@ impl Secrecy {
 
     /// A text in such a place. The programs on the nodes, and `without_secrets`, have replaced a secret in it by stars.
     pub(super) fn value(self, text: String) -> CibValue {
-        let is_masked = !text.is_empty() && text.bytes().all(|byte| byte == b'*');
+        let is_masked = is_stars(&text);
         match self {
-            Self::Secret if is_masked => CibValue::Withheld { public: None },
+            Self::Secret if is_mask(&text) => CibValue::Withheld { public: None },
             Self::Secret => CibValue::secret(text, None),
             Self::FreeText => match public_part(&text) {
                 Some(public) if has_masked_secret(&text, &public) => CibValue::Withheld { public: Some(public) },
@@ -53,6 +53,17 @@ impl Secrecy {
             Self::Public => CibValue::Plain(text),
         }
     }
+}
+
+fn is_stars(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte == b'*')
+}
+
+/// Whether a text is what reports and people write in place of a secret: stars, `[REDACTED]` and the like.
+pub(crate) fn is_mask(text: &str) -> bool {
+    const WORDS: [&str; 5] = ["hidden", "masked", "redacted", "removed", "removed by supportconfig"];
+    let word = text.trim_matches(['*', '(', ')', '[', ']', '<', '>']);
+    is_stars(text) || (word != text && WORDS.iter().any(|known| word.eq_ignore_ascii_case(known)))
 }
 
 /// Whether a secret within a text has been replaced. One star in a password, or a wildcard beside it, is no such sign.

@@ -75,6 +75,26 @@ fn load_takes_commands_and_restore_only_a_whole_cib() {
 }
 
 #[test]
+fn listing_of_crmsh_is_loaded_with_the_guards_of_a_restore() {
+    let home = Home::new("load-listing");
+    let listing = "node 1: ha-node-1 attributes standby=on
+        location drbd-fence-by-handler-store-store-clone store-clone rule $role=Master -inf: #uname ne ha-node-2
+        property cib-bootstrap-options: cluster-name=lab maintenance-mode=true stop-all-resources=true batch-limit=7";
+    std::fs::write(home.0.join("a b.xml"), listing).unwrap();
+
+    let preview = on_demo(&home, "configure load update FILE --dry-run").out;
+    for shown in
+        ["batch-limit", "differs: maintenance, nodes, DRBD's fence constraint", "stop-all", "another cluster: lab"]
+    {
+        assert!(preview.contains(shown), "{shown}: {preview}");
+    }
+    let added = preview.lines().filter(|line| line.trim_start().starts_with('+')).collect::<String>();
+    assert!(added.contains("batch-limit"), "{preview}");
+    assert!(["standby", "drbd-fence", "maintenance", "stop-all"].iter().all(|kept| !added.contains(kept)), "{preview}");
+    assert!(on_demo(&home, "configure load update FILE --yes").err.contains("--confirm other-cluster:lab"));
+}
+
+#[test]
 fn resource_named_like_a_verb_is_still_printed() {
     for verb in ["backup", "restore"] {
         let home = with_backup(verb, "\"web-app\"", &format!("\"{verb}\""));

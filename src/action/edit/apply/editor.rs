@@ -101,6 +101,7 @@ impl<'a> Editor<'a> {
             ConfigEdit::AddLevel { index, target, devices } => self.add_level(*index, target, devices),
             ConfigEdit::DeleteLevels { index, target, devices } => self.delete_levels(*index, target.as_ref(), devices),
             ConfigEdit::AddTopology(targets) => self.add_topology(targets),
+            ConfigEdit::ListingOf { .. } => Ok(()),
             ConfigEdit::PassOver { text, fix } => {
                 match fix {
                     Some(fix) => self.warn(text.clone(), *fix),

@@ -78,6 +78,10 @@ pub(crate) enum ConfigEdit {
     },
     /// Adds the levels of several targets.
     AddTopology(Vec<TargetLevels>),
+    /// Changes nothing: the commands are the listing of a cluster with this name.
+    ListingOf {
+        cluster: String,
+    },
     /// Changes nothing, and says what was left out. With a fix it is a warning.
     PassOver {
         text: String,
@@ -309,7 +313,7 @@ impl ConfigEdit {
             }
             Self::DeleteColocation { resource, with } => vec![resource, with],
             Self::AddTopology(targets) => targets.iter().flat_map(|target| &target.levels).flatten().collect(),
-            Self::Create(_) | Self::DeleteLevels { .. } | Self::PassOver { .. } => Vec::new(),
+            Self::Create(_) | Self::DeleteLevels { .. } | Self::ListingOf { .. } | Self::PassOver { .. } => Vec::new(),
         };
         ids.into_iter().map(String::as_str).collect()
     }

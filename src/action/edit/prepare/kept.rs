@@ -2,12 +2,13 @@
 
 use core::iter::successors;
 
+use super::restore::RestoreScope;
 use super::transplant::{counterpart, is_equal, is_owner, plant};
 use crate::action::command::native::TARGET_ROLE;
 use crate::action::edit::apply::{self, Assignment, ConfigEdit, EditCommand, EditError, SettingTarget};
 use crate::action::remark::{Remark, RemarkLevel};
 use crate::model::LeftoverKind;
-use crate::model::cib::{CibDocument, CibElement, CibRevision};
+use crate::model::cib::{CibDocument, CibElement, CibRevision, parse_bool};
 use crate::model::outage::stored::{STOP_MARK, STOP_OPTION};
 use crate::model::outage::survival::SURVIVAL_OPTION;
 use crate::model::pacemaker::agents::Agents;
@@ -131,7 +132,15 @@ fn with_state_of(
     result
 }
 
-/// A resource that leaves a stopped or unmanaged group gets that state as its own.
+/// Whether a meta attribute keeps the cluster from starting a resource.
+fn holds_back(resource: CibElement<'_>, name: &str) -> bool {
+    resource.meta(name).is_some_and(|value| match name {
+        TARGET_ROLE => value.eq_ignore_ascii_case("Stopped"),
+        _ => parse_bool(value) == Some(name == "maintenance"),
+    })
+}
+
+/// A resource that leaves a stopped or unmanaged group gets that state as its own. One that returns to it inherits it.
 fn with_inherited_state(
     document: &CibDocument,
     present: &CibDocument,
@@ -140,10 +149,14 @@ fn with_inherited_state(
 ) -> Result<CibDocument, EditError> {
     let mut edits = Vec::new();
     for primitive in document.configuration().all("primitive") {
-        let Some(before) = counterpart(present, primitive) else { continue };
+        let Some(before) = primitive.outwards().find_map(|outer| counterpart(present, outer)) else { continue };
         let names = kept.iter().flat_map(|state| state.meta_attributes());
         let lost = names.filter(|name| primitive.meta(name) != before.meta(name));
-        let values: Vec<_> = lost.filter_map(|name| Some(Assignment::plain(name, before.meta(name)?))).collect();
+        let values: Vec<_> = if before.name() == "primitive" {
+            lost.filter_map(|name| Some(Assignment::plain(name, before.meta(name)?))).collect()
+        } else {
+            lost.filter(|name| holds_back(before, name)).map(|name| Assignment::plain(name, "")).collect()
+        };
         if !values.is_empty() {
             edits.push(ConfigEdit::Set { target: SettingTarget::Meta(primitive.id().to_owned()), values });
         }
@@ -153,7 +166,7 @@ fn with_inherited_state(
 }
 
 /// Names the states that differ in the backup, and stay as they are.
-pub(super) fn note(result: &CibDocument, backup: &CibDocument) -> Option<Remark> {
+pub(super) fn note(result: &CibDocument, backup: &CibDocument, scope: &RestoreScope) -> Option<Remark> {
     let differs = |is_selected: &dyn Fn(CibElement<'_>) -> bool| {
         [(result, backup), (backup, result)].into_iter().any(|(one, other)| {
             let mut selected = one.configuration().tree().filter(|element| is_selected(*element));
@@ -168,8 +181,18 @@ pub(super) fn note(result: &CibDocument, backup: &CibDocument) -> Option<Remark>
     if differs(&|element| element.name() == "nvpair" && owner_of(element).is_some_and(|owner| owner.name() == "node")) {
         words.push("nodes");
     }
+    let fix = match scope {
+        _ if words.is_empty() => "a restore never changes that".to_owned(),
+        RestoreScope::Commands => "to run all lines as they are: hatui edit FILE".to_owned(),
+        _ => format!("to restore them, name them: config restore FILE {}", words.join(" ")),
+    };
+    if differs(&|element| LeftoverKind::of(element.id()) == Some(LeftoverKind::DrbdHandler)) {
+        words.push("DRBD's fence constraint");
+    }
+    if differs(&|element| element.get("name") == STOP_OPTION) {
+        words.push(STOP_OPTION);
+    }
 
     let message = format!("kept as they are now, although the file differs: {}", words.join(", "));
-    let fix = format!("to restore them, name them: config restore FILE {}", words.join(" "));
     (!words.is_empty()).then(|| Remark::new(RemarkLevel::Note, message).help(fix))
 }

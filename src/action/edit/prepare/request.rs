@@ -6,7 +6,7 @@ use super::kept;
 use super::prepared::PreparedEdit;
 use super::record::EditRecord;
 use super::records::{EditRecords, StoredChanges};
-use super::restore::{RestoreRequest, RestoreScope, restored};
+use super::restore::{RestoreRequest, RestoreScope, listing_of_other_cluster, restored};
 use super::transplant::is_equal;
 use super::undo::{SelectedUndo, UndoRequest};
 use crate::action::edit::apply;
@@ -18,6 +18,7 @@ use crate::action::remark::{Remark, RemarkLevel};
 use crate::model::chain::HostFacts;
 use crate::model::cib::CibDocument;
 use crate::model::pacemaker::agents::AgentQuestion;
+use crate::model::units::joined;
 use crate::model::{Cluster, Text};
 
 /// A change of the configuration as an intent: its request, as far as that is prepared for the present configuration.
@@ -36,6 +37,8 @@ pub(crate) enum EditRequest {
     /// The path of a file of commands; `-` is standard input.
     File(String),
     Restore(RestoreRequest),
+    /// The commands in the file of `configure load update`. They keep the state, as a restore does.
+    Load(Vec<EditCommand>),
     /// Pasted lines that give no change, with the cause.
     RefusedPaste(String),
     /// An undo, before the stored changes are read.
@@ -134,7 +137,7 @@ impl EditRequest {
 
     pub(crate) fn title(&self) -> String {
         match self {
-            Self::Commands(commands) => title_of(commands),
+            Self::Commands(commands) | Self::Load(commands) => title_of(commands),
             Self::File(path) => format!("edit {}", Text::new(path)),
             Self::Restore(restore) => Text::new(&restore.title).to_string(),
             Self::RefusedPaste(_) => "use the pasted lines".to_owned(),
@@ -145,7 +148,9 @@ impl EditRequest {
 
     /// Whether its checks may need [`HostFacts`]. The monitor always has them; a single command reads them only then.
     pub(crate) fn needs_host_facts(&self) -> bool {
-        let Self::Commands(commands) = self else { return matches!(self, Self::File(_) | Self::Restore(_)) };
+        let Self::Commands(commands) = self else {
+            return matches!(self, Self::File(_) | Self::Restore(_) | Self::Load(_));
+        };
         let mut settings = commands.iter().flat_map(|command| &command.edits).flat_map(|edit| match edit {
             ConfigEdit::Set { values, .. } | ConfigEdit::Clone { meta: values, .. } => values.as_slice(),
             ConfigEdit::Create(resource) => &resource.parameters,
@@ -158,6 +163,7 @@ impl EditRequest {
     pub(crate) fn prepare(&mut self, cluster: &Cluster, records: &EditRecords) -> Result<PreparedEdit, Unprepared> {
         match self {
             Self::Commands(commands) => prepare_commands(commands, cluster),
+            Self::Load(commands) => prepare_load(commands, cluster),
             Self::File(path) => Err(Unprepared::Needs(EditNeed::Local(LocalQuestion::Commands(path.clone())))),
             Self::Restore(restore) => prepare_restore(restore, cluster),
             Self::RefusedPaste(cause) => Err(Unprepared::because(cause.as_str(), "correct them, and paste them again")),
@@ -176,13 +182,14 @@ impl EditRequest {
             (LocalAnswer::Failed { cause, fix }, _) => {
                 return Err(Unprepared::because(Text::from(cause).as_str(), fix));
             }
+            (LocalAnswer::Commands(commands), Self::Restore(_)) => *self = Self::Load(commands),
             (LocalAnswer::Commands(commands), _) => *self = Self::Commands(commands),
             (LocalAnswer::Backup(backup), Self::Restore(restore)) => restore.backup = Some(backup),
             (LocalAnswer::Records(stored), Self::Undo(request)) => {
                 records.add_stored(stored);
                 *self = Self::UndoAmongRecords(request.clone());
             }
-            (LocalAnswer::Secret(secret), Self::Commands(commands)) => {
+            (LocalAnswer::Secret(secret), Self::Commands(commands) | Self::Load(commands)) => {
                 if let Some(command) = commands.iter_mut().find(|command| command.unread_secret().is_some()) {
                     command.provide_secret(secret.0);
                 }
@@ -227,12 +234,27 @@ fn with_passed_lines(mut unprepared: Unprepared, commands: &[EditCommand]) -> Un
     unprepared
 }
 
-fn prepare_commands(commands: &[EditCommand], cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
-    let cib = present_cib(cluster)?;
+fn applied(commands: &[EditCommand], cib: &CibDocument, cluster: &Cluster) -> Result<EditedCib, Unprepared> {
     if let Some(secret) = commands.iter().find_map(EditCommand::unread_secret) {
         return Err(Unprepared::Needs(EditNeed::of_secret(secret)));
     }
-    let edited = apply::apply(commands, cib, &cluster.agents)?;
+    Ok(apply::apply(commands, cib, &cluster.agents)?)
+}
+
+fn prepare_load(commands: &[EditCommand], cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
+    let cib = present_cib(cluster)?;
+    let written = applied(commands, cib, cluster)?;
+    let mut edited = restored(&RestoreScope::Commands, &written.document, cib, &cluster.agents)?;
+    require_effect(&edited, cib, &written.document, &RestoreScope::Commands)?;
+
+    edited.notes.retain(|note| !written.notes.contains(note));
+    edited.notes.extend(listing_of_other_cluster(commands, cib).into_iter().chain(written.notes));
+    prepare_edited(title_of(commands), edited, cib, cluster).map_err(|why| with_passed_lines(why, commands))
+}
+
+fn prepare_commands(commands: &[EditCommand], cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
+    let cib = present_cib(cluster)?;
+    let edited = applied(commands, cib, cluster)?;
     prepare_edited(title_of(commands), edited, cib, cluster).map_err(|why| with_passed_lines(why, commands))
 }
 
@@ -244,13 +266,24 @@ fn prepare_restore(restore: &RestoreRequest, cluster: &Cluster) -> Result<Prepar
     };
     let cib = present_cib(cluster)?;
     let edited = restored(&restore.scope, backup, cib, &cluster.agents)?;
+    require_effect(&edited, cib, backup, &restore.scope)?;
+    prepare_edited(Text::new(&restore.title).to_string(), edited, cib, cluster)
+}
+
+/// Refuses a restore whose file differs only in what is kept.
+fn require_effect(
+    edited: &EditedCib,
+    cib: &CibDocument,
+    backup: &CibDocument,
+    scope: &RestoreScope,
+) -> Result<(), Unprepared> {
     if is_equal(cib.configuration(), edited.document.configuration())
-        && let Some(kept) = kept::note(cib, backup)
+        && let Some(kept) = kept::note(cib, backup, scope)
     {
-        let message = format!("{}; {}", kept.text, kept.fix.unwrap_or_default());
+        let message = joined([kept.text].into_iter().chain(kept.fix), "; ");
         return Err(Unprepared::Refused(vec![Remark::needless(&message)]));
     }
-    prepare_edited(Text::new(&restore.title).to_string(), edited, cib, cluster)
+    Ok(())
 }
 
 fn prepare_edited(

@@ -8,7 +8,9 @@ use std::sync::Arc;
 use super::kept::{self, KeptState, NAMED_STATES};
 use super::record::is_same_cluster;
 use super::transplant::{counterpart, is_equal, plant};
-use crate::action::edit::apply::{self, EditError, EditedCib, dangling_entries, is_constraint};
+use crate::action::edit::apply::{
+    self, ConfigEdit, EditCommand, EditError, EditedCib, dangling_entries, is_constraint,
+};
 use crate::action::operands::list;
 use crate::action::remark::{Consequence, Remark, RemarkLevel, RemarkMessage, no_such};
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision, SECTIONS};
@@ -48,6 +50,8 @@ pub(crate) enum RestoreScope {
     Parts(Vec<String>),
     /// `configure load update`: each entry of the file is written, and the others stay.
     Update,
+    /// `configure load update` with a file of commands: the backup is the configuration that they give.
+    Commands,
 }
 
 /// A restore in progress.
@@ -78,6 +82,7 @@ pub(super) fn restored(
     let mut restore = Restore { present, backup: &backup, result: present.clone(), named_states: Vec::new() };
     match scope {
         RestoreScope::Update => restore.update(),
+        RestoreScope::Commands => restore.replace_all()?,
         RestoreScope::Parts(names) if names.is_empty() => restore.replace_all()?,
         RestoreScope::Parts(names) => names.iter().try_for_each(|name| restore.part(name))?,
     }
@@ -87,9 +92,10 @@ pub(super) fn restored(
     require_consistent(&document, present, &backup)?;
     require_unmasked(&document, present)?;
 
-    notes.extend(kept::note(&document, &backup));
+    notes.extend(kept::note(&document, &backup, scope));
+    notes.extend(lost_secrets(&document, present));
     if !masked.is_empty() {
-        let message = format!("the file has stars in place of secrets, which keep their values: {}", list(&masked));
+        let message = format!("the file has masks in place of secrets, which keep their values: {}", list(&masked));
         notes.push(Remark::new(RemarkLevel::Note, message));
     }
     notes.extend(missing_agents(&document, present, agents)?);
@@ -258,7 +264,7 @@ fn require_unmasked(result: &CibDocument, present: &CibDocument) -> Result<(), E
     let mut masked = result.configuration().tree().filter(|element| element.has_withheld_value());
     let new = masked.find(|element| !counterpart(present, *element).is_some_and(|own| is_equal(own, *element)));
     new.map_or(Ok(()), |element| {
-        let message = format!("the file has stars in place of the secret {}", Text::new(element.id()));
+        let message = format!("the file has a mask in place of the secret {}", Text::new(element.id()));
         Err(refusal(message, "write the real value into the file, or restore other parts"))
     })
 }
@@ -270,9 +276,31 @@ fn other_cluster(backup: &CibDocument, present: &CibDocument) -> Option<Remark> 
     let name = Text::new(backup.root().option("cluster-name").unwrap_or("unnamed"));
     let members: Vec<_> = nodes(backup).map(|node| Text::new(node.get("uname"))).collect();
     let members = if members.is_empty() { "no nodes".to_owned() } else { list(&members) };
-    let message = format!("the file is from another cluster: {name} ({members})");
+    Some(from_other_cluster(name, &members))
+}
+
+pub(super) fn listing_of_other_cluster(commands: &[EditCommand], present: &CibDocument) -> Option<Remark> {
+    commands.iter().flat_map(|command| &command.edits).find_map(|edit| match edit {
+        ConfigEdit::ListingOf { cluster } if Some(cluster.as_str()) != present.root().option("cluster-name") => {
+            Some(from_other_cluster(Text::new(cluster), "by its cluster-name"))
+        }
+        _ => None,
+    })
+}
+
+fn from_other_cluster(name: Text, detail: &str) -> Remark {
+    let message = format!("the file is from another cluster: {name} ({detail})");
     let fix = "check its addresses, devices and node names: its fence devices can power off the nodes of that cluster";
-    Some(Remark::of_consequence(Consequence::OtherCluster(name), message).help(fix))
+    Remark::of_consequence(Consequence::OtherCluster(name), message).help(fix)
+}
+
+/// The operator has not named these secrets, and hatui stores none for an undo.
+fn lost_secrets(result: &CibDocument, present: &CibDocument) -> Option<Remark> {
+    let secrets = present.configuration().tree().filter(|own| own.has_secret_value());
+    let lost = secrets.filter(|own| !counterpart(result, *own).is_some_and(|new| is_equal(*own, new)));
+    let ids: Vec<_> = lost.map(|own| Text::new(own.id())).collect();
+    let message = format!("replaces or deletes secrets, which an undo may ask you for: {}", list(&ids));
+    (!ids.is_empty()).then(|| Remark::new(RemarkLevel::Warn, message).help("save them first: hatui config backup FILE"))
 }
 
 /// A part can need another one, and can have an id that something else has now.

@@ -6,7 +6,7 @@ use super::{LiteralSecrets, Parsed};
 use crate::action::edit::apply::{Assignment, EditSecret, EditValue, SecretSource};
 use crate::model::cib::parse_bool;
 use crate::model::units::joined;
-use crate::observe::public_value;
+use crate::observe::{is_mask, public_value};
 
 /// The options of pcs that have a value.
 const WITH_VALUE: [&str; 4] = ["-f", "--group", "--before", "--after"];
@@ -184,10 +184,11 @@ impl<'a> Operands<'a> {
         }
         // Names such as `password_script` and `use_key` only resemble those of secrets.
         let is_harmless = text.starts_with('/') || parse_bool(text).is_some();
-        let is_stars = text.contains("****") || text.chars().all(|c| c == '*');
-        if is_stars || (self.literals == LiteralSecrets::Refused && !is_harmless) {
+        let is_masked = text.contains("****") || is_mask(text);
+        if is_masked || (self.literals == LiteralSecrets::Refused && !is_harmless) {
             let file = if is_secret_name(name) { format!(", {name}=file:PATH") } else { String::new() };
-            return Err(format!("{name} has a secret: write {name}=prompt:{file} or {name}=env:VARIABLE"));
+            let cause = if is_masked { "has a mask in place of its secret" } else { "has a secret" };
+            return Err(format!("{name} {cause}: write {name}=prompt:{file} or {name}=env:VARIABLE"));
         }
         self.hide(text);
         Ok(Assignment { name: name.to_owned(), value: EditValue::Secret(EditSecret(text.to_owned())) })

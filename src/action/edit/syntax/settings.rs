@@ -1,7 +1,7 @@
 //! The commands that set names to values.
 
 use super::{Operands, ParsedEdits};
-use crate::action::edit::apply::{Assignment, ConfigEdit, SettingTarget};
+use crate::action::edit::apply::{Assignment, ConfigEdit, EditValue, SettingTarget};
 use crate::model::Score;
 use crate::model::units::joined;
 
@@ -68,7 +68,11 @@ pub(super) fn properties(operands: &mut Operands<'_>) -> ParsedEdits {
         text: format!("passed over, set by Pacemaker itself: {}", joined(own.iter().map(|value| &value.name), ", ")),
         fix: None,
     });
-    Ok(set(SettingTarget::Properties, values).into_iter().chain(passed).collect())
+    let cluster = own.into_iter().find_map(|own| match own.value {
+        EditValue::Plain(name) if own.name == "cluster-name" => Some(ConfigEdit::ListingOf { cluster: name }),
+        _ => None,
+    });
+    Ok(set(SettingTarget::Properties, values).into_iter().chain(passed).chain(cluster).collect())
 }
 
 /// Takes the id that `crm configure show` prints before the values of a set. They are written where they are in force.

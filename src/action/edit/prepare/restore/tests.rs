@@ -120,6 +120,23 @@ fn member_of_a_stopped_group_stays_stopped_outside_of_it() {
 }
 
 #[test]
+fn member_that_returns_to_a_stopped_group_does_not_start() {
+    let started = STOPPED.replace("Stopped", "Started").replace("id='", "id='db-");
+    let member = format!("<primitive id='db' class='lsb' type='db'>{started}</primitive>");
+    let result = restore(&parts(""), &cib(&[("{member}", &member)]), &cib(&[("{web}", STOPPED)])).unwrap().document;
+    assert_eq!(result.root().lookup("primitive", "db").unwrap().meta("target-role"), Some("Stopped"));
+}
+
+#[test]
+fn older_secret_gets_a_warning_and_a_mask_is_not_written() {
+    let notes = restore(&parts(""), &cib(&[("hunter2", "older")]), &cib(&[])).unwrap().notes;
+    assert!(notes[0].text.ends_with("may ask you for: bmc-password"), "{notes:?}");
+    for mask in ["(hidden)", "[REDACTED]", "*REMOVED BY SUPPORTCONFIG*"] {
+        assert_gives(&parts(""), &[("hunter2", mask)], &[LONGER], &[]);
+    }
+}
+
+#[test]
 fn resource_comes_back_with_its_constraints_and_nothing_else() {
     assert_gives(&parts("db"), &[DB, DB_FIRST], &[LONGER], &[DB, DB_FIRST, LONGER]);
     let notes = restore(&parts("db"), &cib(&[DB]), &cib(&[])).unwrap().notes;
@@ -155,7 +172,7 @@ fn masked_secret_keeps_its_value_and_is_never_written() {
     assert_gives(&parts(""), &[masked], &[LONGER], &[]);
 
     let present = cib(&[("name='password'", "name='ip'")]);
-    assert!(restore(&parts(""), &cib(&[masked]), &present).unwrap_err().contains("stars in place of the secret"));
+    assert!(restore(&parts(""), &cib(&[masked]), &present).unwrap_err().contains("a mask in place of the secret"));
 }
 
 #[test]
