@@ -99,11 +99,25 @@ fn file_entry(line: &str) -> Option<Entry<'_>> {
     // `     [81] (function) \tnotice: text`, `[410]:    INFO: text`, `: [  171.429301] text`.
     let rest = if rest.starts_with(':') { rest } else { rest.split_once(']')?.1 };
     let rest = rest.trim_start_matches([':', ' ']);
-    // After ` | ` follow details that Pacemaker does not send to syslog.
-    let message = rest.strip_prefix('(').and_then(|message| message.split_once(')')?.1.split(" | ").next());
+    let message = rest.strip_prefix('(').and_then(|message| Some(without_details(message.split_once(')')?.1)));
     let rest = message.unwrap_or(rest);
     let (level, text) = split_level(split_boot_time(rest).map_or(rest, |(_, text)| text));
     Some(Entry { when, program, level, text })
+}
+
+/// A message without the details that Pacemaker writes after `| `, and does not send to syslog. Within brackets, the bar is
+/// part of what an agent has printed.
+pub(crate) fn without_details(message: &str) -> &str {
+    let mut depth = 0_usize;
+    for (at, byte) in message.bytes().enumerate() {
+        match byte {
+            b'(' | b'[' => depth += 1,
+            b')' | b']' => depth = depth.saturating_sub(1),
+            b'|' if depth == 0 && message[at..].starts_with("| ") => return message[..at].trim_end(),
+            _ => {}
+        }
+    }
+    message
 }
 
 /// Parses the time at the start of a line, `Dec 17 09:03:32.264 ` or `2026-12-17T09:03:32.264322+00:00 `, and returns the rest.

@@ -321,8 +321,7 @@ pub fn meaning<'a>(entry: &Entry<'a>) -> Option<Meaning<'a>> {
     let grammar = GRAMMARS.iter().find(|grammar| grammar.programs.contains(&program));
     let grammar = grammar.or(is_agent.then_some(&AGENTS))?;
     let line = Repeated::of(entry.text);
-    // After the bar follow details for developers.
-    let text = line.text.split("| ").next()?.trim();
+    let text = if is_agent { line.text } else { crate::log::without_details(line.text) }.trim();
     let level = entry.level.or_else(|| level_within(text));
     if level == Some(DEBUG_LEVEL) && program != "kernel" {
         return None;

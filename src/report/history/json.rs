@@ -28,6 +28,7 @@ pub(super) fn document(history: &History, incidents: &[Incident]) -> Value {
             "nodes_without_logs": history.coverage.unlogged,
         },
         "records": { "found": history.intake.found, "passed_over": history.intake.passed_over },
+        "caution": super::ABOUT_SECRETS,
     })
 }
 

@@ -185,3 +185,25 @@ fn a_status_that_counts_more_resources_than_it_lists_is_not_healthy() {
         assert!(!output.out.contains("no fence device"), "{}", output.out);
     }
 }
+
+#[test]
+fn a_pipe_neither_cuts_a_message_nor_shows_its_secret() {
+    let lines = "
+        100 a crmd[1]: notice: Result of monitor operation for db on a: error (echo hunter2 | cryptsetup open) | rc=1
+        101 a crypt(db)[7]: ERROR: failed: echo hunter2 | cryptsetup luksOpen /dev/drbd0 data
+        102 a mysql(db)[7]: ERROR: ps ax | grep mysqld has found nothing";
+    let history = HandmadeRecords::new("claims-pipe", BOTH, lines).history(1000).to_string();
+    assert!(!history.contains("hunter2") && !history.contains("rc=1"), "{history}");
+    assert!(history.contains("ps ax | grep mysqld") && history.contains("No rule finds every secret"), "{history}");
+}
+
+#[test]
+fn routine_lines_do_not_push_an_incident_past_the_limit() {
+    let mut lines = RECOVERY.to_owned();
+    for number in 0..61_000 {
+        write!(lines, "\n{} b monitor r{} ok", 300 + number / 100, number % 100).unwrap();
+    }
+    let history = HandmadeRecords::new("claims-routine", BOTH, &lines).history(1000);
+    assert_eq!(causes(&history).len(), 1, "{}", history["gaps"]);
+    assert!(!history["gaps"].to_string().contains("too many"), "{}", history["gaps"]);
+}
