@@ -25,7 +25,8 @@ block() {
 disks() {
   local list name parent path kind size locked serial type mounts file signature uuid content names=() files=() held=()
   declare -A rows users signatures contents
-  list=$(timeout -k 1 10 lsblk -Pbo KNAME,PKNAME,PATH,TYPE,SIZE,RO,SERIAL,PARTTYPE,MOUNTPOINTS "$@") || return
+  # It runs beside all other questions, which on a busy machine take many seconds.
+  list=$(timeout -k 1 30 lsblk -Pbo KNAME,PKNAME,PATH,TYPE,SIZE,RO,SERIAL,PARTTYPE,MOUNTPOINTS "$@") || return
   while IFS='"' read -r _ name _ parent _ path _ kind _ size _ locked _ serial _ type _ mounts _; do
     [ -z "$parent" ] || users[$parent]+=,$path
     if [ $# = 0 ]; then

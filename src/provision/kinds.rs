@@ -266,6 +266,11 @@ pub(super) fn drop_in(unit: &str, name: &str) -> String {
     format!("/etc/systemd/system/{unit}.d/hatui-{name}.conf")
 }
 
+/// The line that keeps a unit from starting without a mount.
+pub(super) fn assertion(path: &str) -> String {
+    format!("AssertPathIsMountPoint={path}\n")
+}
+
 /// An address as it stands before a port or a path.
 fn host(address: IpAddr) -> String {
     if address.is_ipv6() { format!("[{address}]") } else { address.to_string() }

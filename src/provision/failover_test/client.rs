@@ -16,6 +16,9 @@ const MAX_SILENCE: Duration = Duration::from_secs(10);
 /// The pause before a client that has ended is started again.
 const RETRY_PAUSE: Duration = Duration::from_secs(5);
 
+/// How often a client may end before its first record. The first connection to a busy server can time out.
+const FIRST_ATTEMPTS: u32 = 3;
+
 /// What the client of a service reports.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ClientEvent {
@@ -82,7 +85,7 @@ pub(super) struct Client {
     longest_pause: Duration,
     /// Why its last attempt failed.
     error: String,
-    was_started: bool,
+    starts: u32,
 }
 
 impl Client {
@@ -95,15 +98,7 @@ impl Client {
             None => ClientState::Due(None),
         };
         let (answered, error) = (None, String::new());
-        Some(Self {
-            volume: index,
-            state,
-            acknowledged: 0,
-            answered,
-            longest_pause: Duration::ZERO,
-            error,
-            was_started: false,
-        })
+        Some(Self { volume: index, state, acknowledged: 0, answered, longest_pause: Duration::ZERO, error, starts: 0 })
     }
 
     /// Takes an event. `Err`: the service has lost something.
@@ -125,7 +120,7 @@ impl Client {
             }
             (ClientEvent::Waiting(why), _) => self.error = why,
             (ClientEvent::Lost(why), _) => return Err(why),
-            (ClientEvent::Ended(why), _) if self.acknowledged == 0 => {
+            (ClientEvent::Ended(why), _) if self.acknowledged == 0 && self.starts >= FIRST_ATTEMPTS => {
                 self.state = ClientState::Impossible(format!("its client cannot use the service: {why}"));
             }
             (ClientEvent::Ended(why), _) => (self.state, self.error) = (ClientState::Due(Some(at + RETRY_PAUSE)), why),
@@ -176,7 +171,8 @@ impl Client {
         else {
             return Ok(None);
         };
-        (self.state, self.was_started) = (ClientState::Starting { node, expected: self.acknowledged }, true);
+        self.state = ClientState::Starting { node, expected: self.acknowledged };
+        self.starts += 1;
         let arguments = [address.address.to_string(), directory, self.acknowledged.to_string()];
         let argv = node_program("hatui-client", kind.programs().client).args(arguments);
         Ok(Some(ClientOrder { volume: self.volume, node, argv }))
@@ -184,7 +180,7 @@ impl Client {
 
     /// Whether it was meant to run, and could not.
     pub(super) fn has_failed_to_start(&self) -> bool {
-        self.was_started && matches!(self.state, ClientState::Impossible(_))
+        self.starts > 0 && matches!(self.state, ClientState::Impossible(_))
     }
 
     pub(super) fn result(&self, spec: &Spec) -> ClientResult {
@@ -203,7 +199,7 @@ impl Client {
     /// The steps that remove its records, where the service runs.
     pub(super) fn cleaning(&self, spec: &Spec) -> Vec<Step> {
         let volume = &spec.volumes[self.volume];
-        let Some(directory) = volume.kind_directory().filter(|_| self.was_started) else { return Vec::new() };
+        let Some(directory) = volume.kind_directory().filter(|_| self.starts > 0) else { return Vec::new() };
         let step = |index: &usize| {
             let job = kinds::job(volume.service.ready(), &["clean", &volume.mount, &directory]);
             Step::standalone(

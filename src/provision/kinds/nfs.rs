@@ -5,7 +5,7 @@
 
 use core::net::IpAddr;
 
-use super::{Kind, KindPrograms, KindResource, Obstacle, ServiceFile, Site, drop_in};
+use super::{Kind, KindPrograms, KindResource, Obstacle, ServiceFile, Site, assertion, drop_in};
 use crate::model::units::joined;
 use crate::provision::Machine;
 use crate::provision::os::Os;
@@ -64,7 +64,7 @@ impl Kind for Nfs {
         let clients = volume.service.clients.iter();
         let clients =
             joined(clients.map(|network| format!("{network}(rw,sync,root_squash,no_subtree_check,fsid=0)")), " ");
-        let guard = format!("AssertPathIsMountPoint={}", volume.mount);
+        let guard = assertion(&volume.mount);
         let share = format!(
             "[Unit]\n\
              Description=NFS share\n\
@@ -77,7 +77,7 @@ impl Kind for Nfs {
         );
         let server = format!(
             "[Unit]\n\
-             {guard}\n\
+             {guard}\
              # In a shutdown, Pacemaker stops it.\n\
              Before=pacemaker.service\n\
              # The unit itself has no process that could fail.\n\
@@ -97,7 +97,7 @@ impl Kind for Nfs {
                 text: format!("{directory}/share {clients}\n"),
             },
             ServiceFile { path: drop_in(SERVER, "nfs"), text: server },
-            ServiceFile { path: drop_in(CLIENT_TRACKER, "nfs"), text: format!("[Unit]\nPartOf={SERVER}\n{guard}\n") },
+            ServiceFile { path: drop_in(CLIENT_TRACKER, "nfs"), text: format!("[Unit]\nPartOf={SERVER}\n{guard}") },
             ServiceFile { path: format!("/etc/systemd/system/{SHARE}"), text: share },
         ]
     }

@@ -43,7 +43,7 @@ open_records() {
   local new=
   psql=$(newest_psql)
   PGPASSWORD=$(<"$password_file") || return
-  export PGPASSWORD PGCONNECT_TIMEOUT=4 PGOPTIONS='-c client_min_messages=error'
+  export PGPASSWORD PGCONNECT_TIMEOUT=8 PGOPTIONS='-c client_min_messages=error'
   [ "$last" != 0 ] || new="DROP TABLE IF EXISTS $table;"
   found=$(query "$new CREATE TABLE IF NOT EXISTS $table (number bigint PRIMARY KEY);
     SELECT count(*) FROM (SELECT number, row_number() OVER (ORDER BY number) AS place FROM $table) AS rows WHERE number = place")

@@ -109,7 +109,8 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume) {
             planner.check(Level::Warning, None, what, "apply the unchanged file first");
         }
         change.add(planner, &format!("the service of {name}"));
-        cib::wait(planner, &format!("the service of {name} runs"), 30);
+        // The wait also ends after a failed start. The check at the end of `apply` reports that.
+        cib::wait(planner, &format!("Pacemaker has handled the service of {name}"), 30);
     } else if !runs && planner.leader().is_some() {
         let what = format!("the service does not run: {name} is Primary on no node");
         planner.check(Level::Warning, None, what, "hatui status");

@@ -28,15 +28,16 @@ fn failover_test(parts: &[TestPart], now: Stamp) -> FailoverTest {
 
 /// Performs the orders of a failover test on a simulated cluster. Returns the steps.
 async fn run_test(session: &mut Session, test: &mut FailoverTest) -> Vec<Step> {
-    run_test_with(session, test, |boots| boots.to_string(), |last| last).await
+    run_test_with(session, test, |boots| boots.to_string(), Some).await
 }
 
-/// Runs a failover test; `id` gives the boot id for each number of restarts, and `found` the records that a client finds.
+/// Runs a failover test; `id` gives the boot id for each number of restarts, and `found` the records that a client finds;
+/// `None`: it cannot connect.
 async fn run_test_with(
     session: &mut Session,
     test: &mut FailoverTest,
     id: fn(u32) -> String,
-    found: fn(u64) -> u64,
+    mut found: impl FnMut(u64) -> Option<u64>,
 ) -> Vec<Step> {
     let (mut boots, mut is_lost) = ([0, 0], [false; 2]);
     let (mut is_writing, mut record, mut restored) = (false, 0, None);
@@ -110,8 +111,10 @@ async fn run_test_with(
             }
             Some(TestOrder::Client(order)) => {
                 let last = order.argv.as_slice().last().unwrap().parse().unwrap();
-                test.handle_client(0, ClientEvent::Found(found(last)), now);
-                client = Some(last);
+                let records = found(last);
+                let event = records.map_or_else(|| ClientEvent::Ended("timeout".to_owned()), ClientEvent::Found);
+                test.handle_client(0, event, now);
+                client = records.and(Some(last));
             }
             None => {}
         }
@@ -140,7 +143,7 @@ async fn simulated_cluster_passes_failover_test() {
 }
 
 /// The report of a test with a client. `network`: whom the database admits.
-async fn report_with_client(network: &str, found: fn(u64) -> u64) -> String {
+async fn report_with_client(network: &str, found: impl FnMut(u64) -> Option<u64>) -> String {
     let mut spec = existing();
     let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.volumes[0].service.kind = Some(ServiceKind::Postgresql);
@@ -153,7 +156,7 @@ async fn report_with_client(network: &str, found: fn(u64) -> u64) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn client_judges_a_move_and_the_move_back() {
-    let report = report_with_client("0.0.0.0/0", |last| last).await;
+    let report = report_with_client("0.0.0.0/0", Some).await;
     assert!(
         report.contains("move the service to ha-node-2") && report.contains("move the service to ha-node-1"),
         "{report}"
@@ -166,9 +169,18 @@ async fn client_judges_a_move_and_the_move_back() {
 
 #[tokio::test(start_paused = true)]
 async fn record_that_the_client_misses_fails_test() {
-    let report = report_with_client("0.0.0.0/0", |last| last.min(5)).await;
+    let report = report_with_client("0.0.0.0/0", |last| Some(last.min(5))).await;
     assert!(report.contains("failed: move the service to ha-node-2: data lost by the service of store"), "{report}");
     assert!(report.contains("number 6 is missing") && !report.contains("none lost"), "{report}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn client_has_three_attempts_to_begin() {
+    for (failures, expected) in [(2, "none lost"), (3, "its client cannot use the service: timeout")] {
+        let mut attempts = 0..;
+        let report = report_with_client("0.0.0.0/0", |last| (attempts.next()? >= failures).then_some(last)).await;
+        assert!(report.contains(expected), "{report}");
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -181,7 +193,7 @@ async fn report_without_a_client_says_that_only_the_volume_was_proved() {
 async fn fencing_with_unchanged_boot_id_fails_test() {
     let mut session = Session::start("two-nodes").await;
     let mut test = failover_test(&[TestPart::FenceSecondary], session.clock.now());
-    run_test_with(&mut session, &mut test, |_| "same".to_owned(), |last| last).await;
+    run_test_with(&mut session, &mut test, |_| "same".to_owned(), Some).await;
     let Some(TestOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
     assert!(why.contains("did not restart") && test.passed().is_empty(), "{why}");
 }

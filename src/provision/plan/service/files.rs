@@ -1,7 +1,7 @@
 //! The files of a service on each node: the configuration of its kind, its password, and what keeps its units from starting
 //! without the volume.
 
-use crate::provision::kinds::{self, Kind, PASSWORD_FILE, ServiceFile};
+use crate::provision::kinds::{self, Kind, PASSWORD_FILE, ServiceFile, assertion};
 use crate::provision::plan::{Level, Planner};
 use crate::provision::spec::Volume;
 use crate::provision::{Input, Job, MachineId};
@@ -18,10 +18,6 @@ fn reload_marker(volume: &Volume) -> String {
 
 fn guard_path(unit: &str) -> String {
     kinds::drop_in(unit, "volume")
-}
-
-fn assertion(path: &str) -> String {
-    format!("AssertPathIsMountPoint={path}\n")
 }
 
 /// Whether the units of a service were tied to a directory on a node before this plan.
