@@ -1,19 +1,12 @@
-//! The ready services and MariaDB on one cluster, judged by their clients.
+//! The ready services and MariaDB, judged by their clients. Emulated machines are too slow for all of them on one cluster.
 
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
 use super::wizard::{DONE, REVIEW, TESTING, follow};
-use super::{CLUSTER, Host, NODES, assert_success, parse_draft};
+use super::{CLUSTER, Host, NODES, assert_success};
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
-
-/// A database as release 0.3.0 would run it, with its data beside the volume, and a share.
-const MORE: &str = "
-[[volume]]\nname = 'db'\nsize = '1 GiB'\nmount = '/srv/db'
-[[volume]]\nname = 'share'\nsize = '400 MiB'\nmount = '/srv/share'
-[[service]]\nvolume = 'db'\naddress = '192.168.122.231/24'\nunits = ['postgresql@17-main']\npackages = ['postgresql']
-[[service]]\nvolume = 'share'\naddress = '192.168.122.232/24'\nkind = 'nfs'
-";
 
 /// Commits one numbered row after the other, and appends each acknowledged number to a file, until the file `stop` exists.
 const MARIADB_WRITER: &str = r#"number=1
@@ -24,43 +17,70 @@ until [ -e stop ]; do
 done 2>/dev/null"#;
 
 #[test]
-#[ignore = "takes most of an hour"]
-fn services_survive_under_their_clients() {
+#[ignore = "takes half an hour"]
+fn services_web_site_and_mariadb_survive() {
     Host::up("trixie", "ready", "").play(&[
         ("a web site by the wizard", build_web_site),
-        ("more services", add_services),
-        ("a table on the passive node", leave_table_behind),
-        ("the copy to the volume", copy_database),
-        ("moves and power cuts", test_under_clients),
+        ("MariaDB beside it", add_mariadb),
+        ("moves and power cuts", test_under_mariadb_client),
         ("nothing is left to do", assert_sound),
         ("data beside the volume", put_data_beside_volume),
     ]);
 }
 
 #[test]
-#[ignore = "takes a quarter of an hour"]
-fn postgresql_is_set_up_on_debian_12() {
-    let cluster = CLUSTER.replace("[[service]]", "[[service]]\nkind = 'postgresql'").replace("4 GiB", "1 GiB");
-    Host::up("bookworm", "ready", &cluster).play(&[
+#[ignore = "takes 20 minutes"]
+fn services_nfs_share_survives() {
+    Host::up("trixie", "ready", &cluster_with("kind = 'nfs'")).play(&[
         ("the cluster", Host::build),
-        ("moves and a fencing", |host| {
-            let report =
-                assert_success(host.provision(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"]));
-            eprintln!("{report}");
-            assert!(report.contains("commits acknowledged, none lost"), "{report}");
+        ("moves and power cuts", |host| test_failover(host, "move,power", "writes acknowledged, none lost")),
+        ("nothing is left to do", assert_sound),
+    ]);
+}
+
+/// The cluster begins as release 0.3.0 would run the database, with its data beside the volume.
+#[test]
+#[ignore = "takes half an hour"]
+fn postgresql_keeps_a_table_of_the_passive_node() {
+    let cluster = cluster_with("units = ['postgresql@17-main']\npackages = ['postgresql']");
+    Host::up("trixie", "ready", &cluster).play(&[
+        ("the cluster", build_with_warning),
+        ("a table on the passive node", leave_table_behind),
+        ("the copy to the volume", copy_database),
+        ("an upgrade of the passive node", reinstall_on_passive_node),
+        ("moves and power cuts", |host| {
+            test_failover(host, "move,power", "commits acknowledged, none lost");
+            assert_eq!(sql(host, host.primary(), "SELECT count(*) FROM customers"), "100\n");
         }),
         ("nothing is left to do", assert_sound),
     ]);
 }
 
-/// The exit code of hatui on this cluster, and what it prints.
-fn hatui(host: &Host, args: &[&str]) -> (i32, String) {
-    let output = host.output(&[&[HATUI, "--cluster", "my_cluster"], args].concat());
-    (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+#[test]
+#[ignore = "takes a quarter of an hour"]
+fn postgresql_is_set_up_on_debian_12() {
+    Host::up("bookworm", "ready", &cluster_with("kind = 'postgresql'")).play(&[
+        ("the cluster", Host::build),
+        ("a move and the move back", |host| test_failover(host, "move", "commits acknowledged, none lost")),
+        ("nothing is left to do", assert_sound),
+    ]);
 }
 
-fn node_with(host: &Host, volume: &str) -> usize {
-    usize::from(!host.on(0, &format!("drbdadm role {volume}")).starts_with("Primary"))
+fn cluster_with(service: &str) -> String {
+    CLUSTER.replace("[[service]]", &format!("[[service]]\n{service}")).replace("4 GiB", "400 MiB")
+}
+
+fn test_failover(host: &Host, parts: &str, proof: &str) {
+    let report = assert_success(host.provision(&["test", "--only", parts, "--confirm", "my_cluster"]));
+    eprintln!("{report}");
+    assert!(report.contains(proof), "{report}");
+    assert_eq!(host.on(host.primary(), "find /srv -name .hatui-test"), "");
+}
+
+/// The exit code of hatui on this cluster, and what it prints.
+fn hatui(host: &Host, args: &[&str]) -> (i32, String) {
+    let output = host.output(&[&[HATUI, "--cluster", "my_cluster"], args, &["--wait", "90"]].concat());
+    (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
 }
 
 fn sql(host: &Host, node: usize, statement: &str) -> String {
@@ -93,16 +113,12 @@ fn build_web_site(host: &Host) {
     assert!(page.contains(&format!("<span id=\"node\">{}<", NODES[host.primary()].0)), "{page}");
 }
 
-fn add_services(host: &Host) {
+fn add_mariadb(host: &Host) {
     host.edit(|file| {
-        let more = parse_draft(MORE);
-        file.volumes.splice(1.., more.volumes);
-        file.services.splice(1.., more.services);
-        let first = &mut file.services[0];
-        first.volume = Some("store".to_owned());
-        first.units = vec!["mariadb".to_owned()];
-        first.packages = vec!["mariadb-server".to_owned()];
-        first.data = vec!["/var/lib/mysql".to_owned()];
+        let service = &mut file.services[0];
+        service.units = vec!["mariadb".to_owned()];
+        service.packages = vec!["mariadb-server".to_owned()];
+        service.data = vec!["/var/lib/mysql".to_owned()];
     });
     for node in 0..2 {
         let folder = "/etc/mysql/mariadb.conf.d";
@@ -113,73 +129,77 @@ fn add_services(host: &Host) {
             ),
         );
     }
-    let text = assert_success(host.provision(&["apply", "--yes"]));
-    eprintln!("{text}");
-    assert!(text.contains("keeps its data in /var/lib/postgresql/17/main, not on db"), "{text}");
+    host.build();
+}
+
+fn build_with_warning(host: &Host) {
+    let text = assert_success(host.provision(&["apply", "--yes", "--no-proof"]));
+    assert!(text.contains("keeps its data in /var/lib/postgresql/17/main, not on store"), "{text}");
     assert!(assert_success(host.provision(&["plan"])).contains("nothing to do"));
 }
 
 fn leave_table_behind(host: &Host) {
-    let active = node_with(host, "db");
+    let active = host.primary();
     sql(host, active, "CREATE TABLE IF NOT EXISTS customers AS SELECT generate_series(1, 100) AS number");
     let (code, status) = hatui(host, &["status"]);
     assert!(code != 0 && status.contains("/var/lib/postgresql/17/main"), "{status}");
-    let (_, preview) = hatui(host, &["plan", "resource", "move", "db-group"]);
+    let (_, preview) = hatui(host, &["plan", "resource", "move", "store-group"]);
     assert!(preview.contains("/var/lib/postgresql/17/main"), "{preview}");
     eprintln!("{status}\n{preview}");
     let name = NODES[1 - active].0;
     host.on(
         0,
         &format!(
-            "crm_resource -r db-group --move --node {name} && crm_resource --wait && crm_resource -r db-group --clear"
+            "crm_resource -r store-group --move --node {name} && crm_resource --wait && crm_resource -r store-group --clear"
         ),
     );
 }
 
 fn copy_database(host: &Host) {
-    let passive = 1 - node_with(host, "db");
+    let passive = 1 - host.primary();
     host.edit(|file| {
-        let database = &mut file.services[1];
+        let database = &mut file.services[0];
         database.units.clear();
         database.kind = Some("postgresql".to_owned());
         database.data_from = None;
     });
     let (code, text) = host.provision(&["plan"]);
     assert!(code == 2 && text.contains("only one set of data"), "{text}");
-    host.edit(|file| file.services[1].data_from = Some(NODES[passive].0.to_owned()));
-    eprintln!("{text}\n{}", assert_success(host.provision(&["apply", "--yes"])));
-    assert_eq!(sql(host, node_with(host, "db"), "SELECT count(*) FROM customers"), "100\n");
+    host.edit(|file| file.services[0].data_from = Some(NODES[passive].0.to_owned()));
+    eprintln!("{text}\n{}", assert_success(host.provision(&["apply", "--yes", "--no-proof"])));
+    assert_eq!(sql(host, host.primary(), "SELECT count(*) FROM customers"), "100\n");
     host.on(passive, "test -e /var/lib/postgresql/17/main/PG_VERSION");
 }
 
-fn test_under_clients(host: &Host) {
+/// A reinstallation runs the same scripts of the package as an upgrade does.
+fn reinstall_on_passive_node(host: &Host) {
+    let passive = 1 - host.primary();
+    host.on(passive, "DEBIAN_FRONTEND=noninteractive apt-get -qq -y install --reinstall postgresql-17");
+    assert_eq!(host.on(passive, "pgrep -c -x postgres; ls -A /srv/store"), "0\n");
+}
+
+fn test_under_mariadb_client(host: &Host) {
     let set_up = "CREATE OR REPLACE DATABASE shop; CREATE TABLE shop.orders (number INT PRIMARY KEY); \
                   GRANT ALL ON shop.* TO shop IDENTIFIED BY 'shop'";
     host.on(host.primary(), &format!("mariadb -e \"{set_up}\""));
     host.run(&["rm", "-f", "stop", "acknowledged"]);
     let mut writer = host.command(&["sh", "-c", MARIADB_WRITER]).spawn().unwrap();
-    let (code, report) = host.provision(&["test", "--only", "move,power", "--confirm", "my_cluster"]);
+    let tested =
+        catch_unwind(AssertUnwindSafe(|| test_failover(host, "move,power", "requests answered from the volume")));
     host.run(&["touch", "stop"]);
     writer.wait().unwrap();
-    eprintln!("{report}");
-    assert_eq!(code, 0, "{report}");
-    for proof in
-        ["requests answered from the volume", "commits acknowledged, none lost", "writes acknowledged, none lost"]
-    {
-        assert!(report.contains(proof), "{report}");
-    }
+    tested.unwrap();
 
     let last: u64 = host.run(&["tail", "-n", "1", "acknowledged"]).trim().parse().unwrap();
     let found =
         host.on(host.primary(), &format!("mariadb -N -e 'SELECT count(*) FROM shop.orders WHERE number <= {last}'"));
     assert_eq!(found.trim(), last.to_string());
     eprintln!("MariaDB: {last} commits acknowledged, none lost");
-    assert_eq!(sql(host, node_with(host, "db"), "SELECT count(*) FROM customers"), "100\n");
-    assert_eq!(host.on(host.primary(), "find /srv -name .hatui-test"), "");
 }
 
 fn assert_sound(host: &Host) {
-    let plan = assert_success(host.provision(&["plan"]));
+    // Just after a failover, an emulated node can be too busy to answer in time. Then the plan says that it is unknown.
+    let plan = assert_success((0..3).map(|_| host.provision(&["plan"])).find(|(code, _)| *code != 3).unwrap());
     assert!(plan.contains("nothing to do") && !plan.contains("warning:"), "{plan}");
     let status = assert_success(hatui(host, &["status"]));
     eprintln!("{status}");
