@@ -101,6 +101,13 @@ fn the_logs_are_those_of_the_selected_incident() {
 }
 
 #[test]
+fn without_an_incident_the_logs_are_those_of_the_dc() {
+    let mut app = on_page("no-logs", "");
+    assert_shown(&mut app, "\x1bjL", "logs: ha-node-2");
+    assert_shown(&mut app, "\x1bHL", "logs: ha-node-1");
+}
+
+#[test]
 fn without_incidents_the_page_tells_the_period() {
     let mut app = on_page("quiet", "");
     snapshot("quiet-80x24", &screen_text(&painted(&mut app, DARK, 80, 24)));

@@ -182,9 +182,17 @@ impl App {
     pub(in crate::app) fn log_target(&self) -> Option<LogSubject> {
         match self.context.screen.overlays.last() {
             Some(Overlay::Logs { .. }) => self.logs().map(|logs| logs.of.clone()),
-            Some(Overlay::History { .. }) if let Some(subject) = self.incident_subject() => self.logs_of(&subject),
+            Some(Overlay::History { .. }) if let Some(logs) = self.logs_of_history() => Some(logs),
             _ => self.logs_about(&self.targets().into_iter().next().or_else(|| self.selected())?),
         }
+    }
+
+    /// The logs of the subject of the selected incident. Without one, those of the DC, which has made the decisions.
+    fn logs_of_history(&self) -> Option<LogSubject> {
+        self.incident_subject().and_then(|subject| self.logs_of(&subject)).or_else(|| {
+            let dc = self.live().state().status.as_ref()?.dc.name()?;
+            self.logs_about(&Subject::Node(dc.clone()))
+        })
     }
 
     /// Opens the page at its end, where the newest lines are.
