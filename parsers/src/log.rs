@@ -107,7 +107,8 @@ fn file_entry(line: &str) -> Option<Entry<'_>> {
 
 /// A message without the details that Pacemaker writes after `| `, and does not send to syslog. Within brackets, the bar is
 /// part of what an agent has printed.
-pub(crate) fn without_details(message: &str) -> &str {
+#[doc(hidden)]
+pub fn without_details(message: &str) -> &str {
     let mut depth = 0_usize;
     for (at, byte) in message.bytes().enumerate() {
         match byte {

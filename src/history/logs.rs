@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use hatui_parsers::history::meaning::{Meaning, date_of_failure, meaning};
 use hatui_parsers::history::{LogLine, WrittenTime};
+use hatui_parsers::log::without_details;
 
 use super::calendar::{approximate, rough_seconds};
 use super::warnings::shape;
@@ -85,7 +86,7 @@ impl KeptLine {
 
     /// What two copies of a line share, also in different formats.
     pub(super) fn content(&self) -> impl Eq + core::hash::Hash {
-        (rough_seconds(self.time), &self.program, self.text.split('|').next().map(str::trim_end))
+        (rough_seconds(self.time), &self.program, without_details(&self.text).trim_end())
     }
 
     /// The date of a failure in the message, if it is that of the line. Unlike most heads, it has a year.
