@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::command::{Command, HelpGroup, KeyPage};
 use super::event::Effect;
 use super::navigate::delta;
-use super::screen::{CoveredFilter, Overlay};
+use super::screen::Overlay;
 use super::{App, LineEdit, Pane, Row, Subject, shown_by};
 use crate::action;
 use crate::model::{NodeConnection, NodeName, ResourceId};
@@ -27,27 +27,40 @@ pub struct Completion {
 /// The largest number of suggestions for an unknown command.
 const MAX_SUGGESTIONS: usize = 3;
 
+/// Another name of a command.
+#[derive(Clone, Copy)]
+struct Alias {
+    words: &'static str,
+    command: Command,
+    /// The filter of the page that the command opens.
+    filter: Option<&'static str>,
+}
+
+const fn alias(words: &'static str, command: Command) -> Alias {
+    Alias { words, command, filter: None }
+}
+
 /// Commands of crmsh and pcs that only show something, and `q` of vi.
-const ALIASES: &[(&str, Command)] = &[
-    ("status", Command::Focus(Pane::Nodes)),
-    ("crm status", Command::Focus(Pane::Nodes)),
-    ("pcs status", Command::Focus(Pane::Nodes)),
-    ("node list", Command::Focus(Pane::Nodes)),
-    ("node status", Command::Focus(Pane::Nodes)),
-    ("pcs node status", Command::Focus(Pane::Nodes)),
-    ("resource list", Command::Focus(Pane::Resources)),
-    ("resource status", Command::Focus(Pane::Resources)),
-    ("pcs resource status", Command::Focus(Pane::Resources)),
-    ("resource failcount", Command::Focus(Pane::Findings)),
-    ("quorum status", Command::Focus(Pane::Quorum)),
-    ("corosync status", Command::Focus(Pane::Quorum)),
-    ("pcs quorum status", Command::Focus(Pane::Quorum)),
-    ("corosync link", Command::Focus(Pane::Quorum)),
-    ("stonith history", Command::Events),
-    ("pcs stonith history", Command::Events),
-    ("cluster health", Command::Focus(Pane::Findings)),
-    ("history", Command::Events),
-    ("q", Command::Quit),
+const ALIASES: &[Alias] = &[
+    alias("status", Command::Focus(Pane::Nodes)),
+    alias("crm status", Command::Focus(Pane::Nodes)),
+    alias("pcs status", Command::Focus(Pane::Nodes)),
+    alias("node list", Command::Focus(Pane::Nodes)),
+    alias("node status", Command::Focus(Pane::Nodes)),
+    alias("pcs node status", Command::Focus(Pane::Nodes)),
+    alias("resource list", Command::Focus(Pane::Resources)),
+    alias("resource status", Command::Focus(Pane::Resources)),
+    alias("pcs resource status", Command::Focus(Pane::Resources)),
+    alias("resource failcount", Command::Focus(Pane::Findings)),
+    alias("quorum status", Command::Focus(Pane::Quorum)),
+    alias("corosync status", Command::Focus(Pane::Quorum)),
+    alias("pcs quorum status", Command::Focus(Pane::Quorum)),
+    alias("corosync link", Command::Focus(Pane::Quorum)),
+    Alias { words: "stonith history", command: Command::Events, filter: Some("fencing") },
+    Alias { words: "pcs stonith history", command: Command::Events, filter: Some("fencing") },
+    alias("cluster health", Command::Focus(Pane::Findings)),
+    alias("history", Command::Events),
+    alias("q", Command::Quit),
 ];
 
 /// The line after a completion was taken. A value follows its `=` directly.
@@ -56,11 +69,13 @@ pub(super) fn continued(completion: &str) -> LineEdit {
     LineEdit::new(&format!("{completion}{}", if completion.ends_with('=') { "" } else { " " }))
 }
 
+fn alias_of(input: &str) -> Option<Alias> {
+    ALIASES.iter().copied().find(|alias| alias.words.eq_ignore_ascii_case(input))
+}
+
 /// The command with this name; `None`: an action, or unknown.
 fn command_of(input: &str) -> Option<Command> {
-    let input = input.to_lowercase();
-    let alias = || ALIASES.iter().find(|(known, _)| *known == input).map(|(_, command)| *command);
-    Command::of_word(&input).or_else(alias)
+    Command::of_word(&input.to_lowercase()).or_else(|| Some(alias_of(input)?.command))
 }
 
 /// The completions on the screen, best first.
@@ -77,7 +92,7 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
         app.has_command(entry.command) && allowed && !is_key_only(entry.command)
     });
     let mut offers: Vec<Completion> = builtin.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();
-    let aliases = ALIASES.iter().filter_map(|(text, command)| Some(offer((*text).to_owned(), command.entry()?.doc)));
+    let aliases = ALIASES.iter().filter_map(|alias| Some(offer(alias.words.to_owned(), alias.command.entry()?.doc)));
     offers.extend(aliases);
     if !app.is_read_only() {
         let mut actions = action::completions(&typed.to_lowercase(), app.situation());
@@ -195,8 +210,9 @@ impl App {
             // Typed, it means the same as on the command line.
             Some(Command::Undo) => {}
             _ if action::undo_list::asks_for_list(input) => return self.open_changes(),
-            Some(Command::Events) if input.to_lowercase().contains("stonith") => {
-                return self.open_events_with("fencing");
+            Some(command) if let Some(filter) = alias_of(input).and_then(|alias| alias.filter) => {
+                self.run(command);
+                return self.context.screen.set_page_filter(filter, &mut self.covered_filter);
             }
             Some(command) => return self.run(command),
             None => {}
@@ -231,13 +247,6 @@ impl App {
         let near = near.take(MAX_SUGGESTIONS).collect::<Vec<_>>().join(", ");
         let near = if near.is_empty() { near } else { format!("; nearest: {near}") };
         self.context.notify(format!("unknown command `{input}`{near}"));
-    }
-
-    fn open_events_with(&mut self, filter: &str) {
-        let page = Overlay::Events { scroll: 0 };
-        self.covered_filter = Some(CoveredFilter::new(&page, filter));
-        self.context.screen.open(page);
-        filter.clone_into(&mut self.context.screen.page_filter);
     }
 
     /// Whether the input is an action without all its arguments.

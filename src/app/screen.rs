@@ -57,12 +57,6 @@ pub(super) struct CoveredFilter {
     text: String,
 }
 
-impl CoveredFilter {
-    pub(super) fn new(page: &Overlay, text: &str) -> Self {
-        Self { page: core::mem::discriminant(page), text: text.to_owned() }
-    }
-}
-
 /// What a key acts on; it can change without user input.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum KeyTarget {
@@ -108,6 +102,12 @@ impl Screen {
     /// The kind of the page that [`Screen::page_filter`] applies to.
     pub(super) fn filtered_page(&self) -> Option<Discriminant<Overlay>> {
         self.above_config().iter().rev().find(|overlay| overlay.is_filtered()).map(core::mem::discriminant)
+    }
+
+    /// Filters the page on top. If it has only just opened, it takes the filter from `covered`.
+    pub(super) fn set_page_filter(&mut self, text: &str, covered: &mut Option<CoveredFilter>) {
+        *covered = self.filtered_page().map(|page| CoveredFilter { page, text: text.to_owned() });
+        text.clone_into(&mut self.page_filter);
     }
 
     /// Clears the filter if it now applies to another page than `before`. A look at the help keeps it, in `covered`.
