@@ -28,6 +28,8 @@ const OWN_OPTIONS: [&str; 8] = [
 /// Ends the cluster options in which the agents of databases record their primary.
 const REPLICATION_OPTION: &str = "_REPL_INFO";
 
+const MAINTENANCE_OPTION: &str = "maintenance-mode";
+
 /// The states that a restore takes from the file if they are named.
 pub(super) const NAMED_STATES: [(&str, KeptState); 2] =
     [("target-roles", KeptState::TargetRole), ("maintenance", KeptState::Maintenance)];
@@ -54,7 +56,7 @@ impl KeptState {
         let name = element.get("name");
         match (element.name(), element.parent().map_or("", CibElement::name)) {
             ("nvpair", "meta_attributes") => self.meta_attributes().contains(&name),
-            ("nvpair", "cluster_property_set") if name == "maintenance-mode" => self == Self::Maintenance,
+            ("nvpair", "cluster_property_set") if name == MAINTENANCE_OPTION => self == Self::Maintenance,
             ("nvpair", "cluster_property_set") => {
                 self == Self::Mark && (OWN_OPTIONS.contains(&name) || name.ends_with(REPLICATION_OPTION))
             }
@@ -66,6 +68,11 @@ impl KeptState {
             _ => false,
         }
     }
+}
+
+/// Whether a cluster option or meta attribute of this name begins or ends a maintenance.
+pub(crate) fn is_maintenance_setting(name: &str) -> bool {
+    name == MAINTENANCE_OPTION || KeptState::Maintenance.meta_attributes().contains(&name)
 }
 
 /// Pacemaker's tools leave such a set when they remove a target role.

@@ -14,6 +14,7 @@ mod transplant;
 mod undo;
 mod watchdog;
 
+pub(crate) use kept::is_maintenance_setting;
 pub(crate) use prepared::PreparedEdit;
 pub(crate) use record::{EditRecord, PatchResult};
 pub(crate) use records::{EditRecords, StoredChanges};

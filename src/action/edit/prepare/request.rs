@@ -2,12 +2,10 @@
 
 use std::sync::Arc;
 
-use super::kept;
 use super::prepared::PreparedEdit;
 use super::record::EditRecord;
 use super::records::{EditRecords, StoredChanges};
 use super::restore::{RestoreRequest, RestoreScope, listing_of_other_cluster, restored};
-use super::transplant::is_equal;
 use super::undo::{SelectedUndo, UndoRequest};
 use crate::action::edit::apply;
 use crate::action::edit::apply::{
@@ -18,7 +16,6 @@ use crate::action::remark::{Remark, RemarkLevel};
 use crate::model::chain::HostFacts;
 use crate::model::cib::CibDocument;
 use crate::model::pacemaker::agents::AgentQuestion;
-use crate::model::units::joined;
 use crate::model::{Cluster, Text};
 
 /// A change of the configuration as an intent: its request, as far as that is prepared for the present configuration.
@@ -245,7 +242,6 @@ fn prepare_load(commands: &[EditCommand], cluster: &Cluster) -> Result<PreparedE
     let cib = present_cib(cluster)?;
     let written = applied(commands, cib, cluster)?;
     let mut edited = restored(&RestoreScope::Commands, &written.document, cib, &cluster.agents)?;
-    require_effect(&edited, cib, &written.document, &RestoreScope::Commands)?;
 
     edited.notes.retain(|note| !written.notes.contains(note));
     edited.notes.extend(listing_of_other_cluster(commands, cib).into_iter().chain(written.notes));
@@ -266,24 +262,7 @@ fn prepare_restore(restore: &RestoreRequest, cluster: &Cluster) -> Result<Prepar
     };
     let cib = present_cib(cluster)?;
     let edited = restored(&restore.scope, backup, cib, &cluster.agents)?;
-    require_effect(&edited, cib, backup, &restore.scope)?;
     prepare_edited(Text::new(&restore.title).to_string(), edited, cib, cluster)
-}
-
-/// Refuses a restore whose file differs only in what is kept.
-fn require_effect(
-    edited: &EditedCib,
-    cib: &CibDocument,
-    backup: &CibDocument,
-    scope: &RestoreScope,
-) -> Result<(), Unprepared> {
-    if is_equal(cib.configuration(), edited.document.configuration())
-        && let Some(kept) = kept::note(cib, backup, scope)
-    {
-        let message = joined([kept.text].into_iter().chain(kept.fix), "; ");
-        return Err(Unprepared::Refused(vec![Remark::needless(&message)]));
-    }
-    Ok(())
 }
 
 fn prepare_edited(

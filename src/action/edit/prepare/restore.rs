@@ -15,6 +15,7 @@ use crate::action::operands::list;
 use crate::action::remark::{Consequence, Remark, RemarkLevel, RemarkMessage, no_such};
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision, SECTIONS};
 use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
+use crate::model::units::joined;
 use crate::model::{ResourceId, Text};
 
 /// The names of `hatui config` for the sections, except for that of the nodes.
@@ -66,7 +67,7 @@ fn refusal(message: impl Into<RemarkMessage>, fix: impl Into<String>) -> EditErr
     EditError::Refused(vec![Remark::new(RemarkLevel::Refuse, message).help(fix)])
 }
 
-/// The configuration after a restore.
+/// The configuration after a restore. It is refused if the backup differs only in what is kept.
 pub(super) fn restored(
     scope: &RestoreScope,
     backup: &CibDocument,
@@ -92,7 +93,13 @@ pub(super) fn restored(
     require_consistent(&document, present, &backup)?;
     require_unmasked(&document, present)?;
 
-    notes.extend(kept::note(&document, &backup, scope));
+    if let Some(kept) = kept::note(&document, &backup, scope) {
+        if is_equal(present.configuration(), document.configuration()) {
+            let message = joined([kept.text].into_iter().chain(kept.fix), "; ");
+            return Err(EditError::Refused(vec![Remark::needless(&message)]));
+        }
+        notes.push(kept);
+    }
     notes.extend(lost_secrets(&document, present));
     if !masked.is_empty() {
         let message = format!("the file has masks in place of secrets, which keep their values: {}", list(&masked));

@@ -9,6 +9,7 @@ use super::transcript::{LinePlace, Reading, RefusedLine, Transcript, has_hash_pr
 use super::typography::require_as_typed;
 use super::{LiteralSecrets, Operands, Parsed, crmsh, parse_as, verbs};
 use crate::action::edit::apply::{ConfigEdit, EditCommand};
+use crate::action::edit::prepare::is_maintenance_setting;
 use crate::model::Text;
 use crate::model::units::joined;
 
@@ -17,8 +18,6 @@ const MOST_COMMANDS: usize = 2000;
 
 /// The most refused lines whose causes are given.
 const MOST_CAUSES: usize = 5;
-
-const MAINTENANCE_SETTINGS: [&str; 3] = ["maintenance-mode", "maintenance", "is-managed"];
 
 /// The commands of pcs and crmsh in a text.
 #[derive(Default)]
@@ -81,7 +80,7 @@ fn maintenance_bracket(commands: &[EditCommand]) -> Option<ConfigEdit> {
     for command in commands {
         for edit in &command.edits {
             let ConfigEdit::Set { target, values } = edit else { continue };
-            for own in values.iter().filter(|own| MAINTENANCE_SETTINGS.contains(&own.name.as_str())) {
+            for own in values.iter().filter(|own| is_maintenance_setting(&own.name)) {
                 let (before, first) = *earlier.entry((target, &own.name)).or_insert((&own.value, command.line));
                 if *before != own.value {
                     let text = format!(

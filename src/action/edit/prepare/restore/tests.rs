@@ -101,7 +101,8 @@ fn named_state_is_restored_but_no_mark() {
         assert_gives(&parts(name), &[], &[state], &[]);
     }
     for (name, mark) in [("drbd-fence-by-handler-r0-web", FENCE), ("options", MARKS)] {
-        assert_gives(&parts(name), &[mark], &[], &[]);
+        let refusal = restore(&parts(name), &cib(&[mark]), &cib(&[])).unwrap_err();
+        assert!(refusal.contains("kept as they are now"), "{refusal}");
     }
 }
 
