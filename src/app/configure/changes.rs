@@ -45,7 +45,7 @@ impl App {
     }
 
     /// The command of the edit that fixes a finding.
-    pub(super) fn fix_of(&self, subject: &Subject) -> Option<Vec<String>> {
+    pub(in crate::app) fn fix_of(&self, subject: &Subject) -> Option<Vec<String>> {
         let Subject::Finding(key) = subject else { return None };
         let edit = self.cluster().problem(key)?.edit()?;
         Some([edit.program().to_owned()].into_iter().chain(edit.arguments().iter().cloned()).collect())

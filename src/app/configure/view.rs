@@ -6,7 +6,7 @@ use super::changes::deletion;
 use super::{ConfigPage, ListPage};
 use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::form::{Form, FormField, FormView};
-use crate::app::{App, Line, LineEdit, Page, PageBuilder, Subject, Tone, cut};
+use crate::app::{App, Line, LineEdit, Page, PageBuilder, Tone, cut};
 use crate::model::cib::CibReading;
 use crate::model::listing::{ConfigHeading, ConfigKind};
 use crate::model::units::count;
@@ -203,16 +203,5 @@ impl App {
         keys.push(Command::Help.label("help"));
         keys.push(Command::Back.label(if list.selection.search.is_empty() { "back" } else { "clear" }));
         keys
-    }
-
-    /// The keys on the details of a subject.
-    pub(in crate::app) fn details_keys_of(&self, subject: &Subject) -> &'static [(&'static str, &'static str)] {
-        match subject {
-            Subject::Resource(_) | Subject::Node(_) if self.is_read_only() => &[("L", "logs"), ("o", "config")],
-            Subject::Resource(_) => &[("L", "logs"), ("o", "config"), ("E", "edit"), ("+", "add"), ("-", "delete")],
-            Subject::Node(_) => &[("L", "logs"), ("o", "config"), ("E", "edit")],
-            _ if !self.is_read_only() && self.fix_of(subject).is_some() => &[("E", "fix")],
-            _ => &[],
-        }
     }
 }

@@ -193,7 +193,7 @@ pub(crate) fn page_with_layout(app: &App, overlay: &Overlay, width: usize, layou
         Overlay::Details { subject, .. } => {
             let drbd = subject.replica().and_then(|name| app.drbd_settings(name));
             let mut page = details::page(&context, subject, app.live().cib(), drbd, width);
-            page.keys = app.details_keys_of(subject);
+            page.keys = details::keys(app, subject);
             if let super::Subject::Finding(key) = subject {
                 page.lines.extend(action::clear_preview(app, key, width));
             }

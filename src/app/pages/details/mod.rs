@@ -2,7 +2,7 @@
 
 use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::labels::severity_tone;
-use crate::app::{Subject, labels};
+use crate::app::{App, Subject, labels};
 use crate::model::cib::CibReading;
 use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Topic};
 
@@ -16,6 +16,17 @@ mod resource;
 
 pub(crate) use node::fence;
 pub(crate) use resource::failures;
+
+/// The keys on the page of a subject.
+pub(super) fn keys(app: &App, subject: &Subject) -> &'static [(&'static str, &'static str)] {
+    match subject {
+        Subject::Resource(_) | Subject::Node(_) if app.is_read_only() => &[("L", "logs"), ("o", "config")],
+        Subject::Resource(_) => &[("L", "logs"), ("o", "config"), ("E", "edit"), ("+", "add"), ("-", "delete")],
+        Subject::Node(_) => &[("L", "logs"), ("o", "config"), ("E", "edit")],
+        _ if !app.is_read_only() && app.fix_of(subject).is_some() => &[("E", "fix")],
+        _ => &[],
+    }
+}
 
 /// The page of a subject: for a resource with its parameters, for replication with its configuration, once they are read.
 pub(super) fn page(
