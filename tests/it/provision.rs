@@ -5,6 +5,7 @@ mod accepted_at_random;
 mod accepted_storage;
 mod adopt;
 mod apply;
+mod client;
 mod destroy;
 mod erase;
 mod failover_test;

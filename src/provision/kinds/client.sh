@@ -6,13 +6,25 @@
 address=$1 directory=$2 last=$3 host=$1
 [[ $host != *:* ]] || host="[$host]"
 lost() { echo "$1" >&2; exit 65; }
+# Waits 0.3 s, and fails at the end of the input. On a slow node it waits four times as long as the last attempt has computed, up
+# to 3 s. Otherwise the client would delay the failover that it measures.
+ticks=0
+rest() {
+  local before=$ticks stat tenths
+  read -ra stat </proc/self/stat
+  ticks=$((stat[15] + stat[16]))
+  tenths=$(((ticks - before) * 4 / 10))
+  tenths=$((tenths < 3 ? 3 : tenths > 30 ? 30 : tenths))
+  read -r -t "$((tenths / 10)).$((tenths % 10))" _
+  [ $? -gt 128 ]
+}
 cd / || exit 69
 trap exit HUP PIPE TERM
 
 open_records || exit 69
 case $found in '' | *[!0-9]*) exit 69 ;; esac
 echo "$found"
-while read -r -t 0.3 _; [ $? -gt 128 ]; do
+while rest; do
   # A record without an answer may be there or not, so it is tried again.
   ! add_record $((found + 1)) || echo $((++found))
 done

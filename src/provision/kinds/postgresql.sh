@@ -38,21 +38,41 @@ SQL
     sed 's/Enter [^:]*: *//g'
 }
 
-query() { timeout 10 "$psql" -X -q -At -w -v VERBOSITY=verbose -h "$address" -p 5432 -U hatui -c "$1" hatui </dev/null; }
+# One connection serves many records, because a login costs both sides far more than a commit.
+connect() {
+  coproc { exec "$(newest_psql)" -X -q -At -w -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -h "$address" -p 5432 -U hatui hatui 2>&1; }
+  exec 3<&"${COPROC[0]}" 4>&"${COPROC[1]}" && is_connected=1
+}
+disconnect() {
+  is_connected=
+  { kill %%; wait %%; } 2>/dev/null
+}
+query() { # SQL: its last statement gives a number. That number, or the error, becomes `answer`.
+  local seconds=10
+  # A login has a limit of its own.
+  [ -n "$is_connected" ] || { connect; seconds=$((seconds + PGCONNECT_TIMEOUT)); }
+  # If psql has ended, the signal of the broken pipe hits only this subshell.
+  (echo "$1" >&4) 2>/dev/null
+  read -r -t "$seconds" answer <&3 || answer="no answer within $seconds s"
+  [[ $answer =~ ^[0-9]+$ ]] && return
+  disconnect
+  echo "$answer" >&2
+  return 1
+}
 open_records() {
   local new=
-  psql=$(newest_psql)
+  is_connected=
+  trap disconnect EXIT
   PGPASSWORD=$(<"$password_file") || return
   export PGPASSWORD PGCONNECT_TIMEOUT=8 PGOPTIONS='-c client_min_messages=error'
   [ "$last" != 0 ] || new="DROP TABLE IF EXISTS $table;"
-  found=$(query "$new CREATE TABLE IF NOT EXISTS $table (number bigint PRIMARY KEY);
-    SELECT count(*) FROM (SELECT number, row_number() OVER (ORDER BY number) AS place FROM $table) AS rows WHERE number = place")
+  query "$new CREATE TABLE IF NOT EXISTS $table (number bigint PRIMARY KEY);
+    SELECT count(*) FROM (SELECT number, row_number() OVER (ORDER BY number) AS place FROM $table) AS rows WHERE number = place;" &&
+    found=$answer
 }
 add_record() { # NUMBER
-  local error
-  error=$(query "INSERT INTO $table VALUES ($1) ON CONFLICT DO NOTHING" 2>&1) && return
-  [[ $error != *42P01* ]] || lost 'the table of the test is gone'
-  echo "$error" >&2
+  query "INSERT INTO $table VALUES ($1) ON CONFLICT DO NOTHING; SELECT $1;" && return
+  [[ $answer != *42P01* ]] || lost 'the table of the test is gone'
   return 1
 }
 remove_records() { administer -c "SET client_min_messages = error; DROP TABLE IF EXISTS $table" hatui; }
