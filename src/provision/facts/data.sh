@@ -3,7 +3,8 @@
 
 # What a directory has. The size and the links are read only for a local one, which may have to be copied.
 directory() { # local|volume PATH
-  local path=$2 near=$2 content=missing real uid='' mounted=no used=no size='' changed='' outside='' version='' settings='' link
+  local path=$2 near=$2 content=missing real uid='' mounted=no used=no size='' changed='' outside='' version='' settings=''
+  local link target page=''
   ask stat -L -c '%u %F' -- "$path"
   case $code,$said in
     0,*' directory') uid=${said%% *} content=empty ;;
@@ -13,8 +14,9 @@ directory() { # local|volume PATH
   esac
   real=$(readlink -m -- "$path")
   if [ $content = empty ]; then
-    # The package of nginx brings that page.
-    ask find -H "$path" -mindepth 1 -maxdepth 1 ! -name index.nginx-debian.html -print -quit
+    # The package of nginx brings that page. It is data only if it was changed.
+    [ "$1" != local ] || ! cmp -s "$path/index.nginx-debian.html" /usr/share/nginx/html/index.html || page=index.nginx-debian.html
+    ask find -H "$path" -mindepth 1 -maxdepth 1 ! -name "$page" -print -quit
     [ "$code" = 0 ] || { unread data "$said"; return; }
     [ -z "$said" ] || content=used
     ! mountpoint -q -- "$path" || mounted=yes
@@ -28,9 +30,11 @@ directory() { # local|volume PATH
     said=$(set -o pipefail; timeout 10 find "$real" -xdev -printf '%k %Ts\n' |
       awk '{ size += $1; if ($2 > newest) newest = $2 } END { printf "%.0f %.0f", size, newest }') &&
       size=${said% *} changed=$(date -u -d "@${said#* }" +%FT%RZ)
-    while IFS= read -r -d '' link; do
-      [[ $(readlink -m -- "$link")/ = "$real"/* ]] || { outside=$link; break; }
-    done < <(timeout 10 find "$real" -xdev -type l -xtype d -print0)
+    # In a copy, an absolute link would lead back to the original, as would one that names the directory.
+    while IFS= read -r -d '' link && IFS= read -r -d '' target; do
+      [[ $(readlink -m -- "$real/$link")/ = "$real"/* && $target != /* &&
+        $(realpath -ms -- "/hatui-copy/$link/../$target")/ = /hatui-copy/* ]] || { outside=$real/$link; break; }
+    done < <(timeout 10 find "$real" -xdev -type l -xtype d -printf '%P\0%l\0')
   fi
   # Most programs have the same name in /etc and in /var/lib.
   [ "$1" != local ] || [ ! -d "/etc/${path##*/}" ] ||

@@ -41,6 +41,15 @@ is_copy() { # SOURCE TARGET OPTION...
   local differences
   differences=$(transfer --checksum --dry-run --itemize-changes --omit-dir-times "${@:3}" "$1/" "$2/") && [ -z "$differences" ]
 }
+# Fails if a link to a directory would lead out of a copy: to another place, or back to the original.
+require_own_links() { # DIRECTORY
+  local link target
+  while IFS= read -r -d '' link && IFS= read -r -d '' target; do
+    [[ $(readlink -m -- "$1/$link")/ = "$(readlink -m -- "$1")"/* && $target != /* &&
+      $(realpath -ms -- "/hatui-copy/$link/../$target")/ = /hatui-copy/* ]] ||
+      fail "$1/$link is a link to a directory outside the copy of $1: have that directory in $1, and make the link relative"
+  done < <(find -H "$1" -mindepth 1 -type l -xtype d -printf '%P\0%l\0')
+}
 # Copies data that exists, and verifies the copy. An unfinished copy is continued, and a finished one is verified again.
 copy() { # MOUNT TARGET SOURCE
   local new=$2.hatui-new line
@@ -51,9 +60,7 @@ copy() { # MOUNT TARGET SOURCE
     is_copy "$3" "$2" || fail "$2 differs from $3: to copy it again, move $2 away"
     return
   fi
-  while IFS= read -r -d '' line; do
-    [[ $(readlink -m -- "$line")/ = "$(readlink -m -- "$3")"/* ]] || fail "$line is a link to a directory outside $3: move that into it"
-  done < <(find -H "$3" -mindepth 1 -type l -xtype d -print0)
+  require_own_links "$3"
   mkdir -p "$new" || return
   transfer --delete --partial --info=progress2 --no-inc-recursive "$3/" "$new/" |
     while read -r -d $'\r' line; do [[ ! $line =~ ([0-9]+%) ]] || echo "done: ${BASH_REMATCH[1]}"; done | uniq || return

@@ -70,9 +70,28 @@ fn nothing_is_copied_without_the_volume_or_from_a_running_server() {
 }
 
 #[test]
-fn plan_names_the_data_that_a_node_reports() {
+fn link_that_would_lead_out_of_the_copy_refuses_it() {
     let Some(sandbox) = with_data() else { return };
-    sandbox.shell("ln -s /usr /var/lib/shop/archive");
+    for (target, is_copied) in
+        [("/usr", false), ("/var/lib/shop/orders", false), ("../shop/orders", false), ("orders", true)]
+    {
+        sandbox.shell(&format!("ln -sfT {target} /var/lib/shop/archive"));
+        assert_eq!(checks_of_plans(&sandbox)[1].contains("make the link relative"), !is_copied, "{target}");
+        let (code, output) = run(&sandbox, &COPY);
+        assert_eq!((code == Some(0), output.contains("make the link relative")), (is_copied, !is_copied), "{output}");
+    }
+}
+
+#[test]
+fn changed_default_page_of_nginx_is_data() {
+    let Some(sandbox) = with_data() else { return };
+    sandbox.shell("rm -r /var/lib/shop/orders && echo mine >/var/lib/shop/index.nginx-debian.html");
+    let [open, _] = checks_of_plans(&sandbox);
+    assert!(open.contains("ha-node-1 has /var/lib/shop ("), "{open}");
+}
+
+/// The checks for two nodes like the sandbox: without `data-from`, and with it.
+fn checks_of_plans(sandbox: &Sandbox) -> [String; 2] {
     let spec = Spec::parse(&EXISTING.replace("[[service]]", "[[service]]\nunits = ['shop']\ndata = ['/var/lib/shop']"))
         .unwrap();
     let details = sandbox.facts_within(Some(&spec), 30).details;
@@ -80,8 +99,14 @@ fn plan_names_the_data_that_a_node_reports() {
     let mut chosen = spec.clone();
     chosen.volumes[0].service.data_from = Some(hatui::provision::spec::DataSource::Node(1));
 
-    let [open, chosen] =
-        [spec, chosen].map(|spec| checks_text(&hatui::provision::plan::plan(&spec, &facts(machines.clone())).checks));
+    [spec, chosen].map(|spec| checks_text(&hatui::provision::plan::plan(&spec, &facts(machines.clone())).checks))
+}
+
+#[test]
+fn plan_names_the_data_that_a_node_reports() {
+    let Some(sandbox) = with_data() else { return };
+    sandbox.shell("ln -s /usr /var/lib/shop/archive");
+    let [open, chosen] = checks_of_plans(&sandbox);
     assert!(open.contains("ha-node-1 has /var/lib/shop (") && open.contains("KiB, last written 20"), "{open}");
     assert!(chosen.contains("/var/lib/shop/archive is a link to a directory outside"), "{chosen}");
 }

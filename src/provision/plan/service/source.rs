@@ -148,8 +148,9 @@ fn check_copy(planner: &mut Planner<'_>, volume: &Volume, source: usize, pending
             continue;
         };
         if let Some(link) = &found.outside_link {
-            let what = format!("{link} is a link to a directory outside {path}, which the other nodes would lack");
-            planner.refuse(source, what, format!("move that directory into {path}"));
+            let what =
+                format!("{link} is a link to a directory outside the copy of {path}, which the other nodes would lack");
+            planner.refuse(source, what, format!("have that directory in {path}, and make the link relative"));
         }
         if !on_volume(planner, volume, data).is_some_and(Directory::has_data) {
             needed += found.size.unwrap_or_default();
