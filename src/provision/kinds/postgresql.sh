@@ -53,7 +53,7 @@ query() { # SQL: its last statement gives a number. That number, or the error, b
   [ -n "$is_connected" ] || { connect; seconds=$((seconds + PGCONNECT_TIMEOUT)); }
   # If psql has ended, the signal of the broken pipe hits only this subshell.
   (echo "$1" >&4) 2>/dev/null
-  read -r -t "$seconds" answer <&3 || answer="no answer within $seconds s"
+  read -r -t "$seconds" answer <&3 || case $? in 1) answer='psql has ended' ;; *) answer="no answer within $seconds s" ;; esac
   [[ $answer =~ ^[0-9]+$ ]] && return
   disconnect
   echo "$answer" >&2
