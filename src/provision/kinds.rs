@@ -160,11 +160,6 @@ impl ServiceKind {
     pub(crate) fn restricts_clients(self) -> bool {
         self.get().restricts_clients()
     }
-
-    /// The name of its server: `nginx`.
-    pub(crate) fn server(self) -> &'static str {
-        self.get().unit().map_or(self.word(), |unit| unit.trim_end_matches(".service"))
-    }
 }
 
 impl Service {
@@ -173,7 +168,7 @@ impl Service {
     }
 
     /// The units that Pacemaker starts, that of its kind first.
-    pub(super) fn all_units(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn all_units(&self) -> impl Iterator<Item = &str> {
         self.ready().and_then(Kind::unit).into_iter().chain(self.units.iter().map(String::as_str))
     }
 
@@ -226,7 +221,7 @@ impl Volume {
     }
 
     /// The directory of its ready service.
-    pub(super) fn kind_directory(&self) -> Option<String> {
+    pub(crate) fn kind_directory(&self) -> Option<String> {
         Some(format!("{}/{}", self.mount, self.service.ready()?.folder()))
     }
 

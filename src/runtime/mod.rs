@@ -52,7 +52,7 @@ pub use clock::Clock;
 pub(crate) use home::home_dir;
 pub use node_pool::NodePool;
 #[doc(hidden)]
-pub use provision::{EffectRunner, WizardEnding};
+pub use provision::{EffectRunner, WizardEnding, scenario_from_spec};
 pub(crate) use screen::{MonitorSession, run_session};
 
 use crate::app::FaultOffer;

@@ -29,6 +29,10 @@ pub(crate) struct BuiltCluster<'a> {
     pub(crate) filesystem: &'a str,
     pub(crate) has_drbd_84: bool,
     pub(crate) address: Option<String>,
+    /// The data directory of a PostgreSQL that its agent runs.
+    pub(crate) database: Option<String>,
+    /// The directories that are mounted from the volume.
+    pub(crate) data: &'a [String],
     pub(crate) units: Vec<&'a str>,
 }
 
@@ -88,6 +92,15 @@ impl BuiltCluster<'_> {
         group.children.push(primitive(&self.id("fs"), "ocf:heartbeat", "Filesystem", &mount));
         if let Some(address) = &self.address {
             group.children.push(primitive(&self.id("ip"), "ocf:heartbeat", "IPaddr2", &[("ip", address)]));
+        }
+        if let Some(directory) = &self.database {
+            group.children.push(primitive(&self.id("postgresql"), "ocf:heartbeat", "pgsql", &[("pgdata", directory)]));
+        }
+        for directory in self.data {
+            let id = self.id(&format!("data{}", directory.replace('/', "-")));
+            let device = format!("{}{directory}", self.mount);
+            let bind = [("device", device.as_str()), ("directory", directory), ("fstype", "none"), ("options", "bind")];
+            group.children.push(primitive(&id, "ocf:heartbeat", "Filesystem", &bind));
         }
         for unit in self.units.iter().map(|unit| unit.trim_end_matches(".service")) {
             group.children.push(primitive(&self.id(unit), "systemd", unit, &[]));

@@ -13,7 +13,10 @@ use serde_json::Value;
 
 /// A session that checks the failover, with its first answers.
 pub(crate) async fn checked(scenario: &str) -> Session {
-    let mut session = Session::start(scenario).await;
+    with_check(Session::start(scenario).await).await
+}
+
+pub(crate) async fn with_check(mut session: Session) -> Session {
     for effect in session.app.check(CheckScope::Failover) {
         session.perform(effect);
     }

@@ -109,7 +109,7 @@ fn existing_machine(spec: &Spec, node: &Node) -> InitialMachine {
 }
 
 /// The cluster that the wizard built.
-pub(crate) fn scenario_from_spec(spec: &Spec) -> Result<Scenario, UserError> {
+pub fn scenario_from_spec(spec: &Spec) -> Result<Scenario, UserError> {
     built_cluster(spec).and_then(|cluster| cluster.scenario()).ok_or_else(|| {
         UserError::outside("cannot simulate this cluster", "it has no volume or no node", "hatui demo two-nodes")
     })
@@ -132,12 +132,8 @@ fn built_cluster(spec: &Spec) -> Option<BuiltCluster<'_>> {
         filesystem: volume.filesystem.word(),
         has_drbd_84: spec.module.as_ref().is_none_or(|module| module.version.starts_with("8.")),
         address: volume.service.address.map(|net| net.address.to_string()),
-        units: volume
-            .service
-            .kind
-            .map(ServiceKind::server)
-            .into_iter()
-            .chain(volume.service.units.iter().map(String::as_str))
-            .collect(),
+        database: volume.kind_directory().filter(|_| volume.service.kind == Some(ServiceKind::Postgresql)),
+        data: &volume.service.data,
+        units: volume.service.all_units().collect(),
     })
 }

@@ -21,7 +21,7 @@ mod wizard_screen;
 
 pub(crate) use access::{Access, Purpose, refuse_read_only, shares_a_node};
 pub(crate) use connections::{Connections, Endpoint, proxy_command};
-pub(crate) use demo::scenario_from_spec;
+pub use demo::scenario_from_spec;
 pub(crate) use driver::run_steps;
 pub(crate) use known_hosts::KnownHosts;
 pub(crate) use local_host::{LocalHost, read_secret};

@@ -1,14 +1,18 @@
 //! The wizard with its runtime on the simulated machines of the demo, in paused time.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use hatui::app::Key;
 use hatui::provision::plan::plan_erasing;
-use hatui::runtime::{Clock, EffectRunner, WizardEnding};
+use hatui::provision::spec::Spec;
+use hatui::runtime::{Clock, EffectRunner, WizardEnding, scenario_from_spec};
 use hatui::wizard::event::WizardEvent;
 use hatui::wizard::{DEMO_SPEED, Wizard, WizardPage};
 
 use super::{NOW, drawn, running_text};
+use crate::failover::with_check;
+use crate::support::key_session::Session;
 
 pub(super) struct DemoSession {
     pub(super) wizard: Wizard,
@@ -153,5 +157,25 @@ async fn build_survives_power_cut_and_lost_connection() {
         session.keys(fault);
         session.wait_for("Testing the failover").await;
         session.assert_service_runs();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn monitor_finds_the_data_of_a_built_service_on_its_volume() {
+    let unit = "units = ['mariadb']";
+    for (service, is_outside) in [
+        ("kind = 'postgresql'", false),
+        ("kind = 'web'", false),
+        ("kind = 'nfs'", false),
+        (&format!("{unit}\ndata = ['/var/lib/mysql']"), false),
+        (unit, true),
+    ] {
+        let spec = Spec::parse(&[include_str!("../../libvirt/cluster.toml"), service].concat()).unwrap();
+        let mut session = with_check(Session::start_in(&scenario_from_spec(&spec).unwrap(), |_| ()).await).await;
+        let end = session.clock.now() + Duration::from_secs(20);
+        session.until("the comparison of the nodes", Duration::from_mins(1), |app| app.now() >= end).await;
+        let findings = session.app.live().findings();
+        let has_finding = findings.iter().any(|finding| finding.key.rule == "data-outside-volume");
+        assert!(if is_outside { has_finding } else { findings.is_empty() }, "{service}: {findings:#?}");
     }
 }
