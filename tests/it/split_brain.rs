@@ -2,7 +2,6 @@
 //! program that reads the copies on a node.
 
 use std::collections::BTreeSet;
-use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
 use hatui::model::reports::observation::{Observation, Observed};
@@ -11,7 +10,7 @@ use hatui::model::{
 };
 use hatui::observe::read_copies;
 use hatui::wire::{NodeKey, Stamp};
-use hatui_test_harness::TempFolder;
+use hatui_test_harness::{TempFolder, write_executable};
 use proptest::prelude::*;
 
 const NONCE: &str = "0123456789abcdef";
@@ -381,8 +380,7 @@ fn the_program_reads_the_copies_and_prints_no_secrets() {
     let folder = TempFolder::new("copies");
     for (tool, script) in TOOLS {
         let path = folder.join(tool);
-        std::fs::write(&path, format!("#!/bin/sh\n{script}\n")).unwrap();
-        std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).unwrap();
+        write_executable(&path, format!("#!/bin/sh\n{script}\n"));
     }
     let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap());
     let program = concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/observe/copies.sh"));

@@ -1,11 +1,10 @@
 //! Global options: each one that `--help` lists for a command works there, and `--read-only` stops every change.
 
-use std::os::unix::fs::PermissionsExt as _;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use hatui_test_harness::TempFolder;
 use hatui_test_harness::terminal::Terminal;
+use hatui_test_harness::{TempFolder, write_executable};
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
 
@@ -49,8 +48,7 @@ impl Workstation {
         std::fs::write(home.join("cluster.toml"), CLUSTER).unwrap();
         let ssh = "#!/bin/sh\necho \"$*\" >>\"$HOME/ssh.log\"\n\
                    while [ $# != 0 ]; do [ \"$1\" != -F ] || cat \"$2\" >>\"$HOME/ssh.log\"; shift; done\nexit 255\n";
-        std::fs::write(home.join("ssh"), ssh).unwrap();
-        std::fs::set_permissions(home.join("ssh"), std::fs::Permissions::from_mode(0o755)).unwrap();
+        write_executable(home.join("ssh"), ssh);
         Self(home)
     }
 

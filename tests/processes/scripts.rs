@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use hatui::action::Outcome;
-use hatui_test_harness::TempFolder;
+use hatui_test_harness::{TempFolder, write_executable};
 use serde_json::Value;
 
 /// A temporary home directory, removed after the test.
@@ -303,11 +303,9 @@ fn events_print_documented_json_lines_and_follow_until_sigint() {
 
 #[test]
 fn connect_defaults_to_configured_nodes() {
-    use std::os::unix::fs::PermissionsExt as _;
     let home = Home::new("connect");
     let (ssh, clusters) = (home.0.join("ssh"), home.0.join("clusters.toml"));
-    std::fs::write(&ssh, "#!/bin/sh\necho \"$@\"\n").unwrap();
-    std::fs::set_permissions(&ssh, std::fs::Permissions::from_mode(0o755)).unwrap();
+    write_executable(&ssh, "#!/bin/sh\necho \"$@\"\n");
     let text = "[cluster.shop]\nnodes = [\"ha-node-8\", \"admin@ha-node-9:2222\"]\nuser = \"root\"\n";
     std::fs::write(&clusters, text).unwrap();
     let output = Command::new(env!("CARGO_BIN_EXE_hatui"))

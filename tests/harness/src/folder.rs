@@ -1,8 +1,9 @@
-//! A temporary folder that is used like a path.
+//! A temporary folder that is used like a path, and the scripts that tests put there.
 
 use core::ops::Deref;
 use std::ffi::OsStr;
 use std::path::Path;
+use std::process::Command;
 
 /// A new, empty folder that is removed with this value.
 #[derive(Debug)]
@@ -33,4 +34,12 @@ impl AsRef<OsStr> for TempFolder {
     fn as_ref(&self) -> &OsStr {
         self.as_os_str()
     }
+}
+
+/// Writes a script that can run at once. Another process writes it: a file that this one has open is inherited by what the other
+/// tests start meanwhile, and Linux refuses to run a file that is open for writing.
+pub fn write_executable(path: impl AsRef<Path>, script: impl AsRef<str>) {
+    let mut shell = Command::new("sh");
+    shell.args(["-c", "printf %s \"$0\" >\"$1\" && chmod 755 \"$1\"", script.as_ref()]).arg(path.as_ref());
+    assert!(shell.status().unwrap().success(), "cannot write {}", path.as_ref().display());
 }

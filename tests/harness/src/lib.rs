@@ -20,7 +20,7 @@ pub mod secrets;
 mod seeds;
 pub mod terminal;
 
-pub use folder::TempFolder;
+pub use folder::{TempFolder, write_executable};
 pub use require::{may_skip, require, require_command, require_file, require_pacemaker_2_1_5};
 pub use seeds::{case_count, first_seed, seeds};
 

@@ -8,9 +8,9 @@ use hatui::action::catalog::plan;
 use hatui::action::forecast::preview::{PROGRAM, PreviewStep};
 use hatui::action::syntax::parse;
 use hatui::action::{PreviewRequest, Situation};
-use hatui_test_harness::{TempFolder, require_command};
+use hatui_test_harness::{TempFolder, require_command, write_executable};
 
-use super::real::{app, executable, tool_path};
+use super::real::{app, tool_path};
 use crate::support::world::World;
 
 /// All cluster commands that a node may have.
@@ -58,7 +58,7 @@ fn run(folder: &Path, items: &[String]) -> Output {
 fn a_preview_runs_nothing_that_could_reach_a_daemon() {
     let folder = TempFolder::new("stand-ins");
     for tool in TOOLS {
-        executable(&folder.join(tool), STUB);
+        write_executable(folder.join(tool), STUB);
     }
     let calls = || std::fs::read_to_string(folder.join("calls")).unwrap();
     for (situation, command) in [
@@ -109,9 +109,9 @@ fn no_signal_leaves_the_copy() {
         ("rm", r#"kill 0; exec /bin/rm "$@""#),
     ] {
         let folder = TempFolder::new("signals");
-        executable(&folder.join("cibadmin"), STUB);
-        executable(&folder.join("mktemp"), "#!/bin/sh\nmkdir \"${0%/*}/copy\"; echo \"${0%/*}/copy\"\n");
-        executable(&folder.join(tool), &format!("#!/bin/sh\n: >\"$0.ran\"\n{script}\n"));
+        write_executable(folder.join("cibadmin"), STUB);
+        write_executable(folder.join("mktemp"), "#!/bin/sh\nmkdir \"${0%/*}/copy\"; echo \"${0%/*}/copy\"\n");
+        write_executable(folder.join(tool), format!("#!/bin/sh\n: >\"$0.ran\"\n{script}\n"));
         let output = run(&folder, &[]);
         assert!(folder.join(format!("{tool}.ran")).exists(), "{tool}: {output:?}");
         assert!(!folder.join("copy").exists(), "{tool}: {output:?}");
@@ -135,9 +135,9 @@ fn preview_changes_cib_copy_like_real_command() {
         cib.display(),
         cibadmin.display()
     );
-    executable(&folder.join("cibadmin"), &live);
+    write_executable(folder.join("cibadmin"), live);
     // Only the input of the simulation counts here.
-    executable(&folder.join("crm_simulate"), &format!("#!/bin/sh\ncp \"$3\" '{}'\n", copy.display()));
+    write_executable(folder.join("crm_simulate"), format!("#!/bin/sh\ncp \"$3\" '{}'\n", copy.display()));
     let read_cib = |file: &Path| {
         let output = Command::new(&cibadmin).arg("-Q").env("CIB_file", file).output().unwrap();
         let text = String::from_utf8(output.stdout).unwrap();

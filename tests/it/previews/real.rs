@@ -1,7 +1,6 @@
 //! Real output of `crm_simulate` for actions on real clusters. If the tools are installed, also the real preview program with a
 //! `crm_simulate` that aborts on `--simulate`.
 
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -15,7 +14,7 @@ use hatui::model::Feed;
 use hatui::observe::read_preview;
 use hatui::report::plan_text;
 use hatui::wire::{Exit, NodeKey, RunId, Stamp};
-use hatui_test_harness::{TempFolder, require_command};
+use hatui_test_harness::{TempFolder, require_command, write_executable};
 
 const NONCE: &str = "0123456789abcdef";
 
@@ -168,11 +167,6 @@ pub(crate) fn tool_path(tool: &str) -> PathBuf {
     paths.into_iter().find(|path| path.exists()).unwrap()
 }
 
-pub(crate) fn executable(path: &Path, script: &str) {
-    std::fs::write(path, script).unwrap();
-    std::fs::set_permissions(path, std::fs::Permissions::from_mode(0o755)).unwrap();
-}
-
 /// Stubs around the real tools: the live CIB is a file, and `crm_simulate` aborts on `--simulate`, as some versions do for
 /// some CIBs.
 fn stubs(folder: &Path, cluster: &str, aborts: bool) {
@@ -186,7 +180,7 @@ fn stubs(folder: &Path, cluster: &str, aborts: bool) {
     let abort = if aborts { "for word; do [ \"$word\" != --simulate ] || exit 134; done\n" } else { "" };
     let simulate = format!("#!/bin/sh\n{abort}exec {} \"$@\"\n", tool_path("crm_simulate").display());
     for (name, script) in [("cibadmin", live), ("crm_simulate", simulate)] {
-        executable(&folder.join(name), &script);
+        write_executable(folder.join(name), script);
     }
 }
 

@@ -1,13 +1,12 @@
 //! The real tools accept what a plan writes for DRBD and Pacemaker, and the fence-peer handler works with every Pacemaker.
 
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::process::Command;
 
 use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
 use hatui::provision::{Input, Job, MachineId, Plan};
-use hatui_test_harness::{TempFolder, require_file};
+use hatui_test_harness::{TempFolder, require_file, write_executable};
 
 use super::service::configuration;
 use crate::support::provision_fixtures::{EXISTING, blank, existing, facts};
@@ -23,8 +22,7 @@ impl Folder {
 
     fn write(&self, name: &str, text: &str) -> PathBuf {
         let path = self.0.join(name);
-        std::fs::write(&path, text).unwrap();
-        std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).unwrap();
+        write_executable(&path, text);
         path
     }
 }

@@ -1,9 +1,8 @@
 //! The program on the libvirt host through which nodes fence each other: with the real `fence_virsh`, and attackers.
 
-use hatui_test_harness::{TempFolder, require_file};
-use std::fs::{create_dir_all, read_to_string, set_permissions, write};
+use hatui_test_harness::{TempFolder, require_file, write_executable};
+use std::fs::{create_dir_all, read_to_string, write};
 use std::io::Write as _;
-use std::os::unix::fs::PermissionsExt;
 use std::process::{Command, Output, Stdio};
 
 const PROGRAM: &str = include_str!("../../../src/provision/plan/machines/fence.sh");
@@ -29,8 +28,7 @@ impl Host {
         let quiet = "#!/bin/sh\n";
         let tools = [("hatui-fence", PROGRAM), ("virsh", VIRSH), ("ssh", ssh), ("logger", quiet), ("sleep", quiet)];
         for (name, text) in tools {
-            write(host.0.join(name), text).unwrap();
-            set_permissions(host.0.join(name), PermissionsExt::from_mode(0o755)).unwrap();
+            write_executable(host.0.join(name), text);
         }
         for (name, text) in [("state-ha-node-1", "running\n"), ("state-other", "running\n"), ("key", ""), ("asked", "")]
         {

@@ -1,6 +1,5 @@
 //! The real preview program and scheduler on a real CIB. Only `cibadmin -Q` for the live CIB is a stub.
 
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::Command;
 
@@ -10,7 +9,7 @@ use hatui::app::event::Event;
 use hatui::app::{App, ClusterKind, QueryKind};
 use hatui::model::{Feed, NodeName};
 use hatui::wire::{NodeKey, Stamp};
-use hatui_test_harness::{TempFolder, require_command};
+use hatui_test_harness::{TempFolder, require_command, write_executable};
 
 use super::stub_scheduler::{NONCE, answer_with, frame};
 
@@ -29,8 +28,7 @@ fn stub() -> TempFolder {
     let script =
         format!("#!/bin/sh\nif [ -z \"$CIB_file\" ]; then exec cat '{}'; fi\nexec {real} \"$@\"\n", cib.display());
     let path = folder.join("cibadmin");
-    std::fs::write(&path, script).unwrap();
-    std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).unwrap();
+    write_executable(&path, script);
     folder
 }
 
