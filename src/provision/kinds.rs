@@ -102,6 +102,7 @@ pub(super) trait Kind {
 
 /// The programs of a kind for a node, and the name of what its client counts.
 pub(super) struct KindPrograms {
+    /// The functions that `steps.sh` calls.
     pub(super) steps: &'static str,
     pub(super) client: &'static str,
     /// `commit`.
@@ -209,7 +210,42 @@ pub(super) struct DataDirectory {
     pub(super) is_bound: bool,
 }
 
+impl DataDirectory {
+    /// The parameters of its bind mount. Without `safe`, the stop would kill each program that uses any part of the volume.
+    pub(super) fn bind_parameters(&self) -> [(&'static str, &str); 5] {
+        [
+            ("device", &self.on_volume),
+            ("directory", self.local.as_deref().unwrap_or_default()),
+            ("fstype", "none"),
+            ("options", "bind"),
+            ("force_unmount", "safe"),
+        ]
+    }
+}
+
+/// A resource of the provider `heartbeat` that names a directory on the volume.
+pub(crate) struct DataResource {
+    pub(crate) id: String,
+    pub(crate) agent: &'static str,
+    pub(crate) parameters: Vec<(&'static str, String)>,
+}
+
 impl Volume {
+    /// The server that an agent runs, and the bind mounts, as they are on the first of `SYSTEMS`.
+    pub(crate) fn data_resources(&self) -> Vec<DataResource> {
+        let directories = self.data_directories(SYSTEMS[0]).into_iter();
+        directories.filter_map(|directory| self.data_resource(directory)).collect()
+    }
+
+    fn data_resource(&self, directory: DataDirectory) -> Option<DataResource> {
+        if directory.is_bound {
+            let parameters = directory.bind_parameters().map(|(name, value)| (name, value.to_owned())).into();
+            return Some(DataResource { id: directory.id, agent: "Filesystem", parameters });
+        }
+        let resource = self.service.ready()?.resource(&self.site(SYSTEMS[0])?);
+        Some(DataResource { id: directory.id, agent: resource.agent?, parameters: resource.parameters })
+    }
+
     /// The site of its ready service; `None`: it has none.
     pub(super) fn site(&self, os: Os) -> Option<Site<'_>> {
         Some(Site { volume: self, address: self.service.address?.address, directory: self.kind_directory()?, os })
@@ -252,8 +288,9 @@ impl Volume {
 
 /// A step of `kinds/steps.sh`, with the functions of a kind.
 pub(super) fn job(kind: Option<&dyn Kind>, arguments: &[&str]) -> Job {
-    let program = kind.map_or(include_str!("kinds/steps.sh"), |kind| kind.programs().steps);
-    Job::Run(Argv::new("bash").args(["-s", "service"]).args(arguments.iter().copied()), Input::Text(program.to_owned()))
+    let of_kind = kind.map_or("", |kind| kind.programs().steps);
+    let program = [of_kind, include_str!("kinds/links.sh"), include_str!("kinds/steps.sh")].concat();
+    Job::Run(Argv::new("bash").args(["-s", "service"]).args(arguments.iter().copied()), Input::Text(program))
 }
 
 /// The path of hatui's additions to a unit.

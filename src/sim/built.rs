@@ -17,6 +17,14 @@ pub(crate) struct BuiltNode {
     pub(crate) has_copy: bool,
 }
 
+/// A resource of the provider `heartbeat`.
+#[derive(Debug)]
+pub(crate) struct BuiltResource {
+    pub(crate) id: String,
+    pub(crate) agent: &'static str,
+    pub(crate) parameters: Vec<(&'static str, String)>,
+}
+
 /// A cluster with one volume.
 #[derive(Debug)]
 pub(crate) struct BuiltCluster<'a> {
@@ -29,10 +37,8 @@ pub(crate) struct BuiltCluster<'a> {
     pub(crate) filesystem: &'a str,
     pub(crate) has_drbd_84: bool,
     pub(crate) address: Option<String>,
-    /// The data directory of a PostgreSQL that its agent runs.
-    pub(crate) database: Option<String>,
-    /// The directories that are mounted from the volume.
-    pub(crate) data: &'a [String],
+    /// What stands between the address and the units.
+    pub(crate) resources: Vec<BuiltResource>,
     pub(crate) units: Vec<&'a str>,
 }
 
@@ -93,14 +99,9 @@ impl BuiltCluster<'_> {
         if let Some(address) = &self.address {
             group.children.push(primitive(&self.id("ip"), "ocf:heartbeat", "IPaddr2", &[("ip", address)]));
         }
-        if let Some(directory) = &self.database {
-            group.children.push(primitive(&self.id("postgresql"), "ocf:heartbeat", "pgsql", &[("pgdata", directory)]));
-        }
-        for directory in self.data {
-            let id = self.id(&format!("data{}", directory.replace('/', "-")));
-            let device = format!("{}{directory}", self.mount);
-            let bind = [("device", device.as_str()), ("directory", directory), ("fstype", "none"), ("options", "bind")];
-            group.children.push(primitive(&id, "ocf:heartbeat", "Filesystem", &bind));
+        for resource in &self.resources {
+            let parameters: Vec<_> = resource.parameters.iter().map(|(name, value)| (*name, value.as_str())).collect();
+            group.children.push(primitive(&resource.id, "ocf:heartbeat", resource.agent, &parameters));
         }
         for unit in self.units.iter().map(|unit| unit.trim_end_matches(".service")) {
             group.children.push(primitive(&self.id(unit), "systemd", unit, &[]));

@@ -4,7 +4,7 @@
 # What a directory has. The size and the links are read only for a local one, which may have to be copied.
 directory() { # local|volume PATH
   local path=$2 near=$2 content=missing real uid='' mounted=no used=no size='' changed='' outside='' version='' settings=''
-  local link target page=''
+  local page=''
   ask stat -L -c '%u %F' -- "$path"
   case $code,$said in
     0,*' directory') uid=${said%% *} content=empty ;;
@@ -30,11 +30,7 @@ directory() { # local|volume PATH
     said=$(set -o pipefail; timeout 10 find "$real" -xdev -printf '%k %Ts\n' |
       awk '{ size += $1; if ($2 > newest) newest = $2 } END { printf "%.0f %.0f", size, newest }') &&
       size=${said% *} changed=$(date -u -d "@${said#* }" +%FT%RZ)
-    # In a copy, an absolute link would lead back to the original, as would one that names the directory.
-    while IFS= read -r -d '' link && IFS= read -r -d '' target; do
-      [[ $(readlink -m -- "$real/$link")/ = "$real"/* && $target != /* &&
-        $(realpath -ms -- "/hatui-copy/$link/../$target")/ = /hatui-copy/* ]] || { outside=$real/$link; break; }
-    done < <(timeout 10 find "$real" -xdev -type l -xtype d -printf '%P\0%l\0')
+    outside=$(outside_link "$real" 10)
   fi
   # Most programs have the same name in /etc and in /var/lib.
   [ "$1" != local ] || [ ! -d "/etc/${path##*/}" ] ||

@@ -23,6 +23,7 @@ const PROGRAM: &str = concat!(
     include_str!("../common.sh"),
     include_str!("../os/debian.sh"),
     include_str!("../os/mirror.sh"),
+    include_str!("../kinds/links.sh"),
     include_str!("data.sh"),
     include_str!("../facts.sh")
 );

@@ -123,7 +123,7 @@ impl Kind for Nfs {
 
     fn programs(&self) -> &'static KindPrograms {
         &KindPrograms {
-            steps: concat!(include_str!("nfs.sh"), include_str!("steps.sh")),
+            steps: include_str!("nfs.sh"),
             client: concat!(include_str!("nfs.sh"), include_str!("client.sh")),
             record: "write",
             writes: true,

@@ -147,7 +147,7 @@ impl Kind for Postgresql {
 
     fn programs(&self) -> &'static KindPrograms {
         &KindPrograms {
-            steps: concat!(include_str!("postgresql.sh"), include_str!("steps.sh")),
+            steps: include_str!("postgresql.sh"),
             client: concat!(include_str!("postgresql.sh"), include_str!("client.sh")),
             record: "commit",
             writes: true,

@@ -40,7 +40,7 @@ SQL
 
 # One connection serves many records, because a login costs both sides far more than a commit.
 connect() {
-  coproc { exec "$(newest_psql)" -X -q -At -w -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -h "$address" -p 5432 -U hatui hatui 2>&1; }
+  coproc { exec "$psql" -X -q -At -w -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -h "$address" -p 5432 -U hatui hatui 2>&1; }
   exec 3<&"${COPROC[0]}" 4>&"${COPROC[1]}" && is_connected=1
 }
 disconnect() {
@@ -62,6 +62,7 @@ query() { # SQL: its last statement gives a number. That number, or the error, b
 open_records() {
   local new=
   is_connected=
+  psql=$(newest_psql)
   trap disconnect EXIT
   PGPASSWORD=$(<"$password_file") || return
   export PGPASSWORD PGCONNECT_TIMEOUT=8 PGOPTIONS='-c client_min_messages=error'

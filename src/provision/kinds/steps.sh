@@ -1,4 +1,4 @@
-# Does one step for the data of a service: bash -s service VERB ARGUMENT... The functions of its kind stand before this file.
+# Does one step for the data of a service: bash -s service VERB ARGUMENT... links.sh and the functions of its kind stand before it.
 # Each verb can be repeated after an interruption. None deletes or overwrites data: new data is prepared beside its place, and
 # gets its name by a rename, which fails unless that place is empty.
 # Exit code 76: the machine is not as it was planned, and nothing was changed.
@@ -41,18 +41,9 @@ is_copy() { # SOURCE TARGET OPTION...
   local differences
   differences=$(transfer --checksum --dry-run --itemize-changes --omit-dir-times "${@:3}" "$1/" "$2/") && [ -z "$differences" ]
 }
-# Fails if a link to a directory would lead out of a copy: to another place, or back to the original.
-require_own_links() { # DIRECTORY
-  local link target
-  while IFS= read -r -d '' link && IFS= read -r -d '' target; do
-    [[ $(readlink -m -- "$1/$link")/ = "$(readlink -m -- "$1")"/* && $target != /* &&
-      $(realpath -ms -- "/hatui-copy/$link/../$target")/ = /hatui-copy/* ]] ||
-      fail "$1/$link is a link to a directory outside the copy of $1: have that directory in $1, and make the link relative"
-  done < <(find -H "$1" -mindepth 1 -type l -xtype d -printf '%P\0%l\0')
-}
 # Copies data that exists, and verifies the copy. An unfinished copy is continued, and a finished one is verified again.
 copy() { # MOUNT TARGET SOURCE
-  local new=$2.hatui-new line
+  local new=$2.hatui-new line link
   require_mount "$1"
   has_files "$3" || fail "$3 is empty" 76
   require_unused "$3"
@@ -60,7 +51,8 @@ copy() { # MOUNT TARGET SOURCE
     is_copy "$3" "$2" || fail "$2 differs from $3: to copy it again, move $2 away"
     return
   fi
-  require_own_links "$3"
+  link=$(outside_link "$3" 0)
+  [ -z "$link" ] || fail "$link is a link to a directory outside the copy of $3: have that directory in $3, and make the link relative"
   mkdir -p "$new" || return
   transfer --delete --partial --info=progress2 --no-inc-recursive "$3/" "$new/" |
     while read -r -d $'\r' line; do [[ ! $line =~ ([0-9]+%) ]] || echo "done: ${BASH_REMATCH[1]}"; done | uniq || return

@@ -69,7 +69,7 @@ impl Kind for Web {
 
     fn programs(&self) -> &'static KindPrograms {
         &KindPrograms {
-            steps: concat!(include_str!("web.sh"), include_str!("steps.sh")),
+            steps: include_str!("web.sh"),
             client: concat!(include_str!("web.sh"), include_str!("client.sh")),
             record: "request",
             writes: false,

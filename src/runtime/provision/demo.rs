@@ -5,11 +5,11 @@ use core::net::IpAddr;
 use crate::app::FaultOffer;
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::spec::{ServiceKind, Spec};
+use crate::provision::spec::Spec;
 use crate::provision::{Node, Value};
 use crate::runtime::Clock;
 use crate::sim::machines::{HOST, InitialMachine, PriorCluster, SimulatedMachines, StepFault};
-use crate::sim::{BuiltCluster, BuiltNode, Scenario};
+use crate::sim::{BuiltCluster, BuiltNode, BuiltResource, Scenario};
 use crate::transport::SharedMachines;
 
 /// The cloud image on the simulated libvirt host.
@@ -122,6 +122,12 @@ fn built_cluster(spec: &Spec) -> Option<BuiltCluster<'_>> {
         addresses: [node.address].into_iter().chain(node.link).map(|address| address.to_string()).collect(),
         has_copy: volume.nodes.contains(&index),
     });
+    let resources = volume.data_resources().into_iter();
+    let resources = resources.map(|resource| BuiltResource {
+        id: resource.id,
+        agent: resource.agent,
+        parameters: resource.parameters,
+    });
     Some(BuiltCluster {
         name: &spec.name,
         nodes: nodes.collect(),
@@ -132,8 +138,7 @@ fn built_cluster(spec: &Spec) -> Option<BuiltCluster<'_>> {
         filesystem: volume.filesystem.word(),
         has_drbd_84: spec.module.as_ref().is_none_or(|module| module.version.starts_with("8.")),
         address: volume.service.address.map(|net| net.address.to_string()),
-        database: volume.kind_directory().filter(|_| volume.service.kind == Some(ServiceKind::Postgresql)),
-        data: &volume.service.data,
+        resources: resources.collect(),
         units: volume.service.all_units().collect(),
     })
 }

@@ -9,7 +9,10 @@ use hatui_test_harness::require_command;
 use super::sandbox::Sandbox;
 use crate::support::provision_fixtures::{EXISTING, blank, facts};
 
-const PROGRAM: &str = include_str!("../../../src/provision/kinds/steps.sh");
+const PROGRAM: &str = concat!(
+    include_str!("../../../src/provision/kinds/links.sh"),
+    include_str!("../../../src/provision/kinds/steps.sh")
+);
 const COPY: [&str; 4] = ["copy", "/run/volume", "/run/volume/shop", "/var/lib/shop"];
 
 /// A sandbox with a volume, and with data beside it.

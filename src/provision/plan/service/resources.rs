@@ -152,18 +152,12 @@ fn ready_service(planner: &Planner<'_>, volume: &Volume) -> Option<CibXml> {
     Some(cib::ocf_primitive(&id, "heartbeat", agent).child(parameters).child(operations))
 }
 
-/// Without `safe`, the stop would kill each program that uses any part of the volume.
 fn bind_mount(data: &DataDirectory) -> CibXml {
-    let DataDirectory { id, on_volume, local, .. } = data;
-    let parameters = [
-        ("device", on_volume.as_str()),
-        ("directory", local.as_deref().unwrap_or_default()),
-        ("fstype", "none"),
-        ("options", "bind"),
-        ("force_unmount", "safe"),
-    ];
+    let id = &data.id;
     let operations = start_and_stop(id, 60, 60).child(cib::operation(id, "monitor", "60s", 60));
-    cib::ocf_primitive(id, "heartbeat", "Filesystem").child(cib::parameters(id, parameters)).child(operations)
+    cib::ocf_primitive(id, "heartbeat", "Filesystem")
+        .child(cib::parameters(id, data.bind_parameters()))
+        .child(operations)
 }
 
 fn file_system(planner: &Planner<'_>, volume: &Volume) -> CibXml {
