@@ -212,7 +212,8 @@ impl App {
             _ if action::undo_list::asks_for_list(input) => return self.open_changes(),
             Some(command) if let Some(filter) = alias_of(input).and_then(|alias| alias.filter) => {
                 self.run(command);
-                return self.context.screen.set_page_filter(filter, &mut self.covered_filter);
+                self.covered_filter = self.context.screen.filter_for_page(filter);
+                return;
             }
             Some(command) => return self.run(command),
             None => {}

@@ -104,10 +104,9 @@ impl Screen {
         self.above_config().iter().rev().find(|overlay| overlay.is_filtered()).map(core::mem::discriminant)
     }
 
-    /// Filters the page on top. If it has only just opened, it takes the filter from `covered`.
-    pub(super) fn set_page_filter(&mut self, text: &str, covered: &mut Option<CoveredFilter>) {
-        *covered = self.filtered_page().map(|page| CoveredFilter { page, text: text.to_owned() });
-        text.clone_into(&mut self.page_filter);
+    /// A filter for the page on top, which [`Screen::follow_filtered_page`] then applies.
+    pub(super) fn filter_for_page(&self, text: &str) -> Option<CoveredFilter> {
+        self.filtered_page().map(|page| CoveredFilter { page, text: text.to_owned() })
     }
 
     /// Clears the filter if it now applies to another page than `before`. A look at the help keeps it, in `covered`.
@@ -117,15 +116,17 @@ impl Screen {
         covered: &mut Option<CoveredFilter>,
     ) {
         let now = self.filtered_page();
-        if now == before {
-            return;
+        if now != before {
+            let text = core::mem::take(&mut self.page_filter);
+            if matches!(self.overlays.last(), Some(Overlay::Help { .. })) {
+                let is_still_open =
+                    self.above_config().iter().any(|overlay| Some(core::mem::discriminant(overlay)) == before);
+                *covered = before.filter(|_| is_still_open).map(|page| CoveredFilter { page, text });
+                return;
+            }
+            covered.take_if(|filter| Some(filter.page) != now);
         }
-        let text = core::mem::take(&mut self.page_filter);
-        if matches!(self.overlays.last(), Some(Overlay::Help { .. })) {
-            let is_still_open =
-                self.above_config().iter().any(|overlay| Some(core::mem::discriminant(overlay)) == before);
-            *covered = before.filter(|_| is_still_open).map(|page| CoveredFilter { page, text });
-        } else if let Some(filter) = covered.take().filter(|filter| Some(filter.page) == now) {
+        if let Some(filter) = covered.take_if(|filter| Some(filter.page) == now) {
             self.page_filter = filter.text;
         }
     }
