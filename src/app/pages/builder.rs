@@ -9,6 +9,7 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 use super::{Line, Tone};
 use crate::model::Text;
 use crate::model::values::phrases::FIX;
+use crate::model::values::text::is_plain;
 
 /// The width of the labels of fields.
 const LABEL_WIDTH: usize = 15;
@@ -18,7 +19,7 @@ const MAX_CHARS_PER_COLUMN: usize = 4;
 
 /// The width of a text on a terminal, in columns.
 pub(crate) fn columns(text: &str) -> usize {
-    UnicodeWidthStr::width(text)
+    if is_plain(text) { text.len() } else { UnicodeWidthStr::width(text) }
 }
 
 impl Line {
@@ -62,13 +63,21 @@ impl Line {
         }
     }
 
-    fn clean(self) -> Self {
-        Self(self.0.into_iter().map(|(tone, text)| (tone, Text::new(&text).to_string())).collect())
+    fn clean(mut self) -> Self {
+        for (_, text) in &mut self.0 {
+            let clean = Text::new(text);
+            clean.as_str().clone_into(text);
+        }
+        self
     }
 }
 
 /// The longest start of `text` that fits into `width` columns, and the rest.
 pub(crate) fn split(text: &str, width: usize) -> (&str, &str) {
+    // The character after the last one that fits could change its width.
+    if is_plain(text.get(..=width.min(text.len())).unwrap_or(text)) {
+        return text.split_at_checked(width).unwrap_or((text, ""));
+    }
     let (mut end, mut used) = (0, 0);
     for (count, (at, c)) in text.char_indices().enumerate() {
         let own = UnicodeWidthChar::width(c).unwrap_or(0);

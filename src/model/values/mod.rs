@@ -4,6 +4,6 @@ pub mod bounds;
 pub(super) mod ids;
 pub(crate) mod phrases;
 pub(super) mod state_macros;
-pub(super) mod text;
+pub(crate) mod text;
 pub mod units;
 pub(super) mod version;

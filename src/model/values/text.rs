@@ -21,7 +21,7 @@ pub struct Text(Arc<str>);
 impl Text {
     /// Cleans `raw`.
     pub fn new(raw: &str) -> Self {
-        if raw.len() <= MAX_BYTES && !raw.chars().any(is_unsafe_char) {
+        if raw.len() <= MAX_BYTES && (is_plain(raw) || !raw.chars().any(is_unsafe_char)) {
             return Self(Arc::from(raw));
         }
         let mut clean = String::with_capacity(raw.len().min(MAX_BYTES) + 3);
@@ -45,6 +45,15 @@ impl Text {
     pub fn as_str(&self) -> &str {
         &self.0
     }
+}
+
+/// Whether a text has only printable ASCII, as most have: it needs no cleaning, and each byte takes one column.
+pub(crate) fn is_plain(text: &str) -> bool {
+    let mut rest = text.as_bytes();
+    while let [b' '..=b'~', after @ ..] = rest {
+        rest = after;
+    }
+    rest.is_empty()
 }
 
 /// Whether `c` can move the cursor, hide text or change its direction.

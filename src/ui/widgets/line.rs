@@ -5,16 +5,16 @@ use std::borrow::Cow;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::Style;
-use unicode_width::UnicodeWidthStr;
 
 pub(in crate::ui) use crate::app::cut;
 use crate::app::{Line, PageBuilder};
 use crate::model::Text;
+use crate::model::values::text::is_plain;
 use crate::ui::theme::Theme;
 
 /// The width of a text, in columns.
 pub(in crate::ui) fn width(text: &str) -> usize {
-    text.width()
+    crate::app::pages::columns(text)
 }
 
 /// The width of a line, in columns.
@@ -42,8 +42,7 @@ pub(in crate::ui) fn put(buffer: &mut Buffer, area: Rect, text: &str, style: Sty
         return area;
     }
     // Control characters are replaced.
-    let is_plain = text.is_ascii() && !text.bytes().any(|byte| byte.is_ascii_control());
-    let text = if is_plain { Cow::Borrowed(text) } else { Cow::Owned(Text::new(text).to_string()) };
+    let text = if is_plain(text) { Cow::Borrowed(text) } else { Cow::Owned(Text::new(text).to_string()) };
     let fitted = cut(&text, usize::from(area.width));
     let (end, _) = buffer.set_stringn(area.x, area.y, &fitted, usize::from(area.width), style);
     after(area, end.saturating_sub(area.x))
