@@ -17,7 +17,7 @@ use super::pacemaker::agents::Agents;
 use super::pacemaker::failure_details::FailureDetails;
 use super::readiness::Readiness;
 use super::reports::cluster_identity::cluster_name;
-use super::reports::facts::differing;
+use super::reports::facts::{differing, side_by_side};
 use super::reports::observation::{Observation, Observed};
 use super::{
     ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, FixReader, Freshness,
@@ -35,12 +35,23 @@ const MAX_DC_CHANGES: usize = 16;
 
 type NodeFacts = Arc<BTreeMap<FactKey, Fact>>;
 
+/// Which of the facts of the nodes count. While this and those facts stay the same, so does all that follows from them.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+struct FactSources {
+    /// For each node and feed.
+    freshness: Vec<Freshness>,
+    source: Option<NodeKey>,
+    /// The nodes of the partition that is shown.
+    shown: Option<Vec<NodeKey>>,
+}
+
 /// All data of one cluster.
 #[derive(Debug, Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "facts that are independent of each other")]
 pub struct Cluster {
     views: BTreeMap<NodeKey, View>,
     facts: BTreeMap<NodeKey, NodeFacts>,
+    fact_sources: FactSources,
     current_facts: BTreeMap<FactKey, Reported>,
     differing: BTreeMap<FactKey, Stamp>,
     since: BTreeMap<FindingKey, Stamp>,
@@ -281,6 +292,12 @@ impl Cluster {
         per_node(&self.facts, &self.views, now)
     }
 
+    /// The per-node view with only these facts.
+    pub(crate) fn per_node_of(&self, keys: &[FactKey], now: Stamp) -> PerNodeView {
+        let is_reported = |key: &&FactKey| self.facts.values().any(|facts| facts.contains_key(*key));
+        side_by_side(keys.iter().filter(is_reported).collect(), &self.facts, &self.views, now)
+    }
+
     /// Drops the data of a node; `contact` is the reason.
     pub fn clear_node(&mut self, key: &NodeKey, contact: Contact, at: Stamp) {
         self.views.insert(key.clone(), View::new(contact, at));
@@ -339,18 +356,18 @@ impl Cluster {
                 self.facts.remove(key);
             }
         }
-        let names = host_names(&self.views);
-        for (key, view) in &self.views {
-            self.facts.entry(key.clone()).or_insert_with(|| Arc::new(facts_of(view, &names)));
-        }
-        self.facts.retain(|key, _| self.views.contains_key(key));
+        let has_new_facts = self.collect_facts();
         self.state = ClusterState::of(&self.views, self.state.source.as_ref().map(|(key, _)| key), now);
         self.planned_stop = PlannedStop::of(self, now);
         self.progress.update(&mut self.state.replicas, now);
         self.meters.read(&self.views, now);
         self.first_status = self.first_status.or(self.state.status.as_ref().map(|_| now));
-        self.log_changes(now);
-        self.track_differences(now);
+        let sources = self.fact_sources(now);
+        if has_new_facts || sources != self.fact_sources {
+            self.fact_sources = sources;
+            self.log_changes(now);
+            self.track_differences(now);
+        }
         let results = findings::run_rules(self, now);
         let settled = findings::settle(results, &mut self.since, &self.problems, now);
         self.problems = settled.findings;
@@ -362,6 +379,27 @@ impl Cluster {
         self.due = settled.due;
         self.render_findings();
         self.outline = FindingOutline::of(self, now);
+    }
+
+    /// Collects the facts of the nodes that have sent new data; `false`: none has.
+    fn collect_facts(&mut self) -> bool {
+        if self.facts.keys().eq(self.views.keys()) {
+            return false;
+        }
+        let names = host_names(&self.views);
+        for (key, view) in &self.views {
+            self.facts.entry(key.clone()).or_insert_with(|| Arc::new(facts_of(view, &names)));
+        }
+        true
+    }
+
+    fn fact_sources(&self, now: Stamp) -> FactSources {
+        let freshness = self.views.values().flat_map(|view| Feed::ALL.map(|feed| view.feed_freshness(feed, now)));
+        FactSources {
+            freshness: freshness.collect(),
+            source: self.state.source.as_ref().map(|(key, _)| key.clone()),
+            shown: self.state.partitions.first().map(|partition| partition.sources.clone()),
+        }
     }
 
     pub(crate) fn set_reader(&mut self, reader: FixReader) {
@@ -449,11 +487,10 @@ impl Cluster {
     ///
     /// Facts without current data keep their last value, so that missing data alone causes no events.
     fn best_facts(&self, now: Stamp) -> BTreeMap<FactKey, Reported> {
-        let shown = self.state.partitions.first();
-        let source = self.state.source.as_ref().map(|(key, _)| key);
-        let in_shown = |key: &NodeKey| shown.is_none_or(|partition| partition.sources.contains(key));
+        let FactSources { source, shown, .. } = &self.fact_sources;
+        let in_shown = |key: &NodeKey| shown.as_ref().is_none_or(|shown| shown.contains(key));
         let mut ranked: Vec<&NodeKey> = self.views.keys().collect();
-        ranked.sort_by_key(|key| Reverse((source == Some(*key), in_shown(key))));
+        ranked.sort_by_key(|key| Reverse((source.as_ref() == Some(*key), in_shown(key))));
         let mut best = BTreeMap::new();
         for &key in &ranked {
             let (Some(facts), Some(view)) = (self.facts.get(key), self.views.get(key)) else { continue };
@@ -470,8 +507,7 @@ impl Cluster {
             }
         }
         for (key, old) in &self.current_facts {
-            let covered = ranked.iter().any(|reporter| self.covers(reporter, key, now));
-            if !best.contains_key(key) && !covered {
+            if !best.contains_key(key) && !ranked.iter().any(|reporter| self.covers(reporter, key, now)) {
                 best.insert(key.clone(), old.clone());
             }
         }

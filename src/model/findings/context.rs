@@ -1,9 +1,11 @@
 //! The data that the rules check, and the queries that several rules share.
 
+use std::collections::BTreeMap;
+
 use crate::model::pacemaker::options::option_in;
 use crate::model::{
     Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Freshness, LinkState, Member, NodeConnection, NodeKind,
-    NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, Problem, Text, Topic, View,
+    NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, Problem, ResourceId, Text, Topic, View,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -17,9 +19,22 @@ pub(in crate::model) struct RuleContext<'a> {
     pub(in crate::model) state: &'a ClusterState,
     /// The moment of the check.
     pub(in crate::model) now: Stamp,
+    primitives: Vec<&'a Primitive>,
+    /// All instances of each resource, without fence devices.
+    pub(super) instances: BTreeMap<&'a ResourceId, Vec<&'a Primitive>>,
 }
 
 impl<'a> RuleContext<'a> {
+    pub(super) fn new(cluster: &'a Cluster, now: Stamp) -> Self {
+        let state = cluster.state();
+        let primitives: Vec<&Primitive> = state.status.iter().flat_map(|status| status.primitives()).collect();
+        let mut instances: BTreeMap<&ResourceId, Vec<&Primitive>> = BTreeMap::new();
+        for primitive in primitives.iter().filter(|primitive| !primitive.is_fence_device()) {
+            instances.entry(&primitive.id).or_default().push(primitive);
+        }
+        Self { cluster, state, now, primitives, instances }
+    }
+
     /// The Pacemaker status that is shown; it may be old.
     pub(super) fn status(&self) -> Option<&'a PacemakerStatus> {
         self.state.status.as_deref()
@@ -175,7 +190,7 @@ impl<'a> RuleContext<'a> {
 
     /// Every primitive; for a clone one for each instance.
     pub(super) fn primitives(&self) -> impl Iterator<Item = &'a Primitive> {
-        self.status().into_iter().flat_map(PacemakerStatus::primitives)
+        self.primitives.iter().copied()
     }
 
     /// The fence devices.

@@ -1,7 +1,6 @@
 //! Fail counts, and operations that take too long.
 
 use super::context::{RuleContext, on};
-use super::resources::instances;
 use super::{RuleOutcome, Severity, raise, raise_after, warning};
 use crate::model::cib::printed_time;
 use crate::model::{Count, Fix, Primitive, Problem, Rule, Topic, argv, fix};
@@ -47,7 +46,7 @@ const SLOW_S: u64 = 60;
 /// Operations that take too long.
 pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
-    for (id, instances) in instances(context) {
+    for (&id, instances) in &context.instances {
         let is_in_progress = |instance: &&&Primitive| {
             let recurring = instance.pending.as_ref().is_some_and(|pending| *pending == "Monitoring");
             instance.role.is_moving() || (instance.pending.is_some() && !recurring)

@@ -105,8 +105,8 @@ pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         .since(since)
         .meaning("The nodes are in one membership, but at least one of them reports an old state")
         .help(fix!["compare the nodes: ", Remedy::PerNodeView]);
-    let per_node = context.cluster.per_node(context.now);
-    if let Some(row) = per_node.rows.iter().find(|row| row.key == *first) {
+    let per_node = context.cluster.per_node_of(core::slice::from_ref(first), context.now);
+    if let Some(row) = per_node.rows.first() {
         for ((node, _), cell) in per_node.nodes.iter().zip(&row.cells) {
             if let Some(fact) = cell {
                 finding = finding.evidence(node, since, fact.to_string());

@@ -1,7 +1,5 @@
 //! Resources: failed, blocked, down, disabled, unmanaged, orphaned or active twice.
 
-use std::collections::BTreeMap;
-
 use super::context::{RuleContext, count, in_maintenance, list, on};
 use super::failures::{with_failed_probe, with_failures};
 use super::fencing::ADD_FENCE_DEVICE;
@@ -12,15 +10,6 @@ use crate::model::{
     Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
     RestrictionOrigin, Role, Rule, Topic, argv, fix,
 };
-
-/// All instances of each resource, without fence devices.
-pub(super) fn instances<'a>(context: &RuleContext<'a>) -> BTreeMap<&'a ResourceId, Vec<&'a Primitive>> {
-    let mut by_id: BTreeMap<&ResourceId, Vec<&Primitive>> = BTreeMap::new();
-    for primitive in context.primitives().filter(|primitive| !primitive.is_fence_device()) {
-        by_id.entry(&primitive.id).or_default().push(primitive);
-    }
-    by_id
-}
 
 fn is_set(flag: Option<bool>) -> bool {
     flag == Some(true)
@@ -48,7 +37,7 @@ pub(super) fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
 pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let failures = context.failures();
     let mut results = Vec::new();
-    let instances = instances(context);
+    let instances = &context.instances;
     let devices = context.fence_devices();
     let listed = |failure: &Failure| {
         instances.keys().any(|id| failure.is_of(id)) || devices.iter().any(|device| failure.is_of(&device.id))
@@ -59,7 +48,10 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         let finding = warning(Rule::ResourceFailed, id, title).help(Fix::cleanup(id));
         results.push(raise(with_failures(context, finding, "failure not cleaned up", &[failure])));
     }
-    for (id, instances) in instances {
+    for (&id, instances) in instances {
+        if !instances.iter().any(|instance| has_failure(context, instance)) {
+            continue;
+        }
         let mut own_failures: Vec<&Failure> = failures.iter().filter(|failure| failure.is_of(id)).collect();
         own_failures
             .sort_by_key(|failure| !instances.iter().any(|one| is_set(one.failed) && one.on.contains(&failure.node)));
@@ -90,13 +82,11 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             let elsewhere = instances.iter().any(|instance| !is_set(instance.failed) && instance.role != Role::Stopped);
             let severity = if elsewhere { Severity::Warning } else { Severity::Critical };
             let what = if what.is_empty() || instances.len() > 1 {
-                failed_place(context, &instances, &own_failures)
+                failed_place(context, instances, &own_failures)
             } else {
                 what
             };
             (Problem::new(Rule::ResourceFailed, id, severity, format!("{id} FAILED{what}")), "failed")
-        } else if own_failures.is_empty() {
-            continue;
         } else if nodes.is_empty()
             && running.iter().flat_map(|instance| &instance.on).any(|node| context.node_state(node).is_unclean())
         {
@@ -305,8 +295,8 @@ pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         results.push(raise(context.with_status_evidence(finding, format!("active on {} nodes", on.len()))));
     }
     let all_unmanaged = context.status_options().and_then(|options| options.maintenance_mode) == Some(true);
-    for (id, instances) in instances(context) {
-        results.extend(orphaned(context, id, &instances).map(raise));
+    for (&id, instances) in &context.instances {
+        results.extend(orphaned(context, id, instances).map(raise));
         let unmanaged = instances.iter().any(|instance| {
             instance.managed == Some(false)
                 && !is_set(instance.orphaned)
@@ -314,7 +304,7 @@ pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 && !in_maintenance(context, &instance.on)
         });
         if unmanaged && !all_unmanaged {
-            results.push(raise(unmanaged_finding(context, id, &instances)));
+            results.push(raise(unmanaged_finding(context, id, instances)));
         }
         results.extend(instances.iter().filter_map(|instance| active_twice(context, instance)));
     }

@@ -139,7 +139,7 @@ pub(super) fn named(id: &str) -> Option<Rule> {
 
 /// Runs all rules.
 pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutcome> {
-    let context = RuleContext { cluster, state: cluster.state(), now };
+    let context = RuleContext::new(cluster, now);
     let mut results = Vec::new();
     for (rules, (is_met, missing), check) in RULES {
         if !is_met(&context) {

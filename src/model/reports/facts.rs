@@ -294,6 +294,15 @@ pub(in crate::model) type FactsByNode = BTreeMap<NodeKey, Arc<BTreeMap<FactKey, 
 
 /// Puts the facts of all nodes side by side.
 pub fn per_node(facts: &FactsByNode, views: &BTreeMap<NodeKey, View>, now: Stamp) -> PerNodeView {
+    side_by_side(keys(facts), facts, views, now)
+}
+
+pub(in crate::model) fn side_by_side(
+    keys: BTreeSet<&FactKey>,
+    facts: &FactsByNode,
+    views: &BTreeMap<NodeKey, View>,
+    now: Stamp,
+) -> PerNodeView {
     let nodes: Vec<_> = facts
         .keys()
         .map(|key| (key.clone(), views.get(key).map_or(Freshness::Never, |view| view.freshness(now))))
@@ -303,7 +312,7 @@ pub fn per_node(facts: &FactsByNode, views: &BTreeMap<NodeKey, View>, now: Stamp
         cells: facts.values().map(|facts| facts.get(key).cloned()).collect(),
         differs: differs(key, facts, views, now),
     };
-    PerNodeView { nodes, rows: keys(facts).into_iter().map(row).collect() }
+    PerNodeView { nodes, rows: keys.into_iter().map(row).collect() }
 }
 
 /// All facts that any node reports, in order.

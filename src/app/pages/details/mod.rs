@@ -70,13 +70,12 @@ fn title(subject: &Subject) -> String {
 
 /// Facts as each node reports them: one line per node; nothing if no node reports any.
 fn reported_by_nodes(context: &PageContext<'_>, keys: &[FactKey], page: &mut PageBuilder) {
-    let per_node = context.cluster.per_node(context.now);
-    let rows: Vec<_> = per_node.rows.iter().filter(|row| keys.contains(&row.key)).collect();
-    if rows.is_empty() {
+    let per_node = context.cluster.per_node_of(keys, context.now);
+    if per_node.rows.is_empty() {
         return;
     }
     page.heading("Reported by each node:");
-    for row in rows {
+    for row in &per_node.rows {
         if row.differs {
             page.item(2, Line::of(Tone::Differs, format!("{}: nodes disagree", row.key)));
         } else if keys.len() > 1 {
