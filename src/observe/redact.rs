@@ -180,6 +180,9 @@ fn value_end(value: &str) -> usize {
 
 /// One character per byte, so that positions stay the same. Bytes above ASCII are replaced: no searched name has them.
 fn to_ascii(bytes: &[u8]) -> String {
+    if bytes.is_ascii() {
+        return String::from_utf8_lossy(bytes).into_owned();
+    }
     bytes.iter().map(|&byte| if byte.is_ascii() { char::from(byte) } else { '?' }).collect()
 }
 

@@ -83,7 +83,8 @@ impl Arg {
 
 /// The command at the start of the words, and its arguments.
 fn verb<'a>(tokens: &'a [&'a str]) -> Option<(ActionVerb, &'a [&'a str])> {
-    let best = action_verbs().filter_map(|entry| {
+    let first = tokens.first()?.to_ascii_lowercase();
+    let best = action_verbs().filter(|entry| entry.name.starts_with(&first)).filter_map(|entry| {
         let own: Vec<&str> = entry.name.split(' ').collect();
         let rest = tokens.get(own.len()..)?;
         let begins = tokens.iter().zip(&own).all(|(word, own)| word.eq_ignore_ascii_case(own));

@@ -73,13 +73,15 @@ pub(super) fn tags(text: &str) -> impl Iterator<Item = Vec<Attribute<'_>>> {
 /// The end of the tag at the start of the text, after the `>` outside quotes; `None`: the tag is truncated.
 fn tag_end(tag: &str) -> Option<usize> {
     let mut quote = None;
-    for (at, c) in tag.char_indices() {
-        match (quote, c) {
-            (None, '>') => return Some(at + 1),
-            (None, '"' | '\'') => quote = Some(c),
-            (Some(open), c) if open == c => quote = None,
+    let mut rest = tag.as_bytes();
+    while let [byte, after @ ..] = rest {
+        match (quote, *byte) {
+            (None, b'>') => return Some(tag.len() - after.len()),
+            (None, b'"' | b'\'') => quote = Some(*byte),
+            (Some(open), byte) if open == byte => quote = None,
             _ => {}
         }
+        rest = after;
     }
     None
 }

@@ -152,7 +152,8 @@ fn check_ids(planner: &mut Planner<'_>, volume: &Volume, change: &cib::CibDiff) 
     let others = spec.volumes.iter().take_while(|other| other.name != *name);
     let mut taken: BTreeSet<String> = others.flat_map(|other| cib::ids(&configuration(planner, other))).collect();
     taken.extend(fencing::ids(planner));
-    let is_foreign = |id: &str| !planner.manages(name) && planner.cib().find(id).is_some();
+    let is_new = !planner.manages(name);
+    let is_foreign = |id: &str| is_new && planner.cib().find(id).is_some();
     if let Some(id) = cib::ids(change.wanted()).into_iter().find(|id| is_foreign(id) || !taken.insert(id.clone())) {
         let what = format!("the service of {name} needs the id {id} in the CIB, which something else has");
         planner.check(Level::Refused, None, what, "choose another name for the volume");

@@ -1,5 +1,7 @@
 //! Completions of a command that changes the configuration. The usage of a command says what belongs in each place.
 
+use std::sync::LazyLock;
+
 use super::verbs::{EditVerb, edit_verbs, find};
 use super::{LiteralSecrets, Operands, split_command};
 use crate::action::edit::apply::known::{ACTIONS, FENCING, KnownNames, META, OPERATION, PROPERTIES, ROLES, ValueType};
@@ -19,6 +21,10 @@ struct UnfinishedEdit<'a> {
     document: Option<&'a CibDocument>,
 }
 
+/// The verbs that no action has.
+static OWN_VERBS: LazyLock<Vec<EditVerb>> =
+    LazyLock::new(|| edit_verbs().filter(|verb| !crate::action::syntax::is_verb(verb.name)).collect());
+
 /// Whole commands, each with its description. The palette selects those that match the typed text.
 pub(crate) fn edit_completions(
     typed: &str,
@@ -27,7 +33,7 @@ pub(crate) fn edit_completions(
 ) -> Vec<(String, &'static str)> {
     let typed = typed.trim_start();
     let tool = ["pcs ", "crm "].into_iter().find(|tool| typed.starts_with(tool)).unwrap_or("");
-    let verbs = edit_verbs().filter(|verb| !crate::action::syntax::is_verb(verb.name));
+    let verbs = OWN_VERBS.iter();
     let mut offers: Vec<_> = verbs.map(|verb| (format!("{tool}{}", verb.name), verb.grammar.description)).collect();
     if let Some(edit) = UnfinishedEdit::of(typed, document) {
         let values = edit.values(agents).into_iter();

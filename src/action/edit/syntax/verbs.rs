@@ -578,5 +578,6 @@ pub(super) fn refusal(operands: &[&str]) -> Option<String> {
 }
 
 pub(super) fn begins_with(operands: &[&str], name: &str) -> bool {
-    name.split(' ').enumerate().all(|(at, word)| operands.get(at) == Some(&word))
+    operands.first().is_some_and(|first| name.starts_with(first))
+        && name.split(' ').enumerate().all(|(at, word)| operands.get(at) == Some(&word))
 }
