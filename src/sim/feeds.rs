@@ -22,7 +22,7 @@ fn without_volatile_lines(payload: &[u8]) -> Vec<u8> {
         let rest = line.trim_ascii_start();
         !rest.starts_with(b"<last_update") && !rest.starts_with(b"<pacemakerd") && !rest.starts_with(b"Date:")
     };
-    payload.split_inclusive(|byte| *byte == b'\n').filter(is_stable).flatten().copied().collect()
+    payload.split_inclusive(|byte| *byte == b'\n').filter(is_stable).collect::<Vec<_>>().concat()
 }
 
 impl Watch {

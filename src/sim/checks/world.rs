@@ -60,10 +60,10 @@ impl Bench {
 
     pub(in crate::sim) fn printed(&self, run: RunId) -> String {
         let bytes = self.outputs.iter().filter(|(_, id, _)| *id == run).filter_map(|(_, _, output)| match output {
-            Output::Stdout(bytes) => Some(bytes.clone()),
+            Output::Stdout(bytes) => Some(bytes.as_slice()),
             _ => None,
         });
-        String::from_utf8(bytes.flatten().collect()).unwrap()
+        String::from_utf8(bytes.collect::<Vec<_>>().concat()).unwrap()
     }
 
     pub(in crate::sim) fn exit(&self, run: RunId) -> Option<Exit> {

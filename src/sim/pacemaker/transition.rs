@@ -307,7 +307,11 @@ impl World {
         }
         // Several rounds: a promotion needs the scores of running instances.
         for _ in 0..6 {
-            for step in self.steps(id) {
+            let steps = self.steps(id);
+            if steps.is_empty() {
+                break;
+            }
+            for step in steps {
                 let Some(node) = self.find(&step.node) else { continue };
                 let role = match task(step.task) {
                     AgentTask::Promote => SimRole::Promoted,

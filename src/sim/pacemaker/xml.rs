@@ -103,8 +103,13 @@ impl fmt::Display for Element {
 
 /// Escaped once, as between double quotes.
 pub(in crate::sim) fn escaped(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for c in text.chars() {
+    let mut rest = text.as_bytes();
+    while let [b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b':' | b' ', after @ ..] = rest {
+        rest = after;
+    }
+    let (plain, rest) = text.split_at(text.len() - rest.len());
+    let mut out = plain.to_owned();
+    for c in rest.chars() {
         match c {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),

@@ -112,15 +112,29 @@ pub(super) struct Edge {
 pub(super) struct Graph {
     pub(super) actions: Vec<Action>,
     pub(super) edges: Vec<Edge>,
+    /// The positions of the actions of each resource.
+    of_resource: Vec<Vec<usize>>,
 }
 
 impl Graph {
+    pub(super) fn add(&mut self, action: Action) -> usize {
+        let at = self.actions.len();
+        if let Some(rsc) = action.rsc {
+            self.of_resource.resize_with(self.of_resource.len().max(rsc + 1), Vec::new);
+            self.of_resource[rsc].push(at);
+        }
+        self.actions.push(action);
+        at
+    }
+
+    fn of_task(&self, rsc: RscIx, task: ActionTask) -> impl Iterator<Item = usize> {
+        let all = self.of_resource.get(rsc).map_or(&[][..], Vec::as_slice);
+        all.iter().copied().filter(move |at| self.actions[*at].task == task)
+    }
+
     /// The actions of a resource of this kind, on one node or on any.
     pub(super) fn find_all(&self, rsc: RscIx, task: ActionTask, node: Option<NodeIx>) -> Vec<usize> {
-        let fits = |(_, action): &(usize, &Action)| {
-            action.rsc == Some(rsc) && action.task == task && (node.is_none() || action.node == node)
-        };
-        self.actions.iter().enumerate().filter(fits).map(|(at, _)| at).collect()
+        self.of_task(rsc, task).filter(|at| node.is_none() || self.actions[*at].node == node).collect()
     }
 
     pub(super) fn find_first(&self, rsc: RscIx, task: ActionTask, node: Option<NodeIx>) -> Option<usize> {
@@ -142,12 +156,9 @@ impl Graph {
         node: Option<NodeIx>,
         optional: bool,
     ) -> usize {
-        let known = self
-            .actions
-            .iter()
-            .position(|action| action.rsc == Some(rsc) && action.task == task && action.node == node);
+        let known = self.of_task(rsc, task).find(|at| self.actions[*at].node == node);
         let at = known.unwrap_or_else(|| {
-            self.actions.push(Action {
+            self.add(Action {
                 rsc: Some(rsc),
                 node,
                 task,
@@ -156,8 +167,7 @@ impl Graph {
                 runnable: true,
                 pseudo: false,
                 reason: None,
-            });
-            self.actions.len() - 1
+            })
         });
         if !optional {
             self.actions[at].optional = false;
@@ -212,7 +222,7 @@ impl Graph {
 
     /// Adds a mark of a group or clone, or the fencing of a node.
     pub(super) fn mark(&mut self, rsc: Option<RscIx>, task: ActionTask, node: Option<NodeIx>) -> usize {
-        self.actions.push(Action {
+        self.add(Action {
             rsc,
             node,
             task,
@@ -221,8 +231,7 @@ impl Graph {
             runnable: true,
             pseudo: rsc.is_some(),
             reason: None,
-        });
-        self.actions.len() - 1
+        })
     }
 
     /// Whether an action is optional, and whether it is possible; for the mark of a group or clone, from its members.

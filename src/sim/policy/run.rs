@@ -25,11 +25,6 @@ pub(super) fn complete(graph: &mut Graph, cluster: &WorkingSet) {
     }
 }
 
-fn add(graph: &mut Graph, action: Action) -> usize {
-    graph.actions.push(action);
-    graph.actions.len() - 1
-}
-
 fn probes(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
     // One instance of a clone probes for all.
     let instances: Vec<RscIx> = match cluster.clone_of(rsc) {
@@ -50,19 +45,16 @@ fn probes(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
             continue;
         }
         let prober = instances.iter().find(|copy| cluster.rscs[**copy].assigned == Some(node)).copied().unwrap_or(rsc);
-        let probe = add(
-            graph,
-            Action {
-                rsc: Some(prober),
-                node: Some(node),
-                task: ActionTask::Probe,
-                interval_ms: 0,
-                optional: false,
-                runnable: true,
-                pseudo: false,
-                reason: None,
-            },
-        );
+        let probe = graph.add(Action {
+            rsc: Some(prober),
+            node: Some(node),
+            task: ActionTask::Probe,
+            interval_ms: 0,
+            optional: false,
+            runnable: true,
+            pseudo: false,
+            reason: None,
+        });
         for copy in &instances {
             for start in graph.find_all(*copy, ActionTask::Start, None) {
                 graph.order(probe, start, OrderFlags::default());
@@ -94,19 +86,16 @@ fn monitors(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
             continue;
         }
         let task = if fits { ActionTask::Monitor } else { ActionTask::Cancel };
-        let at = add(
-            graph,
-            Action {
-                rsc: Some(rsc),
-                node: Some(node),
-                task,
-                interval_ms: monitor.interval_ms,
-                optional: false,
-                runnable: true,
-                pseudo: false,
-                reason: None,
-            },
-        );
+        let at = graph.add(Action {
+            rsc: Some(rsc),
+            node: Some(node),
+            task,
+            interval_ms: monitor.interval_ms,
+            optional: false,
+            runnable: true,
+            pseudo: false,
+            reason: None,
+        });
         for other in &before {
             let (first, then) = if fits { (*other, at) } else { (at, *other) };
             graph.order(first, then, OrderFlags::default());
