@@ -108,7 +108,7 @@ fn garbled_commands_keep_the_laws() {
     let lines: Vec<_> = cases().chain(include_str!("../processes/oracles/commands.txt").lines()).collect();
     let odd = ["''", "=", "(", "]", "--", "é", "\u{1b}", "\\", "a:", "x=\u{ffff}"];
     let all: Vec<_> = lines.iter().flat_map(|line| line.split(' ')).collect();
-    for seed in seeds(800) {
+    for seed in seeds(hatui_test_harness::case_count(200, 800).into()) {
         let mut rng = Rng::new(seed);
         let mut tokens: Vec<_> = lines[rng.below(lines.len())].split(' ').collect();
         for _ in 0..rng.below(3) {

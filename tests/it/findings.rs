@@ -6,6 +6,7 @@ mod one_answer;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use crate::support::cases::cluster::node_ids;
 use crate::support::cases::play::{OUTCOMES, Order, Outcome, play};
 use crate::support::cases::situation::{Base, Case};
 
@@ -63,7 +64,9 @@ fn every_case_has_exactly_its_findings() {
 #[test]
 fn the_order_of_the_nodes_changes_nothing() {
     for (file, case, first) in played() {
-        for order in [Order::Reversed, Order::Rotated] {
+        // For two nodes, a rotation is the reversal.
+        let orders = [Order::Reversed, Order::Rotated].into_iter().take(node_ids(case.base).len() - 1);
+        for order in orders {
             let other = play(&case, order);
             assert_eq!(first.findings, other.findings, "{file}.toml: {}: {order:?}", case.name);
             assert_eq!(first.headline, other.headline, "{file}.toml: {}: {order:?}", case.name);

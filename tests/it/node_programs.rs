@@ -2,6 +2,7 @@
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
+use std::sync::OnceLock;
 
 use hatui::observe::{files_argv, logs_argv, node_program, power_command, read_cib, read_files};
 use hatui::wire::Argv;
@@ -25,12 +26,13 @@ stub() { rm -f "/usr/sbin/$1"; printf '#!/bin/sh\n%s\n' "$2" >"/usr/sbin/$1"; ch
 
 /// The output of a program that must succeed, after the script `setup`; `None`: skipped.
 pub(crate) fn output_after(setup: &str, argv: &Argv) -> Option<String> {
+    static IS_POSSIBLE: OnceLock<bool> = OnceLock::new();
     let unshare = |script: &str| {
         let mut command = Command::new("unshare");
         command.args(["--mount", "sh", "-c", &format!("{START}{script}"), "sh"]);
         command
     };
-    let is_possible = unshare("").output().is_ok_and(|output| output.status.success());
+    let is_possible = *IS_POSSIBLE.get_or_init(|| unshare("").output().is_ok_and(|output| output.status.success()));
     hatui_test_harness::require(is_possible, "root, unshare and overlayfs");
     if !is_possible {
         return None;

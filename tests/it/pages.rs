@@ -457,7 +457,7 @@ fn overlays(subjects: Vec<Subject>) -> Vec<Overlay> {
 }
 
 /// Panics if a line is too wide or contains control characters.
-fn assert_fits(app: &App, overlay: &Overlay, width: usize, label: &str) {
+fn assert_fits(app: &App, overlay: &Overlay, width: usize, label: &str) -> Page {
     let page = show(app, overlay, width);
     assert!(page.fixed <= page.lines.len());
     for line in &page.lines {
@@ -468,6 +468,7 @@ fn assert_fits(app: &App, overlay: &Overlay, width: usize, label: &str) {
         };
         assert!(!text.contains(is_control), "{label}: {overlay:?}: {text:?}");
     }
+    page
 }
 
 #[test]
@@ -476,10 +477,9 @@ fn every_page_of_every_situation_fits_and_has_text() {
         let app = situation.app();
         for overlay in overlays(situation.subjects()) {
             for width in [20, 38, 78, 120] {
-                assert_fits(&app, &overlay, width, &situation.name);
+                let page = assert_fits(&app, &overlay, width, &situation.name);
+                assert!(!page.title.is_empty() && !page.lines.is_empty(), "{}: {overlay:?}", situation.name);
             }
-            let page = show(&app, &overlay, 78);
-            assert!(!page.title.is_empty() && !page.lines.is_empty(), "{}: {overlay:?}", situation.name);
         }
     }
 }

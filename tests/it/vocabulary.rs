@@ -78,7 +78,9 @@ const CODE: &str = r##"(?s)r#".*?"#|//[^\n]*|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'"
 fn searchable_text(file: &str, code: Option<&Regex>) -> String {
     let parts = code.map(|code| code.find_iter(file).map(|part| part.as_str()).collect::<Vec<_>>().join(" "));
     let text = parts.as_deref().unwrap_or(file).to_lowercase();
-    let tokens = text.split(|c: char| c.is_whitespace() || "/!#\\┃│".contains(c)).filter(|word| !word.is_empty());
+    let tokens = text
+        .split(|c: char| c.is_whitespace() || matches!(c, '/' | '!' | '#' | '\\' | '┃' | '│'))
+        .filter(|word| !word.is_empty());
     tokens.collect::<Vec<_>>().join(" ")
 }
 

@@ -9,6 +9,13 @@ mod backup;
 mod causes;
 mod config;
 mod demo;
+/// Tests start in the order of their names. The watchers' mostly wait, and the scheduler's take the time that others leave: at
+/// the end they would run alone.
+#[path = "."]
+mod early {
+    mod scheduler;
+    mod watcher;
+}
 mod examples;
 mod foreign;
 mod habits;
@@ -24,7 +31,6 @@ mod pty;
 mod reading_verbs;
 mod recorded;
 mod resolver;
-mod scheduler;
 mod scripts;
 mod secrets;
 mod shell;
@@ -32,4 +38,3 @@ mod sudoers;
 mod transports;
 mod undo_list;
 mod versions;
-mod watcher;

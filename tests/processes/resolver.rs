@@ -194,7 +194,7 @@ fn resolver_agrees_with_pacemaker() {
         return;
     }
     let home = Home::new("resolver");
-    for seed in seeds(12) {
+    for seed in seeds(hatui_test_harness::case_count(3, 12).into()) {
         compare(seed, &home.0);
     }
 }

@@ -1,6 +1,6 @@
 //! Compares the simulator's scheduler with the real one, for the same CIBs.
 //!
-//! `HATUI_SEEDS=2000` compares that many generated clusters instead of 50.
+//! `HATUI_SEEDS=2000` compares that many generated clusters.
 
 mod compare;
 
@@ -10,7 +10,7 @@ use std::process::Command;
 use compare::{Depth, Outcome, compare};
 use hatui::sim::{Scenario, Sim, simulate};
 use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
-use hatui_test_harness::{TempFolder, first_seed, random_cib, require_pacemaker_2_1_5, seeds};
+use hatui_test_harness::{TempFolder, case_count, first_seed, random_cib, require_pacemaker_2_1_5, seeds};
 
 /// Generated clusters with a known difference to the real scheduler. The reasons are in the
 /// documentation of `sim::policy`.
@@ -58,7 +58,8 @@ fn generated_clusters_schedule_like_pacemaker() {
     if !begin() {
         return;
     }
-    let seeds: Vec<_> = seeds(50).map(|seed| seed + 1).filter(|seed| !KNOWN.contains(seed)).collect();
+    let seeds: Vec<_> =
+        seeds(case_count(10, 50).into()).map(|seed| seed + 1).filter(|seed| !KNOWN.contains(seed)).collect();
     let folder = TempFolder::new("made-up");
     let mut tally = Tally::default();
     for &seed in &seeds {
@@ -128,8 +129,8 @@ fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
                     continue;
                 }
                 let lease = lease(rsc, node, role, end);
-                let moved =
-                    edit(folder, cib, &["cibadmin", "--create", "--scope", "constraints", "--xml-text", &lease]);
+                let (before, after) = cib.split_once("</constraints>").unwrap();
+                let moved = format!("{before}{lease}</constraints>{after}");
                 tally.check(&format!("{name}, {rsc}{role} moved to {node} until {end}"), &moved, &[], folder);
             }
         }

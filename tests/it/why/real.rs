@@ -11,14 +11,11 @@ use hatui::app::{App, ClusterKind};
 use hatui::model::{Feed, ResourceId};
 use hatui::observe::read_preview;
 use hatui::wire::{NodeKey, Stamp};
-use hatui_test_harness::{TempFolder, require_pacemaker_2_1_5};
+use hatui_test_harness::{TempFolder, case_count, require_pacemaker_2_1_5};
 
 use hatui_test_harness::random_cib;
 
 const NONCE: &str = "0123456789abcdef";
-
-/// The number of random clusters.
-const CLUSTERS: u64 = 120;
 
 /// The number of parallel queries.
 const AT_A_TIME: u64 = 4;
@@ -146,10 +143,11 @@ fn reasons_agree_with_real_scheduler() {
         return;
     }
     let folder = TempFolder::new("why");
+    let clusters = case_count(24, 120);
     let results: Vec<(Vec<String>, usize)> = std::thread::scope(|scope| {
         let part = |first: u64| {
             let folder = &folder;
-            let seeds = (first..=CLUSTERS).step_by(usize::try_from(AT_A_TIME).unwrap());
+            let seeds = (first..=u64::from(clusters)).step_by(usize::try_from(AT_A_TIME).unwrap());
             scope.spawn(move || seeds.map(|seed| check(seed, folder)).collect::<Vec<_>>())
         };
         let parts: Vec<_> = (1..=AT_A_TIME).map(part).collect();
@@ -158,5 +156,5 @@ fn reasons_agree_with_real_scheduler() {
     let bad: Vec<&String> = results.iter().flat_map(|(bad, _)| bad).collect();
     assert!(bad.is_empty(), "{} wrong: {bad:#?}", bad.len());
     let checked: usize = results.iter().map(|(_, checked)| checked).sum();
-    assert!(checked > 1000, "only {checked} nodes were looked at");
+    assert!(checked > clusters as usize * 1000 / 120, "only {checked} nodes were looked at");
 }

@@ -91,7 +91,7 @@ fn until_with(awaited: impl Fn() -> String, mut met: impl FnMut() -> bool) {
     let started = Instant::now();
     while !met() {
         assert!(started.elapsed() < DEADLINE, "awaited in vain: {}", awaited());
-        thread::sleep(Duration::from_millis(10));
+        thread::sleep(Duration::from_millis(10) + started.elapsed() / 50);
     }
 }
 
@@ -283,8 +283,7 @@ fn processes(dir: &Path) -> Vec<(u32, String)> {
     for entry in fs::read_dir("/proc").unwrap().flatten() {
         let Some(pid) = entry.file_name().to_str().and_then(|name| name.parse().ok()) else { continue };
         let read = |name: &str| fs::read(entry.path().join(name)).unwrap_or_default();
-        let environment = read("environ");
-        if environment.windows(marker.len()).any(|window| window == marker.as_bytes()) {
+        if String::from_utf8_lossy(&read("environ")).contains(&marker) {
             let line = String::from_utf8_lossy(&read("cmdline")).replace('\0', " ");
             found.push((pid, line));
         }
