@@ -24,6 +24,7 @@ use history::Occurrence::{self, Boot, Configure, Die, MountByHand, Recover, Run}
 use play::play;
 use shape::Shape;
 
+const QUICK_HISTORIES: u64 = 16;
 const LONG_HISTORIES: u64 = 10_000;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -174,7 +175,7 @@ fn chosen_seeds() -> Option<Range<u64>> {
 #[test]
 fn random_histories_keep_the_laws() {
     let is_long = std::env::var_os("HATUI_LONG").is_some();
-    let histories = if is_long { LONG_HISTORIES } else { hatui_test_harness::case_count(8, 16).into() };
+    let histories = if is_long { LONG_HISTORIES } else { QUICK_HISTORIES };
     let Tally { reached, failures } = play_all(chosen_seeds().unwrap_or(first_seed()..first_seed() + histories));
     for (kind, seeds) in &failures {
         println!("{}", Case::random(*seeds.first().unwrap()).shortened(kind).report());

@@ -81,7 +81,8 @@ fn real_tools_accept_whatever_the_plan_accepts() {
     sandbox.shell(
         "mkdir -p /etc/hatui; echo 0123abcd >/etc/hatui/drbd-secret; head -c 256 /dev/urandom >/etc/corosync/authkey",
     );
-    let cases = hatui_test_harness::case_count(16, 40);
+    let config = cases_of(hatui_test_harness::case_count(16, 40), 2000);
+    let fewest = config.cases.min(40) / 8;
     let accepted = Cell::new(0);
     let check = |text: String| {
         let Ok(spec) = Spec::parse(&text) else { return Ok(()) };
@@ -115,8 +116,8 @@ fn real_tools_accept_whatever_the_plan_accepts() {
         ));
         Ok(())
     };
-    if let Err(failure) = TestRunner::new(cases_of(cases, 2000)).run(&cluster_file(), check) {
+    if let Err(failure) = TestRunner::new(config).run(&cluster_file(), check) {
         panic!("{failure}");
     }
-    assert!(accepted.get() >= cases / 8, "only {} files were accepted", accepted.get());
+    assert!(accepted.get() >= fewest, "only {} files were accepted", accepted.get());
 }
