@@ -9,8 +9,8 @@ mod backup;
 mod causes;
 mod config;
 mod demo;
-/// Tests start in the order of their names. The watchers' mostly wait, and the scheduler's take the time that others leave: at
-/// the end they would run alone.
+/// Tests start in the order of their names. Those of the watchers mostly wait, and those of the scheduler take only the time
+/// that others leave. At the end they would run alone.
 #[path = "."]
 mod early {
     mod scheduler;
