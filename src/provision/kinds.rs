@@ -104,6 +104,7 @@ pub(super) trait Kind {
 pub(super) struct KindPrograms {
     /// The functions that `steps.sh` calls.
     pub(super) steps: &'static str,
+    /// Those functions and `client.sh`, joined by the compiler: the input of an [`Argv`] is static.
     pub(super) client: &'static str,
     /// `commit`.
     pub(super) record: &'static str,

@@ -33,7 +33,7 @@ pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     match options.no_quorum_policy.as_deref() {
         Some("ignore") => {
             let fences_first = options.fencing_enabled == Some(true)
-                && !context.fence_devices().is_empty()
+                && !context.fence_devices.is_empty()
                 && !context.option("stonith-watchdog-timeout").is_some_and(|timeout| is_nonzero(timeout));
             let finding = quorum_ignored(context.full_members().count(), fences_first);
             results.push(raise(context.with_status_evidence(finding, "no-quorum-policy=ignore")));

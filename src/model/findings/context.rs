@@ -22,6 +22,7 @@ pub(in crate::model) struct RuleContext<'a> {
     primitives: Vec<&'a Primitive>,
     /// All instances of each resource, without fence devices.
     pub(super) instances: BTreeMap<&'a ResourceId, Vec<&'a Primitive>>,
+    pub(super) fence_devices: Vec<&'a Primitive>,
 }
 
 impl<'a> RuleContext<'a> {
@@ -29,10 +30,15 @@ impl<'a> RuleContext<'a> {
         let state = cluster.state();
         let primitives: Vec<&Primitive> = state.status.iter().flat_map(|status| status.primitives()).collect();
         let mut instances: BTreeMap<&ResourceId, Vec<&Primitive>> = BTreeMap::new();
-        for primitive in primitives.iter().filter(|primitive| !primitive.is_fence_device()) {
-            instances.entry(&primitive.id).or_default().push(primitive);
+        let mut fence_devices: Vec<&Primitive> = Vec::new();
+        for primitive in &primitives {
+            if primitive.is_fence_device() {
+                fence_devices.push(primitive);
+            } else {
+                instances.entry(&primitive.id).or_default().push(primitive);
+            }
         }
-        Self { cluster, state, now, primitives, instances }
+        Self { cluster, state, now, primitives, instances, fence_devices }
     }
 
     /// The Pacemaker status that is shown; it may be old.
@@ -191,11 +197,6 @@ impl<'a> RuleContext<'a> {
     /// Every primitive; for a clone one for each instance.
     pub(super) fn primitives(&self) -> impl Iterator<Item = &'a Primitive> {
         self.primitives.iter().copied()
-    }
-
-    /// The fence devices.
-    pub(super) fn fence_devices(&self) -> Vec<&'a Primitive> {
-        self.primitives().filter(|primitive| primitive.is_fence_device()).collect()
     }
 
     /// The failed operations that were not cleaned up.

@@ -27,10 +27,8 @@ pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     vec![raise(if enabled {
         context.with_status_evidence(unfenced.without_device(), "no stonith resource")
     } else {
-        context.with_status_evidence(
-            unfenced.disabled_by(option, context.fence_devices().len()),
-            format!("{option}=false"),
-        )
+        context
+            .with_status_evidence(unfenced.disabled_by(option, context.fence_devices.len()), format!("{option}=false"))
     })]
 }
 
@@ -95,7 +93,7 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         return Vec::new();
     }
     let mut results = Vec::new();
-    for device in context.fence_devices() {
+    for device in &context.fence_devices {
         let id = &device.id;
         let has_failed = device.failed == Some(true);
         // Of a cloned device, one running instance is enough.

@@ -38,7 +38,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let failures = context.failures();
     let mut results = Vec::new();
     let instances = &context.instances;
-    let devices = context.fence_devices();
+    let devices = &context.fence_devices;
     let listed = |failure: &Failure| {
         instances.keys().any(|id| failure.is_of(id)) || devices.iter().any(|device| failure.is_of(&device.id))
     };
@@ -288,7 +288,7 @@ fn restricted(context: &RuleContext<'_>, item: &Item, restriction: Restriction) 
 pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     // Until an UNCLEAN node is fenced, a device can be shown there and on another node.
-    for device in context.fence_devices().into_iter().filter(|device| device.on.len() > 1 && !context.any_unclean()) {
+    for device in context.fence_devices.iter().filter(|device| device.on.len() > 1 && !context.any_unclean()) {
         let (id, on) = (&device.id, &device.on);
         let title = format!("fence device {id} active on {} nodes: {}", on.len(), list(on));
         let finding = warning(Rule::ResourceTwice, id, title).help(argv!["crm_resource", "--refresh", "-r", id]);

@@ -46,10 +46,9 @@ pub(super) fn unknown(cluster: &Cluster) -> Value {
 }
 
 pub(super) fn disagreements(cluster: &Cluster, now: Stamp) -> Value {
-    let per_node = cluster.per_node(now);
     let to_json = |(key, since): (&FactKey, Stamp)| {
-        let cells =
-            per_node.rows.iter().find(|row| row.key == *key).map(|row| row.cells.as_slice()).unwrap_or_default();
+        let per_node = cluster.per_node_of(core::slice::from_ref(key), now);
+        let cells = per_node.rows.first().map(|row| row.cells.as_slice()).unwrap_or_default();
         let reports = per_node.nodes.iter().zip(cells).map(|((node, _), cell)| {
             let view = cluster.views().get(node);
             json!({

@@ -1,8 +1,6 @@
 //! Completions of a command that changes the configuration. The usage of a command says what belongs in each place.
 
-use std::sync::LazyLock;
-
-use super::verbs::{EditVerb, edit_verbs, find};
+use super::verbs::{EditVerb, OWN_VERBS, find};
 use super::{LiteralSecrets, Operands, split_command};
 use crate::action::edit::apply::known::{ACTIONS, FENCING, KnownNames, META, OPERATION, PROPERTIES, ROLES, ValueType};
 use crate::action::edit::apply::{is_constraint, node_names, usual_agent_name};
@@ -20,10 +18,6 @@ struct UnfinishedEdit<'a> {
     open: &'a str,
     document: Option<&'a CibDocument>,
 }
-
-/// The verbs that no action has.
-static OWN_VERBS: LazyLock<Vec<EditVerb>> =
-    LazyLock::new(|| edit_verbs().filter(|verb| !crate::action::syntax::is_verb(verb.name)).collect());
 
 /// Whole commands, each with its description. The palette selects those that match the typed text.
 pub(crate) fn edit_completions(

@@ -1,5 +1,7 @@
 //! The first words of the commands that change the configuration.
 
+use std::sync::LazyLock;
+
 use super::{Operands, ParsedEdits, constraints, crmsh, levels, resources, settings};
 use crate::action::syntax::SyntaxError;
 use crate::action::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
@@ -14,6 +16,13 @@ pub(in crate::action) struct EditGrammar {
     examples: &'static [&'static str],
     terms: &'static [HelpTerm],
     pub(super) parse: fn(&mut Operands<'_>) -> ParsedEdits,
+}
+
+impl EditGrammar {
+    /// Its spellings, without those that an action has too.
+    fn own_names(&self) -> impl Iterator<Item = &'static str> {
+        self.names.iter().copied().filter(|name| !crate::action::syntax::is_verb(name))
+    }
 }
 
 /// One spelling of a command.
@@ -545,11 +554,16 @@ pub(in crate::action) fn edit_verbs() -> impl Iterator<Item = EditVerb> {
     spellings(GRAMMARS)
 }
 
-/// The help of each grammar, without the spellings that an action has too.
+/// The verbs that no action has.
+pub(super) static OWN_VERBS: LazyLock<Vec<EditVerb>> = LazyLock::new(|| {
+    GRAMMARS.iter().flat_map(|grammar| grammar.own_names().map(move |name| EditVerb { name, grammar })).collect()
+});
+
+/// The help of each grammar.
 pub(in crate::action) fn edit_help() -> impl Iterator<Item = VerbHelp> {
     GRAMMARS.iter().map(|grammar| VerbHelp {
         kind: VerbKind::Edit,
-        names: grammar.names.iter().copied().filter(|name| !crate::action::syntax::is_verb(name)).collect(),
+        names: grammar.own_names().collect(),
         arguments: grammar.arguments.to_owned(),
         description: grammar.description,
         examples: grammar.examples,
