@@ -113,3 +113,11 @@ fn plan_names_the_data_that_a_node_reports() {
     assert!(open.contains("ha-node-1 has /var/lib/shop (") && open.contains("KiB, last written 20"), "{open}");
     assert!(chosen.contains("/var/lib/shop/archive is a link to a directory outside"), "{chosen}");
 }
+
+#[test]
+fn link_is_found_below_a_directory_whose_name_ends_in_a_newline() {
+    let Some(sandbox) = with_data() else { return };
+    sandbox.shell("mkdir '/var/lib/shop\n' && echo row >'/var/lib/shop\n/a' && ln -s /usr '/var/lib/shop\n/archive'");
+    let (code, output) = run(&sandbox, &["copy", "/run/volume", "/run/volume/shop", "/var/lib/shop\n"]);
+    assert!(code != Some(0) && output.contains("make the link relative"), "{output}");
+}
