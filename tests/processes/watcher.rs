@@ -1,4 +1,4 @@
-//! The watcher that runs on nodes, run here under each POSIX shell with stub tools.
+//! The watcher that runs on nodes, run here with stub tools.
 #![cfg(target_os = "linux")]
 
 mod bench;

@@ -59,7 +59,7 @@ pub(crate) fn under_each_shell(case: impl Fn(&Node) + Sync) {
             hatui_test_harness::require(path.is_some(), shell);
             let Some(path) = path else { continue };
             let case = &case;
-            scope.spawn(move || case(&Node::new(&path)));
+            scope.spawn(move || case(&Node::with_shell(&path)));
         }
     });
 }
@@ -104,7 +104,12 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    fn new(shell: &Path) -> Self {
+    /// With the `sh` of this machine. That runs only `start.sh`, which the tests in `lifetime` try under each shell.
+    pub(crate) fn new() -> Self {
+        Self::with_shell(Path::new("/bin/sh"))
+    }
+
+    fn with_shell(shell: &Path) -> Self {
         let dir = TempFolder::new("watcher");
         let bin = dir.join("bin");
         fs::create_dir_all(&bin).unwrap();
@@ -132,7 +137,7 @@ impl Node {
 
     /// Another node with the same shell.
     pub(crate) fn with_same_shell(&self) -> Self {
-        Self::new(&self.shell)
+        Self::with_shell(&self.shell)
     }
 
     /// Writes a file that controls a stub, atomically.

@@ -1,6 +1,6 @@
 //! The feed `corosync`.
 
-use super::bench::{Node, TIMINGS, under_each_shell, until};
+use super::bench::{Node, TIMINGS, until};
 
 const STATS: &str = "stats.knet.node2.link0.connected (u8) = 1
 stats.knet.node2.link0.latency_ave (u32) = 100
@@ -27,187 +27,177 @@ fn healthy(node: &Node) {
 
 #[test]
 fn each_source_is_sent_on_change() {
-    under_each_shell(|node| {
-        healthy(node);
-        node.put(
-            "corosync-cmapctl.runtime.config.totem.token_nodelist.node..out",
-            "runtime.config.totem.token (u32) = 1650\n",
-        );
-        let watcher = node.watch("corosync");
-        let units = watcher.nth("units", 1).text();
-        assert!(units.starts_with("corosync Corosync Cluster Engine, version '3.1.7'\npacemakerd Pacemaker 2.1.5\n"));
-        assert!(units.contains("\ndrbdadm DRBDADM_VERSION=9.22.0"), "{units}");
-        // The token is queried only as root: other users would be refused.
-        let root = std::os::unix::fs::MetadataExt::uid(&std::fs::metadata("/proc/self").unwrap()) == 0;
-        assert_eq!(units.contains("\ntoken 1650"), root, "{units}");
-        assert_eq!(watcher.nth("links", 1).text(), "LINK ID 0 udp\n");
-        assert_eq!(watcher.nth("reach", 1).text(), "nodeid: 2 reachable\n\n");
-        assert!(watcher.nth("quorum", 1).text().contains("1.d"));
-        let latency = watcher.nth("latency", 1).text();
-        assert!(latency.contains("latency_ave") && latency.contains("mtu") && !latency.contains("rx_ping"));
-        node.put("corosync-cfgtool.-s.out", "LINK ID 0 udp disconnected\n");
-        assert!(watcher.nth("links", 2).text().contains("disconnected"));
-    });
+    let node = &Node::new();
+    healthy(node);
+    node.put(
+        "corosync-cmapctl.runtime.config.totem.token_nodelist.node..out",
+        "runtime.config.totem.token (u32) = 1650\n",
+    );
+    let watcher = node.watch("corosync");
+    let units = watcher.nth("units", 1).text();
+    assert!(units.starts_with("corosync Corosync Cluster Engine, version '3.1.7'\npacemakerd Pacemaker 2.1.5\n"));
+    assert!(units.contains("\ndrbdadm DRBDADM_VERSION=9.22.0"), "{units}");
+    // The token is queried only as root: other users would be refused.
+    let root = std::os::unix::fs::MetadataExt::uid(&std::fs::metadata("/proc/self").unwrap()) == 0;
+    assert_eq!(units.contains("\ntoken 1650"), root, "{units}");
+    assert_eq!(watcher.nth("links", 1).text(), "LINK ID 0 udp\n");
+    assert_eq!(watcher.nth("reach", 1).text(), "nodeid: 2 reachable\n\n");
+    assert!(watcher.nth("quorum", 1).text().contains("1.d"));
+    let latency = watcher.nth("latency", 1).text();
+    assert!(latency.contains("latency_ave") && latency.contains("mtu") && !latency.contains("rx_ping"));
+    node.put("corosync-cfgtool.-s.out", "LINK ID 0 udp disconnected\n");
+    assert!(watcher.nth("links", 2).text().contains("disconnected"));
 }
 
 #[test]
 fn transport_without_knet_has_no_latencies_and_no_failure() {
-    under_each_shell(|node| {
-        healthy(node);
-        node.put("corosync-cmapctl.out", "");
-        node.put("corosync-cmapctl.rc", "1");
-        let watcher = node.watch("corosync");
-        assert_eq!(watcher.nth("latency", 1).text(), "");
-        assert!(watcher.frames_of("fail").is_empty());
-    });
+    let node = &Node::new();
+    healthy(node);
+    node.put("corosync-cmapctl.out", "");
+    node.put("corosync-cmapctl.rc", "1");
+    let watcher = node.watch("corosync");
+    assert_eq!(watcher.nth("latency", 1).text(), "");
+    assert!(watcher.frames_of("fail").is_empty());
 }
 
 #[test]
 fn clock_is_sent_periodically_and_boot_units_once() {
-    under_each_shell(|node| {
-        healthy(node);
-        node.put("systemctl.out", "disabled\n");
-        node.put("systemctl.rc", "1");
-        let now = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
-        // The clock that bash reads can be a tick behind.
-        let mut earliest = now() - 1;
-        let watcher = node.watch("corosync");
-        let units = watcher.nth("units", 1).text();
-        assert!(units.contains("\nsystemctl disabled"), "{units}");
-        assert_eq!(node.calls("systemctl is-enabled_drbd.service"), 1);
-        // The clock is sent each minute with intervals of ten seconds: here every 6 s.
-        for count in 1..=2 {
-            let clock = watcher.nth("clock", count);
-            let s: u64 = clock.keys.trim().strip_prefix("s=").unwrap().parse().unwrap();
-            assert!((earliest..=now()).contains(&s), "{s}");
-            earliest = s + 1;
-        }
-        assert!(watcher.frames_of("units").len() == 1 && watcher.frames_of("fail").is_empty());
-    });
+    let node = &Node::new();
+    healthy(node);
+    node.put("systemctl.out", "disabled\n");
+    node.put("systemctl.rc", "1");
+    let now = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
+    // The clock that bash reads can be a tick behind.
+    let mut earliest = now() - 1;
+    let watcher = node.watch("corosync");
+    let units = watcher.nth("units", 1).text();
+    assert!(units.contains("\nsystemctl disabled"), "{units}");
+    assert_eq!(node.calls("systemctl is-enabled_drbd.service"), 1);
+    // The clock is sent each minute with intervals of ten seconds: here every 6 s.
+    for count in 1..=2 {
+        let clock = watcher.nth("clock", count);
+        let s: u64 = clock.keys.trim().strip_prefix("s=").unwrap().parse().unwrap();
+        assert!((earliest..=now()).contains(&s), "{s}");
+        earliest = s + 1;
+    }
+    assert!(watcher.frames_of("units").len() == 1 && watcher.frames_of("fail").is_empty());
 }
 
 #[test]
 fn quorum_date_change_is_not_sent() {
-    under_each_shell(|node| {
-        healthy(node);
-        let watcher = node.watch("corosync");
-        watcher.nth("quorum", 1);
-        until("the waker", || node.calls("corosync-quorumtool -m") == 1);
-        quorum(node, "Tue", "1.d");
-        let queries = node.calls("corosync-quorumtool -s");
-        node.trigger("membership");
-        until("another look", || node.calls("corosync-quorumtool -s") > queries);
-        watcher.wait_for_beats(1);
-        assert_eq!(watcher.frames_of("quorum").len(), 1);
-        quorum(node, "Wed", "1.e");
-        node.trigger("membership");
-        assert!(watcher.nth("quorum", 2).text().contains("1.e"));
-    });
+    let node = &Node::new();
+    healthy(node);
+    let watcher = node.watch("corosync");
+    watcher.nth("quorum", 1);
+    until("the waker", || node.calls("corosync-quorumtool -m") == 1);
+    quorum(node, "Tue", "1.d");
+    let queries = node.calls("corosync-quorumtool -s");
+    node.trigger("membership");
+    until("another look", || node.calls("corosync-quorumtool -s") > queries);
+    watcher.wait_for_beats(1);
+    assert_eq!(watcher.frames_of("quorum").len(), 1);
+    quorum(node, "Wed", "1.e");
+    node.trigger("membership");
+    assert!(watcher.nth("quorum", 2).text().contains("1.e"));
 }
 
 #[test]
 fn corosync_log_line_triggers_query() {
-    under_each_shell(|node| {
-        healthy(node);
-        let log = node.dir.join("corosync.log");
-        let append = |line: &str| {
-            let mut file = std::fs::OpenOptions::new().create(true).append(true).open(&log).unwrap();
-            std::io::Write::write_all(&mut file, line.as_bytes()).unwrap();
-        };
-        append("Dec 17 [KNET  ] link: host: 2 link: 0 is down\n");
-        let keys = format!("logging.logfile (str) = {}\nlogging.to_logfile (str) = yes\n", log.display());
-        node.put("corosync-cmapctl.logging..out", &keys);
-        // Only root may query the path of the log. The stub answers every user.
-        if !rustix::process::geteuid().is_root() {
-            node.replace_limit(r#"[ "$UID" = 0 ]"#, "true");
-        }
-        let watcher = node.watch_without_polling("corosync");
-        watcher.nth("latency", 1);
-        until("who reads the log", || node.processes().iter().any(|(_, line)| line.starts_with("tail ")));
-        watcher.wait_for_beats(2);
-        let queries = || (node.calls("corosync-cfgtool -s"), node.calls("corosync-quorumtool -s"));
-        assert_eq!(queries(), (1, 1), "what was logged before");
-        node.put("corosync-cfgtool.-s.out", "LINK ID 0 udp disconnected\n");
-        append("Dec 17 [KNET  ] link: host: 2 link: 0 is down\nDec 17 [CFG   ] something else\n");
-        assert!(watcher.nth("links", 2).text().contains("disconnected"));
-        assert_eq!(queries(), (2, 1));
-        append("Dec 17 [KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 469 to 1397\n");
-        append("Dec 17 [QUORUM] Members[1]: 1\n");
-        until("a look at the quorum", || queries().1 == 2);
-        watcher.wait_for_beats(1);
-        assert_eq!(queries(), (2, 2), "the links did not change");
-    });
+    let node = &Node::new();
+    healthy(node);
+    let log = node.dir.join("corosync.log");
+    let append = |line: &str| {
+        let mut file = std::fs::OpenOptions::new().create(true).append(true).open(&log).unwrap();
+        std::io::Write::write_all(&mut file, line.as_bytes()).unwrap();
+    };
+    append("Dec 17 [KNET  ] link: host: 2 link: 0 is down\n");
+    let keys = format!("logging.logfile (str) = {}\nlogging.to_logfile (str) = yes\n", log.display());
+    node.put("corosync-cmapctl.logging..out", &keys);
+    // Only root may query the path of the log. The stub answers every user.
+    if !rustix::process::geteuid().is_root() {
+        node.replace_limit(r#"[ "$UID" = 0 ]"#, "true");
+    }
+    let watcher = node.watch_without_polling("corosync");
+    watcher.nth("latency", 1);
+    until("who reads the log", || node.processes().iter().any(|(_, line)| line.starts_with("tail ")));
+    watcher.wait_for_beats(2);
+    let queries = || (node.calls("corosync-cfgtool -s"), node.calls("corosync-quorumtool -s"));
+    assert_eq!(queries(), (1, 1), "what was logged before");
+    node.put("corosync-cfgtool.-s.out", "LINK ID 0 udp disconnected\n");
+    append("Dec 17 [KNET  ] link: host: 2 link: 0 is down\nDec 17 [CFG   ] something else\n");
+    assert!(watcher.nth("links", 2).text().contains("disconnected"));
+    assert_eq!(queries(), (2, 1));
+    append("Dec 17 [KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 469 to 1397\n");
+    append("Dec 17 [QUORUM] Members[1]: 1\n");
+    until("a look at the quorum", || queries().1 == 2);
+    watcher.wait_for_beats(1);
+    assert_eq!(queries(), (2, 2), "the links did not change");
 }
 
 #[test]
 fn lost_quorum_is_not_a_tool_failure() {
-    under_each_shell(|node| {
-        healthy(node);
-        node.put("corosync-quorumtool.rc", "2");
-        let watcher = node.watch("corosync");
-        let quorum = watcher.nth("quorum", 1);
-        assert!(quorum.keys.starts_with("rc=2 ") && quorum.text().contains("1.d"));
-        assert!(watcher.frames_of("fail").is_empty());
-    });
+    let node = &Node::new();
+    healthy(node);
+    node.put("corosync-quorumtool.rc", "2");
+    let watcher = node.watch("corosync");
+    let quorum = watcher.nth("quorum", 1);
+    assert!(quorum.keys.starts_with("rc=2 ") && quorum.text().contains("1.d"));
+    assert!(watcher.frames_of("fail").is_empty());
 }
 
 #[test]
 fn permission_error_is_reported_once_and_not_retried_soon() {
-    under_each_shell(|node| {
-        node.put("corosync-cfgtool.err", "Could not initialize corosync configuration API error 11\n");
-        node.put("corosync-cfgtool.rc", "1");
-        let watcher = node.watch_without_polling("corosync");
-        let fail = watcher.nth("fail", 1);
-        assert!(fail.keys.starts_with("tool=corosync-cfgtool kind=links rc=1 "));
-        assert!(fail.text().contains("API error 11"));
-        watcher.send("w");
-        watcher.wait_for_beats(2);
-        let queries =
-            ["corosync-cfgtool -s", "corosync-quorumtool -s", "corosync-quorumtool -m"].map(|call| node.calls(call));
-        assert_eq!((queries, watcher.frames_of("fail").len()), ([1, 0, 0], 1));
-    });
+    let node = &Node::new();
+    node.put("corosync-cfgtool.err", "Could not initialize corosync configuration API error 11\n");
+    node.put("corosync-cfgtool.rc", "1");
+    let watcher = node.watch_without_polling("corosync");
+    let fail = watcher.nth("fail", 1);
+    assert!(fail.keys.starts_with("tool=corosync-cfgtool kind=links rc=1 "));
+    assert!(fail.text().contains("API error 11"));
+    watcher.send("w");
+    watcher.wait_for_beats(2);
+    let queries =
+        ["corosync-cfgtool -s", "corosync-quorumtool -s", "corosync-quorumtool -m"].map(|call| node.calls(call));
+    assert_eq!((queries, watcher.frames_of("fail").len()), ([1, 0, 0], 1));
 }
 
 #[test]
 fn sudo_uses_fixed_commands_and_no_quorum_monitor() {
-    under_each_shell(|node| {
-        healthy(node);
-        let watcher = node.watch_as("corosync", "sudo", "document", TIMINGS);
-        watcher.nth("latency", 1);
-        assert_eq!(node.calls("sudo -n /usr/sbin/corosync-quorumtool -s"), 1);
-        assert_eq!(node.calls("corosync-quorumtool -m"), 0);
-    });
+    let node = &Node::new();
+    healthy(node);
+    let watcher = node.watch_as("corosync", "sudo", "document", TIMINGS);
+    watcher.nth("latency", 1);
+    assert_eq!(node.calls("sudo -n /usr/sbin/corosync-quorumtool -s"), 1);
+    assert_eq!(node.calls("corosync-quorumtool -m"), 0);
 }
 
 #[test]
 fn drbd_config_is_reduced_to_policies() {
-    under_each_shell(|node| {
-        healthy(node);
-        let dump = "resource store {\n    net {\n        shared-secret    \"top secret\";\n        \
-                    after-sb-1pri    discard-secondary;\n    }\n}\n";
-        node.put("drbdadm.-d_dump.out", dump);
-        let watcher = node.watch("corosync");
-        assert_eq!(watcher.nth("policies", 1).text(), "resource store {\nafter-sb-1pri    discard-secondary;");
-        watcher.nth("clock", 1);
-        let mut first_round = watcher.frames().into_iter().take_while(|frame| frame.kind != "clock");
-        assert!(first_round.any(|frame| frame.kind == "policies"), "`hatui check` reads up to the clock");
-        node.put("drbdadm.-d_dump.out", "resource store {\n}\n");
-        assert_eq!(watcher.nth("policies", 2).text(), "resource store {");
-        // The file was changed without `drbdadm adjust`.
-        node.put("drbdsetup.show.out", dump);
-        node.put("proc-drbd", "version: 9.2.18\n");
-        assert!(watcher.nth("policies", 3).text().ends_with("{\nafter-sb-1pri    discard-secondary;"));
-    });
+    let node = &Node::new();
+    healthy(node);
+    let dump = "resource store {\n    net {\n        shared-secret    \"top secret\";\n        \
+                after-sb-1pri    discard-secondary;\n    }\n}\n";
+    node.put("drbdadm.-d_dump.out", dump);
+    let watcher = node.watch("corosync");
+    assert_eq!(watcher.nth("policies", 1).text(), "resource store {\nafter-sb-1pri    discard-secondary;");
+    watcher.nth("clock", 1);
+    let mut first_round = watcher.frames().into_iter().take_while(|frame| frame.kind != "clock");
+    assert!(first_round.any(|frame| frame.kind == "policies"), "`hatui check` reads up to the clock");
+    node.put("drbdadm.-d_dump.out", "resource store {\n}\n");
+    assert_eq!(watcher.nth("policies", 2).text(), "resource store {");
+    // The file was changed without `drbdadm adjust`.
+    node.put("drbdsetup.show.out", dump);
+    node.put("proc-drbd", "version: 9.2.18\n");
+    assert!(watcher.nth("policies", 3).text().ends_with("{\nafter-sb-1pri    discard-secondary;"));
 }
 
 #[test]
 fn endless_output_of_an_optional_tool_is_reported() {
-    under_each_shell(|node| {
-        node.put("drbdadm.-d_dump.flood", "");
-        let watcher = node.watch_as("corosync", "-", "document", "20,60,1");
-        until("the failure of drbdadm", || {
-            watcher.frames_of("fail").iter().any(|fail| fail.keys.starts_with("tool=drbdadm kind=policies rc=153 "))
-        });
+    let node = &Node::new();
+    node.put("drbdadm.-d_dump.flood", "");
+    let watcher = node.watch_as("corosync", "-", "document", "20,60,1");
+    until("the failure of drbdadm", || {
+        watcher.frames_of("fail").iter().any(|fail| fail.keys.starts_with("tool=drbdadm kind=policies rc=153 "))
     });
 }
 
@@ -225,71 +215,66 @@ fn has_run_modinfo(node: &Node) -> bool {
 #[test]
 fn newest_kernel_is_reported_until_it_has_the_loaded_drbd() {
     const NEWEST: &str = "5.14.0-427.13.1.el9_4.x86_64";
-    under_each_shell(|node| {
-        for release in ["5.14.0-70.el9.x86_64", "5.14.0-427.el9.x86_64", "5.14.0-427.2.1.el9_4.x86_64", NEWEST] {
-            install_kernel(node, release);
-        }
-        node.put("boot/vmlinuz-6.1.0-without-modules", "");
-        node.put("proc-drbd", "version: 9.2.18 (api:2/proto:118-124)\n");
-        node.put("modinfo.err", "modinfo: ERROR: Module drbd not found.\n");
-        node.put("modinfo.rc", "1");
-        let watcher = node.watch_as("corosync", "sudo", "document", TIMINGS);
-        assert_eq!(watcher.nth("kernel", 1).text(), format!("{NEWEST} 9.2.18"));
-        node.put("modinfo.out", "8.4.11\n");
-        node.remove("modinfo.rc");
-        assert_eq!(watcher.nth("kernel", 2).text(), format!("{NEWEST} 9.2.18 8.4.11"));
-        node.put("modinfo.out", "9.3.0\n");
-        assert_eq!(watcher.nth("kernel", 3).text(), "");
-        assert_eq!(node.calls(&format!("sudo -n /usr/sbin/modinfo -k {NEWEST} -F version drbd")), 0);
-    });
+    let node = &Node::new();
+    for release in ["5.14.0-70.el9.x86_64", "5.14.0-427.el9.x86_64", "5.14.0-427.2.1.el9_4.x86_64", NEWEST] {
+        install_kernel(node, release);
+    }
+    node.put("boot/vmlinuz-6.1.0-without-modules", "");
+    node.put("proc-drbd", "version: 9.2.18 (api:2/proto:118-124)\n");
+    node.put("modinfo.err", "modinfo: ERROR: Module drbd not found.\n");
+    node.put("modinfo.rc", "1");
+    let watcher = node.watch_as("corosync", "sudo", "document", TIMINGS);
+    assert_eq!(watcher.nth("kernel", 1).text(), format!("{NEWEST} 9.2.18"));
+    node.put("modinfo.out", "8.4.11\n");
+    node.remove("modinfo.rc");
+    assert_eq!(watcher.nth("kernel", 2).text(), format!("{NEWEST} 9.2.18 8.4.11"));
+    node.put("modinfo.out", "9.3.0\n");
+    assert_eq!(watcher.nth("kernel", 3).text(), "");
+    assert_eq!(node.calls(&format!("sudo -n /usr/sbin/modinfo -k {NEWEST} -F version drbd")), 0);
 }
 
 #[test]
 fn kernel_is_not_reported_without_a_known_mismatch() {
-    under_each_shell(|node| {
-        let nodes = ["not loaded", "no kernel", "no modinfo", "unreadable", "matching"].map(|case| {
-            let node = node.with_same_shell();
-            if case != "not loaded" {
-                node.put("proc-drbd", "version: 8.4.11 (api:1/proto:86-101)\n");
-            }
-            if case != "no kernel" {
-                install_kernel(&node, "6.1.0-28-amd64");
-            }
-            match case {
-                "no modinfo" => node.remove("bin/modinfo"),
-                "matching" => node.put("modinfo.out", "8.4.11\n"),
-                _ => node.put("modinfo.rc", "1"),
-            }
-            (case, node.watch("corosync"), node)
-        });
-        for (case, watcher, node) in &nodes {
-            until("a second round", || node.calls("drbdadm -d_dump") >= 2);
-            watcher.wait_for_beats(1);
-            assert!(watcher.frames().iter().all(|it| it.kind != "kernel" && !it.keys.contains("modinfo")), "{case}");
-            assert_eq!(has_run_modinfo(node), ["unreadable", "matching"].contains(case), "{case}");
-            assert!(*case != "matching" || node.calls("modinfo -k_6.1.0-28-amd64_-F_version_drbd") == 1);
+    let nodes = ["not loaded", "no kernel", "no modinfo", "unreadable", "matching"].map(|case| {
+        let node = Node::new();
+        if case != "not loaded" {
+            node.put("proc-drbd", "version: 8.4.11 (api:1/proto:86-101)\n");
         }
+        if case != "no kernel" {
+            install_kernel(&node, "6.1.0-28-amd64");
+        }
+        match case {
+            "no modinfo" => node.remove("bin/modinfo"),
+            "matching" => node.put("modinfo.out", "8.4.11\n"),
+            _ => node.put("modinfo.rc", "1"),
+        }
+        (case, node.watch("corosync"), node)
     });
+    for (case, watcher, node) in &nodes {
+        until("a second round", || node.calls("drbdadm -d_dump") >= 2);
+        watcher.wait_for_beats(1);
+        assert!(watcher.frames().iter().all(|it| it.kind != "kernel" && !it.keys.contains("modinfo")), "{case}");
+        assert_eq!(has_run_modinfo(node), ["unreadable", "matching"].contains(case), "{case}");
+        assert!(*case != "matching" || node.calls("modinfo -k_6.1.0-28-amd64_-F_version_drbd") == 1);
+    }
 }
 
 #[test]
 fn refusal_of_sudo_rs_is_not_retried_soon() {
-    under_each_shell(|node| {
-        let refusals = [
-            "sudo-rs: interactive authentication is required",
-            "sudo-rs: I'm sorry ops. I'm afraid I can't do that",
-            "sudo-rs: Sorry, user ops may not run sudo on ha-node-1.",
-        ];
-        let nodes = refusals.map(|refusal| {
-            let node = node.with_same_shell();
-            node.put("corosync-cfgtool.err", refusal);
-            node.put("corosync-cfgtool.rc", "1");
-            (node.watch_as("corosync", "sudo", "document", "20,15,100"), node)
-        });
-        for (watcher, node) in &nodes {
-            let refusal = watcher.nth("fail", 1).text();
-            watcher.nth("beat", 3);
-            assert_eq!(node.calls("corosync-cfgtool -s"), 1, "{refusal}");
-        }
+    let refusals = [
+        "sudo-rs: interactive authentication is required",
+        "sudo-rs: I'm sorry ops. I'm afraid I can't do that",
+        "sudo-rs: Sorry, user ops may not run sudo on ha-node-1.",
+    ];
+    let nodes = refusals.map(|refusal| {
+        let node = Node::new();
+        node.put("corosync-cfgtool.err", refusal);
+        node.put("corosync-cfgtool.rc", "1");
+        (node.watch_as("corosync", "sudo", "document", "20,15,100"), node)
     });
+    for (watcher, node) in &nodes {
+        let refusal = watcher.nth("fail", 1).text();
+        watcher.nth("beat", 3);
+        assert_eq!(node.calls("corosync-cfgtool -s"), 1, "{refusal}");
+    }
 }
