@@ -11,6 +11,7 @@ use compare::{Depth, Outcome, compare};
 use hatui::sim::{Scenario, Sim, simulate};
 use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 use hatui_test_harness::{TempFolder, case_count, first_seed, random_cib, require_pacemaker_2_1_5, seeds};
+use roxmltree::{Document, Node};
 
 /// Generated clusters with a known difference to the real scheduler. The reasons are in the
 /// documentation of `sim::policy`.
@@ -73,69 +74,80 @@ fn generated_clusters_schedule_like_pacemaker() {
     assert!(tally.same + allowed >= seeds.len());
 }
 
-/// Runs a tool of Pacemaker on a copy of a CIB.
-fn edit(folder: &Path, cib: &str, args: &[&str]) -> String {
-    let file = folder.join("edited.xml");
-    std::fs::write(&file, cib).unwrap();
-    let output = Command::new(args[0]).args(&args[1..]).env("CIB_file", &file).env("LC_ALL", "C").output().unwrap();
-    assert!(output.status.success(), "{args:?}: {}", String::from_utf8_lossy(&output.stderr));
-    std::fs::read_to_string(&file).unwrap()
+fn section<'a>(document: &'a Document<'a>, tag: &str) -> Node<'a, 'a> {
+    document.descendants().find(|element| element.has_tag_name(tag)).unwrap()
+}
+
+/// The CIB with a value in a new set of `owner`. Earlier values of this name, also those of its members, lose their effect.
+fn with_value(owner: Node<'_, '_>, set: &str, name: &str, value: &str) -> String {
+    let tag = owner.tag_name().name();
+    let mut cib = owner.document().input_text().to_owned();
+    let old = cib[owner.range()].replace(&format!(" name=\"{name}\""), " name=\"replaced\"");
+    let (start, rest) = old.split_once('>').unwrap();
+    let added =
+        format!("<{set} id=\"varied\"><nvpair id=\"varied-{name}\" name=\"{name}\" value=\"{value}\"/></{set}>");
+    let new = match start.strip_suffix('/') {
+        Some(start) => format!("{start}>{added}</{tag}>"),
+        None => format!("{start}>{added}{rest}"),
+    };
+    cib.replace_range(owner.range(), &new);
+    cib
+}
+
+fn with_constraint(cib: &str, constraint: &str) -> String {
+    let (before, after) = cib.split_once("</constraints>").unwrap();
+    format!("{before}{constraint}</constraints>{after}")
 }
 
 /// Compares a cluster before and after each change by an operator.
 fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
-    let document = roxmltree::Document::parse(cib).unwrap();
-    let named = |tag: &str, key: &str| -> Vec<String> {
-        let found = document.descendants().filter(|node| node.has_tag_name(tag));
-        found.filter_map(|node| node.attribute(key)).map(ToOwned::to_owned).collect()
-    };
-    let nodes: Vec<String> = {
-        let list = document.descendants().find(|node| node.has_tag_name("nodes")).unwrap();
-        list.children().filter_map(|node| node.attribute("uname")).map(ToOwned::to_owned).collect()
-    };
     tally.check(name, cib, &[], folder);
 
-    // The schema has accepted this CIB. Each tool would spend half of its time on checking it again.
-    let schema = document.root_element().attribute("validate-with").unwrap();
+    // The schema has accepted this CIB. The real tool would spend half of its time on checking it again.
+    let validated = Document::parse(cib).unwrap();
+    let schema = validated.root_element().attribute("validate-with").unwrap();
     let cib = &cib.replacen(&format!("validate-with=\"{schema}\""), "validate-with=\"none\"", 1);
-    for node in &nodes {
+    let document = Document::parse(cib).unwrap();
+    let nodes: Vec<&str> = section(&document, "nodes").children().filter_map(|node| node.attribute("uname")).collect();
+    for element in section(&document, "nodes").children().filter(Node::is_element) {
+        let node = element.attribute("uname").unwrap();
         tally.check(name, cib, &["--node-down", node], folder);
         tally.check(name, cib, &["--node-fail", node], folder);
         tally.check(name, cib, &["--node-fail", node, "--quorum", "0"], folder);
-        let standby = edit(folder, cib, &["crm_standby", "-N", node, "-v", "on"]);
+        let standby = with_value(element, "instance_attributes", "standby", "on");
         tally.check(&format!("{name}, {node} standby"), &standby, &[], folder);
-        let kept = edit(folder, cib, &["crm_attribute", "-N", node, "-n", "maintenance", "-v", "true"]);
-        tally.check(&format!("{name}, {node} in maintenance"), &kept, &["--node-fail", &nodes[0]], folder);
+        let kept = with_value(element, "instance_attributes", "maintenance", "true");
+        tally.check(&format!("{name}, {node} in maintenance"), &kept, &["--node-fail", nodes[0]], folder);
     }
-    let maintained = edit(folder, cib, &["crm_attribute", "-t", "crm_config", "-n", "maintenance-mode", "-v", "true"]);
+    let maintained = with_value(section(&document, "crm_config"), "cluster_property_set", "maintenance-mode", "true");
     tally.check(&format!("{name} in maintenance"), &maintained, &[], folder);
-    let clones = [named("clone", "id"), named("master", "id")].concat();
-    let top_level: Vec<String> = {
-        let list = document.descendants().find(|node| node.has_tag_name("resources")).unwrap();
-        list.children().filter_map(|node| node.attribute("id")).map(ToOwned::to_owned).collect()
-    };
-    for rsc in &top_level {
+
+    for element in section(&document, "resources").children().filter(Node::is_element) {
+        let rsc = element.attribute("id").unwrap();
+        let is_clone = matches!(element.tag_name().name(), "clone" | "master");
         for (meta, value) in [("target-role", "Stopped"), ("is-managed", "false"), ("maintenance", "true")] {
-            let edited = edit(folder, cib, &["crm_resource", "-r", rsc, "--meta", "-p", meta, "-v", value]);
+            let edited = with_value(element, "meta_attributes", meta, value);
             tally.check(&format!("{name}, {rsc} {meta}={value}"), &edited, &[], folder);
         }
         for node in &nodes {
-            let banned = edit(folder, cib, &["crm_resource", "--ban", "-r", rsc, "-N", node]);
-            tally.check(&format!("{name}, {rsc} banned from {node}"), &banned, &[], folder);
+            let ban = format!(
+                "<rsc_location id=\"ban\" rsc=\"{rsc}\" role=\"Started\" node=\"{node}\" score=\"-INFINITY\"/>"
+            );
+            tally.check(&format!("{name}, {rsc} banned from {node}"), &with_constraint(cib, &ban), &[], folder);
             for (role, end) in
                 [("", "2099-11-25 22:00:00Z"), (" role=\"Promoted\"", "2099-11-25 22:00:00Z"), ("", "2001-01-01")]
             {
-                if (!role.is_empty() && !clones.contains(rsc)) || (end == "2001-01-01" && *node != nodes[0]) {
+                if (!role.is_empty() && !is_clone) || (end == "2001-01-01" && *node != nodes[0]) {
                     continue;
                 }
-                let lease = lease(rsc, node, role, end);
-                let (before, after) = cib.split_once("</constraints>").unwrap();
-                let moved = format!("{before}{lease}</constraints>{after}");
+                let moved = with_constraint(cib, &lease(rsc, node, role, end));
                 tally.check(&format!("{name}, {rsc}{role} moved to {node} until {end}"), &moved, &[], folder);
             }
         }
     }
-    for rsc in named("primitive", "id") {
+
+    let primitives = document.descendants().filter(|element| element.has_tag_name("primitive"));
+    for rsc in primitives.filter_map(|primitive| primitive.attribute("id")) {
         for interval in [3000, 4000, 5000, 10_000, 11_000, 60_000] {
             for node in &nodes {
                 let history = format!("{rsc}_monitor_{interval}\" operation_key");
@@ -272,12 +284,11 @@ fn run_on_sim(sim: &mut Sim, now: &mut Stamp, args: &[&str]) -> (String, String,
 
 /// The configuration, an element a line; empty sets are left out.
 fn configuration(cib: &str) -> Vec<String> {
-    let document = roxmltree::Document::parse(cib).unwrap();
-    let root = document.descendants().find(|node| node.has_tag_name("configuration")).unwrap();
-    let all = root
+    let document = Document::parse(cib).unwrap();
+    let all = section(&document, "configuration")
         .descendants()
         .filter(|node| node.is_element() && (node.has_children() || !node.tag_name().name().ends_with("attributes")));
-    let line = |node: roxmltree::Node<'_, '_>| {
+    let line = |node: Node<'_, '_>| {
         let mut attributes: Vec<String> = node.attributes().map(|a| format!("{}={}", a.name(), a.value())).collect();
         attributes.sort();
         format!("{} {}", node.tag_name().name(), attributes.join(" "))
