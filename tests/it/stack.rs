@@ -62,17 +62,24 @@ async fn interrupt(mut session: Session, command: &str, step: usize) -> Session 
     session
 }
 
-#[tokio::test(start_paused = true)]
-async fn stop_and_start_can_be_repeated_after_each_step() {
-    for (scenario, steps) in [("two-nodes", 6), ("three-nodes", 8)] {
-        for step in 0..steps {
-            let mut session = interrupt(Session::start(scenario).await, "cluster stop", step).await;
-            assert!(complete(&mut session, "cluster stop").await.contains("safe to power off"));
-            let mut session = interrupt(session, "cluster start", step).await;
-            complete(&mut session, "cluster start").await;
-            assert_healthy_without_fencing(&mut session).await;
-        }
+async fn assert_repeatable_after_each_step(scenario: &str, steps: usize) {
+    for step in 0..steps {
+        let mut session = interrupt(Session::start(scenario).await, "cluster stop", step).await;
+        assert!(complete(&mut session, "cluster stop").await.contains("safe to power off"));
+        let mut session = interrupt(session, "cluster start", step).await;
+        complete(&mut session, "cluster start").await;
+        assert_healthy_without_fencing(&mut session).await;
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn stop_and_start_of_two_nodes_can_be_repeated_after_each_step() {
+    Box::pin(assert_repeatable_after_each_step("two-nodes", 6)).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn stop_and_start_of_three_nodes_can_be_repeated_after_each_step() {
+    Box::pin(assert_repeatable_after_each_step("three-nodes", 8)).await;
 }
 
 #[tokio::test(start_paused = true)]

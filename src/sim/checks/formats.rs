@@ -87,33 +87,40 @@ fn check_crm_mon(text: &str) {
 
 #[test]
 fn crm_mon_xml_matches_real_format_under_faults() {
-    for name in Scenario::names() {
-        for keys in ["", "k", "s", "zs", "a", "1k", "2a", "3s", "x", "l", "d", "b"] {
-            let mut bench = Bench::new(name, 4);
-            for key in keys.chars() {
-                if bench.sim.faults().iter().any(|offer| offer.key == key) {
-                    bench.fault(key);
-                }
-                bench.wait(300);
+    // One after the other, the scenarios would run on alone after all other tests.
+    std::thread::scope(|scope| {
+        for name in Scenario::names() {
+            scope.spawn(move || check_documents_under_faults(name));
+        }
+    });
+}
+
+fn check_documents_under_faults(name: &str) {
+    for keys in ["", "k", "s", "zs", "a", "1k", "2a", "3s", "x", "l", "d", "b"] {
+        let mut bench = Bench::new(name, 4);
+        for key in keys.chars() {
+            if bench.sim.faults().iter().any(|offer| offer.key == key) {
+                bench.fault(key);
             }
-            // The same document passes the same checks.
-            let mut checked = std::collections::BTreeSet::new();
-            for _ in 0..12 {
-                for node in bench.sim.nodes() {
-                    let mon = bench
-                        .start(node.as_str(), &["crm_mon", "-1", "--output-as=xml", "-r", "-R", "--fence-history=3"]);
-                    let cib = bench.start(node.as_str(), &["cibadmin", "-Q"]);
-                    bench.wait(150);
-                    let (shown, cib) = (bench.printed(mon), bench.printed(cib));
-                    if !shown.is_empty() && checked.insert(shown.clone()) {
-                        check_crm_mon(&shown);
-                    }
-                    if !cib.is_empty() && checked.insert(cib.clone()) {
-                        assert_eq!(Element::parse(&cib).unwrap().name, "cib", "{cib}");
-                    }
+            bench.wait(300);
+        }
+        // The same document passes the same checks.
+        let mut checked = std::collections::BTreeSet::new();
+        for _ in 0..12 {
+            for node in bench.sim.nodes() {
+                let mon =
+                    bench.start(node.as_str(), &["crm_mon", "-1", "--output-as=xml", "-r", "-R", "--fence-history=3"]);
+                let cib = bench.start(node.as_str(), &["cibadmin", "-Q"]);
+                bench.wait(150);
+                let (shown, cib) = (bench.printed(mon), bench.printed(cib));
+                if !shown.is_empty() && checked.insert(shown.clone()) {
+                    check_crm_mon(&shown);
                 }
-                bench.wait(2600);
+                if !cib.is_empty() && checked.insert(cib.clone()) {
+                    assert_eq!(Element::parse(&cib).unwrap().name, "cib", "{cib}");
+                }
             }
+            bench.wait(2600);
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The documents that Pacemaker's tools exchange: elements and attributes, without text.
 
 use core::fmt::{self, Write as _};
+use std::borrow::Cow;
 
 use roxmltree::{Attribute, Document, Node};
 
@@ -80,8 +81,9 @@ impl Element {
     }
 
     fn write(&self, f: &mut fmt::Formatter<'_>, level: usize) -> fmt::Result {
-        let (name, indent) = (&self.name, 2 * level);
-        write!(f, "{:indent$}<{name}", "")?;
+        let name = &self.name;
+        let indent = "  ".repeat(level);
+        write!(f, "{indent}<{name}")?;
         for (key, value) in &self.attributes {
             write!(f, " {key}=\"{}\"", escaped(value))?;
         }
@@ -90,7 +92,7 @@ impl Element {
         }
         f.write_str(">\n")?;
         self.children.iter().try_for_each(|child| child.write(f, level + 1))?;
-        writeln!(f, "{:indent$}</{name}>", "")
+        writeln!(f, "{indent}</{name}>")
     }
 }
 
@@ -102,14 +104,18 @@ impl fmt::Display for Element {
 }
 
 /// Escaped once, as between double quotes.
-pub(in crate::sim) fn escaped(text: &str) -> String {
+pub(in crate::sim) fn escaped(text: &str) -> Cow<'_, str> {
+    // Most values need no escape. In a debug build this loop finds that out much faster than one over `chars`.
     let mut rest = text.as_bytes();
-    while let [b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b':' | b' ', after @ ..] = rest {
+    while let [b'?'..=b'~' | b'\''..=b';' | b' ', after @ ..] = rest {
         rest = after;
     }
-    let (plain, rest) = text.split_at(text.len() - rest.len());
-    let mut out = plain.to_owned();
-    for c in rest.chars() {
+    if rest.is_empty() {
+        return Cow::Borrowed(text);
+    }
+
+    let mut out = String::new();
+    for c in text.chars() {
         match c {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
@@ -121,7 +127,7 @@ pub(in crate::sim) fn escaped(text: &str) -> String {
             }
         }
     }
-    out
+    Cow::Owned(out)
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! The laws for every kind of cluster and of change: a cluster is built from one file, and then changed to another one.
 
+use std::collections::BTreeMap;
+use std::sync::Mutex;
 use std::time::Duration;
 
 use hatui::provision::draft::Draft;
@@ -204,6 +206,32 @@ pub(super) fn edit(deployment: &mut Deployment, features: &str) {
 
 /// The machines with the cluster of one file, and another file.
 pub(super) fn simulate(before: &str, after: &str, order: u64) -> Deployment {
+    /// Many cases begin with the same cluster.
+    static BUILT: Mutex<BTreeMap<Origin, Deployment>> = Mutex::new(BTreeMap::new());
+
+    let image = if after.contains("installer") { "debian-12.iso" } else { "debian-12-genericcloud-amd64.qcow2" };
+    let origin = Origin { features: before.to_owned(), image: after.contains("made").then_some(image), order };
+    let known = BUILT.lock().unwrap().get(&origin).map(Deployment::copy);
+    let mut deployment = known.unwrap_or_else(|| {
+        let built = build(&origin);
+        BUILT.lock().unwrap().insert(origin, built.copy());
+        built
+    });
+    edit(&mut deployment, after);
+    deployment.copy()
+}
+
+/// What decides the cluster before a change.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Origin {
+    /// `-`: no cluster yet.
+    features: String,
+    /// The file on the libvirt hosts; `None`: the machines exist.
+    image: Option<&'static str>,
+    order: u64,
+}
+
+fn build(origin: &Origin) -> Deployment {
     let machine = |(name, n): (&str, u8)| InitialMachine {
         name: name.to_owned(),
         address: [192, 168, 122, 218 + 2 * n].into(),
@@ -215,20 +243,18 @@ pub(super) fn simulate(before: &str, after: &str, order: u64) -> Deployment {
     };
     let machines: Vec<_> =
         ["ha-node-1", "ha-node-2", "ha-node-3", "ha-node-4", "qnetd"].into_iter().zip(1..).map(machine).collect();
-    let world = if after.contains("made") {
+    let world = if let Some(image) = origin.image {
         let addresses = machines.into_iter().map(|one| (one.name, one.address)).collect();
-        let file = if after.contains("installer") { "debian-12.iso" } else { "debian-12-genericcloud-amd64.qcow2" };
-        SimulatedMachines::with_hosts(&HOSTS, file, addresses, START)
+        SimulatedMachines::with_hosts(&HOSTS, image, addresses, START)
     } else {
         SimulatedMachines::new(&machines, START)
     };
-    let mut deployment = Deployment::new(spec(after), world, provision_fixtures::facts([]).fresh, order);
-    if before != "-" {
-        edit(&mut deployment, before);
+    let mut deployment = Deployment::new(spec(""), world, provision_fixtures::facts([]).fresh, origin.order);
+    if origin.features != "-" {
+        edit(&mut deployment, &origin.features);
         apply_and_check(&mut deployment);
     }
-    edit(&mut deployment, after);
-    deployment.copy()
+    deployment
 }
 
 /// Applies the file; then laws 1, 3, 4 and 5 hold.
