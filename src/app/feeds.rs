@@ -93,9 +93,10 @@ impl Feeds {
         for item in decoded {
             match item {
                 Decoded::Observed(observation) => {
+                    // Each node sends measurements all the time. The next tick shows those of all nodes at once.
+                    let view = context.cluster.views().get(&observation.node);
+                    self.stale = self.stale || !view.is_some_and(|view| view.is_only_measurement(&observation.seen));
                     context.cluster.observe(&observation);
-                    // A heartbeat changes ages only: the next tick shows them.
-                    self.stale |= !matches!(observation.seen, Observed::Beat(_));
                     if let Observed::Pacemaker(_) | Observed::Options(_) | Observed::Quorum(_) = observation.seen {
                         self.dismiss_foreign_nodes(&observation.node, context);
                         if self.dismissed.contains(&observation.node) {

@@ -273,6 +273,20 @@ impl DrbdStatus {
     pub fn update(&mut self, new: Self) -> bool {
         merge(&mut self.resources, new.resources, RESOURCES, DrbdResource::update)
     }
+
+    /// The status without the counters of what was read, written, sent and received.
+    pub(in crate::model) fn without_traffic(&self) -> Self {
+        let mut status = self.clone();
+        for resource in status.resources.values_mut() {
+            for volume in resource.volumes.values_mut() {
+                (volume.read_kib, volume.written_kib) = (None, None);
+            }
+            for volume in resource.peers.values_mut().flat_map(|peer| peer.volumes.values_mut()) {
+                (volume.sent_kib, volume.received_kib) = (None, None);
+            }
+        }
+        status
+    }
 }
 
 impl DrbdResource {

@@ -303,6 +303,18 @@ impl View {
         }
     }
 
+    /// Whether an observation only continues a measurement: a heartbeat, a further latency, or more traffic of DRBD.
+    pub(crate) fn is_only_measurement(&self, seen: &Observed) -> bool {
+        match seen {
+            Observed::Beat(_) => true,
+            Observed::Latency(_) => self.latest.latency.is_some(),
+            Observed::Drbd(new) => {
+                self.latest.drbd.as_ref().is_some_and(|old| old.value.without_traffic() == new.without_traffic())
+            }
+            _ => false,
+        }
+    }
+
     /// Drops what the last run of a feed has left.
     fn start_feed(&mut self, feed: Feed, identity: &Identity) {
         self.host = Some(NodeName::new(&identity.host)).filter(|host| !host.is_empty());
@@ -438,7 +450,7 @@ pub(in crate::model) fn store<T: PartialEq>(old: &mut Option<Stamped<T>>, value:
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{QuorumStatus, ReachablePeers};
+    use crate::model::{DiskState, DrbdResource, DrbdStatus, DrbdVolume, QuorumStatus, ReachablePeers};
 
     fn apply(view: &mut View, second: u64, observed: Observed) {
         view.observe(&Observation {
@@ -451,6 +463,23 @@ mod tests {
     fn tool_failed(feed: Feed, tool: &str, kind: &str, error_kind: ConnectionErrorKind) -> Observed {
         let error_kind = ConnectionError { kind: error_kind, cause: Text::new(tool), hint: Text::new("haclient") };
         Observed::ToolFailed(feed, Text::new(tool), Text::new(kind), error_kind)
+    }
+
+    #[test]
+    fn traffic_is_only_a_measurement_while_no_state_changes() {
+        let drbd = |disk, written_kib| {
+            let volume = DrbdVolume { disk: Some(disk), written_kib: Some(written_kib), ..DrbdVolume::default() };
+            let resource = DrbdResource { volumes: [(0, volume)].into(), ..DrbdResource::default() };
+            Observed::Drbd(Arc::new(DrbdStatus { resources: [(DrbdName::new("store"), resource)].into() }))
+        };
+        let mut view = View::default();
+        for seen in [drbd(DiskState::UpToDate, 4), Observed::Latency(Latencies::default())] {
+            assert!(!view.is_only_measurement(&seen), "the first {seen:?}");
+            apply(&mut view, 1, seen.clone());
+            assert!(view.is_only_measurement(&seen), "{seen:?}");
+        }
+        assert!(view.is_only_measurement(&drbd(DiskState::UpToDate, 8)));
+        assert!(!view.is_only_measurement(&drbd(DiskState::Failed, 8)));
     }
 
     #[test]

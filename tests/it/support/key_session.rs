@@ -18,9 +18,6 @@ use hatui::wire::{Argv, Exit, NodeKey, RunId, Stamp};
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
 
-/// As in the monitor.
-const TICK: Duration = Duration::from_secs(1);
-
 /// The output of a query that the test answers in place of the simulator.
 type OwnAnswer = Box<dyn Fn(&NodeKey, &Argv) -> Option<String>>;
 
@@ -187,7 +184,7 @@ impl Session {
                 "waited {limit:?} for its end\n{:#?}",
                 self.app.actions().current_action()
             );
-            if let Ok(event) = timeout_at(Instant::now() + TICK, self.events.recv()).await {
+            if let Ok(event) = timeout_at(Instant::now() + Duration::from_millis(500), self.events.recv()).await {
                 self.handle(event.unwrap());
             } else {
                 self.handle(Event::Tick);
@@ -209,7 +206,7 @@ impl Session {
             } else {
                 // Each tick rebuilds the state of the cluster, so a long wait gets fewer.
                 let is_long = start.elapsed() > Duration::from_secs(35);
-                tick += if is_long { start.elapsed() / 20 } else { TICK };
+                tick += if is_long { start.elapsed() / 20 } else { Duration::from_millis(500) };
                 self.handle(Event::Tick);
             }
         }
