@@ -99,6 +99,11 @@ fn with_constraint(cib: &str, constraint: &str) -> String {
     format!("{before}{constraint}</constraints>{after}")
 }
 
+/// The simulator's answer. It shows whether a variation has an effect: both schedulers would ignore a misspelled one.
+fn answer(cib: &str) -> String {
+    simulate(cib, &[], true, 0).unwrap().out
+}
+
 /// Compares a cluster before and after each change by an operator.
 fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
     tally.check(name, cib, &[], folder);
@@ -108,6 +113,7 @@ fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
     let schema = validated.root_element().attribute("validate-with").unwrap();
     let cib = &cib.replacen(&format!("validate-with=\"{schema}\""), "validate-with=\"none\"", 1);
     let document = Document::parse(cib).unwrap();
+    let unchanged = answer(cib);
     let nodes: Vec<&str> = section(&document, "nodes").children().filter_map(|node| node.attribute("uname")).collect();
     for element in section(&document, "nodes").children().filter(Node::is_element) {
         let node = element.attribute("uname").unwrap();
@@ -117,9 +123,11 @@ fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
         let standby = with_value(element, "instance_attributes", "standby", "on");
         tally.check(&format!("{name}, {node} standby"), &standby, &[], folder);
         let kept = with_value(element, "instance_attributes", "maintenance", "true");
+        assert_ne!(answer(&kept), unchanged, "{name}, {node}");
         tally.check(&format!("{name}, {node} in maintenance"), &kept, &["--node-fail", nodes[0]], folder);
     }
     let maintained = with_value(section(&document, "crm_config"), "cluster_property_set", "maintenance-mode", "true");
+    assert_ne!(answer(&maintained), unchanged, "{name}");
     tally.check(&format!("{name} in maintenance"), &maintained, &[], folder);
 
     for element in section(&document, "resources").children().filter(Node::is_element) {
@@ -127,6 +135,7 @@ fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
         let is_clone = matches!(element.tag_name().name(), "clone" | "master");
         for (meta, value) in [("target-role", "Stopped"), ("is-managed", "false"), ("maintenance", "true")] {
             let edited = with_value(element, "meta_attributes", meta, value);
+            assert_ne!(answer(&edited), unchanged, "{name}, {rsc} {meta}");
             tally.check(&format!("{name}, {rsc} {meta}={value}"), &edited, &[], folder);
         }
         for node in &nodes {

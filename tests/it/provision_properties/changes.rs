@@ -206,7 +206,7 @@ pub(super) fn edit(deployment: &mut Deployment, features: &str) {
 
 /// The machines with the cluster of one file, and another file.
 pub(super) fn simulate(before: &str, after: &str, order: u64) -> Deployment {
-    /// Many cases begin with the same cluster.
+    /// Many fixed cases begin with the same cluster. Each random one has its own order.
     static BUILT: Mutex<BTreeMap<Origin, Deployment>> = Mutex::new(BTreeMap::new());
 
     let image = if after.contains("installer") { "debian-12.iso" } else { "debian-12-genericcloud-amd64.qcow2" };
@@ -214,7 +214,9 @@ pub(super) fn simulate(before: &str, after: &str, order: u64) -> Deployment {
     let known = BUILT.lock().unwrap().get(&origin).map(Deployment::copy);
     let mut deployment = known.unwrap_or_else(|| {
         let built = build(&origin);
-        BUILT.lock().unwrap().insert(origin, built.copy());
+        if order == 0 {
+            BUILT.lock().unwrap().insert(origin, built.copy());
+        }
         built
     });
     edit(&mut deployment, after);
