@@ -7,7 +7,7 @@ mod compare;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use compare::{Depth, Outcome, compare};
+use compare::{Outcome, compare};
 use hatui::sim::{Scenario, Sim, simulate};
 use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 use hatui_test_harness::{TempFolder, case_count, first_seed, random_cib, require_pacemaker_2_1_5, seeds};
@@ -17,7 +17,8 @@ use roxmltree::{Document, Node};
 /// documentation of `sim::policy`.
 const KNOWN: [u64; 5] = [926, 1095, 1126, 1230, 1848];
 
-const ALL: Depth = Depth { reasons: false, transition: true };
+/// The digests of the answers for fixed cases that the real scheduler has given too. They save a tenth of the time of all tests.
+const AGREED: &str = include_str!("scheduler/agreed.txt");
 
 /// Whether the test can run. It gets only the processor time that the tests beside it leave: they mostly wait, and have time limits.
 fn begin() -> bool {
@@ -26,10 +27,13 @@ fn begin() -> bool {
     require_pacemaker_2_1_5()
 }
 
-/// The number of comparisons, and the differences.
+/// The results of comparisons.
 #[derive(Default)]
 struct Tally {
-    same: usize,
+    /// The digests for which the real tool is not asked.
+    agreed: &'static str,
+    /// The digest of each equal answer.
+    same: Vec<String>,
     unsupported: Vec<String>,
     failed: Vec<String>,
     different: Vec<String>,
@@ -37,7 +41,7 @@ struct Tally {
 
 impl Tally {
     fn merge(mut self, other: Self) -> Self {
-        self.same += other.same;
+        self.same.extend(other.same);
         self.unsupported.extend(other.unsupported);
         self.failed.extend(other.failed);
         self.different.extend(other.different);
@@ -45,8 +49,8 @@ impl Tally {
     }
 
     fn check(&mut self, name: &str, cib: &str, args: &[&str], folder: &Path) {
-        match compare(cib, args, folder, ALL) {
-            Outcome::Same => self.same += 1,
+        match compare(name, cib, args, folder, self.agreed) {
+            Outcome::Same(digest) => self.same.push(digest),
             Outcome::Outside(why) => self.unsupported.push(format!("{name}: {why}")),
             Outcome::NoAnswer(why) => self.failed.push(format!("{name}: {why}")),
             Outcome::Different(text) => self.different.push(format!("{name} {args:?}\n{text}")),
@@ -71,7 +75,7 @@ fn generated_clusters_schedule_like_pacemaker() {
     let allowed = if first_seed() == 0 { 0 } else { seeds.len() / 100 };
     assert!(tally.different.len() <= allowed, "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
     assert!(tally.unsupported.is_empty() && tally.failed.is_empty(), "{:?}{:?}", tally.unsupported, tally.failed);
-    assert!(tally.same + allowed >= seeds.len());
+    assert!(tally.same.len() + allowed >= seeds.len());
 }
 
 fn section<'a>(document: &'a Document<'a>, tag: &str) -> Node<'a, 'a> {
@@ -179,13 +183,44 @@ fn lease(rsc: &str, node: &str, role: &str, end: &str) -> String {
 
 #[test]
 fn recorded_clusters_and_variations_schedule_like_pacemaker() {
+    if begin() {
+        assert_recorded_clusters_agree(AGREED);
+    }
+}
+
+#[test]
+fn lab_cluster_and_variations_schedule_like_pacemaker() {
+    if begin() {
+        assert_lab_cluster_agrees(AGREED);
+    }
+}
+
+#[test]
+#[ignore = "runs crm_simulate for each fixed case"]
+fn agreed_answers_are_those_of_pacemaker() {
     if !begin() {
         return;
     }
+    let mut digests = [assert_recorded_clusters_agree(""), assert_lab_cluster_agrees("")].concat();
+    digests.sort();
+    let text = digests.join("\n") + "\n";
+    if std::env::var_os("HATUI_BLESS").is_some() {
+        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/processes/scheduler/agreed.txt");
+        std::fs::write(file, text).unwrap();
+    } else {
+        assert!(
+            text == AGREED,
+            "agreed.txt is not up to date: HATUI_BLESS=1 cargo test --test processes agreed -- --ignored"
+        );
+    }
+}
+
+/// Returns the digests of the answers.
+fn assert_recorded_clusters_agree(agreed: &'static str) -> Vec<String> {
     let fixtures = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("parsers/fixtures");
     let compare_file = |number: usize, file: &Path| {
         let folder = TempFolder::new(&format!("recorded-{number}"));
-        let mut tally = Tally::default();
+        let mut tally = Tally { agreed, ..Tally::default() };
         let name = file.strip_prefix(&fixtures).unwrap().display().to_string();
         let cib = std::fs::read_to_string(file).unwrap();
         if simulate(&cib, &[], true, 0).is_err() {
@@ -195,7 +230,6 @@ fn recorded_clusters_and_variations_schedule_like_pacemaker() {
         }
         tally
     };
-    // One after the other, this test would run on alone after all others.
     let files = cibs(&fixtures);
     let tally = std::thread::scope(|scope| {
         let start = |(number, file)| scope.spawn(move || compare_file(number, file));
@@ -208,7 +242,8 @@ fn recorded_clusters_and_variations_schedule_like_pacemaker() {
     let is_known =
         |why: &String| why.ends_with(": httpd: a bundle") || why.contains("more copies of cache than configured");
     assert!(tally.unsupported.iter().all(is_known), "{:?}", tally.unsupported);
-    assert!(tally.same > 500, "{}", tally.same);
+    assert!(tally.same.len() > 500, "{}", tally.same.len());
+    tally.same
 }
 
 fn cibs(folder: &Path) -> Vec<PathBuf> {
@@ -247,13 +282,10 @@ fn lab_cib() -> String {
     )
 }
 
-#[test]
-fn lab_cluster_and_variations_schedule_like_pacemaker() {
-    if !begin() {
-        return;
-    }
+/// Returns the digests of the answers.
+fn assert_lab_cluster_agrees(agreed: &'static str) -> Vec<String> {
     let folder = TempFolder::new("lab");
-    let mut tally = Tally::default();
+    let mut tally = Tally { agreed, ..Tally::default() };
     let fresh = lab_cib();
     tally.check("the set demo, fresh", &fresh, &[], &folder);
     // Started by the real tool: it leaves digests of the parameters in the histories.
@@ -266,7 +298,8 @@ fn lab_cluster_and_variations_schedule_like_pacemaker() {
     with_variations(&mut tally, "the set demo", &running, &folder);
     assert!(tally.different.is_empty(), "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
     assert!(tally.unsupported.is_empty() && tally.failed.is_empty(), "{:?}{:?}", tally.unsupported, tally.failed);
-    assert!(tally.same > 100, "{}", tally.same);
+    assert!(tally.same.len() > 100, "{}", tally.same.len());
+    tally.same
 }
 
 /// The result of a command on a simulated node: standard output, standard error, exit code.

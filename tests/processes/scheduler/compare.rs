@@ -5,11 +5,14 @@ use std::path::Path;
 use std::process::Command;
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use sha2::{Digest as _, Sha256};
+
 use super::simulate;
 
 /// The result of one comparison.
 pub(crate) enum Outcome {
-    Same,
+    /// With the digest of the case and its answer.
+    Same(String),
     /// Outside of the supported subset, with the reason.
     Outside(String),
     /// The real tool failed.
@@ -64,51 +67,69 @@ fn differences(what: &str, ours: &[String], real: &[String]) -> String {
     if text.is_empty() { text } else { format!("{what}:\n{text}") }
 }
 
-/// The depth of the comparison.
-#[derive(Clone, Copy)]
-pub(crate) struct Depth {
-    pub(crate) reasons: bool,
-    pub(crate) transition: bool,
+/// The parts of an answer that are compared, each with its lines in order.
+struct Answer {
+    status: Vec<String>,
+    modifications: Vec<String>,
+    actions: Vec<String>,
+    transition: Vec<String>,
+    afterwards: Vec<String>,
 }
 
-pub(crate) fn compare(cib: &str, args: &[&str], folder: &Path, depth: Depth) -> Outcome {
+impl Answer {
+    fn of(document: &str) -> Self {
+        // The time of a failure is the time of the run, so it differs.
+        let is_timeless = |line: &str| !line.contains("last-failure-");
+        let actions = sorted(section(document, "actions"), |line| line.contains("_action "));
+        Self {
+            status: sorted(section(document, "cluster_status"), is_timeless),
+            modifications: sorted(section(document, "modifications"), is_timeless),
+            actions: actions.iter().map(|line| without_reason(line)).collect(),
+            transition: sorted(section(document, "transition"), is_compared),
+            afterwards: sorted(section(document, "revised_cluster_status"), |line| !line.contains("orphaned=\"true\"")),
+        }
+    }
+
+    /// The digest of a case with this answer.
+    fn digest(&self, name: &str, args: &[&str]) -> String {
+        let parts = [&self.status, &self.modifications, &self.actions, &self.transition, &self.afterwards];
+        let text = format!("{name} {args:?}\n{}", parts.map(|lines| lines.join("\n")).join("\n\n"));
+        format!("{:x}", Sha256::digest(text))[..16].to_owned()
+    }
+}
+
+/// Compares the answers for one case. The real tool is not asked if `agreed` has the digest of the simulator's answer.
+pub(crate) fn compare(name: &str, cib: &str, args: &[&str], folder: &Path, agreed: &str) -> Outcome {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
     let ours = match simulate(cib, args, true, now) {
-        Ok(simulated) => simulated,
+        Ok(simulated) => Answer::of(&simulated.out),
         Err(outside) => return Outcome::Outside(outside.0),
     };
+    let digest = ours.digest(name, args);
+    if agreed.contains(&digest) {
+        return Outcome::Same(digest);
+    }
+
     let file = folder.join("cib.xml");
     std::fs::write(&file, cib).unwrap();
     let mut command = Command::new("crm_simulate");
     command.env("CIB_shadow_dir", folder).env("LC_ALL", "C").env("TZ", "UTC");
     command.args(["--simulate", "--output-as=xml", "--xml-file"]).arg(&file).args(args);
     let output = command.output().unwrap();
-    let real = String::from_utf8_lossy(&output.stdout).into_owned();
+    let document = String::from_utf8_lossy(&output.stdout);
     // The real tool sometimes fails to run its own transition because of an ordering cycle.
-    let has_cycle = real.contains("Transition failed");
+    let has_cycle = document.contains("Transition failed");
     if !output.status.success() && !has_cycle {
         return Outcome::NoAnswer(format!("{} {}", output.status, String::from_utf8_lossy(&output.stderr)));
     }
-    let mut text = String::new();
-    for name in ["cluster_status", "modifications"] {
-        // The time of a failure is the time of the run, so it differs.
-        let kept = |line: &str| !line.contains("last-failure-");
-        text += &differences(name, &sorted(section(&ours.out, name), kept), &sorted(section(&real, name), kept));
+
+    let real = Answer::of(&document);
+    let mut text = differences("cluster_status", &ours.status, &real.status);
+    text += &differences("modifications", &ours.modifications, &real.modifications);
+    text += &differences("actions", &ours.actions, &real.actions);
+    if !has_cycle {
+        text += &differences("transition", &ours.transition, &real.transition);
+        text += &differences("afterwards", &ours.afterwards, &real.afterwards);
     }
-    let actions = |document: &str| -> Vec<String> {
-        let lines = sorted(section(document, "actions"), |line| line.contains("_action "));
-        lines.iter().map(|line| if depth.reasons { line.clone() } else { without_reason(line) }).collect()
-    };
-    text += &differences("actions", &actions(&ours.out), &actions(&real));
-    if has_cycle {
-        return if text.is_empty() { Outcome::Same } else { Outcome::Different(text) };
-    }
-    if depth.transition {
-        let (a, b) = (section(&ours.out, "transition"), section(&real, "transition"));
-        text += &differences("transition", &sorted(a, is_compared), &sorted(b, is_compared));
-    }
-    let (a, b) = (section(&ours.out, "revised_cluster_status"), section(&real, "revised_cluster_status"));
-    let kept = |line: &str| !line.contains("orphaned=\"true\"");
-    text += &differences("afterwards", &sorted(a, kept), &sorted(b, kept));
-    if text.is_empty() { Outcome::Same } else { Outcome::Different(text) }
+    if text.is_empty() { Outcome::Same(digest) } else { Outcome::Different(text) }
 }
