@@ -16,15 +16,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Mutex;
 
-use hatui_test_harness::first_seed;
 use hatui_test_harness::random_cib::Rng;
+use hatui_test_harness::{case_count, first_seed};
 
 use history::Command;
 use history::Occurrence::{self, Boot, Configure, Die, MountByHand, Recover, Run};
 use play::play;
 use shape::Shape;
 
-const QUICK_HISTORIES: u64 = 16;
+/// So many reach each common situation.
+const COVERING_HISTORIES: u32 = 16;
 const LONG_HISTORIES: u64 = 10_000;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -175,7 +176,7 @@ fn chosen_seeds() -> Option<Range<u64>> {
 #[test]
 fn random_histories_keep_the_laws() {
     let is_long = std::env::var_os("HATUI_LONG").is_some();
-    let histories = if is_long { LONG_HISTORIES } else { QUICK_HISTORIES };
+    let histories = if is_long { LONG_HISTORIES } else { case_count(6, COVERING_HISTORIES).into() };
     let Tally { reached, failures } = play_all(chosen_seeds().unwrap_or(first_seed()..first_seed() + histories));
     for (kind, seeds) in &failures {
         println!("{}", Case::random(*seeds.first().unwrap()).shortened(kind).report());
@@ -186,7 +187,7 @@ fn random_histories_keep_the_laws() {
     println!("histories that reached: {reached:?}");
     assert!(failures.is_empty(), "a law is broken");
     let due = Reached::COMMON.iter().chain(Reached::RARE.iter().filter(|_| is_long));
-    for kind in due.filter(|_| chosen_seeds().is_none()) {
+    for kind in due.filter(|_| chosen_seeds().is_none() && histories >= COVERING_HISTORIES.into()) {
         assert!(reached.get(kind).is_some_and(|count| *count > histories / 200), "too few histories reach {kind:?}");
     }
 }

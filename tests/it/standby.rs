@@ -100,14 +100,24 @@ fn answer_for_web(status: &Value) -> &Value {
     status["failover"].as_array().unwrap().iter().find(|answer| answer["service"] == "web").unwrap()
 }
 
+// In one test, the cases would run on alone after all other tests.
 #[tokio::test(start_paused = true)]
-async fn each_case_has_its_answer_and_its_findings() {
+async fn each_even_case_has_its_answer_and_its_findings() {
+    Box::pin(assert_every_second_case(0)).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_odd_case_has_its_answer_and_its_findings() {
+    Box::pin(assert_every_second_case(1)).await;
+}
+
+async fn assert_every_second_case(first: usize) {
     let Cases { sound, case: all } = cases();
     if output_after("", &Argv::new("true")).is_none() {
         return;
     }
     let mut failures = Vec::new();
-    for case in all {
+    for case in all.into_iter().skip(first).step_by(2) {
         let status = case.clone().status(sound.clone()).await;
         let cause = answer_for_web(&status)["cause"].as_str();
         let findings = status["findings"].as_array().unwrap();

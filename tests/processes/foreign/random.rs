@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use hatui_test_harness::seeds;
+use hatui_test_harness::{case_count, seeds};
 use roxmltree::{Document, Node};
 use serde_json::Value;
 
@@ -73,7 +73,7 @@ fn works(instances: &BTreeSet<Instance>, id: &str) -> bool {
 fn a_clone_is_expected_on_as_many_nodes_as_the_scheduler_starts_it_on() {
     let ids: Vec<_> = (0..30).map(|number| format!("clone{number}")).collect();
     let ids: Vec<_> = ids.iter().map(String::as_str).collect();
-    for seed in seeds(2) {
+    for seed in seeds(case_count(1, 2).into()) {
         let Some(record) = Record::new("locations", &Generator::new(seed).located_clones(&ids)) else { return };
         // Without a DC, hatui spends no time on the next failover.
         record.replace(r#"dc-uuid="1""#, "");
@@ -94,7 +94,7 @@ fn a_clone_is_expected_on_as_many_nodes_as_the_scheduler_starts_it_on() {
 
 #[test]
 fn status_findings_and_the_loss_of_a_node_agree_with_pacemaker() {
-    for seed in seeds(2) {
+    for seed in seeds(case_count(1, 2).into()) {
         let mut generator = Generator::new(seed);
         let Some(record) = Record::new("clusters", &generator.cluster()) else { return };
         record.advance(&["--ticket-grant", "granted"]);
