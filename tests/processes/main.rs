@@ -9,11 +9,12 @@ mod backup;
 mod causes;
 mod config;
 mod demo;
-/// Tests start in the order of their names. Those of the watchers mostly wait, and those of the scheduler take only the time
-/// that others leave. At the end they would run alone.
+/// Tests start in the order of their names. Those of the watchers mostly wait, and those of the scheduler and of sudo compute
+/// meanwhile. At the end they would run alone.
 #[path = "."]
 mod early {
     mod scheduler;
+    mod sudoers;
     mod watcher;
 }
 mod examples;
@@ -34,7 +35,6 @@ mod resolver;
 mod scripts;
 mod secrets;
 mod shell;
-mod sudoers;
 mod transports;
 mod undo_list;
 mod versions;
