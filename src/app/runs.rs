@@ -86,6 +86,10 @@ impl App {
     pub(crate) fn query_limit(&self) -> Option<Duration> {
         self.context.runs.query_limit
     }
+
+    pub(crate) fn has_running_commands(&self) -> bool {
+        !self.context.runs.running.is_empty()
+    }
 }
 
 impl AppContext {

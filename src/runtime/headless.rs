@@ -160,10 +160,12 @@ impl HeadlessSession {
     pub(crate) async fn wait_while(&mut self, limit: Duration, is_open: impl Fn(&App) -> bool) {
         let end = instant() + limit;
         while is_open(&self.app) && instant() < end {
+            // A check that runs no command waits for a late node. Only a tick shows that its heartbeat is back.
+            let is_simulating = self.app.open_checks() > 0 && self.app.has_running_commands();
             let event = tokio::select! {
                 event = self.events.recv() => event,
                 // Each tick rebuilds the state, so their cost during a simulation would grow with the square of the cluster.
-                _ = self.tick.tick(), if self.app.open_checks() == 0 => Some(Event::Tick),
+                _ = self.tick.tick(), if !is_simulating => Some(Event::Tick),
                 () = sleep_until(end) => Some(Event::Tick),
             };
             let Some(event) = event else { return };
@@ -307,6 +309,17 @@ mod tests {
         assert!(session.app.open_checks() > 0);
         session.catch_up().await;
         assert!(session.app.situation().command_node(&[]).is_some());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn check_goes_on_after_a_late_beat() {
+        let mut session = gathered(None).await;
+        tokio::time::sleep(Duration::from_secs(4)).await;
+        session.send(Event::Tick);
+        let effects = session.app.check(CheckScope::Failover);
+        session.perform(effects);
+        session.wait_while(Duration::from_secs(10), |app| app.open_checks() > 0).await;
+        assert_eq!(session.app.open_checks(), 0);
     }
 
     #[tokio::test(start_paused = true)]
