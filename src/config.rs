@@ -22,7 +22,7 @@ use serde::Deserialize;
 use crate::cli::ThemeChoice;
 use crate::error::UserError;
 use crate::format::{CONFIGURATION, NewerFormat};
-use crate::input::{self, Field, Kind, Mistake, ReadError, quoted};
+use crate::input::{self, FileKey, FileValue, Mistake, ReadError, quoted};
 
 /// The content of `clusters.toml`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
@@ -199,26 +199,26 @@ impl ClusterConfig {
     }
 }
 
-const SHORT_TIME: Kind = Kind::Duration { unit: Duration::from_secs(1), most: u16::MAX as u32 };
+const SHORT_TIME: FileValue = FileValue::Duration { unit: Duration::from_secs(1), most: u16::MAX as u32 };
 
-const CLUSTER: Kind = Kind::table(&[
-    Field::required("nodes", Kind::List),
-    Field::optional("user", Kind::Text),
-    Field::optional("port", Kind::Number(u16::MAX as u32)),
-    Field::optional("ssh-config", Kind::Text),
-    Field::optional("ssh-options", Kind::map(&Kind::Verbatim(["yes", "no"]))),
-    Field::optional("slow-interval", SHORT_TIME),
-    Field::optional("tool-limit", SHORT_TIME),
-    Field::optional("sudo", Kind::Switch),
-    Field::optional("read-only", Kind::Switch),
-    Field::optional("ignore", Kind::List),
+const CLUSTER: FileValue = FileValue::table(&[
+    FileKey::required("nodes", FileValue::List),
+    FileKey::optional("user", FileValue::Text),
+    FileKey::optional("port", FileValue::Number(u16::MAX as u32)),
+    FileKey::optional("ssh-config", FileValue::Text),
+    FileKey::optional("ssh-options", FileValue::map(&FileValue::Verbatim(["yes", "no"]))),
+    FileKey::optional("slow-interval", SHORT_TIME),
+    FileKey::optional("tool-limit", SHORT_TIME),
+    FileKey::optional("sudo", FileValue::Switch),
+    FileKey::optional("read-only", FileValue::Switch),
+    FileKey::optional("ignore", FileValue::List),
 ]);
 
-const FIELDS: &[Field] = &[
-    Field::optional("theme", Kind::Choice(&["auto", "dark", "light", "16", "none"])),
-    Field::optional("ascii", Kind::Switch),
-    Field::optional("mouse", Kind::Switch),
-    Field::optional("cluster", Kind::map(&CLUSTER)),
+const FIELDS: &[FileKey] = &[
+    FileKey::optional("theme", FileValue::Choice(&["auto", "dark", "light", "16", "none"])),
+    FileKey::optional("ascii", FileValue::Switch),
+    FileKey::optional("mouse", FileValue::Switch),
+    FileKey::optional("cluster", FileValue::map(&CLUSTER)),
 ];
 
 impl Config {

@@ -22,17 +22,17 @@ pub struct QueryArgs {
     #[arg(long, value_name = "SCENARIO", conflicts_with_all = ["node", "cluster"])]
     pub demo: Option<String>,
     #[command(flatten)]
-    pub wait: Wait,
+    pub wait: WaitOption,
 }
 
 /// The option `--wait`. It is not derived, because a derived field cannot tell a given value from the default.
 #[derive(Debug, Clone, Copy)]
-pub struct Wait {
+pub struct WaitOption {
     pub seconds: u64,
     pub is_given: bool,
 }
 
-impl Wait {
+impl WaitOption {
     /// The longest wait for data from the nodes.
     pub(crate) fn duration(self) -> Duration {
         Duration::from_secs(self.seconds)
@@ -44,7 +44,7 @@ impl Wait {
     }
 }
 
-impl Args for Wait {
+impl Args for WaitOption {
     fn augment_args(command: Command) -> Command {
         let help = "Longest time to wait for data from the nodes, 1 to 600 seconds: 30, 30s, 2min. If given, also for a simulation";
         let option = Arg::new("wait").long("wait").value_name("SECONDS").default_value("10");
@@ -56,7 +56,7 @@ impl Args for Wait {
     }
 }
 
-impl FromArgMatches for Wait {
+impl FromArgMatches for WaitOption {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
         let seconds = matches.get_one("wait").ok_or_else(|| clap::Error::new(ErrorKind::MissingRequiredArgument))?;
         Ok(Self { seconds: *seconds, is_given: matches.value_source("wait") == Some(ValueSource::CommandLine) })

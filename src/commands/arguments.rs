@@ -106,7 +106,7 @@ impl Arguments {
         if let Some(usage) = usage_with(&command.word) {
             return Some(usage);
         }
-        let known = help::TASKS.iter().flat_map(help::Task::names);
+        let known = help::TASKS.iter().flat_map(help::CommandGroup::names);
         let first = closest(&command.word, known).filter(|word| begins_verb(word))?;
         let second = first_operand(self.typed.get(command.position..)?).map(|verb| verb.word).unwrap_or_default();
         let meant = format!("{first} {second}");

@@ -112,7 +112,7 @@ mod tests {
     use super::*;
     use crate::action::parse_request;
     use crate::cli::Options;
-    use crate::cli::query::{QueryArgs, Wait};
+    use crate::cli::query::{QueryArgs, WaitOption};
     use crate::commands::edit_input::complete_preview;
     use crate::report::plan_text;
     use crate::runtime::state::StateDir;
@@ -138,7 +138,7 @@ mod tests {
         session.gather(Duration::from_secs(10)).await;
         let folder = TempFolder::new("backup");
         let path = folder.join("a.xml").display().to_string();
-        let query = QueryArgs { json: false, demo: None, wait: Wait { seconds: 10, is_given: false } };
+        let query = QueryArgs { json: false, demo: None, wait: WaitOption { seconds: 10, is_given: false } };
         let args = ConfigArgs { names: Vec::new(), backup: true, force: false, query };
         save(&mut session, &context, &path, &args).await.unwrap();
 

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use super::from_files::RecordedState;
 use super::ignore;
 use crate::app::{App, ClusterKind};
-use crate::cli::query::{QueryArgs, Wait};
+use crate::cli::query::{QueryArgs, WaitOption};
 use crate::cli::{GivenFiles, MonitoringArgs, Options};
 use crate::config::Config;
 use crate::error::UserError;
@@ -174,7 +174,7 @@ impl Context {
     }
 
     /// All clusters of `clusters.toml`.
-    pub(super) fn fleet(&self, wait: Wait) -> Result<Fleet, UserError> {
+    pub(super) fn fleet(&self, wait: WaitOption) -> Result<Fleet, UserError> {
         let (context, config) = (self.clone(), Arc::new(self.config()?));
         Ok(Fleet::new(config.clusters.keys().cloned().collect(), wait.duration(), move |name| {
             let (context, config) = (context.with_cluster(name), Arc::clone(&config));

@@ -377,7 +377,7 @@ mod tests {
 
     use super::*;
     use crate::cli::Options;
-    use crate::cli::query::Wait;
+    use crate::cli::query::WaitOption;
     use crate::runtime::state::StateDir;
     use crate::sim::FaultTarget;
     use crate::transport::SimulatedCluster;
@@ -422,7 +422,7 @@ mod tests {
         let mut session =
             HeadlessSession::start(selected.app, selected.selection.nodes, selected.clock, StateDir::nowhere());
         session.gather(Duration::from_secs(10)).await;
-        let args = QueryArgs { json: false, demo: None, wait: Wait { seconds: 10, is_given: false } };
+        let args = QueryArgs { json: false, demo: None, wait: WaitOption { seconds: 10, is_given: false } };
         let mut call = ActionCall { session: &mut session, context: &context, args: &args };
         call.begin_intent("resource stop web", "hatui").await.unwrap();
         let confirming = ConfirmArgs::default();

@@ -9,7 +9,7 @@ use super::context::SelectedCluster;
 use super::{Context, test_panic};
 use crate::app::CheckScope;
 use crate::app::event::Event;
-use crate::cli::query::Wait;
+use crate::cli::query::WaitOption;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::fleet::Fleet;
@@ -17,7 +17,7 @@ use crate::runtime::state::StateDir;
 use crate::runtime::{Background, MonitorSession, NodePool, run_session, terminal};
 
 /// The longest wait for each cluster of the list.
-const FLEET_WAIT: Wait = Wait { seconds: 10, is_given: false };
+const FLEET_WAIT: WaitOption = WaitOption { seconds: 10, is_given: false };
 
 /// Opens the monitor on the selected cluster, until the user quits.
 pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {

@@ -7,7 +7,7 @@ use core::time::Duration;
 
 use super::changes::ChangeOrigin;
 use super::occurrence::{
-    AbortTrigger, AgentCall, CallTask, NodeNews, Occurrence, OccurrenceKind, PlannedAction, SchedulingNews,
+    AbortTrigger, AgentCall, CallTask, LoggedAction, NodeNews, Occurrence, OccurrenceKind, SchedulingNews,
     end_of_second,
 };
 use super::runs::{InputNumber, SchedulerRun, is_same_input};
@@ -120,7 +120,7 @@ impl<'a> CallQuestion<'a> {
         self.occurrence.earliest.unwrap_or(self.occurrence.at)
     }
 
-    fn plan_in<'r>(&self, run: &'r SchedulerRun) -> Option<&'r PlannedAction> {
+    fn plan_in<'r>(&self, run: &'r SchedulerRun) -> Option<&'r LoggedAction> {
         let is_ending = matches!(self.call.task, CallTask::Stop | CallTask::Demote);
         let log = run.log.as_ref().filter(|_| Some(run.at) > self.last_action)?;
         log.plan.iter().find(|action| {

@@ -102,7 +102,7 @@ pub(super) enum SchedulingNews {
         resource: Text,
         node: NodeName,
     },
-    Planned(Box<PlannedAction>),
+    Planned(Box<LoggedAction>),
     Saved {
         transition: Option<u32>,
         file: Text,
@@ -111,7 +111,7 @@ pub(super) enum SchedulingNews {
 
 /// `* Move web ( a -> b ) due to node availability`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct PlannedAction {
+pub(super) struct LoggedAction {
     pub(super) verb: PlannedVerb,
     pub(super) resource: Text,
     /// Where the resource runs; `None` for a start.

@@ -4,9 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::trigger_of;
-use super::occurrence::{
-    AbortTrigger, NodeNews, Occurrence, OccurrenceKind, PlannedAction, RecordName, SchedulingNews,
-};
+use super::occurrence::{AbortTrigger, LoggedAction, NodeNews, Occurrence, OccurrenceKind, RecordName, SchedulingNews};
 use super::story::IncidentKind;
 use super::timeline::{MOST_COMPARED, SAME_TIME, SCHEDULER_DELAY};
 use crate::model::NodeName;
@@ -45,7 +43,7 @@ pub(super) struct RunLog {
     pub(super) triggers: Vec<Occurrence>,
     /// The kinds of triggers that the controller names as its reason.
     pub(super) reasons: Vec<AbortTrigger>,
-    pub(super) plan: Vec<PlannedAction>,
+    pub(super) plan: Vec<LoggedAction>,
 }
 
 /// The parts of the name `pe-input-12.bz2`.
@@ -89,7 +87,7 @@ impl SchedulerRuns {
             let log = logs.entry(&occurrence.source.node).or_default();
             match news {
                 SchedulingNews::Aborted(trigger) => log.reasons.push(*trigger),
-                SchedulingNews::Planned(action) => log.plan.push(PlannedAction::clone(action)),
+                SchedulingNews::Planned(action) => log.plan.push(LoggedAction::clone(action)),
                 SchedulingNews::Saved { transition, file } => {
                     triggers.retain(|trigger| occurrence.at.since(trigger.at) <= SCHEDULER_DELAY);
                     // A node that joins logs all members and all attributes as new.

@@ -1,7 +1,7 @@
 //! The sentence of each occurrence, and of a cause.
 
 use super::occurrence::{
-    AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, PlannedAction, PlannedVerb, SchedulingNews,
+    AgentCall, CallResult, CallTask, LoggedAction, NodeNews, Occurrence, OccurrenceKind, PlannedVerb, SchedulingNews,
     is_daemon,
 };
 use super::story::{FirstCause, Sentence};
@@ -131,7 +131,7 @@ fn node_text(node: &NodeName, news: &NodeNews, reporter: &NodeName) -> String {
     }
 }
 
-fn plan_text(action: &PlannedAction) -> String {
+fn plan_text(action: &LoggedAction) -> String {
     let verb = match action.verb {
         PlannedVerb::Start => "start",
         PlannedVerb::Stop => "stop",

@@ -7,4 +7,4 @@ pub(crate) mod value;
 
 pub(crate) use encoding::decode;
 pub(crate) use mistake::{MAX_SHOWN, Mistake, is_secret, needs_reference, quoted, render};
-pub(crate) use schema::{Field, Kind, ReadError, locate, read};
+pub(crate) use schema::{FileKey, FileValue, ReadError, locate, read};

@@ -16,25 +16,25 @@ const MAX_ITEMS: usize = 256;
 
 /// A key of a file.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Field {
+pub(crate) struct FileKey {
     pub(crate) key: &'static str,
-    pub(crate) kind: Kind,
+    pub(crate) kind: FileValue,
     pub(crate) is_required: bool,
 }
 
-impl Field {
-    pub(crate) const fn required(key: &'static str, kind: Kind) -> Self {
+impl FileKey {
+    pub(crate) const fn required(key: &'static str, kind: FileValue) -> Self {
         Self { key, kind, is_required: true }
     }
 
-    pub(crate) const fn optional(key: &'static str, kind: Kind) -> Self {
+    pub(crate) const fn optional(key: &'static str, kind: FileValue) -> Self {
         Self { key, kind, is_required: false }
     }
 }
 
 /// What a key holds.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Kind {
+pub(crate) enum FileValue {
     /// A text; a number counts as its digits.
     Text,
     /// One of these words.
@@ -53,18 +53,18 @@ pub(crate) enum Kind {
     Verbatim([&'static str; 2]),
     /// A table with these keys, and with any other key of the kind `others`.
     Table {
-        fields: &'static [Field],
-        others: Option<&'static Kind>,
+        fields: &'static [FileKey],
+        others: Option<&'static FileValue>,
     },
     /// Any number of such tables.
-    Tables(&'static Kind),
+    Tables(&'static FileValue),
 }
 
-impl Kind {
+impl FileValue {
     pub(crate) const SECONDS: Self = Self::Duration { unit: Duration::from_secs(1), most: u32::MAX };
 
     /// A table with these keys only.
-    pub(crate) const fn table(fields: &'static [Field]) -> Self {
+    pub(crate) const fn table(fields: &'static [FileKey]) -> Self {
         Self::Table { fields, others: None }
     }
 
@@ -96,11 +96,16 @@ pub(crate) enum ReadError {
 }
 
 /// Reads a file that may begin with `version = NUMBER`. `T` does not see that key.
-pub(crate) fn read<T: DeserializeOwned>(text: &str, format: Format, fields: &'static [Field]) -> Result<T, ReadError> {
+pub(crate) fn read<T: DeserializeOwned>(
+    text: &str,
+    format: Format,
+    fields: &'static [FileKey],
+) -> Result<T, ReadError> {
     let mut root =
         DeTable::parse(text).map_err(|error| ReadError::Invalid(vec![syntax_mistake(text, &error)]))?.into_inner();
     let mut reader = SchemaReader { mistakes: Vec::new() };
-    let version = root.remove("version").and_then(|version| reader.value("version", &version, Kind::Number(u32::MAX)));
+    let version =
+        root.remove("version").and_then(|version| reader.value("version", &version, FileValue::Number(u32::MAX)));
     format
         .check(version.and_then(|version| version.as_integer()).unwrap_or(0).unsigned_abs())
         .map_err(ReadError::Newer)?;
@@ -160,8 +165,8 @@ impl SchemaReader {
         &mut self,
         table: &DeTable<'_>,
         span: Option<&Range<usize>>,
-        fields: &[Field],
-        others: Option<&Kind>,
+        fields: &[FileKey],
+        others: Option<&FileValue>,
     ) -> Table {
         let mut values = Table::new();
         let mut suggested = Vec::new();
@@ -185,15 +190,15 @@ impl SchemaReader {
         values
     }
 
-    fn value(&mut self, key: &str, value: &Spanned<DeValue<'_>>, kind: Kind) -> Option<Value> {
+    fn value(&mut self, key: &str, value: &Spanned<DeValue<'_>>, kind: FileValue) -> Option<Value> {
         let count = value.get_ref().as_array().map_or(0, |items| items.len());
         let converted = match (kind, value.get_ref()) {
             _ if count > MAX_ITEMS => Err(format!("{count} items: at most {MAX_ITEMS} are allowed")),
-            (Kind::Table { fields, others }, DeValue::Table(table)) => {
+            (FileValue::Table { fields, others }, DeValue::Table(table)) => {
                 Ok(self.table(table, Some(&value.span()), fields, others).into())
             }
-            (Kind::Tables(each), DeValue::Array(items)) => Ok(self.items(key, items, *each)),
-            (Kind::List, DeValue::Array(items)) => Ok(self.items(key, items, Kind::Text)),
+            (FileValue::Tables(each), DeValue::Array(items)) => Ok(self.items(key, items, *each)),
+            (FileValue::List, DeValue::Array(items)) => Ok(self.items(key, items, FileValue::Text)),
             (_, other) => scalar(other, kind).unwrap_or_else(|| Err(kind.advice(key.get(..40).unwrap_or(key)))),
         };
         converted.map_or_else(
@@ -202,27 +207,29 @@ impl SchemaReader {
         )
     }
 
-    fn items(&mut self, key: &str, items: &[Spanned<DeValue<'_>>], kind: Kind) -> Value {
+    fn items(&mut self, key: &str, items: &[Spanned<DeValue<'_>>], kind: FileValue) -> Value {
         Value::Array(items.iter().filter_map(|item| self.value(key, item, kind)).collect())
     }
 }
 
 /// A single value in the form for its kind; `None`: it has the wrong type.
-fn scalar(value: &DeValue<'_>, kind: Kind) -> Option<Result<Value, String>> {
+fn scalar(value: &DeValue<'_>, kind: FileValue) -> Option<Result<Value, String>> {
     let text = match (value, kind) {
-        (DeValue::String(text), Kind::Verbatim(_)) => return Some(Ok(text.as_ref().into())),
-        (DeValue::Boolean(is_on), Kind::Verbatim([on, off])) => return Some(Ok(if *is_on { on } else { off }.into())),
-        (DeValue::Boolean(is_on), Kind::Switch) => return Some(Ok((*is_on).into())),
+        (DeValue::String(text), FileValue::Verbatim(_)) => return Some(Ok(text.as_ref().into())),
+        (DeValue::Boolean(is_on), FileValue::Verbatim([on, off])) => {
+            return Some(Ok(if *is_on { on } else { off }.into()));
+        }
+        (DeValue::Boolean(is_on), FileValue::Switch) => return Some(Ok((*is_on).into())),
         (DeValue::String(text), _) => text.trim().to_owned(),
         (DeValue::Integer(number), _) => i64::from_str_radix(number.as_str(), number.radix()).ok()?.to_string(),
-        (DeValue::Float(number), Kind::Text | Kind::Duration { .. }) => number.as_str().to_owned(),
+        (DeValue::Float(number), FileValue::Text | FileValue::Duration { .. }) => number.as_str().to_owned(),
         _ => return None,
     };
     Some(match kind {
-        Kind::Text | Kind::Verbatim(_) => Ok(text.into()),
-        Kind::Choice(words) => value::choice(&text, words).map(Value::from),
-        Kind::Number(most) => Ok(text.parse::<u32>().ok().filter(|number| *number <= most)?.into()),
-        Kind::Duration { unit, most } => value::duration(&text, unit).and_then(|duration| {
+        FileValue::Text | FileValue::Verbatim(_) => Ok(text.into()),
+        FileValue::Choice(words) => value::choice(&text, words).map(Value::from),
+        FileValue::Number(most) => Ok(text.parse::<u32>().ok().filter(|number| *number <= most)?.into()),
+        FileValue::Duration { unit, most } => value::duration(&text, unit).and_then(|duration| {
             let count = duration.as_millis().div_ceil(unit.as_millis());
             u32::try_from(count)
                 .ok()
@@ -230,14 +237,14 @@ fn scalar(value: &DeValue<'_>, kind: Kind) -> Option<Result<Value, String>> {
                 .map(Value::from)
                 .ok_or_else(|| "too long".to_owned())
         }),
-        Kind::Switch => value::switch(&text).map(Value::from),
-        Kind::List => Ok(text.split([',', ' ']).filter(|item| !item.is_empty()).collect::<Vec<_>>().into()),
-        Kind::Table { .. } | Kind::Tables(_) => return None,
+        FileValue::Switch => value::switch(&text).map(Value::from),
+        FileValue::List => Ok(text.split([',', ' ']).filter(|item| !item.is_empty()).collect::<Vec<_>>().into()),
+        FileValue::Table { .. } | FileValue::Tables(_) => return None,
     })
 }
 
 /// The key that was probably meant.
-fn nearest(typed: &str, fields: &[Field]) -> Option<&'static str> {
+fn nearest(typed: &str, fields: &[FileKey]) -> Option<&'static str> {
     crate::spelling::closest(&typed.replace('_', "-"), fields.iter().map(|field| field.key))
 }
 

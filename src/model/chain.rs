@@ -10,7 +10,7 @@ mod known_data;
 
 use super::{DrbdName, Fix, NodeName, ResourceId, Text};
 
-pub(crate) use data::{DataLayout, DataSource, VolumeUser};
+pub(crate) use data::{DataClue, DataLayout, VolumeUser};
 pub(crate) use facts::{DeviceName, HostFacts, PresentMount};
 pub(crate) use hazard::{Hazard, MissingTie};
 pub(crate) use known_data::known_data_directory;

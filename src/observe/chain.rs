@@ -16,7 +16,7 @@ use crate::model::Cluster;
 use crate::model::chain::agents::{AgentProfile, AgentPurpose};
 use crate::model::chain::{Chains, DataLayout, HostFacts};
 use crate::model::cib::CibElement;
-use ties::ResourceTies;
+use ties::TieGraphs;
 
 pub(crate) use hosts::facts_of_files;
 pub(super) use hosts::{HostReport, host_facts, reported_facts};
@@ -27,7 +27,7 @@ pub(super) struct ChainReader<'c> {
     facts: &'c HostFacts,
     profiles: Vec<AgentProfile<'c>>,
     /// A configuration without storage never needs them.
-    ties: OnceCell<ResourceTies<'c>>,
+    ties: OnceCell<TieGraphs<'c>>,
 }
 
 pub(crate) fn chains(cib: CibElement<'_>, cluster: &Cluster) -> Chains {
@@ -56,8 +56,8 @@ impl<'c> ChainReader<'c> {
         }
     }
 
-    fn ties(&self) -> &ResourceTies<'c> {
-        self.ties.get_or_init(|| ResourceTies::of(self.cib))
+    fn ties(&self) -> &TieGraphs<'c> {
+        self.ties.get_or_init(|| TieGraphs::of(self.cib))
     }
 
     fn with_purpose(&self, purpose: AgentPurpose) -> impl Iterator<Item = &AgentProfile<'c>> {

@@ -26,14 +26,14 @@ pub fn logs_argv(nonce: &str) -> Argv {
 pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
     let mut node_log = NodeLog::default();
     let Ok(nonce) = Nonce::new(nonce) else { return node_log };
-    let mut clock = NodeClock::default();
+    let mut clock = QueryClock::default();
     let mut parts: Vec<(String, String)> = Vec::new();
     let mut frames = WatchFrames::new(&nonce, Bounds::default());
     frames.push(output);
     while let Some(item) = frames.next() {
         match item {
             Item::Frame(frame) => match frame.kind.as_str() {
-                "hello" => clock = NodeClock::from_hello(&frame),
+                "hello" => clock = QueryClock::from_hello(&frame),
                 "part" => parts.push((frame.text("how").unwrap_or_default().to_owned(), String::new())),
                 "denied" => node_log.denied.extend(frame.text("of").map(Text::new)),
                 _ => {}
@@ -72,14 +72,14 @@ fn is_relevant(entry: &Entry<'_>) -> bool {
 
 /// The clock of the node at the time of the query.
 #[derive(Debug, Clone, Copy, Default)]
-struct NodeClock {
+struct QueryClock {
     now: Stamp,
     /// The offset of its time zone from UTC, in seconds.
     utc_offset_s: i64,
     booted_at: Stamp,
 }
 
-impl NodeClock {
+impl QueryClock {
     fn from_hello(hello: &Frame) -> Self {
         let seconds = hello.number("now").and_then(|now| u64::try_from(now).ok()).unwrap_or_default();
         let now = Stamp::from_secs(seconds);

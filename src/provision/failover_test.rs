@@ -111,7 +111,7 @@ struct RunningTest {
 
 /// The records on the volume.
 #[derive(Debug, Default)]
-struct Records {
+struct VolumeRecords {
     /// The node of the writer, and when it was started.
     writer: Option<(usize, Stamp)>,
     /// The last record that was on the disk, and when.
@@ -122,7 +122,7 @@ struct Records {
     writer_error: String,
 }
 
-impl Records {
+impl VolumeRecords {
     fn add(&mut self, number: u64, at: Stamp) {
         if let Some((_, before)) = self.last {
             self.pause = self.pause.max(at.since(before));
@@ -165,7 +165,7 @@ pub struct FailoverTest {
     next_check: Stamp,
     /// The boot ids before the running test.
     boot_ids: Vec<String>,
-    records: Records,
+    records: VolumeRecords,
     clients: Vec<Client>,
     passed: Vec<PassedTest>,
     checks: Vec<Check>,
@@ -204,7 +204,7 @@ impl FailoverTest {
             missing: String::new(),
             next_check: now,
             boot_ids: Vec::new(),
-            records: Records::default(),
+            records: VolumeRecords::default(),
             passed: Vec::new(),
             is_cancelled: false,
             outcome,
@@ -464,7 +464,7 @@ impl FailoverTest {
             if volume != self.volume {
                 // The writer on the next volume starts first.
                 self.remaining.push_front((volume, test));
-                (self.volume, self.earlier_records, self.records) = (volume, self.records(), Records::default());
+                (self.volume, self.earlier_records, self.records) = (volume, self.records(), VolumeRecords::default());
                 self.lent_volume.clear();
                 return None;
             }

@@ -12,12 +12,12 @@ use crate::error::UserError;
 use crate::transport::private_file;
 
 /// A log file with one line per record.
-struct LogFile {
+struct FileLogger {
     file: File,
     clock: Clock,
 }
 
-impl Log for LogFile {
+impl Log for FileLogger {
     fn enabled(&self, _: &Metadata<'_>) -> bool {
         true
     }
@@ -37,7 +37,7 @@ pub fn start(path: &Path) -> Result<(), UserError> {
         let what = format!("cannot write the log {}", path.display());
         UserError::outside(what, error.to_string(), "choose another file with --log")
     })?;
-    if log::set_boxed_logger(Box::new(LogFile { file, clock: Clock::start() })).is_ok() {
+    if log::set_boxed_logger(Box::new(FileLogger { file, clock: Clock::start() })).is_ok() {
         log::set_max_level(LevelFilter::Debug);
     }
     Ok(())

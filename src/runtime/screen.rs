@@ -72,7 +72,7 @@ pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Optio
 }
 
 /// What the sessions on one terminal share.
-struct Console<'a> {
+struct SharedTerminal<'a> {
     guard: &'a mut TerminalGuard,
     keys: EventStream,
     interrupts: Interrupts,
@@ -87,7 +87,7 @@ type WantedState = Option<(Arc<History>, usize)>;
 
 /// Shows a session, and the recorded states that the user opens from it.
 async fn show(session: &mut MonitorSession, guard: &mut TerminalGuard) -> io::Result<()> {
-    let mut console = Console {
+    let mut console = SharedTerminal {
         guard,
         keys: EventStream::new(),
         interrupts: Interrupts::listen()?,
@@ -118,7 +118,7 @@ async fn show_past(
     mut wanted: WantedState,
     demo: Option<SimulatedCluster>,
     appearance: Appearance,
-    console: &mut Console<'_>,
+    console: &mut SharedTerminal<'_>,
 ) -> Result<(), String> {
     while let Some((history, position)) = wanted {
         let PastCluster { mut app, node, clock } =
@@ -150,8 +150,8 @@ async fn show_past(
     Ok(())
 }
 
-async fn event_loop(session: &mut MonitorSession, console: &mut Console<'_>) -> io::Result<WantedState> {
-    let Console { guard, keys, interrupts, is_gone, is_ending } = console;
+async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'_>) -> io::Result<WantedState> {
+    let SharedTerminal { guard, keys, interrupts, is_gone, is_ending } = console;
     let mut continued = signal(SignalKind::from_raw(SIGCONT))?;
     let mut tick = interval(Duration::from_secs(1));
     tick.set_missed_tick_behavior(MissedTickBehavior::Skip);

@@ -35,7 +35,7 @@ pub(super) enum SimEvent {
     Schedule(u64),
     /// An operation ended: the DC starts the next one of its transition.
     Proceed(u64),
-    Finished(Ix, RunningOperation),
+    Finished(Ix, ExecutorOperation),
     /// The next monitor of a failed resource.
     Monitor(Ix, String),
     /// An attempt to fence, by its number and the node that asked for it.
@@ -110,7 +110,7 @@ impl SimNode {
 
 /// A running operation of an executor.
 #[derive(Debug, Clone)]
-pub(super) struct RunningOperation {
+pub(super) struct ExecutorOperation {
     pub(super) rsc: String,
     pub(super) task: AgentTask,
     pub(super) began: Stamp,

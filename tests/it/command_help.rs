@@ -7,7 +7,7 @@ use hatui::action::parse_edit_file;
 use hatui::action::syntax::help::VerbKind;
 use hatui::action::syntax::parse;
 use hatui::cli::command::{Cli, CliCommand};
-use hatui::commands::help::{TASKS, Task, VERBS, examples, summary};
+use hatui::commands::help::{CommandGroup, TASKS, VERBS, examples, summary};
 use hatui::commands::parse_command_line;
 
 use crate::support::world::World;
@@ -24,7 +24,7 @@ fn every_first_word_has_one_task_and_a_summary() {
     let mut all: BTreeSet<&str> = nouns.collect();
     all.extend(root.get_subcommands().map(clap::Command::get_name));
 
-    for name in TASKS.iter().flat_map(Task::names) {
+    for name in TASKS.iter().flat_map(CommandGroup::names) {
         assert!(all.remove(name) && summary(&root, name).is_some(), "{name}");
     }
     assert!(all.is_empty(), "without a task: {all:?}");

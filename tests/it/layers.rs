@@ -1,6 +1,6 @@
 //! Checks the imports in `src` and `parsers` against the table of ARCHITECTURE.md.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -326,6 +326,23 @@ fn only_released_modules_use_released_twins() {
         let bad: Vec<_> = working.flat_map(|module| module.uses_of(&twins)).collect();
         assert!(bad.is_empty(), "{bad:#?}");
     }
+}
+
+#[test]
+fn no_two_types_of_the_working_code_have_one_name() {
+    let definition = regex::Regex::new(r"(?m)^(?:pub(?:\([a-z: ]+\))? )?(?:struct|enum|trait) (\w+)").unwrap();
+    let mut places: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for module in Module::all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src")) {
+        if module.released_layer().is_some() {
+            continue;
+        }
+        for found in definition.captures_iter(&module.code) {
+            places.entry(found[1].to_owned()).or_default().push(module.path.clone());
+        }
+    }
+    assert!(places.contains_key("Intent"));
+    places.retain(|_, modules| modules.len() > 1);
+    assert!(places.is_empty(), "{places:#?}");
 }
 
 #[test]

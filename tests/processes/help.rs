@@ -1,7 +1,7 @@
 //! The pages of the help, as the program prints them.
 
 use hatui::action::syntax::help::VerbKind;
-use hatui::commands::help::{TASKS, Task, VERBS};
+use hatui::commands::help::{CommandGroup, TASKS, VERBS};
 
 use crate::scripts::{Home, hatui};
 
@@ -18,7 +18,7 @@ fn short_help_of_every_command_fits_one_screen() {
     let home = Home::new("short-help");
     let short = screen(&home, "-h");
     let whole = hatui(&home, "--help").out;
-    for name in TASKS.iter().flat_map(Task::names) {
+    for name in TASKS.iter().flat_map(CommandGroup::names) {
         assert!(short.contains(name) && whole.contains(&format!("\n  {name} ")), "{name}");
         screen(&home, &format!("{name} -h"));
     }

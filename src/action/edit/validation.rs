@@ -82,7 +82,7 @@ impl Validation {
         let stdout = String::from_utf8_lossy(stdout);
         let stderr = String::from_utf8_lossy(stderr);
         let summary = stdout.lines().chain(stderr.lines()).find(|line| line.starts_with("Operation validate"));
-        let Some(result) = summary.and_then(AgentResult::parse) else {
+        let Some(result) = summary.and_then(OperationSummary::parse) else {
             let silence = format!("no answer from the agent of {}", self.resource);
             return ValidationResult::NotChecked(cleaned_text(stderr.lines().next().unwrap_or(&silence)));
         };
@@ -103,14 +103,14 @@ impl Validation {
 }
 
 /// The line in which `crm_resource` sums up an operation.
-struct AgentResult<'t> {
+struct OperationSummary<'t> {
     /// `None`: the agent has not run to its end.
     code: Option<u8>,
     /// The code or the status in words; an exit reason follows a colon.
     description: &'t str,
 }
 
-impl<'t> AgentResult<'t> {
+impl<'t> OperationSummary<'t> {
     /// The line ends with `returned 6 (WORDS)` or `could not be executed (WORDS)`. Older versions have `returned: 'WORDS' (6)`
     /// and `failed: 'WORDS' (2)`.
     fn parse(line: &'t str) -> Option<Self> {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::expect::{Expect, ExpectResult};
 use super::super::forecast::preview::Preview;
-use super::super::forecast::settle::Instance;
+use super::super::forecast::settle::PlacedPrimitive;
 use super::super::operands::list;
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
@@ -23,7 +23,7 @@ const MONITOR_DELAY: Duration = Duration::from_secs(2);
 /// What must happen before the final placement counts, because that placement can look the same before.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct AwaitedEvents {
-    restarts: BTreeSet<Instance>,
+    restarts: BTreeSet<PlacedPrimitive>,
     earlier_operations: Vec<CompletedOperation>,
     failures: BTreeSet<ResourceId>,
     /// Each node with its last fencing before.
@@ -40,7 +40,7 @@ impl AwaitedEvents {
         let changes = preview.changes().iter().chain(preview.later_changes());
         for restart in changes.filter(|change| change.kind == ChangeKind::Restart && !change.blocked) {
             let node = restart.from.as_ref().or(restart.to.as_ref());
-            events.restarts.extend(node.map(|node| Instance::new(&restart.resource, node)));
+            events.restarts.extend(node.map(|node| PlacedPrimitive::new(&restart.resource, node)));
         }
         events.earlier_operations = situation.status().map(|status| status.operations.clone()).unwrap_or_default();
 
@@ -57,7 +57,7 @@ impl AwaitedEvents {
     /// Drops what has happened. A quick restart shows only in the history of operations.
     pub(super) fn track(&mut self, situation: Situation<'_>) {
         let Some(status) = situation.status() else { return };
-        self.restarts.retain(|Instance { resource, node }| {
+        self.restarts.retain(|PlacedPrimitive { resource, node }| {
             let mut operations = status.operations.iter().filter(|one| one.resource == *resource && one.node == *node);
             status.primitives().any(|part| part.id == *resource && part.on.contains(node))
                 && operations.all(|one| one.task == Task::Demote || self.earlier_operations.contains(one))
@@ -70,8 +70,10 @@ impl AwaitedEvents {
 
     /// What has not happened yet.
     pub(super) fn open(&self) -> impl Iterator<Item = String> {
-        let restarts =
-            self.restarts.iter().map(|Instance { resource, node }| format!("{resource} has not restarted on {node}"));
+        let restarts = self
+            .restarts
+            .iter()
+            .map(|PlacedPrimitive { resource, node }| format!("{resource} has not restarted on {node}"));
         let failures = self.failures.iter().map(|id| format!("{id} has not failed"));
         restarts.chain(failures).chain(self.fencings.keys().map(|node| format!("{node} was not fenced")))
     }
@@ -80,7 +82,7 @@ impl AwaitedEvents {
 /// The recurring monitors that begin during an action.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct FirstMonitors {
-    instances: BTreeSet<Instance>,
+    instances: BTreeSet<PlacedPrimitive>,
     /// The time for what leaves no sign in the status.
     least_wait: Duration,
     since: Option<Stamp>,
@@ -105,10 +107,12 @@ impl FirstMonitors {
         let changes =
             simulation.changes.iter().flatten().filter(|change| !change.blocked && change.kind != ChangeKind::Reload);
         let changed: BTreeSet<_> = changes
-            .filter_map(|change| Some(Instance::new(&change.resource, change.to.as_ref().or(change.from.as_ref())?)))
+            .filter_map(|change| {
+                Some(PlacedPrimitive::new(&change.resource, change.to.as_ref().or(change.from.as_ref())?))
+            })
             .collect();
 
-        let mut monitored: BTreeSet<_> = Instance::monitored_in(simulation).collect();
+        let mut monitored: BTreeSet<_> = PlacedPrimitive::monitored_in(simulation).collect();
         if !monitored.is_subset(&changed) {
             self.least_wait = self.least_wait.max(MONITOR_DELAY);
         }
@@ -128,8 +132,9 @@ impl FirstMonitors {
 
     /// Adds the same monitors on nodes on which their resources can start instead.
     pub(super) fn also_on<'a>(&mut self, nodes: impl Iterator<Item = &'a NodeName>) {
-        let others: Vec<_> =
-            nodes.flat_map(|node| self.instances.iter().map(move |own| Instance::new(&own.resource, node))).collect();
+        let others: Vec<_> = nodes
+            .flat_map(|node| self.instances.iter().map(move |own| PlacedPrimitive::new(&own.resource, node)))
+            .collect();
         self.instances.extend(others);
     }
 
@@ -137,7 +142,7 @@ impl FirstMonitors {
     pub(super) fn state(&mut self, situation: Situation<'_>) -> MonitorState {
         let waited = situation.now.since(*self.since.get_or_insert(situation.now));
         let Some(status) = situation.status() else { return MonitorState::Passed };
-        let open = self.instances.iter().filter(|Instance { resource, node }| {
+        let open = self.instances.iter().filter(|PlacedPrimitive { resource, node }| {
             let part = status.primitives().find(|part| part.id == *resource && part.on.contains(node));
             part.is_some_and(|part| {
                 part.pending.is_some() || !status.monitored.contains(&(resource.clone(), node.clone()))
@@ -146,7 +151,7 @@ impl FirstMonitors {
 
         let hangs =
             open.clone().any(|own| status.primitives().any(|part| part.id == own.resource && part.pending.is_some()));
-        let open: Vec<_> = open.map(|Instance { resource, node }| format!("{resource} on {node}")).collect();
+        let open: Vec<_> = open.map(|PlacedPrimitive { resource, node }| format!("{resource} on {node}")).collect();
         if open.is_empty() && waited >= self.least_wait {
             MonitorState::Passed
         } else if waited < MONITOR_LIMIT {

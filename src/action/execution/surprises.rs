@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::forecast::preview::Preview;
-use super::super::forecast::settle::Instance;
+use super::super::forecast::settle::PlacedPrimitive;
 use super::super::intent::Intent;
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
@@ -26,7 +26,7 @@ pub(super) struct Surprises {
     /// The primitives that the forecast changes.
     changed: BTreeSet<ResourceId>,
     /// The instances that must keep running.
-    spared: BTreeSet<Instance>,
+    spared: BTreeSet<PlacedPrimitive>,
     earlier_operations: Vec<CompletedOperation>,
     earlier_failures: Vec<Failure>,
     /// The failures since the action began, oldest first.
@@ -59,7 +59,9 @@ impl Surprises {
             // A stop of the stack, and the end of a split brain, must not be left half done for a failed monitor.
             watches_resources: preview.missing.is_none()
                 && !matches!(plan.intent, Intent::Stack(_) | Intent::Resolve { .. } | Intent::Drbd { .. }),
-            spared: unchanged.flat_map(|part| part.on.iter().map(|node| Instance::new(&part.id, node))).collect(),
+            spared: unchanged
+                .flat_map(|part| part.on.iter().map(|node| PlacedPrimitive::new(&part.id, node)))
+                .collect(),
             changed,
             earlier_operations: status.operations.clone(),
             earlier_failures: status.failures.clone(),
@@ -143,7 +145,7 @@ impl Surprises {
         let status = situation.status().filter(|_| self.watches_resources && self.failures.is_empty())?;
         let CompletedOperation { resource, node, task, .. } = status.operations.iter().find(|done| {
             matches!(done.task, Task::Stop | Task::Demote)
-                && self.spared.contains(&Instance::new(&done.resource, &done.node))
+                && self.spared.contains(&PlacedPrimitive::new(&done.resource, &done.node))
                 && !self.earlier_operations.contains(done)
         })?;
         Some(format!("unexpected: {} of {resource} on {node}; {}", task.word(), why(resource, situation)))

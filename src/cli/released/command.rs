@@ -4,7 +4,7 @@ use clap::CommandFactory as _;
 
 use super::Provision;
 use crate::cli::command::{Cli as WorkingCli, CliCommand as WorkingCommand};
-use crate::cli::query::{QueryArgs as WorkingQuery, Wait};
+use crate::cli::query::{QueryArgs as WorkingQuery, WaitOption};
 use crate::cli::{
     ActionArgs, CheckArgs, ConfirmArgs, HistoryArgs, MetricsArgs, Options, PartArgs, SudoDialect, WhatIf,
 };
@@ -61,7 +61,11 @@ impl QueryArgs {
     }
 
     pub(crate) fn working(&self) -> WorkingQuery {
-        WorkingQuery { json: self.json, demo: self.demo.clone(), wait: Wait { seconds: self.wait, is_given: false } }
+        WorkingQuery {
+            json: self.json,
+            demo: self.demo.clone(),
+            wait: WaitOption { seconds: self.wait, is_given: false },
+        }
     }
 }
 

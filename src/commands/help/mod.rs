@@ -15,7 +15,7 @@ use clap::{Command, CommandFactory as _};
 
 pub(super) use completion::completion_script;
 pub(super) use pages::with_examples;
-pub use table::{TASKS, Task, VERBS, examples, summary};
+pub use table::{CommandGroup, TASKS, VERBS, examples, summary};
 
 use crate::action::without_tool;
 use crate::cli::command::Cli;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use clap::builder::Styles;
 use clap::{Arg, Command};
 
-use super::table::{self, TASKS, Task, VERBS, capitalized};
+use super::table::{self, CommandGroup, TASKS, VERBS, capitalized};
 use crate::action::syntax::help::{VerbHelp, VerbKind};
 use crate::model::units::joined;
 
@@ -17,14 +17,14 @@ const SPELLINGS_WIDTH: usize = 22;
 const SCREEN_LINES: usize = 40;
 const RARE_COMMANDS_PER_LINE: usize = 8;
 
-struct HelpRow {
+struct UsageRow {
     label: String,
     description: String,
 }
 
 struct HelpList {
     title: &'static str,
-    rows: Vec<HelpRow>,
+    rows: Vec<UsageRow>,
 }
 
 pub(super) fn first_screen(root: &Command) -> String {
@@ -53,9 +53,9 @@ pub(super) fn with_tasks(root: Command) -> Command {
     root.help_template(template).disable_help_subcommand(true).mut_subcommands(|command| command.hide(true))
 }
 
-fn commands(root: &Command, names: impl Fn(&Task) -> Vec<&'static str>) -> String {
+fn commands(root: &Command, names: impl Fn(&CommandGroup) -> Vec<&'static str>) -> String {
     let lists = TASKS.iter().map(|task| {
-        let rows = names(task).into_iter().map(|name| HelpRow {
+        let rows = names(task).into_iter().map(|name| UsageRow {
             label: name.to_owned(),
             description: table::summary(root, name).unwrap_or_default(),
         });
@@ -84,7 +84,7 @@ fn verb_page(root: &Command, name: &str, verb: &VerbHelp) -> String {
     let terms = verb
         .terms
         .iter()
-        .map(|term| HelpRow { label: term.spelling.to_owned(), description: term.description.to_owned() });
+        .map(|term| UsageRow { label: term.spelling.to_owned(), description: term.description.to_owned() });
     let (mut options, arguments): (Vec<_>, Vec<_>) = terms.partition(|row| row.label.starts_with("--"));
     options.extend(table::shared_options(root, verb.kind).chain(cluster_options(root)).map(option_row));
     let below = VERBS.iter().filter(|other| other.names != verb.names).filter_map(|other| verb_row(name, other));
@@ -109,12 +109,12 @@ fn verb_page(root: &Command, name: &str, verb: &VerbHelp) -> String {
 }
 
 /// `None`: the noun does not have this verb.
-fn verb_row(noun: &str, verb: &VerbHelp) -> Option<HelpRow> {
+fn verb_row(noun: &str, verb: &VerbHelp) -> Option<UsageRow> {
     let spellings: Vec<_> = verb.names.iter().filter_map(|name| table::after(noun, name)).collect();
     let first = *spellings.first()?;
     let all = spellings.join(", ");
     let label = if all.len() <= SPELLINGS_WIDTH { all } else { first.to_owned() };
-    Some(HelpRow { label, description: capitalized(verb.description) })
+    Some(UsageRow { label, description: capitalized(verb.description) })
 }
 
 /// Adds the examples to the help of each subcommand, and all actions to that of `plan` and `run`.
@@ -149,11 +149,11 @@ fn cluster_options(root: &Command) -> impl Iterator<Item = &Arg> {
     root.get_arguments().filter(|option| matches!(option.get_id().as_str(), "node" | "cluster"))
 }
 
-fn option_row(option: &Arg) -> HelpRow {
+fn option_row(option: &Arg) -> UsageRow {
     let short = option.get_short().map(|short| format!("-{short},"));
     let long = option.get_long().map(|long| format!("--{long}"));
     let values = option.get_value_names().filter(|_| option.get_action().takes_values()).unwrap_or_default();
-    HelpRow {
+    UsageRow {
         label: joined(short.into_iter().chain(long).chain(values.iter().map(ToString::to_string)), " "),
         description: option.get_help().map(ToString::to_string).unwrap_or_default(),
     }

@@ -9,14 +9,14 @@ use crate::commands::{backup, reading_verbs};
 
 /// The commands for one task. Each is a subcommand, a noun or a verb.
 #[derive(Debug)]
-pub struct Task {
+pub struct CommandGroup {
     pub title: &'static str,
     pub(super) common: &'static [&'static str],
     /// `-h` only names these.
     pub(super) rare: &'static [&'static str],
 }
 
-impl Task {
+impl CommandGroup {
     pub fn names(&self) -> impl Iterator<Item = &'static str> {
         self.common.iter().chain(self.rare).copied()
     }
@@ -26,19 +26,19 @@ const LOOK: &str = "Look";
 const OPERATE: &str = "Operate";
 const CONFIGURE: &str = "Change the configuration";
 
-pub const TASKS: &[Task] = &[
-    Task {
+pub const TASKS: &[CommandGroup] = &[
+    CommandGroup {
         title: LOOK,
         common: &["status", "why", "what-if", "history", "logs", "config"],
         rare: &["events", "agents", "ra", "quorum", "corosync"],
     },
-    Task {
+    CommandGroup {
         title: OPERATE,
         common: &["resource", "node", "cluster", "drbd", "stonith", "plan"],
         rare: &["run", "failover", "promote", "demote", "fence", "standby", "online"],
     },
-    Task { title: CONFIGURE, common: &["constraint", "property", "edit", "undo"], rare: &["configure"] },
-    Task {
+    CommandGroup { title: CONFIGURE, common: &["constraint", "property", "edit", "undo"], rare: &["configure"] },
+    CommandGroup {
         title: "Set up",
         common: &["demo", "provision", "check"],
         rare: &["metrics", "connect", "sudoers", "completions", "man"],

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::trigger_of;
 use super::changes::InputChange;
-use super::occurrence::{AgentCall, CallTask, Occurrence, OccurrenceKind, PlannedAction, SchedulingNews};
+use super::occurrence::{AgentCall, CallTask, LoggedAction, Occurrence, OccurrenceKind, SchedulingNews};
 use super::sentences::connection_text;
 use super::story::{CauseCertainty, FirstCause, Incident, IncidentKind, Redundancy, Sentence};
 use super::timeline::{AT_ONCE, REACTION, Timeline, UNNAMED};
@@ -54,7 +54,7 @@ struct Narrator<'a> {
     node_names: BTreeSet<&'a str>,
     resources: BTreeMap<Text, calls::ResourcePast>,
     /// The last plan for each resource, if it has no result.
-    open_plans: BTreeMap<Text, PlannedAction>,
+    open_plans: BTreeMap<Text, LoggedAction>,
     /// The incidents that changes have begun, by the times of these.
     of_changes: BTreeMap<Stamp, Vec<IncidentId>>,
     token_lost: Option<&'a Occurrence>,

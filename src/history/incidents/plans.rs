@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::super::causes::CallQuestion;
-use super::super::occurrence::{AgentCall, CallResult, CallTask, Occurrence, PlannedAction, PlannedVerb};
+use super::super::occurrence::{AgentCall, CallResult, CallTask, LoggedAction, Occurrence, PlannedVerb};
 use super::super::timeline::SAME_TIME;
 use super::super::uptime::ServiceKind;
 use super::{IncidentId, Narrator, REACTION};
@@ -14,7 +14,7 @@ use crate::wire::Stamp;
 const LONGEST_TRANSITION: Duration = Duration::from_hours(1);
 
 impl Narrator<'_> {
-    pub(super) fn read_plan(&mut self, occurrence: &Occurrence, action: &PlannedAction) {
+    pub(super) fn read_plan(&mut self, occurrence: &Occurrence, action: &LoggedAction) {
         let Some(node) = &action.from else { return };
         if !self.lacks_result(action, occurrence.at) || !self.interrupts_service(action) {
             return;
@@ -28,7 +28,7 @@ impl Narrator<'_> {
         self.add_to_story(id, occurrence);
     }
 
-    fn interrupts_service(&self, action: &PlannedAction) -> bool {
+    fn interrupts_service(&self, action: &LoggedAction) -> bool {
         // Without a CIB, a resource that has no result is no known service.
         let is_single = match self.uptime.service_of(&action.resource) {
             Some(service) => service.kind == ServiceKind::Single,
@@ -44,7 +44,7 @@ impl Narrator<'_> {
         interrupts && !action.is_blocked
     }
 
-    fn lacks_result(&self, action: &PlannedAction, at: Stamp) -> bool {
+    fn lacks_result(&self, action: &LoggedAction, at: Stamp) -> bool {
         if self.timeline.transitions.range(at + SAME_TIME..).next().is_some() {
             return false;
         }
@@ -55,7 +55,7 @@ impl Narrator<'_> {
         })
     }
 
-    fn incident_of_plan(&mut self, occurrence: &Occurrence, action: &PlannedAction, node: &NodeName) -> IncidentId {
+    fn incident_of_plan(&mut self, occurrence: &Occurrence, action: &LoggedAction, node: &NodeName) -> IncidentId {
         let at = occurrence.at;
         let absence = self.absence_of(node).or(self.absence_of(&occurrence.source.node));
         if let Some(id) = absence.map(|absence| absence.incident).or(self.failure_of(&action.resource, at, REACTION)) {

@@ -4,11 +4,11 @@
 use core::cmp::Reverse;
 use std::collections::{HashMap, HashSet};
 
-use super::NodeLog;
+use super::HostLines;
 use crate::history::calendar::rough_seconds;
 use crate::history::logs::{KeptLine, RecordedLog};
 
-impl NodeLog {
+impl HostLines {
     /// Whether a report tool has made it from the other logs. In a supportconfig, the name ends with that of a section.
     fn is_excerpt(&self) -> bool {
         matches!(self.name.rsplit(':').next(), Some("events.txt" | "analysis.txt" | "grep" | "systemctl"))
@@ -20,7 +20,7 @@ impl NodeLog {
 }
 
 /// Returns the logs that add nothing. One that adds a line keeps the others too, because a line is read with its neighbours.
-pub(super) fn remove(logs: &mut Vec<NodeLog>) -> Vec<NodeLog> {
+pub(super) fn remove(logs: &mut Vec<HostLines>) -> Vec<HostLines> {
     for log in &mut *logs {
         remove_within(&mut log.host.log);
     }
@@ -48,7 +48,7 @@ fn remove_within(log: &mut RecordedLog) {
 
 /// For each log, whether those before it have all its lines, with the same times. Another format can be more exact,
 /// but that does not make up for the neighbours that an excerpt lacks.
-fn repeated(logs: &[NodeLog]) -> Vec<bool> {
+fn repeated(logs: &[HostLines]) -> Vec<bool> {
     let has_kernel_log = logs.iter().any(|log| !log.is_hostless && log.lines().any(|line| &*line.program == "kernel"));
     let mut known: HashMap<_, HashSet<_>> = HashMap::new();
     let answers = logs.iter().filter(|_| logs.len() > 1).map(|log| {

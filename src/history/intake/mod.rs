@@ -73,7 +73,7 @@ pub(super) struct FileIntake {
 }
 
 /// The lines of one host in one file.
-struct NodeLog {
+struct HostLines {
     name: String,
     /// Files in different folders can have one name.
     file_number: usize,
@@ -136,11 +136,11 @@ impl Records {
         self.finish_states();
         let files = core::mem::take(&mut self.files.logs);
         let names = HostNames::of(&files, &self.members);
-        let mut by_node: BTreeMap<NodeName, Vec<NodeLog>> = BTreeMap::new();
+        let mut by_node: BTreeMap<NodeName, Vec<HostLines>> = BTreeMap::new();
         for (file_number, file) in files.into_iter().enumerate() {
             for (name, host) in file.hosts {
                 match names.node(&file.origin, &name, &host) {
-                    Some(node) => by_node.entry(node).or_default().push(NodeLog {
+                    Some(node) => by_node.entry(node).or_default().push(HostLines {
                         name: file.origin.name().to_owned(),
                         file_number,
                         is_hostless: name.is_empty(),
@@ -165,7 +165,7 @@ impl Records {
         self.files.summary = IntakeSummary { found: self.found(), passed_over: passed_over.collect() };
     }
 
-    fn add_logs_of(&mut self, node: NodeName, mut logs: Vec<NodeLog>) {
+    fn add_logs_of(&mut self, node: NodeName, mut logs: Vec<HostLines>) {
         let node = self.nodes.entry(node).or_default();
         node.offsets.extend(logs.iter().flat_map(|log| &log.host.offsets));
         for copy in copies::remove(&mut logs) {

@@ -5,7 +5,7 @@ use hatui_parsers::history::meaning::{Meaning, PlanLine, WarningKind};
 
 use super::super::changes::InputChange;
 use super::super::inputs::{attribute_change, failure_expired};
-use super::super::occurrence::{AbortTrigger, OccurrenceKind, PlannedAction, SchedulingNews};
+use super::super::occurrence::{AbortTrigger, LoggedAction, OccurrenceKind, SchedulingNews};
 use super::super::story::IncidentKind;
 use super::{LogReader, MOST_NEIGHBOURS};
 use crate::model::{LeftoverKind, NodeName, Text};
@@ -91,8 +91,8 @@ impl<'a> LogReader<'a> {
     }
 }
 
-fn planned_action(line: PlanLine<'_>) -> PlannedAction {
-    PlannedAction {
+fn planned_action(line: PlanLine<'_>) -> LoggedAction {
+    LoggedAction {
         verb: line.verb,
         resource: primitive(line.resource),
         from: line.from.map(NodeName::new),

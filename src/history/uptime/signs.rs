@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::super::downtime::{DowntimeOnset, Interruption, MissingRecord};
-use super::super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, PlannedAction, PlannedVerb};
+use super::super::occurrence::{AgentCall, CallResult, CallTask, LoggedAction, NodeNews, Occurrence, PlannedVerb};
 use super::super::timeline::SAME_TIME;
 use super::{OpenDowntime, PastService, ServiceKind, Uptime};
 use crate::model::{NodeName, Text};
@@ -28,7 +28,7 @@ struct RunSign<'a> {
 }
 
 impl Uptime<'_> {
-    pub(super) fn read_plan(&mut self, action: &PlannedAction, at: Stamp) {
+    pub(super) fn read_plan(&mut self, action: &LoggedAction, at: Stamp) {
         let Some((node, service)) = action.from.as_ref().zip(self.service_of(&action.resource)) else { return };
         let has_served =
             service.kind == ServiceKind::Single || action.is_promoted || action.verb == PlannedVerb::Demote;

@@ -28,12 +28,12 @@ pub(crate) struct VolumeUser {
     pub(crate) volume: Text,
     /// Its group, if a mount just before it would follow that of the volume.
     pub(crate) group: Option<ResourceId>,
-    pub(crate) source: DataSource,
+    pub(crate) source: DataClue,
 }
 
 /// What shows where an application keeps its data.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct DataSource {
+pub(crate) struct DataClue {
     /// A unit, or a pid file.
     processes: Option<Text>,
     directory: Option<Text>,
@@ -56,7 +56,7 @@ impl DataLayout {
 
 impl VolumeUser {
     fn question(&self) -> Asset {
-        let DataSource { processes, directory, setting } = &self.source;
+        let DataClue { processes, directory, setting } = &self.source;
         let fields = [
             self.resource.as_str(),
             processes.as_deref().unwrap_or_default(),
@@ -68,7 +68,7 @@ impl VolumeUser {
     }
 }
 
-impl DataSource {
+impl DataClue {
     /// `None`: nothing shows it.
     pub(crate) fn of(primitive: CibElement<'_>) -> Option<Self> {
         let agent = primitive.agent();

@@ -1,7 +1,7 @@
 //! The entries of a configuration.
 
 use super::conditions::{HIDDEN, spaced};
-use super::sentences::{self, Sentence, members, sets};
+use super::sentences::{self, ElementSummary, members, sets};
 use super::values::values;
 use super::{ConfigEntry, ConfigHeading, ConfigKind, EntryKey, RuleScope};
 use crate::model::Text;
@@ -106,11 +106,11 @@ fn has_only_fence_devices(resource: CibElement<'_>) -> bool {
     !primitives.is_empty() && primitives.into_iter().all(CibElement::is_fence_device)
 }
 
-fn summary(element: CibElement<'_>, kind: ConfigKind) -> Sentence {
+fn summary(element: CibElement<'_>, kind: ConfigKind) -> ElementSummary {
     match kind {
         ConfigKind::Primitive | ConfigKind::FenceDevice | ConfigKind::Template => {
             let template = element.attribute("template").map(|id| format!("from template {id}")).unwrap_or_default();
-            Sentence {
+            ElementSummary {
                 text: spaced([element.agent_name(), template]),
                 worded: &["class", "provider", "type", "template"],
             }
@@ -118,7 +118,7 @@ fn summary(element: CibElement<'_>, kind: ConfigKind) -> Sentence {
         ConfigKind::Group | ConfigKind::Clone | ConfigKind::Bundle => {
             let inner: Vec<&str> = element.children().filter(|child| child.is_resource()).map(CibElement::id).collect();
             let promotable = if element.is_promotable() { "(promotable)" } else { "" };
-            Sentence { text: spaced([inner.join(", ").as_str(), promotable]), worded: &[] }
+            ElementSummary { text: spaced([inner.join(", ").as_str(), promotable]), worded: &[] }
         }
         ConfigKind::Location => sentences::location(element),
         ConfigKind::Colocation => sentences::colocation(element),
@@ -127,20 +127,22 @@ fn summary(element: CibElement<'_>, kind: ConfigKind) -> Sentence {
         ConfigKind::FenceLevel => sentences::fence_level(element),
         ConfigKind::Node => {
             let node_type = element.attribute("type").map(|name| format!(", {name}")).unwrap_or_default();
-            Sentence { text: format!("id {}{node_type}", element.id()), worded: &["uname", "type"] }
+            ElementSummary { text: format!("id {}{node_type}", element.id()), worded: &["uname", "type"] }
         }
-        ConfigKind::Tag => Sentence { text: members(element).join(", "), worded: &["obj_ref"] },
-        ConfigKind::Alert => Sentence { text: format!("runs {}", element.get("path")), worded: &["path"] },
+        ConfigKind::Tag => ElementSummary { text: members(element).join(", "), worded: &["obj_ref"] },
+        ConfigKind::Alert => ElementSummary { text: format!("runs {}", element.get("path")), worded: &["path"] },
         ConfigKind::Recipient => {
-            Sentence { text: element.attribute("value").unwrap_or(HIDDEN).to_owned(), worded: &["value"] }
+            ElementSummary { text: element.attribute("value").unwrap_or(HIDDEN).to_owned(), worded: &["value"] }
         }
         ConfigKind::AclUser | ConfigKind::AclGroup => {
             let roles = references(element, kind).join(", ");
             let text = if roles.is_empty() { "no role".to_owned() } else { format!("has role {roles}") };
-            Sentence { text, worded: &["role", "role_ref"] }
+            ElementSummary { text, worded: &["role", "role_ref"] }
         }
-        ConfigKind::Other if !element.id().is_empty() => Sentence { text: element.name().to_owned(), worded: &[] },
-        _ => Sentence { text: String::new(), worded: &[] },
+        ConfigKind::Other if !element.id().is_empty() => {
+            ElementSummary { text: element.name().to_owned(), worded: &[] }
+        }
+        _ => ElementSummary { text: String::new(), worded: &[] },
     }
 }
 

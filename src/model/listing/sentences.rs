@@ -5,13 +5,13 @@ use crate::model::cib::{CibElement, parse_bool};
 use crate::model::{Role, Score};
 
 /// The summary of an element.
-pub(super) struct Sentence {
+pub(super) struct ElementSummary {
     pub(super) text: String,
     /// The attributes and the inner elements that the text stands for.
     pub(super) worded: &'static [&'static str],
 }
 
-pub(super) fn location(constraint: CibElement<'_>) -> Sentence {
+pub(super) fn location(constraint: CibElement<'_>) -> ElementSummary {
     let subject = match constraint.attribute("rsc-pattern") {
         Some(pattern) => match pattern.strip_prefix('!') {
             Some(excluded) => format!("each resource that does not match {excluded}"),
@@ -34,7 +34,7 @@ pub(super) fn location(constraint: CibElement<'_>) -> Sentence {
         clauses.push(format!("{} {wish}", in_role(&subject, rule.attribute("role").or(role))));
     }
     let text = if clauses.is_empty() { subject } else { clauses.join("; ") };
-    Sentence { text, worded: &["rsc", "rsc-pattern", "role", "node", "score", "rule", "resource_set"] }
+    ElementSummary { text, worded: &["rsc", "rsc-pattern", "role", "node", "score", "rule", "resource_set"] }
 }
 
 /// With `INFINITY` a resource still runs elsewhere if the node is away, so only `-INFINITY` is a must.
@@ -47,7 +47,7 @@ fn preference(score: &str, nodes: &str) -> String {
     }
 }
 
-pub(super) fn colocation(constraint: CibElement<'_>) -> Sentence {
+pub(super) fn colocation(constraint: CibElement<'_>) -> ElementSummary {
     let score = constraint.get("score");
     let mut clauses = Vec::new();
     if let Some(dependent) = constraint.attribute("rsc") {
@@ -70,7 +70,7 @@ pub(super) fn colocation(constraint: CibElement<'_>) -> Sentence {
         }
     }
     let worded = &["rsc", "rsc-role", "with-rsc", "with-rsc-role", "score", "resource_set"];
-    Sentence { text: clauses.join("; "), worded }
+    ElementSummary { text: clauses.join("; "), worded }
 }
 
 fn together(dependent: &str, score: &str, primary: &str) -> String {
@@ -84,7 +84,7 @@ fn together(dependent: &str, score: &str, primary: &str) -> String {
     }
 }
 
-pub(super) fn order(constraint: CibElement<'_>) -> Sentence {
+pub(super) fn order(constraint: CibElement<'_>) -> ElementSummary {
     let mut steps = Vec::new();
     if let Some(first) = constraint.attribute("first") {
         let action = constraint.attribute("first-action").unwrap_or("start");
@@ -103,7 +103,7 @@ pub(super) fn order(constraint: CibElement<'_>) -> Sentence {
         other => format!("({other})"),
     };
     let worded = &["first", "first-action", "then", "then-action", "kind", "resource_set"];
-    Sentence { text: spaced([steps.join(", then "), remark]), worded }
+    ElementSummary { text: spaced([steps.join(", then "), remark]), worded }
 }
 
 fn ordered_set(set: CibElement<'_>) -> String {
@@ -117,14 +117,14 @@ fn ordered_set(set: CibElement<'_>) -> String {
     spaced([set.attribute("action").unwrap_or("start"), if needs_all { "" } else { "one of" }, &names, sequence])
 }
 
-pub(super) fn ticket(constraint: CibElement<'_>) -> Sentence {
+pub(super) fn ticket(constraint: CibElement<'_>) -> ElementSummary {
     let subject = in_role(&subjects(constraint), constraint.attribute("rsc-role"));
     let loss = constraint.attribute("loss-policy").map(|policy| format!("; on its loss: {policy}")).unwrap_or_default();
     let text = format!("{subject} needs ticket {}{loss}", constraint.get("ticket"));
-    Sentence { text, worded: &["rsc", "rsc-role", "ticket", "loss-policy", "resource_set"] }
+    ElementSummary { text, worded: &["rsc", "rsc-role", "ticket", "loss-policy", "resource_set"] }
 }
 
-pub(super) fn fence_level(level: CibElement<'_>) -> Sentence {
+pub(super) fn fence_level(level: CibElement<'_>) -> ElementSummary {
     let target = if let Some(pattern) = level.attribute("target-pattern") {
         format!("nodes that match {pattern}")
     } else if let Some(attribute) = level.attribute("target-attribute") {
@@ -132,7 +132,7 @@ pub(super) fn fence_level(level: CibElement<'_>) -> Sentence {
     } else {
         level.get("target").to_owned()
     };
-    Sentence {
+    ElementSummary {
         text: format!(
             "at level {}, fence {target} with {}",
             level.get("index"),

@@ -13,7 +13,7 @@ pub(crate) use cib::{
     StopMarks, StoredCib, StoredMember, handler_constraint_id,
 };
 pub(crate) use copy::{DrbdFile, StoredCopy, StoredVolume, threshold};
-pub(crate) use forecast::{Forecast, ForecastQuestion, Forecasts};
+pub(crate) use forecast::{ForecastQuestion, Forecasts, StartedCluster};
 
 use crate::model::{
     Cluster, ConnectionErrorKind, DiskState, DrbdName, DrbdRole, Feed, NodeName, ResourceId, Text, View,

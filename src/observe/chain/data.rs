@@ -3,7 +3,7 @@
 use super::ChainReader;
 use crate::model::Text;
 use crate::model::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
-use crate::model::chain::{DataLayout, DataSource, VolumeUser};
+use crate::model::chain::{DataClue, DataLayout, VolumeUser};
 
 impl<'c> ChainReader<'c> {
     pub(super) fn data_layout(&self) -> DataLayout {
@@ -36,7 +36,7 @@ impl<'c> ChainReader<'c> {
     }
 
     fn volume_user(&self, application: &AgentProfile<'c>, volumes: &[&AgentProfile<'c>]) -> Option<VolumeUser> {
-        let source = DataSource::of(application.primitive)?;
+        let source = DataClue::of(application.primitive)?;
         let volume = volumes.iter().find(|volume| self.runs_beside(application, volume))?;
         let service = application.primitive.top_resource();
         let has_place = service.name() == "group" && self.waits_for(application, volume);

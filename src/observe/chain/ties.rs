@@ -32,7 +32,7 @@ pub(super) struct TieWay<'c> {
 pub(super) struct TieGraph<'c>(BTreeMap<TieEnd<'c>, Vec<Tie<'c>>>);
 
 #[derive(Default)]
-pub(super) struct ResourceTies<'c> {
+pub(super) struct TieGraphs<'c> {
     pub(super) starts_after: TieGraph<'c>,
     pub(super) stops_before: TieGraph<'c>,
     pub(super) runs_with: TieGraph<'c>,
@@ -115,7 +115,7 @@ impl<'c> TieGraph<'c> {
     }
 }
 
-impl<'c> ResourceTies<'c> {
+impl<'c> TieGraphs<'c> {
     pub(super) fn of(cib: CibElement<'c>) -> Self {
         let mut ties = Self::default();
         for group in cib.all("group") {

@@ -2,119 +2,121 @@
 
 use core::time::Duration;
 
-use crate::input::{Field, Kind};
+use crate::input::{FileKey, FileValue};
 
 /// Manuals write the parameters of fence agents without quotes: `lanplus = 1`.
-const PARAMETER: Kind = Kind::Verbatim(["1", "0"]);
-const PARAMETERS: Kind = Kind::map(&PARAMETER);
+const PARAMETER: FileValue = FileValue::Verbatim(["1", "0"]);
+const PARAMETERS: FileValue = FileValue::map(&PARAMETER);
 
-const MACHINES: Kind = Kind::table(&[
-    Field::required("libvirt", Kind::Text),
-    Field::optional("image", Kind::Text),
-    Field::optional("installer", Kind::Text),
-    Field::optional("gateway", Kind::Text),
-    Field::optional("memory", Kind::Text),
-    Field::optional("cpus", Kind::Number(255)),
-    Field::optional("disk", Kind::Text),
-    Field::optional("network", Kind::Text),
-    Field::optional("pool", Kind::Text),
+const MACHINES: FileValue = FileValue::table(&[
+    FileKey::required("libvirt", FileValue::Text),
+    FileKey::optional("image", FileValue::Text),
+    FileKey::optional("installer", FileValue::Text),
+    FileKey::optional("gateway", FileValue::Text),
+    FileKey::optional("memory", FileValue::Text),
+    FileKey::optional("cpus", FileValue::Number(255)),
+    FileKey::optional("disk", FileValue::Text),
+    FileKey::optional("network", FileValue::Text),
+    FileKey::optional("pool", FileValue::Text),
 ]);
 
-const NODE: Kind = Kind::table(&[
-    Field::required("name", Kind::Text),
-    Field::required("address", Kind::Text),
-    Field::optional("user", Kind::Text),
-    Field::optional("ssh", Kind::Text),
-    Field::optional("link", Kind::Text),
-    Field::optional("disk", Kind::Text),
-    Field::optional("disks", Kind::map(&Kind::Text)),
-    Field::optional("libvirt", Kind::Text),
-    Field::optional("fence", PARAMETERS),
-    Field::optional("remove", Kind::Switch),
+const NODE: FileValue = FileValue::table(&[
+    FileKey::required("name", FileValue::Text),
+    FileKey::required("address", FileValue::Text),
+    FileKey::optional("user", FileValue::Text),
+    FileKey::optional("ssh", FileValue::Text),
+    FileKey::optional("link", FileValue::Text),
+    FileKey::optional("disk", FileValue::Text),
+    FileKey::optional("disks", FileValue::map(&FileValue::Text)),
+    FileKey::optional("libvirt", FileValue::Text),
+    FileKey::optional("fence", PARAMETERS),
+    FileKey::optional("remove", FileValue::Switch),
 ]);
 
-const VOLUME: Kind = Kind::table(&[
-    Field::required("name", Kind::Text),
-    Field::optional("size", Kind::Text),
-    Field::required("mount", Kind::Text),
-    Field::optional("filesystem", Kind::Text),
-    Field::optional("nodes", Kind::List),
-    Field::optional("tiebreaker", Kind::Text),
-    Field::optional("remove", Kind::Switch),
+const VOLUME: FileValue = FileValue::table(&[
+    FileKey::required("name", FileValue::Text),
+    FileKey::optional("size", FileValue::Text),
+    FileKey::required("mount", FileValue::Text),
+    FileKey::optional("filesystem", FileValue::Text),
+    FileKey::optional("nodes", FileValue::List),
+    FileKey::optional("tiebreaker", FileValue::Text),
+    FileKey::optional("remove", FileValue::Switch),
 ]);
 
-const SERVICE: Kind = Kind::table(&[
-    Field::optional("volume", Kind::Text),
-    Field::optional("kind", Kind::Text),
-    Field::optional("address", Kind::Text),
-    Field::optional("units", Kind::List),
-    Field::optional("packages", Kind::List),
-    Field::optional("data", Kind::List),
-    Field::optional("data-from", Kind::Text),
-    Field::optional("clients", Kind::List),
-    Field::optional("password", Kind::Text),
-    Field::optional("timeout", Kind::SECONDS),
+const SERVICE: FileValue = FileValue::table(&[
+    FileKey::optional("volume", FileValue::Text),
+    FileKey::optional("kind", FileValue::Text),
+    FileKey::optional("address", FileValue::Text),
+    FileKey::optional("units", FileValue::List),
+    FileKey::optional("packages", FileValue::List),
+    FileKey::optional("data", FileValue::List),
+    FileKey::optional("data-from", FileValue::Text),
+    FileKey::optional("clients", FileValue::List),
+    FileKey::optional("password", FileValue::Text),
+    FileKey::optional("timeout", FileValue::SECONDS),
 ]);
 
-const FAILOVER: Kind = Kind::table(&[
-    Field::optional("migration-threshold", Kind::Number(1_000_000)),
-    Field::optional("failure-timeout", Kind::SECONDS),
-    Field::optional("write-check", Kind::Switch),
-    Field::optional("replication", Kind::Text),
-    Field::optional("alert", Kind::Text),
+const FAILOVER: FileValue = FileValue::table(&[
+    FileKey::optional("migration-threshold", FileValue::Number(1_000_000)),
+    FileKey::optional("failure-timeout", FileValue::SECONDS),
+    FileKey::optional("write-check", FileValue::Switch),
+    FileKey::optional("replication", FileValue::Text),
+    FileKey::optional("alert", FileValue::Text),
 ]);
 
-const COROSYNC: Kind = Kind::table(&[
-    Field::optional("transport", Kind::Text),
-    Field::optional("token", Kind::Duration { unit: Duration::from_millis(1), most: u32::MAX }),
-    Field::optional("qdevice", Kind::Text),
+const COROSYNC: FileValue = FileValue::table(&[
+    FileKey::optional("transport", FileValue::Text),
+    FileKey::optional("token", FileValue::Duration { unit: Duration::from_millis(1), most: u32::MAX }),
+    FileKey::optional("qdevice", FileValue::Text),
 ]);
 
-const FENCING: Kind = Kind::Table { fields: &[Field::required("agent", Kind::Text)], others: Some(&PARAMETER) };
+const FENCING: FileValue =
+    FileValue::Table { fields: &[FileKey::required("agent", FileValue::Text)], others: Some(&PARAMETER) };
 
-const FENCE: Kind = Kind::Table {
+const FENCE: FileValue = FileValue::Table {
     fields: &[
-        Field::required("name", Kind::Text),
-        Field::optional("level", Kind::Number(255)),
-        Field::required("agent", Kind::Text),
-        Field::optional("node", Kind::map(&PARAMETERS)),
+        FileKey::required("name", FileValue::Text),
+        FileKey::optional("level", FileValue::Number(255)),
+        FileKey::required("agent", FileValue::Text),
+        FileKey::optional("node", FileValue::map(&PARAMETERS)),
     ],
     others: Some(&PARAMETER),
 };
 
-const SBD: Kind = Kind::table(&[
-    Field::optional("devices", Kind::List),
-    Field::optional("timeout", Kind::SECONDS),
-    Field::optional("softdog", Kind::Switch),
+const SBD: FileValue = FileValue::table(&[
+    FileKey::optional("devices", FileValue::List),
+    FileKey::optional("timeout", FileValue::SECONDS),
+    FileKey::optional("softdog", FileValue::Switch),
 ]);
 
-const DRBD: Kind = Kind::table(&[
-    Field::required("version", Kind::Text),
-    Field::optional("git", Kind::Text),
-    Field::optional("tag", Kind::Text),
-    Field::optional("tarball", Kind::Text),
-    Field::optional("sha256", Kind::Text),
-    Field::optional("packages", Kind::List),
-    Field::optional("patch-server", Kind::Switch),
+const DRBD: FileValue = FileValue::table(&[
+    FileKey::required("version", FileValue::Text),
+    FileKey::optional("git", FileValue::Text),
+    FileKey::optional("tag", FileValue::Text),
+    FileKey::optional("tarball", FileValue::Text),
+    FileKey::optional("sha256", FileValue::Text),
+    FileKey::optional("packages", FileValue::List),
+    FileKey::optional("patch-server", FileValue::Switch),
 ]);
 
-const PACKAGES: Kind = Kind::table(&[Field::optional("mirror", Kind::Text), Field::optional("proxy", Kind::Text)]);
+const PACKAGES: FileValue =
+    FileValue::table(&[FileKey::optional("mirror", FileValue::Text), FileKey::optional("proxy", FileValue::Text)]);
 
-pub(super) const FIELDS: &[Field] = &[
-    Field::optional("name", Kind::Text),
-    Field::optional("adopted", Kind::Switch),
-    Field::optional("machines", MACHINES),
-    Field::optional("node", Kind::Tables(&NODE)),
-    Field::optional("volume", Kind::Tables(&VOLUME)),
-    Field::optional("service", Kind::Tables(&SERVICE)),
-    Field::optional("failover", FAILOVER),
-    Field::optional("corosync", COROSYNC),
-    Field::optional("fencing", FENCING),
-    Field::optional("fence", Kind::Tables(&FENCE)),
-    Field::optional("sbd", SBD),
-    Field::optional("drbd", DRBD),
-    Field::optional("packages", PACKAGES),
-    Field::optional("other", PARAMETERS),
+pub(super) const FIELDS: &[FileKey] = &[
+    FileKey::optional("name", FileValue::Text),
+    FileKey::optional("adopted", FileValue::Switch),
+    FileKey::optional("machines", MACHINES),
+    FileKey::optional("node", FileValue::Tables(&NODE)),
+    FileKey::optional("volume", FileValue::Tables(&VOLUME)),
+    FileKey::optional("service", FileValue::Tables(&SERVICE)),
+    FileKey::optional("failover", FAILOVER),
+    FileKey::optional("corosync", COROSYNC),
+    FileKey::optional("fencing", FENCING),
+    FileKey::optional("fence", FileValue::Tables(&FENCE)),
+    FileKey::optional("sbd", SBD),
+    FileKey::optional("drbd", DRBD),
+    FileKey::optional("packages", PACKAGES),
+    FileKey::optional("other", PARAMETERS),
 ];
 
 #[cfg(test)]
@@ -138,10 +140,10 @@ mod tests {
     #[test]
     fn reference_has_each_key_and_no_other() {
         let mut top = vec!["version"];
-        for Field { key, kind, .. } in FIELDS {
+        for FileKey { key, kind, .. } in FIELDS {
             let (heading, fields) = match kind {
-                Kind::Table { fields, .. } => (format!("`[{key}]`"), *fields),
-                Kind::Tables(Kind::Table { fields, .. }) => (format!("`[[{key}]]`"), *fields),
+                FileValue::Table { fields, .. } => (format!("`[{key}]`"), *fields),
+                FileValue::Tables(FileValue::Table { fields, .. }) => (format!("`[[{key}]]`"), *fields),
                 _ => {
                     top.push(key);
                     continue;

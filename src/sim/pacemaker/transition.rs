@@ -8,7 +8,7 @@ use super::xml::Element;
 use crate::sim::answers::cib;
 use crate::sim::drbd::agent::AgentResult;
 use crate::sim::policy;
-use crate::sim::world::{ActionProgress, RunningOperation, SimEvent, World};
+use crate::sim::world::{ActionProgress, ExecutorOperation, SimEvent, World};
 use crate::wire::Stamp;
 
 /// Pacemaker's timeout of an operation that names none.
@@ -127,7 +127,7 @@ impl World {
         if task == AgentTask::Start && self.misconfiguration(&rsc, task).is_none() {
             self.begin_drbd_start(node, &rsc);
         }
-        self.after(duration, SimEvent::Finished(node, RunningOperation { rsc, task, began, boot }));
+        self.after(duration, SimEvent::Finished(node, ExecutorOperation { rsc, task, began, boot }));
     }
 
     fn set_progress(&mut self, id: u64, rsc: &str, node: &str, task: &str, progress: ActionProgress) {
@@ -139,7 +139,7 @@ impl World {
     }
 
     /// An operation ended on a node.
-    pub(in crate::sim) fn finish_operation(&mut self, node: Ix, operation: RunningOperation) {
+    pub(in crate::sim) fn finish_operation(&mut self, node: Ix, operation: ExecutorOperation) {
         if self.machines[node].boot != operation.boot {
             return;
         }
@@ -172,15 +172,15 @@ impl World {
         self.record_operation(node, operation, Some(&refused));
     }
 
-    fn timeout(&self, operation: &RunningOperation) -> Duration {
+    fn timeout(&self, operation: &ExecutorOperation) -> Duration {
         let primitive = self.configured(&operation.rsc);
         let seconds = primitive.and_then(|(_, primitive)| primitive.timeout_seconds(operation.task));
         seconds.map_or(DEFAULT_TIMEOUT, Duration::from_secs)
     }
 
     /// Writes the result of an operation into the history. `refused`: the reason of its failure.
-    fn record_operation(&mut self, node: Ix, operation: RunningOperation, refused: Option<&str>) {
-        let RunningOperation { rsc, task, began, .. } = operation;
+    fn record_operation(&mut self, node: Ix, operation: ExecutorOperation, refused: Option<&str>) {
+        let ExecutorOperation { rsc, task, began, .. } = operation;
         let before = self.machines[node].lrm.get(&rsc).map_or(SimRole::Stopped, |instance| instance.role);
         let role = match (task, refused.is_some()) {
             (AgentTask::Start, false) if self.is_promotable(&rsc) => SimRole::Unpromoted,

@@ -3,7 +3,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
-use super::{Lane, at_most, put_centred, put_centred_lines};
+use super::{NodeLane, at_most, put_centred, put_centred_lines};
 use crate::app::{Line, Tone, labels, units};
 use crate::model::{DrbdConnection, NodeName, ReplicaSet, Resync};
 use crate::ui::panes::replica_line;
@@ -23,7 +23,7 @@ pub(super) fn height(as_boxes: bool, scene: &Scene<'_>) -> u16 {
 }
 
 /// Without lanes there are no boxes, and the resources with a problem come first.
-pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[Lane<'_>], scene: &Scene<'_>) {
+pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[NodeLane<'_>], scene: &Scene<'_>) {
     let mut replicas: Vec<&ReplicaSet> = scene.state.replicas.iter().collect();
     if lanes.is_empty() {
         replicas.sort_by_key(|replica| replica.is_in_sync());
@@ -32,7 +32,7 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[Lane<'_>], scene: &
     }
     for (replica, y) in replicas.into_iter().zip((area.y..).step_by(usize::from(BOX_HEIGHT + 1))) {
         let boxes = Rect { y, height: BOX_HEIGHT, ..area }.intersection(area);
-        let holders: Vec<&Lane<'_>> =
+        let holders: Vec<&NodeLane<'_>> =
             lanes.iter().filter(|lane| replica.copies_on(&lane.node.name).next().is_some()).collect();
         for lane in &holders {
             draw_copy(buffer, lane.within(boxes), replica, &lane.node.name, scene);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use super::{Lane, at_most, put_centred};
+use super::{NodeLane, at_most, put_centred};
 use crate::app::{Line, Tone};
 use crate::model::{LinkRow, LinkState};
 use crate::ui::scene::Scene;
@@ -72,10 +72,10 @@ pub(super) fn height(scene: &Scene<'_>) -> u16 {
 }
 
 /// Without lanes, each link is only named with its state.
-pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[Lane<'_>], scene: &Scene<'_>) {
+pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[NodeLane<'_>], scene: &Scene<'_>) {
     for (row, number) in area.rows().zip(numbers(scene)) {
         let pairs = || scene.state.links.iter().filter(move |link| link.number == number);
-        let at = |lane: &Lane<'_>, link: &LinkRow| link.a == lane.node.name || link.b == lane.node.name;
+        let at = |lane: &NodeLane<'_>, link: &LinkRow| link.a == lane.node.name || link.b == lane.node.name;
         let whole = Reach::of(pairs());
         let [first, second, ..] = lanes else {
             put_centred(
@@ -86,8 +86,11 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[Lane<'_>], scene: &
             );
             continue;
         };
-        let between =
-            |left: &Lane<'_>, right: &Lane<'_>| Rect { x: left.centre(), width: right.centre() - left.centre(), ..row };
+        let between = |left: &NodeLane<'_>, right: &NodeLane<'_>| Rect {
+            x: left.centre(),
+            width: right.centre() - left.centre(),
+            ..row
+        };
         for (left, right) in lanes.iter().zip(lanes.iter().skip(1)) {
             let (reach, place) =
                 (Reach::of(pairs().filter(|link| at(left, link) && at(right, link))), between(left, right));

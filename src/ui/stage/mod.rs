@@ -38,13 +38,13 @@ const USUAL_BOX_HEIGHT: u16 = 12;
 
 /// The columns of a node; everything of this node is drawn in them.
 #[derive(Debug, Clone, Copy)]
-struct Lane<'a> {
+struct NodeLane<'a> {
     node: &'a NodeRow,
     x: u16,
     width: u16,
 }
 
-impl Lane<'_> {
+impl NodeLane<'_> {
     fn within(self, rows: Rect) -> Rect {
         Rect { x: self.x, width: self.width, ..rows }
     }
@@ -60,14 +60,14 @@ fn boxes_per_row(area: Rect) -> usize {
 }
 
 /// The lanes of nodes in a row that has `places` places, centred.
-fn lanes<'a>(nodes: &[&'a NodeRow], places: usize, area: Rect) -> Vec<Lane<'a>> {
+fn lanes<'a>(nodes: &[&'a NodeRow], places: usize, area: Rect) -> Vec<NodeLane<'a>> {
     let count = u16::try_from(places).unwrap_or(u16::MAX).max(1);
     let gaps = count - 1;
     let spare = area.width.saturating_sub(count.saturating_mul(MIN_BOX_WIDTH));
     let gap = (spare / (2 * gaps + 1)).clamp(MIN_GAP, MAX_GAP);
     let width = (area.width.saturating_sub(gap * gaps) / count).min(MAX_BOX_WIDTH);
     let left = area.x + area.width.saturating_sub(width * count + gap * gaps) / 2;
-    (0..count).zip(nodes).map(|(at, node)| Lane { node, x: left + at * (width + gap), width }).collect()
+    (0..count).zip(nodes).map(|(at, node)| NodeLane { node, x: left + at * (width + gap), width }).collect()
 }
 
 /// The rows of each part, and whether the larger forms fit.

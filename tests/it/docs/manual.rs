@@ -6,7 +6,7 @@ use clap::CommandFactory as _;
 use hatui::action::syntax::help::VerbHelp;
 use hatui::app::command::KeyPage;
 use hatui::cli::command::Cli;
-use hatui::commands::help::{TASKS, Task, VERBS, examples, summary};
+use hatui::commands::help::{CommandGroup, TASKS, VERBS, examples, summary};
 
 /// The page in roff.
 pub(crate) fn page() -> std::io::Result<String> {
@@ -23,7 +23,7 @@ pub(crate) fn page() -> std::io::Result<String> {
     }
 
     text.push_str(".SH OPTIONS OF THE COMMANDS\n");
-    for command in TASKS.iter().flat_map(Task::names).filter_map(|name| root.find_subcommand(name)) {
+    for command in TASKS.iter().flat_map(CommandGroup::names).filter_map(|name| root.find_subcommand(name)) {
         text.push_str(&options(command.get_name(), command));
         for task in command.get_subcommands() {
             text.push_str(&options(&format!("{} {}", command.get_name(), task.get_name()), task));

@@ -12,7 +12,7 @@ use crate::model::pacemaker::agents::Agents;
 
 /// What an entry of the configuration is found by.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum EntryKey {
+enum ScopeKey {
     /// The entry is tied to others by a template, a tag, an `id-ref` or a remote node, so each change gets it.
     Shared,
     /// The id of an element in it.
@@ -29,7 +29,7 @@ enum EntryKey {
 
 /// The entries that the present change has not got.
 pub(super) struct SetAside {
-    entries: CibEntries<EntryKey>,
+    entries: CibEntries<ScopeKey>,
     /// The ids that an `id-ref` names. No change adds one.
     referenced: BTreeSet<String>,
 }
@@ -42,18 +42,18 @@ impl SetAside {
     }
 
     pub(super) fn has_id(&self, id: &str) -> bool {
-        !self.entries.places_with(&EntryKey::Defines(id.to_owned())).is_empty()
+        !self.entries.places_with(&ScopeKey::Defines(id.to_owned())).is_empty()
     }
 
     pub(super) fn groups(&self) -> impl Iterator<Item = &str> {
-        let keys = self.entries.keys_from(EntryKey::Group(String::new()));
-        keys.filter_map(|key| if let EntryKey::Group(id) = key { Some(id.as_str()) } else { None })
+        let keys = self.entries.keys_from(ScopeKey::Group(String::new()));
+        keys.filter_map(|key| if let ScopeKey::Group(id) = key { Some(id.as_str()) } else { None })
     }
 
     /// The document with the entries that a change needs.
     pub(super) fn take_for(&mut self, edit: &ConfigEdit, agents: &Agents) -> CibDocument {
         let ids = edit.named_ids();
-        let mut places = self.places_with(ids.iter().map(|id| EntryKey::Defines((*id).to_owned())));
+        let mut places = self.places_with(ids.iter().map(|id| ScopeKey::Defines((*id).to_owned())));
         places.extend(match edit {
             ConfigEdit::Create(resource) => self.with_same_unique_value(&resource.parameters, agents),
             ConfigEdit::Set { target: SettingTarget::Parameters(_), values } => {
@@ -62,12 +62,12 @@ impl SetAside {
             ConfigEdit::Set { .. } | ConfigEdit::Operation { .. } | ConfigEdit::Enable { .. } => BTreeSet::new(),
             // A constraint that it repeats or replaces names each of its resources, so also the one with the fewest.
             ConfigEdit::Constrain(_) => {
-                let each = ids.iter().map(|id| self.entries.places_with(&EntryKey::Constrains((*id).to_owned())));
+                let each = ids.iter().map(|id| self.entries.places_with(&ScopeKey::Constrains((*id).to_owned())));
                 each.min_by_key(|constraints| constraints.len()).cloned().unwrap_or_default()
             }
             _ => self.constraints_of(&places),
         });
-        places.extend(self.entries.places_with(&EntryKey::Shared));
+        places.extend(self.entries.places_with(&ScopeKey::Shared));
         self.entries.take(places)
     }
 
@@ -79,7 +79,7 @@ impl SetAside {
         self.entries.put_back(document, |entry| keys_of(entry, &self.referenced));
     }
 
-    fn places_with(&self, keys: impl Iterator<Item = EntryKey>) -> BTreeSet<usize> {
+    fn places_with(&self, keys: impl Iterator<Item = ScopeKey>) -> BTreeSet<usize> {
         keys.flat_map(|key| self.entries.places_with(&key)).copied().collect()
     }
 
@@ -87,7 +87,7 @@ impl SetAside {
     fn constraints_of(&self, places: &BTreeSet<usize>) -> BTreeSet<usize> {
         let keys = places.iter().flat_map(|place| self.entries.keys_at(*place));
         self.places_with(keys.filter_map(|key| match key {
-            EntryKey::Defines(id) => Some(EntryKey::Constrains(id.clone())),
+            ScopeKey::Defines(id) => Some(ScopeKey::Constrains(id.clone())),
             _ => None,
         }))
     }
@@ -99,28 +99,28 @@ impl SetAside {
         });
         self.places_with(unique.filter_map(|assignment| {
             let value = cib_value(assignment).ok()??.public()?.to_owned();
-            Some(EntryKey::Parameter { name: assignment.name.clone(), value })
+            Some(ScopeKey::Parameter { name: assignment.name.clone(), value })
         }))
     }
 }
 
-fn keys_of(entry: CibElement<'_>, referenced: &BTreeSet<String>) -> Vec<EntryKey> {
+fn keys_of(entry: CibElement<'_>, referenced: &BTreeSet<String>) -> Vec<ScopeKey> {
     let mut keys = Vec::new();
     for element in entry.tree() {
         let id = element.id().to_owned();
         if referenced.contains(&id) || is_shared(element) {
-            keys.push(EntryKey::Shared);
+            keys.push(ScopeKey::Shared);
         }
         match element.name() {
-            "group" => keys.push(EntryKey::Group(id.clone())),
+            "group" => keys.push(ScopeKey::Group(id.clone())),
             "nvpair" => keys
-                .push(EntryKey::Parameter { name: element.get("name").to_owned(), value: element.get("value").into() }),
+                .push(ScopeKey::Parameter { name: element.get("name").to_owned(), value: element.get("value").into() }),
             _ => {}
         }
-        keys.push(if element.name() == "resource_ref" { EntryKey::Constrains(id) } else { EntryKey::Defines(id) });
+        keys.push(if element.name() == "resource_ref" { ScopeKey::Constrains(id) } else { ScopeKey::Defines(id) });
     }
     let sides = RESOURCE_ATTRIBUTES.into_iter().chain(["rsc-pattern"]).filter_map(|name| entry.attribute(name));
-    keys.extend(sides.map(|id| EntryKey::Constrains(id.to_owned())));
+    keys.extend(sides.map(|id| ScopeKey::Constrains(id.to_owned())));
     keys
 }
 

@@ -31,7 +31,7 @@ pub(super) struct CommandFile {
 }
 
 #[derive(PartialEq, Eq)]
-pub(super) enum CommandResult {
+pub(super) enum CommandEffect {
     Changes,
     /// The changes of a copy take effect.
     Pushes,
@@ -104,33 +104,33 @@ fn refusal(mut refused: Vec<RefusedLine>) -> String {
 
 impl CommandFile {
     /// Reads one command of pcs or crmsh.
-    pub(super) fn read(&mut self, words: &[String], shell: &ShellCommand, place: &LinePlace) -> Parsed<CommandResult> {
+    pub(super) fn read(&mut self, words: &[String], shell: &ShellCommand, place: &LinePlace) -> Parsed<CommandEffect> {
         let mut operands = Operands::new(words, LiteralSecrets::Accepted);
         let copy = operands.option("-f");
         let shows = only_shows(operands.rest()) || operands.flag("--help");
         if shows || is_beside_changes(operands.rest()) {
             let reason = if shows { PassReason::Shows } else { PassReason::NotRun };
             self.passed.add(reason, place.lines.clone(), &verb_words(operands.rest()));
-            return Ok(CommandResult::Passed);
+            return Ok(CommandEffect::Passed);
         }
 
         place.require_exact()?;
         require_as_typed(words)?;
         let before = self.commands.len();
         if self.follows_copies(&mut operands, shell, place)? {
-            return Ok(if self.commands.len() > before { CommandResult::Pushes } else { CommandResult::Passed });
+            return Ok(if self.commands.len() > before { CommandEffect::Pushes } else { CommandEffect::Passed });
         }
         shell.require_no_redirection()?;
         let verb = verbs::find_in_file(operands.rest()).ok_or_else(|| no_edit(operands.rest()))?;
         let command = parse_as(verb, &mut operands).map_err(|what| verb.error(what).to_string())?;
         if command.edits.is_empty() {
             self.passed.add(PassReason::NoEffect, place.lines.clone(), verb.name);
-            return Ok(CommandResult::Passed);
+            return Ok(CommandEffect::Passed);
         }
         let copy = copy.or_else(|| self.shadow.clone());
         let commands = copy.map_or(&mut self.commands, |name| self.copies.entry(name).or_default());
         commands.push(EditCommand { line: Some(place.lines.start), ..command });
-        Ok(CommandResult::Changes)
+        Ok(CommandEffect::Changes)
     }
 
     /// Follows a command that makes, selects or pushes a copy of the CIB; `false`: it is another one.

@@ -18,7 +18,7 @@ pub(super) enum LineReader {
 
 /// A line with its continuation lines.
 #[derive(Default)]
-pub(super) struct CommandLine {
+pub(super) struct ContinuedLine {
     pub(super) commands: Vec<ShellCommand>,
     /// Why its words may differ from those that their program would get.
     pub(super) fault: Option<String>,
@@ -61,7 +61,7 @@ enum WordUse {
 /// A line while it is read.
 #[derive(Default)]
 struct OpenLine {
-    line: CommandLine,
+    line: ContinuedLine,
     command: ShellCommand,
     word: Option<String>,
     word_use: WordUse,
@@ -144,7 +144,7 @@ impl<'t> Tokenizer<'t> {
         self.line += 1;
     }
 
-    pub(super) fn command_line(&mut self, reader: LineReader) -> CommandLine {
+    pub(super) fn command_line(&mut self, reader: LineReader) -> ContinuedLine {
         let mut open = OpenLine::default();
         loop {
             self.read_to_line_end(reader, &mut open);
@@ -325,7 +325,7 @@ impl ShellCommand {
 /// The arguments of one command.
 pub(crate) fn split_command(text: &str) -> Parsed<Vec<String>> {
     let mut tokenizer = Tokenizer::new(text.trim(), 1);
-    let CommandLine { mut commands, fault, .. } = tokenizer.command_line(LineReader::Shell);
+    let ContinuedLine { mut commands, fault, .. } = tokenizer.command_line(LineReader::Shell);
     fault.map_or(Ok(()), Err)?;
     let last = commands.pop().unwrap_or_default();
     last.require_no_redirection()?;

@@ -3,11 +3,11 @@
 use core::ops::Range;
 use std::collections::BTreeMap;
 
-use super::file::{CommandFile, CommandResult, in_level, is_change};
+use super::file::{CommandEffect, CommandFile, in_level, is_change};
 use super::passed::PassReason;
 use super::programs::{self, begins_with_crm, is_known_program, is_subject, is_tool, program_name, without_sudo};
 use super::prompts::{Prompt, begins_with_tool, without_second_prompt};
-use super::tokens::{CommandLine, LineReader, ShellCommand, ShellInput, Tokenizer, unescaped};
+use super::tokens::{ContinuedLine, LineReader, ShellCommand, ShellInput, Tokenizer, unescaped};
 use super::{LiteralSecrets, Operands, Parsed};
 
 /// How the ambiguous lines of a text are read.
@@ -161,7 +161,7 @@ impl Transcript {
             return Ok(());
         }
 
-        let CommandLine { commands, fault, has_open_quote } = tokenizer.command_line(reader);
+        let ContinuedLine { commands, fault, has_open_quote } = tokenizer.command_line(reader);
         let place = LinePlace { lines: first..tokenizer.line, has_prompt: prompt.is_some(), fault };
         let mut document = None;
         for command in &commands {
@@ -338,11 +338,11 @@ impl Transcript {
         }
 
         let result = self.file.read(words, command, place);
-        if matches!(result, Ok(CommandResult::Changes) | Err(_)) && self.unprompted != Unprompted::Command {
+        if matches!(result, Ok(CommandEffect::Changes) | Err(_)) && self.unprompted != Unprompted::Command {
             self.unprompted = Unprompted::OutputOfChange(place.lines.start);
         }
         match (result?, self.exit) {
-            (CommandResult::Changes | CommandResult::Pushes, Some(exit)) => {
+            (CommandEffect::Changes | CommandEffect::Pushes, Some(exit)) => {
                 Err(format!("the `exit` in line {exit} ends the script before"))
             }
             _ => Ok(()),

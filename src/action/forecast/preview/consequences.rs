@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::forecast::settle::{Forecast, ForeseenFailure, Instance, OldCopy, WaitingCopy};
+use crate::action::forecast::settle::{Forecast, ForeseenFailure, OldCopy, PlacedPrimitive, WaitingCopy};
 use crate::action::intent::Intent;
 use crate::action::operands::list;
 use crate::action::plan::{ActionPlan, PreviewRequest};
@@ -46,7 +46,7 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     let moving = unchecked.filter(|(id, _)| forecast.moves(id, situation));
     remarks.extend(moving.map(|(_, text)| Remark::new(RemarkLevel::Note, text.as_str())));
     for (id, nodes) in &forecast.rivals {
-        if nodes.iter().any(|node| Instance::new(id, node).is_promoted_in(&forecast.placements)) {
+        if nodes.iter().any(|node| PlacedPrimitive::new(id, node).is_promoted_in(&forecast.placements)) {
             let text = format!("the services on {id} will run on {}: the faster copy can win", joined(nodes, " or "));
             remarks.push(Remark::new(RemarkLevel::Note, text));
         }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::copies::{Copies, CopyStanding};
 use super::rounds::set_score;
-use super::transition::{Instance, Transition, nodes_of, running_on};
+use super::transition::{PlacedPrimitive, Transition, nodes_of, running_on};
 use super::{Forecast, ForecastInputs, OldCopy};
 use crate::action::change::PreviewStep;
 use crate::action::command::native;
@@ -19,11 +19,11 @@ const LEAST_SCORE: &str = "1";
 /// What the agents have set in the rounds so far.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Attributes {
-    standings: BTreeMap<Instance, CopyStanding>,
+    standings: BTreeMap<PlacedPrimitive, CopyStanding>,
     /// The instances of other agents that have started.
-    started: BTreeSet<Instance>,
+    started: BTreeSet<PlacedPrimitive>,
     /// Those of them that have joined a promoted instance, and may need time before they can take over.
-    joined: BTreeSet<Instance>,
+    joined: BTreeSet<PlacedPrimitive>,
     /// The old copies that the last round has offered for promotion.
     pub(super) offered: Vec<OldCopy>,
 }
@@ -105,7 +105,7 @@ impl Attributes {
             let has_primary = copies
                 .running
                 .iter()
-                .any(|node| Instance::new(copies.primitive, node).is_promoted_in(&transition.after));
+                .any(|node| PlacedPrimitive::new(copies.primitive, node).is_promoted_in(&transition.after));
             let has_start = nodes_of(&transition.started, copies.primitive).any(|node| copies.is_new(node));
             let starting: BTreeSet<_> = nodes_of(&transition.started, copies.primitive).cloned().collect();
             if starting.len() > 1 && starting.len() == copies.running.len() {
@@ -113,7 +113,7 @@ impl Attributes {
             }
 
             for node in &copies.running {
-                let instance = Instance::new(copies.primitive, node);
+                let instance = PlacedPrimitive::new(copies.primitive, node);
                 let is_promoted = transition.promoted.contains(&instance);
                 if (has_start || is_promoted) && (copies.is_new(node) || !copies.is_good(node)) {
                     steps.extend(self.new_score(&copies, node, has_start, context, forecast));
@@ -151,7 +151,7 @@ impl Attributes {
         };
         let is_unusable = standing == CopyStanding::Unusable;
         if !(has_start || is_unusable)
-            || self.standings.insert(Instance::new(copies.primitive, node), standing) == Some(standing)
+            || self.standings.insert(PlacedPrimitive::new(copies.primitive, node), standing) == Some(standing)
         {
             return None;
         }
@@ -162,11 +162,11 @@ impl Attributes {
 
     fn of_other_agent(
         &mut self,
-        instance: &Instance,
+        instance: &PlacedPrimitive,
         transition: &Transition,
         context: AgentContext<'_>,
     ) -> Option<PreviewStep> {
-        let Instance { resource, node } = instance;
+        let PlacedPrimitive { resource, node } = instance;
         let is_promotable = instance.role_in(&transition.after) == Some(&Role::Unpromoted);
         if !is_promotable || context.volumes.iter().any(|volume| volume.primitive == *resource) {
             return None;
@@ -200,7 +200,9 @@ impl Attributes {
             }
         }
 
-        for Instance { resource, node } in self.joined.iter().filter(|instance| instance.role_in(placement).is_some()) {
+        for PlacedPrimitive { resource, node } in
+            self.joined.iter().filter(|instance| instance.role_in(placement).is_some())
+        {
             catch_up.conditions.insert(format!("once {resource} can be promoted on {node}"));
             catch_up.steps.extend(set_score(context.situation, resource, node, LEAST_SCORE));
             catch_up.has_unknown_agent = true;
@@ -209,7 +211,7 @@ impl Attributes {
     }
 
     fn catches_up(&self, copies: &Copies<'_>, node: &NodeName, is_connected: bool, context: AgentContext<'_>) -> bool {
-        match self.standings.get(&Instance::new(copies.primitive, node)) {
+        match self.standings.get(&PlacedPrimitive::new(copies.primitive, node)) {
             Some(standing) => *standing == CopyStanding::CatchingUp,
             None if is_connected => !copies.is_current(node),
             None if copies.is_good(node) => context.has_low_score(copies.primitive, node),

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::transition::{Instance, Transition, nodes_of};
+use super::transition::{PlacedPrimitive, Transition, nodes_of};
 use super::{ForecastInputs, ForeseenFailure};
 use crate::action::situation::Situation;
 use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, LinkFlaw, VolumeChain};
@@ -55,8 +55,8 @@ impl FailureCause {
         Self { reason: fault.reason.clone(), fix: fault.fix.clone() }
     }
 
-    fn failing(self, task: Task, instance: Instance) -> ForeseenFailure {
-        let Instance { resource, node } = instance;
+    fn failing(self, task: Task, instance: PlacedPrimitive) -> ForeseenFailure {
+        let PlacedPrimitive { resource, node } = instance;
         ForeseenFailure { resource, task, node, reason: self.reason, fix: self.fix.without_keys() }
     }
 }
@@ -68,13 +68,17 @@ impl Operations<'_> {
         for volume in &self.chains.volumes {
             for node in self.releasing_nodes(volume) {
                 let cause = self.staying_holder(volume, node).or_else(|| self.use_by_hand(volume, node));
-                failures.extend(cause.map(|cause| cause.failing(Task::Stop, Instance::new(&volume.primitive, node))));
+                failures.extend(
+                    cause.map(|cause| cause.failing(Task::Stop, PlacedPrimitive::new(&volume.primitive, node))),
+                );
             }
         }
 
         for fault in self.chains.faults.iter().filter(|fault| fault.fails_stop) {
             for node in nodes_of(&self.transition.stopped, &fault.resource).filter(|node| applies_on(fault, node)) {
-                failures.push(FailureCause::of_fault(fault).failing(Task::Stop, Instance::new(&fault.resource, node)));
+                failures.push(
+                    FailureCause::of_fault(fault).failing(Task::Stop, PlacedPrimitive::new(&fault.resource, node)),
+                );
             }
         }
         failures
@@ -120,9 +124,9 @@ impl Operations<'_> {
             // A mount hides the files below it.
             let loses_path = nodes_of(stopped, provider)
                 .chain(nodes_of(started, provider))
-                .any(|node| Instance::new(user, node).role_in(after).is_some());
+                .any(|node| PlacedPrimitive::new(user, node).role_in(after).is_some());
             let lacks_path = nodes_of(started, user)
-                .map(|node| Instance::new(provider, node))
+                .map(|node| PlacedPrimitive::new(provider, node))
                 .any(|mount| started.contains(&mount) || mount.role_in(after).is_none());
             (loses_path || lacks_path).then(|| (user.clone(), hazard.problem()))
         });
@@ -137,8 +141,9 @@ impl Operations<'_> {
         let holder = volume.holders.iter().find(|holder| {
             !holder.is_ordered
                 && matches!(holder.order_flaw, None | Some(LinkFlaw::OnlyForStart))
-                && nodes_of(&self.transition.stopped, &holder.primitive)
-                    .any(|node| released.contains(node) && self.is_holding(&Instance::new(&holder.primitive, node)))
+                && nodes_of(&self.transition.stopped, &holder.primitive).any(|node| {
+                    released.contains(node) && self.is_holding(&PlacedPrimitive::new(&holder.primitive, node))
+                })
         })?;
         Some(volume.no_order(holder))
     }
@@ -181,7 +186,7 @@ impl Operations<'_> {
             Some(_) => Elsewhere::MayWork,
         };
         let starts = nodes.into_iter().filter(|node| applies_on(fault, node)).map(|node| {
-            let instance = Instance::new(id, node);
+            let instance = PlacedPrimitive::new(id, node);
             let is_promotion = promoted.contains(&instance) && !started.contains(&instance);
             let task = if is_promotion { Task::Promote } else { Task::Start };
             FailedStart { failure: FailureCause::of_fault(fault).failing(task, instance), elsewhere, unpromoted: None }
@@ -190,7 +195,7 @@ impl Operations<'_> {
     }
 
     fn start_on_secondary(&self, volume: &VolumeChain, holder: &DeviceHolder, node: &NodeName) -> Option<FailedStart> {
-        let copy = Instance::new(&volume.primitive, node);
+        let copy = PlacedPrimitive::new(&volume.primitive, node);
         let stays_secondary = !copy.is_promoted_in(&self.transition.after);
         // Within one transition, these orders hold too.
         let waits = matches!(holder.order_flaw, Some(LinkFlaw::Optional { .. } | LinkFlaw::OnlyForStart));
@@ -202,7 +207,8 @@ impl Operations<'_> {
             return None;
         };
 
-        let failure = FailureCause::of_problem(&problem).failing(Task::Start, Instance::new(&holder.primitive, node));
+        let failure =
+            FailureCause::of_problem(&problem).failing(Task::Start, PlacedPrimitive::new(&holder.primitive, node));
         let unpromoted = matches!(holder.order_flaw, Some(LinkFlaw::Contrary(_))).then(|| volume.primitive.clone());
         Some(FailedStart { failure, elsewhere: Elsewhere::MayWork, unpromoted })
     }
@@ -210,7 +216,7 @@ impl Operations<'_> {
     /// A resource on the device that does not stop in time.
     fn staying_holder(&self, volume: &VolumeChain, node: &NodeName) -> Option<FailureCause> {
         volume.holders.iter().find_map(|holder| {
-            let instance = Instance::new(&holder.primitive, node);
+            let instance = PlacedPrimitive::new(&holder.primitive, node);
             if !self.is_holding(&instance) {
                 return None;
             }
@@ -230,7 +236,7 @@ impl Operations<'_> {
     }
 
     /// In the copy of the CIB, a start that fails has succeeded at first.
-    fn is_holding(&self, instance: &Instance) -> bool {
+    fn is_holding(&self, instance: &PlacedPrimitive) -> bool {
         let mut failed = self.earlier.iter().filter(|own| own.task == Task::Start);
         instance.role_in(self.before).is_some()
             && !failed.any(|own| own.resource == instance.resource && own.node == instance.node)

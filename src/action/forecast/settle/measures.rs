@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::Forecast;
 use super::attributes::AgentContext;
 use super::rounds::{delete_attribute, set_attribute};
-use super::transition::{Instance, Transition};
+use super::transition::{PlacedPrimitive, Transition};
 use crate::action::change::PreviewStep;
 use crate::model::outage::stored::AgentAttribute;
 use crate::model::{NodeName, Placement};
@@ -14,7 +14,7 @@ use crate::observe::stored::agent_attribute;
 
 /// The instances whose attribute the rounds so far have set or deleted.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Measures(BTreeSet<Instance>);
+pub(super) struct Measures(BTreeSet<PlacedPrimitive>);
 
 impl Measures {
     /// What these agents do after a transition. `end`: the placement after the last command.
@@ -60,7 +60,7 @@ impl Measures {
     }
 }
 
-fn attribute_in_rules(instance: &Instance, context: AgentContext<'_>) -> Option<AgentAttribute> {
+fn attribute_in_rules(instance: &PlacedPrimitive, context: AgentContext<'_>) -> Option<AgentAttribute> {
     let primitive = context.configured(&instance.resource).filter(|own| !own.top_resource().is_promotable())?;
     let attribute = agent_attribute(primitive)?;
     let mut rules = context.inputs.cib.as_ref()?.root().section("constraints")?.tree();

@@ -54,7 +54,7 @@ pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
 pub use interrupted::interrupted;
 pub(in crate::action) use placement::apply_changes;
 pub(crate) use rounds::NODE_UP;
-pub(in crate::action) use transition::Instance;
+pub(in crate::action) use transition::PlacedPrimitive;
 
 /// What a forecast needs beside the state of the cluster.
 #[derive(Debug, Clone, Default)]

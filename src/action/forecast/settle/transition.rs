@@ -7,12 +7,12 @@ use crate::model::{ChangeKind, NodeName, Placement, ResourceId, Role, SimulatedS
 
 /// A primitive on a node.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::action) struct Instance {
+pub(in crate::action) struct PlacedPrimitive {
     pub(in crate::action) resource: ResourceId,
     pub(in crate::action) node: NodeName,
 }
 
-impl Instance {
+impl PlacedPrimitive {
     pub(in crate::action) fn new(resource: &ResourceId, node: &NodeName) -> Self {
         Self { resource: resource.clone(), node: node.clone() }
     }
@@ -39,12 +39,12 @@ impl Instance {
 #[derive(Debug, Default)]
 pub(super) struct Transition {
     pub(super) after: Placement,
-    pub(super) started: BTreeSet<Instance>,
-    pub(super) promoted: BTreeSet<Instance>,
+    pub(super) started: BTreeSet<PlacedPrimitive>,
+    pub(super) promoted: BTreeSet<PlacedPrimitive>,
     /// Without those on lost nodes, where no agent runs.
-    pub(super) stopped: BTreeSet<Instance>,
-    pub(super) demoted: BTreeSet<Instance>,
-    pub(super) monitored: BTreeSet<Instance>,
+    pub(super) stopped: BTreeSet<PlacedPrimitive>,
+    pub(super) demoted: BTreeSet<PlacedPrimitive>,
+    pub(super) monitored: BTreeSet<PlacedPrimitive>,
 }
 
 impl Transition {
@@ -53,17 +53,18 @@ impl Transition {
         let changes = simulation.changes.as_deref().unwrap_or_default();
         let after =
             simulation.after.as_ref().map_or_else(|| apply_changes(before, changes), SimulatedStatus::placements);
-        let mut transition = Self { after, monitored: Instance::monitored_in(simulation).collect(), ..Self::default() };
+        let mut transition =
+            Self { after, monitored: PlacedPrimitive::monitored_in(simulation).collect(), ..Self::default() };
 
         for change in changes.iter().filter(|change| !change.blocked) {
             for node in change.from.iter().chain(&change.to).filter(|node| !lost.contains(*node)) {
-                transition.add(&Instance::new(&change.resource, node), &change.kind, before);
+                transition.add(&PlacedPrimitive::new(&change.resource, node), &change.kind, before);
             }
         }
         transition
     }
 
-    fn add(&mut self, instance: &Instance, kind: &ChangeKind, before: &Placement) {
+    fn add(&mut self, instance: &PlacedPrimitive, kind: &ChangeKind, before: &Placement) {
         let restarts = matches!(kind, ChangeKind::Restart | ChangeKind::Recover);
         let ran = instance.role_in(before).is_some();
         let runs = instance.role_in(&self.after).is_some();
@@ -87,7 +88,10 @@ impl Transition {
 }
 
 /// The nodes of the instances of one primitive.
-pub(super) fn nodes_of<'i>(instances: &'i BTreeSet<Instance>, id: &ResourceId) -> impl Iterator<Item = &'i NodeName> {
+pub(super) fn nodes_of<'i>(
+    instances: &'i BTreeSet<PlacedPrimitive>,
+    id: &ResourceId,
+) -> impl Iterator<Item = &'i NodeName> {
     instances.iter().filter(move |instance| instance.resource == *id).map(|instance| &instance.node)
 }
 

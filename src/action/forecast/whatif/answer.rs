@@ -11,7 +11,7 @@ use super::reasons::{
     already_down, blocked, devices_down, fencing, fewer_instances, unchecked_fencing, unhandled_failure,
     unmonitored_remote, without_scheduler,
 };
-use super::takeover::{self, Loss};
+use super::takeover::{self, SimulatedLoss};
 use super::{Question, Votes};
 use crate::action::headline::{Detail, Headline, WorstFirst};
 use crate::action::operands::list;
@@ -240,7 +240,7 @@ impl Assessment {
             .as_ref()
             .map(|first| Forecast::of_first_round(first, lost, inputs, situation))
             .unwrap_or_default();
-        let loss = Loss {
+        let loss = SimulatedLoss {
             question: &question,
             situation,
             previewed,

@@ -23,7 +23,7 @@ use crate::model::{
 };
 
 /// The loss of nodes, with its simulation.
-pub(super) struct Loss<'a> {
+pub(super) struct SimulatedLoss<'a> {
     pub(super) question: &'a Question,
     pub(super) situation: Situation<'a>,
     pub(super) previewed: &'a PreviewOutput,
@@ -86,7 +86,7 @@ pub(super) fn as_reason(obstacle: &FailoverObstacle, level: Outlook) -> AnswerRe
     AnswerReason { level, words: obstacle.description.to_string(), helps: obstacle.fix.as_ref().map(Text::to_string) }
 }
 
-impl Loss<'_> {
+impl SimulatedLoss<'_> {
     /// The answer for each service that is affected. One that the scheduler would recover in vain is marked as down.
     /// `missing`: why a recovery is not certain.
     pub(super) fn judge(&self, services: &mut [ServiceOutcome], missing: Option<&str>) -> Takeovers {

@@ -13,7 +13,7 @@ const KEPT_ANSWERS: usize = 16;
 pub(crate) struct Forecasts {
     /// When the operator asked for the action. Its commands contain this time, and so stay the same while it is previewed.
     pub(crate) asked_at: Option<Stamp>,
-    answers: Vec<(ForecastQuestion, Result<Forecast, Text>)>,
+    answers: Vec<(ForecastQuestion, Result<StartedCluster, Text>)>,
 }
 
 /// A run of the preview program, with the state for which its answer is valid.
@@ -28,7 +28,7 @@ pub(crate) struct ForecastQuestion {
 
 /// The cluster after its start.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Forecast {
+pub(crate) struct StartedCluster {
     pub(crate) resources: Vec<Item>,
     /// The nodes that the scheduler would fence, although they take part.
     pub(crate) fenced: BTreeSet<NodeName>,
@@ -39,17 +39,17 @@ impl Forecasts {
         Self { asked_at: Some(asked_at), answers: Vec::new() }
     }
 
-    pub(crate) fn answer(&self, question: &ForecastQuestion) -> Option<&Result<Forecast, Text>> {
+    pub(crate) fn answer(&self, question: &ForecastQuestion) -> Option<&Result<StartedCluster, Text>> {
         self.answers.iter().find(|(own, _)| own == question).map(|(_, answer)| answer)
     }
 
     pub(crate) fn add(&mut self, question: ForecastQuestion, output: PreviewOutput) {
         self.answers.truncate(KEPT_ANSWERS);
-        self.answers.insert(0, (question, Forecast::of(output)));
+        self.answers.insert(0, (question, StartedCluster::of(output)));
     }
 }
 
-impl Forecast {
+impl StartedCluster {
     fn of(mut output: PreviewOutput) -> Result<Self, Text> {
         if let Some(why) = output.failed {
             return Err(why);

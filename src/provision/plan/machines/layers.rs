@@ -7,13 +7,13 @@ use crate::provision::{Host, pool};
 
 /// A machine that needs a volume, or may.
 #[derive(Clone, Copy)]
-pub(super) struct VolumeUser<'h> {
+pub(super) struct DependentMachine<'h> {
     pub(super) name: &'h str,
     /// Its file whose backing files are unknown; `None`: it is known to need the volume.
     pub(super) unreadable: Option<&'h str>,
 }
 
-impl VolumeUser<'_> {
+impl DependentMachine<'_> {
     pub(super) fn relation(self) -> String {
         match self.unreadable {
             Some(path) => format!("{} may use it: only root can read {path}", self.name),
@@ -23,13 +23,13 @@ impl VolumeUser<'_> {
 }
 
 /// The machines that need a volume of the pool, as a disk or as a backing file.
-pub(super) fn users<'h>(host: &'h Host, volume: &str) -> impl Iterator<Item = VolumeUser<'h>> {
+pub(super) fn users<'h>(host: &'h Host, volume: &str) -> impl Iterator<Item = DependentMachine<'h>> {
     let path = format!("{}/{volume}", host.pool);
     let known = host.details.layers.iter().filter(move |layer| layer.path == path);
     let possible = host.details.unreadable_layers.iter();
     known
-        .map(|layer| VolumeUser { name: &layer.domain, unreadable: None })
-        .chain(possible.map(|layer| VolumeUser { name: &layer.domain, unreadable: Some(&layer.path) }))
+        .map(|layer| DependentMachine { name: &layer.domain, unreadable: None })
+        .chain(possible.map(|layer| DependentMachine { name: &layer.domain, unreadable: Some(&layer.path) }))
 }
 
 fn file_name(path: &str) -> &str {
@@ -72,7 +72,7 @@ impl<'a> Guest<'a> {
     }
 
     /// Another machine that needs a volume.
-    pub(super) fn other_user(&self, volume: &str) -> Option<VolumeUser<'a>> {
+    pub(super) fn other_user(&self, volume: &str) -> Option<DependentMachine<'a>> {
         users(self.host, volume).find(|user| self.domain.is_none() || user.name != self.name)
     }
 

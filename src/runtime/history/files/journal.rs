@@ -6,7 +6,7 @@ use serde::Deserialize;
 /// The fields of one entry. JSON has them in any order.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "SCREAMING_SNAKE_CASE")]
-pub(super) struct JournalEntry {
+pub(super) struct JournaldEntry {
     #[serde(rename = "__REALTIME_TIMESTAMP")]
     micros: String,
     #[serde(skip)]
@@ -18,7 +18,7 @@ pub(super) struct JournalEntry {
     message: String,
 }
 
-impl JournalEntry {
+impl JournaldEntry {
     /// Reads a line. Returns the entry that ends with it, or before it.
     pub(super) fn push(&mut self, line: &str) -> Option<Self> {
         let mut line = line.trim_start_matches("data: ").trim_start_matches('\x1e').trim_ascii().trim_end_matches(',');

@@ -6,7 +6,7 @@ use std::io::{self, BufRead as _, BufReader, Read};
 use hatui_parsers::history::{LogLine, take_time};
 use hatui_parsers::xml::MAX_DOCUMENT_BYTES;
 
-use super::journal::JournalEntry;
+use super::journal::JournaldEntry;
 use super::meter::over_limit;
 use super::xml::EmbeddedXml;
 use crate::history::{
@@ -37,7 +37,7 @@ struct TextScanner<'a> {
     block: String,
     margin: Option<WrapMargin>,
     log: LogFile,
-    journal: JournalEntry,
+    journal: JournaldEntry,
     xml: Option<EmbeddedXml>,
     announced: Announced,
     /// Whether it has lines or sections for which the rest is read too.
@@ -54,7 +54,7 @@ pub(super) fn read(content: &mut dyn Read, origin: &FileOrigin, records: &mut Re
         block: String::new(),
         margin: None,
         log: LogFile::new(origin.clone()),
-        journal: JournalEntry::default(),
+        journal: JournaldEntry::default(),
         xml: None,
         announced: if origin.name() == "date" { Announced::Date } else { Announced::Nothing },
         is_promising: origin.is_named,
@@ -162,7 +162,7 @@ impl TextScanner<'_> {
     }
 
     fn read_other_line(&mut self, line: &str, announced: Announced) {
-        if let Some(line) = self.journal.push(line).as_ref().and_then(JournalEntry::line) {
+        if let Some(line) = self.journal.push(line).as_ref().and_then(JournaldEntry::line) {
             return self.add_log_line(line, LineDamage::None);
         }
         if line.contains('<') && !line.contains("MESSAGE") {

@@ -11,12 +11,12 @@ use super::{Answered, Expect, PlanDraft, PreviewRequest, RemarkLevel, Situation,
 use crate::action::change::PreviewStep;
 use crate::action::forecast::settle::NODE_UP;
 use crate::action::remark::Remark;
-use crate::model::outage::stored::Forecast;
+use crate::model::outage::stored::StartedCluster;
 use crate::model::{Item, NodeName, Primitive, Text};
 
 /// The scheduler's answer, or why there is none.
 #[derive(Clone, Copy)]
-pub(super) struct Prospect<'a>(Result<&'a Forecast, &'a Text>);
+pub(super) struct Prospect<'a>(Result<&'a StartedCluster, &'a Text>);
 
 impl<'a> Prospect<'a> {
     /// Asks the scheduler. The promotion scores depend on where DRBD runs, so a first answer corrects that for the second.
@@ -42,7 +42,7 @@ impl<'a> Prospect<'a> {
     /// The services. A DRBD resource counts only if nothing runs on it.
     fn services(self, lineup: &Lineup<'_>) -> Vec<&'a Item> {
         let carriers: Vec<_> = lineup.cib().drbd.values().filter(|managed| !managed.dependents.is_empty()).collect();
-        let services = self.0.into_iter().flat_map(Forecast::services);
+        let services = self.0.into_iter().flat_map(StartedCluster::services);
         services.filter(|service| carriers.iter().all(|managed| managed.clone != *service.id())).collect()
     }
 
