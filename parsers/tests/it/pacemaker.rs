@@ -10,3 +10,8 @@ mod hostile;
 mod simulations;
 mod skeletons;
 mod why_output;
+
+/// The CPU time of this thread. Unlike the clock, it does not depend on the load of the machine.
+fn cpu_seconds() -> i64 {
+    rustix::time::clock_gettime(rustix::time::ClockId::ThreadCPUTime).tv_sec
+}

@@ -2,6 +2,7 @@
 
 use proptest::prelude::*;
 
+use super::cpu_seconds;
 use super::fixtures::{Fixture, all, texts};
 
 /// Fixtures of [`EXHAUSTIVE`] up to this size are tried at every offset, others at a sample.
@@ -125,11 +126,6 @@ fn a_text_with_many_equals_signs_does_not_count_as_attributes() {
         assert!(reads(&format!("<crm_mon>{before}</crm_mon>")), "{before}");
         assert!(!reads(&format!("<crm_mon>{before}{wide}</crm_mon>")), "{before}");
     }
-}
-
-/// The CPU time of this thread. Unlike the clock, it does not depend on the load of the machine.
-fn cpu_seconds() -> i64 {
-    rustix::time::clock_gettime(rustix::time::ClockId::ThreadCPUTime).tv_sec
 }
 
 #[test]

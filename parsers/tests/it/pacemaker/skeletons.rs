@@ -2,6 +2,7 @@
 
 use hatui_parsers::skeleton::{Resource, Skeleton, parse};
 
+use super::cpu_seconds;
 use super::fixtures::{crate_root, texts};
 
 fn collect_resources<'s>(resources: &'s [Resource], into: &mut Vec<&'s Resource>) {
@@ -157,7 +158,7 @@ fn the_timeouts_of_many_operations_are_found_in_one_pass() {
     let document =
         format!("<template id='t'>{operations}</template>{primitives}<primitive id='a'>{operations}</primitive>");
     let skeleton = parse(document.as_bytes()).unwrap();
-    let begin = std::time::Instant::now();
+    let begin = cpu_seconds();
     let timeouts = skeleton.timeouts();
     for resource in &skeleton.resources {
         let timeout = timeouts.of(resource);
@@ -166,7 +167,8 @@ fn the_timeouts_of_many_operations_are_found_in_one_pass() {
             assert_eq!(timeout("monitor", operation.interval.unwrap()), 7_000);
         }
     }
-    assert!(begin.elapsed().as_secs() < 10, "took {:?}", begin.elapsed());
+    let took = cpu_seconds() - begin;
+    assert!(took < 10, "took {took} s of CPU");
 }
 
 #[test]
