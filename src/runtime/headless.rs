@@ -298,8 +298,8 @@ mod tests {
         session
     }
 
-    #[tokio::test(start_paused = true)]
-    async fn a_late_beat_delays_a_check_and_a_command_but_ends_neither() {
+    /// A session whose check has begun while the heartbeats of all nodes are late.
+    async fn checking_with_late_beats() -> HeadlessSession {
         let mut session = gathered(None).await;
         tokio::time::sleep(Duration::from_secs(4)).await;
         session.send(Event::Tick);
@@ -307,17 +307,27 @@ mod tests {
         let effects = session.app.check(CheckScope::Failover);
         session.perform(effects);
         assert!(session.app.open_checks() > 0);
+        session
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn command_has_a_node_again_after_a_late_beat() {
+        let mut session = checking_with_late_beats().await;
         session.catch_up().await;
         assert!(session.app.situation().command_node(&[]).is_some());
     }
 
     #[tokio::test(start_paused = true)]
     async fn check_goes_on_after_a_late_beat() {
-        let mut session = gathered(None).await;
-        tokio::time::sleep(Duration::from_secs(4)).await;
-        session.send(Event::Tick);
-        let effects = session.app.check(CheckScope::Failover);
-        session.perform(effects);
+        let mut session = checking_with_late_beats().await;
+        // The lists of fence devices arrive before the heartbeats, so only the simulations are left.
+        while session.app.has_running_commands() {
+            if let ended @ Event::Ran { .. } = session.events.recv().await.unwrap() {
+                session.send(ended);
+            }
+        }
+        assert!(session.app.open_checks() > 0);
+
         session.wait_while(Duration::from_secs(10), |app| app.open_checks() > 0).await;
         assert_eq!(session.app.open_checks(), 0);
     }

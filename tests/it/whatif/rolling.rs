@@ -210,7 +210,7 @@ fn an_action_that_is_not_confirmed_leads_back_to_the_check() {
     press(&mut fixture.app, Key::Esc);
     assert!(matches!(fixture.app.screen_state().overlays.last(), Some(Overlay::Rolling { .. })));
     fixture.tick();
-    assert!(matches!(phase(&fixture.app), RollingPhase::Ready(_)), "asked anew: {:?}", phase(&fixture.app));
+    assert!(matches!(phase(&fixture.app), RollingPhase::Ready(_)), "asked again: {:?}", phase(&fixture.app));
 }
 
 #[test]

@@ -518,7 +518,7 @@ fn header_mode_runs_no_status_query() {
         !node.processes().iter().any(|(_, line)| line.contains("awk ") || line.contains("crm_mon -d"))
     });
     watcher.send("d");
-    assert!(watcher.nth("document", 2).text().contains("first"), "sent anew, though it is the same");
+    assert!(watcher.nth("document", 2).text().contains("first"), "an unchanged document is sent again");
 }
 
 /// Asserts that the watcher sleeps after its start, and wakes almost only for heartbeats.
