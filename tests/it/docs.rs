@@ -66,8 +66,9 @@ fn readme_quick_start_builds_without_lto() {
     assert!(read("README.md").contains("\ncargo run --locked -- demo\n"));
     let manifest: toml::Table = read("Cargo.toml").parse().unwrap();
     let profiles = &manifest["profile"];
+    assert_eq!(profiles["release"]["lto"].as_str(), Some("off"), "LTO belongs into the profile for packages");
+    assert!(profiles["release"].get("codegen-units").is_none(), "one unit would compile hatui on one core");
     for setting in ["lto", "codegen-units"] {
-        assert!(profiles["release"].get(setting).is_none(), "{setting} belongs into the profile for packages");
         assert!(profiles["dist"].get(setting).is_some(), "{setting}");
     }
 }
