@@ -1,11 +1,11 @@
 //! The page of the history: its screens, keys and mouse, on handmade logs.
 
 use std::fmt::Write;
-use std::path::Path;
 
 use hatui::app::event::{Effect, Event, Mouse};
 use hatui::app::{App, Key};
 use hatui::ui::{self, Appearance, Symbols, Theme};
+use hatui_test_harness::TempFolder;
 
 use crate::support::paint::{golden, painted, screen_text};
 use crate::support::scenes::{press, scene};
@@ -33,7 +33,7 @@ const NIGHT: &str = "9000 2 corosync[7]: [TOTEM ] A processor failed, forming ne
     30009 2 start mail ok";
 
 /// An app at 120×35 on the page, for a night with these further lines.
-fn on_page(name: &str, lines: &str) -> App {
+fn on_page(lines: &str) -> App {
     let mut log = Vec::new();
     for line in QUIET.lines().chain(lines.lines()) {
         let fields: Vec<&str> = line.trim().splitn(5, ' ').collect();
@@ -48,14 +48,12 @@ fn on_page(name: &str, lines: &str) -> App {
         log.push(format!("{at} {node} {text}\n"));
     }
     log.sort();
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("history-page-{name}-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
+    let folder = TempFolder::new("history-page");
     std::fs::write(folder.join("messages"), log.concat()).unwrap();
     let mut app = scene("two nodes with DRBD 9, healthy");
     text(&mut app);
     press(&mut app, &[Key::Char('H')]);
-    hatui::runtime::answer_history_from(&mut app, folder.clone());
-    std::fs::remove_dir_all(folder).unwrap();
+    hatui::runtime::answer_history_from(&mut app, folder.to_path_buf());
     app
 }
 
@@ -84,7 +82,7 @@ fn snapshot(name: &str, screen: &str) {
 
 #[test]
 fn a_night_has_its_lanes_incidents_and_story_at_each_size() {
-    let mut app = on_page("sizes", NIGHT);
+    let mut app = on_page(NIGHT);
     press(&mut app, &[Key::Char('j')]);
     snapshot("night-120x35", &golden(&painted(&mut app, DARK, 120, 35)));
     snapshot("night-200x60", &screen_text(&painted(&mut app, DARK, 200, 60)));
@@ -96,20 +94,20 @@ fn a_night_has_its_lanes_incidents_and_story_at_each_size() {
 
 #[test]
 fn the_logs_are_those_of_the_selected_incident() {
-    let mut app = on_page("logs", "9004 1 pacemaker-controld[9]: notice: Node ha-node-2 state is now lost");
+    let mut app = on_page("9004 1 pacemaker-controld[9]: notice: Node ha-node-2 state is now lost");
     assert_shown(&mut app, "GL", "logs: ha-node-2");
 }
 
 #[test]
 fn without_an_incident_the_logs_are_those_of_the_dc() {
-    let mut app = on_page("no-logs", "");
+    let mut app = on_page("");
     assert_shown(&mut app, "\x1bjL", "logs: ha-node-2");
     assert_shown(&mut app, "\x1bHL", "logs: ha-node-1");
 }
 
 #[test]
 fn without_incidents_the_page_tells_the_period() {
-    let mut app = on_page("quiet", "");
+    let mut app = on_page("");
     snapshot("quiet-80x24", &screen_text(&painted(&mut app, DARK, 80, 24)));
     assert_shown(&mut app, "jhlnN\nG\n", "the records have no scheduler input");
 }
@@ -125,7 +123,7 @@ fn each_of_500_incidents_and_100_services_can_be_reached() {
         }
         writeln!(lines, "{second} 1 monitor {name} not running\n{} 1 start {name} ok", second + 20).unwrap();
     }
-    let mut app = on_page("many", &lines);
+    let mut app = on_page(&lines);
     assert_shown(&mut app, "G", "500 of 500");
     snapshot("many-120x35", &text(&mut app));
     assert_shown(&mut app, "\t\tzG", "-104 of 104");
@@ -134,7 +132,7 @@ fn each_of_500_incidents_and_100_services_can_be_reached() {
 
 #[test]
 fn the_keys_select_search_and_lead_back() {
-    let mut app = on_page("keys", NIGHT);
+    let mut app = on_page(NIGHT);
     for (keys, wanted) in [
         ("", "Incident of 2025-05-02 04:20:00"),
         ("j", "Incident of 2025-05-01 22:30:00"),
@@ -154,7 +152,7 @@ fn the_keys_select_search_and_lead_back() {
 
 #[test]
 fn the_mouse_selects_in_each_panel_and_the_story_is_copied() {
-    let mut app = on_page("mouse", NIGHT);
+    let mut app = on_page(NIGHT);
     for (target, wanted) in [
         ("◆", "Incident of 2025-05-01 22:30:00"),
         ("May 02 04:20", "Incident of 2025-05-02 04:20:00"),
