@@ -1,6 +1,5 @@
 //! Problems during an action: a failed node, a changed configuration, a lost connection, a killed hatui.
 
-use std::process::Command;
 use std::time::{Duration, Instant};
 
 use super::leftovers::{constraints, running_node};
@@ -186,7 +185,7 @@ pub(super) fn killed(lab: &Lab) {
     operator.confirm();
     wait_for_slow_cibadmin(lab);
     let pid = operator.terminal.pid().to_string();
-    assert!(Command::new("kill").args(["-KILL", &pid]).status().unwrap().success());
+    assert!(hatui_test_harness::kill_command().args(["-KILL", &pid]).status().unwrap().success());
     operator.terminal.child.wait().unwrap();
     restore_cibadmin(lab);
     assert_eq!(operator.state_lines("journal.jsonl").len(), 1, "no journal entry for the constraint");

@@ -23,7 +23,7 @@ impl Daemon {
 
 impl Drop for Daemon {
     fn drop(&mut self) {
-        let _ = Command::new("kill").arg(self.0.id().to_string()).status();
+        let _ = hatui_test_harness::kill_command().arg(self.0.id().to_string()).status();
         let _ = self.0.wait();
     }
 }

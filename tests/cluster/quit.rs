@@ -1,6 +1,5 @@
 //! Nothing is left over after quitting: no process on the nodes, no ssh here, the terminal restored.
 
-use std::process::Command;
 use std::time::{Duration, Instant};
 
 use hatui_test_harness::lab::{Lab, NODES, POLL};
@@ -28,7 +27,7 @@ fn wait_no_masters(pid: u32, limit: Duration) -> Duration {
 }
 
 fn kill(signal: &str, pid: u32) {
-    assert!(Command::new("kill").args([signal, &pid.to_string()]).status().unwrap().success());
+    assert!(hatui_test_harness::kill_command().args([signal, &pid.to_string()]).status().unwrap().success());
 }
 
 pub(super) fn no_processes_after_exit(lab: &Lab) {

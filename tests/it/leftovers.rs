@@ -348,7 +348,7 @@ fn interrupted(signal: &str) -> (Option<i32>, String) {
     // A terminal that is closed sends several signals.
     let pid = program.id().to_string();
     let pids = vec![pid; if signal == "-INT" { 1 } else { 3 }];
-    assert!(Command::new("kill").arg(signal).args(pids).status().unwrap().success());
+    assert!(hatui_test_harness::kill_command().arg(signal).args(pids).status().unwrap().success());
     errors.read_to_string(&mut output).unwrap();
     program.stdout.take().unwrap().read_to_string(&mut output).unwrap();
     (program.wait().unwrap().code(), output)

@@ -19,7 +19,7 @@ fn demo(columns: u16, rows: u16, environment: &[(&str, &str)]) -> Terminal {
 }
 
 fn signal(name: &str, terminal: &Terminal) {
-    let status = Command::new("kill").args([name, &terminal.pid().to_string()]).status().unwrap();
+    let status = hatui_test_harness::kill_command().args([name, &terminal.pid().to_string()]).status().unwrap();
     assert!(status.success());
 }
 
@@ -125,7 +125,8 @@ fn events_follow_survives_ignored_sighup() {
         .unwrap();
     program.stdout.as_mut().unwrap().read_exact(&mut [0]).unwrap();
     let id = program.id().to_string();
-    let kill = |signal: &str| assert!(Command::new("kill").args([signal, &id]).status().unwrap().success());
+    let kill =
+        |signal: &str| assert!(hatui_test_harness::kill_command().args([signal, &id]).status().unwrap().success());
     for _ in 0..10 {
         kill("-HUP");
         std::thread::sleep(Duration::from_millis(100));

@@ -55,6 +55,11 @@ fn incident_of<'a>(history: &'a Value, truth: &Value) -> &'a Value {
     incident
 }
 
+/// Requires the programs that `tar` calls for the recorded reports.
+fn require_unpackers() -> bool {
+    ["bzip2", "xz"].into_iter().all(|program| hatui_test_harness::require_command(&[program, "--help"]))
+}
+
 fn unpack(home: &Home, archive: &str, without: &str) {
     assert!(
         Command::new("tar")
@@ -87,6 +92,9 @@ fn each_story_has_the_cause_and_the_downtime_that_the_driver_knows() {
 
 #[test]
 fn without_logs_the_ranges_still_hold_and_the_gap_is_said() {
+    if !require_unpackers() {
+        return;
+    }
     for (archive, truth) in REPORTS {
         let home = Home::new("history-no-logs");
         unpack(&home, archive, "*log*");
@@ -100,6 +108,9 @@ fn without_logs_the_ranges_still_hold_and_the_gap_is_said() {
 
 #[test]
 fn a_missing_node_missing_inputs_and_a_cut_archive_are_said() {
+    if !require_unpackers() {
+        return;
+    }
     for (without, gap) in
         [("ha-node-1", "no records of ha-node-1"), ("pe-warn-*", "missing scheduler inputs of ha-node-3: 4")]
     {

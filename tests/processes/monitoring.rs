@@ -73,6 +73,9 @@ fn ignored_finding_stays_visible_and_does_not_count() {
 
 #[test]
 fn node_that_hangs_gives_a_result_without_figures() {
+    if !hatui_test_harness::require_ssh() {
+        return;
+    }
     let (home, (_node, address)) = (Home::new("silent"), silent_node());
     let output = hatui(&home, &format!("check|-t|2|-H|{address}"));
     assert!(
@@ -97,7 +100,7 @@ fn file_of_metrics_is_kept_current_and_emptied_at_the_end() {
     wait_until("the answer for web", || read().contains(r#"service="web",node="ha-node-1"} 1"#));
     let first = read();
     wait_until("a second file", || read() != first);
-    assert!(Command::new("kill").arg(child.id().to_string()).status().unwrap().success());
+    assert!(hatui_test_harness::kill_command().arg(child.id().to_string()).status().unwrap().success());
     assert!(child.wait().unwrap().success());
     assert!(read().ends_with("\"} 0\n") && !read().contains("ha_cluster"), "{}", read());
     assert_eq!(std::fs::read_dir(&home.0).unwrap().count(), 1);
@@ -144,6 +147,9 @@ fn manual_lists_each_metric_and_alert() {
 /// More clusters hang than are read at a time. The last one is reached while they still do.
 #[test]
 fn clusters_that_hang_make_room_for_the_next() {
+    if !hatui_test_harness::require_ssh() {
+        return;
+    }
     let home = Home::new("fleet");
     let (node, address) = silent_node();
     let text = (0..14).fold(String::new(), |mut text, number| {

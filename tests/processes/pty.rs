@@ -49,7 +49,7 @@ fn child_of(shell: u32) -> u32 {
 }
 
 fn signal(name: &str, pid: u32) {
-    assert!(Command::new("kill").args([name, &pid.to_string()]).status().unwrap().success());
+    assert!(hatui_test_harness::kill_command().args([name, &pid.to_string()]).status().unwrap().success());
 }
 
 #[test]

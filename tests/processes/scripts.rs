@@ -297,7 +297,7 @@ fn events_print_documented_json_lines_and_follow_until_sigint() {
     BufReader::new(following.stdout.take().unwrap()).read_line(&mut first).unwrap();
     assert!(first.contains("(history, source: "), "{first}");
     assert!(following.try_wait().unwrap().is_none(), "it goes on");
-    Command::new("kill").args(["-INT", &following.id().to_string()]).status().unwrap();
+    hatui_test_harness::kill_command().args(["-INT", &following.id().to_string()]).status().unwrap();
     assert_eq!(following.wait().unwrap().code(), Some(0));
 }
 
@@ -355,6 +355,9 @@ fn plan_out_masks_a_plain_key_of_a_fence_device() {
 
 #[test]
 fn plan_out_fails_for_unreadable_machines() {
+    if !hatui_test_harness::require_ssh() {
+        return;
+    }
     let home = Home::new("provision-away");
     let (file, folder) = (home.0.join("shop.toml"), home.0.join("files"));
     let nodes = ["127.0.0.1", "127.0.0.2"].map(|address| {

@@ -255,6 +255,9 @@ async fn login_text_without_a_program_is_error_output() {
 
 #[tokio::test(start_paused = true)]
 async fn configured_connect_timeout_extends_the_deadline() {
+    if !hatui_test_harness::require_ssh() {
+        return;
+    }
     let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let port = Some(silent.local_addr().unwrap().port());
     let directory = TempFolder::new("connect-timeout");

@@ -76,6 +76,8 @@ fn assert_calls(release: &str) {
     let recorded = released(release, "calls.txt");
     let mut calls: Vec<&str> = recorded.split("$ ").skip(1).collect();
     assert!(calls.len() > 5);
+    // Without ssh, `check` cannot tell that a node is unreachable.
+    calls.retain(|call| !call.starts_with("check -H ") || hatui_test_harness::require_ssh());
     let assert_call = |call: &str| {
         let (arguments, promised) = call.split_once('\n').unwrap();
         let output = home.hatui(arguments);

@@ -91,6 +91,9 @@ mod tests {
 
     #[tokio::test]
     async fn new_keys_are_distinct_and_leave_no_file() {
+        if !hatui_test_harness::require_ssh() {
+            return;
+        }
         let directory = TempFolder::new("fresh");
         let names = ["a".to_owned(), "b".to_owned()];
         let home = directory.join("home");

@@ -21,7 +21,7 @@ mod seeds;
 pub mod terminal;
 
 pub use folder::{TempFolder, write_executable};
-pub use require::{may_skip, require, require_command, require_file, require_pacemaker_2_1_5};
+pub use require::{may_skip, require, require_command, require_file, require_pacemaker_2_1_5, require_ssh};
 pub use seeds::{case_count, first_seed, seeds};
 
 /// The root of the repository.
@@ -34,4 +34,11 @@ pub fn wait_until(what: &str, mut is_so: impl FnMut() -> bool) {
         assert!(start.elapsed().as_secs() < 90, "timeout: {what}");
         std::thread::sleep(std::time::Duration::from_millis(100));
     }
+}
+
+/// The `kill` of the shell. The program of that name is in a package that small systems lack.
+pub fn kill_command() -> std::process::Command {
+    let mut command = std::process::Command::new("sh");
+    command.args(["-c", r#"kill "$@""#, "kill"]);
+    command
 }

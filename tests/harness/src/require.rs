@@ -31,6 +31,11 @@ pub fn require_command(argv: &[&str]) -> bool {
     require(succeeds, &format!("`{}` to succeed", argv.join(" ")))
 }
 
+/// Requires the OpenSSH client: `ssh` and `ssh-keygen`.
+pub fn require_ssh() -> bool {
+    require_command(&["ssh", "-V"])
+}
+
 /// Requires the Pacemaker whose scheduler the simulator copies.
 pub fn require_pacemaker_2_1_5() -> bool {
     let version = Command::new("crm_simulate").arg("--version").output();

@@ -314,6 +314,9 @@ fn began(truth: &Value) -> i64 {
 
 #[test]
 fn no_part_of_a_real_report_gives_a_wrong_cause_or_figure() {
+    if !super::require_unpackers() {
+        return;
+    }
     let home = Home::new("history-partial-lab");
     let mut rng = Rng::new(first_seed() + 1);
     let mut violations = Vec::new();

@@ -98,7 +98,7 @@ impl Sshd {
 
     pub(crate) fn signal(&self, signal: &str) {
         let pids = self.processes().into_iter().map(|(pid, _)| pid.to_string());
-        let _ = Command::new("kill").arg(signal).args(pids).stderr(Stdio::null()).status();
+        let _ = hatui_test_harness::kill_command().arg(signal).args(pids).stderr(Stdio::null()).status();
     }
 
     pub(crate) fn signal_daemon(&self, signal: &str) {
@@ -109,7 +109,7 @@ impl Sshd {
     pub(crate) fn break_connections(&self) {
         let sessions =
             self.processes().into_iter().filter(|(pid, line)| *pid != self.daemon.id() && line.starts_with("sshd"));
-        let _ = Command::new("kill").arg("-KILL").args(sessions.map(|(pid, _)| pid.to_string())).status();
+        let _ = hatui_test_harness::kill_command().arg("-KILL").args(sessions.map(|(pid, _)| pid.to_string())).status();
     }
 
     /// The running programs that were started over this sshd, also orphaned ones.

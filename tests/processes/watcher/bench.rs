@@ -297,7 +297,10 @@ fn processes(dir: &Path) -> Vec<(u32, String)> {
 }
 
 pub(crate) fn kill(pid: u32, signal: &str) {
-    let _ = Command::new("kill").args([&format!("-{signal}"), &pid.to_string()]).stderr(Stdio::null()).status();
+    let _ = hatui_test_harness::kill_command()
+        .args([&format!("-{signal}"), &pid.to_string()])
+        .stderr(Stdio::null())
+        .status();
 }
 
 #[derive(Clone, Debug)]
