@@ -26,6 +26,8 @@ mod release_0_2_items;
 mod release_0_2_types;
 mod release_0_3_items;
 mod release_0_3_types;
+mod release_0_4_items;
+mod release_0_4_types;
 mod report_items;
 mod runtime_items;
 mod sim_items;

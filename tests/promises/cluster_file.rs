@@ -18,7 +18,7 @@ fn file() -> String {
 }
 
 /// A libvirt host that has none of the machines yet.
-fn empty_host(spec: &Spec) -> Facts {
+pub(crate) fn empty_host(spec: &Spec) -> Facts {
     let hosts = vec![Probe::Read(Box::new(expected_host(spec)))];
     let fresh = NewKeys { logins: vec!["ssh-ed25519 AAAA admin@desk".to_owned()], ..NewKeys::default() };
     Facts { hosts, fresh, nodes: vec![Probe::Absent; spec.nodes.len()], ..Facts::default() }

@@ -11,6 +11,7 @@ mod command_line;
 mod edits;
 mod observations;
 mod screen;
+mod services;
 mod stored;
 mod surface;
 
@@ -21,6 +22,7 @@ use hatui_test_harness::TempFolder;
 
 use serde_json::Value;
 
+const RELEASE_0_4: &str = "e616241";
 const RELEASE_0_3: &str = "a49fdaa";
 const RELEASE_0_2: &str = "dd2e9a8";
 const RELEASE_0_1: &str = "0473c7f";

@@ -14,7 +14,9 @@ use hatui::runtime::state::StateDir;
 use hatui::wire::{Argv, Exit, NodeKey, Stamp};
 use serde_json::{Value, json};
 
-use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, released, released_path, shape};
+use crate::{
+    EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, released, released_path, shape,
+};
 
 const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
 
@@ -49,11 +51,15 @@ fn records(release: &str, name: &str) -> Vec<Value> {
 
 #[test]
 fn times_of_the_releases_open_whole() {
-    for (release, replaced) in [(RELEASE_0_1, 0), (RELEASE_0_2, 0), (RELEASE_0_3, 2)] {
+    for (release, replaced) in
+        [(RELEASE_0_1, &[0][..]), (RELEASE_0_2, &[0]), (RELEASE_0_3, &[2]), (RELEASE_0_4, &[8, 5, 0])]
+    {
         let (_home, state) = state_of(release, "times");
         let mut expected = records(release, "times.jsonl");
-        // The next line replaces this one.
-        expected.remove(replaced);
+        // The next line replaces each of these.
+        for line in replaced {
+            expected.remove(*line);
+        }
         assert_eq!(json!(read(&state).1), json!(expected));
     }
 }
@@ -78,7 +84,7 @@ fn times_of_the_earlier_release_open_whole() {
 
 #[test]
 fn journals_open_whole_and_their_entries_can_be_removed() {
-    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3] {
+    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4] {
         let (home, state) = state_of(release, "journal");
         let stored = records(release, "journal.jsonl");
         let entries = read(&state).0;
@@ -90,7 +96,7 @@ fn journals_open_whole_and_their_entries_can_be_removed() {
 
 #[test]
 fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
-    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3] {
+    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4] {
         let (home, state) = state_of(release, "audit");
         let audit = Audit {
             at: Stamp::from_secs(1_800_000_000),
@@ -154,6 +160,7 @@ fn cluster_files_open_whole() {
         (RELEASE_0_1, "adopted.toml"),
         (RELEASE_0_2, "init.toml"),
         (RELEASE_0_3, "init.toml"),
+        (RELEASE_0_4, "init.toml"),
     ] {
         let text = released(release, name);
         let draft = Draft::parse(&text).unwrap();

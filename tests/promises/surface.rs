@@ -6,11 +6,11 @@ use clap::CommandFactory as _;
 use regex::Regex;
 use serde_json::Value;
 
-use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, released, shape};
+use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, released, shape};
 
 /// The lines of all releases, because each release lists only what it has added.
 fn whole_list(name: &str) -> String {
-    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3].map(|release| released(release, name)).concat()
+    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4].map(|release| released(release, name)).concat()
 }
 
 /// Adds a line for a command, each spelling of its options and each of their values, and does the same for its subcommands.
@@ -103,6 +103,11 @@ fn assert_calls(release: &str) {
 }
 
 #[test]
+fn calls_of_release_0_4_keep_their_exit_codes_and_json_keys() {
+    assert_calls(RELEASE_0_4);
+}
+
+#[test]
 fn calls_of_release_0_3_keep_their_exit_codes_and_json_keys() {
     assert_calls(RELEASE_0_3);
 }
@@ -156,6 +161,8 @@ fn every_json_document_has_its_version() {
         ("what-if link-down 0 --json --demo two-nodes", "hatui-what-if"),
         ("plan resource cleanup --json --demo two-nodes", "hatui_plan"),
         ("config --json --demo two-nodes", "hatui_config"),
+        ("agents --json --demo two-nodes", "hatui_agents"),
+        ("undo --list --json --demo two-nodes", "hatui_changes"),
         ("provision plan --json", "hatui_provision"),
     ] {
         let stdout = home.hatui(arguments).stdout;

@@ -1,0 +1,54 @@
+//! The services that release 0.4.0 set up keep their keys, their files, their resources and the places of their data.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use hatui::provision::draft::Draft;
+use hatui::provision::{Input, Job, MachineId, Spec, plan, spec};
+use regex::Regex;
+
+use crate::cluster_file::empty_host;
+use crate::{RELEASE_0_4, released};
+
+fn file() -> String {
+    released(RELEASE_0_4, "cluster.toml")
+}
+
+#[test]
+fn cluster_file_with_each_key_of_a_service_opens_whole() {
+    assert_eq!(Draft::parse(&file()).unwrap().text().parse::<toml::Table>(), file().parse::<toml::Table>());
+    let whole = spec::Spec::parse(&file()).unwrap();
+    for key in ["kind", "clients", "password", "data", "data-from"] {
+        let without = Regex::new(&format!("(?m)^{key} = .*$")).unwrap().replace(&file(), "").into_owned();
+        assert!(!spec::Spec::parse(&without).is_ok_and(|spec| spec == whole), "{key}");
+    }
+}
+
+/// The paths on a volume, and the ids of the resources.
+fn names(text: &str) -> BTreeSet<String> {
+    let name = Regex::new(r#"/srv/[\w/.-]+|<(primitive|group|clone) id="[^"]+""#).unwrap();
+    name.find_iter(text).map(|found| found.as_str().to_owned()).collect()
+}
+
+#[test]
+fn services_keep_their_files_resources_and_directories() {
+    let spec = Spec::parse(&file()).unwrap();
+    let mut facts = empty_host(&spec);
+    let passwords =
+        spec::Spec::parse(&file()).unwrap().volumes.into_iter().filter_map(|volume| volume.service.password);
+    facts.secrets.extend(passwords.map(|password| (password, "0".repeat(64))));
+    let plan = plan(&spec, &facts);
+    let mut written = BTreeMap::new();
+    for step in plan.steps.iter().filter(|step| step.place == MachineId::Node(0)) {
+        if let Job::Write { path, content: Input::Text(text), .. } = &step.job {
+            written.insert(path.as_str(), text);
+        }
+    }
+
+    let promised: BTreeMap<String, String> =
+        serde_json::from_str(&released(RELEASE_0_4, "service-files.json")).unwrap();
+    assert!(promised.len() > 10);
+    for (path, text) in &promised {
+        let present = written.get(path.as_str()).unwrap_or_else(|| panic!("{path} is gone: {:?}", plan.checks));
+        assert!(names(text).is_subset(&names(present)), "{path}:\n{present}");
+    }
+}
