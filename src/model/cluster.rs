@@ -10,6 +10,7 @@ use super::cluster_state::host_names;
 use super::drbd::replication_history::ReplicationHistory;
 use super::drbd::traffic::Meters;
 use super::event_log::history;
+use super::event_log::memberships::Memberships;
 use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern, Verdict};
 use super::outage::planned_stop::{Audience, PlannedStop};
 use super::outage::stored::{Forecasts, StoredReport};
@@ -74,6 +75,7 @@ pub struct Cluster {
     /// When a short DC change that was reverted was last ignored.
     dc_returned: Option<Stamp>,
     log: EventLog,
+    memberships: Memberships,
     /// Whether the log already contains the history.
     history_loaded: bool,
     readiness: Readiness,
@@ -247,6 +249,11 @@ impl Cluster {
     /// The event log.
     pub fn log(&self) -> &EventLog {
         &self.log
+    }
+
+    /// When a node was last seen to join the cluster.
+    pub(super) fn last_join(&self, node: &NodeName) -> Option<Stamp> {
+        self.memberships.last_join(node)
     }
 
     /// Whether Pacemaker is known to run on no node: it is stopped, or not installed.
@@ -451,6 +458,11 @@ impl Cluster {
         self.load_history(now);
         let current = self.best_facts(now);
         if current != self.current_facts {
+            self.memberships.note_joins(&self.state.nodes, now);
+            for node in self.state.status.iter().flat_map(|status| self.memberships.with_known_fencing(status)) {
+                let key = FactKey::Fencing(node);
+                self.current_facts.extend(current.get(&key).map(|known| (key, known.clone())));
+            }
             let parts = self.state.status.iter().flat_map(|status| status.primitives());
             let twice = parts.filter(|part| !self.state.active_twice(part).is_empty());
             let twice: BTreeSet<ResourceId> = twice.map(|part| part.id.clone()).collect();

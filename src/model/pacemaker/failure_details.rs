@@ -99,8 +99,7 @@ impl Cluster {
 
     fn was_member_after(&self, node: &NodeName, at: Stamp) -> bool {
         let last_operation = self.failure_details.operations.last.get(node);
-        let mut later = self.log().newest_first().take_while(|event| event.at > at);
         last_operation.is_some_and(|second| self.by_clock_of(node, *second) > at)
-            || later.any(|event| event.subject == node.as_str() && event.words == "online")
+            || self.last_join(node).is_some_and(|joined| joined > at)
     }
 }
