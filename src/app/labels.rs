@@ -105,14 +105,16 @@ pub(crate) fn drbd_role_tone(role: &DrbdRole) -> Tone {
     }
 }
 
-/// The tone of a DRBD disk state.
-pub(crate) fn disk_tone(disk: &DiskState) -> Tone {
-    match disk {
-        DiskState::UpToDate => Tone::Good,
-        DiskState::Diskless | DiskState::Failed => Tone::Bad,
-        DiskState::DUnknown => Tone::Dim,
-        _ => Tone::Warn,
-    }
+/// The disk state of a copy, with its tone. Without a connection, `UpToDate` does not mean that it is the newest copy.
+pub(crate) fn copy_state(replica: &ReplicaSet, copy: &VolumeCopy) -> (Tone, String) {
+    let tone = match &copy.disk {
+        Some(DiskState::UpToDate) if !replica.may_be_old(&copy.node) => Tone::Good,
+        Some(DiskState::Diskless) if copy.client => Tone::Dim,
+        Some(DiskState::Diskless | DiskState::Failed) => Tone::Bad,
+        Some(DiskState::DUnknown) | None => Tone::Dim,
+        Some(_) => Tone::Warn,
+    };
+    (tone, copy.disk.as_ref().map_or("unknown", DiskState::word).to_owned())
 }
 
 /// Explains a DRBD disk state.

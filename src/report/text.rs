@@ -237,7 +237,7 @@ fn copies(replica: &ReplicaSet, volume: &ReplicaVolume, page: &mut PageBuilder) 
         let role = replica.roles.get(&copy.node).map_or("role unknown", |role| role.word());
         let disk = copy.disk.as_ref().map_or("disk unknown", |disk| disk.word());
         let note = if copy.self_reported || copy.disk.is_none() { "" } else { "(reported by a peer)" };
-        row(&[copy.node.as_str(), role], copy.disk.as_ref().map_or(Tone::Dim, labels::disk_tone), disk, &[note])
+        row(&[copy.node.as_str(), role], labels::copy_state(replica, copy).0, disk, &[note])
     });
     page.table(4, rows.collect());
 }

@@ -166,6 +166,19 @@ fn text_has_colours_only_on_a_terminal_that_wants_them() {
 }
 
 #[test]
+fn copy_that_may_be_old_is_not_green() {
+    let [in_sync, split] = ["two-nodes", "split-brain"].map(|scenario| {
+        let mut terminal = shell(&format!("hatui --demo {scenario} status --theme 16"));
+        terminal.wait_for_exit(40);
+        let output = String::from_utf8_lossy(&terminal.bytes()).into_owned();
+        let row = output.lines().find(|line| line.contains("ha-node-2") && line.contains("Secondary")).unwrap();
+        row.split_once("Secondary").unwrap().1.to_owned()
+    });
+    assert!(in_sync.contains("UpToDate") && split.contains("UpToDate"), "{in_sync:?} {split:?}");
+    assert_ne!(in_sync, split);
+}
+
+#[test]
 fn mistyped_subject_of_ignore_gets_a_note_only_on_a_terminal() {
     let check = "hatui check --demo split-brain --ignore drbd-split-brain:stroe";
     let mut piped = shell(&format!("{check} 2>&1 | cat"));

@@ -1,7 +1,7 @@
 //! Replication: DRBD copies, resyncs and connections.
 
 use super::{folded, widest};
-use crate::app::{Line, Subject, Tone, units};
+use crate::app::{Line, Subject, Tone, labels, units};
 use crate::model::{
     ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, Resync,
     VolumeCopy,
@@ -108,15 +108,17 @@ fn copy(
     let (tone, sign, word) = match &copy.disk {
         None => (Tone::Warn, symbols::UNKNOWN, "unknown"),
         Some(disk) if is_silent => (Tone::Warn, symbols::UNKNOWN, disk.word()),
-        Some(DiskState::Diskless) if copy.client => (Tone::Dim, symbols::INACTIVE, "Diskless"),
+        Some(disk @ (DiskState::Attaching | DiskState::Detaching | DiskState::Negotiating)) => {
+            (Tone::Accent, symbols::MOVING, disk.word())
+        }
+        Some(disk @ (DiskState::DUnknown | DiskState::Other(_))) => (Tone::Warn, symbols::UNKNOWN, disk.word()),
         Some(disk) => {
-            let (tone, sign) = match disk {
-                DiskState::UpToDate if replica.may_be_old(&copy.node) => (Tone::Warn, symbols::WARN),
-                DiskState::UpToDate => (Tone::Good, symbols::GOOD),
-                DiskState::Diskless | DiskState::Failed => (Tone::Bad, symbols::BAD),
-                DiskState::Attaching | DiskState::Detaching | DiskState::Negotiating => (Tone::Accent, symbols::MOVING),
-                DiskState::DUnknown | DiskState::Other(_) => (Tone::Warn, symbols::UNKNOWN),
-                _ => (Tone::Warn, symbols::WARN),
+            let (tone, _) = labels::copy_state(replica, copy);
+            let sign = match tone {
+                Tone::Good => symbols::GOOD,
+                Tone::Bad => symbols::BAD,
+                Tone::Dim => symbols::INACTIVE,
+                _ => symbols::WARN,
             };
             (tone, sign, disk.word())
         }

@@ -52,15 +52,10 @@ fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeN
     let is_current = !scene.app.is_lost(node);
     // Of several volumes, the first that is not UpToDate.
     let copy = replica.copies_on(node).min_by_key(|copy| copy.is_good());
-    let (mut disk_tone, disk) =
-        labels::state(copy.and_then(|copy| copy.disk.as_ref()).filter(|_| is_current), labels::disk_tone, |disk| {
-            disk.word()
-        });
-    if copy.is_some_and(|copy| copy.client) {
-        disk_tone = Tone::Dim;
-    } else if disk_tone == Tone::Good && replica.may_be_old(node) {
-        disk_tone = Tone::Warn;
-    }
+    let (disk_tone, disk) = match copy.filter(|_| is_current) {
+        Some(copy) => labels::copy_state(replica, copy),
+        None => (Tone::Dim, "unknown".to_owned()),
+    };
     let role = replica.roles.get(node).filter(|_| is_current);
     let (role_tone, role) = labels::state(role, labels::drbd_role_tone, |role| role.word());
     let is_primary = is_current && replica.is_primary(node);

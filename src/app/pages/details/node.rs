@@ -5,8 +5,8 @@ use crate::app::clock::span;
 use crate::app::labels::{self, or_unknown, yes_no};
 use crate::app::units;
 use crate::model::{
-    DiskState, DrbdMode, DrbdRole, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Health, LinkState,
-    NodeConnection, NodeKind, NodeName, NodeRow, NodeState, PacemakerStatus, ResourceId, View,
+    DrbdMode, DrbdRole, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Health, LinkState, NodeConnection, NodeKind,
+    NodeName, NodeRow, NodeState, PacemakerStatus, ResourceId, View,
 };
 
 /// Writes the details of a node.
@@ -238,7 +238,7 @@ fn copies(context: &PageContext<'_>, name: &NodeName, page: &mut PageBuilder) {
                 rows.push(vec![
                     (Tone::Plain, format!("{}/{}", replica.name, volume.number)),
                     labels::state(role, labels::drbd_role_tone, DrbdRole::word),
-                    labels::state(copy.disk.as_ref(), labels::disk_tone, DiskState::word),
+                    labels::copy_state(replica, copy),
                     (Tone::Dim, word.to_owned()),
                 ]);
             }

@@ -6,7 +6,7 @@ use core::time::Duration;
 use super::{Line, PageBuilder, PageContext, Tone, finding_line, reported_by_nodes};
 use crate::app::pages::builder::{columns, padded};
 use crate::app::{Subject, labels, units};
-use crate::model::{ConnectionState, DiskState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume};
+use crate::model::{ConnectionState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume};
 
 mod configuration;
 mod connections;
@@ -65,7 +65,7 @@ fn focus(context: &PageContext<'_>, replica: &ReplicaSet, part: &Subject, page: 
     match part {
         Subject::Copy(_, number, node) => match volume(number).and_then(|row| row.copy(node)) {
             Some(copy) => {
-                let (tone, word) = labels::state(copy.disk.as_ref(), labels::disk_tone, DiskState::word);
+                let (tone, word) = labels::copy_state(replica, copy);
                 page.put(Line::plain(format!("copy on {node}: ")).and(tone, word));
                 page.note(volumes::explain_copy(replica, copy));
                 page.note(if copy.self_reported {

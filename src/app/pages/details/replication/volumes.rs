@@ -125,12 +125,7 @@ fn is_from_peer(copy: &VolumeCopy) -> bool {
 /// The state of a copy; `None`: there is none.
 fn cell(replica: &ReplicaSet, copy: Option<&VolumeCopy>) -> (Tone, String) {
     let Some(copy) = copy else { return (Tone::Dim, "none".to_owned()) };
-    let (tone, word) = labels::state(copy.disk.as_ref(), labels::disk_tone, DiskState::word);
-    let tone = match &copy.disk {
-        Some(DiskState::Diskless) if copy.client => Tone::Dim,
-        Some(DiskState::UpToDate) if replica.may_be_old(&copy.node) => Tone::Warn,
-        _ => tone,
-    };
+    let (tone, word) = labels::copy_state(replica, copy);
     (tone, cut(&word, MAX_COLUMN_WIDTH - 1).into_owned() + if is_from_peer(copy) { "*" } else { "" })
 }
 
