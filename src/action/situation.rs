@@ -362,10 +362,9 @@ impl<'a> Situation<'a> {
 
     /// The primitive that manages a DRBD resource. If the assignment is unknown, any DRBD primitive.
     pub(super) fn manager_of(&self, name: &DrbdName) -> Option<&'a ResourceId> {
-        let managers = self.primitives().filter(|primitive| is_drbd(primitive));
-        let manages_it =
-            |primitive: &&Primitive| self.replica_of(primitive).is_none_or(|replica| replica.name == *name);
-        managers.filter(manages_it).map(|primitive| &primitive.id).next()
+        let agents = self.cluster.volume_agents();
+        let agent = agents.possible_agent_of(name)?;
+        self.primitives().map(|primitive| &primitive.id).find(|id| *id == agent)
     }
 
     /// All primitives, each instance once.
@@ -377,29 +376,10 @@ impl<'a> Situation<'a> {
         all.into_iter()
     }
 
-    /// The DRBD resource of a primitive: by name, else if there is only one of each, else by the node that is Primary.
-    /// `None`: unknown.
+    /// The DRBD resource of a primitive; `None`: unknown.
     pub fn replica_of(&self, primitive: &Primitive) -> Option<&'a ReplicaSet> {
-        let replicas = &self.cluster.state().replicas;
-        if !is_drbd(primitive) {
-            return None;
-        }
-        let configured = self.cluster.readiness().rules().and_then(|rules| rules.drbd_resources.get(&primitive.id));
-        if let Some(name) = configured {
-            return self.replica(name);
-        }
-        if let Some(same) = replicas.iter().find(|replica| replica.name.as_str() == primitive.id.as_str()) {
-            return Some(same);
-        }
-        let agents: BTreeSet<&ResourceId> =
-            self.primitives().filter(|other| is_drbd(other)).map(|other| &other.id).collect();
-        if let ([only], 1) = (replicas.as_slice(), agents.len()) {
-            return Some(only);
-        }
-        let promoted = self.primitives().find(|other| other.id == primitive.id && other.role == Role::Promoted);
-        let node = promoted?.on.first()?;
-        let mut here = replicas.iter().filter(|replica| replica.is_primary(node));
-        here.next().filter(|_| here.next().is_none())
+        let agents = is_drbd(primitive).then(|| self.cluster.volume_agents())?;
+        self.replica(agents.volume_of(&primitive.id)?)
     }
 
     /// A DRBD resource by its name.

@@ -2,6 +2,7 @@
 
 mod previews;
 mod verdicts;
+mod volumes;
 
 use std::time::Duration;
 

@@ -7,8 +7,8 @@ use crate::action::{ActionTarget, DrbdTask, Expect, ExpectResult, FenceAction, S
 use crate::app::command::Command;
 use crate::app::{App, Subject};
 use crate::model::{
-    DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, Primitive,
-    ReplicaVolume, ResourceId, Role,
+    DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, ReplicaVolume,
+    ResourceId, Role,
 };
 
 /// An entry in a menu of actions.
@@ -98,15 +98,16 @@ impl App {
         }
     }
 
-    /// The promotable clone that manages a DRBD resource: the one that contains its name, else the only one.
+    /// The promotable clone that manages a DRBD resource.
     fn clone_of(&self, name: &DrbdName) -> Option<&Item> {
+        let agents = self.cluster().volume_agents();
+        let agent = agents.agent_of(name)?;
         let resources = &self.cluster().state().status.as_deref()?.resources;
-        let drbd = |item: &&Item| {
-            item.is_promotable() && any_primitive(item, |primitive| primitive.agent == "ocf:linbit:drbd")
-        };
-        let all: Vec<&Item> = resources.iter().filter(drbd).collect();
-        let named = all.iter().find(|item| any_primitive(item, |primitive| primitive.id.as_str() == name.as_str()));
-        named.or_else(|| all.first().filter(|_| all.len() == 1)).copied()
+        resources.iter().find(|item| item.is_promotable() && item.primitives().any(|part| part.id == *agent))
+    }
+
+    fn is_managed(&self, name: &DrbdName) -> bool {
+        self.cluster().state().status.is_some() && self.cluster().volume_agents().possible_agent_of(name).is_some()
     }
 
     fn failover_offers(&self, subject: &Subject, status: &PacemakerStatus) -> Vec<Offer> {
@@ -135,7 +136,7 @@ impl App {
             offers.retain(|offer| matches!(&offer.intent, Intent::Move { to, .. } if to == target_node));
         }
         if let (true, Subject::Copy(name, _, node)) = (offers.is_empty(), subject)
-            && self.clone_of(name).is_none()
+            && !self.is_managed(name)
         {
             let intent = Intent::Drbd { resource: name.clone(), node: node.clone(), task: DrbdTask::Primary };
             let doc = "DRBD only: not managed by Pacemaker";
@@ -298,7 +299,7 @@ impl App {
         };
         let nodes: BTreeSet<&NodeName> =
             replica.volumes.iter().flat_map(|row| &row.copies).map(|copy| &copy.node).collect();
-        let managed = self.clone_of(name).is_some();
+        let managed = self.is_managed(name);
         let paused = replica.resyncs().any(|resync| resync.state.is_paused());
         let resyncing = replica.resyncs().next().is_some();
         let standalone = replica.ties.iter().any(DrbdConnection::is_standalone);
@@ -344,11 +345,6 @@ impl App {
 }
 
 /// Whether a primitive of the resource matches the predicate.
-fn any_primitive(item: &Item, predicate: impl Fn(&Primitive) -> bool) -> bool {
-    let mut found = false;
-    item.each_primitive(&mut |primitive| found |= predicate(primitive));
-    found
-}
 
 /// Moves to each member where the resource does not run, or is not promoted.
 fn move_offers(root: &Item, status: &PacemakerStatus) -> Vec<Offer> {

@@ -40,7 +40,7 @@ impl Cluster {
 
     fn stranded(&self, status: &PacemakerStatus, clone: &Item, now: Stamp) -> Option<StrandedVolume> {
         let agent = &clone.primitives().find(|part| part.is_drbd() && clone.is_promotable())?.id;
-        let name = self.drbd_name_of(status, agent);
+        let name = self.volume_agents().volume_of(agent).cloned().unwrap_or_else(|| DrbdName::new(agent));
         let replica = self.state().replicas.iter().find(|replica| replica.name == name);
         let mut volume = StrandedVolume {
             name,
@@ -73,16 +73,6 @@ impl Cluster {
             clone.primitives().any(|part| part.on.contains(&copy.node)) && self.seems_current(&volume, copy, replica)
         });
         (!is_served && !has_current && !volume.absent.is_empty()).then_some(volume)
-    }
-
-    /// Without the configuration, the only agent manages the only resource.
-    fn drbd_name_of(&self, status: &PacemakerStatus, agent: &ResourceId) -> DrbdName {
-        let configured = self.readiness().rules().and_then(|rules| rules.drbd_resources.get(agent));
-        match (configured, self.state().replicas.as_slice()) {
-            (Some(name), _) => name.clone(),
-            (None, [only]) if status.primitives().all(|part| !part.is_drbd() || part.id == *agent) => only.name.clone(),
-            (None, _) => DrbdName::new(agent),
-        }
     }
 
     /// Whether nothing shows that a running copy has missed writes. Without fencing, also an old one reports UpToDate.

@@ -161,7 +161,8 @@ fn how_to_bring_up(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeN
         };
     }
 
-    let agent = context.primitives().find(|part| part.is_drbd() && context.cluster.is_agent_of(&part.id, name));
+    let agents = context.cluster.volume_agents();
+    let agent = context.primitives().find(|part| agents.agent_of(name) == Some(&part.id));
     let is_connected = context.state.node(node).is_some_and(|row| row.sight.is_fresh());
     match (outage, agent) {
         (None, _) if is_connected => fix![format!("on {node}: "), argv!["drbdadm", "status", name]],

@@ -93,10 +93,9 @@ pub(super) fn promoted_by_hand(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 /// Whether Pacemaker decides the role of a DRBD resource, and is at rest with it unpromoted or stopped on this node.
 fn is_unpromoted(context: &RuleContext<'_>, name: &DrbdName, node: &NodeName) -> bool {
     let clones = context.status().into_iter().flat_map(|status| &status.resources).filter(|item| item.is_promotable());
-    let mut instances = clones
-        .flat_map(Item::primitives)
-        .filter(|part| part.is_drbd() && context.cluster.is_agent_of(&part.id, name))
-        .peekable();
+    let agents = context.cluster.volume_agents();
+    let mut instances =
+        clones.flat_map(Item::primitives).filter(|part| agents.agent_of(name) == Some(&part.id)).peekable();
     context.status_is_fresh()
         && matches!(context.node_state(node), NodeState::Online | NodeState::Standby)
         && instances.peek().is_some()

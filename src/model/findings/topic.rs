@@ -117,14 +117,8 @@ impl Cluster {
     /// Whether a subject is this resource, or the DRBD resource or Remote node that it manages.
     pub(crate) fn concerns(&self, subject: &Topic, resource: &ResourceId) -> bool {
         subject.resource() == Some(resource)
-            || subject.drbd().is_some_and(|name| self.is_agent_of(resource, name))
+            || subject.drbd().is_some_and(|name| self.volume_agents().agent_of(name) == Some(resource))
             || subject.node().is_some_and(|node| node.as_str() == resource.as_str())
-    }
-
-    /// Whether a resource manages this DRBD resource. Without the configuration, equal names decide.
-    pub(crate) fn is_agent_of(&self, resource: &ResourceId, name: &DrbdName) -> bool {
-        let configured = self.readiness().rules().and_then(|rules| rules.drbd_resources.get(resource));
-        configured.map_or(resource.as_str(), DrbdName::as_str) == name.as_str()
     }
 }
 

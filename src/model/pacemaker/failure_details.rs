@@ -75,11 +75,12 @@ impl Cluster {
     /// The failure after which the agent of a DRBD resource does not run on a node.
     pub(in crate::model) fn failed_drbd_start(&self, name: &DrbdName, node: &NodeName) -> Option<&Failure> {
         let status = self.state().status.as_deref()?;
+        let agents = self.volume_agents();
         let mut all = status.failures.iter().chain(&status.failed_probes);
         all.find(|failure| {
             failure.node == *node
                 && failure.interval_ms == Some(0)
-                && self.is_agent_of(&failure.resource, name)
+                && agents.agent_of(name) == Some(&failure.resource)
                 && !status.primitives().any(|part| failure.is_of(&part.id) && part.on.contains(node))
         })
     }

@@ -33,7 +33,8 @@ pub(super) fn write(
     };
     focus(context, replica, part, page);
     let findings = context.cluster.findings_about(|subject| {
-        subject.drbd() == Some(name) || subject.resource().is_some_and(|id| context.cluster.is_agent_of(id, name))
+        subject.drbd() == Some(name)
+            || subject.resource().is_some_and(|id| context.cluster.volume_agents().agent_of(name) == Some(id))
     });
     for finding in &findings {
         page.item(0, finding_line(context, finding));
