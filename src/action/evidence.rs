@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::situation::Situation;
 use crate::model::outage::downtime::TimeRange;
-use crate::model::{DrbdRole, FenceEvent, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task};
+use crate::model::{CompletedOperation, DrbdRole, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task};
 use crate::wire::Stamp;
 
 /// The longest interval between two reports of a node: that of the heartbeats.
@@ -23,18 +23,30 @@ const DETECTION_DELAY: Duration = Duration::from_secs(30);
 /// The resolution of the cluster's history.
 const SECOND: Duration = Duration::from_secs(1);
 
-/// The last report of a node to hatui; `None`: the node is not monitored.
-pub(super) fn last_report(situation: Situation<'_>, node: &NodeName) -> Option<Stamp> {
-    situation.cluster.views().values().find(|view| view.name() == Some(node))?.last_update()
+/// The last report of any of these nodes to hatui.
+pub(super) fn last_report(situation: Situation<'_>, nodes: &BTreeSet<NodeName>) -> Option<Stamp> {
+    nodes.iter().filter_map(|node| situation.cluster.last_report(node)).max()
+}
+
+/// The operations of a part of a service that the nodes have reported.
+fn operations_of<'a>(situation: Situation<'a>, id: &ResourceId) -> impl Iterator<Item = &'a CompletedOperation> {
+    let all = situation.status().into_iter().flat_map(|status| &status.operations);
+    all.filter(move |operation| operation.resource.without_instance() == id.as_str())
+}
+
+fn begin_of(operation: &CompletedOperation, situation: Situation<'_>) -> Stamp {
+    situation.cluster.by_clock_of(&operation.node, operation.began_epoch)
 }
 
 /// When the resources on lost nodes went down: after the last report. The status at `at` was the first to show the loss.
 pub(super) fn loss_time(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at: Stamp) -> TimeRange {
-    let token = situation.cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max();
+    let cluster = situation.cluster;
+    let token = cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max();
+    let noticed = nodes.iter().filter_map(|node| cluster.unlisted_since(node, situation.now)).fold(at, Stamp::min);
     // Corosync waits for the token, then 1.2 times as long for consensus.
-    let earliest = at.before(token.map_or(DETECTION_DELAY, |token| token * 11 / 5 + ELECTION_DELAY));
-    match nodes.iter().filter_map(|node| last_report(situation, node)).max() {
-        Some(report) if report >= earliest => TimeRange::between(report.min(at), at.min(report + REPORT_INTERVAL)),
+    let earliest = noticed.before(token.map_or(DETECTION_DELAY, |token| token * 11 / 5 + ELECTION_DELAY));
+    match last_report(situation, nodes) {
+        Some(report) if report >= earliest => TimeRange::between(report.min(noticed), at.min(report + REPORT_INTERVAL)),
         // hatui was not connected at that time.
         _ => TimeRange::between(earliest, at),
     }
@@ -48,38 +60,43 @@ pub(super) fn silence_time(
     nodes: &BTreeSet<NodeName>,
     at: Stamp,
 ) -> Option<TimeRange> {
-    let report = nodes.iter().filter_map(|node| last_report(situation, node)).max()?;
-    let mut operations = situation.status()?.operations.iter();
-    let is_erased = !operations.any(|operation| operation.resource == *id && nodes.contains(&operation.node));
+    let report = last_report(situation, nodes)?;
+    let is_erased = !operations_of(situation, id).any(|operation| nodes.contains(&operation.node));
     let is_silent = (Freshness::SILENT..DETECTION_DELAY).contains(&at.since(report));
     (is_erased && is_silent).then(|| TimeRange::between(report, report + REPORT_INTERVAL))
 }
 
-/// Whether a service runs on these nodes by a start from before `at`. Then it has not stopped since.
+/// The last operation that has brought a service up on one of these nodes.
+fn last_start<'a>(
+    situation: Situation<'a>,
+    id: &ResourceId,
+    nodes: &BTreeSet<NodeName>,
+) -> Option<&'a CompletedOperation> {
+    let own = operations_of(situation, id).filter(|operation| nodes.contains(&operation.node));
+    let starts = own.filter(|operation| matches!(operation.task, Task::Start | Task::Promote | Task::MigrateFrom));
+    starts.max_by_key(|start| begin_of(start, situation) + start.took)
+}
+
+/// Whether a status shows a service on these nodes by a start from before `at`. Then no node has reported a start since.
 pub(super) fn has_run_since(situation: Situation<'_>, id: &ResourceId, nodes: &BTreeSet<NodeName>, at: Stamp) -> bool {
-    let operations = situation.status().into_iter().flat_map(|status| &status.operations);
-    let own = operations.filter(|operation| operation.resource == *id && nodes.contains(&operation.node));
-    let starts = own.filter(|operation| matches!(operation.task, Task::Start | Task::Promote));
-    let ends = starts.map(|start| situation.cluster.by_clock_of(&start.node, start.began_epoch) + start.took);
-    ends.max().is_some_and(|end| end + REPORT_INTERVAL < at)
+    last_start(situation, id, nodes).is_some_and(|start| begin_of(start, situation) + start.took + REPORT_INTERVAL < at)
+}
+
+/// Whether a service has come to these nodes by a live migration.
+pub(super) fn has_migrated(situation: Situation<'_>, id: &ResourceId, nodes: &BTreeSet<NodeName>) -> bool {
+    last_start(situation, id, nodes).is_some_and(|start| start.task == Task::MigrateFrom)
 }
 
 /// The latest time at which a service started, if the status requested at `at` was the first to show it. A slow query also
 /// shows a start that ended while it ran.
-pub(super) fn started_by(situation: Situation<'_>, id: &ResourceId, at: Stamp) -> Stamp {
-    let operations = situation.status().into_iter().flat_map(|status| &status.operations);
-    let starts = operations
-        .filter(|operation| operation.resource == *id && matches!(operation.task, Task::Start | Task::Promote));
-    let ends = starts.map(|operation| {
-        situation.cluster.by_clock_of(&operation.node, operation.began_epoch) + operation.took + SECOND
-    });
-    ends.max().map_or(at, |end| end.min(situation.now).max(at))
+pub(super) fn started_by(situation: Situation<'_>, id: &ResourceId, nodes: &BTreeSet<NodeName>, at: Stamp) -> Stamp {
+    let end = last_start(situation, id, nodes).map(|start| begin_of(start, situation) + start.took + SECOND);
+    end.map_or(at, |end| end.min(situation.now).max(at))
 }
 
 /// Whether nodes were lost before a gap in the data of all nodes: they were silent already.
 pub(super) fn is_lost_before(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, gap: Stamp) -> bool {
-    let report = nodes.iter().filter_map(|node| last_report(situation, node)).max();
-    report.is_some_and(|report| report + REPORT_INTERVAL < gap)
+    last_report(situation, nodes).is_some_and(|report| report + REPORT_INTERVAL < gap)
 }
 
 /// When a service stopped and started while hatui had no data, from `gap_start` to `at`; `None`: the history shows no
@@ -92,11 +109,8 @@ pub(super) fn outage_in_gap(
 ) -> Option<(TimeRange, TimeRange)> {
     let status = situation.status()?;
     let last = |tasks: &[Task], nodes: &BTreeSet<NodeName>| {
-        let matching =
-            status.operations.iter().filter(|operation| operation.resource == *id && nodes.contains(&operation.node));
-        let matching = matching.filter(|operation| tasks.contains(&operation.task));
-        let dated = matching
-            .map(|operation| (situation.cluster.by_clock_of(&operation.node, operation.began_epoch), operation));
+        let own = operations_of(situation, id).filter(|done| nodes.contains(&done.node) && tasks.contains(&done.task));
+        let dated = own.map(|operation| (begin_of(operation, situation), operation));
         dated.filter(|(began, _)| *began >= gap_start).max_by_key(|(began, _)| *began)
     };
     let started = last(&[Task::Start, Task::Promote, Task::MigrateFrom], after);
@@ -111,17 +125,11 @@ pub(super) fn outage_in_gap(
         let matching = status.fencing.iter().flatten().filter(|event| before.contains(&event.target));
         let done = matching
             .filter(|event| event.status == FenceStatus::Success)
-            .filter_map(|event| fencing_time(situation, event));
+            .filter_map(|event| situation.cluster.time_of_fencing(event));
         done.filter(|done| *done >= gap_start).min().map(|done| TimeRange::between(gap_start, done + SECOND))
     };
     let from = stopped.or_else(fenced).unwrap_or_else(|| TimeRange::between(gap_start, recovery.latest));
     Some((from, recovery))
-}
-
-/// The end of a fencing, by the clock of this host.
-pub(super) fn fencing_time(situation: Situation<'_>, event: &FenceEvent) -> Option<Stamp> {
-    let by = event.delegate.as_ref().unwrap_or(&event.target);
-    Some(situation.cluster.by_clock_of(by, event.completed_epoch?))
 }
 
 /// Whether an instance that the status shows as Promoted may only have attempted it.

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::evidence;
 use super::situation::Situation;
 use crate::model::outage::downtime::TimeRange;
-use crate::model::{Failure, FenceStatus, Item, NodeName, ResourceId, Role, Text, states};
+use crate::model::{Failure, FenceStatus, Item, NodeName, ResourceId, Role, ServicePart, ServiceShape, Text, states};
 use crate::wire::Stamp;
 
 states! {
@@ -47,18 +47,30 @@ struct SeenFailure {
 /// One observation.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct ServiceSnapshot {
-    /// The nodes on which each service runs; of a promotable clone, where it is promoted.
+    /// The nodes on which each part of a service serves.
     pub(super) serving: BTreeMap<ResourceId, BTreeSet<NodeName>>,
     /// The services that should run.
     pub(super) wanted: BTreeSet<ResourceId>,
-    lost: BTreeSet<NodeName>,
+    pub(super) lost: BTreeSet<NodeName>,
+    /// The lost nodes that were neither fenced nor shut down. They may be the other side of a split.
+    pub(super) suspects: BTreeSet<NodeName>,
     /// The end of the last fencing of each node; `None`: the history has no time.
     fenced: BTreeMap<NodeName, Option<Stamp>>,
     failed: BTreeSet<SeenFailure>,
-    pub(super) monitored: BTreeSet<(ResourceId, NodeName)>,
+    /// The services with a successful monitor where they serve.
+    pub(super) monitored: BTreeSet<ResourceId>,
     promotable: BTreeSet<ResourceId>,
     /// The position of each service in the status, where a group has the order in which it starts.
     positions: BTreeMap<ResourceId, usize>,
+}
+
+/// The services that were stopped or started between two observations. A live migration is neither, nor is an instance of a clone
+/// more or less.
+#[derive(Default)]
+pub(super) struct Moves<'a> {
+    /// Without those that have ended with their node.
+    stopped: Vec<&'a ResourceId>,
+    pub(super) started: Vec<&'a ResourceId>,
 }
 
 /// A service that went down since the last observation.
@@ -76,19 +88,24 @@ impl ServiceSnapshot {
     /// Drops the promotions since an earlier observation that may still fail.
     pub(super) fn drop_doubtful_promotions(&mut self, before: &Self, situation: Situation<'_>) {
         for instance in situation.primitives().filter(|part| part.role == Role::Promoted) {
-            let is_known =
-                before.serving.get(&instance.id).is_some_and(|on| instance.on.iter().all(|node| on.contains(node)));
+            let id = ResourceId::new(instance.id.without_instance());
+            let is_known = before.serving.get(&id).is_some_and(|on| instance.on.iter().all(|node| on.contains(node)));
             if !is_known
                 && evidence::is_promotion_doubtful(situation, instance)
-                && let Some(on) = self.serving.get_mut(&instance.id)
+                && let Some(on) = self.serving.get_mut(&id)
             {
                 on.retain(|node| !instance.on.contains(node));
             }
         }
     }
 
-    /// Keeps the known fencings. A node that has just joined reports none of them, and then reports them again.
-    pub(super) fn keep_fencings(&mut self, before: &Self) {
+    /// Keeps the known failures and fencings. A node that has just joined, or a new DC, reports none of them for a moment.
+    pub(super) fn keep_known_events(&mut self, before: &Self) {
+        let is_replaced =
+            |old: &SeenFailure| self.failed.iter().any(|new| (&new.resource, &new.node) == (&old.resource, &old.node));
+        let vanished: Vec<_> =
+            before.failed.iter().filter(|old| old.at.is_some() && !is_replaced(old)).cloned().collect();
+        self.failed.extend(vanished);
         for (node, &known) in &before.fenced {
             let last = self.fenced.entry(node.clone()).or_default();
             if *last <= known.map(|at| at + FENCING_TIME_ERROR) {
@@ -111,7 +128,7 @@ impl ServiceSnapshot {
     }
 
     /// The events since an earlier observation. A fencing before `earliest` is only new in the history.
-    pub(super) fn marks_since(&self, before: &Self, earliest: Stamp) -> Vec<(OutagePhase, Text)> {
+    pub(super) fn marks_since(&self, before: &Self, earliest: Stamp, moves: &Moves<'_>) -> Vec<(OutagePhase, Text)> {
         let mut marks: Vec<(OutagePhase, Text)> = Vec::new();
         let name = |node: &NodeName| Text::new(node.as_str());
         let id = |resource: &ResourceId| Text::new(resource.as_str());
@@ -119,19 +136,14 @@ impl ServiceSnapshot {
             self.failed.difference(&before.failed).map(|failure| &failure.resource).collect();
         marks.extend(failed.into_iter().map(|resource| (OutagePhase::Failed, id(resource))));
         marks.extend(self.lost.difference(&before.lost).map(|node| (OutagePhase::Lost, name(node))));
-        for resource in before.in_start_order(before.serving.keys()).rev() {
-            let now = self.serving.get(resource);
-            let mut on = before.serving.get(resource).into_iter().flatten();
-            if on.any(|node| now.is_none_or(|now| !now.contains(node)) && !self.lost.contains(node)) {
-                marks.push((OutagePhase::Stopped, id(resource)));
-            }
-        }
+        let stopped = before.in_start_order(moves.stopped.iter().copied()).rev();
+        marks.extend(stopped.map(|resource| (OutagePhase::Stopped, id(resource))));
         for (node, done) in &self.fenced {
             if before.fenced.get(node) != Some(done) && done.is_none_or(|at| at + FENCING_TIME_ERROR >= earliest) {
                 marks.push((OutagePhase::Fenced, name(node)));
             }
         }
-        marks.extend(self.in_start_order(self.started_since(before)).map(|resource| {
+        marks.extend(self.in_start_order(moves.started.iter().copied()).map(|resource| {
             let phase = if self.promotable.contains(resource) { OutagePhase::Promoted } else { OutagePhase::Started };
             (phase, id(resource))
         }));
@@ -145,13 +157,25 @@ impl ServiceSnapshot {
         services.into_iter()
     }
 
-    /// The services that now run on a new node.
-    pub(super) fn started_since<'a>(&'a self, before: &'a Self) -> impl Iterator<Item = &'a ResourceId> {
-        let has_new_node = move |(resource, on): &(&ResourceId, &BTreeSet<NodeName>)| {
-            let was = before.serving.get(*resource);
-            on.iter().any(|node| was.is_none_or(|was| !was.contains(node)))
-        };
-        self.serving.iter().filter(has_new_node).map(|(resource, _)| resource)
+    pub(super) fn moves_since<'a>(&'a self, before: &'a Self, situation: Situation<'_>) -> Moves<'a> {
+        let nowhere = BTreeSet::new();
+        let mut moves = Moves::default();
+        for id in before.serving.keys().chain(self.serving.keys().filter(|id| !before.serving.contains_key(*id))) {
+            let [was, now] = [before, self].map(|snapshot| snapshot.serving.get(id).unwrap_or(&nowhere));
+            if !was.is_disjoint(now) || !was.is_empty() && evidence::has_migrated(situation, id, now) {
+                continue;
+            }
+            moves.stopped.extend((!was.is_subset(&self.lost)).then_some(id));
+            moves.started.extend((!now.is_empty()).then_some(id));
+        }
+        moves
+    }
+
+    /// Whether a node is a member with a service that it had at an earlier observation, or had none then.
+    pub(super) fn has_kept_running(&self, node: &NodeName, earlier: &Self) -> bool {
+        let mut own = earlier.serving.iter().filter(|(_, on)| on.contains(node)).peekable();
+        !self.lost.contains(node)
+            && (own.peek().is_none() || own.any(|(id, _)| self.serving.get(id).is_some_and(|on| on.contains(node))))
     }
 
     /// The downtime of a service that ran on these nodes at an earlier observation; `None`: it did not go down.
@@ -197,13 +221,9 @@ impl ServiceSnapshot {
 impl Situation<'_> {
     /// The services that should run and do not, each by the id of its whole group or clone; `None`: no current status.
     pub fn services_down(&self) -> Option<Vec<ResourceId>> {
-        let snapshot = observe(*self).filter(|_| self.is_fresh())?;
-        let has_down = |item: &&Item| {
-            let mut down = false;
-            item.each_primitive(&mut |primitive| down |= snapshot.is_down(&primitive.id));
-            down
-        };
-        Some(self.status()?.resources.iter().filter(has_down).map(|item| item.id().clone()).collect())
+        let resources = &self.status().filter(|_| self.is_fresh())?.resources;
+        let absent = self.cluster.absent_nodes(self.now);
+        Some(resources.iter().filter(|item| item.is_down(&absent)).map(|item| item.id().clone()).collect())
     }
 }
 
@@ -215,54 +235,47 @@ fn detection_window(failure: &Failure) -> Duration {
     }
 }
 
-/// The current observation; `None`: no status.
-pub(super) fn observe(situation: Situation<'_>) -> Option<ServiceSnapshot> {
-    let status = situation.status()?;
-    let mut snapshot = ServiceSnapshot::default();
-    for member in &status.members {
-        if member.state().is_gone() {
-            snapshot.lost.insert(member.name.clone());
+/// The current observation; `None`: no status. Without Corosync's word, a node that was lost `before` stays so while it is silent.
+pub(super) fn observe(situation: Situation<'_>, before: Option<&ServiceSnapshot>) -> Option<ServiceSnapshot> {
+    let (cluster, status) = (situation.cluster, situation.status()?);
+    let mut snapshot = ServiceSnapshot { lost: cluster.absent_nodes(situation.now), ..ServiceSnapshot::default() };
+    let earlier = before.into_iter().flat_map(|before| &before.lost).filter(|node| situation.member(node).is_some());
+    let is_unknown =
+        |node: &&NodeName| cluster.is_silent(node, situation.now) && !cluster.is_listed(node, situation.now);
+    snapshot.lost.extend(earlier.filter(is_unknown).cloned());
+    let is_suspect =
+        |node: &&NodeName| situation.state(node).is_some_and(|state| state.is_unclean() || !state.is_gone());
+    snapshot.suspects = snapshot.lost.iter().filter(is_suspect).cloned().collect();
+    for part in status.resources.iter().flat_map(Item::service_parts).filter(ServicePart::has_clients) {
+        let on = part.serving_nodes(&snapshot.lost);
+        let is_monitored =
+            |id: &ResourceId| on.iter().any(|node| status.monitored.contains(&(id.clone(), node.clone())));
+        if part.instances.iter().any(|instance| is_monitored(&instance.id)) {
+            snapshot.monitored.insert(part.id.clone());
         }
-    }
-    for item in &status.resources {
-        let promotable = item.is_promotable();
-        let stopped = item.is_disabled();
-        // A clone without roles runs on all nodes: one instance less is no interruption.
-        if matches!(item, Item::Clone(set) if !set.promotable) {
-            continue;
+        if part.shape == ServiceShape::Promotable {
+            snapshot.promotable.insert(part.id.clone());
         }
-        item.each_primitive(&mut |primitive| {
-            if primitive.is_fence_device() {
-                return;
-            }
-            // A failed resource is down, although the status shows its old role until the recovery.
-            let role = if promotable { Role::Promoted } else { Role::Started };
-            let serves = primitive.role == role && !primitive.has_failed();
-            let on = primitive.on.iter().filter(|node| serves && !snapshot.lost.contains(*node)).cloned();
-            snapshot.serving.entry(primitive.id.clone()).or_default().extend(on);
-            let next = snapshot.positions.len();
-            snapshot.positions.entry(primitive.id.clone()).or_insert(next);
-            if promotable {
-                snapshot.promotable.insert(primitive.id.clone());
-            }
-            if !stopped && primitive.is_enabled() {
-                snapshot.wanted.insert(primitive.id.clone());
-            }
-        });
+        if part.is_wanted {
+            snapshot.wanted.insert(part.id.clone());
+        }
+        snapshot.positions.insert(part.id.clone(), snapshot.positions.len());
+        snapshot.serving.insert(part.id, on);
     }
-    for event in status.fencing.iter().flatten().filter(|event| event.status == FenceStatus::Success) {
+    for event in
+        status.fencing.iter().flatten().filter(|event| event.status == FenceStatus::Success && event.action != "on")
+    {
         let last = snapshot.fenced.entry(event.target.clone()).or_default();
-        *last = evidence::fencing_time(situation, event).max(*last);
+        *last = cluster.time_of_fencing(event).max(*last);
     }
     let failures = status.failures.iter().map(|failure| SeenFailure {
-        resource: failure.resource.clone(),
+        resource: ResourceId::new(failure.resource.without_instance()),
         node: failure.node.clone(),
         task: failure.task.clone(),
         at: failure.last_change.clone(),
         window: detection_window(failure),
     });
     snapshot.failed = failures.collect();
-    snapshot.monitored.clone_from(&status.monitored);
     Some(snapshot)
 }
 
@@ -279,7 +292,8 @@ mod tests {
             promotable: BTreeSet::from([ResourceId::new("store")]),
             ..ServiceSnapshot::default()
         };
-        let marks = all_on("b").marks_since(&all_on("a"), Stamp::default());
+        let moves = Moves { stopped: ids.iter().collect(), started: ids.iter().collect() };
+        let marks = all_on("b").marks_since(&all_on("a"), Stamp::default(), &moves);
         let subjects: Vec<_> = marks.iter().map(|(_, subject)| subject.as_str()).collect();
         assert_eq!(subjects, ["app", "ip", "fs", "store", "store", "fs", "ip", "app"]);
     }

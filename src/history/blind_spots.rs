@@ -11,10 +11,10 @@ use super::occurrence::{Occurrence, OccurrenceKind, PlannedVerb, SchedulingNews,
 use super::story::IncidentKind;
 use super::time_set::TimeSet;
 use super::timeline::{REACTION, Timeline};
-use super::uptime::{ServiceKind, silence_before};
+use super::uptime::silence_before;
 use super::{Incident, Records, presence};
-use crate::model::NodeName;
 use crate::model::outage::downtime::TimeRange;
+use crate::model::{NodeName, ServiceShape};
 use crate::wire::Stamp;
 
 /// The longest time from a stop to the start elsewhere.
@@ -155,7 +155,7 @@ impl<'a> BlindSpots<'a> {
                 // A partition with quorum plans the start.
                 let is_left_to_others = action.reason.as_deref() == Some("no quorum")
                     && members.iter().any(|node| !self.timeline.has_log(node, known.at));
-                (is_of_role || service.kind != ServiceKind::Promotable)
+                (is_of_role || service.kind != ServiceShape::Promotable)
                     .then_some(known.earliest.filter(|_| starts || is_left_to_others))
             }
             _ => None,

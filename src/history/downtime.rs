@@ -6,10 +6,9 @@ use std::collections::BTreeSet;
 use super::Incident;
 use super::occurrence::Occurrence;
 use super::story::IncidentKind;
-use super::uptime::ServiceKind;
 use crate::model::outage::downtime::{Downtime, TimeRange};
 use crate::model::units::millis;
-use crate::model::{NodeName, Text};
+use crate::model::{NodeName, ServiceShape, Text};
 use crate::wire::Stamp;
 
 /// Within a longer range, no moment deserves to be called likely.
@@ -114,11 +113,11 @@ pub(crate) struct ServiceDowntime {
     pub(super) likely: TimeSpan,
     /// The figure of hatui's own stopwatch.
     pub(super) measured: Option<Downtime>,
-    kind: ServiceKind,
+    kind: ServiceShape,
 }
 
 impl ServiceDowntime {
-    pub(super) fn new(service: &Text, kind: ServiceKind, node: &NodeName, began: LikelyTime) -> Self {
+    pub(super) fn new(service: &Text, kind: ServiceShape, node: &NodeName, began: LikelyTime) -> Self {
         Self {
             service: service.clone(),
             from_node: node.clone(),
@@ -241,7 +240,7 @@ impl ServiceDowntime {
             (Interruption::Frozen, _) => format!("{summary}: it ran on {from}, but DRBD allowed no write"),
             (Interruption::FrozenUntilDown, _) => format!("{summary}: no write on {from} before it went down"),
             (Interruption::DownUntilDeleted, _) => format!("{summary}, until it was deleted"),
-            (_, Some((_, node))) if self.kind == ServiceKind::Clone => format!("{summary}, first back on {node}"),
+            (_, Some((_, node))) if self.kind == ServiceShape::Clone => format!("{summary}, first back on {node}"),
             (_, Some((_, node))) if node == from => format!("{summary}, back on {node}"),
             (_, Some((_, node))) => format!("{summary}, moved from {from} to {node}"),
             (_, None) => format!("{summary}, last on {from}"),

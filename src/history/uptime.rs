@@ -8,7 +8,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) use loss_time::{TOKEN_MARGIN, longest_pause, silence_before};
-pub(super) use services::{PastService, ServiceKind};
+pub(super) use services::PastService;
 
 use super::downtime::{DowntimeOnset, Interruption, LikelyTime, MissingRecord, ServiceDowntime};
 use super::occurrence::{
@@ -16,7 +16,7 @@ use super::occurrence::{
 };
 use super::timeline::{SAME_TIME, Timeline};
 use crate::model::outage::downtime::TimeRange;
-use crate::model::{NodeName, Text};
+use crate::model::{NodeName, ServiceShape, Text};
 use crate::wire::Stamp;
 
 /// Added to both ends of a time, for clocks that count as equal.
@@ -152,7 +152,7 @@ impl<'a> Uptime<'a> {
     pub(super) fn replaced_node(&self, call: &AgentCall) -> Option<NodeName> {
         let service = self.service_of(&call.resource)?;
         let other = self.serving.get(&call.resource)?.keys().find(|node| **node != call.node);
-        other.filter(|_| service.kind == ServiceKind::Single && call.task == CallTask::Start).cloned()
+        other.filter(|_| service.kind == ServiceShape::Single && call.task == CallTask::Start).cloned()
     }
 
     pub(super) fn service_of(&self, resource: &Text) -> Option<&'a PastService> {
@@ -203,7 +203,7 @@ impl<'a> Uptime<'a> {
     /// Whether this is the good result of a monitor for the role Stopped.
     pub(super) fn is_rightly_stopped(&self, call: &AgentCall) -> bool {
         (call.task, &call.result) == (CallTask::Monitor, &CallResult::NotRunning)
-            && self.service_of(&call.resource).is_some_and(|service| service.kind == ServiceKind::Single)
+            && self.service_of(&call.resource).is_some_and(|service| service.kind == ServiceShape::Single)
             && self.serving.get(&call.resource).is_some_and(|nodes| !nodes.contains_key(&call.node))
     }
 
@@ -226,10 +226,10 @@ impl<'a> Uptime<'a> {
     }
 
     fn apply_to(&mut self, service: &PastService, call: &AgentCall, time: TimeRange, decided: Stamp) {
-        if service.kind == ServiceKind::Clone {
+        if service.kind == ServiceShape::Clone {
             self.clone_nodes.entry(service.id.clone()).or_default().insert(call.node.clone());
         }
-        let begins = if service.kind == ServiceKind::Promotable { CallTask::Promote } else { CallTask::Start };
+        let begins = if service.kind == ServiceShape::Promotable { CallTask::Promote } else { CallTask::Start };
         let serves = service.is_served_by(call);
         let instance = (call.resource.clone(), call.node.clone());
         let is_unknown = !self.serving.contains_key(&call.resource);
@@ -272,7 +272,7 @@ impl<'a> Uptime<'a> {
                 // The CIB has only the last operation: without a log, the stop before it is missing.
                 let nodes = self.serving.get(&call.resource).into_iter().flat_map(BTreeMap::keys);
                 let replaced = nodes.filter(|node| {
-                    **node == call.node || service.kind == ServiceKind::Single && !self.runs_apart(node, time.latest)
+                    **node == call.node || service.kind == ServiceShape::Single && !self.runs_apart(node, time.latest)
                 });
                 let replaced: Vec<_> = replaced.cloned().collect();
                 for node in replaced {
@@ -399,7 +399,7 @@ impl<'a> Uptime<'a> {
         // Pacemaker also stops what has failed to start.
         let is_unstarted = self.unstarted.get(&call.resource).is_some_and(|nodes| nodes.contains(&call.node));
         // Other instances of a clone may run without a record.
-        let was_only_one = service.kind == ServiceKind::Single || call.task == CallTask::Demote;
+        let was_only_one = service.kind == ServiceShape::Single || call.task == CallTask::Demote;
         if self.serving.contains_key(&call.resource) || was_only_one && !is_unstarted {
             self.unstarted.remove(&call.resource);
             self.serving.entry(call.resource.clone()).or_default().remove(&call.node);

@@ -8,6 +8,9 @@
 //! | what does one node report, and how old is it? | `reports` |
 //! | has each node sent all its data? | `reports/first_round.rs` |
 //! | do two nodes belong to one cluster? | `reports/cluster_identity.rs` |
+//! | does a service serve? | `pacemaker/serving.rs` |
+//! | which nodes are lost, also before Pacemaker records it? | `outage/absence.rs` |
+//! | which agent manages which DRBD resource? | `drbd/agents.rs` |
 //! | what is wrong, and how is it fixed? | `findings`, `fixes` |
 //! | will the next failover work? | `readiness.rs`, which `app/queries/failover.rs` fills |
 //! | what does a service need, and does a node have it? | `equipment` |
@@ -90,6 +93,7 @@ pub(crate) use pacemaker::placement_rules::{
 };
 pub(crate) use pacemaker::resource_index::{Prerequisites, ResourceIndex};
 pub(crate) use pacemaker::restrictions::{MetaAttributes, Restriction, RestrictionOrigin};
+pub(crate) use pacemaker::serving::{ServicePart, ServiceShape};
 pub(crate) use pacemaker::status::exit_code_label;
 pub(crate) use pacemaker::tickets::{TicketState, TicketStates};
 pub(crate) use pacemaker::transition::{PlannedAction, TransitionGraph};

@@ -446,11 +446,7 @@ impl FailoverTest {
             self.warn(format!("{description}: a node restarted that should not"));
         }
         let pause = core::mem::take(&mut self.records.pause);
-        // While the links are cut, the other node reports the service as lost, although it runs. An unmount ends the writer.
-        let is_same_writer = self.records.writer.is_some_and(|(_, started)| started < began);
-        let has_stayed = test == TestCase::Links && !is_moved && !restarted[active];
-        let has_run = |down: &Downtime| has_stayed && (is_same_writer || down.least().is_zero());
-        let down = stopwatch.down_since(began, now).filter(|down| !has_run(down));
+        let down = stopwatch.down_since(began, now);
         self.passed.push(PassedTest { words: description, down, pause, test });
         Ok(())
     }

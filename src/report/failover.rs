@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::folded::MANY_ROWS;
 use crate::app::{Line, PageBuilder, Tone};
 use crate::model::units::{count, joined, list};
-use crate::model::{Cluster, Failovers, NodeName, ResourceId, Takeover};
+use crate::model::{Cluster, Failovers, Item, NodeName, ResourceId, Takeover};
 
 /// Adds the section of `hatui status`.
 pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
@@ -31,11 +31,25 @@ pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
         Failovers::Unchecked(why) => format!("not checked: {why}"),
         Failovers::Pending if !cluster.state().has_fresh_status() => "not checked: no current status".to_owned(),
         Failovers::NotWanted | Failovers::Pending => "not checked: the cluster is not idle".to_owned(),
-        Failovers::Checked(_) if rows.is_empty() => "no service depends on a single node".to_owned(),
+        Failovers::Checked(_) if rows.is_empty() => without_answers(cluster).to_owned(),
         Failovers::Checked(_) if rows.len() > MANY_ROWS => return folded(failovers, page),
         Failovers::Checked(_) => return page.table(2, rows),
     };
     page.item(2, Line::plain(summary));
+}
+
+/// Why no loss of a node has an answer.
+fn without_answers(cluster: &Cluster) -> &'static str {
+    let Some(status) = &cluster.state().status else { return "not checked: no current status" };
+    let gone = status.gone_nodes();
+    let parts: Vec<_> = status.resources.iter().flat_map(Item::service_parts).collect();
+    if parts.iter().all(|part| part.serving_nodes(&gone).is_empty()) {
+        "no service is running"
+    } else if parts.iter().any(|part| part.is_down(&gone)) {
+        "no running service depends on a single node"
+    } else {
+        "no service depends on a single node"
+    }
 }
 
 /// The lost nodes and the services that have the same answer.

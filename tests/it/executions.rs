@@ -5,6 +5,7 @@ mod driver;
 mod faults;
 mod services;
 mod stopwatch;
+mod stories;
 
 use std::fmt::Write as _;
 

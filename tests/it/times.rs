@@ -160,3 +160,18 @@ async fn estimate_uses_only_completed_actions_of_this_cluster() {
     next.until_live().await;
     assert_eq!(recorded_times(&next), [cancelled, done]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn split_that_the_passive_node_loses_is_no_outage() {
+    let mut session = Session::start("two-nodes").await;
+    session.demo.inject('s').unwrap();
+    let is_fenced = |app: &App| {
+        let marks = app.actions().stopwatch().running().into_iter().flat_map(|outage| &outage.marks);
+        marks.map(|mark| mark.phase.word()).any(|phase| phase == "fenced")
+    };
+    session.until("the fencing", MINUTE, is_fenced).await;
+    let outage = session.app.actions().stopwatch().running().unwrap();
+    assert_eq!((outage.title.as_str(), outage.down.len()), ("ha-node-2 lost", 0), "{outage:#?}");
+    session.pass(3 * MINUTE).await;
+    assert_eq!(recorded_times(&session), []);
+}

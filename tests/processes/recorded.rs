@@ -313,3 +313,52 @@ fn fix_lifts_a_target_role_that_has_a_score_or_is_in_several_sets() {
         assert!(answer.contains("would start here") && !answer.contains("target-role"), "{answer}");
     }
 }
+
+#[test]
+fn restart_of_all_instances_of_a_clone_is_announced() {
+    if !has_tools() {
+        return;
+    }
+    let clone = |id: &str, interleave: bool| {
+        format!(
+            "<clone id='{id}-clone'><meta_attributes id='{id}-meta'><nvpair id='{id}-pairs' name='interleave' value='{interleave}'/>\
+             </meta_attributes>{}</clone>",
+            DB.replace("db", id)
+        )
+    };
+    let [running, absent] = [("start", 0), ("monitor", 7)]
+        .map(|result| lrm(&["base", "app"].map(|id| operations(id, "Dummy", &[result])).concat()));
+    let standby = "uname='b'><instance_attributes id='b'><nvpair id='b-standby' name='standby' value='on'/></instance_attributes></node>";
+    let order = "<constraints><rsc_order id='order' first='base-clone' then='app-clone'/></constraints>";
+    for interleave in [false, true] {
+        let cib = cib(&[clone("base", interleave), clone("app", interleave)].concat(), [&running, &absent]);
+        let cib = cib.replace("uname=\"b\"/>", standby).replace("<constraints/>", order);
+        let preview = run_on(&Home::new("recorded-clones"), &cib, "plan|node|online|b").out;
+        for text in ["app-clone interrupted on all nodes", "set interleave=true on app-clone", "a, restarted"] {
+            assert_eq!(preview.contains(text), !interleave, "{text}: {preview}");
+        }
+    }
+}
+
+#[test]
+fn clone_without_an_instance_is_a_service_that_is_down() {
+    if !has_tools() {
+        return;
+    }
+    let stopped = history_of_db(&[("stop", 0)]);
+    let cib = cib(&format!("<clone id='db-clone'>{DB}</clone>"), [&stopped; 2]);
+    let line = run_on(&Home::new("recorded-stopped-clone"), &cib, "status|--line").out;
+    assert!(line.contains("1 service down: db-clone"), "{line}");
+}
+
+#[test]
+fn service_that_is_down_is_dated_at_its_stop() {
+    if !has_tools() {
+        return;
+    }
+    let cib = cib(DB, [&history_of_db(&[("stop", 0)]), &history_of_db(&[("monitor", 7)])]);
+    let status = run_on(&Home::new("recorded-since"), &cib, "status|--json").out;
+    let status: serde_json::Value = serde_json::from_str(&status).unwrap();
+    let finding = status["findings"].as_array().unwrap().iter().find(|finding| finding["subject"] == "db").unwrap();
+    assert_eq!(finding["since"], "2023-11-14T22:13:21.000Z", "{finding}");
+}

@@ -1,6 +1,6 @@
 //! The services that run after an action according to its preview. If one of them stays down, the action has failed.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::evidence::is_promotion_doubtful;
 use super::super::forecast::preview::Preview;
@@ -8,17 +8,22 @@ use super::super::operands::list;
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
 use crate::model::values::phrases::FIX;
-use crate::model::{Fix, NodeState, Primitive, Remedy, ResourceId, Role};
+use crate::model::{Fix, NodeName, Primitive, Remedy, ResourceId, Role, ServiceShape};
 
-/// The instances of each primitive that have not failed.
-type WorkingInstances<'a> = BTreeMap<&'a ResourceId, Vec<&'a Primitive>>;
+/// The instances of each primitive, and the nodes on which none of them serves.
+struct Instances<'a> {
+    by_id: BTreeMap<&'a ResourceId, Vec<&'a Primitive>>,
+    absent: BTreeSet<NodeName>,
+}
 
-fn working_instances(situation: Situation<'_>) -> WorkingInstances<'_> {
-    let mut instances = WorkingInstances::new();
-    for part in situation.primitives().filter(|part| !part.has_failed()) {
-        instances.entry(&part.id).or_default().push(part);
+impl<'a> Instances<'a> {
+    fn of(situation: Situation<'a>) -> Self {
+        let mut by_id: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for part in situation.primitives() {
+            by_id.entry(&part.id).or_default().push(part);
+        }
+        Self { by_id, absent: situation.cluster.absent_nodes(situation.now) }
     }
-    instances
 }
 
 /// A primitive that must run on some node.
@@ -31,14 +36,11 @@ struct PromisedService {
 }
 
 impl PromisedService {
-    fn runs(&self, instances: &WorkingInstances<'_>, situation: Situation<'_>) -> bool {
-        instances.get(&self.id).into_iter().flatten().any(|part| {
-            let has_role = if self.is_promoted {
-                part.role == Role::Promoted && !(self.changes && is_promotion_doubtful(situation, part))
-            } else {
-                !matches!(part.role, Role::Starting | Role::Stopping)
-            };
-            has_role && part.on.iter().any(|node| !situation.state(node).is_some_and(NodeState::is_gone))
+    fn runs(&self, instances: &Instances<'_>, situation: Situation<'_>) -> bool {
+        let shape = if self.is_promoted { ServiceShape::Promotable } else { ServiceShape::Clone };
+        instances.by_id.get(&self.id).into_iter().flatten().any(|part| {
+            shape.nodes_of(part, &instances.absent).next().is_some()
+                && !(self.is_promoted && self.changes && is_promotion_doubtful(situation, part))
         })
     }
 }
@@ -58,7 +60,7 @@ impl PreviewedServices {
         for device in situation.primitives().filter(|part| part.is_fence_device()) {
             placements.remove(&device.id);
         }
-        let instances = working_instances(situation);
+        let instances = Instances::of(situation);
         let mut promised = Vec::new();
         for (id, mut on) in placements {
             // The scheduler still shows what it cannot move away from a node.
@@ -79,7 +81,7 @@ impl PreviewedServices {
 
     /// The failure if the action ended now; `None`: all promised services run, or there is no current status.
     pub(super) fn failure(&self, situation: Situation<'_>) -> Option<String> {
-        let instances = working_instances(situation);
+        let instances = Instances::of(situation);
         let down = self.promised.iter().filter(|service| situation.is_fresh() && !service.runs(&instances, situation));
         let ids: Vec<&ResourceId> = down.map(|service| &service.id).collect();
         let first = ids.first()?;

@@ -2,7 +2,7 @@
 
 use core::cmp::Reverse;
 use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -114,10 +114,8 @@ impl DurationRecord {
         let end = outage.ended.unwrap_or(outage.began);
         let longest = outage.longest(end);
         // The first mark of each phase counts.
-        let mut phases = BTreeMap::new();
-        for mark in &outage.marks {
-            phases.entry(mark.phase).or_insert(ms(mark.at.since(outage.began)));
-        }
+        let mut seen = BTreeSet::new();
+        let phases = outage.marks.iter().filter(|mark| seen.insert(mark.phase));
         Self {
             cluster: cluster.to_owned(),
             at: outage.began.micros(),
@@ -128,7 +126,7 @@ impl DurationRecord {
             service: longest.map(|(id, _)| id.to_string()),
             still_down: outage.is_down(),
             outcome: None,
-            phases: phases.into_iter().map(|(phase, at)| (phase.word().to_owned(), at)).collect(),
+            phases: phases.map(|mark| (mark.phase.word().to_owned(), ms(mark.at.since(outage.began)))).collect(),
         }
     }
 }

@@ -310,8 +310,12 @@ impl CurrentAction {
                 if matches!(verdict.outcome, Outcome::Done | Outcome::DoneWithWarnings) && situation.is_fresh() =>
             {
                 let interrupted = course.iter().flat_map(|outage| outage.down.keys()).collect();
-                let places =
-                    PlaceComparison { before: &self.places_before, after: &situation.placements(), interrupted };
+                let places = PlaceComparison {
+                    before: &self.places_before,
+                    after: &situation.placements(),
+                    interrupted,
+                    changes: &[],
+                };
                 self.place_changes = places.changes(plan, situation);
             }
             _ => {}

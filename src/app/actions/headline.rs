@@ -30,7 +30,7 @@ impl App {
             item.id().as_str() == service || item.primitives().any(|primitive| primitive.id.as_str() == service)
         };
         let outage = self.actions.stopwatch.latest()?;
-        let parts = items.filter(is_service).flat_map(Item::primitives);
+        let parts = items.filter(is_service).flat_map(Item::service_parts);
         let outages = parts.filter_map(|part| outage.down.get(&part.id)).filter(|down| down.back.is_none());
         let downtime = outages.map(|down| down.span(self.context.now)).max_by_key(|downtime| downtime.most())?;
         let word = if word == UNKNOWN { "maybe down" } else { word };

@@ -156,7 +156,7 @@ impl App {
             RowKeys::likely(&[if is_maintained { END_MAINTENANCE } else { MANAGE }, why])
         } else if parts.iter().all(|part| part.target == Some(Role::Stopped)) {
             RowKeys::likely(&[START, why])
-        } else if !self.is_serving(root, &parts) {
+        } else if parts.iter().all(|part| part.on.is_empty()) || root.is_down(&status.gone_nodes()) {
             let is_on_lost_node = root.only_node().is_some_and(|node| self.is_lost(node));
             RowKeys::likely(&[why, if is_on_lost_node { FENCE_NODE } else { UNMOVE }])
         } else {
@@ -182,12 +182,6 @@ impl App {
         let state = self.cluster().state();
         let is_whole = state.nodes.iter().all(|row| row.state == NodeState::Online && !self.is_lost(&row.name));
         (is_whole && state.replicas.iter().all(ReplicaSet::is_in_sync)).then_some(FENCE_NODE)
-    }
-
-    /// A group needs all its members. A clone serves with any instance.
-    fn is_serving(&self, root: &Item, parts: &[&Primitive]) -> bool {
-        let running = parts.iter().filter(|part| part.on.iter().any(|node| self.is_online(node))).count();
-        if matches!(root, Item::Group(_)) { running == parts.len() } else { running > 0 }
     }
 
     fn move_key(&self, root: &Item) -> Option<FooterKey> {

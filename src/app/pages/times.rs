@@ -27,14 +27,19 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         }
         let length = exact_span(Duration::from_millis(past.took_ms));
         let tone = if past.is_measure() { Tone::Plain } else { Tone::Warn };
+        // The length of an outage would be a second figure beside its downtime.
         let result = match &past.outcome {
-            Some(outcome) => format!("{outcome} {}", took(outcome, &length)),
-            None => format!("took {length}"),
+            Some(outcome) => Some(format!("{outcome} {}", took(outcome, &length))),
+            None => past.down.is_none().then(|| format!("took {length}")),
         };
-        let mut line = Line::plain(format!("{}: ", past.title)).and(tone, result);
-        if let (Some(downtime), Some(service)) = (past.down, &past.service) {
-            let at_least = if past.still_down { "at least " } else { "" };
-            line = line.then(", ").and(Tone::Accent, format!("{service} down {at_least}{downtime}"));
+        let mut line = Line::plain(format!("{}: ", past.title));
+        if let Some(result) = result {
+            line = line.and(tone, result).then(if past.down.is_some() { ", " } else { "" });
+        }
+        if let Some(downtime) = past.down {
+            let service = past.service.as_deref().unwrap_or("service");
+            let figure = if past.still_down { format!("at least {downtime}") } else { downtime.with_bounds() };
+            line = line.and(Tone::Accent, format!("{service} down {figure}"));
         }
         page.hanging(start, line);
         let phases = past.phases.iter().map(|(phase, ms)| {

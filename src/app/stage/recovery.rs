@@ -1,10 +1,12 @@
 //! The last outage as the stage shows it: its downtime so far, and its phases.
 
+use core::time::Duration;
+
 use super::is_service;
 use crate::action::{Downtime, OutagePhase, OutageTimeline, ServiceOutage, TimeRange};
 use crate::app::App;
 use crate::app::actions::Stage;
-use crate::model::{Item, ResourceId, Text};
+use crate::model::{Item, NodeRow, ResourceId, Text};
 use crate::wire::Stamp;
 
 /// An outage at the time that is shown.
@@ -95,14 +97,18 @@ impl App {
     /// The top-level resources with a part in the outage that matches.
     fn interrupted(&self, outage: &OutageTimeline, matches: impl Fn(&ServiceOutage) -> bool) -> Vec<&Item> {
         let resources = self.cluster().state().status.iter().flat_map(|status| &status.resources);
-        resources.filter(|item| item.primitives().any(|part| outage.down.get(&part.id).is_some_and(&matches))).collect()
+        resources
+            .filter(|item| item.service_parts().iter().any(|part| outage.down.get(&part.id).is_some_and(&matches)))
+            .collect()
     }
 
     /// The phases that have happened, and those that the resources which are `down` still wait for.
     fn phases(&self, outage: &OutageTimeline, down: &[&Item], now: Stamp) -> Vec<PhaseTick> {
         let is_awaited = |phase: OutagePhase| match phase {
             OutagePhase::Fenced => {
-                self.cluster().state().nodes.iter().any(|row| row.state.is_unclean()) && is_open(outage, now)
+                let is_unrecorded = |row: &NodeRow| self.is_lost(&row.name) && !has_happened(outage, phase, now);
+                let mut nodes = self.cluster().state().nodes.iter();
+                nodes.any(|row| row.state.is_unclean() || is_unrecorded(row)) && is_open(outage, now)
             }
             OutagePhase::Promoted => down.iter().any(|item| item.is_promotable()),
             OutagePhase::Started => down.iter().any(|item| !item.is_promotable()),
@@ -112,7 +118,11 @@ impl App {
         let beginning =
             if has_happened(outage, OutagePhase::Lost, now) { OutagePhase::Lost } else { OutagePhase::Stopped };
         let order = [OutagePhase::Failed, beginning, OutagePhase::Fenced, OutagePhase::Promoted, OutagePhase::Started];
-        let shown = order.into_iter().filter(|phase| is_awaited(*phase) || has_happened(outage, *phase, now));
-        shown.map(|phase| PhaseTick { word: phase.word(), is_done: !is_awaited(phase) }).collect()
+        let mut shown: Vec<_> =
+            order.into_iter().filter(|phase| is_awaited(*phase) || has_happened(outage, *phase, now)).collect();
+        // What is still awaited comes last.
+        shown
+            .sort_by_key(|phase| if is_awaited(*phase) { None } else { outage.phase(*phase) }.unwrap_or(Duration::MAX));
+        shown.into_iter().map(|phase| PhaseTick { word: phase.word(), is_done: !is_awaited(phase) }).collect()
     }
 }

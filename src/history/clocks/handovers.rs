@@ -4,7 +4,8 @@ use core::time::Duration;
 
 use crate::history::occurrence::{AgentCall, CallResult, CallTask, Occurrence};
 use crate::history::timeline::Timeline;
-use crate::history::uptime::{PastService, ServiceKind};
+use crate::history::uptime::PastService;
+use crate::model::ServiceShape;
 
 /// What is left between two corrected clocks if their logs have whole seconds.
 const RESOLUTION: Duration = Duration::from_secs(1);
@@ -14,7 +15,7 @@ const MOST_BETWEEN: usize = 200;
 
 /// Pacemaker starts a resource only after its stop, unless it is a clone.
 fn task_before(call: &AgentCall, services: &[PastService]) -> Option<CallTask> {
-    let mut clones = services.iter().filter(|service| service.kind != ServiceKind::Single);
+    let mut clones = services.iter().filter(|service| service.kind != ServiceShape::Single);
     match call.task {
         CallTask::Promote => Some(CallTask::Demote),
         CallTask::Start if !clones.any(|service| service.has(&call.resource)) => Some(CallTask::Stop),

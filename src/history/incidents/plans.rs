@@ -5,9 +5,8 @@ use core::time::Duration;
 use super::super::causes::CallQuestion;
 use super::super::occurrence::{AgentCall, CallResult, CallTask, LoggedAction, Occurrence, PlannedVerb};
 use super::super::timeline::SAME_TIME;
-use super::super::uptime::ServiceKind;
 use super::{IncidentId, Narrator, REACTION};
-use crate::model::NodeName;
+use crate::model::{NodeName, ServiceShape};
 use crate::wire::Stamp;
 
 /// A stop can wait this long for a fencing, or for other stops.
@@ -31,7 +30,7 @@ impl Narrator<'_> {
     fn interrupts_service(&self, action: &LoggedAction) -> bool {
         // Without a CIB, a resource that has no result is no known service.
         let is_single = match self.uptime.service_of(&action.resource) {
-            Some(service) => service.kind == ServiceKind::Single,
+            Some(service) => service.kind == ServiceShape::Single,
             None => self.timeline.transitions.is_empty() && !self.timeline.fence_devices.contains(&action.resource),
         };
         let interrupts = match action.verb {

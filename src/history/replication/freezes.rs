@@ -8,10 +8,10 @@ use hatui_parsers::drbd_log::{DrbdEvent, FreezeReason};
 use super::super::downtime::{Interruption, LikelyTime, ServiceDowntime};
 use super::super::occurrence::{NodeNews, Occurrence, OccurrenceKind};
 use super::super::timeline::Timeline;
-use super::super::uptime::{ServiceKind, Uptime, silence_before};
+use super::super::uptime::{Uptime, silence_before};
 use super::{DrbdRecord, LoggedVolume};
 use crate::model::outage::downtime::TimeRange;
-use crate::model::{NodeName, Text};
+use crate::model::{NodeName, ServiceShape, Text};
 
 /// DRBD also freezes for a moment in normal operation.
 const SHORTEST: Duration = Duration::from_secs(1);
@@ -150,7 +150,7 @@ impl Freeze {
         let ended = self.end(timeline);
         let mut interruptions = Vec::new();
         for service in &self.services {
-            let mut frozen = ServiceDowntime::new(service, ServiceKind::Single, node, began);
+            let mut frozen = ServiceDowntime::new(service, ServiceShape::Single, node, began);
             frozen.interruption = Interruption::Frozen;
             if let Some(ended) = ended {
                 frozen.end(ended, node);

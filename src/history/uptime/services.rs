@@ -7,7 +7,7 @@ use super::super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurr
 use super::super::story::IncidentKind::ActiveTwice;
 use super::super::timeline::Timeline;
 use crate::model::cib::CibElement;
-use crate::model::{NodeName, Text};
+use crate::model::{NodeName, Role, ServiceShape, Text};
 
 const CONTAINER_ENGINES: [&str; 3] = ["docker", "podman", "rkt"];
 
@@ -17,7 +17,7 @@ const MOST_LOGGED: usize = 2000;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::history) struct PastService {
     pub(in crate::history) id: Text,
-    pub(in crate::history) kind: ServiceKind,
+    pub(in crate::history) kind: ServiceShape,
     /// The resources that must all run. A bundle without a primitive has its own id, which stands for its containers.
     pub(in crate::history) parts: Vec<Text>,
     pub(in crate::history) is_bundle: bool,
@@ -27,17 +27,6 @@ pub(in crate::history) struct PastService {
     pub(super) volumes: Vec<Text>,
     /// The resources that it is colocated with.
     pub(super) follows: Vec<Text>,
-}
-
-/// Where a service runs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::history) enum ServiceKind {
-    /// On one node: a primitive or a group.
-    Single,
-    /// On several nodes.
-    Clone,
-    /// On several nodes, with the role Promoted.
-    Promotable,
 }
 
 impl PastService {
@@ -62,7 +51,7 @@ impl PastService {
         services
     }
 
-    fn named(id: Text, kind: ServiceKind) -> Self {
+    fn named(id: Text, kind: ServiceShape) -> Self {
         Self {
             parts: vec![id.clone()],
             id,
@@ -77,9 +66,9 @@ impl PastService {
     fn of(top: CibElement<'_>) -> Option<Self> {
         let kind = match top.name() {
             "bundle" => bundle_kind(top),
-            _ if top.is_promotable() => ServiceKind::Promotable,
-            "clone" => ServiceKind::Clone,
-            _ => ServiceKind::Single,
+            _ if top.is_promotable() => ServiceShape::Promotable,
+            "clone" => ServiceShape::Clone,
+            _ => ServiceShape::Single,
         };
         let service = Self { is_bundle: top.name() == "bundle", ..Self::named(Text::new(top.attribute("id")?), kind) };
         let mut primitives = top.all("primitive");
@@ -105,7 +94,11 @@ impl PastService {
 
     /// Whether the result of a probe or a monitor shows that a resource serves.
     pub(super) fn is_served_by(&self, call: &AgentCall) -> bool {
-        call.result == if self.kind == ServiceKind::Promotable { CallResult::Promoted } else { CallResult::Ok }
+        match call.result {
+            CallResult::Ok => self.kind.serves_as(&Role::Started),
+            CallResult::Promoted => self.kind.serves_as(&Role::Promoted),
+            _ => false,
+        }
     }
 
     /// The guest node `web-0` for the container `web-podman-0` of a bundle.
@@ -155,15 +148,15 @@ impl PastService {
     }
 }
 
-fn bundle_kind(bundle: CibElement<'_>) -> ServiceKind {
+fn bundle_kind(bundle: CibElement<'_>) -> ServiceShape {
     let container = CONTAINER_ENGINES.into_iter().find_map(|engine| bundle.child(engine));
     let number = |name: &str| container?.attribute(name)?.parse::<u32>().ok();
     if number("promoted-max").or(number("masters")) > Some(0) && bundle.child("primitive").is_some() {
-        ServiceKind::Promotable
+        ServiceShape::Promotable
     } else if number("replicas") > Some(1) {
-        ServiceKind::Clone
+        ServiceShape::Clone
     } else {
-        ServiceKind::Single
+        ServiceShape::Single
     }
 }
 
@@ -198,13 +191,13 @@ impl<'a> LoggedResource<'a> {
         self.has_run_twice |= self.running.len() > 1 || self.stopped.len() > 1;
     }
 
-    fn kind(&self) -> ServiceKind {
+    fn kind(&self) -> ServiceShape {
         if self.has_roles {
-            ServiceKind::Promotable
+            ServiceShape::Promotable
         } else if self.has_run_twice && !self.is_single {
-            ServiceKind::Clone
+            ServiceShape::Clone
         } else {
-            ServiceKind::Single
+            ServiceShape::Single
         }
     }
 }

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::super::downtime::{DowntimeOnset, Interruption, MissingRecord};
 use super::super::occurrence::{AgentCall, CallResult, CallTask, LoggedAction, NodeNews, Occurrence, PlannedVerb};
 use super::super::timeline::SAME_TIME;
-use super::{OpenDowntime, PastService, ServiceKind, Uptime};
-use crate::model::{NodeName, Text};
+use super::{OpenDowntime, PastService, Uptime};
+use crate::model::{NodeName, ServiceShape, Text};
 use crate::wire::Stamp;
 
 /// The last result of a resource on a node within a downtime.
@@ -31,7 +31,7 @@ impl Uptime<'_> {
     pub(super) fn read_plan(&mut self, action: &LoggedAction, at: Stamp) {
         let Some((node, service)) = action.from.as_ref().zip(self.service_of(&action.resource)) else { return };
         let has_served =
-            service.kind == ServiceKind::Single || action.is_promoted || action.verb == PlannedVerb::Demote;
+            service.kind == ServiceShape::Single || action.is_promoted || action.verb == PlannedVerb::Demote;
         if !has_served {
             return;
         }
@@ -56,7 +56,7 @@ impl Uptime<'_> {
     pub(super) fn read_call(&mut self, occurrence: &Occurrence, call: &AgentCall) {
         let Some(service) = self.service_of(&call.resource) else { return };
         let is_proof = call.task == CallTask::Monitor && service.is_served_by(call);
-        let ends = if service.kind == ServiceKind::Promotable { CallTask::Demote } else { CallTask::Stop };
+        let ends = if service.kind == ServiceShape::Promotable { CallTask::Demote } else { CallTask::Stop };
         if call.task == ends || is_proof && !self.precedes_its_start(service, call, occurrence.at) {
             let at = occurrence.earliest.unwrap_or(occurrence.at);
             self.read_sign(service, RunSign { resource: &call.resource, node: &call.node, at, is_proof });
@@ -81,7 +81,7 @@ impl Uptime<'_> {
                 LastResult::StoppedAt(at)
             }
             (CallTask::Start | CallTask::Monitor | CallTask::Probe, CallResult::Ok)
-                if service.kind == ServiceKind::Promotable =>
+                if service.kind == ServiceShape::Promotable =>
             {
                 return;
             }

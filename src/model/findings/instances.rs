@@ -27,7 +27,7 @@ struct InstanceCount {
 pub(super) fn bundle_stopped(context: &RuleContext<'_>, item: &Item, bundle: &Bundle) -> Option<Problem> {
     let id = &bundle.id;
     let lacks_promoted = item.has_roles() && bundle.payloads().all(|part| part.role != Role::Promoted);
-    if lacks_promoted && bundle.payloads().any(should_run) && !is_kept_unpromoted(item) {
+    if lacks_promoted && bundle.payloads().any(should_run) && !item.is_kept_unpromoted() {
         let finding = critical(Rule::ResourceStopped, id, format!("{id}: no instance promoted")).help(Fix::ask_why(id));
         return Some(context.with_status_evidence(finding, "0 promoted"));
     }
@@ -40,15 +40,9 @@ pub(super) fn bundle_stopped(context: &RuleContext<'_>, item: &Item, bundle: &Bu
     (stopped > 0).then(|| context.with_status_evidence(finding, "Stopped"))
 }
 
-/// Whether the `target-role` of a clone or bundle forbids its promotion.
-pub(super) fn is_kept_unpromoted(item: &Item) -> bool {
-    matches!(item, Item::Clone(set) if set.target == Some(Role::Unpromoted))
-        || (item.has_roles() && item.primitives().any(|part| part.target == Some(Role::Unpromoted)))
-}
-
 pub(super) fn clone_stopped(context: &RuleContext<'_>, item: &Item, clone: &CloneSet) -> Option<RuleOutcome> {
     // The status also shows a clone as disabled if only its promotion is.
-    if item.is_disabled() && !is_kept_unpromoted(item) {
+    if item.is_disabled() && !item.is_kept_unpromoted() {
         return None;
     }
     let enabled = clone.instances.iter().map(|instance| instance.primitives().filter(|part| should_run(part)));
@@ -56,7 +50,7 @@ pub(super) fn clone_stopped(context: &RuleContext<'_>, item: &Item, clone: &Clon
     let scope = CloneScope { context, status: context.status()?, clone, parts: instances.first()? };
     let running = instances.iter().filter(|parts| parts.iter().all(|part| part.role != Role::Stopped)).count();
     let promoted = instances.iter().filter(|parts| parts.iter().any(|part| part.role == Role::Promoted)).count();
-    let lacks_promoted = clone.promotable && promoted == 0 && !is_kept_unpromoted(item) && scope.may_promote();
+    let lacks_promoted = clone.promotable && promoted == 0 && !item.is_kept_unpromoted() && scope.may_promote();
     if running == instances.len() && !lacks_promoted {
         return None;
     }

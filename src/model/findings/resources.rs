@@ -3,12 +3,12 @@
 use super::context::{RuleContext, count, in_maintenance, list, on};
 use super::failures::{with_failed_probe, with_failures};
 use super::fencing::ADD_FENCE_DEVICE;
-use super::instances::{bundle_stopped, clone_stopped, is_kept_unpromoted};
+use super::instances::{bundle_stopped, clone_stopped};
 use super::needs::waits_for;
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
-    Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
-    RestrictionOrigin, Role, Rule, Topic, argv, fix,
+    Failure, FenceStatus, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
+    RestrictionOrigin, Role, Rule, Task, Topic, argv, fix,
 };
 
 fn is_set(flag: Option<bool>) -> bool {
@@ -146,15 +146,39 @@ fn block_cause(blocked: &Primitive, failures: &[&Failure]) -> &'static str {
 }
 
 /// Seconds that a service may be down before it is a finding: a move takes a moment.
-///
+const MOVE: u64 = 3;
+
 /// No pause after a critical finding, such as a lost node: the cluster stays critical until the service runs. No pause
 /// at the first status either: it may be the only one.
 pub(super) fn down_delay(context: &RuleContext<'_>) -> u64 {
-    const MOVE: u64 = 3;
     // The findings of the previous refresh.
     let critical = context.cluster.findings().iter().any(|finding| finding.severity == Severity::Critical);
-    let first = context.cluster.first_status().is_none_or(|since| context.now.since(since).as_secs() < MOVE);
-    if critical || first { 0 } else { MOVE }
+    if critical || is_first_status(context) { 0 } else { MOVE }
+}
+
+fn is_first_status(context: &RuleContext<'_>) -> bool {
+    context.cluster.first_status().is_none_or(|since| context.now.since(since).as_secs() < MOVE)
+}
+
+/// Dates the finding of a service that was down before hatui connected: at its last stop, or at a later fencing, which erases
+/// the operations of its node.
+fn since_last_stop(context: &RuleContext<'_>, finding: Problem, item: &Item) -> Problem {
+    let Some(status) = context.status().filter(|_| is_first_status(context)) else { return finding };
+    let cluster = context.cluster;
+    let gone = status.gone_nodes();
+    let down: Vec<_> =
+        item.service_parts().into_iter().filter(|part| part.is_down(&gone)).map(|part| part.id).collect();
+    let own =
+        status.operations.iter().filter(|done| down.iter().any(|id| done.resource.without_instance() == id.as_str()));
+    let stop = match own.max_by_key(|done| (done.began_epoch, matches!(done.task, Task::Stop | Task::Demote))) {
+        Some(last) if !matches!(last.task, Task::Stop | Task::Demote) => return finding,
+        last => last.map(|stop| cluster.by_clock_of(&stop.node, stop.began_epoch)),
+    };
+    let fencings = status.fencing.iter().flatten().filter(|event| event.status == FenceStatus::Success);
+    match fencings.filter_map(|event| cluster.time_of_fencing(event)).chain(stop).max() {
+        Some(since) if stop.is_some() || !gone.is_empty() => finding.since(since),
+        _ => finding,
+    }
 }
 
 /// Resources that should run but are stopped.
@@ -205,7 +229,7 @@ fn item_stopped(context: &RuleContext<'_>, index: &ResourceIndex<'_>, item: &Ite
         Item::Clone(clone) => return clone_stopped(context, item, clone),
         Item::Bundle(bundle) => bundle_stopped(context, item, bundle)?,
     };
-    Some(raise_after(finding, down_delay(context)))
+    Some(raise_after(since_last_stop(context, finding, item), down_delay(context)))
 }
 
 /// A service that is down, with the state of its first stopped resource.
@@ -263,7 +287,7 @@ pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         let is_whole =
             !matches!(item, Item::Primitive(_)) && item.primitives().map(Primitive::is_enabled).max() == Some(false);
         // The status also shows a clone as disabled if only its promotion is.
-        if is_kept_unpromoted(item) {
+        if item.is_kept_unpromoted() {
             results.push(restricted(context, item, Restriction::Unpromoted));
         } else if is_whole || item.is_disabled() {
             results.push(restricted(context, item, Restriction::Stopped));

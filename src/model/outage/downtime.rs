@@ -38,8 +38,11 @@ pub struct Downtime {
     most_ms: u64,
 }
 
-/// A range narrower than this, in milliseconds, is shown as one number.
+/// Bounds closer than this, in milliseconds, are not worth showing.
 const EXACT_MS: u64 = 500;
+
+/// Between bounds further apart than this, in milliseconds, no figure is likely.
+const VAGUE_MS: u64 = 60_000;
 
 impl Downtime {
     /// The downtime between the stop of a service and its next start.
@@ -75,8 +78,7 @@ impl Downtime {
             let most = self.most_ms.div_ceil(100);
             return format!("{}.{}–{}.{} s", least / 10, least % 10, most / 10, most % 10);
         }
-        let (unit, unit_name) = self.unit();
-        format!("{}–{} {unit_name}", self.least_ms / unit, self.most_ms.div_ceil(unit))
+        self.range_text()
     }
 
     /// The unit that suits it, in milliseconds and by name.
@@ -90,16 +92,33 @@ impl Downtime {
 
     /// An estimate for the next time: `about 7 s`.
     pub fn about(self) -> String {
-        match self.exact_ms() {
+        match self.figure_ms() {
             Some(ms @ 0..120_000) => format!("about {} s", ((ms + 500) / 1000).max(1)),
             _ => format!("about {self}"),
         }
     }
 
-    /// The downtime as one number, in milliseconds; `None`: it is a range.
-    fn exact_ms(self) -> Option<u64> {
-        let width = self.most_ms.saturating_sub(self.least_ms);
-        (width < EXACT_MS).then_some(self.least_ms.saturating_add(width / 2))
+    /// The figure, with its bounds if they are not close: `7.2 s`, `29 s (28–30 s)`.
+    pub(crate) fn with_bounds(self) -> String {
+        if self.is_exact() || self.figure_ms().is_none() {
+            self.to_string()
+        } else {
+            format!("{self} ({})", self.range_text())
+        }
+    }
+
+    fn range_text(self) -> String {
+        let (unit, unit_name) = self.unit();
+        format!("{}–{} {unit_name}", self.least_ms / unit, self.most_ms.div_ceil(unit))
+    }
+
+    fn is_exact(self) -> bool {
+        self.most_ms.saturating_sub(self.least_ms) < EXACT_MS
+    }
+
+    /// The middle of the bounds, in milliseconds; `None`: they are too far apart for that.
+    fn figure_ms(self) -> Option<u64> {
+        (self.most_ms.saturating_sub(self.least_ms) <= VAGUE_MS).then_some(self.least_ms.midpoint(self.most_ms))
     }
 }
 
@@ -114,16 +133,15 @@ impl Add for Downtime {
     }
 }
 
-/// `7.2 s`, or the range `28–30 s`.
+/// The one figure of an outage: `7.2 s`, `29 s`. After a long time without data there are only its bounds: `30–32 min`.
 impl fmt::Display for Downtime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let exact = self.exact_ms();
-        if let Some(ms @ 0..120_000) = exact {
+        let Some(ms) = self.figure_ms() else { return f.write_str(&self.range_text()) };
+        if ms < if self.is_exact() { 120_000 } else { 10_000 } {
             return write!(f, "{}.{} s", ms / 1000, ms % 1000 / 100);
         }
         let (unit, unit_name) = self.unit();
-        let (from, to) = exact.map_or((self.least_ms / unit, self.most_ms.div_ceil(unit)), |ms| (ms / unit, ms / unit));
-        if from == to { write!(f, "{from} {unit_name}") } else { write!(f, "{from}–{to} {unit_name}") }
+        write!(f, "{} {unit_name}", ms / unit)
     }
 }
 
@@ -132,21 +150,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn downtime_displays_as_number_or_range() {
+    fn downtime_has_one_figure_unless_it_is_vague() {
         let down = |least_ms: u64, most_ms: u64| Downtime { least_ms, most_ms };
         let table = [
             (down(7_200, 7_200), "7.2 s", "about 7 s"),
             (down(300, 300), "0.3 s", "about 1 s"),
             (down(7_000, 7_499), "7.2 s", "about 7 s"),
-            (down(28_100, 29_900), "28–30 s", "about 28–30 s"),
-            (down(0, 10_000), "0–10 s", "about 0–10 s"),
+            (down(28_100, 29_900), "29 s (28–30 s)", "about 29 s"),
+            (down(0, 10_000), "5.0 s (0–10 s)", "about 5 s"),
             (down(306_000, 306_000), "306 s", "about 306 s"),
             (down(1_800_000, 1_900_000), "30–32 min", "about 30–32 min"),
             (down(1_800_000, 1_800_001), "30 min", "about 30 min"),
             (down(9_000_000, 9_000_000), "2 h", "about 2 h"),
         ];
         for (downtime, text, about) in table {
-            assert_eq!((downtime.to_string().as_str(), downtime.about().as_str()), (text, about));
+            assert_eq!((downtime.with_bounds().as_str(), downtime.about().as_str()), (text, about));
         }
     }
 
@@ -157,6 +175,6 @@ mod tests {
         let downtime = Downtime::of(cut, back);
         assert_eq!((downtime.least(), downtime.most()), (Duration::from_secs(28), Duration::from_secs(30)));
         assert_eq!(Downtime::of(back, cut), Downtime::default(), "an end before the start is no downtime");
-        assert_eq!((downtime + Downtime::of(TimeRange::at(at(1)), TimeRange::at(at(3)))).to_string(), "30–32 s");
+        assert_eq!((downtime + Downtime::of(TimeRange::at(at(1)), TimeRange::at(at(3)))).to_string(), "31 s");
     }
 }

@@ -12,6 +12,7 @@ pub(super) mod placement_rules;
 pub(super) mod resource;
 pub(super) mod resource_index;
 pub(super) mod restrictions;
+pub(super) mod serving;
 pub(super) mod simulation;
 pub(super) mod status;
 pub(super) mod tickets;

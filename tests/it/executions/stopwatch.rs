@@ -8,7 +8,7 @@ use hatui::model::{CompletedOperation, Item, NodeName, PacemakerStatus, Resource
 use crate::support::world::World;
 
 /// Advances the time, with one observation per second; returns whether an interruption ended.
-fn advance(stopwatch: &mut Stopwatch, world: &mut World, seconds: u64) -> bool {
+pub(super) fn advance(stopwatch: &mut Stopwatch, world: &mut World, seconds: u64) -> bool {
     for _ in 0..seconds {
         world.advance(1);
         stopwatch.observe(world.situation());
@@ -23,9 +23,10 @@ fn set_monitored(status: &mut PacemakerStatus, ids: &[&str], node: &str) {
     }
 }
 
-/// A downtime in whole seconds, if it is one number.
-fn seconds(downtime: Downtime) -> String {
-    if downtime.least() == downtime.most() { format!("{} s", downtime.most().as_secs()) } else { downtime.to_string() }
+/// The bounds of a downtime in whole seconds.
+pub(super) fn seconds(downtime: Downtime) -> String {
+    let (least, most) = (downtime.least().as_secs(), downtime.most().as_millis().div_ceil(1000));
+    if downtime.least() == downtime.most() { format!("{least} s") } else { format!("{least}–{most} s") }
 }
 
 /// The interruption as text: each event with its second, and the downtimes.
@@ -149,7 +150,7 @@ fn a_power_cut_counts_from_the_last_report_of_the_node() {
     assert!(advance(&mut stopwatch, &mut world, 1));
     assert_eq!(
         timeline(&stopwatch.over()[0]),
-        "ha-node-1 lost: 2 lost ha-node-1, 6 fenced ha-node-1, 7 promoted store, 9 started web-fs, 9 started web-ip, \
+        "ha-node-1 lost: 0 lost ha-node-1, 6 fenced ha-node-1, 7 promoted store, 9 started web-fs, 9 started web-ip, \
          12 healthy web-ip; down: store 6–9 s, web-fs 8–11 s, web-ip 8–11 s; took 12 s"
     );
     assert!(!stopwatch.over()[0].by_action);
@@ -266,8 +267,8 @@ fn a_status_that_is_held_back_does_not_shorten_the_downtime_of_a_fenced_node() {
 fn second_node_loss_starts_new_outage() {
     let (mut world, mut stopwatch) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
     advance(&mut stopwatch, &mut world, 1);
-    for event in ["nodes = { ha-node-2 = \"unclean\" }", "nodes = { ha-node-2 = \"online\" }"] {
-        world.apply(event);
+    for state in ["unclean", "offline", "online"] {
+        world.apply(&format!("nodes = {{ ha-node-2 = '{state}' }}"));
         advance(&mut stopwatch, &mut world, 10);
     }
     assert_eq!(stopwatch.running().expect("a course").title, "ha-node-2 lost");

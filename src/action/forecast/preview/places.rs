@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Preview;
 use crate::action::plan::ActionPlan;
 use crate::action::situation::Situation;
-use crate::model::{Item, NodeName, Placement, ResourceId, Role};
+use crate::model::{Change, ChangeKind, Item, NodeName, Placement, ResourceId, Role};
 
 /// What a row stands for, in the order of the table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,6 +32,8 @@ pub(crate) struct PlaceComparison<'a> {
     pub(crate) after: &'a Placement,
     /// The primitives that stop on the way.
     pub(crate) interrupted: BTreeSet<&'a ResourceId>,
+    /// The plan, which names the instances of a clone that restart; empty: there is none.
+    pub(crate) changes: &'a [Change],
 }
 
 impl PlaceComparison<'_> {
@@ -75,7 +77,16 @@ impl PlaceComparison<'_> {
         } else if has_moved || rows.is_empty() && !is_clone && !all.after.is_empty() && self.interrupted.contains(id) {
             rows.push(all);
         }
+        rows.extend(self.restarted_instances(id).filter(|_| is_clone));
         rows
+    }
+
+    fn restarted_instances(&self, id: &ResourceId) -> Option<PlaceChange> {
+        let own = self.changes.iter().filter(|change| change.resource == *id && !change.blocked);
+        let restarts = own.filter(|change| matches!(change.kind, ChangeKind::Restart | ChangeKind::RePromote));
+        let nodes: BTreeSet<_> = restarts.filter_map(|change| change.from.clone().or(change.to.clone())).collect();
+        let row = PlaceChange { part: PlacedPart::Whole, resource: id.clone(), before: nodes.clone(), after: nodes };
+        (!row.before.is_empty()).then_some(row)
     }
 
     fn row(&self, id: &ResourceId, part: PlacedPart) -> PlaceChange {
@@ -105,6 +116,10 @@ impl Preview {
 
         let stops = self.changes().iter().filter(|change| change.kind.interrupts() && !change.blocked);
         let interrupted = stops.map(|change| &change.resource).collect();
-        Some(PlaceComparison { before: &situation.placements(), after: &after, interrupted }.changes(plan, situation))
+        let before = situation.placements();
+        Some(
+            PlaceComparison { before: &before, after: &after, interrupted, changes: self.changes() }
+                .changes(plan, situation),
+        )
     }
 }

@@ -1,6 +1,7 @@
 //! The lines at the top of a preview: its remarks and its effect on the services, in one order.
 
-use super::{Preview, interrupted};
+use super::Preview;
+use crate::action::forecast::settle::interrupted_services;
 use crate::action::headline::Detail;
 use crate::action::headline::{Headline, WorstFirst};
 use crate::action::intent::Intent;
@@ -9,7 +10,7 @@ use crate::action::plan::ActionPlan;
 use crate::action::remark::{Remark, RemarkKind, RemarkLevel};
 use crate::action::situation::Situation;
 use crate::model::outage::downtime::Downtime;
-use crate::model::{NodeState, ResourceId};
+use crate::model::{Change, ChangeKind, Item, NodeState, ResourceId, ServiceShape};
 
 /// The kind of a line of the summary, from harmless to bad.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -109,25 +110,37 @@ impl Preview {
         let down =
             [self.stays_down(situation), self.stays_demoted(situation), plan.stopped_by_drbd(situation)].concat();
         let moves = matches!(plan.intent, Intent::Move { .. } | Intent::Standby(..));
-        let mut services = interrupted(self.changes(), situation);
-        for root in plan.forecast.iter().flat_map(|forecast| &forecast.interrupted).filter_map(|id| situation.find(id))
-        {
-            let parts = root.primitives();
-            if parts.iter().all(|part| part.managed == Some(false) && !part.is_drbd())
-                && services.iter().all(|(id, _)| id != root.root.id())
-            {
-                services.push((root.root.id().clone(), parts.iter().map(|part| part.id.clone()).collect()));
+        let mut services = self.interrupted_services(plan, situation);
+        services.retain(|root| !root.primitives().any(|part| down.contains(&part.id)));
+        let text = |root: &&Item| {
+            let parts: Vec<_> = root.service_parts().into_iter().map(|part| part.id).collect();
+            match last_downtime(&parts).filter(|_| moves) {
+                Some(downtime) => format!("{} down {}", root.id(), downtime.about()),
+                None if root.shape() == ServiceShape::Clone => format!("{} interrupted on all nodes", root.id()),
+                None => format!("{} interrupted", root.id()),
             }
-        }
-        services.retain(|(_, parts)| !parts.iter().any(|part| down.contains(part)));
-        let texts: Vec<String> = services
-            .iter()
-            .map(|(id, parts)| match last_downtime(parts).filter(|_| moves) {
-                Some(downtime) => format!("{id} down {}", downtime.about()),
-                None => format!("{id} interrupted"),
-            })
-            .collect();
-        (!texts.is_empty()).then(|| Detail::new(SummaryLevel::Interruption, list(&texts)))
+        };
+        let texts: Vec<String> = services.iter().map(text).collect();
+        let helps = services.iter().find_map(|root| self.interleave_advice(root, situation));
+        (!texts.is_empty()).then(|| Detail { helps, ..Detail::new(SummaryLevel::Interruption, list(&texts)) })
+    }
+
+    fn interrupted_services<'a>(&self, plan: &ActionPlan, situation: Situation<'a>) -> Vec<&'a Item> {
+        let fenced = plan.forecast.as_ref().map(|forecast| forecast.fenced.clone()).unwrap_or_default();
+        interrupted_services(self.changes(), &fenced, situation)
+    }
+
+    /// For a clone that restarts because another clone changes, whose instances it does not pair with its own.
+    fn interleave_advice(&self, root: &Item, situation: Situation<'_>) -> Option<String> {
+        let is_own = |change: &&Change| root.primitives().any(|part| part.id == change.resource);
+        let restart = self.changes().iter().filter(is_own).find(|change| change.kind == ChangeKind::Restart)?;
+        // `required base-clone running`.
+        let first = restart.reason.as_ref()?.strip_prefix("required ")?.split(' ').next()?;
+        let first = situation.find(&ResourceId::new(first))?.root;
+        let id = root.id();
+        let is_paired = self.skeleton.own_meta(id, "interleave").is_some_and(|value| *value == "true");
+        (matches!((root, first), (Item::Clone(_), Item::Clone(_))) && first.id() != id && !is_paired)
+            .then(|| format!("if each instance needs {} only on its own node, set interleave=true on {id}", first.id()))
     }
 
     /// The line for an action that interrupts no service.
@@ -142,7 +155,7 @@ impl Preview {
                 .filter(|line| is_settled && line.level == SummaryLevel::NoInterruption);
         }
         let empties = plan.intent.emptied().iter().any(|node| situation.state(node).is_some_and(NodeState::is_up));
-        (empties && interrupted(self.changes(), situation).is_empty())
+        (empties && self.interrupted_services(plan, situation).is_empty())
             .then(|| Detail::new(SummaryLevel::NoInterruption, "no service interrupted"))
     }
 }

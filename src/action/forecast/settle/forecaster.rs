@@ -7,7 +7,7 @@ use super::failures::{Elsewhere, FailedStart, Operations};
 use super::measures::Measures;
 use super::rounds::{NODE_DOWN, NODE_FAIL, NODE_UP, Round, RoundKind, append, fail_start, set_score};
 use super::transition::Transition;
-use super::{Deferred, Forecast, ForecastInputs, interrupted};
+use super::{Deferred, Forecast, ForecastInputs, interrupted_services};
 use crate::action::change::PreviewStep;
 use crate::action::situation::Situation;
 use crate::model::chain::{Chains, VolumeChain};
@@ -151,7 +151,8 @@ impl Forecaster {
         let mut deferred: Option<Simulation> = None;
         for (round, simulation) in self.answered.iter().zip(core::mem::take(&mut output.simulations)) {
             let changes = simulation.changes.as_deref().unwrap_or_default();
-            forecast.interrupted.extend(interrupted(changes, situation).into_iter().map(|(id, _)| id));
+            let services = interrupted_services(changes, &forecast.fenced, situation);
+            forecast.interrupted.extend(services.into_iter().map(|service| service.id().clone()));
             match (round.kind, output.simulations.last_mut(), &mut deferred) {
                 (RoundKind::Deferred, _, Some(earlier)) => append(earlier, simulation),
                 (RoundKind::Deferred, _, None) => deferred = Some(simulation),
@@ -168,12 +169,6 @@ impl Forecaster {
             is_certain: !catch_up.has_unknown_agent,
             simulation,
         });
-        // No change shows the end of an unmanaged service on a fenced node.
-        for node in forecast.fenced.iter().filter(|node| situation.state(node).is_some_and(NodeState::is_up)) {
-            let services = situation.status().into_iter().flat_map(|status| status.services_only_on(node));
-            let unmanaged = services.filter(|service| service.primitives().any(|part| part.managed == Some(false)));
-            forecast.interrupted.extend(unmanaged.map(|service| service.id().clone()));
-        }
         if forecast.unsettled.is_some() {
             forecast.old_copies.extend(self.attributes.offered);
         }

@@ -1,29 +1,52 @@
-//! The services that an action interrupts.
+//! The services that a plan of the scheduler interrupts.
+
+use std::collections::BTreeSet;
 
 use crate::action::situation::{Situation, is_drbd};
-use crate::model::{Change, Item, NodeState, Primitive, ResourceId, Role};
+use crate::model::{Change, Item, NodeName, PacemakerStatus, ResourceId, ServicePart};
 
-/// The services that these changes interrupt, each with its primitives. Of a clone only a promoted instance counts. The clone of
-/// DRBD counts only if nothing else does: the services on it are listed instead.
+/// The services that these changes interrupt, each with its primitives. The clone of DRBD counts only if nothing else does: the
+/// services on it are listed instead.
 pub fn interrupted(changes: &[Change], situation: Situation<'_>) -> Vec<(ResourceId, Vec<ResourceId>)> {
-    let (mut services, mut disks) = (Vec::new(), Vec::new());
-    for root in situation.status().into_iter().flat_map(|status| &status.resources) {
-        let serves = |part: &Primitive| match root {
-            Item::Clone(_) => part.role == Role::Promoted,
-            _ => !part.is_fence_device(),
-        };
-        // A resource on a lost node is down already.
-        let stops = |part: &Primitive, change: &Change| {
-            let node = change.from.as_ref().or(change.to.as_ref());
-            let runs =
-                node.is_some_and(|node| part.on.contains(node) && situation.state(node).is_some_and(NodeState::is_up));
-            runs && change.resource == part.id && change.kind.interrupts() && !change.blocked
-        };
-        if root.primitives().any(|part| serves(part) && changes.iter().any(|change| stops(part, change))) {
-            let parts = root.primitives().map(|part| part.id.clone()).collect();
-            let list = if root.primitives().all(is_drbd) { &mut disks } else { &mut services };
-            list.push((root.id().clone(), parts));
+    let with_parts = |root: &Item| (root.id().clone(), root.primitives().map(|part| part.id.clone()).collect());
+    interrupted_services(changes, &BTreeSet::new(), situation).into_iter().map(with_parts).collect()
+}
+
+/// The same, if some nodes are fenced too. No change shows the end of an unmanaged resource there.
+pub(in crate::action) fn interrupted_services<'a>(
+    changes: &[Change],
+    fenced: &BTreeSet<NodeName>,
+    situation: Situation<'a>,
+) -> Vec<&'a Item> {
+    let gone = situation.status().map(PacemakerStatus::gone_nodes).unwrap_or_default();
+    let is_interrupted =
+        |root: &&Item| root.service_parts().iter().any(|part| loses_all_instances(part, changes, fenced, &gone));
+    let roots = situation.status().into_iter().flat_map(|status| &status.resources).filter(is_interrupted);
+    let (disks, services): (Vec<_>, Vec<_>) = roots.partition(|root| root.primitives().all(is_drbd));
+    if services.is_empty() { disks } else { services }
+}
+
+/// Whether a part serves now, and each instance that does is stopped. The scheduler stops instances before it starts others.
+fn loses_all_instances(
+    part: &ServicePart<'_>,
+    changes: &[Change],
+    fenced: &BTreeSet<NodeName>,
+    gone: &BTreeSet<NodeName>,
+) -> bool {
+    let is_own =
+        |change: &&Change| part.instances.iter().any(|one| one.id.without_instance() == change.resource.as_str());
+    let stops = changes.iter().filter(|change| change.kind.interrupts() && !change.blocked).filter(is_own);
+    let mut stops: Vec<_> = stops.filter_map(|change| change.from.as_ref().or(change.to.as_ref())).collect();
+    let mut serves = false;
+    for instance in &part.instances {
+        let nodes: Vec<_> = part.shape.nodes_of(instance, gone).collect();
+        serves |= !nodes.is_empty();
+        // A node can have several instances, each with a change of its own.
+        if let Some(position) = stops.iter().position(|node| nodes.contains(node)) {
+            stops.swap_remove(position);
+        } else if !nodes.iter().all(|node| fenced.contains(*node)) {
+            return false;
         }
     }
-    if services.is_empty() { disks } else { services }
+    serves
 }

@@ -52,6 +52,7 @@ use crate::model::{
 pub(in crate::action) use attributes::score_after_resync;
 pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
 pub use interrupted::interrupted;
+pub(in crate::action) use interrupted::interrupted_services;
 pub(in crate::action) use placement::apply_changes;
 pub(crate) use rounds::NODE_UP;
 pub(in crate::action) use transition::PlacedPrimitive;

@@ -178,10 +178,10 @@ pub(in crate::app::pages) fn timeline(page: &mut PageBuilder, outage: &OutageTim
     for (id, service_outage) in &outage.down {
         let downtime = service_outage.span(now);
         let line = match service_outage.back {
-            Some(_) => Line::plain(format!("{id} down ")).and(Tone::Accent, downtime.to_string()),
+            Some(_) => Line::plain(format!("{id} down ")).and(Tone::Accent, downtime.with_bounds()),
             None => Line::of(Tone::Bad, format!("{id} still down, {downtime} so far")),
         };
-        let why = outage.unsure_start(id).map_or_else(String::new, |why| format!(" ({why})"));
+        let why = outage.unsure_start(id).map_or_else(String::new, |why| format!("; {why}"));
         page.item(2, line.and(Tone::Dim, why));
     }
 }

@@ -1,0 +1,246 @@
+//! One outage: its events, and the downtime of each service.
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::action::evidence;
+use crate::action::service_snapshot::{OutagePhase, ServiceSnapshot};
+use crate::action::situation::Situation;
+use crate::model::outage::downtime::{Downtime, TimeRange};
+use crate::model::{Freshness, NodeName, ResourceId, Text};
+use crate::wire::Stamp;
+
+/// The number of events to keep per outage.
+const MAX_MARKS: usize = 200;
+
+/// The maximum runtime between two stops that count as one: nodes report one after the other, and a report may be older
+/// than the previous one of another node.
+pub(super) const FLAP_TIME: Duration = Duration::from_secs(1);
+
+/// An observed event.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PhaseMark {
+    /// The event.
+    pub phase: OutagePhase,
+    /// The node or resource.
+    pub of: Text,
+    /// Its time, by the clock of the machine that runs hatui.
+    pub at: Stamp,
+}
+
+/// The downtime of a service, once or several times in the same outage.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ServiceOutage {
+    /// The last stop.
+    pub from: TimeRange,
+    /// The next start; `None`: still down.
+    pub back: Option<TimeRange>,
+    /// The total of earlier downtimes.
+    pub before: Downtime,
+    /// The lost nodes on which it ran. A lost node that still reports may run it until it is fenced.
+    lost: BTreeSet<NodeName>,
+}
+
+impl ServiceOutage {
+    pub(super) fn since(from: TimeRange, lost: BTreeSet<NodeName>) -> Self {
+        Self { from, back: None, before: Downtime::default(), lost }
+    }
+
+    /// The total downtime at `now`, without the time between.
+    pub fn span(&self, now: Stamp) -> Downtime {
+        self.before + Downtime::of(self.from, self.back.unwrap_or(TimeRange::at(now)))
+    }
+
+    /// Notes another stop. If it follows at once, the service had not really started.
+    pub(super) fn stop_again(&mut self, from: TimeRange, lost: BTreeSet<NodeName>) {
+        let Some(back) = self.back else { return };
+        if from.latest.since(back.latest) <= FLAP_TIME {
+            self.back = None;
+        } else {
+            let from = TimeRange { earliest: from.earliest.max(back.latest), ..from };
+            *self = Self { before: self.span(back.latest), ..Self::since(from, lost) };
+        }
+    }
+}
+
+/// One outage, from the command or the first event to the last recovery.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OutageTimeline {
+    /// The title of the action, or the first event.
+    pub title: Text,
+    /// Whether a hatui action caused it.
+    pub by_action: bool,
+    /// The start.
+    pub began: Stamp,
+    /// The events in order; of a long outage only the first.
+    pub marks: Vec<PhaseMark>,
+    /// The number of further events.
+    pub more: usize,
+    /// The time of the last event.
+    pub last: Stamp,
+    /// The interrupted services.
+    pub down: BTreeMap<ResourceId, ServiceOutage>,
+    /// The end, when all services were healthy again; `None`: not over.
+    pub ended: Option<Stamp>,
+}
+
+impl OutageTimeline {
+    pub(super) fn new(title: Text, by_action: bool, began: Stamp) -> Self {
+        let (marks, down) = (Vec::new(), BTreeMap::new());
+        Self { title, by_action, began, marks, more: 0, last: began, down, ended: None }
+    }
+
+    /// The longest downtime of a service.
+    pub fn longest(&self, now: Stamp) -> Option<(&ResourceId, Downtime)> {
+        self.down.iter().map(|(id, service)| (id, service.span(now))).max_by_key(|(_, downtime)| downtime.most())
+    }
+
+    /// Why the start of a downtime is not one point in time; `None`: it is.
+    pub fn unsure_start(&self, id: &ResourceId) -> Option<String> {
+        let from = self.down.get(id)?.from;
+        let seconds = from.latest.since(from.earliest).as_secs();
+        let failed = self.marks.iter().any(|mark| mark.phase == OutagePhase::Failed && mark.of == id.as_str());
+        let why = if failed { format!(": monitored every {seconds} s") } else { String::new() };
+        (seconds > 0).then(|| format!("exact start unknown{why}"))
+    }
+
+    /// Whether any service is still down.
+    pub fn is_down(&self) -> bool {
+        self.down.values().any(|service| service.back.is_none())
+    }
+
+    pub(super) fn mark(&mut self, phase: OutagePhase, subject: &str, at: Stamp) {
+        self.last = self.last.max(at);
+        // The first successful monitor is always noted.
+        if self.marks.len() < MAX_MARKS || phase == OutagePhase::Healthy {
+            let position = self.marks.partition_point(|mark| mark.at <= at);
+            self.marks.insert(position, PhaseMark { phase, of: Text::new(subject), at });
+        } else {
+            self.more += 1;
+        }
+    }
+
+    /// Removes the mark of a stop that has failed. The status shows a stop from its beginning.
+    pub(super) fn retract_stop(&mut self, id: &ResourceId) {
+        let last = self.marks.iter().rposition(|mark| mark.of == id.as_str() && mark.phase != OutagePhase::Failed);
+        if let Some(position) = last.filter(|position| self.marks[*position].phase == OutagePhase::Stopped) {
+            self.marks.remove(position);
+        }
+    }
+
+    pub(super) fn has(&self, phase: OutagePhase) -> bool {
+        self.marks.iter().any(|mark| mark.phase == phase)
+    }
+
+    /// The time of the last recovery.
+    pub(super) fn last_recovery(&self) -> Option<Stamp> {
+        self.down.values().filter_map(|service| Some(service.back?.latest)).max()
+    }
+
+    /// Drops services that were stopped on purpose or removed: they are not down.
+    pub(super) fn drop_unwanted(&mut self, snapshot: &ServiceSnapshot) {
+        self.down.retain(|id, service| service.back.is_some() || snapshot.wanted.contains(id));
+    }
+
+    /// Keeps a service down while a late status shows it by its old start. If that lasts, the service had not stopped.
+    pub(super) fn ignore_old_starts(&self, snapshot: &mut ServiceSnapshot, situation: Situation<'_>) {
+        let is_recent = |service: &ServiceOutage| situation.now.since(service.from.latest) <= Freshness::LATE;
+        for (id, service) in self.down.iter().filter(|(_, service)| service.back.is_none() && is_recent(service)) {
+            if let Some(nodes) = snapshot.serving.get_mut(id)
+                && evidence::has_run_since(situation, id, nodes, service.from.earliest)
+            {
+                nodes.clear();
+            }
+        }
+    }
+
+    /// Drops a service that only seemed down, and returns whether it did. While a new DC collects the status again, running
+    /// resources show as stopped.
+    pub(super) fn drop_uninterrupted(
+        &mut self,
+        id: &ResourceId,
+        snapshot: &ServiceSnapshot,
+        situation: Situation<'_>,
+    ) -> bool {
+        let Some((service, nodes)) = self.down.get(id).zip(snapshot.serving.get(id)) else { return false };
+        let is_unexplained = service.lost.is_empty() && !self.has(OutagePhase::Failed);
+        let is_first = service.back.is_none() && service.before == Downtime::default();
+        if !(is_unexplained && is_first && evidence::has_run_since(situation, id, nodes, service.from.earliest)) {
+            return false;
+        }
+        self.down.remove(id);
+        self.marks.retain(|mark| mark.of != id.as_str());
+        true
+    }
+
+    /// Notes recoveries after the end of the outage; returns whether there was one.
+    pub(super) fn close(&mut self, snapshot: &ServiceSnapshot, at: Stamp) -> bool {
+        let runs = |id: &ResourceId| snapshot.serving.get(id).is_some_and(|on| !on.is_empty());
+        let mut closed = false;
+        for (_, service) in self.down.iter_mut().filter(|(id, service)| service.back.is_none() && runs(id)) {
+            service.back = Some(TimeRange::at(at));
+            closed = true;
+        }
+        if closed && !self.by_action {
+            self.ended = Some(at);
+        }
+        closed
+    }
+
+    /// Corrects the possible runtime on a lost node: while it reports, it may run the service, but not after it is fenced.
+    pub(super) fn track_lost_nodes(&mut self, situation: Situation<'_>) {
+        for service in self.down.values_mut().filter(|service| service.back.is_none()) {
+            let report = evidence::last_report(situation, &service.lost);
+            // A report after a longer gap comes from a rebooted node.
+            let is_continuous = |report: &Stamp| report.since(service.from.latest) < Freshness::LATE;
+            service.from.latest =
+                report.filter(is_continuous).map_or(service.from.latest, |at| at.max(service.from.latest));
+            let since = service.from.earliest;
+            let fenced = |node: &NodeName| {
+                let is_fencing = |mark: &&PhaseMark| {
+                    mark.phase == OutagePhase::Fenced && mark.of == node.as_str() && mark.at >= since
+                };
+                self.marks.iter().find(is_fencing).map(|mark| mark.at)
+            };
+            let all: Option<Vec<Stamp>> = service.lost.iter().map(fenced).collect();
+            if let Some(last) = all.and_then(|all| all.into_iter().max()) {
+                service.from.latest = service.from.latest.min(last);
+            }
+        }
+    }
+
+    /// Notes the first successful monitor after the recovery; returns whether it was just noted.
+    pub(super) fn note_health(&mut self, snapshot: &ServiceSnapshot, at: Stamp) -> bool {
+        let monitored = |resource: &ResourceId| snapshot.monitored.contains(resource);
+        let back = !self.down.is_empty() && !self.is_down();
+        let first = back && !self.has(OutagePhase::Healthy) && self.down.keys().all(monitored);
+        if first {
+            let subject = self.down.keys().next_back().map_or("all", ResourceId::as_str).to_owned();
+            self.mark(OutagePhase::Healthy, &subject, at);
+        }
+        first
+    }
+
+    /// The first event of a phase, counted from the start.
+    pub fn phase(&self, phase: OutagePhase) -> Option<Duration> {
+        self.marks.iter().find(|mark| mark.phase == phase).map(|mark| mark.at.since(self.began))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn uncertain_start_has_reason() {
+        let (id, at) = (ResourceId::new("web-app"), Stamp::from_secs(20));
+        let mut outage = OutageTimeline::new(Text::new("web-app failed"), false, at);
+        let from = TimeRange::between(Stamp::from_secs(10), at);
+        outage.down.insert(id.clone(), ServiceOutage::since(from, BTreeSet::new()));
+        assert_eq!(outage.unsure_start(&id).as_deref(), Some("exact start unknown"));
+        outage.mark(OutagePhase::Failed, "web-app", at);
+        assert_eq!(outage.unsure_start(&id).as_deref(), Some("exact start unknown: monitored every 10 s"));
+        outage.down.insert(id.clone(), ServiceOutage::since(TimeRange::at(at), BTreeSet::new()));
+        assert_eq!(outage.unsure_start(&id), None);
+    }
+}
