@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::coverage::times_off;
 use super::downtime::{DowntimeOnset, Interruption, MissingRecord, NEVER, ServiceDowntime, TimeSpan};
-use super::occurrence::{Occurrence, OccurrenceKind, PlannedVerb, SchedulingNews, end_of_second};
+use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, PlannedVerb, SchedulingNews, end_of_second};
 use super::story::IncidentKind;
 use super::time_set::TimeSet;
 use super::timeline::{REACTION, Timeline};
@@ -101,7 +101,8 @@ impl<'a> BlindSpots<'a> {
     /// A service is known to be down only until the first moment at which it can have started without a record.
     fn doubt_course(&self, downtime: &mut ServiceDowntime, cause: IncidentKind) {
         let core = core_of(downtime);
-        let first_blind = self.blind.within(core).next().map(|span| span.from);
+        let could_start = TimeSpan { from: self.awaited_fencing(downtime, core).unwrap_or(core.from), ..core };
+        let first_blind = self.blind.within(could_start).next().map(|span| span.from);
         let Some((back, _)) = &mut downtime.back else {
             let shown_until = first_blind.unwrap_or(core.from).min(self.planned_start(downtime).unwrap_or(NEVER));
             return downtime.mark_unknown(MissingRecord::End(TimeRange::between(shown_until, NEVER)));
@@ -114,6 +115,17 @@ impl<'a> BlindSpots<'a> {
         if cause != IncidentKind::AllNodesLost && self.hides_run(downtime, TimeSpan { from, ..core }) {
             downtime.mark_unknown(MissingRecord::End(end));
         }
+    }
+
+    /// The fencing of the lost node, before which no other node starts its services.
+    fn awaited_fencing(&self, downtime: &ServiceDowntime, core: TimeSpan) -> Option<Stamp> {
+        let node = &downtime.from_node;
+        let mut known = self.timeline.between(core.from, core.to).iter();
+        let fencing =
+            known.find(|known| matches!(known.news_of(node), Some(NodeNews::Fenced { is_done: true, .. })))?;
+        let at = fencing.earliest.unwrap_or(Stamp::from_secs(fencing.at.secs())).max(core.from);
+        let is_logged = self.unlogged.get(node).is_none_or(|times| !times.overlaps(TimeSpan { to: at, ..core }));
+        (downtime.onset == DowntimeOnset::NodeLoss && is_logged).then_some(at)
     }
 
     /// Whether a run without a record is as likely in this time as a downtime.

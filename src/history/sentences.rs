@@ -45,6 +45,8 @@ impl FirstCause {
         text.extend(
             clauses.ran_because.iter().map(|(task, change)| format!("; the {} ran because {change}", task.word())),
         );
+        let fenced = clauses.fenced_for_stop.iter();
+        text.extend(fenced.map(|(node, resource)| format!("; {node} was fenced, because {resource} failed to stop")));
         text.extend(clauses.has_lost_quorum.then_some("; the cluster lost quorum"));
         text.extend((clauses.repeats > 0).then(|| format!("; {} times", clauses.repeats + 1)));
         if clauses.ran_twice.is_empty() {

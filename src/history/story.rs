@@ -45,6 +45,8 @@ pub(super) struct CauseClauses {
     pub(super) is_in_maintenance: bool,
     /// The operation that failed, and the change for which it ran.
     pub(super) ran_because: Option<(CallTask, Text)>,
+    /// The node that was fenced in its course, and the resource that had failed to stop there.
+    pub(super) fenced_for_stop: Option<(NodeName, Text)>,
     pub(super) has_lost_quorum: bool,
     /// How often the same happened again.
     pub(super) repeats: usize,

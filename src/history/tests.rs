@@ -182,3 +182,55 @@ fn last_start_on_a_dead_dc_belongs_to_a_move_only_if_it_follows_at_once() {
         assert_eq!(story.iter().any(|sentence| sentence.text.contains("started on b")), is_in_story, "{story:#?}");
     }
 }
+
+/// a runs db and loses b and c, which has no log. `on_a`: what a logs then.
+fn cut_off(on_a: &str) -> History {
+    let mut records = Records::default();
+    let log = format!(
+        "00:04 a corosync[1]:   [TOTEM ] A processor failed, forming new configuration.
+         00:04 b corosync[1]:   [TOTEM ] A processor failed, forming new configuration.
+         00:08 a pacemaker-controld[2]:  notice: Node b state is now lost
+         00:08 a pacemaker-controld[2]:  notice: Node c state is now lost
+         00:08 b pacemaker-controld[2]:  notice: Node a state is now lost
+         00:09 b pacemaker-schedulerd[3]:  notice: Actions: Move       db     ( a -> b )
+         00:09 b pacemaker-schedulerd[3]:  warning: Calculated transition 7 (with warnings), saving inputs in /x/pe-warn-1.bz2
+         {on_a}
+         00:29 b pacemaker-controld[2]:  notice: Peer a was terminated (reboot) by b on behalf of pacemaker-controld.2: OK
+         00:30 b pacemaker-controld[2]:  notice: Result of start operation for db on b: ok"
+    );
+    for (time, rest) in log.lines().filter_map(|line| line.trim().split_once(' ')) {
+        let node = NodeName::new(rest.split(' ').next().unwrap());
+        records.add_log_line(&node, "log", &format!("2026-05-04T12:{time}+00:00 {rest}"));
+    }
+    History::of(records, Period::default(), TimeZone::UTC)
+}
+
+#[test]
+fn service_that_a_cut_off_node_stops_is_down_from_that_stop() {
+    let history = cut_off("00:10 a pacemaker-controld[2]:  notice: Result of stop operation for db on a: ok");
+    let downtime = &history.incidents[0].downtimes[0];
+    assert!((19..=21).contains(&downtime.likeliest().unwrap().as_secs()), "{}", downtime.summary());
+    assert!(downtime.least().as_secs() >= 17, "nothing starts before the fencing: {}", downtime.summary());
+}
+
+#[test]
+fn total_has_the_figure_of_an_outage_that_begins_before_the_first_record() {
+    let history = cut_off("");
+    let downtime = &history.incidents[0].downtimes[0];
+    assert!(downtime.span().from < history.since, "{downtime:?}");
+    assert_eq!(Some(history.services[0].down), downtime.likeliest());
+}
+
+#[test]
+fn failed_stop_that_turns_a_shutdown_into_a_fencing_is_in_the_cause() {
+    let history = history(
+        &["2026-05-04T12:00:00"],
+        "2026-05-04T12:00:05Z a pacemakerd[1]: notice: Shutting down Pacemaker
+         2026-05-04T12:00:06Z a pacemaker-controld[2]: notice: Requesting local execution of stop operation for db on a
+         2026-05-04T12:00:46Z a pacemaker-controld[2]: error: Result of stop operation for db on a: Timed Out after 40s
+         2026-05-04T12:00:50Z b pacemaker-controld[2]: notice: Peer a was terminated (reboot) by b on behalf of pacemaker-controld.2: OK
+         2026-05-04T12:00:52Z b pacemaker-controld[2]: notice: Result of start operation for db on b: ok",
+    );
+    let causes: Vec<_> = history.incidents.iter().map(|incident| incident.cause.text()).collect();
+    assert_eq!(causes, ["Pacemaker on a was asked to stop; a was fenced, because db failed to stop"]);
+}

@@ -7,10 +7,10 @@ use super::coverage::percent_without;
 use super::downtime::{Interruption, NEVER, ServiceDowntime, TimeSpan, length_text};
 use super::occurrence::{CallResult, CallTask, OccurrenceKind};
 use super::timeline::Timeline;
-use super::uptime::{PastService, ServiceKind};
+use super::uptime::PastService;
 use super::{History, Incident};
-use crate::model::Text;
 use crate::model::units::count;
+use crate::model::{ServiceShape, Text};
 use crate::wire::Stamp;
 
 /// A shorter time around an outage is an excerpt, whose percentage would only show where it was cut.
@@ -81,7 +81,7 @@ impl ServiceLedger {
         }
         let runs = first_runs(timeline);
         for life in lives.values_mut() {
-            let needs_promotion = life.service.kind == ServiceKind::Promotable;
+            let needs_promotion = life.service.kind == ServiceShape::Promotable;
             let own =
                 runs.iter().filter(|(run, _)| run.is_promoted == needs_promotion && life.service.has(run.resource));
             life.known_since = own.map(|(_, at)| *at).min().unwrap_or(NEVER);
@@ -132,7 +132,12 @@ impl History {
             let claims = claims(lives.get(service), &downtimes, &self.coverage.missing, period);
             let counted = downtimes.iter().filter(|down| down.interruption != Interruption::FrozenUntilDown);
             let outages: Vec<_> = counted.filter(|down| down.span().overlaps(period)).copied().collect();
-            ServiceTotal::of(service, &outages, lane(&claims, period))
+            let own = self.incidents.iter().filter(|incident| incident.began >= period.from);
+            let own = own
+                .flat_map(|incident| &incident.downtimes)
+                .filter(|down| down.service == *service && !down.is_frozen());
+            let earlier = own.filter_map(|down| Some(period.from.since(down.recorded_span()?.from))).sum();
+            ServiceTotal::of(service, &outages, lane(&claims, period), earlier)
         });
         self.services = totals.collect();
     }
@@ -190,8 +195,9 @@ fn time_in(lane: &[LaneSpan], state: LaneState) -> Duration {
 }
 
 impl ServiceTotal {
-    fn of(service: &Text, outages: &[&ServiceDowntime], lane: Vec<LaneSpan>) -> Self {
-        let down = time_in(&lane, LaneState::Down);
+    /// `earlier`: the downtime before the first record of an incident, as far as it lies before the period.
+    fn of(service: &Text, outages: &[&ServiceDowntime], lane: Vec<LaneSpan>, earlier: Duration) -> Self {
+        let down = earlier + time_in(&lane, LaneState::Down);
         let frozen = time_in(&lane, LaneState::Frozen);
         let known = down + frozen + time_in(&lane, LaneState::Up);
         let unknown_outages = outages.iter().filter(|outage| outage.missing.is_some()).count();

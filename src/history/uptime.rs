@@ -414,6 +414,10 @@ impl<'a> Uptime<'a> {
         if let Some(open) = self.open.get_mut(&service.id) {
             let downtime = &mut self.downtimes[open.position];
             if open.stopped == Stopped::Possibly && downtime.from_node == node {
+                // A node that is cut off, and then stops the service itself, has run it until then.
+                if is_orderly && downtime.onset == DowntimeOnset::NodeLoss {
+                    downtime.likely.from = downtime.likely.from.max(time.likeliest);
+                }
                 downtime.began.latest = time.range.latest.max(downtime.likely.from);
                 open.stopped = stopped;
             }

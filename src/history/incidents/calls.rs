@@ -137,7 +137,8 @@ impl Narrator<'_> {
         let mark = Some(IncidentMark { id, at });
         self.resources.entry(call.resource.clone()).or_default().last_failure = mark;
         if call.task == CallTask::Stop {
-            self.past_of(&call.node).threat = mark;
+            let past = self.past_of(&call.node);
+            (past.threat, past.failed_stop) = (mark, Some((id, call.resource.clone())));
         }
         id
     }

@@ -49,6 +49,7 @@ impl Narrator<'_> {
         if is_done {
             self.uptime.lose_node(node, TimeRange::between(absence.since, occurrence.at), Stopped::Surely);
             absence.phase = AbsencePhase::Gone;
+            self.name_failed_stop(absence.incident, node);
         } else if has_failed && absence.phase == AbsencePhase::ToBeFenced {
             self.away.remove(node);
             self.past_of(node).threat = Some(super::IncidentMark { id: absence.incident, at: occurrence.at });
@@ -58,6 +59,15 @@ impl Narrator<'_> {
             self.reconsider_loss(absence.incident, occurrence, node);
         }
         self.set_away(node, absence, occurrence);
+    }
+
+    /// A stop that fails turns an orderly change into a fencing, so it belongs to the cause.
+    fn name_failed_stop(&mut self, id: IncidentId, node: &NodeName) {
+        let failed = self.past_of(node).failed_stop.take().filter(|(own, _)| *own == id);
+        let cause = &mut self.incidents[id].cause;
+        if let Some((_, resource)) = failed.filter(|_| !matches!(cause.kind, OperationFailed | FencedOnRequest)) {
+            cause.clauses.fenced_for_stop = Some((node.clone(), resource));
+        }
     }
 
     fn incident_of_fencing(&mut self, occurrence: &Occurrence, node: &NodeName, news: &NodeNews) -> IncidentId {

@@ -42,6 +42,8 @@ pub(super) struct NodePast {
     pub(super) alive: Option<super::Sentence>,
     /// A fault after which it may go down: a failed stop, the end of a daemon, a request to fence it.
     pub(super) threat: Option<IncidentMark>,
+    /// The last resource that failed to stop there, with the incident of that.
+    pub(super) failed_stop: Option<(IncidentId, Text)>,
     /// When it last started or probed a resource.
     worked: Stamp,
     /// Its last return, or its last loss of quorum.
