@@ -133,6 +133,7 @@ impl Intent {
                 format!("ban {resource} (Promoted) from {node}")
             }
             Self::Ban { resource, node, promoted_only: false } => format!("ban {resource} from {node}"),
+            Self::Clear(ids) if ids.is_empty() => "remove left-over constraints".to_owned(),
             Self::Clear(ids) => format!("remove constraint {}", list(ids)),
             Self::Drbd { resource, node, task } => format!("drbd {} {resource} on {node}", task.word()),
             Self::Resolve { resource, keep, .. } => format!("end the split brain of {resource}, keep {keep}"),

@@ -1,4 +1,4 @@
-//! Reads what keeps DRBD's devices open. Only a Primary is asked, because a Secondary cannot be mounted.
+//! Reads what keeps DRBD's devices and the cluster's file systems open, on each node that is Primary or has such a mount.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,7 +7,7 @@ use super::context::AppContext;
 use super::event::NodeJob;
 use super::runs::CommandResult;
 use crate::model::drbd::openers::Openers;
-use crate::model::{NodeName, ReplicaSet, Text};
+use crate::model::{NodeName, PacemakerStatus, ReplicaSet, Text};
 use crate::observe::openers;
 use crate::wire::{RunId, Stamp};
 
@@ -24,8 +24,11 @@ impl OpenerReading {
     pub(super) fn start(spared: &[NodeName], context: &mut AppContext) -> Self {
         let mut reading = Self { since: context.now, ..Self::default() };
         let primaries = context.cluster.state().replicas.iter().flat_map(ReplicaSet::primaries);
+        let status = context.cluster.state().status.as_deref().filter(|_| !context.cluster.is_recorded());
+        let parts = status.into_iter().flat_map(PacemakerStatus::primitives);
+        let mounting = parts.filter(|part| part.agent.ends_with(":Filesystem")).flat_map(|part| &part.on);
 
-        for node in primaries.filter(|node| !spared.contains(node)).cloned().collect::<BTreeSet<_>>() {
+        for node in primaries.chain(mounting).filter(|node| !spared.contains(node)).cloned().collect::<BTreeSet<_>>() {
             if let Some(key) = context.situation().key_of(&node) {
                 reading.running.insert(context.run_check(key, NodeJob::Ask(openers::argv()), TIMEOUT), node);
             } else {
@@ -43,7 +46,10 @@ impl OpenerReading {
     pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) -> bool {
         let Some(node) = self.running.remove(&run) else { return false };
         let view = context.cluster.connected_view(&node).filter(|_| ended.exit.success());
-        let found = view.map(|view| openers::read(&ended.stdout, view)).ok_or_else(|| ended.error_message().into());
+        let parts = context.cluster.state().status.iter().flat_map(|status| status.primitives());
+        let running: Vec<_> = parts.filter(|part| part.on.contains(&node)).collect();
+        let found =
+            view.map(|view| openers::read(&ended.stdout, view, &running)).ok_or_else(|| ended.error_message().into());
         self.found.insert(node, found);
         true
     }

@@ -10,6 +10,7 @@ mod known_data;
 
 use super::{DrbdName, Fix, NodeName, ResourceId, Text};
 
+use agents::Claim;
 pub(crate) use data::{DataClue, DataLayout, VolumeUser};
 pub(crate) use facts::{DeviceName, HostFacts, PresentMount};
 pub(crate) use hazard::{Hazard, MissingTie};
@@ -22,6 +23,26 @@ pub(crate) struct Chains {
     pub(crate) hazards: Vec<Hazard>,
     /// The directories of the bind mounts.
     pub(crate) bind_mounts: Vec<Text>,
+    pub(crate) holdings: Vec<Holding>,
+    /// The ids of the constraints that DRBD's fence-peer handler has set.
+    pub(crate) fence_constraints: Vec<Text>,
+}
+
+/// What a primitive holds while it runs, and its stop removes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Holding {
+    pub(crate) primitive: ResourceId,
+    pub(crate) claim: Claim,
+    /// Whether the stop fails while a program uses that, instead of killing the program.
+    pub(crate) spares_programs: bool,
+}
+
+impl Chains {
+    /// The other primitives that hold the same.
+    pub(crate) fn twins<'c>(&'c self, holding: &'c Holding) -> impl Iterator<Item = &'c ResourceId> {
+        let alike = self.holdings.iter().filter(|other| other.claim == holding.claim);
+        alike.map(|other| &other.primitive).filter(|other| **other != holding.primitive)
+    }
 }
 
 /// A DRBD resource that Pacemaker promotes, with what uses its devices.

@@ -82,7 +82,7 @@ pub use values::text::Text;
 pub use values::{bounds, units};
 
 pub(crate) use attention::Attention;
-pub(crate) use fencing::fenceability::{FenceObstacle, Fenceability};
+pub(crate) use fencing::fenceability::{FenceObstacle, Fenceability, QuorumPolicy};
 pub(crate) use findings::{FindingGroup, GroupRelation};
 pub(crate) use findings::{Problem, Rule, Topic};
 pub(crate) use fixes::{Fix, FixReader, Remedy, argv, fix};

@@ -12,10 +12,10 @@ mod volumes;
 
 use core::cell::OnceCell;
 
-use crate::model::Cluster;
 use crate::model::chain::agents::{AgentProfile, AgentPurpose};
 use crate::model::chain::{Chains, DataLayout, HostFacts};
 use crate::model::cib::CibElement;
+use crate::model::{Cluster, LeftoverKind, Text};
 use ties::TieGraphs;
 
 pub(crate) use hosts::facts_of_files;
@@ -48,11 +48,17 @@ impl<'c> ChainReader<'c> {
 
     pub(super) fn chains(&self) -> Chains {
         let volumes = self.volumes();
+        let locations = self.cib.in_section("constraints", "rsc_location").map(CibElement::id);
         Chains {
             faults: self.profiles.iter().filter_map(|profile| profile.fault.clone()).collect(),
             hazards: self.hazards(&volumes),
             volumes,
             bind_mounts: self.bind_mounts().filter_map(AgentProfile::directory).cloned().collect(),
+            holdings: self.profiles.iter().filter_map(AgentProfile::holding).collect(),
+            fence_constraints: locations
+                .filter(|id| LeftoverKind::of(id) == Some(LeftoverKind::DrbdHandler))
+                .map(Text::new)
+                .collect(),
         }
     }
 

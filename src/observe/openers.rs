@@ -1,26 +1,75 @@
-//! What keeps the DRBD devices of a node open: the program that reads it there, and its output → the model's types.
+//! What keeps the DRBD devices and the file systems of a node open: the program that reads it there, and its output → the model's types.
 
 use std::collections::BTreeMap;
 
 use super::node_program;
-use crate::model::drbd::openers::{Opener, OpenerKind};
-use crate::model::{DrbdName, Text, View};
+use crate::model::drbd::openers::{NodeOpeners, OpenProgram, Opener, OpenerKind, ProgramOwner};
+use crate::model::{DrbdName, Primitive, Text, View};
 use crate::wire::Argv;
 
 /// Begins the device number of each DRBD device.
 const MAJOR: &str = "147:";
+
+/// The agents whose processes systemd puts into units of their own: a part of the agent's name, and the starts of those units.
+const DELEGATED: [(&str, &[&str]); 5] = [
+    ("nfs", &["nfs", "rpc-", "fsidd"]),
+    ("VirtualDomain", &["machine-", "virtlogd", "virtlockd"]),
+    ("docker", &["docker-"]),
+    ("podman", &["libpod-"]),
+    ("lxc", &["lxc"]),
+];
 
 pub(crate) fn argv() -> Argv {
     node_program("hatui-openers", include_str!("openers.sh"))
 }
 
 /// The openers in the output of a node. Its view has the resource of each minor number.
-pub(crate) fn read(output: &[u8], view: &View) -> Vec<Opener> {
+pub(crate) fn read(output: &[u8], view: &View, running: &[&Primitive]) -> NodeOpeners {
     let resources = view.drbd.iter().flat_map(|status| &status.value.resources);
     let minors =
         resources.flat_map(|(name, own)| own.volumes.values().filter_map(move |volume| Some((volume.minor?, name))));
     let minors = minors.collect();
-    String::from_utf8_lossy(output).lines().filter_map(|line| opener(line, &minors)).collect()
+    let output = String::from_utf8_lossy(output);
+    let (of_devices, of_programs) = output.split_once("programs:\n").unwrap_or((&output, ""));
+
+    let programs: Vec<_> = of_programs.lines().filter_map(|line| program(line, running)).collect();
+    let mut devices: Vec<_> = of_devices.lines().filter_map(|line| opener(line, &minors)).collect();
+    devices.extend(programs.iter().filter_map(|program| device_user(program, &minors)));
+    let programs = match of_programs.lines().last() {
+        Some("complete") => Ok(programs),
+        Some("hidden") => Err(Text::new("that needs root")),
+        _ => Err(Text::new("timed out")),
+    };
+    NodeOpeners { devices, programs }
+}
+
+fn program(line: &str, running: &[&Primitive]) -> Option<OpenProgram> {
+    let [pid, name, unit, instance, place] = line.splitn(5, '\t').collect::<Vec<_>>()[..] else { return None };
+    let instance = instance.split(':').next().unwrap_or_default();
+    let by_instance = running.iter().find(|part| part.id.without_instance() == instance);
+    let owner = match by_instance.or_else(|| running.iter().find(|part| runs_in(&part.agent, unit))) {
+        Some(part) => ProgramOwner::Resource(part.id.clone()),
+        None if instance.is_empty() && unit.starts_with("pacemaker") => ProgramOwner::SomeResource,
+        None => ProgramOwner::Outside,
+    };
+    Some(OpenProgram { pid: pid.parse().ok()?, name: Text::new(name), place: Text::new(place), owner })
+}
+
+/// Whether the stop of a resource with this agent ends a unit of systemd. `postgresql` ends its instances too.
+fn runs_in(agent: &str, unit: &str) -> bool {
+    let Some((class, name)) = agent.split_once(':') else { return false };
+    let is_own = matches!(class, "systemd" | "service" | "lsb")
+        && unit.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest == ".service" || rest.starts_with('@'));
+    let mut delegated = DELEGATED.iter().filter(|(part, _)| name.contains(part)).flat_map(|(_, units)| *units);
+    is_own || delegated.any(|start| unit.starts_with(start))
+}
+
+fn device_user(program: &OpenProgram, minors: &BTreeMap<u32, &DrbdName>) -> Option<Opener> {
+    let minor = program.place.strip_prefix("/dev/drbd")?.parse().ok()?;
+    // udev probes a device for a moment after each change.
+    let is_outside = program.owner == ProgramOwner::Outside && !program.name.contains("udev");
+    let resource = (*minors.get(&minor).filter(|_| is_outside)?).clone();
+    Some(Opener { resource, minor, kind: OpenerKind::Program, place: program.to_string().into() })
 }
 
 fn opener(line: &str, minors: &BTreeMap<u32, &DrbdName>) -> Option<Opener> {
@@ -47,6 +96,22 @@ fn opener(line: &str, minors: &BTreeMap<u32, &DrbdName>) -> Option<Opener> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn unit_belongs_to_the_resource_that_stops_it() {
+        for (agent, unit, is_own) in [
+            ("systemd:nginx", "nginx.service", true),
+            ("systemd:nginx.service", "nginx.service", true),
+            ("systemd:postgresql", "postgresql@17-main.service", true),
+            ("systemd:hatui-nfs", "nfsdcld.service", true),
+            ("ocf:heartbeat:VirtualDomain", "machine-qemu-1-db.scope", true),
+            ("systemd:nginx", "nginx-backup.service", false),
+            ("ocf:heartbeat:nginx", "session-4.scope", false),
+            ("systemd:nginx", "", false),
+        ] {
+            assert_eq!(runs_in(agent, unit), is_own, "{agent} {unit}");
+        }
+    }
 
     #[test]
     fn whole_mounts_and_mapped_devices_of_known_minors_are_openers() {

@@ -240,7 +240,6 @@ fn every_completion_is_valid_or_needs_another_argument() {
                     Ok(_) => {}
                     Err(SyntaxError::Wrong { what, .. }) => {
                         let open = what.starts_with("missing argument: ")
-                            || what.starts_with("no left-over constraint of")
                             || what.contains("nodes: ")
                             || what.contains("does not run")
                             || what.contains("no other node")

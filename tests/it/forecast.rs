@@ -1,5 +1,7 @@
 //! Previews that follow the cluster until it settles, and verdicts that are judged by them. On the simulator.
 
+mod departures;
+mod present_state;
 mod previews;
 mod verdicts;
 mod volumes;
@@ -32,8 +34,11 @@ impl Pair {
     }
 
     async fn changed(drbd_fencing: &str, replacements: &[[&str; 2]]) -> Self {
-        let mut text =
-            format!("{}fencing = '{drbd_fencing}'\n", include_str!("../../src/sim/scenarios/two-nodes.toml"));
+        let text = format!("{}fencing = '{drbd_fencing}'\n", include_str!("../../src/sim/scenarios/two-nodes.toml"));
+        Self::of_scenario(text, replacements).await
+    }
+
+    async fn of_scenario(mut text: String, replacements: &[[&str; 2]]) -> Self {
         for [old, new] in replacements {
             assert!(text.contains(old), "{old}");
             text = text.replace(old, new);

@@ -1,20 +1,21 @@
 //! Removal of left-over constraints, each by its exact id.
 
 use super::super::command::native;
+use super::super::forecast::preview::lost_protection;
 use super::{ActionPlan, ConfigChange, Expect, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Text, Undo};
 use crate::model::{LeftoverKind, Location, Remedy, Score, fix};
 
 /// Removes constraints.
 pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
-    if ids.is_empty() {
-        draft.refuse("no constraint given", "give a constraint id");
-    }
     draft.name = ids.first().map(ToString::to_string).unwrap_or_default();
     let Some(locations) = situation.locations() else {
         draft.refuse("constraints unknown", "wait until a node reports them");
         return draft.finish(Undo::No(String::new()));
     };
+    if ids.is_empty() {
+        draft.refuse_needless("no constraint is left over");
+    }
     draft.require_dc();
     if situation.has_quorum() == Some(false) {
         draft.remark(
@@ -42,11 +43,7 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
             Some(LeftoverKind::DrbdHandler) if situation.cluster.state().is_in_sync_for(location) => {
                 draft.note(format!("{id}: set by DRBD's fence-peer handler; all copies are UpToDate again"));
             }
-            Some(LeftoverKind::DrbdHandler) => draft.remark(
-                RemarkLevel::Raise,
-                format!("{id}: set by DRBD's fence-peer handler to keep an outdated copy from being promoted"),
-                "wait for the resync: the handler then removes it",
-            ),
+            Some(LeftoverKind::DrbdHandler) => draft.remarks.extend(lost_protection(location, situation)),
             Some(LeftoverKind::Lease) if location.lease_ends().is_none() => {
                 draft.note(format!("{id}: constraint of a hatui move, kept on purpose"));
             }

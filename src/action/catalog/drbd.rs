@@ -10,8 +10,8 @@ use super::{
 };
 use crate::action::remark::RemarkMessage;
 use crate::model::{
-    ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, Fix, Remedy, ReplicaSet, ReplicaVolume, Rule, VolumeCopy,
-    argv, fix,
+    ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, Fix, NodeState, Remedy, ReplicaSet, ReplicaVolume, Rule,
+    VolumeCopy, argv, fix,
 };
 use crate::steps::NEWS;
 use crate::wire::Argv;
@@ -224,8 +224,17 @@ fn disconnect(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) 
     undo_by(replica, node, DrbdTask::Connect)
 }
 
-fn refuse_if_managed(draft: &mut PlanDraft<'_>, name: &DrbdName) {
-    if let Some(manager) = draft.situation.manager_of(name) {
+/// While Pacemaker does not manage a resource, its roles are the operator's.
+fn refuse_if_managed(draft: &mut PlanDraft<'_>, name: &DrbdName, node: &NodeName) {
+    let situation = draft.situation;
+    let Some(manager) = situation.manager_of(name) else { return };
+    let mut instances = situation.primitives().filter(|part| part.id == *manager);
+    let is_unmanaged = instances.all(|part| part.managed == Some(false) && part.blocked != Some(true));
+    if is_unmanaged || situation.state(node) == Some(NodeState::Maintenance) {
+        let clone = situation.find(manager).map_or(manager, |found| found.root.id());
+        let fix = format!("before Pacemaker manages it again, restore the roles, or: resource refresh {clone}");
+        draft.remark(RemarkLevel::Warn, format!("Pacemaker takes a changed role of {name} for a failure"), fix);
+    } else {
         draft.refuse(
             format!("Pacemaker manages DRBD here ({manager}), including the role of {name}"),
             "move the promoted role instead: resource promote RESOURCE NODE",
@@ -234,7 +243,7 @@ fn refuse_if_managed(draft: &mut PlanDraft<'_>, name: &DrbdName) {
 }
 
 fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
-    refuse_if_managed(draft, &replica.name);
+    refuse_if_managed(draft, &replica.name, node);
     if draft.situation.cluster.has_problem(Rule::ClusterDown) {
         let message = format!("Pacemaker is stopped, and may manage {}", replica.name);
         draft.remark(RemarkLevel::Raise, message, "make it Secondary again before the cluster starts");
@@ -260,7 +269,7 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
 }
 
 fn secondary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
-    refuse_if_managed(draft, &replica.name);
+    refuse_if_managed(draft, &replica.name, node);
     if !replica.is_primary(node) {
         draft.refuse_needless(&format!("{} is not Primary on {node}", replica.name));
     }

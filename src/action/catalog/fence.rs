@@ -44,7 +44,8 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
         );
     }
     check_devices(&mut draft, node);
-    if action == FenceAction::On && state.is_up() {
+    // The status can show a node as online for a while after it was powered off.
+    if action == FenceAction::On && state.is_up() && situation.cluster.standing_fencing(node).is_none() {
         draft.refuse_needless(&format!("{node} is {}: already powered on", state.word()));
     }
     if is_fencing_pending(situation, node) {
@@ -67,7 +68,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
                 "no quorum here: the other partition may run the services",
                 fix!["first compare the nodes: ", Remedy::PerNodeView],
             );
-        } else if Votes::loses_quorum_without(situation, node) && state.is_up() {
+        } else if Votes::without(situation, core::slice::from_ref(node)).stops_recovery() && state.is_up() {
             draft.remark(RemarkLevel::Raise, "quorum lost without this node", "bring more nodes online first");
         }
         if matches!(state, NodeState::Offline | NodeState::OfflineStandby) {
@@ -99,7 +100,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
     draft.expected.push(expect);
     draft.request = match action {
         FenceAction::On => PreviewRequest::None("no preview for powering a node on".to_owned()),
-        _ => PreviewRequest::Copy(vec![PreviewStep::Plan(vec!["--node-fail".to_owned(), node.to_string()])]),
+        _ => PreviewRequest::Copy(whatif::loss_steps(situation, core::slice::from_ref(node))),
     };
     let undo = match action {
         FenceAction::Off => Undo::By(super::Intent::Fence(node.clone(), FenceAction::On)),

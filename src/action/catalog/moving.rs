@@ -3,12 +3,13 @@
 use super::super::command::native;
 use super::super::expect::{is_disabled, is_promotion_disabled};
 use super::super::forecast::preview::{chosen_copy_remark, copies_in_use};
+use super::super::forecast::settle::withheld_scores;
 use super::super::journal::TemporaryChange;
 use super::super::lease::Lease;
 use super::super::remark::{RemarkKind, RemarkMessage};
 use super::{
     ActionPlan, ActionStep, ConfigChange, Departure, Expect, FoundResource, Guard, Intent, NodeName, PlanDraft,
-    PreviewRequest, PreviewStep, Refusal, RemarkLevel, ResourceId, Text, Undo, check_drbd_quorum, could_run,
+    PreviewRequest, PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, check_drbd_quorum, could_run,
     existing_constraints, kind, node_obstacle, root_id, unmanaged_reason,
 };
 use crate::model::{Fix, Location, NodeState, Role};
@@ -55,8 +56,9 @@ pub(super) fn plan(
     }
     check_obstacles(&mut draft, &found, to);
     check_copies(&mut draft, &found, to);
-    let role = found.is_promotable().then(|| situation.promoted_name());
-    let lease = Lease::new(&root, to, role, keep, situation.now_on_nodes());
+    let clone = found.is_promotable().then_some(&root).or_else(|| unscored_clone(situation, &root, to));
+    let role = clone.map(|_| situation.promoted_name());
+    let lease = Lease::new(clone.unwrap_or(&root), to, role, keep, situation.now_on_nodes());
     let expired = expired_lease(&mut draft, &lease);
     note_other_constraints(&mut draft, &found, to, expired.map(|expired| &expired.id));
     let relies_on = draft.relied_on();
@@ -118,6 +120,15 @@ pub(super) fn plan(
         |from| Undo::By(Intent::Move { resource: root.clone(), to: from.clone(), keep: false }),
     );
     draft.finish(undo)
+}
+
+/// The DRBD clone below a service, if its copy on a node has no promotion score yet. Only a constraint on that clone promotes it.
+fn unscored_clone<'a>(situation: Situation<'a>, service: &ResourceId, node: &NodeName) -> Option<&'a ResourceId> {
+    let unscored = withheld_scores(situation).into_iter().filter(|copy| copy.node == node);
+    let clones = unscored.filter_map(|copy| Some(situation.find(copy.agent)?.root.id()));
+    let mut followers = clones.map(|clone| (clone.clone(), clone)).collect();
+    situation.add_dependents(&mut followers);
+    followers.get(service).copied()
 }
 
 /// The expired constraint of an earlier hatui move, to be removed first. If it has not expired, the new move is refused.

@@ -7,12 +7,14 @@ use crate::action::command::native::{self, TARGET_ROLE};
 use crate::action::draft::{PlanDraft, QUICK, unmanaged_reason};
 use crate::action::edit::prepare::{EditIntent, PreparedEdit, Unprepared};
 use crate::action::expect::{Expect, concerns};
+use crate::action::forecast::settle::PlacedPrimitive;
 use crate::action::journal::TemporaryChange;
 use crate::action::operands::{ActionTarget, list};
 use crate::action::plan::{ActionPlan, ActionStep, Guard, Undo};
 use crate::action::remark::{Refusal, Remark, RemarkLevel};
 use crate::action::situation::Situation;
 use crate::model::{Failure, ResourceId};
+use crate::observe::chains;
 use crate::wire::Stamp;
 
 /// The plan of a change, or why it is not possible now.
@@ -43,6 +45,7 @@ pub(in crate::action) fn plan(mut draft: PlanDraft<'_>, intent: &EditIntent) -> 
     draft.change("change the configuration", edit.patch.clone(), Vec::new());
     add_releases(&mut draft, edit);
     add_cleanups(&mut draft, edit);
+    add_probes(&mut draft, &running);
     draft.request = draft.preview_request();
     let undo = if edit.record.is_undo() { "run the original command again" } else { "hatui undo" };
     draft.finish(Undo::Words(undo.to_owned()))
@@ -150,6 +153,34 @@ fn add_cleanups(draft: &mut PlanDraft<'_>, edit: &PreparedEdit) {
             effect,
         );
         draft.steps.push(ActionStep { deadline: QUICK * 3, ..step });
+    }
+}
+
+/// The stop of a deleted resource also removes what another one holds. A probe has that one started again at once.
+fn add_probes(draft: &mut PlanDraft<'_>, deleted: &[&ResourceId]) {
+    let situation = draft.situation;
+    let Some(cib) = situation.cluster.whole_cib().filter(|_| !deleted.is_empty()) else { return };
+    let present = chains(cib.configuration(), situation.cluster);
+    let is_deleted = |id: &ResourceId| deleted.iter().any(|own| concerns(situation, own, id));
+    let nodes = |id: &ResourceId| situation.find(id).map(|found| found.runs_on()).unwrap_or_default();
+
+    let mut deprived = BTreeSet::new();
+    for holding in present.holdings.iter().filter(|holding| is_deleted(&holding.primitive)) {
+        for twin in present.twins(holding).filter(|twin| !is_deleted(twin)) {
+            let shared = &nodes(twin) & &nodes(&holding.primitive);
+            deprived.extend(shared.iter().map(|node| PlacedPrimitive::new(twin, node)));
+        }
+    }
+    for PlacedPrimitive { resource, node } in deprived {
+        draft.on_copy.push(PreviewStep::Lose(resource.clone(), node.clone()));
+        let target = ActionTarget::ResourceOn(resource, node);
+        let probe = ActionStep::new(
+            format!("refresh {target}"),
+            native::refresh(&target),
+            Guard::Holds(Vec::new()),
+            Vec::new(),
+        );
+        draft.steps.push(ActionStep { deadline: QUICK * 3, ..probe });
     }
 }
 

@@ -305,8 +305,8 @@ fn placement_intent(
             if let Some(node) = node.as_ref().filter(|node| ids.is_empty() && situation.state(node).is_none()) {
                 return Err(situation.no_such_node(node));
             }
-            if ids.is_empty() {
-                return Err(nothing_to_clear(&resource, situation));
+            if let Some(hint) = obsolete_fence_hint(&resource, situation).filter(|_| ids.is_empty()) {
+                return Err(hint);
             }
             Ok(Intent::Clear(ids))
         }
@@ -374,15 +374,11 @@ fn only_current_node(resource: &ResourceId, situation: Situation<'_>) -> Result<
 }
 
 /// A fence constraint of DRBD protects data, so it is removed only by its name.
-fn nothing_to_clear(resource: &ResourceId, situation: Situation<'_>) -> String {
+fn obsolete_fence_hint(resource: &ResourceId, situation: Situation<'_>) -> Option<String> {
     let root = situation.find(resource).map(|found| found.root.id());
     let mut locations = situation.locations().into_iter().flatten().filter(|one| one.resource.as_ref() == root);
-    match locations.find(|location| situation.is_obsolete_drbd_fence(&location.id)) {
-        Some(fence) => {
-            format!("no constraint of a move of {resource}; for DRBD's, use: constraint remove {}", fence.id)
-        }
-        None => format!("no left-over constraint of {resource}"),
-    }
+    let fence = locations.find(|location| situation.is_obsolete_drbd_fence(&location.id))?;
+    Some(format!("no constraint of a move of {resource}; for DRBD's, use: constraint remove {}", fence.id))
 }
 
 /// The left-over constraints from moves and bans of a resource, for one node or all; of a part, those of its whole group or

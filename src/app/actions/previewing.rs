@@ -71,13 +71,14 @@ impl PreviewQueries {
         self.running = None;
     }
 
-    /// Whether something was mounted or unmounted since the forecast. Starts the next reading if it is due.
+    /// Whether a mount, or the programs that use it, have changed since the forecast. Starts the next reading if it is due.
     pub(super) fn have_mounts_changed(&mut self, context: &mut AppContext) -> bool {
         if self.openers.is_empty() || self.last_reading.is_running() {
             return false;
         }
-        let mut read = self.last_reading.found.iter().filter(|(_, now)| now.is_ok());
-        if read.any(|(node, now)| self.openers.get(node).is_some_and(|before| before != now)) {
+        let mut read =
+            self.last_reading.found.iter().filter_map(|(node, now)| self.openers.get(node).zip(now.as_ref().ok()));
+        if read.any(|(before, now)| before.as_ref().ok().is_none_or(|before| now.differs_from(before))) {
             return true;
         }
 

@@ -1,18 +1,26 @@
-//! What keeps the DRBD devices of a node open.
+//! What keeps the DRBD devices and the file systems of a node open.
 
-use std::collections::BTreeMap;
+use core::fmt;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::{DrbdName, NodeName, Text};
+use crate::model::{DrbdName, NodeName, ResourceId, Text};
 
 /// The openers on each node that was asked, or why they are unknown.
-pub(crate) type Openers = BTreeMap<NodeName, Result<Vec<Opener>, Text>>;
+pub(crate) type Openers = BTreeMap<NodeName, Result<NodeOpeners, Text>>;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct NodeOpeners {
+    pub(crate) devices: Vec<Opener>,
+    /// The programs that use a file system, or why they are unknown.
+    pub(crate) programs: Result<Vec<OpenProgram>, Text>,
+}
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Opener {
     pub(crate) resource: DrbdName,
     pub(crate) minor: u32,
     pub(crate) kind: OpenerKind,
-    /// The mount point, or the name of the device.
+    /// The mount point, or the name of the device or the program.
     pub(crate) place: Text,
 }
 
@@ -22,4 +30,44 @@ pub(crate) enum OpenerKind {
     Mount,
     /// A device on top of it, such as a logical volume.
     MappedDevice,
+    /// A program that no resource has started.
+    Program,
+}
+
+/// A process with an open file, its working directory or its executable on a mount.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct OpenProgram {
+    pub(crate) pid: u32,
+    pub(crate) name: Text,
+    /// The mount point.
+    pub(crate) place: Text,
+    pub(crate) owner: ProgramOwner,
+}
+
+/// Whose stop ends a process.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum ProgramOwner {
+    Resource(ResourceId),
+    /// Pacemaker has started it, and it has overwritten the name of its resource.
+    SomeResource,
+    Outside,
+}
+
+impl NodeOpeners {
+    /// Whether a forecast by an earlier reading is outdated. Processes of the services come and go, and so do process ids.
+    pub(crate) fn differs_from(&self, earlier: &Self) -> bool {
+        let programs = self.outside_programs().zip(earlier.outside_programs());
+        self.devices != earlier.devices || programs.is_some_and(|(now, before)| now != before)
+    }
+
+    fn outside_programs(&self) -> Option<BTreeSet<[&Text; 2]>> {
+        let outside = self.programs.as_ref().ok()?.iter().filter(|program| program.owner == ProgramOwner::Outside);
+        Some(outside.map(|program| [&program.name, &program.place]).collect())
+    }
+}
+
+impl fmt::Display for OpenProgram {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} (pid {})", self.name, self.pid)
+    }
 }

@@ -70,7 +70,9 @@ impl Cluster {
         let is_served =
             promoted.flat_map(|part| &part.on).any(|node| status.member(node).is_some_and(|one| one.state().is_up()));
         let has_current = volume.left.iter().any(|copy| {
-            clone.primitives().any(|part| part.on.contains(&copy.node)) && self.seems_current(&volume, copy, replica)
+            clone.primitives().any(|part| part.on.contains(&copy.node))
+                && !is_fenced_by_drbd(status, clone.id(), &copy.node)
+                && self.seems_current(&volume, copy, replica)
         });
         (!is_served && !has_current && !volume.absent.is_empty()).then_some(volume)
     }
@@ -88,7 +90,7 @@ impl Cluster {
 }
 
 /// Whether DRBD's handler has found the copy of a node to be the older one.
-fn is_fenced_by_drbd(status: &PacemakerStatus, clone: &ResourceId, node: &NodeName) -> bool {
+pub(crate) fn is_fenced_by_drbd(status: &PacemakerStatus, clone: &ResourceId, node: &NodeName) -> bool {
     let mut bans = status.bans.iter().filter(|ban| ban.resource == *clone && ban.node == *node);
     bans.any(|ban| LeftoverKind::of(&ban.id) == Some(LeftoverKind::DrbdHandler))
 }

@@ -158,9 +158,29 @@ impl Cluster {
 
     /// Whether a partition without quorum goes on as if it had it.
     pub(crate) fn ignores_quorum(&self) -> bool {
-        let policy = self.state().status.as_ref().and_then(|status| status.options.no_quorum_policy.as_ref());
-        policy.is_some_and(|policy| policy == "ignore")
+        self.quorum_policy() == QuorumPolicy::Ignore
     }
+
+    pub(crate) fn quorum_policy(&self) -> QuorumPolicy {
+        match self.state().status.as_ref().and_then(|status| status.options.no_quorum_policy.as_deref()) {
+            Some("ignore") => QuorumPolicy::Ignore,
+            Some("freeze") => QuorumPolicy::Freeze,
+            Some("suicide" | "fence") => QuorumPolicy::Fence,
+            _ => QuorumPolicy::Stop,
+        }
+    }
+}
+
+/// What a partition without quorum does: `no-quorum-policy`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum QuorumPolicy {
+    Ignore,
+    /// What runs keeps running, and nothing is recovered.
+    Freeze,
+    /// All services stop. With `demote`, unpromoted instances stay.
+    Stop,
+    /// Its nodes are fenced.
+    Fence,
 }
 
 impl PacemakerStatus {

@@ -3,8 +3,8 @@
 use super::context::RuleContext;
 use super::{RuleOutcome, critical, raise, raise_after, unknown, warning};
 use crate::model::{
-    DrbdName, DrbdPolicies, Feed, Fix, Item, NodeName, NodeState, Primitive, Problem, ReplicaSet, Role, Rule, Text,
-    Topic, Version, argv, fix,
+    DrbdName, DrbdPolicies, DrbdRole, Feed, Fix, Item, NodeName, NodeState, Primitive, Problem, ReplicaSet, Role, Rule,
+    Text, Topic, Version, argv, fix,
 };
 
 /// The first version of Pacemaker that writes node states into the CIB as timestamps.
@@ -73,36 +73,51 @@ fn demotion(name: &DrbdName, node: &NodeName) -> Fix {
     fix![format!("unmount its file system; then on {node}: "), argv!["drbdadm", "secondary", name]]
 }
 
-/// DRBD resources of Pacemaker that are Primary on a node where it has not promoted them.
+/// DRBD resources of Pacemaker whose real role on a node is not the one that it has recorded.
 pub(super) fn promoted_by_hand(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
-    let mut results = Vec::new();
     // Several Primaries have a finding of their own.
-    for replica in context.state.replicas.iter().filter(|replica| replica.primaries().count() == 1) {
-        let name = &replica.name;
-        let Some(node) = replica.primaries().find(|node| is_unpromoted(context, name, node)) else { continue };
-        let title = format!("DRBD {name}: Primary on {node}, but not promoted by Pacemaker");
-        let finding = warning(Rule::DrbdNotPromoted, Topic::from(name).on(node), title)
-            .meaning("Pacemaker cannot promote another copy. If its stop fails on a mounted device, it fences the node")
-            .help(demotion(name, node));
-        // During a promotion, DRBD can report the new role before Pacemaker does.
-        results.push(raise_after(context.with_evidence(Feed::Drbd, finding, [(node, "role:Primary".to_owned())]), 5));
-    }
-    results
+    let replicas = context.state.replicas.iter().filter(|replica| replica.primaries().count() <= 1);
+    // During a promotion, DRBD can report the new role before Pacemaker does.
+    replicas.filter_map(|replica| Some(raise_after(role_difference(context, replica)?, 5))).collect()
 }
 
-/// Whether Pacemaker decides the role of a DRBD resource, and is at rest with it unpromoted or stopped on this node.
-fn is_unpromoted(context: &RuleContext<'_>, name: &DrbdName, node: &NodeName) -> bool {
-    let clones = context.status().into_iter().flat_map(|status| &status.resources).filter(|item| item.is_promotable());
+fn role_difference(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Problem> {
+    let name = &replica.name;
     let agents = context.cluster.volume_agents();
-    let mut instances =
-        clones.flat_map(Item::primitives).filter(|part| agents.agent_of(name) == Some(&part.id)).peekable();
-    context.status_is_fresh()
-        && matches!(context.node_state(node), NodeState::Online | NodeState::Standby)
-        && instances.peek().is_some()
-        && instances.all(|part| {
-            let is_at_rest = part.pending.is_none() && part.failed != Some(true) && part.managed != Some(false);
-            is_at_rest && (part.role == Role::Unpromoted || !part.on.contains(node))
-        })
+    let is_agent = |part: &Primitive| agents.agent_of(name) == Some(&part.id);
+    let mut clones = context.status().filter(|_| context.status_is_fresh())?.resources.iter();
+    let clone = clones.find(|item| item.is_promotable() && item.primitives().any(is_agent))?;
+    let instances: Vec<_> = clone.primitives().filter(|part| is_agent(part)).collect();
+    if instances.iter().any(|part| part.pending.is_some() || part.failed == Some(true)) {
+        return None;
+    }
+
+    let is_unmanaged = instances.iter().any(|part| part.managed == Some(false));
+    let is_promoted = |node| instances.iter().any(|part| part.role != Role::Unpromoted && part.on.contains(node));
+    let is_up =
+        |node| matches!(context.node_state(node), NodeState::Online | NodeState::Standby | NodeState::Maintenance);
+    let by_hand = replica.primaries().find(|node| is_up(node) && !is_promoted(node));
+    // Where monitors run, they report a demotion themselves.
+    let mut secondaries = replica.roles.iter().filter(|(_, role)| is_unmanaged && **role == DrbdRole::Secondary);
+    let (node, role, record) = match by_hand {
+        Some(node) => (node, "Primary", "not promoted by Pacemaker"),
+        None => {
+            (secondaries.find(|(node, _)| is_up(node) && is_promoted(node))?.0, "Secondary", "Promoted in Pacemaker")
+        }
+    };
+
+    let title = format!("DRBD {name}: {role} on {node}, but {record}");
+    let finding = warning(Rule::DrbdNotPromoted, Topic::from(name).on(node), title);
+    let finding = if is_unmanaged {
+        finding
+            .meaning("Once Pacemaker manages it again, its monitor fails. If the device is mounted, the node is fenced")
+            .help(fix!["before that, restore the roles, or: ", argv!["crm_resource", "--refresh", "-r", clone.id()]])
+    } else {
+        finding
+            .meaning("Pacemaker cannot promote another copy. If its stop fails on a mounted device, it fences the node")
+            .help(demotion(name, node))
+    };
+    Some(context.with_evidence(Feed::Drbd, finding, [(node, format!("role:{role}"))]))
 }
 
 fn check_resource(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutcome> {

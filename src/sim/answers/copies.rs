@@ -65,16 +65,25 @@ pub(super) fn uses(world: &World, node: Ix, disk: &SimDrbd) -> Vec<(&'static str
     uses
 }
 
-/// The lines of `/proc/self/mountinfo` about DRBD devices.
+/// The lines of `/proc/self/mountinfo` about DRBD devices, and the programs that use those mounts.
 pub(super) fn openers(world: &World, node: Ix) -> ToolOutput {
-    let mut out = String::new();
+    let (mut mounts, mut programs) = (String::new(), String::new());
     for disk in &world.disks {
-        let minor = disk.spec.minor;
-        for (_, directory) in uses(world, node, disk).into_iter().filter(|(kind, _)| *kind == "mount") {
-            let _ = writeln!(out, "219 26 147:{minor} / {directory} rw,relatime shared:90 - ext4 /dev/drbd{minor} rw");
+        let (minor, mut directory) = (disk.spec.minor, String::new());
+        for (kind, user) in uses(world, node, disk) {
+            if kind == "mount" {
+                let _ =
+                    writeln!(mounts, "219 26 147:{minor} / {user} rw,relatime shared:90 - ext4 /dev/drbd{minor} rw");
+                directory = user;
+            } else {
+                let _ = writeln!(programs, "1200\t{user}\t{user}.service\t\t{directory}");
+            }
+        }
+        if disk.end(node).is_some_and(|end| disk.copies[end].is_busy) {
+            let _ = writeln!(programs, "4711\ttar\tsession-3.scope\t\t{directory}");
         }
     }
-    ToolOutput::text(out, 8)
+    ToolOutput::text(format!("{mounts}programs:\n{programs}complete\n"), 8)
 }
 
 /// The copies of a resource on a node.

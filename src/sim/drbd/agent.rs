@@ -118,12 +118,19 @@ impl World {
         if self.writes_hang(index, end) {
             return AgentResult::Retries;
         }
-        if disk.accepts_writes(end) {
+        if task == AgentTask::Stop && disk.copies[end].is_busy {
+            let mount = disk.filesystem.as_deref().and_then(|id| self.configured(id));
+            if mount.is_some_and(|(_, member)| member.pair("force_unmount") == Some("false")) {
+                return AgentResult::Retries;
+            }
+            self.disks[index].copies[end].is_busy = false;
+        }
+        if self.disks[index].accepts_writes(end) {
             self.disks[index].prepare_write(end);
             // The agent ends each mount of its device.
             self.disks[index].copies[end].is_mounted_by_hand &= task != AgentTask::Stop;
         } else if task == AgentTask::Start {
-            return AgentResult::Failed(format!("Couldn't mount device [/dev/drbd{}]", disk.spec.minor));
+            return AgentResult::Failed(format!("Couldn't mount device [/dev/drbd{}]", self.disks[index].spec.minor));
         }
         AgentResult::Done
     }
@@ -141,6 +148,11 @@ impl World {
             SimDiskState::UpToDate => Some("1000"),
             _ => disk.has_good_data(end).then_some("10"),
         }
+    }
+
+    pub(in crate::sim) fn has_primary_peer(&self, node: Ix, name: &str) -> bool {
+        let Some(disk) = self.disk_named(name).map(|index| &self.disks[index]) else { return false };
+        disk.end(node).is_some_and(|end| disk.seen_by(end).any(|peer| disk.copies[peer].primary))
     }
 
     /// Probes the copies of a node that have no history, and plans the monitor of those that someone has changed.

@@ -200,6 +200,14 @@ impl Sim {
         self.world.mount_by_hand(volume, node)
     }
 
+    /// Starts a program outside the cluster that keeps a file on a volume open.
+    #[doc(hidden)]
+    pub fn open_file_by_hand(&mut self, volume: usize, node: usize) {
+        if let Some(end) = self.world.accessible_end(volume, node).filter(|end| self.world.is_mounted(volume, *end)) {
+            self.world.disks[volume].copies[end].is_busy = true;
+        }
+    }
+
     /// `umount` and `drbdadm secondary`.
     pub fn unmount_by_hand(&mut self, volume: usize, node: usize) {
         self.world.unmount_by_hand(volume, node);

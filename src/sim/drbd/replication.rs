@@ -108,6 +108,8 @@ pub(in crate::sim) struct SimCopy {
     pub(in crate::sim) quorum_in_file: QuorumOptions,
     pub(in crate::sim) quorum_in_force: QuorumOptions,
     pub(in crate::sim) is_mounted_by_hand: bool,
+    /// A program outside the cluster has a file on it open.
+    pub(in crate::sim) is_busy: bool,
     /// The tracked writes that it has.
     pub(in crate::sim) records: BTreeSet<u64>,
     /// The last record of a failover test.

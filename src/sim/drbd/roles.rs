@@ -66,6 +66,7 @@ impl SimCopy {
         self.up = false;
         self.primary = false;
         self.is_mounted_by_hand = false;
+        self.is_busy = false;
         self.fences_since = None;
         for peer in &mut self.peers {
             peer.connection = SimConnectionState::Connecting;

@@ -211,6 +211,7 @@ fn change_by_ids(copy: &mut Element, args: &[&str]) -> Option<()> {
     let element = Element::parse(xml).ok()?;
     match options {
         ["--modify", "--scope", "status"] => merge(copy.child_mut("status"), Element::new("status", &[]).with(element)),
+        ["--modify"] if element.name == "cib" => merge(copy, element),
         ["--modify", "--allow-create"] => merge(find_like(copy, &element)?, element),
         ["--delete", "--scope", "status"] => remove_id(copy.child_mut("status"), element.id()),
         _ => return None,

@@ -84,7 +84,7 @@ impl World {
     }
 
     /// A primitive with its top-level resource, by the newest configuration that has it.
-    fn configured(&self, rsc: &str) -> Option<(&Element, &Element)> {
+    pub(in crate::sim) fn configured(&self, rsc: &str) -> Option<(&Element, &Element)> {
         let newest = self.partitions.values().max_by_key(|partition| (partition.admin_epoch, partition.epoch));
         let edited = newest.and_then(|partition| partition.configuration.primitive(rsc));
         edited.or_else(|| self.scenario.configuration.primitive(rsc))
@@ -247,6 +247,12 @@ impl World {
         if top.is_on("promotable") {
             let score = match (role, member.pair("drbd_resource")) {
                 (SimRole::Stopped, _) => None,
+                (_, Some(name))
+                    if member.pair("remove_master_score_if_peer_primary") == Some("true")
+                        && self.has_primary_peer(node, name) =>
+                {
+                    None
+                }
                 (_, Some(name)) => self.drbd_score(node, name),
                 (SimRole::Promoted, None) => Some("10"),
                 (_, None) => Some("5"),

@@ -11,7 +11,7 @@
 //! | colocation of primitives and groups with anything, of any score; with the promoted role | colocation of a clone with another resource, by node attribute, of a promoted role with another |
 //! | order of starts and promotions, mandatory or optional, symmetrical | order of two clones, of stops, serialize, asymmetrical |
 //! | failed monitors, starts and stops; fencing, `stonith-enabled=false`; standby, maintenance, shutdown, unclean and pending nodes | operations under way, `on-fail`, other exit codes than 0, 1, 7 and 8; a reload: a changed parameter always restarts |
-//! | `no-quorum-policy` stop, freeze, ignore; `maintenance-mode`; `stop-all-resources`; `start-failure-is-fatal` by fail counts | opt-in clusters, node health, fencing enabled without a fence device |
+//! | `no-quorum-policy` stop, freeze, ignore, suicide; `maintenance-mode`; `stop-all-resources`; `start-failure-is-fatal` by fail counts | opt-in clusters, node health, fencing enabled without a fence device |
 //!
 //! Known differences (5 of 2000 generated clusters): the output for groups in which one member is unmanaged or
 //! blocked while another must stop, and the order of instances when a clone leaves two nodes at once. A transition

@@ -25,6 +25,7 @@ pub(super) fn cluster(cib: &Element, now: u64) -> Result<WorkingSet, String> {
         return Err("fencing is enabled without a fence device".to_owned());
     }
     history::nodes(&mut cluster, status)?;
+    fence_without_quorum(&mut cluster, configuration, cib);
     history::resources(&mut cluster, status)?;
     let rscs = &cluster.rscs;
     let mut tops = cluster.tops.clone();
@@ -32,6 +33,18 @@ pub(super) fn cluster(cib: &Element, now: u64) -> Result<WorkingSet, String> {
     cluster.tops = tops;
     constraints::read(&mut cluster, configuration.child("constraints").unwrap_or(&empty), now)?;
     Ok(cluster)
+}
+
+/// `no-quorum-policy=suicide` counts only in a partition that has had quorum.
+fn fence_without_quorum(cluster: &mut WorkingSet, configuration: &Element, cib: &Element) {
+    let options = configuration.child("crm_config").and_then(|config| pairs(config, "cluster_property_set").ok());
+    let is_suicide = options.unwrap_or_default().get("no-quorum-policy").is_some_and(|policy| policy == "suicide");
+    if is_suicide && cluster.options.stonith && !cluster.options.quorum && cib.get("no-quorum-panic").is_some() {
+        for node in cluster.nodes.iter_mut().filter(|node| node.online) {
+            node.unclean = true;
+            node.fence = Some("cluster does not have quorum".to_owned());
+        }
+    }
 }
 
 pub(super) fn is_true(text: &str) -> bool {
@@ -63,7 +76,7 @@ fn options(configuration: &Element, cib: &Element) -> Result<PolicyOptions, Stri
     let given = given.unwrap_or_default();
     let flag = |name: &str, otherwise: bool| given.get(name).map_or(otherwise, |value| is_true(value));
     let no_quorum = match given.get("no-quorum-policy").map_or("stop", String::as_str) {
-        "stop" => NoQuorum::Stop,
+        "stop" | "suicide" => NoQuorum::Stop,
         "freeze" => NoQuorum::Freeze,
         "ignore" => NoQuorum::Ignore,
         other => return Err(format!("no-quorum-policy={other}")),

@@ -69,7 +69,12 @@ impl<'a> Members<'a> {
 
     /// A node that the operator has named; `None`: it is refused.
     pub(super) fn named(&self, draft: &mut PlanDraft<'_>, node: &NodeName) -> Option<ConnectedMember<'a>> {
-        if !self.names.contains(node) {
+        if draft.situation.member(node).is_some() && !draft.situation.is_member(node) {
+            draft.refuse(
+                format!("{node} is a remote or guest node: it runs no cluster stack"),
+                format!("use node standby {node}, or node online {node}"),
+            );
+        } else if !self.names.contains(node) {
             draft.refuse(
                 crate::action::remark::no_such("node", node, self.names.iter().map(|name| name.as_str())),
                 format!("choose one of: {}", list(&Vec::from_iter(&self.names))),

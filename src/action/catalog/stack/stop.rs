@@ -5,14 +5,15 @@
 
 use super::super::{ConfigChange, Danger, Votes, warn_of_copies};
 use super::{
-    ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, ResyncAtStop, StackState, joined, list, names,
-    primaries, resync,
+    ConnectedMember, Daemon, Expect, Members, PlanDraft, PreviewRequest, RemarkLevel, ResyncAtStop, StackState, joined,
+    list, names, primaries, resync,
 };
+use crate::action::forecast::whatif::shutdown_steps;
 use crate::action::full_stop::{self, StopStep};
 use crate::action::remark::RemarkMessage;
 use crate::model::fixes::quoted;
 use crate::model::outage::stored::{STOP_OPTION, StoredCib};
-use crate::model::{NodeName, NodeState};
+use crate::model::{NodeName, NodeState, QuorumPolicy};
 
 pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: ResyncAtStop) {
     draft.danger = Danger::Name;
@@ -70,10 +71,8 @@ pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeN
         .into_iter()
         .any(|other| other != node && situation.state(other).is_some_and(NodeState::is_up));
     let is_member = member.runs(Daemon::Corosync) != Some(false);
-    let loses_quorum =
-        is_member && situation.has_quorum() == Some(true) && Votes::loses_quorum_without(situation, node);
-    if loses_quorum && others_run {
-        draft.refuse(format!("quorum is lost without {node}"), "to stop all nodes: cluster stop");
+    if is_member && others_run && situation.has_quorum() == Some(true) {
+        check_votes(draft, node);
     }
     if member.runs(Daemon::Pacemaker) == Some(true) {
         require_order(draft);
@@ -86,8 +85,7 @@ pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeN
             let message = format!("shutdown-lock: the resources of {node} stay down until it is back");
             draft.remark(RemarkLevel::Raise, message, format!("to move them, first: node standby {node}"));
         } else {
-            draft.on_copy.push(ConfigChange::standby(node, true).on_copy);
-            draft.request = draft.preview_request();
+            draft.request = PreviewRequest::Copy(shutdown_steps(situation, node));
         }
     }
     for daemon in Daemon::STOP_ORDER {
@@ -96,6 +94,25 @@ pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeN
     await_stop(draft, [node]);
     if draft.steps.is_empty() && !draft.is_refused() {
         draft.refuse_needless(&format!("the cluster stack is stopped; safe to power off: {node}"));
+    }
+}
+
+/// What the other nodes do without the vote of a node depends on `no-quorum-policy`.
+fn check_votes(draft: &mut PlanDraft<'_>, node: &NodeName) {
+    let votes = Votes::without(draft.situation, core::slice::from_ref(node));
+    if votes.kept != Some(false) {
+        return;
+    }
+    let lost = format!("quorum is lost without {node}");
+    let stop_all = "to stop all nodes: cluster stop";
+    match votes.policy {
+        QuorumPolicy::Ignore => draft.note(format!("{lost}, but no-quorum-policy is ignore")),
+        QuorumPolicy::Freeze => {
+            let message = format!("{lost}: services keep running, but are not recovered");
+            draft.remark(RemarkLevel::Warn, message, "bring more nodes online first");
+        }
+        QuorumPolicy::Stop => draft.refuse(lost, stop_all),
+        QuorumPolicy::Fence => draft.refuse(format!("{lost}: the other nodes would be fenced"), stop_all),
     }
 }
 

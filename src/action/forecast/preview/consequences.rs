@@ -2,15 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::forecast::settle::{Forecast, ForeseenFailure, OldCopy, PlacedPrimitive, WaitingCopy};
+use crate::action::command::native;
+use crate::action::forecast::settle::{Forecast, OldCopy, PlacedPrimitive, WaitingCopy};
 use crate::action::intent::Intent;
-use crate::action::operands::list;
+use crate::action::operands::{ActionTarget, list};
 use crate::action::plan::{ActionPlan, PreviewRequest};
 use crate::action::remark::{Consequence, Remark, RemarkLevel, RemarkMessage};
 use crate::action::situation::Situation;
+use crate::model::chain::Chains;
 use crate::model::equipment::LocalData;
 use crate::model::units::joined;
-use crate::model::{DrbdName, NodeName, NodeState, Rule};
+use crate::model::{DrbdName, Location, NodeName, NodeState, QuorumPolicy, Rule};
 
 pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situation<'_>) -> Vec<Remark> {
     // The copy to keep after a split brain was chosen.
@@ -21,18 +23,22 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
 
     let unasked =
         forecast.fenced.iter().filter(|node| plan.intent.victim() != Some(node) && is_healthy(node, situation));
-    remarks.extend(unasked.map(|node| fencing(node, forecast.cause_of_fencing(node), situation)));
-    if matches!(plan.intent, Intent::Fence(..)) {
-        // A node that hangs must be fenced, whatever follows.
-        remarks.iter_mut().for_each(Remark::reduce_to_warning);
+    remarks.extend(unasked.map(|node| fencing(node, forecast, situation)));
+    if let Intent::Fence(victim, _) = &plan.intent {
+        // A node that hangs must be fenced, whatever follows. One that is online is not worth a second one.
+        let is_optional = is_healthy(victim, situation);
+        let reduced = remarks.iter_mut().filter(|remark| remark.loses_data() || !is_optional);
+        reduced.for_each(Remark::reduce_to_warning);
     }
+
+    remarks.extend(plan.intent.prepared_edit().into_iter().flat_map(|edit| lost_protections(&edit.chains, situation)));
 
     let mut reported = BTreeSet::new();
     for failure in &forecast.failures {
         let is_reported =
             forecast.fenced.contains(&failure.node) && forecast.cause_of_fencing(&failure.node) == Some(failure);
         let remark = Remark::new(RemarkLevel::Warn, failure.to_string()).help(situation.cluster.render(&failure.fix));
-        if !is_reported && !has_objection(plan, &remark) && reported.insert(&failure.resource) {
+        if !is_reported && !has_objection(plan, &remark) && reported.insert((&failure.resource, &failure.reason)) {
             remarks.push(remark);
         }
     }
@@ -53,9 +59,23 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     }
     remarks.extend(forecast.waiting_copies.iter().map(|copy| waiting(copy, situation)));
     remarks.extend(forecast.ended_mounts.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str())));
+    let killed = forecast.killed_programs.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str()));
+    remarks.extend(killed.map(|remark| remark.help(Forecast::SPARE_PROGRAMS)));
+    remarks.extend(forecast.deprived.iter().map(|(instance, text)| deprived(instance, text, plan)));
+    remarks.extend(forecast.assumptions.iter().map(|text| Remark::new(RemarkLevel::Note, text.as_str())));
     let level = if situation.cluster.is_recorded() { RemarkLevel::Note } else { RemarkLevel::Warn };
     remarks.extend(forecast.unchecked.iter().map(|text| Remark::new(level, text.as_str())));
     remarks
+}
+
+/// Pacemaker notices the loss only at the next monitor, unless the resource is probed.
+fn deprived(PlacedPrimitive { resource, node }: &PlacedPrimitive, text: &str, plan: &ActionPlan) -> Remark {
+    let probe = native::refresh(&ActionTarget::ResourceOn(resource.clone(), node.clone()));
+    if plan.steps.iter().any(|step| step.argv == probe) {
+        return Remark::new(RemarkLevel::Warn, RemarkMessage::outage(format!("{resource} interrupted: {text}")));
+    }
+    let message = RemarkMessage::outage(format!("{resource} down until its next monitor: {text}"));
+    Remark::new(RemarkLevel::Warn, message).help(format!("afterwards: resource refresh {resource} {node}"))
 }
 
 /// Nothing is destroyed, and a move can be the way back to the data, so this needs no confirmation of its own.
@@ -95,19 +115,41 @@ pub(super) fn is_healthy(node: &NodeName, situation: Situation<'_>) -> bool {
     situation.state(node).is_some_and(NodeState::is_up) && !is_guest
 }
 
-pub(super) fn fencing(node: &NodeName, cause: Option<&ForeseenFailure>, situation: Situation<'_>) -> Remark {
-    let consequence = Consequence::Fencing(node.clone());
-    let Some(failure) = cause else {
-        let remark = Remark::of_consequence(consequence, format!("{node} would be fenced"));
-        return remark.help(format!("first repair and clean up what has failed on {node}"));
+pub(super) fn fencing(node: &NodeName, forecast: &Forecast, situation: Situation<'_>) -> Remark {
+    let (text, fix) = match forecast.cause_of_fencing(node) {
+        Some(failure) => (failure.fencing(), situation.cluster.render(&failure.fix)),
+        None if forecast.ends_quorum && situation.cluster.quorum_policy() == QuorumPolicy::Fence => (
+            format!("{node} would be fenced by no-quorum-policy, because quorum is lost"),
+            "bring more nodes online first".to_owned(),
+        ),
+        None => (format!("{node} would be fenced"), format!("first repair and clean up what has failed on {node}")),
     };
-    Remark::of_consequence(consequence, failure.fencing()).help(situation.cluster.render(&failure.fix))
+    Remark::of_consequence(Consequence::Fencing(node.clone()), text).help(fix)
 }
 
 pub(in crate::action) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
     let loss = if old.is_certain { "data would be lost" } else { "data may be lost" };
     Remark::of_consequence(Consequence::DataLoss(old.name.as_str().into()), format!("{loss}: {old}"))
         .help(way_to_newer_copy(&old.name, &old.newer, situation))
+}
+
+/// The removal of DRBD's fence constraint has the consequence that it protects from, at once or at the next failover.
+/// `None`: it is another constraint, or all copies are UpToDate again.
+pub(in crate::action) fn lost_protection(location: &Location, situation: Situation<'_>) -> Option<Remark> {
+    let name = location.fenced_drbd().filter(|_| !situation.cluster.state().is_in_sync_for(location))?;
+    let text = format!("data may be lost: only {} keeps an old copy of {name} from being promoted", location.id);
+    let fix = super::copies::ways_of_stranded(&DrbdName::new(name), situation)
+        .unwrap_or_else(|| "connect the copies, and wait for the resync: DRBD's handler then removes it".to_owned());
+    Some(Remark::of_consequence(Consequence::DataLoss(name.into()), text).help(fix))
+}
+
+/// The protections that an edit removes from a volume that it keeps.
+fn lost_protections(chains: &Chains, situation: Situation<'_>) -> Vec<Remark> {
+    let removed = situation.locations().into_iter().flatten().filter(|location| {
+        chains.volumes.iter().any(|volume| Some(&volume.clone) == location.resource.as_ref())
+            && !chains.fence_constraints.contains(&location.id)
+    });
+    removed.filter_map(|location| lost_protection(location, situation)).collect()
 }
 
 fn waiting(WaitingCopy { name, node, awaited }: &WaitingCopy, situation: Situation<'_>) -> Remark {

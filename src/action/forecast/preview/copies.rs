@@ -174,7 +174,7 @@ fn copy_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) 
         ),
         PromotionRisk::NoData => (
             format!("{name} on {node}: diskless, not connected to an UpToDate copy"),
-            format!("connect it: drbd connect {name} {node}"),
+            way_to_connect(replica, node, "connect it"),
         ),
         PromotionRisk::NotUpToDate(disk, resync) => {
             let progress = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", progress_suffix(sync)));
@@ -191,10 +191,19 @@ fn copy_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) 
         ),
         PromotionRisk::Apart(used) => (
             format!("{name} on {node}: not connected to the copy in use on {used}, may be outdated"),
-            format!("connect it and wait until it is UpToDate: drbd connect {name} {node}"),
+            way_to_connect(replica, node, "connect it and wait until it is UpToDate"),
         ),
     };
     Some(Remark::new(RemarkLevel::Refuse, message).help(fix))
+}
+
+/// `drbd connect` helps only on an end that is StandAlone. The others try to connect already.
+fn way_to_connect(replica: &ReplicaSet, node: &NodeName, advice: &str) -> String {
+    let is_standalone = matches!(replica.connection(node), None | Some(ConnectionState::StandAlone));
+    match is_standalone.then_some(node).or_else(|| replica.standalone_peers(node).next()) {
+        Some(end) => format!("{advice}: drbd connect {} {end}", replica.name),
+        None => "check the network between the nodes, and wait for the resync".to_owned(),
+    }
 }
 
 /// The fixes that the findings have for a volume whose newest copy is on a node that is down.

@@ -13,7 +13,7 @@ use crate::model::{ChangeKind, ResourceId, Role, Text};
 /// What a change does to a running cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Impact {
-    /// One sentence for each interrupted service.
+    /// One sentence for each interrupted service, and for each program that is killed.
     pub(crate) interruptions: Vec<String>,
     /// Fencings, lost writes and ended mounts, each with the safe way.
     pub(crate) dangers: Vec<Remark>,
@@ -30,14 +30,15 @@ impl Impact {
 
     pub(crate) fn of(forecast: &Forecast, situation: Situation<'_>) -> Self {
         let fenced = forecast.fenced.iter().filter(|node| is_healthy(node, situation));
-        let fencings = fenced.map(|node| fencing(node, forecast.cause_of_fencing(node), situation));
+        let fencings = fenced.map(|node| fencing(node, forecast, situation));
         let losses = forecast.old_copies.iter().map(|old| lost_writes(old, situation));
         let unmounts = forecast
             .ended_mounts
             .iter()
             .map(|text| Remark::new(RemarkLevel::Refuse, text.as_str()).help("end that work, and unmount it first"));
+        let services = forecast.interrupted.iter().map(|id| interruption(id, forecast, situation));
         Self {
-            interruptions: forecast.interrupted.iter().map(|id| interruption(id, forecast, situation)).collect(),
+            interruptions: services.chain(forecast.killed_programs.iter().cloned()).collect(),
             dangers: fencings.chain(losses).chain(unmounts).collect(),
             unchecked: forecast.unchecked.iter().cloned().collect(),
             unknown: forecast.unsettled.clone(),

@@ -24,7 +24,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::settle::{Forecast, apply_changes};
+use super::settle::{FailingTask, Forecast, apply_changes};
 use crate::action::danger::Danger;
 use crate::action::intent::Intent;
 use crate::action::operands::{Switch, list};
@@ -34,12 +34,12 @@ use crate::action::situation::Situation;
 use crate::model::units;
 use crate::model::{
     Change, ChangeKind, CibVersion, Fix, NodeName, Placement, PreviewOutput, ResourceId, Role, Score, SimulatedStatus,
-    SimulatedStep, Simulation, Skeleton, Task, Text,
+    SimulatedStep, Simulation, Skeleton, Text,
 };
 
 pub use super::settle::interrupted;
 pub use crate::action::change::{Owner, PreviewStep};
-pub(in crate::action) use consequences::lost_writes;
+pub(in crate::action) use consequences::{lost_protection, lost_writes};
 pub(in crate::action) use copies::{chosen_copy_remark, copies_in_use, promotions};
 pub(crate) use summary::SummaryLevel;
 
@@ -248,7 +248,7 @@ impl Preview {
         if let Some(deferred) = &forecast.deferred {
             sum += budget::stage_timeout(&deferred.simulation, &self.skeleton, situation.fencing_limit())?;
         }
-        for failure in forecast.failures.iter().filter(|failure| failure.task == Task::Stop) {
+        for failure in forecast.failures.iter().filter(|failure| failure.task == FailingTask::Stop) {
             sum +=
                 self.skeleton.timeout(&failure.resource, "demote") + self.skeleton.timeout(&failure.resource, "stop");
         }
@@ -499,13 +499,13 @@ impl ActionPlan {
         plan
     }
 
-    /// Makes the names of the consequences the confirmation. The node whose data is discarded must still be named.
+    /// Makes the names of the consequences the confirmation. The node that is fenced, or whose data is discarded, must still be named.
     fn require_consequences(&mut self) {
         let mut names = self.consequences();
         if names.is_empty() {
             return;
         }
-        if matches!(self.intent, Intent::Resolve { .. } | Intent::Drbd { .. }) {
+        if matches!(self.intent, Intent::Resolve { .. } | Intent::Drbd { .. } | Intent::Fence(..)) {
             names.insert(self.confirmation.name.clone());
         }
         self.confirmation.danger = self.confirmation.danger.max(Danger::Name);

@@ -1,12 +1,13 @@
 //! What a plan asks of the forecast.
 
-use crate::action::change::{ConfigChange, PreviewStep};
+use crate::action::change::PreviewStep;
 use crate::action::forecast::settle::ForecastInputs;
+use crate::action::forecast::whatif::shutdown_steps;
 use crate::action::intent::Intent;
-use crate::action::operands::{DrbdTask, StackTask, Switch};
+use crate::action::operands::{DrbdTask, FenceAction, StackTask, Switch};
 use crate::action::plan::{ActionPlan, PreviewRequest};
 use crate::action::situation::Situation;
-use crate::model::{Change, ChangeKind, Item, NodeName, NodeState, Primitive, Role};
+use crate::model::{Change, ChangeKind, Item, NodeName, NodeState, Primitive, ReplicaSet, Role};
 
 impl ActionPlan {
     /// The steps on a copy of the CIB; `None`: the scheduler does not react to the action.
@@ -20,7 +21,7 @@ impl ActionPlan {
             (_, Intent::Stack(StackTask::Stop(node)))
                 if situation.is_fresh() && situation.state(node).is_some_and(NodeState::is_up) =>
             {
-                Some(vec![ConfigChange::standby(node, true).on_copy, plan])
+                Some(shutdown_steps(situation, node))
             }
             _ => None,
         }
@@ -38,7 +39,10 @@ impl ActionPlan {
             new_chains: self.intent.prepared_edit().map(|edit| edit.chains.clone()),
             connected,
             assumed: self.assumed_changes(situation),
-            victims: if let Intent::Fence(node, _) = &self.intent { vec![node.clone()] } else { Vec::new() },
+            victims: match &self.intent {
+                Intent::Fence(node, FenceAction::Reboot | FenceAction::Off) => vec![node.clone()],
+                _ => Vec::new(),
+            },
             ..ForecastInputs::default()
         }
     }
@@ -55,6 +59,10 @@ impl ActionPlan {
                 continue;
             };
             let primary = clone.only_node();
+            // The cluster recovers a copy that was promoted by hand.
+            let real = situation.replica_of(agent).filter(|_| self.intent.resumes()).into_iter();
+            let by_hand = real.flat_map(ReplicaSet::primaries).filter(|node| Some(*node) != primary);
+            changes.extend(by_hand.map(|node| change(ChangeKind::Stop, agent, node)));
             let is_left = primary.is_some_and(|node| self.leaves(clone, node, situation));
             if let Some(node) = primary.filter(|_| is_left) {
                 let managed =

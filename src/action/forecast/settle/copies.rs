@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{OldCopy, WaitingCopy};
 use crate::action::situation::Situation;
+use crate::model::drbd::stranded::is_fenced_by_drbd;
 use crate::model::outage::stored::{DrbdFile, StoredCopy, StoredState};
 use crate::model::{DrbdName, FenceStatus, NodeName, Relation, ReplicaSet, ResourceId, Task, VolumeCopy};
 
@@ -132,9 +133,16 @@ impl<'a> Copies<'a> {
                     self.disk(node).is_some_and(|own| own.has_outdated(other) || own.has_written_without(other));
                 let is_guarded = self.file(node).is_some_and(|file| file.has_fencing() || file.quorum(1).is_some());
                 let was_away = self.is_new(node) || self.has_started_after_loss(node, other);
-                (was_away && !is_ahead && !is_guarded).then_some(false)
+                let is_marked = self.is_fenced(node) && !self.is_fenced(other);
+                (is_marked || (was_away && !is_ahead && !is_guarded)).then_some(false)
             }
         }
+    }
+
+    /// Whether DRBD's fence constraint bans a copy now. That is the only sign that a copy which kept running has missed writes.
+    fn is_fenced(&self, node: &NodeName) -> bool {
+        let clone = self.situation.status().zip(self.situation.find(self.primitive));
+        clone.is_some_and(|(status, found)| is_fenced_by_drbd(status, found.root.id(), node))
     }
 
     /// Whether a copy has not served since its start, and that start came after the fencing of another node.

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::transition::{PlacedPrimitive, Transition, nodes_of};
-use super::{ForecastInputs, ForeseenFailure};
+use super::{FailingTask, ForecastInputs, ForeseenFailure};
 use crate::action::situation::Situation;
-use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, LinkFlaw, VolumeChain};
+use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, Holding, LinkFlaw, VolumeChain};
 use crate::model::drbd::openers::{Opener, OpenerKind};
-use crate::model::{Fix, NodeName, Placement, Problem, ResourceId, Task, Text, argv, fix};
+use crate::model::{Fix, NodeName, Placement, Problem, ResourceId, Text, argv, fix};
 
 /// `OCF_ERR_CONFIGURED`: after it, the cluster tries no other node.
 const NOT_CONFIGURED: u8 = 6;
@@ -55,7 +55,7 @@ impl FailureCause {
         Self { reason: fault.reason.clone(), fix: fault.fix.clone() }
     }
 
-    fn failing(self, task: Task, instance: PlacedPrimitive) -> ForeseenFailure {
+    fn failing(self, task: FailingTask, instance: PlacedPrimitive) -> ForeseenFailure {
         let PlacedPrimitive { resource, node } = instance;
         ForeseenFailure { resource, task, node, reason: self.reason, fix: self.fix.without_keys() }
     }
@@ -69,7 +69,7 @@ impl Operations<'_> {
             for node in self.releasing_nodes(volume) {
                 let cause = self.staying_holder(volume, node).or_else(|| self.use_by_hand(volume, node));
                 failures.extend(
-                    cause.map(|cause| cause.failing(Task::Stop, PlacedPrimitive::new(&volume.primitive, node))),
+                    cause.map(|cause| cause.failing(FailingTask::Stop, PlacedPrimitive::new(&volume.primitive, node))),
                 );
             }
         }
@@ -77,7 +77,8 @@ impl Operations<'_> {
         for fault in self.chains.faults.iter().filter(|fault| fault.fails_stop) {
             for node in nodes_of(&self.transition.stopped, &fault.resource).filter(|node| applies_on(fault, node)) {
                 failures.push(
-                    FailureCause::of_fault(fault).failing(Task::Stop, PlacedPrimitive::new(&fault.resource, node)),
+                    FailureCause::of_fault(fault)
+                        .failing(FailingTask::Stop, PlacedPrimitive::new(&fault.resource, node)),
                 );
             }
         }
@@ -101,7 +102,7 @@ impl Operations<'_> {
         nodes.filter_map(|node| {
             let why = match self.inputs.openers.get(node)? {
                 Err(why) => why.as_str(),
-                Ok(openers) if self.inputs.cib.is_none() && self.exceed_file_systems(openers, node) => {
+                Ok(found) if self.inputs.cib.is_none() && self.exceed_file_systems(&found.devices, node) => {
                     "the configuration is not read"
                 }
                 Ok(_) => return None,
@@ -154,10 +155,11 @@ impl Operations<'_> {
         let mut ended = Vec::new();
         for holder in &holders {
             for node in nodes_of(&self.transition.stopped, &holder.primitive) {
-                let openers = self.inputs.openers.get(node).into_iter().flatten().flatten();
+                let openers = self.inputs.openers.get(node).into_iter().flatten().flat_map(|found| &found.devices);
                 let Some(own) = openers.clone().find(|opener| is_mount_of(opener, holder)) else { continue };
                 let others = openers.filter(|opener| {
                     opener.minor == own.minor
+                        && opener.kind != OpenerKind::Program
                         && !holders.iter().any(|holder| is_mount_of(opener, holder))
                         && !self.present.bind_mounts.contains(&opener.place)
                 });
@@ -167,6 +169,21 @@ impl Operations<'_> {
             }
         }
         ended
+    }
+
+    /// The primitives that keep running while the stop of another one removes what both hold.
+    pub(super) fn deprived(&self) -> BTreeMap<PlacedPrimitive, String> {
+        let Transition { stopped, after, .. } = self.transition;
+        let mut deprived = BTreeMap::new();
+        for holding @ Holding { primitive, claim, .. } in &self.present.holdings {
+            for node in nodes_of(stopped, primitive) {
+                let twins = self.present.twins(holding).map(|twin| PlacedPrimitive::new(twin, node));
+                let staying = twins
+                    .filter(|twin| self.is_holding(twin) && twin.role_in(after).is_some() && !stopped.contains(twin));
+                deprived.extend(staying.map(|twin| (twin, format!("the stop of {primitive} removes its {claim}"))));
+            }
+        }
+        deprived
     }
 
     fn releasing_nodes(&self, volume: &VolumeChain) -> BTreeSet<&NodeName> {
@@ -188,7 +205,7 @@ impl Operations<'_> {
         let starts = nodes.into_iter().filter(|node| applies_on(fault, node)).map(|node| {
             let instance = PlacedPrimitive::new(id, node);
             let is_promotion = promoted.contains(&instance) && !started.contains(&instance);
-            let task = if is_promotion { Task::Promote } else { Task::Start };
+            let task = if is_promotion { FailingTask::Promote } else { FailingTask::Start };
             FailedStart { failure: FailureCause::of_fault(fault).failing(task, instance), elsewhere, unpromoted: None }
         });
         starts.collect()
@@ -207,8 +224,8 @@ impl Operations<'_> {
             return None;
         };
 
-        let failure =
-            FailureCause::of_problem(&problem).failing(Task::Start, PlacedPrimitive::new(&holder.primitive, node));
+        let failure = FailureCause::of_problem(&problem)
+            .failing(FailingTask::Start, PlacedPrimitive::new(&holder.primitive, node));
         let unpromoted = matches!(holder.order_flaw, Some(LinkFlaw::Contrary(_))).then(|| volume.primitive.clone());
         Some(FailedStart { failure, elsewhere: Elsewhere::MayWork, unpromoted })
     }
@@ -229,7 +246,7 @@ impl Operations<'_> {
             } else if !holder.is_ordered {
                 volume.no_order(holder)
             } else {
-                return Some(self.unmanaged_holder(holder));
+                return Some(self.tied_holder(holder));
             };
             Some(FailureCause::of_problem(&problem))
         })
@@ -237,14 +254,20 @@ impl Operations<'_> {
 
     /// In the copy of the CIB, a start that fails has succeeded at first.
     fn is_holding(&self, instance: &PlacedPrimitive) -> bool {
-        let mut failed = self.earlier.iter().filter(|own| own.task == Task::Start);
+        let mut failed = self.earlier.iter().filter(|own| own.task == FailingTask::Start);
         instance.role_in(self.before).is_some()
             && !failed.any(|own| own.resource == instance.resource && own.node == instance.node)
     }
 
-    fn unmanaged_holder(&self, holder: &DeviceHolder) -> FailureCause {
+    /// A holder stays in spite of its constraints if it is unmanaged, or if they go with the clone that an edit removes.
+    fn tied_holder(&self, holder: &DeviceHolder) -> FailureCause {
         let service = &holder.service;
         let parts = self.situation.find(service).map(|found| found.primitives()).unwrap_or_default();
+        if parts.iter().all(|part| part.managed != Some(false)) {
+            let reason = format!("{} does not stop first, and keeps the device open", holder.primitive);
+            return FailureCause { reason: reason.into(), fix: format!("first: resource stop {service}").into() };
+        }
+
         let is_in_maintenance = self
             .inputs
             .cib
@@ -265,7 +288,7 @@ impl Operations<'_> {
     fn use_by_hand(&self, volume: &VolumeChain, node: &NodeName) -> Option<FailureCause> {
         let name = volume.name.as_ref()?;
         let reported = self.inputs.openers.get(node)?.as_ref().ok()?;
-        let openers: Vec<_> = reported.iter().filter(|opener| opener.resource == *name).collect();
+        let openers: Vec<_> = reported.devices.iter().filter(|opener| opener.resource == *name).collect();
         let present = self.present.volumes.iter().find(|own| own.primitive == volume.primitive).unwrap_or(volume);
         let Opener { kind, place, .. } = self.unexplained(&openers, present, node)?;
 
@@ -273,6 +296,10 @@ impl Operations<'_> {
             OpenerKind::Mount => FailureCause {
                 reason: format!("{name} is mounted at {place} outside Pacemaker").into(),
                 fix: fix![format!("end that work; then on {node}: "), argv!["umount", place]],
+            },
+            OpenerKind::Program => FailureCause {
+                reason: format!("{place} has the device of {name} open").into(),
+                fix: format!("end that program on {node}").into(),
             },
             OpenerKind::MappedDevice => FailureCause {
                 reason: format!("{name} is in use by /dev/mapper/{place} outside Pacemaker").into(),
@@ -292,6 +319,9 @@ impl Operations<'_> {
             return openers.first().copied().filter(|_| are_known);
         }
 
+        if let Some(program) = openers.iter().find(|opener| opener.kind == OpenerKind::Program) {
+            return Some(program);
+        }
         let holders: Vec<_> =
             volume.holders.iter().filter(|holder| running.iter().any(|part| part.id == holder.primitive)).collect();
         // The number of devices decides, because a configured directory can be a symbolic link.

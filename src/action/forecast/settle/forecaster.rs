@@ -5,14 +5,15 @@ use std::collections::BTreeSet;
 use super::attributes::{AgentContext, Attributes, CatchUp};
 use super::failures::{Elsewhere, FailedStart, Operations};
 use super::measures::Measures;
-use super::rounds::{NODE_DOWN, NODE_FAIL, NODE_UP, Round, RoundKind, append, fail_start, set_score};
-use super::transition::Transition;
-use super::{Deferred, Forecast, ForecastInputs, interrupted_services};
+use super::roles::{FailedMonitor, ResumedMonitors};
+use super::rounds::{NODE_DOWN, NODE_UP, Round, RoundKind, append, fail_start, set_score};
+use super::transition::{PlacedPrimitive, Transition};
+use super::{Deferred, FailingTask, Forecast, ForecastInputs, handover, interrupted_services};
 use crate::action::change::PreviewStep;
 use crate::action::situation::Situation;
 use crate::model::chain::{Chains, VolumeChain};
 use crate::model::units::joined;
-use crate::model::{NodeName, NodeState, Placement, PreviewOutput, Simulation, Task, Text};
+use crate::model::{NodeName, NodeState, Placement, PreviewOutput, Simulation, Text};
 use crate::observe::chains;
 
 /// The most runs of the preview program after the first one.
@@ -169,6 +170,8 @@ impl Forecaster {
             is_certain: !catch_up.has_unknown_agent,
             simulation,
         });
+        let deprived = forecast.deprived.keys().filter_map(|instance| situation.find(&instance.resource));
+        forecast.interrupted.extend(deprived.map(|found| found.root.id().clone()));
         if forecast.unsettled.is_some() {
             forecast.old_copies.extend(self.attributes.offered);
         }
@@ -194,7 +197,8 @@ impl Forecaster {
     /// Examines the next round, and changes the wanted rounds; `false`: that needs the disks first.
     fn examine(&mut self, simulation: &Simulation, situation: Situation<'_>) -> bool {
         let round = self.answered.get(self.examined).cloned().unwrap_or(Round::new(RoundKind::Requested, Vec::new()));
-        let killed: BTreeSet<_> = round.nodes_after(NODE_FAIL).chain(simulation.fenced_nodes().cloned()).collect();
+        let victims = self.inputs.victims.iter().filter(|_| self.examined == 0);
+        let killed: BTreeSet<_> = victims.chain(simulation.fenced_nodes()).cloned().collect();
         self.lost.retain(|node| round.nodes_after(NODE_UP).all(|joined| joined != *node));
         self.lost.extend(killed.iter().cloned().chain(round.nodes_after(NODE_DOWN)));
         let transition = Transition::of(simulation, &self.placement, &self.lost);
@@ -214,9 +218,14 @@ impl Forecaster {
         };
         let mut stops = operations.failed_stops();
         let mut starts = operations.failed_starts();
+        let uses = operations.uses_of_mounts();
+        stops.extend(uses.failed_stops);
         self.forecast.unchecked.extend(operations.unchecked());
         self.forecast.endangered.extend(operations.endangered());
         self.forecast.ended_mounts.extend(operations.ended_mounts());
+        self.forecast.deprived.extend(operations.deprived());
+        self.forecast.killed_programs.extend(uses.killed);
+        self.forecast.assumptions.extend(uses.unchecked);
 
         // Nothing of the plan follows a failed stop, so the round is planned again with that failure.
         let is_fencing_on = situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
@@ -229,7 +238,7 @@ impl Forecaster {
             self.wanted.get_mut(self.examined).filter(|_| !stops.is_empty() && self.forecast.unsettled.is_none())
         {
             for stop in stops {
-                again.events.extend(["--op-inject".to_owned(), format!("{}_stop_0@{}=1", stop.resource, stop.node)]);
+                again.inject(&PlacedPrimitive::new(&stop.resource, &stop.node), "stop_0", 1);
             }
             return true;
         }
@@ -239,13 +248,17 @@ impl Forecaster {
         let end =
             self.output.simulations.last().and_then(|last| Some(last.after.as_ref()?.placements())).unwrap_or_default();
         reaction.steps.extend(self.measures.after(&transition, &end, context, &mut self.forecast));
-        // The scheduler leaves unmanaged resources on a lost node. The fencing erases them.
-        for node in killed
-            .iter()
-            .filter(|node| situation.is_member(node) && !situation.still_on(node).iter().all(|own| own.managed))
-        {
-            reaction.events.extend([NODE_DOWN.to_owned(), node.to_string()]);
+        reaction.steps.extend(handover::scores_after(&transition, situation, &mut self.forecast));
+        // The scheduler leaves unmanaged resources on a lost node, and all of them if it lacks the quorum to fence that node.
+        // The fencing erases them.
+        for node in killed.iter().filter(|node| situation.is_member(node)) {
+            let is_left = round.ends_quorum() && simulation.fenced_nodes().all(|fenced| fenced != node);
+            if is_left || !situation.still_on(node).iter().all(|own| own.managed) {
+                reaction.events.extend([NODE_DOWN.to_owned(), node.to_string()]);
+            }
         }
+        self.forecast.ends_quorum |= round.ends_quorum();
+        self.add_failed_monitors(&mut reaction, simulation, &transition, situation);
         starts.retain(|start| !self.forecast.failures.contains(&start.failure));
         self.forecast.fenced.extend(killed);
         self.placement = transition.after;
@@ -258,6 +271,24 @@ impl Forecaster {
         true
     }
 
+    fn add_failed_monitors(
+        &mut self,
+        reaction: &mut Round,
+        simulation: &Simulation,
+        transition: &Transition,
+        situation: Situation<'_>,
+    ) {
+        let monitors = ResumedMonitors { simulation, transition, skeleton: &self.output.skeleton, situation };
+        let failing = self.chains.volumes.iter().flat_map(|volume| monitors.failing(volume));
+        for FailedMonitor { failure, interval_ms, exit_code } in failing {
+            if !self.forecast.failures.contains(&failure) {
+                let instance = PlacedPrimitive::new(&failure.resource, &failure.node);
+                reaction.inject(&instance, &format!("monitor_{interval_ms}"), exit_code);
+                self.forecast.failures.push(failure);
+            }
+        }
+    }
+
     fn add_reactions(&mut self, mut reaction: Round, starts: Vec<FailedStart>, situation: Situation<'_>) {
         let mut then = Round::new(reaction.kind, Vec::new());
         for FailedStart { failure, elsewhere, unpromoted } in starts {
@@ -266,7 +297,7 @@ impl Forecaster {
             let on_others = others.filter_map(|node| fail_start(situation, &failure.resource, node));
             match elsewhere {
                 Elsewhere::NotTried => reaction.steps.extend(on_others),
-                Elsewhere::FailsToo if failure.task == Task::Start => then.steps.extend(on_others),
+                Elsewhere::FailsToo if failure.task == FailingTask::Start => then.steps.extend(on_others),
                 Elsewhere::FailsToo | Elsewhere::MayWork => {}
             }
             reaction.steps.extend(fail_start(situation, &failure.resource, &failure.node));

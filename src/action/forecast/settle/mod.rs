@@ -14,7 +14,10 @@
 //! | `rounds` | how is a reaction written into the copy of the CIB, and how do rounds become one simulation? |
 //! | `transition` | what does one round start, promote and stop, and where? |
 //! | `failures` | which of these operations must fail? |
+//! | `roles` | which monitors find DRBD in another role than Pacemaker has recorded? |
+//! | `programs` | which programs does an unmount kill, and which make it fail? |
 //! | `attributes` | which promotion scores do the agents set? |
+//! | `handover` | which scores change when the promoted role moves? |
 //! | `measures` | which attributes do `ping` and `ethmonitor` set and delete? |
 //! | `copies` | what state does a DRBD copy reach, and does an old copy serve? |
 //!
@@ -27,9 +30,12 @@ mod attributes;
 mod copies;
 mod failures;
 mod forecaster;
+mod handover;
 mod interrupted;
 mod measures;
 mod placement;
+mod programs;
+mod roles;
 mod rounds;
 mod transition;
 
@@ -46,15 +52,17 @@ use crate::model::equipment::LocalData;
 use crate::model::outage::stored::StoredState;
 use crate::model::units::joined;
 use crate::model::{
-    Change, ChangeKind, DrbdName, Fix, NodeName, Placement, Problem, ResourceId, Rule, Simulation, Task, Text,
+    Change, ChangeKind, DrbdName, Fix, NodeName, Placement, Problem, ResourceId, Rule, Simulation, Text,
 };
 
 pub(in crate::action) use attributes::score_after_resync;
 pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
+pub(in crate::action) use handover::{scores_without, withheld_scores};
 pub use interrupted::interrupted;
 pub(in crate::action) use interrupted::interrupted_services;
 pub(in crate::action) use placement::apply_changes;
 pub(crate) use rounds::NODE_UP;
+pub(in crate::action) use rounds::{NODE_DOWN, NODE_FAIL, QUORUM};
 pub(in crate::action) use transition::PlacedPrimitive;
 
 /// What a forecast needs beside the state of the cluster.
@@ -87,14 +95,22 @@ pub(crate) struct Forecast {
     /// The primitives that may fail, each with the finding that says why.
     pub(crate) endangered: BTreeMap<ResourceId, Problem>,
     pub(crate) fenced: BTreeSet<NodeName>,
+    /// Whether the nodes that are left have no quorum.
+    pub(crate) ends_quorum: bool,
     /// The DRBD agents that start on several nodes at once. The copy that reports its score first is promoted.
     pub(crate) rivals: BTreeMap<ResourceId, BTreeSet<NodeName>>,
     pub(crate) old_copies: Vec<OldCopy>,
     pub(crate) waiting_copies: Vec<WaitingCopy>,
     /// The mounts by hand that an agent ends, each as a sentence.
     pub(crate) ended_mounts: BTreeSet<String>,
+    /// The programs that an unmount kills, each as a sentence.
+    pub(crate) killed_programs: BTreeSet<String>,
+    /// The running primitives that lose what they hold to the stop of another one, each with a sentence.
+    pub(in crate::action) deprived: BTreeMap<PlacedPrimitive, String>,
     /// The checks that lack their data, each as a sentence.
     pub(crate) unchecked: BTreeSet<String>,
+    /// What is taken for granted, because it cannot be read. Each is a sentence.
+    pub(crate) assumptions: BTreeSet<String>,
     /// The time until the attributes of the started agents reach the scheduler.
     pub(crate) attribute_delay: Duration,
     /// The top-level resources that stop on the way.
@@ -118,10 +134,29 @@ pub(crate) struct Deferred {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ForeseenFailure {
     pub(crate) resource: ResourceId,
-    pub(crate) task: Task,
+    pub(crate) task: FailingTask,
     pub(crate) node: NodeName,
     pub(crate) reason: Text,
     pub(crate) fix: Fix,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FailingTask {
+    Start,
+    Promote,
+    Monitor,
+    Stop,
+}
+
+impl FailingTask {
+    pub(crate) fn word(self) -> &'static str {
+        match self {
+            Self::Start => "start",
+            Self::Promote => "promote",
+            Self::Monitor => "monitor",
+            Self::Stop => "stop",
+        }
+    }
 }
 
 /// A DRBD copy that is promoted without writes that another copy has, or may have.
@@ -142,6 +177,8 @@ pub(crate) struct WaitingCopy {
 }
 
 impl Forecast {
+    pub(in crate::action) const SPARE_PROGRAMS: &str = "end that work first, or wait for its end";
+
     /// The applications that end on another node than their data.
     pub(crate) fn left_data<'a>(&self, situation: Situation<'a>) -> Vec<&'a LocalData> {
         let local = situation.cluster.readiness().inspection.data.local.iter();
@@ -188,7 +225,8 @@ impl Forecast {
     /// Whether an operation of this primitive must or may fail.
     pub(crate) fn fails(&self, resource: &ResourceId) -> bool {
         let mut all = self.failures.iter().map(|failure| &failure.resource).chain(self.endangered.keys());
-        all.any(|id| id.as_str() == resource.without_instance())
+        self.deprived.keys().any(|instance| instance.resource == *resource)
+            || all.any(|id| id.as_str() == resource.without_instance())
     }
 
     /// What may become of an endangered primitive.
@@ -202,7 +240,7 @@ impl Forecast {
 
     /// The failed stop for which a node is fenced.
     pub(crate) fn cause_of_fencing(&self, node: &NodeName) -> Option<&ForeseenFailure> {
-        self.failures.iter().find(|failure| failure.task == Task::Stop && failure.node == *node)
+        self.failures.iter().find(|failure| failure.task == FailingTask::Stop && failure.node == *node)
     }
 }
 

@@ -1,13 +1,15 @@
 //! The rounds of a forecast as steps of the preview program, and their results as one simulation.
 
+use super::PlacedPrimitive;
 use crate::action::change::PreviewStep;
 use crate::action::situation::Situation;
 use crate::model::cib::CibXml;
 use crate::model::{NodeName, ResourceId, Simulation};
 use crate::wire::Argv;
 
-pub(super) const NODE_FAIL: &str = "--node-fail";
-pub(super) const NODE_DOWN: &str = "--node-down";
+pub(in crate::action) const QUORUM: &str = "--quorum";
+pub(in crate::action) const NODE_FAIL: &str = "--node-fail";
+pub(in crate::action) const NODE_DOWN: &str = "--node-down";
 pub(crate) const NODE_UP: &str = "--node-up";
 
 /// One run of the scheduler.
@@ -51,6 +53,16 @@ impl Round {
     /// The nodes that follow this option among its events.
     pub(super) fn nodes_after(&self, option: &str) -> impl Iterator<Item = NodeName> {
         self.events.array_windows().filter(move |[own, _]| own == option).map(|[_, node]| NodeName::new(node))
+    }
+
+    pub(super) fn ends_quorum(&self) -> bool {
+        self.events.array_windows().any(|[option, value]| option == QUORUM && value == "0")
+    }
+
+    /// Lets an operation fail: its task with its interval, such as `stop_0`.
+    pub(super) fn inject(&mut self, instance: &PlacedPrimitive, operation: &str, exit_code: u8) {
+        let PlacedPrimitive { resource, node } = instance;
+        self.events.extend(["--op-inject".to_owned(), format!("{resource}_{operation}@{node}={exit_code}")]);
     }
 
     pub(super) fn is_empty(&self) -> bool {

@@ -92,7 +92,8 @@ pub(super) fn nodes_of<'i>(
     instances: &'i BTreeSet<PlacedPrimitive>,
     id: &ResourceId,
 ) -> impl Iterator<Item = &'i NodeName> {
-    instances.iter().filter(move |instance| instance.resource == *id).map(|instance| &instance.node)
+    let from_first = instances.range(PlacedPrimitive::new(id, &NodeName::new(""))..);
+    from_first.take_while(move |instance| instance.resource == *id).map(|instance| &instance.node)
 }
 
 pub(super) fn running_on<'p>(placement: &'p Placement, id: &ResourceId) -> BTreeSet<&'p NodeName> {

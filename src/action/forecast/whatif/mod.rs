@@ -5,6 +5,7 @@
 
 mod answer;
 pub(in crate::action) mod data;
+mod departure;
 mod guests;
 mod links;
 mod matrix;
@@ -18,12 +19,12 @@ use std::collections::BTreeSet;
 
 use answer::Assessment;
 pub use answer::{Answer, AnswerReason, Outlook, ResourceOutcome, ServiceOutcome};
+pub(in crate::action) use departure::{loss_steps, shutdown_steps};
 pub use matrix::{Matrix, MatrixRow};
 pub use reboot::interrupted;
 pub(in crate::action) use votes::Votes;
 
 use super::preview::PreviewStep;
-use crate::action::change::ConfigChange;
 use crate::action::drbd_quorum::Departure;
 use crate::action::operands::list;
 use crate::action::situation::Situation;
@@ -86,7 +87,7 @@ impl Question {
     /// The way to answer the question; `skeleton` is the configuration of the resources.
     pub(in crate::action) fn method(&self, situation: Situation<'_>, skeleton: &Skeleton) -> AnswerMethod {
         match self {
-            Self::NodesDown(nodes) => AnswerMethod::Simulated(loss_steps(situation, nodes)),
+            Self::NodesDown(nodes) => AnswerMethod::Simulated(with_scores(loss_steps(situation, nodes))),
             Self::LinkDown(number) => AnswerMethod::Known(Box::new(links::answer(*number, situation))),
             Self::ResourceFails(resource, node) => match monitor_interval(situation, skeleton, resource, node) {
                 Ok(ms) => {
@@ -97,39 +98,22 @@ impl Question {
                     AnswerMethod::Known(Box::new(Answer::unnoticed(self.clone(), resource, reason, situation)))
                 }
             },
-            Self::Reboot(node) => AnswerMethod::Simulated(vec![
-                ConfigChange::standby(node, true).on_copy,
-                PreviewStep::Plan(vec![SCORES.to_owned()]),
-            ]),
+            Self::Reboot(node) => AnswerMethod::Simulated(with_scores(shutdown_steps(situation, node))),
         }
     }
 }
 
-/// The option of `crm_simulate` for the scores. They show why a service has no node.
-const SCORES: &str = "--show-scores";
-
-/// The simulation of the loss of nodes. `crm_simulate` cannot let a Remote node fail; in standby its resources go the same way.
-fn loss_steps(situation: Situation<'_>, nodes: &[NodeName]) -> Vec<PreviewStep> {
-    let (mut steps, mut args) = (Vec::new(), Vec::new());
-    for node in nodes {
-        if situation.is_member(node) {
-            args.extend(["--node-fail".to_owned(), node.to_string()]);
-        } else {
-            steps.push(ConfigChange::standby(node, true).on_copy);
-        }
+/// Asks `crm_simulate` for the scores too. They show why a service has no node.
+fn with_scores(mut steps: Vec<PreviewStep>) -> Vec<PreviewStep> {
+    if let Some(PreviewStep::Plan(arguments)) = steps.last_mut() {
+        arguments.push("--show-scores".to_owned());
     }
-    // The scheduler does not count votes, and would use the current quorum state of the CIB.
-    if let Some(kept) = Votes::without(situation, nodes).kept {
-        args.extend(["--quorum".to_owned(), if kept { "1" } else { "0" }.to_owned()]);
-    }
-    args.push(SCORES.to_owned());
-    steps.push(PreviewStep::Plan(args));
     steps
 }
 
 /// The input of the preview program for the loss of a node.
 pub(crate) fn loss_arguments(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
-    loss_steps(situation, core::slice::from_ref(node)).iter().flat_map(PreviewStep::args).collect()
+    with_scores(loss_steps(situation, core::slice::from_ref(node))).iter().flat_map(PreviewStep::args).collect()
 }
 
 /// What becomes of each service if a node is lost, from the output for [`loss_arguments`].

@@ -53,7 +53,13 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
     if question.lost().is_empty() {
         return Vec::new();
     }
-    let mut reasons = vec![votes.reason()];
+    let mut of_votes = votes.reason();
+    // The services have moved before the vote is gone.
+    if matches!(question, Question::Reboot(_)) && votes.stops_recovery() && !votes.stops_services() {
+        of_votes.level = Outlook::Degraded;
+        of_votes.words.push_str(": services keep running, but are not recovered");
+    }
+    let mut reasons = vec![of_votes];
     reasons.extend(data::reasons_without(situation, question.lost(), question.departure()));
     if let Some(obstacle) = takeover::fence_obstacle(question, situation) {
         reasons.push(takeover::as_reason(&obstacle, Outlook::Degraded));

@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use super::super::preview::{lost_writes, promotions};
-use super::super::settle::{Forecast, ForeseenFailure};
+use super::super::settle::{FailingTask, Forecast, ForeseenFailure};
 use super::super::why::Exclusions;
 use super::super::why::cause::{Cause, Reason};
 use super::outcome::is_being_stopped;
@@ -19,7 +19,7 @@ use crate::action::situation::Situation;
 use crate::model::equipment::LocalData;
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
-    Primitive, ReplicaSet, ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Task, Text, Topic, VolumeCopy,
+    Primitive, ReplicaSet, ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Text, Topic, VolumeCopy,
 };
 
 /// The loss of nodes, with its simulation.
@@ -95,7 +95,7 @@ impl SimulatedLoss<'_> {
         }
         let mut blocked: Blocked =
             services.iter().filter_map(|service| Some((service.id.clone(), self.lack(service)?))).collect();
-        for failure in self.forecast.failures.iter().filter(|failure| failure.task != Task::Stop) {
+        for failure in self.forecast.failures.iter().filter(|failure| failure.task != FailingTask::Stop) {
             let root = self.situation.find(&failure.resource).map(|found| found.root.id().clone());
             blocked.extend(root.map(|root| (root, self.failure_obstacle(failure))));
         }
@@ -178,17 +178,20 @@ impl SimulatedLoss<'_> {
         // That of a lost node is part of the answer for its service.
         let left = self.forecast.left_data(self.situation).into_iter().filter(|data| !self.is_lost(&data.node));
         let without_data = left.map(|data| AnswerReason::new(Outlook::Degraded, data.loss()).help(LocalData::FIX));
+        let ended = self.forecast.killed_programs.iter().chain(&self.forecast.ended_mounts);
+        let unchecked = self.forecast.unchecked.iter().chain(&self.forecast.assumptions);
         failures
             .chain(endangered)
+            .chain(ended.map(|text| AnswerReason::new(Outlook::Degraded, text).help(Forecast::SPARE_PROGRAMS)))
             .chain(without_data)
-            .chain(self.forecast.unchecked.iter().map(|text| AnswerReason::new(Outlook::Fine, text)))
+            .chain(unchecked.map(|text| AnswerReason::new(Outlook::Fine, text)))
             .collect()
     }
 
     fn failure_obstacle(&self, failure: &ForeseenFailure) -> FailoverObstacle {
         let has_fencing = self.situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
         let description =
-            if failure.task == Task::Stop && has_fencing { failure.fencing() } else { failure.to_string() };
+            if failure.task == FailingTask::Stop && has_fencing { failure.fencing() } else { failure.to_string() };
         let fix = self.situation.cluster.render(&failure.fix);
         FailoverObstacle {
             failing: Some(failure.resource.clone()),

@@ -3,7 +3,7 @@
 use super::{AnswerReason, Outlook};
 use crate::action::operands::list;
 use crate::action::situation::Situation;
-use crate::model::{Fix, FixReader, NodeName};
+use crate::model::{Fix, FixReader, NodeName, QuorumPolicy};
 
 /// The votes without some nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -16,29 +16,33 @@ pub(in crate::action) struct Votes {
     pub(in crate::action) kept: Option<bool>,
     /// Why it is unknown, or what decides besides the count; empty: only the count.
     pub(in crate::action) why: String,
-    /// Whether the cluster goes on without quorum.
-    is_ignored: bool,
+    pub(in crate::action) policy: QuorumPolicy,
     /// Whether all nodes vote, and the quorum device does not.
     lacks_qdevice: bool,
 }
 
 impl Votes {
     fn unknown(why: impl Into<String>) -> Self {
-        Self { left: None, needed: None, kept: None, why: why.into(), is_ignored: false, lacks_qdevice: false }
+        Self { left: None, needed: None, kept: None, why: why.into(), policy: QuorumPolicy::Stop, lacks_qdevice: false }
     }
 
     /// The votes of the shown partition without these nodes.
     pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Self {
         Self {
-            is_ignored: situation.cluster.ignores_quorum(),
+            policy: situation.cluster.quorum_policy(),
             lacks_qdevice: situation.cluster.lacks_only_qdevice(),
             ..Self::count(situation, lost)
         }
     }
 
     /// Whether the remaining nodes would certainly recover nothing.
-    pub(super) fn stops_recovery(&self) -> bool {
-        self.kept == Some(false) && !self.is_ignored
+    pub(in crate::action) fn stops_recovery(&self) -> bool {
+        self.kept == Some(false) && self.policy != QuorumPolicy::Ignore
+    }
+
+    /// Whether the remaining nodes would certainly end the services that they run.
+    pub(in crate::action) fn stops_services(&self) -> bool {
+        self.stops_recovery() && self.policy != QuorumPolicy::Freeze
     }
 
     fn count(situation: Situation<'_>, lost: &[NodeName]) -> Self {
@@ -105,7 +109,7 @@ impl Votes {
     }
 
     /// Whether the loss of this node would certainly lose quorum.
-    pub(in crate::action) fn loses_quorum_without(situation: Situation<'_>, node: &NodeName) -> bool {
+    fn loses_quorum_without(situation: Situation<'_>, node: &NodeName) -> bool {
         Self::without(situation, core::slice::from_ref(node)).kept == Some(false)
     }
 
@@ -126,7 +130,7 @@ impl Votes {
         };
         match self.kept {
             Some(true) => AnswerReason::new(Outlook::Fine, format!("quorum kept{count}{besides}")),
-            Some(false) if self.is_ignored => {
+            Some(false) if self.policy == QuorumPolicy::Ignore => {
                 AnswerReason::new(Outlook::Fine, format!("quorum lost{count}, but no-quorum-policy is ignore"))
             }
             Some(false) if self.lacks_qdevice && self.why.is_empty() => {
@@ -135,7 +139,7 @@ impl Votes {
             }
             Some(false) => AnswerReason::new(Outlook::Down, format!("quorum lost{count}{besides}"))
                 .help("bring more nodes online first"),
-            None if self.is_ignored => {
+            None if self.policy == QuorumPolicy::Ignore => {
                 AnswerReason::new(Outlook::Fine, "quorum not needed: no-quorum-policy is ignore")
             }
             None => {

@@ -34,6 +34,12 @@ pub(super) fn has_option(primitive: CibElement<'_>, names: &[&str]) -> bool {
     primitive.parameter("options").is_some_and(|options| options.split(',').any(|option| names.contains(&option)))
 }
 
+/// Whether `force_unmount` has a value for which the agent looks for no program to kill.
+pub(super) fn spares_programs(primitive: CibElement<'_>) -> bool {
+    given(primitive, "force_unmount").is_some_and(|mode| !matches!(mode, "safe" | "move"))
+        && !is_on(primitive, "force_unmount")
+}
+
 fn wrong_place(primitive: CibElement<'_>, facts: &HostFacts) -> Option<AgentFault> {
     let device = value(primitive, "device")?;
     if device.is_empty() {

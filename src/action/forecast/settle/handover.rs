@@ -1,0 +1,89 @@
+//! The promotion scores that follow the promoted role.
+//!
+//! An agent scores its promoted instance highest, so that the role stays where it is. With `remove_master_score_if_peer_primary`,
+//! DRBD's agent gives the other copies no score at all until the Primary is gone.
+
+use super::Forecast;
+use super::rounds::{delete_attribute, set_score};
+use super::transition::{PlacedPrimitive, Transition, nodes_of};
+use crate::action::change::PreviewStep;
+use crate::action::situation::Situation;
+use crate::model::{NodeName, ResourceId, Role, VolumeCopy};
+
+/// A DRBD copy that could be promoted, and gets its score only when its peer is no longer Primary.
+pub(in crate::action) struct WithheldScore<'a> {
+    pub(in crate::action) agent: &'a ResourceId,
+    pub(in crate::action) node: &'a NodeName,
+    primary: &'a NodeName,
+    score: &'a str,
+}
+
+/// The status is enough to find them, because nothing else leaves an UpToDate peer of the Primary without a score for long.
+pub(in crate::action) fn withheld_scores(situation: Situation<'_>) -> Vec<WithheldScore<'_>> {
+    let unpromoted = situation.primitives().filter(|part| part.is_drbd() && part.role == Role::Unpromoted);
+    let withheld = unpromoted.filter_map(|part| {
+        let node = part.on.first().filter(|node| score(situation, &part.id, node).is_none())?;
+        let replica = situation.replica_of(part)?;
+        let primary = replica.primaries().find(|primary| replica.are_connected(primary, node))?;
+        let is_good = replica.copies_on(node).all(VolumeCopy::is_good) && !part.has_failed();
+        let score = score(situation, &part.id, primary).filter(|_| is_good && part.managed != Some(false))?;
+        Some(WithheldScore { agent: &part.id, node, primary, score })
+    });
+    withheld.collect()
+}
+
+/// The scores that the agents set as soon as these nodes are gone.
+pub(in crate::action) fn scores_without(situation: Situation<'_>, gone: &[NodeName]) -> Vec<PreviewStep> {
+    let released = withheld_scores(situation).into_iter().filter(|own| gone.contains(own.primary));
+    released.filter_map(|own| set_score(situation, own.agent, own.node, own.score)).collect()
+}
+
+/// The scores that the agents change after a transition.
+pub(super) fn scores_after(
+    transition: &Transition,
+    situation: Situation<'_>,
+    forecast: &mut Forecast,
+) -> Vec<PreviewStep> {
+    let mut steps = Vec::new();
+    let role = |id, node| PlacedPrimitive::new(id, node).role_in(&transition.after);
+    for WithheldScore { agent, node, primary, score } in withheld_scores(situation) {
+        if role(agent, node).is_some() && role(agent, primary) != Some(&Role::Promoted) {
+            steps.extend(set_score(situation, agent, node, score));
+        }
+        if role(agent, node) == Some(&Role::Promoted) && role(agent, primary).is_some() {
+            steps.extend(delete_attribute(situation, primary, &format!("master-{agent}")));
+        }
+    }
+
+    for PlacedPrimitive { resource, node: new } in &transition.promoted {
+        let Some(part) = situation.primitives().find(|part| part.id == *resource && !part.is_drbd()) else { continue };
+        let Some(old) =
+            nodes_of(&transition.demoted, resource).find(|old| role(resource, old) == Some(&Role::Unpromoted))
+        else {
+            continue;
+        };
+        let Some((high, low)) = score(situation, resource, old).zip(score(situation, resource, new)) else { continue };
+        if rank(high) <= rank(low) {
+            continue;
+        }
+
+        steps.extend(set_score(situation, resource, new, high));
+        steps.extend(set_score(situation, resource, old, low));
+        if !part.agent.ends_with(":Stateful") {
+            forecast
+                .assumptions
+                .insert(format!("{resource} stays promoted on {new} if its agent raises the score there"));
+        }
+    }
+    steps
+}
+
+fn score<'a>(situation: Situation<'a>, id: &ResourceId, node: &NodeName) -> Option<&'a str> {
+    let mut attributes = situation.status()?.attributes.iter();
+    let own = attributes.find(|(owner, name, _)| owner == node && name.strip_prefix("master-") == Some(id.as_str()));
+    own.map(|(.., value)| value.as_str())
+}
+
+fn rank(score: &str) -> i64 {
+    score.parse().unwrap_or(if score.starts_with('-') { i64::MIN } else { i64::MAX })
+}

@@ -1,0 +1,91 @@
+//! The programs that have a file system open when its `Filesystem` stops. The agent kills them, unless `force_unmount` forbids
+//! that. Then the unmount fails.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use super::failures::Operations;
+use super::transition::{PlacedPrimitive, nodes_of};
+use super::{FailingTask, ForeseenFailure};
+use crate::model::chain::Holding;
+use crate::model::chain::agents::Claim;
+use crate::model::drbd::openers::{OpenProgram, ProgramOwner};
+use crate::model::units::joined;
+use crate::model::{NodeName, Text};
+
+/// The most programs that a sentence names.
+const MOST_NAMED: usize = 3;
+
+#[derive(Default)]
+pub(super) struct MountUses {
+    pub(super) failed_stops: Vec<ForeseenFailure>,
+    pub(super) killed: Vec<String>,
+    pub(super) unchecked: BTreeSet<String>,
+}
+
+impl Operations<'_> {
+    pub(super) fn uses_of_mounts(&self) -> MountUses {
+        let mut uses = MountUses::default();
+        for Holding { primitive, claim, spares_programs } in &self.present.holdings {
+            let Claim::MountPoint(directory) = claim else { continue };
+            for node in nodes_of(&self.transition.stopped, primitive) {
+                let Some(programs) = self.staying_programs(directory, node) else { continue };
+                if *spares_programs {
+                    uses.failed_stops.push(ForeseenFailure {
+                        resource: primitive.clone(),
+                        task: FailingTask::Stop,
+                        node: node.clone(),
+                        reason: format!("{directory} is in use by {programs}, and force_unmount is off").into(),
+                        fix: format!("first end that work on {node}").into(),
+                    });
+                } else {
+                    uses.killed
+                        .push(format!("the stop of {primitive} kills {programs} on {node}: {directory} is in use"));
+                }
+            }
+        }
+
+        for mount in self.situation.primitives().filter(|part| part.agent.ends_with(":Filesystem")) {
+            let nodes = nodes_of(&self.transition.stopped, &mount.id);
+            uses.unchecked.extend(nodes.filter_map(|node| self.unchecked_programs(node)));
+        }
+        uses
+    }
+
+    fn unchecked_programs(&self, node: &NodeName) -> Option<String> {
+        let why = match self.inputs.openers.get(node)?.as_ref().and_then(|found| found.programs.as_ref()) {
+            Err(why) => why.as_str(),
+            Ok(programs) if self.inputs.cib.is_none() && programs.iter().any(|one| self.stays(one, node)) => {
+                "the configuration is not read"
+            }
+            Ok(_) => return None,
+        };
+        Some(format!("open files on {node} not checked: {why}"))
+    }
+
+    /// The programs that still use a directory, or a mount below it, when the resources have stopped; `None`: there is none.
+    fn staying_programs(&self, directory: &Text, node: &NodeName) -> Option<String> {
+        let programs = self.inputs.openers.get(node)?.as_ref().ok()?.programs.as_ref().ok()?;
+        let mut names = BTreeSet::new();
+        let staying = programs.iter().filter(|one| {
+            Path::new(one.place.as_str()).starts_with(directory.as_str())
+                && self.stays(one, node)
+                && names.insert(&one.name)
+        });
+        let staying: Vec<_> = staying.collect();
+        let more = staying.len().saturating_sub(MOST_NAMED);
+        let rest = if more == 0 { String::new() } else { format!(" and {more} more") };
+        (!staying.is_empty()).then(|| joined(staying.iter().take(MOST_NAMED), ", ") + &rest)
+    }
+
+    fn stays(&self, program: &OpenProgram, node: &NodeName) -> bool {
+        match &program.owner {
+            ProgramOwner::Resource(id) => {
+                let instance = PlacedPrimitive::new(id, node);
+                instance.role_in(self.before).is_some() && !self.transition.stopped.contains(&instance)
+            }
+            ProgramOwner::SomeResource => false,
+            ProgramOwner::Outside => true,
+        }
+    }
+}
