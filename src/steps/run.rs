@@ -209,6 +209,11 @@ impl<J: Clone> Run<J> {
         self.parts.iter().enumerate().filter(|(_, part)| part.effect == TookEffect::Yes).map(|(at, _)| at)
     }
 
+    /// The indexes of the steps whose effect may remain.
+    pub(crate) fn not_undone(&self) -> impl Iterator<Item = usize> {
+        self.parts.iter().enumerate().filter(|(_, part)| part.needs_undo).map(|(at, _)| at)
+    }
+
     /// The stages of all steps, in order.
     pub fn stages(&self) -> impl Iterator<Item = &StepStage> {
         self.parts.iter().map(|part| &part.stage)

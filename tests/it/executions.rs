@@ -198,3 +198,19 @@ fn cancelled_move_removes_constraint_despite_stale_status() {
     let [_, created, removed] = ran.as_slice() else { panic!("{ran:?}") };
     assert!(created.starts_with("cibadmin --create") && removed.starts_with("cibadmin --delete"), "{ran:?}");
 }
+
+#[test]
+fn journal_tells_steps_with_the_same_description_apart() {
+    let mut world = World::named("three nodes, healthy");
+    let intent = parse("resource restart web", world.situation()).expect("an action");
+    let mut plan = plan(&intent, world.situation()).expect("a plan");
+    plan.steps[1].words = plan.steps[0].words.clone();
+    let (mut execution, orders) = Execution::begin(plan, &Preview::default(), world.situation());
+    let [ExecutionOrder::Remember(_), ExecutionOrder::Run { tag, .. }] = orders.as_slice() else {
+        panic!("{orders:?}")
+    };
+
+    world.apply("resources = { 'web/web-fs' = 'Stopped target=Stopped', 'web/web-ip' = 'Stopped target=Stopped' }");
+    let orders = execution.ran(*tag, &Exit::Code(0), b"", b"", world.situation());
+    assert!(matches!(orders.as_slice(), [ExecutionOrder::Run { .. }]), "the start leaves nothing: {orders:?}");
+}

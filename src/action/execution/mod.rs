@@ -12,6 +12,7 @@ mod surprises;
 mod verifier;
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
 use super::catalog::{closing_notes, shortfalls};
 use super::command::native;
@@ -29,7 +30,7 @@ use super::verdict::{ActionVerdict, NoteLevel};
 use crate::action::headline::Detail;
 use crate::model::{NodeName, NodeState, Text};
 use crate::observe::read_why;
-use crate::steps::{self, GRACE, JobResult, JournalRecord, NEWS, Run, RunTag};
+use crate::steps::{self, GRACE, JobResult, NEWS, Run, RunTag};
 use crate::wire::released::Lent;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
@@ -257,9 +258,15 @@ impl Execution {
         situation: Situation<'_>,
         operation: impl FnOnce(&mut Run<Argv>, &mut StepChecks<'_>) -> Vec<steps::RunOrder<Argv>>,
     ) -> Vec<ExecutionOrder> {
-        let orders = operation(&mut self.run, &mut StepChecks { verifier: &mut self.verifier, situation });
-        let mut orders: Vec<ExecutionOrder> =
-            orders.into_iter().filter_map(|order| self.translate_order(order)).collect();
+        let journaled: BTreeSet<usize> = self.run.not_undone().collect();
+        let of_runner = operation(&mut self.run, &mut StepChecks { verifier: &mut self.verifier, situation });
+        // A temporary change is in the journal before its command runs.
+        let mut orders = self.journal_orders(&journaled);
+        for order in of_runner {
+            if let steps::RunOrder::Run { tag, node, job: argv, deadline, changes } = order {
+                orders.push(ExecutionOrder::Run { tag, node, argv, deadline, changes });
+            }
+        }
         if !self.run.is_over() {
             return orders;
         }
@@ -276,22 +283,13 @@ impl Execution {
         orders
     }
 
-    /// Translates an order of the runner. Of its journal, only temporary changes are recorded.
-    fn translate_order(&self, order: steps::RunOrder<Argv>) -> Option<ExecutionOrder> {
-        let leftover_of = |description: &str| {
-            let mut steps = self.action_plan().steps.iter().filter(|step| step.words == description);
-            steps.find_map(|step| step.leaves.clone())
-        };
-        match order {
-            steps::RunOrder::Run { tag, node, job: argv, deadline, changes } => {
-                Some(ExecutionOrder::Run { tag, node, argv, deadline, changes })
-            }
-            steps::RunOrder::Write(JournalRecord::Begins { step, .. }) => {
-                leftover_of(&step).map(ExecutionOrder::Remember)
-            }
-            steps::RunOrder::Write(JournalRecord::Gone { step }) => leftover_of(&step).map(ExecutionOrder::Forget),
-            steps::RunOrder::Write(JournalRecord::Done { .. }) => None,
-        }
+    /// The orders that bring the journal up to date, which has the temporary changes of these steps.
+    fn journal_orders(&self, journaled: &BTreeSet<usize>) -> Vec<ExecutionOrder> {
+        let present: BTreeSet<usize> = self.run.not_undone().collect();
+        let change_of = |step: &usize| self.action_plan().steps.get(*step)?.leaves.clone();
+        let undone = journaled.difference(&present).filter_map(change_of).map(ExecutionOrder::Forget);
+        let begun = present.difference(journaled).filter_map(change_of).map(ExecutionOrder::Remember);
+        undone.chain(begun).collect()
     }
 
     fn record_reached(&mut self, situation: Situation<'_>) {
