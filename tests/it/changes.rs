@@ -93,6 +93,17 @@ async fn undo_is_refused_only_if_its_own_elements_have_changed() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn undo_leaves_a_later_stop_in_the_set_that_its_change_has_created() {
+    let mut session = Session::start("two-nodes").await;
+    for line in ["resource meta web-ip priority=5", "resource stop web-ip", "undo"] {
+        assert_preview(&mut session, line, &[]).await;
+        make(&mut session).await;
+    }
+    let resources = session.output_on_first_node(hatui::action::native::resources()).await;
+    assert!(resources.contains("target-role") && !resources.contains("priority"), "{resources}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn refused_undo_names_the_later_constraint_of_its_resource() {
     let mut session = Session::start("two-nodes").await;
     for line in ["resource create db ocf:pacemaker:Dummy", "constraint order web then db"] {

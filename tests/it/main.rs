@@ -56,6 +56,7 @@ mod standby;
 mod steps;
 mod support;
 mod times;
+mod undo_conflicts;
 mod undo_list;
 mod vocabulary;
 mod whatif;

@@ -76,7 +76,7 @@ impl BranchContent {
         if let Self::Element(element) = self { Some(element) } else { None }
     }
 
-    fn element_mut(&mut self) -> Option<&mut CibBranch> {
+    pub(super) fn element_mut(&mut self) -> Option<&mut CibBranch> {
         if let Self::Element(element) = self { Some(element) } else { None }
     }
 }
@@ -97,7 +97,7 @@ impl CibBranch {
         Self { name: element.name().to_owned(), attributes: attributes.collect(), content: Vec::new() }
     }
 
-    fn value(&self, name: &str) -> Option<&CibValue> {
+    pub(super) fn value(&self, name: &str) -> Option<&CibValue> {
         self.attributes.iter().find(|attribute| attribute.name == name).map(|attribute| &attribute.value)
     }
 

@@ -65,6 +65,13 @@ impl CibEdit {
         self.kept_secrets = kept;
     }
 
+    /// Whether it changes no secret in this element.
+    pub(super) fn keeps_secrets_of(&self, element: &CibBranch) -> bool {
+        let is_plain = element.attributes.iter().all(|one| matches!(one.value, CibValue::Plain(_)));
+        (is_plain || self.kept_secrets.contains(element.get("id")))
+            && element.children().all(|child| self.keeps_secrets_of(child))
+    }
+
     pub(super) fn with_kept_secrets(&self, document: &CibDocument) -> Self {
         self.clone().with_secrets_of(document, |id| self.kept_secrets.contains(id))
     }
