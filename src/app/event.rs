@@ -85,6 +85,8 @@ pub enum Event {
     Failed(Text),
     /// A signal asks hatui to end.
     Terminate,
+    /// The terminal is gone. hatui ends, but a running action is finished first.
+    HangUp,
 }
 
 /// A key, with its modifier.

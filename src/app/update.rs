@@ -74,6 +74,7 @@ impl App {
                 }
             }
             Event::Terminate => self.actions.terminate(context),
+            Event::HangUp => self.actions.hang_up(context),
         }
         self.context.screen.follow_filtered_page(page, &mut self.covered_filter);
         if core::mem::take(&mut self.feeds.stale) {

@@ -331,8 +331,8 @@ fn stage(session: &HeadlessSession) -> Option<&Stage> {
 
 /// Waits until `is_done` accepts the stage, and passes each new step to `on_progress`.
 ///
-/// The first signal stops the action and waits until its temporary changes are undone, or the app gives up. A second Ctrl-C
-/// does not wait. Other signals change nothing more: a terminal that is closed sends several.
+/// Ctrl-C and SIGTERM stop the action and wait until its temporary changes are undone, or the app gives up. A second Ctrl-C
+/// does not wait. SIGHUP changes nothing, because a lost terminal is no wish to cancel.
 async fn wait_for_stage(
     session: &mut HeadlessSession,
     is_done: impl Fn(Option<&Stage>) -> bool,
@@ -350,7 +350,7 @@ async fn wait_for_stage(
         }
         let running = stage(session).is_some_and(Stage::is_running);
         match session.step().await {
-            StepResult::Handled => {}
+            StepResult::Handled | StepResult::Interrupted(Interrupt::Gone) => {}
             StepResult::Interrupted(interrupt) => {
                 let change = cancel.interrupt(interrupt == Interrupt::Key);
                 if change == Some(Cancel::Leaving) {

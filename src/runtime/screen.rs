@@ -76,9 +76,9 @@ struct SharedTerminal<'a> {
     guard: &'a mut TerminalGuard,
     keys: EventStream,
     interrupts: Interrupts,
-    /// Without a terminal nothing is drawn, but running actions are still finished or undone.
+    /// Without a terminal nothing is drawn, but a running action is still finished.
     is_gone: bool,
-    /// Whether a signal has asked hatui to end.
+    /// Whether SIGTERM or SIGINT has asked hatui to end.
     is_ending: bool,
 }
 
@@ -155,8 +155,10 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
     let mut continued = signal(SignalKind::from_raw(SIGCONT))?;
     let mut tick = interval(Duration::from_secs(1));
     tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-    let first = if *is_gone || *is_ending {
+    let first = if *is_ending {
         Event::Terminate
+    } else if *is_gone {
+        Event::HangUp
     } else {
         let size = guard.terminal.size()?;
         Event::Resize { columns: size.width, rows: size.height }
@@ -175,23 +177,25 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
             if let Some(error) = failed {
                 // A closed terminal fails before its signal arrives.
                 (*is_gone, outcome) = (true, Err(error));
-                changed = session.handle(Event::Terminate, guard);
+                changed = session.handle(Event::HangUp, guard);
                 continue;
             }
         }
         let more = tokio::select! {
             biased;
-            interrupt = interrupts.next() => {
+            interrupt = interrupts.next() => if interrupt == Interrupt::Gone {
+                *is_gone = true;
+                session.handle(Event::HangUp, guard)
+            } else {
                 *is_ending = true;
-                *is_gone |= interrupt == Interrupt::Gone;
                 session.handle(Event::Terminate, guard)
-            }
+            },
             _ = continued.recv() => session.handle(Event::Key(Key::Ctrl('l')), guard),
             raw = poll_fn(|context| Pin::new(&mut *keys).poll_next(context)), if !*is_gone => if let Some(Ok(raw)) = raw {
                 session.handle_input(raw, keys, guard).await
             } else {
                 *is_gone = true;
-                session.handle(Event::Terminate, guard)
+                session.handle(Event::HangUp, guard)
             },
             () = sleep_until(due), if changed.draw && !*is_gone => LoopAction::default(),
             Some(event) = session.background.results.recv() => session.handle(event, guard),
@@ -204,7 +208,7 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
                 session.handle(Event::Tick, guard)
             }
         };
-        if let Some(wanted) = session.app.take_wanted_state().filter(|_| !*is_ending) {
+        if let Some(wanted) = session.app.take_wanted_state().filter(|_| !*is_ending && !*is_gone) {
             return Ok(Some(wanted));
         }
         changed = LoopAction { quit: more.quit, draw: changed.draw || more.draw };

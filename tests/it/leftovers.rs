@@ -356,7 +356,7 @@ fn interrupted(signal: &str) -> (Option<i32>, String) {
 
 #[test]
 fn interrupted_run_command_undoes_temporary_changes() {
-    for signal in ["-INT", "-TERM", "-HUP"] {
+    for signal in ["-INT", "-TERM"] {
         let (code, output) = interrupted(signal);
         assert!(output.contains("interrupted: cancelling"), "{signal}: {output}");
         // hatui does not wait until the resource runs again.
@@ -367,6 +367,31 @@ fn interrupted_run_command_undoes_temporary_changes() {
         };
         assert!(output.contains(expected), "{signal}: {output}");
         assert_eq!(code, Some(i32::from(outcome.exit_code())), "{signal}: {output}");
+    }
+}
+
+#[test]
+fn run_command_finishes_its_action_after_sighup() {
+    let (code, output) = interrupted("-HUP");
+    assert!(code == Some(0) && !output.contains("cancel"), "{code:?}: {output}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn monitor_without_terminal_finishes_its_move_unless_it_is_terminated() {
+    for (is_terminated, result) in [(false, "done"), (true, "cancelled")] {
+        let folder = Folder::new(&format!("hang-up-{result}"));
+        let mut session = Session::start("two-nodes").await;
+        session.state = folder.state();
+        begin(&mut session, &Intent::Move { resource: web(), to: NodeName::new("ha-node-2"), keep: false }).await;
+        session.handle(Event::HangUp);
+        session.handle(if is_terminated { Event::Terminate } else { Event::HangUp });
+        session.until_quit(MINUTE).await;
+
+        assert_eq!(runs(&session.app, "web-app", "ha-node-2"), !is_terminated);
+        assert!(session.app.exit_messages().concat().contains(result), "{:?}", session.app.exit_messages());
+        assert_eq!(folder.journal(), "");
+        let stored = std::fs::read_to_string(folder.0.join("edits.jsonl")).unwrap_or_default();
+        assert!(is_terminated || stored.contains("\"result\":\"done\""), "{stored}");
     }
 }
 

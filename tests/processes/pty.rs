@@ -98,7 +98,7 @@ fn closed_terminal_causes_no_panic() {
 
 /// The kernel sends SIGHUP and SIGCONT.
 #[test]
-fn temporary_changes_are_undone_after_the_terminal_was_closed() {
+fn action_is_finished_after_the_terminal_was_closed() {
     let folder = TempFolder::new("undone");
     let file = folder.join("undone");
     let mut terminal = closable(&format!("exec {HATUI} demo two-nodes 2>{}", file.display()));
@@ -112,7 +112,7 @@ fn temporary_changes_are_undone_after_the_terminal_was_closed() {
     terminal.keys("\x1b");
     terminal.wait("the page closed", LIMIT, |screen| !screen.contains("If you cancel now"));
     let stderr = after_closing(&terminal, &file);
-    assert!(stderr.contains("nothing left over") || stderr.contains("changes were undone"), "{stderr}");
+    assert!(stderr.contains("restart web: done"), "{stderr}");
 }
 
 #[test]

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use super::previewing::PreviewQueries;
-use super::quit::QuitState;
 use super::{Actions, CurrentAction, Stage};
 use crate::action::catalog;
 use crate::action::forecast::preview::places::PlaceComparison;
@@ -199,7 +198,7 @@ impl Actions {
         } else {
             self.stopwatch.abandon();
         }
-        let quitting = matches!(self.quit_state, QuitState::Since(_));
+        let quitting = self.quit_state.is_ending();
         if let Outcome::Moved(moved) = &verdict.outcome {
             if !quitting {
                 let changes = moved.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");

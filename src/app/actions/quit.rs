@@ -1,4 +1,4 @@
-//! Quitting while an action runs: its temporary changes are undone first, if possible.
+//! Quitting while an action runs: its temporary changes are undone first, if possible. A lost terminal cancels nothing.
 
 use core::time::Duration;
 
@@ -23,6 +23,15 @@ pub(super) enum QuitState {
     Asked,
     /// The action is being stopped, since this time.
     Since(Stamp),
+    /// The terminal is gone: hatui ends when the action has its verdict.
+    AfterAction,
+}
+
+impl QuitState {
+    /// Whether hatui ends with the action, at the latest.
+    pub(super) fn is_ending(self) -> bool {
+        matches!(self, Self::Since(_) | Self::AfterAction)
+    }
 }
 
 impl Actions {
@@ -48,7 +57,16 @@ impl Actions {
         match self.quit_state {
             _ if !self.is_running() => context.quit(),
             QuitState::Since(_) => {}
-            QuitState::No | QuitState::Asked => self.cancel_and_quit(context),
+            QuitState::No | QuitState::Asked | QuitState::AfterAction => self.cancel_and_quit(context),
+        }
+    }
+
+    /// Quits without a terminal. A cancel halfway would interrupt the service for nothing, so a confirmed action goes on.
+    pub(in crate::app) fn hang_up(&mut self, context: &mut AppContext) {
+        if !self.is_running() {
+            context.quit();
+        } else if !self.quit_state.is_ending() {
+            self.quit_state = QuitState::AfterAction;
         }
     }
 
@@ -83,7 +101,9 @@ impl App {
 
     /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
     pub fn exit_messages(&self) -> Vec<String> {
-        let QuitState::Since(_) = self.actions.quit_state else { return Vec::new() };
+        if !self.actions.quit_state.is_ending() {
+            return Vec::new();
+        }
         let mut messages = Vec::new();
         if let Some(current) = &self.actions.current {
             let title = current.stage.plan().map(|plan| plan.title.clone()).unwrap_or_default();
