@@ -185,6 +185,17 @@ pub mod native {
         tool("cibadmin", &["-Q", "-n"])
     }
 
+    /// Queries the state of a node's controller. That of the DC is `S_IDLE` once no transition runs or is due.
+    #[doc(hidden)]
+    pub fn controller_state(node: &NodeName) -> Argv {
+        tool("crmadmin", &["-S", node.as_str()])
+    }
+
+    /// Queries the status as the watchers do, so that their sudo rule allows it.
+    pub(in crate::action) fn status() -> Argv {
+        tool("crm_mon", &["-1", "--output-as=xml", "-r", "-R", "--fence-history=3"])
+    }
+
     /// Queries the configuration of all resources. Their parameters may contain secrets.
     pub fn resources() -> Argv {
         tool("cibadmin", &["-Q", "-o", "resources"])

@@ -231,6 +231,7 @@ const ACTING: Rules = &[
                 "/usr/sbin/crm_resource ^--(cleanup|refresh)( -r NAME)?( -N NAME)?$",
                 "/usr/sbin/stonith_admin ^--(reboot|fence|unfence) NAME --timeout [0-9]+$",
                 "/usr/sbin/stonith_admin ^--confirm NAME$",
+                "/usr/sbin/crmadmin ^-S NAME$",
             ],
             "all actions but maintenance, cleanup and refresh of the whole cluster",
         )

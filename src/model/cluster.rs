@@ -557,6 +557,11 @@ impl Cluster {
         self.state.source.as_ref().and_then(|(key, _)| self.views.get(key))
     }
 
+    /// Whether the status has a start, a stop, a probe or another single operation without a result.
+    pub(crate) fn has_running_operations(&self) -> bool {
+        self.source().is_some_and(|view| !view.running_operations.is_empty())
+    }
+
     /// The cluster name from the configuration.
     pub fn name(&self) -> Option<&Text> {
         self.source().into_iter().chain(self.views.values()).find_map(cluster_name).map(|(name, _)| name)

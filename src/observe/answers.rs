@@ -2,15 +2,26 @@
 
 use std::collections::BTreeSet;
 
-use hatui_parsers::{cib, why};
+use hatui_parsers::{cib, crm_mon, why};
 
 use super::{pacemaker, read_cib_piece};
 use crate::model::cib::{CibElement, SetKind};
-use crate::model::{CibVersion, Parameters, ResourceId, Text};
+use crate::model::{CibVersion, PacemakerStatus, Parameters, ResourceId, Text};
 
 /// The version of the CIB in the output of `cibadmin -Q -n`; `None`: there is none.
 pub fn read_revision(output: &[u8]) -> Option<CibVersion> {
     pacemaker::cib_header(&cib::parse_header(output).ok()?).map(|header| header.version)
+}
+
+/// The status in the output of `crm_mon`; `None`: there is none.
+pub(crate) fn read_status(output: &[u8]) -> Option<PacemakerStatus> {
+    crm_mon::parse(output).ok()?.cluster().map(pacemaker::status)
+}
+
+/// Whether the output of `crmadmin -S` shows an idle controller; `None`: it has no state.
+pub(crate) fn read_is_idle(output: &[u8]) -> Option<bool> {
+    let mut words = output.split(|byte| byte.is_ascii_whitespace() || *byte == b':');
+    words.rfind(|word| word.starts_with(b"S_")).map(|state| state == b"S_IDLE")
 }
 
 /// The parameters of resources in the output of `cibadmin`.

@@ -256,6 +256,13 @@ impl World {
         self.after(delay, event);
     }
 
+    /// Whether the DC of a partition is about to compute a transition, or to continue one.
+    pub(super) fn is_transition_due(&self, partition: u64) -> bool {
+        self.queue
+            .values()
+            .any(|event| matches!(event, SimEvent::Schedule(id) | SimEvent::Proceed(id) if *id == partition))
+    }
+
     pub(super) fn next_event(&self) -> Option<Stamp> {
         self.queue.first_key_value().map(|((at, _), _)| *at)
     }

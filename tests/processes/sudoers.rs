@@ -40,6 +40,7 @@ fn all_commands() -> Vec<Argv> {
     all.extend([
         native::standby(&node),
         native::online(&node),
+        native::controller_state(&node),
         native::node_maintenance(&node, true),
         native::node_maintenance(&node, false),
         native::cluster_maintenance(true),

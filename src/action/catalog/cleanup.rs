@@ -1,14 +1,62 @@
 //! Cleanup of failures, and refresh of states.
 
+use core::time::Duration;
+use std::collections::BTreeSet;
+
 use super::super::change::PreviewStep;
 use super::super::command::native;
+use super::super::dependencies::contained_ids;
 use super::super::expect::{ExpectResult, is_failure_of};
-use super::super::operands::ActionTarget;
+use super::super::operands::{ActionTarget, list};
 use super::{
-    ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
-    ResourceId, Undo,
+    ActionPlan, ActionStep, Expect, Guard, Intent, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
+    ResourceId, Situation, Undo,
 };
-use crate::model::Primitive;
+use crate::model::{Item, Primitive};
+
+/// The time in which the DC notices a deleted history. `crm_resource` can end before that.
+const DELETION_TIME: Duration = Duration::from_secs(1);
+
+/// The running top-level resources that are ordered after one whose history the action deletes.
+///
+/// Until its probes have ended, the scheduler takes that one for stopped. It plans its start, and with that the restart of these.
+/// Usually the probes come first, and end that transition.
+pub(in crate::action) fn followers_of_probes<'a>(intent: &Intent, situation: Situation<'a>) -> Vec<&'a Item> {
+    let Some(status) = situation.status() else { return Vec::new() };
+    let loses_history = |part: &Primitive, node: &NodeName| match intent {
+        Intent::Refresh(target) => is_failure_of(target, &part.id, node, situation),
+        // A resource that is still failed is recovered, as the preview shows.
+        Intent::Cleanup(targets) => {
+            !part.has_failed()
+                && status.failures.iter().any(|failure| failure.is_of(&part.id) && failure.node == *node)
+                && targets.iter().any(|target| is_failure_of(target, &part.id, node, situation))
+        }
+        _ => false,
+    };
+    let is_probed = |root: &&Item| root.primitives().any(|part| part.on.iter().any(|node| loses_history(part, node)));
+    let mut firsts: BTreeSet<_> = status.resources.iter().filter(is_probed).flat_map(contained_ids).collect();
+
+    let mut others: Vec<&Item> = status.resources.iter().filter(|root| !is_probed(root)).collect();
+    others.retain(|root| root.primitives().any(|part| !part.on.is_empty()));
+    let mut followers = Vec::new();
+    loop {
+        let orders = situation.orders().flatten().filter(|order| firsts.contains(&order.first));
+        let thens: BTreeSet<_> = orders.map(|order| &order.then).collect();
+        let next: Vec<_> = others.extract_if(.., |root| !contained_ids(root).is_disjoint(&thens)).collect();
+        if next.is_empty() {
+            return followers;
+        }
+        firsts.extend(next.iter().copied().flat_map(contained_ids));
+        followers.extend(next);
+    }
+}
+
+fn warn_of_followers(draft: &mut PlanDraft<'_>) {
+    let followers: Vec<_> = followers_of_probes(&draft.intent, draft.situation).into_iter().map(Item::id).collect();
+    if !followers.is_empty() {
+        draft.warn(format!("can restart during the probes, because of an order constraint: {}", list(&followers)));
+    }
+}
 
 /// Checks that the target exists, and adds its facts to those that the plan relies on.
 fn add_target(draft: &mut PlanDraft<'_>, target: &ActionTarget) -> Result<(), Refusal> {
@@ -80,6 +128,7 @@ pub(super) fn cleanup(mut draft: PlanDraft<'_>, targets: &[ActionTarget]) -> Res
         draft.expected.push(expect);
     }
     draft.warn("a cleanup repairs nothing: the failure can return");
+    warn_of_followers(&mut draft);
     items.push(PreviewStep::Plan(Vec::new()));
     draft.wait("until no failures are left", until, "the cluster keeps trying");
     draft.request = PreviewRequest::Copy(items);
@@ -91,7 +140,7 @@ const NOT_RUNNING: u32 = 7;
 
 /// Resources that a monitor found stopped, and that the status still shows as running there. After the cleanup the cluster
 /// probes them again, and starts them where they belong.
-fn stopped_by_monitor(situation: super::Situation<'_>, target: &ActionTarget) -> Vec<PreviewStep> {
+fn stopped_by_monitor(situation: Situation<'_>, target: &ActionTarget) -> Vec<PreviewStep> {
     let failures = situation.status().into_iter().flat_map(|status| &status.failures);
     let dead = failures.filter(|failure| {
         let is_failed_there = |primitive: &Primitive| {
@@ -107,7 +156,7 @@ fn stopped_by_monitor(situation: super::Situation<'_>, target: &ActionTarget) ->
 }
 
 /// The failures that the preview removes from the copy: of a group or clone, those of each part.
-fn failures_to_remove(situation: super::Situation<'_>, target: &ActionTarget) -> Vec<PreviewStep> {
+fn failures_to_remove(situation: Situation<'_>, target: &ActionTarget) -> Vec<PreviewStep> {
     let parts = |id: &ResourceId| -> Vec<ResourceId> {
         let found = situation.find(id);
         let parts = found.iter().flat_map(super::FoundResource::parts);
@@ -145,6 +194,10 @@ pub(super) fn refresh(mut draft: PlanDraft<'_>, target: &ActionTarget) -> Result
     let expect = Expect::NoFailures(target.clone());
     draft.steps.push(step(format!("refresh {target}"), native::refresh(target), &draft, vec![expect.clone()]));
     draft.wait("until no failures are left", vec![expect.clone()], "the cluster finishes the probes");
+    if let Some(wait) = draft.steps.last_mut().and_then(|step| step.wait.as_mut()) {
+        wait.at_least = DELETION_TIME;
+    }
+    warn_of_followers(&mut draft);
     draft.expected.push(expect);
     let mut items = failures_to_remove(situation, target);
     items.extend(stopped_by_monitor(situation, target));

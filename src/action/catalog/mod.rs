@@ -13,6 +13,7 @@ mod stack;
 
 use std::collections::BTreeMap;
 
+pub(super) use cleanup::followers_of_probes;
 pub(super) use stack::{AFTERWARDS, SPLIT_BRAIN, cancel_result, closing_notes, shortfalls};
 
 use super::change::{ConfigChange, PreviewStep};

@@ -5,6 +5,7 @@ mod checks;
 mod deferred;
 mod edit;
 mod exited;
+mod idle;
 mod progress;
 mod release;
 mod services;
@@ -28,6 +29,7 @@ use super::remark::Consequence;
 use super::situation::Situation;
 use super::verdict::{ActionVerdict, NoteLevel};
 use crate::action::headline::Detail;
+use crate::model::values::phrases::FIX;
 use crate::model::{NodeName, NodeState, Text};
 use crate::observe::read_why;
 use crate::steps::{self, GRACE, JobResult, NEWS, Run, RunTag};
@@ -36,6 +38,7 @@ use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 use checks::StepChecks;
 use edit::RunningEdit;
+use idle::{IDLE_LIMIT, IdleState, IdleWait, QUERY_LIMIT};
 pub use progress::ExecutionProgress;
 use verifier::{Verifier, missing, unreached};
 
@@ -91,6 +94,7 @@ pub struct Execution {
     lost_on: Option<NodeName>,
     /// What the forecast has, and the action has not waited for.
     still_to_come: Vec<Detail<NoteLevel>>,
+    idle: IdleWait,
     pub(super) lent_plan: super::released::LentPlan,
 }
 
@@ -126,6 +130,7 @@ impl Execution {
             began: situation.now,
             lost_on: None,
             still_to_come: Vec::new(),
+            idle: IdleWait::default(),
             lent_plan: Lent::default(),
         };
         let orders = execution.advance(situation, |run, checks| run.poll(checks));
@@ -209,6 +214,10 @@ impl Execution {
                 let message = error_output(stdout, stderr);
                 let end = JobResult { exit, stdout, message: &message };
                 self.advance(situation, |run, checks| run.ended(tag, &end, checks))
+            }
+            ExecutionStage::Settling { .. } if self.idle.tag == Some(tag) => {
+                self.idle.answered(stdout, situation.now);
+                self.poll(situation)
             }
             ExecutionStage::Diagnosing { tag: due, .. } if *due == tag => {
                 if let Some(daemon) = &self.verifier.exited {
@@ -320,7 +329,11 @@ impl Execution {
         let timed_out = situation.now.since(since) >= self.verifier.timeout(self.step()).max(SETTLE_TIMEOUT);
         let is_idle = self.verifier.is_idle(since, situation.now);
         let down = self.verifier.services.failure(situation);
-        if missing.is_empty() && not_reached.is_empty() && down.is_none() {
+        let is_reached = missing.is_empty() && not_reached.is_empty() && down.is_none();
+        if !is_reached {
+            self.idle.restart();
+        }
+        if is_reached {
             // An undo and the next move use a constraint with the same id: wait until the status shows that this one is
             // removed.
             let removed = self.done().any(|step| step.releases);
@@ -333,7 +346,10 @@ impl Execution {
                 }
             } else if is_lease_gone && let Some(notes) = self.verifier.outlook(situation) {
                 self.still_to_come = notes;
-                self.conclude(situation, orders);
+                // What is known to come later can keep the DC busy.
+                if !self.still_to_come.is_empty() || self.await_idle(situation, orders) {
+                    self.conclude(situation, orders);
+                }
             }
         } else if self.verifier.awaits_deferred() {
             // Between two operations of the deferred changes, the status shows only that something is stopped.
@@ -356,6 +372,29 @@ impl Execution {
         } else if timed_out {
             self.run.failed.get_or_insert_with(|| format!("required state not reached: {}", list(&missing)));
             self.conclude(situation, orders);
+        }
+    }
+
+    /// Continues the wait for an idle cluster; `true`: it is over.
+    fn await_idle(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) -> bool {
+        if !idle::ends_idle(&self.action_plan().intent) {
+            return true;
+        }
+        match self.idle.state(situation) {
+            IdleState::Idle => true,
+            IdleState::Awaited => false,
+            IdleState::Ask(argv) => {
+                self.verifier.choose_node(situation);
+                let (tag, node) = (self.run.tag(), self.verifier.command_node.clone());
+                self.idle.tag = Some(tag);
+                orders.push(ExecutionOrder::Run { tag, node, argv, deadline: QUERY_LIMIT, changes: false });
+                false
+            }
+            IdleState::StillBusy => {
+                let note = format!("the cluster is still busy after {} s; {FIX} hatui status", IDLE_LIMIT.as_secs());
+                self.still_to_come.push(Detail::new(NoteLevel::Warning, note));
+                true
+            }
         }
     }
 
@@ -400,6 +439,7 @@ impl Execution {
         warnings.extend(self.verifier.recovery_without_quorum(situation));
         warnings.extend(self.run.notes.iter().cloned());
         warnings.extend(self.verifier.surprises.foreseen_failure(self.action_plan()));
+        warnings.extend(self.verifier.surprises.foreseen_restarts(situation));
         // These come after the last status that hatui waits for.
         let unverified =
             self.action_plan().remarks.iter().filter(|remark| {

@@ -30,7 +30,9 @@ impl Execution {
             ExecutionStage::Steps => self.progress_of_step(now),
             ExecutionStage::Settling { since } => {
                 let leaves = "completed steps stay in effect; the result is not checked";
-                let (description, timeout) = if self.verifier.awaits_deferred() {
+                let (description, timeout) = if let Some(busy) = self.idle.busy_since(now) {
+                    ("wait until the cluster is idle", busy.since(*since) + super::IDLE_LIMIT)
+                } else if self.verifier.awaits_deferred() {
                     ("wait for the changes that follow the resync", timeout + super::deferred::BEGIN_LIMIT)
                 } else {
                     ("check the result", timeout.max(SETTLE_TIMEOUT))

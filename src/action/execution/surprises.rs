@@ -4,15 +4,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::super::catalog::followers_of_probes;
 use super::super::forecast::preview::Preview;
 use super::super::forecast::settle::PlacedPrimitive;
 use super::super::intent::Intent;
+use super::super::operands::list;
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
 use super::verifier::describe_failure;
 use crate::model::findings::UNFENCE;
 use crate::model::values::phrases::FIX;
-use crate::model::{CompletedOperation, Failure, FenceStatus, Fix, NodeName, NodeState, ResourceId, Task, Text};
+use crate::model::{CompletedOperation, Failure, FenceStatus, Fix, Item, NodeName, NodeState, ResourceId, Task, Text};
 
 /// How often what had failed before must fail again to count as a loop. The action may be what ends that loop.
 const LOOP_LENGTH: usize = 3;
@@ -27,6 +29,8 @@ pub(super) struct Surprises {
     changed: BTreeSet<ResourceId>,
     /// The instances that must keep running.
     spared: BTreeSet<PlacedPrimitive>,
+    /// The primitives that the plan has warned can restart.
+    may_restart: BTreeSet<ResourceId>,
     earlier_operations: Vec<CompletedOperation>,
     earlier_failures: Vec<Failure>,
     /// The failures since the action began, oldest first.
@@ -39,9 +43,12 @@ pub(super) struct Surprises {
 impl Surprises {
     pub(super) fn new(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> Self {
         let Some((forecast, status)) = plan.forecast.as_ref().zip(situation.status()) else { return Self::default() };
+        let followers = followers_of_probes(&plan.intent, situation).into_iter().flat_map(Item::primitives);
+        let mut may_restart: BTreeSet<_> = followers.map(|part| part.id.clone()).collect();
         let changes = preview.changes().iter().chain(preview.later_changes()).chain(forecast.deferred_changes());
         let mut changed: BTreeSet<_> = changes.map(|change| change.resource.clone()).collect();
         changed.extend(plan.stopped_by_drbd(situation));
+        may_restart.retain(|id| !changed.contains(id));
 
         let up = status.members.iter().filter(|member| member.state().is_up()).map(|member| &member.name);
         let spared_nodes = up.filter(|node| {
@@ -62,6 +69,7 @@ impl Surprises {
             spared: unchanged
                 .flat_map(|part| part.on.iter().map(|node| PlacedPrimitive::new(&part.id, node)))
                 .collect(),
+            may_restart,
             changed,
             earlier_operations: status.operations.clone(),
             earlier_failures: status.failures.clone(),
@@ -102,6 +110,14 @@ impl Surprises {
         let forecast = plan.forecast.as_ref()?;
         let failure = self.failures.iter().find(|failure| forecast.fails(&failure.resource))?;
         Some(format!("as previewed: {}", describe_failure(failure)))
+    }
+
+    /// The primitives that have restarted, as the plan said they could.
+    pub(super) fn foreseen_restarts(&self, situation: Situation<'_>) -> Option<String> {
+        let new = situation.status()?.operations.iter().filter(|done| !self.earlier_operations.contains(done));
+        let restarted = new.filter(|done| done.task == Task::Start && self.may_restart.contains(&done.resource));
+        let ids: BTreeSet<_> = restarted.map(|done| &done.resource).collect();
+        (!ids.is_empty()).then(|| format!("restarted during the probes: {}", list(&Vec::from_iter(ids))))
     }
 
     fn fencing(&self, situation: Situation<'_>) -> Option<String> {
@@ -146,6 +162,7 @@ impl Surprises {
         let CompletedOperation { resource, node, task, .. } = status.operations.iter().find(|done| {
             matches!(done.task, Task::Stop | Task::Demote)
                 && self.spared.contains(&PlacedPrimitive::new(&done.resource, &done.node))
+                && !self.may_restart.contains(&done.resource)
                 && !self.earlier_operations.contains(done)
         })?;
         Some(format!("unexpected: {} of {resource} on {node}; {}", task.word(), why(resource, situation)))

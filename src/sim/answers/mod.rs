@@ -15,7 +15,7 @@ mod why;
 
 use std::borrow::Cow;
 
-use super::pacemaker::status::{CibStatus, Ix};
+use super::pacemaker::status::{CibStatus, Ix, NodeStatus};
 use super::pacemaker::xml::{Element, escaped};
 use super::world::{SimPartition, World};
 use crate::wire::Argv;
@@ -90,6 +90,7 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
     match (program, args) {
         ("crm_mon", _) => crm_mon::answer(world, node, args),
         ("cibadmin", _) => cib::answer(world, node, args),
+        ("crmadmin", ["-S", name]) => controller_state(world, node, name),
         ("corosync-cfgtool", ["-s", ..]) => corosync::status(world, node),
         ("corosync-cfgtool", ["-n", ..]) => corosync::neighbours(world, node),
         ("corosync-quorumtool", _) => corosync::quorum(world, node),
@@ -124,6 +125,22 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("sh", [.., "hatui-exit-reason", _]) | ("true", _) => ToolOutput::text("", 1),
         _ => ToolOutput::error(format!("env: '{program}': No such file or directory\n"), 127, 1),
     }
+}
+
+/// `crmadmin -S NODE`.
+fn controller_state(world: &World, node: Ix, name: &str) -> ToolOutput {
+    let (Some(partition), Some(id)) = (pacemaker(world, node), world.machines[node].partition) else {
+        return ToolOutput::error("error: Could not connect to controller: Connection refused\n", 102, 20);
+    };
+    let is_busy = partition.members.iter().filter_map(|node| partition.status.nodes.get(node)).any(NodeStatus::busy);
+    let state = match partition.dc {
+        None => "S_ELECTION",
+        Some(dc) if world.name(dc) != name => "S_NOT_DC",
+        Some(_) if partition.is_collecting => "S_INTEGRATION",
+        Some(_) if is_busy || world.is_transition_due(id) => "S_TRANSITION_ENGINE",
+        Some(_) => "S_IDLE",
+    };
+    ToolOutput::text(format!("Controller on {name} in state {state}: ok\n"), 20)
 }
 
 /// Escapes a value for single quotes in the documents.

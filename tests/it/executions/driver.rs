@@ -204,6 +204,8 @@ impl Run<'_> {
                 version.admin_epoch, version.epoch, version.num_updates
             );
             self.send_result(tag, &Exit::Code(0), &cib, "");
+        } else if command.starts_with("crmadmin") {
+            self.send_result(tag, &Exit::Code(0), "Status of crmd@ha-node-1: S_IDLE (ok)", "");
         } else {
             self.send_result(tag, &Exit::Code(1), "", "");
         }

@@ -1,5 +1,7 @@
 //! When an action ends, and with what.
 
+use std::time::Duration;
+
 use hatui::sim::{Fault, FaultTarget};
 use hatui::wire::Argv;
 
@@ -119,4 +121,49 @@ async fn manage_of_a_group_removes_the_attribute_from_the_member_that_has_it() {
     assert_has(&pair.preview("resource manage web").await, &["crm_resource -r web-ip --meta -d is-managed"]);
     pair.confirm().await;
     pair.assert_outcome("done");
+}
+
+/// Lets the DC answer this, whatever it does.
+fn answer_for_dc(pair: &mut Pair, output: &'static str) {
+    pair.0.own_answer = Box::new(move |_, argv| (argv.program() == "crmadmin").then(|| output.to_owned()));
+}
+
+const BUSY: &str = "Controller on ha-node-1 in state S_TRANSITION_ENGINE: ok";
+
+#[tokio::test(start_paused = true)]
+async fn refresh_warns_of_what_is_ordered_after_it_and_reports_a_restart() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    assert!(!pair.preview("resource refresh web").await.contains("can restart"));
+    assert_has(&pair.preview("resource refresh store-clone").await, &["can restart during the probes", ": web"]);
+    answer_for_dc(&mut pair, BUSY);
+    pair.0.confirm("the refresh").await;
+    for change in ["-p target-role -v Stopped", "-d target-role"] {
+        pair.0.pass(Duration::from_secs(5)).await;
+        pair.0.run_on_first_node(Argv::new("crm_resource").args(format!("-r web-app --meta {change}").split(' ')));
+    }
+    pair.0.own_answer = Box::new(|_, _| None);
+
+    assert_has(&pair.verdict().await, &["with warnings", "restarted during the probes: web-app"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn wait_for_a_busy_dc_ends_with_a_warning() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.preview("node maintenance ha-node-2").await;
+    answer_for_dc(&mut pair, BUSY);
+    assert_has(&pair.confirm().await, &["with warnings", "still busy after 60 s"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn verdict_waits_for_other_work_also_if_the_dc_cannot_be_asked() {
+    for is_denied in [false, true] {
+        let mut pair = Pair::changed(WITH_FENCING, &[["start = 2050", "start = 15000"]]).await;
+        pair.run("resource stop web-app").await;
+        pair.0.run_on_first_node(Argv::new("crm_resource").args("-r web-app --meta -d target-role".split(' ')));
+        if is_denied {
+            answer_for_dc(&mut pair, "");
+        }
+        pair.run("resource refresh fence-ha-node-1").await;
+        assert!(pair.0.app.live().state().status.as_ref().unwrap().primitives().all(|part| !part.role.is_moving()));
+    }
 }

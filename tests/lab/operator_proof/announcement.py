@@ -65,6 +65,9 @@ def announcement_of(command: str, plan: Json) -> Announcement:
     announced.loses_data |= bool(plan.get("confirm") and LOSS.search(remarks))
     if forecast := plan.get("forecast"):
         add_forecast(announced, forecast)
+    for remark in plan.get("remarks", []):
+        if remark["words"].startswith("can restart during the probes"):
+            announced.endangered.update(re.split(r", | and ", remark["words"].rpartition(": ")[2]))
     return announced
 
 

@@ -52,7 +52,7 @@ def unannounced_changes(announced: Announcement, truth: Truth) -> Iterator[str]:
         # A clone's interruption is told by the services on top of it, or by its placement.
         is_implied = truth.before.primitives[name].is_cloned and (bool(announced.interrupted) or expected != before)
         is_named = bool(truth.names_of(name) & announced.interrupted) or announced.has_change(name, *INTERRUPTING)
-        if is_down or not expected or name in announced.endangered:
+        if is_down or not expected or truth.names_of(name) & announced.endangered:
             continue
         if not after and not announced.has_change(name, "stop", "demote"):
             yield f"{name} stays down"
