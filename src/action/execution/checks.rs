@@ -13,7 +13,7 @@ use super::super::stack_state::StackState;
 use super::edit::RunningEdit;
 use super::exited::exited_daemon;
 use super::release::Release;
-use super::verifier::{Verifier, missing, unreached};
+use super::verifier::{Verifier, unreached};
 use crate::model::values::phrases::FIX;
 use crate::observe::read_revision;
 use crate::steps::{Checks, Gate, JobResult, WaitState};
@@ -57,14 +57,15 @@ impl StepChecks<'_> {
     }
 
     fn wait_state(&mut self, step: usize, since: Stamp) -> WaitState {
-        let (verifier, situation) = (&*self.verifier, self.situation);
-        let Some(wait) = verifier.plan.steps.get(step).and_then(|step| step.wait.as_ref()) else {
+        let (verifier, situation) = (&mut *self.verifier, self.situation);
+        let Some(ActionStep { wait: Some(wait), effect, .. }) = verifier.plan.steps.get(step) else {
             return WaitState::Over(None);
         };
         if situation.now.since(since) < wait.at_least {
             return WaitState::Not;
         }
-        let missing = missing(&wait.until, situation);
+        let overwritten = verifier.overwritten.check(&verifier.plan, wait.until.iter().chain(effect), since, situation);
+        let missing = verifier.overwritten.missing(&wait.until, situation);
         // A later step removes the temporary constraint: the services must have moved by then.
         let may_go_on = step + 1 == verifier.plan.steps.len() || verifier.plan.intent.starts_stack();
         if missing.is_empty() && (may_go_on || verifier.predicted_first.iter().all(|(_, reached)| *reached)) {
@@ -75,7 +76,7 @@ impl StepChecks<'_> {
             self.verifier.exited = Some(exited);
             return WaitState::Failed(message);
         }
-        if let Some(stuck) = verifier.stuck(since, &wait.until, situation) {
+        if let Some(stuck) = verifier.stuck(since, &wait.until, situation).or(overwritten) {
             return WaitState::Failed(stuck);
         }
         let (at_most, is_reached) = (verifier.timeout(step), missing.is_empty());

@@ -6,6 +6,7 @@ mod deferred;
 mod edit;
 mod exited;
 mod idle;
+mod overwritten;
 mod progress;
 mod release;
 mod services;
@@ -40,7 +41,7 @@ use checks::StepChecks;
 use edit::RunningEdit;
 use idle::{IDLE_LIMIT, IdleState, IdleWait, QUERY_LIMIT};
 pub use progress::ExecutionProgress;
-use verifier::{Verifier, missing, unreached};
+use verifier::{Verifier, unreached};
 
 /// A request of an execution.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -308,14 +309,17 @@ impl Execution {
                 matches!(self.run.stages().last(), Some(steps::StepStage::Waiting { .. } | steps::StepStage::Over));
             self.verifier.surprises.track(is_waiting, situation);
             self.verifier.record_reached(last, situation);
+            self.verifier.track_epoch(self.step(), situation);
         }
     }
 
     fn settle(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
         let ExecutionStage::Settling { since } = self.stage else { return };
         self.record_reached(situation);
-        if let Some(surprise) = self.verifier.surprises.first(self.action_plan(), situation) {
-            self.run.failed = Some(surprise);
+        let required = self.verifier.required().to_vec();
+        let overwritten = self.verifier.overwritten.check(&self.verifier.plan, &required, since, situation);
+        if let Some(failure) = self.verifier.surprises.first(self.action_plan(), situation).or(overwritten) {
+            self.run.failed = Some(failure);
             return self.conclude(situation, orders);
         }
         if self.verifier.follow_deferred(situation) {
@@ -323,7 +327,7 @@ impl Execution {
             return self.settle(situation, orders);
         }
 
-        let missing = missing(self.verifier.required(), situation);
+        let missing = self.verifier.overwritten.missing(&required, situation);
         let mut not_reached = unreached(&self.verifier.predicted, situation);
         not_reached.extend(self.verifier.events.open());
         let timed_out = situation.now.since(since) >= self.verifier.timeout(self.step()).max(SETTLE_TIMEOUT);
@@ -438,6 +442,7 @@ impl Execution {
         warnings.extend(shortfalls(self.action_plan(), situation));
         warnings.extend(self.verifier.recovery_without_quorum(situation));
         warnings.extend(self.run.notes.iter().cloned());
+        warnings.extend(self.verifier.overwritten.warnings());
         warnings.extend(self.verifier.surprises.foreseen_failure(self.action_plan()));
         warnings.extend(self.verifier.surprises.foreseen_restarts(situation));
         // These come after the last status that hatui waits for.

@@ -18,6 +18,7 @@ use super::SETTLE_TIMEOUT;
 use super::awaited::{AwaitedEvents, FirstMonitors, MonitorState};
 use super::deferred::{DeferredChanges, DeferredState};
 use super::edit::RunningEdit;
+use super::overwritten::OverwrittenSettings;
 use super::release::Release;
 use super::services::PreviewedServices;
 use super::surprises::Surprises;
@@ -60,6 +61,7 @@ pub(super) struct Verifier {
     /// When the resync or verify that the action waits for was last seen running.
     pub(super) last_sync: Option<Stamp>,
     pub(super) before: PriorProblems,
+    pub(super) overwritten: OverwrittenSettings,
     /// The daemon whose exit has ended a wait.
     pub(super) exited: Option<super::exited::ExitedDaemon>,
 }
@@ -143,6 +145,7 @@ impl Verifier {
             last_sync: None,
             exited: None,
             before: PriorProblems::of(situation),
+            overwritten: OverwrittenSettings::default(),
             plan,
         }
     }
@@ -182,6 +185,14 @@ impl Verifier {
         for (expect, reached) in in_the_end.chain(&mut self.predicted_first) {
             *reached |=
                 expect.holds(situation) == ExpectResult::Yes || (is_node_open && has_same_roles(expect, situation));
+        }
+    }
+
+    /// Notes a change of the configuration by someone else, while the action is at this step.
+    pub(super) fn track_epoch(&mut self, step: usize, situation: Situation<'_>) {
+        if let Some((admin_epoch, epoch)) = self.plan.basis.revision {
+            let own: u64 = self.plan.steps.iter().take(step + 1).skip(self.revision_step).map(|step| step.bumps).sum();
+            self.overwritten.track((admin_epoch, epoch.saturating_add(own)), situation);
         }
     }
 

@@ -167,3 +167,27 @@ async fn verdict_waits_for_other_work_also_if_the_dc_cannot_be_asked() {
         assert!(pair.0.app.live().state().status.as_ref().unwrap().primitives().all(|part| !part.role.is_moving()));
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn setting_that_was_overwritten_is_not_waited_for() {
+    let ban = ["resource ban web ha-node-2", "constraint remove cli-ban-web-on-ha-node-2"];
+    let table = [
+        (ban.as_slice(), "crm_resource --ban -r web -N ha-node-2", ["with warnings", "has been set again"]),
+        (&["node standby ha-node-1"], "crm_standby -N ha-node-1 -D", ["failed", "changed by someone else"]),
+    ];
+    for (commands, foreign, expected) in table {
+        let mut pair = Pair::start(WITH_FENCING).await;
+        let (last, earlier) = commands.split_last().unwrap();
+        for command in earlier {
+            pair.run(command).await;
+        }
+        pair.preview(last).await;
+        pair.0.confirm(last).await;
+        let (began, (program, arguments)) = (pair.0.app.now(), foreign.split_once(' ').unwrap());
+        pair.0.pass(Duration::from_millis(20)).await;
+        pair.0.run_on_first_node(Argv::new(program).args(arguments.split(' ')));
+
+        assert_has(&pair.verdict().await, &expected);
+        assert!(pair.0.app.now().since(began) < Duration::from_secs(20), "{last}");
+    }
+}
