@@ -4,12 +4,14 @@ use core::time::Duration;
 
 use super::operands::{ActionTarget, DrbdTask, FenceAction};
 use crate::model::cib::CibXml;
-use crate::model::{DrbdName, NodeName, ResourceId, Text};
+use crate::model::{CibVersion, DrbdName, NodeName, ResourceId, Text};
 use crate::wire::Argv;
 
 /// All commands that change something, and the related queries.
 pub mod native {
-    use super::{ActionTarget, Argv, CibXml, DrbdName, DrbdTask, Duration, FenceAction, NodeName, ResourceId, Text};
+    use super::{
+        ActionTarget, Argv, CibVersion, CibXml, DrbdName, DrbdTask, Duration, FenceAction, NodeName, ResourceId, Text,
+    };
 
     /// The meta attribute that stops, demotes or starts a resource.
     pub(in crate::action) const TARGET_ROLE: &str = "target-role";
@@ -183,6 +185,21 @@ pub mod native {
     /// Queries the version of the CIB.
     pub fn revision() -> Argv {
         tool("cibadmin", &["-Q", "-n"])
+    }
+
+    /// Claims a version of the CIB for one action. Of all who claim it, Pacemaker accepts only the first, and nobody once the
+    /// configuration has changed; the others get exit 105.
+    ///
+    /// The claim makes `num_updates` leap further than changes of the status do. The next change of the configuration resets that
+    /// counter, so nothing is left, and the epoch still counts the real changes. It is no lock: the new version can be claimed too.
+    #[doc(hidden)]
+    pub fn claim(version: CibVersion) -> Argv {
+        const LEAP: u64 = 100_000;
+        let CibVersion { admin_epoch, epoch, num_updates } = version;
+        let limit = num_updates.saturating_add(LEAP);
+        let path = format!("/cib[@admin_epoch={admin_epoch}][@epoch={epoch}][@num_updates<{limit}]");
+        let update = CibXml::new("cib").attribute("num_updates", &limit.saturating_add(LEAP).to_string());
+        tool("cibadmin", &["--modify", "--xpath", &path, "--xml-text", &update.into_line()])
     }
 
     /// Queries the state of a node's controller. That of the DC is `S_IDLE` once no transition runs or is due.

@@ -224,6 +224,10 @@ const ACTING: Rules = &[
                     "</rule></rsc_location>$"
                 ),
                 "/usr/sbin/cibadmin ^--delete --scope constraints --xml-text <rsc_location id=\"NAME\"/>$",
+                concat!(
+                    "/usr/sbin/cibadmin ^--modify --xpath /cib[^ ]@admin_epoch=[0-9]+[^ ][^ ]@epoch=[0-9]+[^ ][^ ]@num_updates<[0-9]+[^ ] ",
+                    "--xml-text <cib num_updates=\"[0-9]+\"/>$"
+                ),
                 "/usr/sbin/crm_standby ^-N NAME (-v on|-D)$",
                 "/usr/sbin/crm_attribute ^(-N NAME -n maintenance|-t crm_config -n maintenance-mode) (-v true|-D)$",
                 "/usr/sbin/crm_resource ^-r NAME --meta (-p|-d) (target-role|is-managed|maintenance)( -v NAME)?$",

@@ -56,6 +56,7 @@ mod standby;
 mod steps;
 mod support;
 mod times;
+mod two_operators;
 mod undo_conflicts;
 mod undo_list;
 mod vocabulary;

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use hatui::action::{ActionTarget, DrbdTask, FenceAction, Lease, native};
 use hatui::commands::sudoers::{Allow, text as sudoers};
-use hatui::model::{ConnectionErrorKind, DrbdName, NodeName, ResourceId};
+use hatui::model::{CibVersion, ConnectionErrorKind, DrbdName, NodeName, ResourceId};
 use hatui::observe::{sudo_refused, tool_error};
 use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::TempFolder;
@@ -40,6 +40,7 @@ fn all_commands() -> Vec<Argv> {
     all.extend([
         native::standby(&node),
         native::online(&node),
+        native::claim(CibVersion { admin_epoch: 0, epoch: 17, num_updates: 4 }),
         native::controller_state(&node),
         native::node_maintenance(&node, true),
         native::node_maintenance(&node, false),

@@ -5,6 +5,7 @@ use super::super::command::native;
 use super::super::draft::QUICK;
 use super::super::edit::prepare::PatchResult;
 use super::super::expect::{Expect, ExpectResult};
+use super::super::intent::Intent;
 use super::super::journal::TemporaryChange;
 use super::super::operands::list;
 use super::super::plan::{ActionStep, Guard, StepNode};
@@ -13,14 +14,18 @@ use super::super::stack_state::StackState;
 use super::edit::RunningEdit;
 use super::exited::exited_daemon;
 use super::release::Release;
-use super::verifier::{Verifier, unreached};
+use super::verifier::{Claim, Verifier, unreached};
+use crate::model::Text;
 use crate::model::values::phrases::FIX;
 use crate::observe::read_revision;
 use crate::steps::{Checks, Gate, JobResult, WaitState};
-use crate::wire::{Argv, NodeKey, Stamp};
+use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 /// The exit codes of `cibadmin --create` if the id exists already (1.1: errno; 2.0 and later: its own codes).
 const ID_EXISTS_CODES: [u8; 3] = [17, 76, 108];
+
+/// The exit codes of `cibadmin` if its XPath matches nothing (1.1: errno; 2.0 and later: its own code).
+const NO_MATCH_CODES: [u8; 2] = [6, 105];
 
 /// The checks of the steps: the verifier of the plan, and the cluster at a moment.
 pub(super) struct StepChecks<'a> {
@@ -39,6 +44,33 @@ impl StepChecks<'_> {
             Gate::Ask { node: self.verifier.command_node.clone(), job: native::revision(), deadline: QUICK }
         } else {
             Gate::Unknown("no connected node has a current Pacemaker status".to_owned())
+        }
+    }
+
+    /// Claims the previewed version, if this step is the first to change the configuration.
+    fn claim(&mut self, step: usize) -> Gate<Argv> {
+        match self.verifier.claim {
+            Claim::Due(version)
+                if !self.verifier.has_changed_before(step) && self.step(step).is_some_and(|step| step.bumps > 0) =>
+            {
+                self.verifier.claim = Claim::Sent;
+                Gate::Ask { node: self.verifier.command_node.clone(), job: native::claim(version), deadline: QUICK }
+            }
+            _ => Gate::Open,
+        }
+    }
+
+    fn claim_ended(&mut self, exit: &Exit) -> Gate<Argv> {
+        self.verifier.claim = Claim::Over;
+        match exit {
+            Exit::Code(code) if NO_MATCH_CODES.contains(code) => self.refuse_changed(vec![BasisChange {
+                what: Text::new("someone else acts at the same time"),
+                before: Text::new("CIB as previewed"),
+                after: Text::new("changed"),
+            }]),
+            // Sudo rules of earlier releases refuse a claim. The query has just passed, and must do.
+            Exit::Code(_) => Gate::Open,
+            _ => Gate::Unknown(format!("CIB version unknown: {exit}")),
         }
     }
 
@@ -140,9 +172,11 @@ impl Checks<Argv> for StepChecks<'_> {
             return self.states_hold(states, if is_repeated { &[] } else { effect });
         }
         let changes = self.changed_facts(step);
+        // A node that hangs must be fenced without delay, whoever changes the configuration meanwhile.
+        let is_fencing = matches!(self.verifier.plan.intent, Intent::Fence(..));
         if !changes.is_empty() {
             self.refuse_changed(changes)
-        } else if self.verifier.plan.basis.revision.is_some() && !releases {
+        } else if self.verifier.plan.basis.revision.is_some() && !releases && !is_fencing {
             self.query_revision()
         } else {
             Gate::Open
@@ -150,6 +184,9 @@ impl Checks<Argv> for StepChecks<'_> {
     }
 
     fn answered(&mut self, step: usize, end: &JobResult<'_>) -> Gate<Argv> {
+        if self.verifier.claim == Claim::Sent {
+            return self.claim_ended(end.exit);
+        }
         let Some(found) = read_revision(end.stdout).filter(|_| end.exit.success()) else {
             return Gate::Unknown(format!("CIB version unknown: {}", end.summary()));
         };
@@ -163,7 +200,7 @@ impl Checks<Argv> for StepChecks<'_> {
         // This version includes the changes of all steps so far.
         self.verifier.plan.basis.revision = Some((found.admin_epoch, found.epoch));
         self.verifier.revision_step = step;
-        Gate::Open
+        self.claim(step)
     }
 
     fn holds(&mut self, step: usize) -> Option<bool> {

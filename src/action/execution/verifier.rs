@@ -25,7 +25,8 @@ use super::surprises::Surprises;
 use crate::model::units;
 use crate::model::values::phrases::FIX;
 use crate::model::{
-    ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Skeleton, Text,
+    CibVersion, ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync,
+    Skeleton, Text,
 };
 use crate::steps::{NEWS, WaitState};
 use crate::wire::{NodeKey, Stamp};
@@ -56,6 +57,7 @@ pub(super) struct Verifier {
     pub(super) command_node: NodeKey,
     /// The step before which the version of the configuration was last compared.
     pub(super) revision_step: usize,
+    pub(super) claim: Claim,
     /// The changes since the preview, or since a step.
     pub(super) changes: Option<Vec<BasisChange>>,
     /// When the resync or verify that the action waits for was last seen running.
@@ -64,6 +66,16 @@ pub(super) struct Verifier {
     pub(super) overwritten: OverwrittenSettings,
     /// The daemon whose exit has ended a wait.
     pub(super) exited: Option<super::exited::ExitedDaemon>,
+}
+
+/// The guarded write before the first change of the configuration. A query alone lets two operators pass who act at once.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Claim {
+    /// With the previewed version.
+    Due(CibVersion),
+    Sent,
+    /// It was made, or is not possible.
+    Over,
 }
 
 /// Problems that existed before the action.
@@ -141,6 +153,7 @@ impl Verifier {
             budget: preview.budget_with(forecast, situation).filter(|_| !plan.intent.is_of_stack()),
             command_node: plan.asked.0.clone(),
             revision_step: 0,
+            claim: preview.revision.map_or(Claim::Over, Claim::Due),
             changes: None,
             last_sync: None,
             exited: None,
@@ -186,6 +199,11 @@ impl Verifier {
             *reached |=
                 expect.holds(situation) == ExpectResult::Yes || (is_node_open && has_same_roles(expect, situation));
         }
+    }
+
+    /// Whether an earlier step can have raised the epoch.
+    pub(super) fn has_changed_before(&self, step: usize) -> bool {
+        self.plan.steps.iter().take(step).any(|step| step.bumps > 0)
     }
 
     /// Notes a change of the configuration by someone else, while the action is at this step.

@@ -48,7 +48,7 @@ pub(in super::super) fn document(world: &World, partition: &SimPartition) -> Ele
     header(world, partition).with(partition.configuration.clone()).with(status(world, partition))
 }
 
-fn header(world: &World, partition: &SimPartition) -> Element {
+pub(in super::super) fn header(world: &World, partition: &SimPartition) -> Element {
     let (epoch, updates, quorum) = (partition.epoch, partition.updates, u8::from(partition.quorate));
     let (at, client, origin) =
         (ctime(partition.change.at), &partition.change.client, world.name(partition.change.origin));

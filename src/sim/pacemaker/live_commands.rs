@@ -39,6 +39,7 @@ impl World {
             "cibadmin" if args == ["--patch", "--xml-pipe"] => {
                 self.edit_cib(node, program, &["--patch", "--xml-text", argv.payload()])
             }
+            "cibadmin" if args.starts_with(&["--modify", "--xpath"]) => self.set_update_count(node, &args),
             "cibadmin" | "crm_standby" | "crm_attribute" | "crm_resource" => self.edit_cib(node, program, &args),
             "stonith_admin" if args.first() == Some(&"--query") => {
                 let is_broken =
@@ -80,6 +81,23 @@ impl World {
         let (end, (group, _)) = (disk.end(node)?, volume.split_once('/')?);
         disk.copies[end].snapshots.push(format!("{group}/{name}"));
         Some(ToolOutput::text(format!("  Logical volume \"{name}\" created.\n"), 300))
+    }
+
+    /// Sets `num_updates`, if the CIB passes the tests of an XPath such as `/cib[@epoch=7][@num_updates<9]`.
+    fn set_update_count(&mut self, node: Ix, args: &[&str]) -> Option<ToolOutput> {
+        let header = cib::header(self, answers::pacemaker(self, node)?);
+        let number = |name: &str| header.get(name)?.parse::<u64>().ok();
+        for test in value(args, &["--xpath"])?.strip_prefix("/cib[@")?.strip_suffix(']')?.split("][@") {
+            let (name, wanted) = test.split_once(['=', '<'])?;
+            let (found, wanted) = (number(name)?, wanted.parse().ok()?);
+            let passes = if test.contains('<') { found < wanted } else { found == wanted };
+            if !passes {
+                return Some(ToolOutput::error("Call cib_modify failed: No such device or address\n", 105, 20));
+            }
+        }
+        let count: u64 = Element::parse(value(args, &["--xml-text"])?).ok()?.get("num_updates")?.parse().ok()?;
+        self.partitions.get_mut(&self.machines[node].partition?)?.updates = count + 1;
+        Some(ToolOutput::text("", 20))
     }
 
     /// Changes the configuration; `None`: it is another command.

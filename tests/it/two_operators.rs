@@ -1,0 +1,70 @@
+//! Two sessions that act on one simulated cluster.
+
+use std::time::Duration;
+
+use hatui::action::Outcome;
+use hatui::action::syntax::parse;
+use hatui::app::App;
+use hatui::app::actions::Stage;
+use hatui::report::plan_text;
+use hatui::runtime::state::StateDir;
+
+use crate::support::key_session::{Session, stage};
+
+const MINUTE: Duration = Duration::from_mins(1);
+
+async fn second_session(first: &Session) -> Session {
+    let mut session = Session::on(first.demo.clone(), first.clock, StateDir::nowhere());
+    session.until_live().await;
+    session
+}
+
+async fn preview(session: &mut Session, command: &str) -> String {
+    let intent = parse(command, session.app.situation()).unwrap();
+    for effect in session.app.preview_action(&intent) {
+        session.perform(effect);
+    }
+    let is_shown = |app: &App| matches!(stage(app), Some(Stage::Ready { .. } | Stage::Refused { .. }));
+    session.until(command, MINUTE, is_shown).await;
+    plan_text(&session.app, 200, false)
+}
+
+/// Confirms the preview, and waits for the verdict or a new preview.
+async fn run(session: &mut Session) -> Option<Outcome> {
+    let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no preview") };
+    let name = plan.confirmation.name.clone();
+    for effect in session.app.confirm_action(&name, true) {
+        session.perform(effect);
+    }
+    outcome(session).await
+}
+
+async fn outcome(session: &mut Session) -> Option<Outcome> {
+    session.until("the end", 2 * MINUTE, |app| !matches!(stage(app), Some(Stage::Running { .. }))).await;
+    if let Some(Stage::Over { verdict, .. }) = stage(&session.app) { Some(verdict.outcome.clone()) } else { None }
+}
+
+/// The outcomes of two commands that are confirmed at the same moment; `None`: it was previewed again.
+async fn at_once(one: &str, other: &str) -> [Option<Outcome>; 2] {
+    let mut first = Session::start("two-nodes").await;
+    let mut second = second_session(&first).await;
+    tokio::join!(preview(&mut first, one), preview(&mut second, other));
+    tokio::join!(run(&mut first), run(&mut second)).into()
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_of_two_simultaneous_actions_is_refused() {
+    for (one, other) in [
+        ("node standby ha-node-1", "node standby ha-node-2"),
+        ("resource move web ha-node-2", "node maintenance ha-node-2"),
+    ] {
+        let outcomes = at_once(one, other).await;
+        assert!(outcomes.contains(&None) && outcomes.contains(&Some(Outcome::Done)), "{one}: {outcomes:?}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn fencing_is_not_refused_for_another_action() {
+    let [_, fencing] = at_once("resource unmanage web-ip", "node fence ha-node-2").await;
+    assert!(fencing.is_some());
+}
