@@ -441,6 +441,12 @@ pub(super) fn is_disabled(found: &FoundResource<'_>) -> bool {
     root || (!parts.is_empty() && parts.iter().all(|primitive| primitive.target == Some(Role::Stopped)))
 }
 
+/// Whether a resource has the mark of a temporary stop, or inherits it.
+pub(super) fn is_stopped_temporarily(situation: Situation<'_>, id: &ResourceId) -> bool {
+    let Some(found) = situation.find(id) else { return false };
+    is_disabled(&found) && found.parts().iter().any(|part| situation.cluster.is_stopped_temporarily(&part.id))
+}
+
 fn no_failures(situation: Situation<'_>, target: &ActionTarget) -> ExpectResult {
     let Some(status) = situation.status() else { return ExpectResult::Unknown("no Pacemaker status".to_owned()) };
     let failure =

@@ -562,6 +562,11 @@ impl Cluster {
         self.source().is_some_and(|view| !view.running_operations.is_empty())
     }
 
+    /// Whether a primitive is stopped only for a restart or a deletion, by any session of hatui.
+    pub(crate) fn is_stopped_temporarily(&self, id: &super::ResourceId) -> bool {
+        self.source().is_some_and(|view| view.temporary_stops.contains(id))
+    }
+
     /// The cluster name from the configuration.
     pub fn name(&self) -> Option<&Text> {
         self.source().into_iter().chain(self.views.values()).find_map(cluster_name).map(|(name, _)| name)

@@ -330,12 +330,13 @@ impl FeedDecoder {
         };
         if let Some(status) = document.cluster() {
             let running = Observed::RunningOperations(pacemaker::running_operations(status));
+            let stops = Observed::TemporaryStops(pacemaker::temporary_stops(status));
             let status = pacemaker::status(status);
             let observed = match pacemaker::starting(&status).filter(|_| !is_recorded) {
                 Some(failure) => Observed::NoPacemaker(failure),
                 None => Observed::Pacemaker(Arc::new(status)),
             };
-            return vec![running, Observed::UnlistedResources(document.unlisted_resources()), observed];
+            return vec![running, stops, Observed::UnlistedResources(document.unlisted_resources()), observed];
         }
         let status = document.status.as_ref();
         let errors: Vec<_> = status.iter().flat_map(|status| &status.errors).map(AsRef::as_ref).collect();

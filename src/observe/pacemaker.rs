@@ -109,6 +109,19 @@ pub(super) fn running_operations(status: &crm_mon::Status<'_>) -> Vec<RunningOpe
     running.collect()
 }
 
+/// The resources with the mark of a temporary stop. The members of a group or clone inherit it.
+pub(super) fn temporary_stops(status: &crm_mon::Status<'_>) -> Vec<ResourceId> {
+    let mut marked = Vec::new();
+    let mut open: Vec<_> = status.resources.iter().flatten().collect();
+    while let Some(resource) = open.pop() {
+        open.extend(&resource.members);
+        if resource.target_role.as_deref() == Some(crate::model::TEMPORARY_STOP) {
+            marked.extend(resource.id.as_ref().map(|id| ResourceId::new(id)));
+        }
+    }
+    marked
+}
+
 /// A probe whose result keeps the resource off the node: an invalid parameter, or a missing agent.
 fn failed_probe(history: &crm_mon::ResourceHistory<'_>) -> Option<Failure> {
     let mut probes = history.operations.iter().filter(|operation| operation.task.as_deref() == Some("probe"));

@@ -68,3 +68,25 @@ async fn fencing_is_not_refused_for_another_action() {
     let [_, fencing] = at_once("resource unmanage web-ip", "node fence ha-node-2").await;
     assert!(fencing.is_some());
 }
+
+#[tokio::test(start_paused = true)]
+async fn stop_during_the_restart_of_another_operator_is_told_of_it_and_lasts() {
+    let text = include_str!("../../src/sim/scenarios/two-nodes.toml").replace("stop = 1020", "stop = 15000");
+    let mut first = Session::start_in(&hatui::sim::Scenario::from_toml(&text).unwrap(), |_| ()).await;
+    preview(&mut first, "resource restart web-app").await;
+    first.confirm("the restart").await;
+    first.pass(Duration::from_secs(2)).await;
+
+    let mut second = second_session(&first).await;
+    let stop = async {
+        for command in ["resource restart web-app", "resource stop web-app"] {
+            let page = preview(&mut second, command).await;
+            assert!(page.contains("stopped only temporarily") && !page.contains("nothing to do"), "{page}");
+        }
+        run(&mut second).await
+    };
+    assert_eq!(tokio::join!(outcome(&mut first), stop), (Some(Outcome::NotDone), Some(Outcome::Done)));
+    assert!(plan_text(&first.app, 200, false).contains("someone else has stopped it"));
+    first.pass(MINUTE).await;
+    assert!(first.demo.with_sim(|sim| sim.node_truth(0).serves.iter().all(|id| id != "web-app")));
+}

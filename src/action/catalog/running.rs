@@ -2,14 +2,14 @@
 
 use super::super::change::PreviewStep;
 use super::super::command::native::{self, TARGET_ROLE};
-use super::super::expect::{ExpectResult, is_disabled, is_promotion_disabled};
+use super::super::expect::{ExpectResult, is_disabled, is_promotion_disabled, is_stopped_temporarily};
 use super::super::journal::TemporaryChange;
 use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, PlanDraft, PreviewRequest, Refusal,
     RemarkLevel, ResourceId, Text, Undo, root_id, unmanaged_reason,
 };
 use crate::action::remark::RemarkMessage;
-use crate::model::{Fix, Item as Resource, Restriction, Role};
+use crate::model::{Fix, Item as Resource, Restriction, Role, TEMPORARY_STOP};
 
 /// The resource that gets the target role: the whole group or clone, or a single member of a group.
 fn target(found: &FoundResource<'_>, resource: &ResourceId) -> ResourceId {
@@ -37,10 +37,24 @@ fn prepare(draft: &mut PlanDraft<'_>, resource: &ResourceId) -> Result<(Resource
         draft.refuse(format!("{} is blocked until a cleanup", stuck.id), fix);
     }
     let stopped = is_disabled(&found);
+    if is_stopped_temporarily(situation, &id) {
+        tell_of_temporary_stop(draft, &id);
+    }
     if part && found.root.primitives().last().is_some_and(|last| last.id != id) {
         draft.note(format!("{id} is part of {}: later members of the group are affected too", root_id(&found)));
     }
     Ok((id, stopped))
+}
+
+/// Tells of the stop by another session, which still runs or was killed.
+fn tell_of_temporary_stop(draft: &mut PlanDraft<'_>, id: &ResourceId) {
+    let state = format!("{id} is stopped only temporarily, for a restart or deletion by hatui");
+    match draft.intent {
+        Intent::Stop(_) => draft.warn(format!("{state}: this stop ends that action")),
+        Intent::Start(_) => draft.warn(format!("{state}: that action may still be running")),
+        Intent::PutBack { .. } => {}
+        _ => draft.refuse(state, format!("wait for that action; if it was killed: resource start {id}")),
+    }
 }
 
 /// A role as the cluster's version spells it for `target-role`.
@@ -88,7 +102,7 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
 /// Stops a resource.
 pub(super) fn stop(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<ActionPlan, Refusal> {
     let (id, stopped) = prepare(&mut draft, resource)?;
-    if stopped {
+    if stopped && !is_stopped_temporarily(draft.situation, &id) {
         draft.refuse_needless(&format!("{id} is already disabled (target-role=Stopped)"));
     }
     let found = draft.find(&id)?;
@@ -210,7 +224,7 @@ pub(super) fn restart(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result
     }
     draft.change(
         format!("stop {id}"),
-        ConfigChange::meta(&id, TARGET_ROLE, Some("Stopped")),
+        ConfigChange::meta(&id, TARGET_ROLE, Some(TEMPORARY_STOP)),
         vec![Expect::ToldToStop(id.clone(), true)],
     );
     draft.wait(format!("until {id} is stopped"), vec![is_stopped], format!("{id} is started again at once"));

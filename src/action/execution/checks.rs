@@ -158,6 +158,11 @@ impl Checks<Argv> for StepChecks<'_> {
         if releases && self.verifier.edit.as_ref().is_some_and(RunningEdit::is_applied) {
             return Gate::Skip(None);
         }
+        if let Some(release) = self.verifier.plan.steps.get(step).filter(|step| step.releases)
+            && self.verifier.overwritten.keep_foreign_stop(&release.effect, self.situation)
+        {
+            return Gate::Skip(None);
+        }
         if releases && self.verifier.is_lease_foreign(self.situation) {
             let message = "the constraint with this id is not from this action: not removed";
             return Gate::Skip(Some(message.to_owned()));

@@ -277,6 +277,9 @@ impl Execution {
                 orders.push(ExecutionOrder::Run { tag, node, argv, deadline, changes });
             }
         }
+        if let Some(failure) = self.verifier.overwritten.kept_stop.take() {
+            self.run.failed.get_or_insert(failure);
+        }
         if !self.run.is_over() {
             return orders;
         }
@@ -309,6 +312,7 @@ impl Execution {
                 matches!(self.run.stages().last(), Some(steps::StepStage::Waiting { .. } | steps::StepStage::Over));
             self.verifier.surprises.track(is_waiting, situation);
             self.verifier.record_reached(last, situation);
+            self.verifier.overwritten.track_marks(&self.verifier.plan, situation);
             self.verifier.track_epoch(self.step(), situation);
         }
     }

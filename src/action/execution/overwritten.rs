@@ -1,9 +1,13 @@
 //! A setting that the action has written, and someone else has changed again. It does not come back, so it is not waited for.
 
-use super::super::expect::{Expect, ExpectResult};
+use std::collections::BTreeSet;
+
+use super::super::expect::{Expect, ExpectResult, is_stopped_temporarily};
+use super::super::journal::TemporaryChange;
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
 use super::verifier::missing;
+use crate::model::ResourceId;
 use crate::steps::NEWS;
 use crate::wire::Stamp;
 
@@ -13,6 +17,10 @@ pub(super) struct OverwrittenSettings {
     since: Option<Stamp>,
     /// The removals of constraints whose ids are in use again. DRBD's handler does that at a promotion, for the other node.
     set_again: Vec<Expect>,
+    /// The temporary stops whose mark the status has shown.
+    marked: BTreeSet<ResourceId>,
+    /// The failure after a temporary stop was not undone, because it has become someone else's.
+    pub(super) kept_stop: Option<String>,
 }
 
 impl OverwrittenSettings {
@@ -22,6 +30,28 @@ impl OverwrittenSettings {
         if header.is_some_and(|header| (header.value.version.admin_epoch, header.value.version.epoch) > own) {
             self.since.get_or_insert(situation.now);
         }
+    }
+
+    pub(super) fn track_marks(&mut self, plan: &ActionPlan, situation: Situation<'_>) {
+        for step in &plan.steps {
+            if let Some(TemporaryChange::TargetRole { resource, .. }) = &step.leaves
+                && is_stopped_temporarily(situation, resource)
+            {
+                self.marked.insert(resource.clone());
+            }
+        }
+    }
+
+    /// Whether a step with this effect must not run, because another stop has replaced the temporary one that it would undo.
+    pub(super) fn keep_foreign_stop(&mut self, effect: &[Expect], situation: Situation<'_>) -> bool {
+        let [Expect::ToldToStop(id, false)] = effect else { return false };
+        let is_foreign = self.marked.contains(id)
+            && !is_stopped_temporarily(situation, id)
+            && Expect::ToldToStop(id.clone(), true).holds(situation) == ExpectResult::Yes;
+        if is_foreign {
+            self.kept_stop = Some(format!("{id} stays stopped, because someone else has stopped it meanwhile"));
+        }
+        is_foreign
     }
 
     /// The failure, if one of these states is a setting of the plan that was overwritten. `written`: the end of the last command.

@@ -11,6 +11,10 @@ use crate::wire::Stamp;
 /// The prefix of the ids of temporary constraints, which hatui creates for moves.
 pub const LEASE_PREFIX: &str = "hatui-move-";
 
+/// The target role of a resource that hatui stops only for a restart or a deletion. Pacemaker ignores the case, so the spelling is
+/// the mark: it is written and removed with the stop itself, the status shows it, and the stop of any other tool replaces it.
+pub(crate) const TEMPORARY_STOP: &str = "STOPPED";
+
 /// The prefix of the ids of the constraints that DRBD's fence handler creates.
 pub(crate) const HANDLER_PREFIX: &str = "drbd-fence-by-handler-";
 

@@ -50,6 +50,8 @@ macro_rules! facts {
             Tickets(TicketStates),
             /// The operations in the Pacemaker status that have no result yet.
             RunningOperations(Vec<RunningOperation>),
+            /// The resources in the Pacemaker status whose target role has the mark of a temporary stop.
+            TemporaryStops(Vec<crate::model::ResourceId>),
             /// How many resources the Pacemaker status counts, but does not list.
             UnlistedResources(usize),
             /// The CIB on the disk, while Pacemaker does not run; `None`: the node has none that the user may read.
@@ -81,7 +83,7 @@ macro_rules! facts {
                     Self::Contact(_) | Self::Ended(..) | Self::Copies(..) => None,
                     // These come with a status or a failure, which counts as the update.
                     Self::Tickets(_) | Self::RunningOperations(_) | Self::UnlistedResources(_) => None,
-                    Self::LastCib(_) => None,
+                    Self::LastCib(_) | Self::TemporaryStops(_) => None,
                     Self::Hello(feed, _)
                     | Self::Beat(feed)
                     | Self::ToolFailed(feed, ..)

@@ -71,6 +71,7 @@ pub struct View {
     pub(in crate::model) last_cib: Option<crate::model::LastCib>,
     pub(in crate::model) tickets: Option<crate::model::TicketStates>,
     pub(in crate::model) running_operations: Vec<crate::model::RunningOperation>,
+    pub(in crate::model) temporary_stops: Vec<crate::model::ResourceId>,
     /// How many resources its status counts, but does not list.
     pub(in crate::model) unlisted_resources: usize,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
@@ -256,6 +257,7 @@ impl View {
             }
             Observed::Tickets(tickets) => self.tickets = Some(Arc::clone(tickets)),
             Observed::RunningOperations(running) => self.running_operations.clone_from(running),
+            Observed::TemporaryStops(ids) => self.temporary_stops.clone_from(ids),
             Observed::UnlistedResources(count) => self.unlisted_resources = *count,
             Observed::LastCib(cib) => self.last_cib = *cib,
             Observed::DrbdLost => self.latest.drbd = None,

@@ -16,7 +16,7 @@ use crate::model::chain::{Chains, DataLayout};
 use crate::model::cib::{CibChange, CibDocument, CibEdit, CibElement, SetKind, changes};
 use crate::model::equipment::{Asset, AssetKind};
 use crate::model::listing::{ConfigDifference, differences};
-use crate::model::{CibVersion, Cluster, Problem, ResourceId, Text};
+use crate::model::{CibVersion, Cluster, Problem, ResourceId, TEMPORARY_STOP, Text};
 use crate::observe::{chains, data_layout, new_problems};
 
 #[derive(Debug, PartialEq, Eq)]
@@ -171,7 +171,7 @@ fn own_role(resource: CibElement<'_>) -> Option<Text> {
 }
 
 fn stop_command(id: &str) -> EditCommand {
-    let values = vec![Assignment::plain(TARGET_ROLE, "Stopped")];
+    let values = vec![Assignment::plain(TARGET_ROLE, TEMPORARY_STOP)];
     let edits = vec![ConfigEdit::Set { target: SettingTarget::Meta(id.to_owned()), values }];
     EditCommand { text: format!("resource stop {id}"), line: None, forced: false, edits }
 }
