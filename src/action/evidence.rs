@@ -20,6 +20,12 @@ const ELECTION_DELAY: Duration = Duration::from_secs(10);
 /// The longest total delay, if the token timeout is unknown.
 const DETECTION_DELAY: Duration = Duration::from_secs(30);
 
+/// The usual delay of the status from a node that has just taken over from a lost one, at the most.
+const TAKEOVER_DELAY: Duration = Duration::from_millis(900);
+
+/// How far the clock of a node can differ from hatui's without being corrected.
+const CLOCK_ERROR: Duration = Duration::from_secs(2);
+
 /// The resolution of the cluster's history.
 const SECOND: Duration = Duration::from_secs(1);
 
@@ -87,11 +93,27 @@ pub(super) fn has_migrated(situation: Situation<'_>, id: &ResourceId, nodes: &BT
     last_start(situation, id, nodes).is_some_and(|start| start.task == Task::MigrateFrom)
 }
 
-/// The latest time at which a service started, if the status requested at `at` was the first to show it. A slow query also
-/// shows a start that ended while it ran.
-pub(super) fn started_by(situation: Situation<'_>, id: &ResourceId, nodes: &BTreeSet<NodeName>, at: Stamp) -> Stamp {
-    let end = last_start(situation, id, nodes).map(|start| begin_of(start, situation) + start.took + SECOND);
-    end.map_or(at, |end| end.min(situation.now).max(at))
+/// When a service started after the loss of a node, if the status requested at `at` was the first to show it. A slow query also
+/// shows a start that ended while it ran, and a busy node reports one late.
+pub(super) fn takeover_time(
+    situation: Situation<'_>,
+    id: &ResourceId,
+    nodes: &BTreeSet<NodeName>,
+    at: Stamp,
+) -> TimeRange {
+    let end = last_start(situation, id, nodes).map(|start| begin_of(start, situation) + start.took);
+    let by = end.map_or(at, |end| (end + SECOND).min(situation.now).max(at));
+    match end {
+        Some(end) if end + SECOND < by.before(TAKEOVER_DELAY) => {
+            TimeRange::between(end, by.min(end + SECOND + CLOCK_ERROR))
+        }
+        _ => TimeRange::between(by.before(TAKEOVER_DELAY), by),
+    }
+}
+
+/// The latest time of what a node has recorded in this second, if the status requested at `at` was the first to show it.
+pub(super) fn recorded_by(second: Option<Stamp>, at: Stamp) -> Stamp {
+    second.map_or(at, |second| at.min(second + SECOND + CLOCK_ERROR))
 }
 
 /// Whether nodes were lost before a gap in the data of all nodes: they were silent already.

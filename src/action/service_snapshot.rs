@@ -150,6 +150,20 @@ impl ServiceSnapshot {
         marks
     }
 
+    /// When a fencing or a takeover had happened at the latest, if the status requested at `at` was the first to show it.
+    pub(super) fn time_of(&self, phase: OutagePhase, subject: &str, at: Stamp, situation: Situation<'_>) -> Stamp {
+        let id = ResourceId::new(subject);
+        match (phase, self.serving.get(&id)) {
+            (OutagePhase::Fenced, _) => {
+                evidence::recorded_by(self.fenced.get(&NodeName::new(subject)).copied().flatten(), at)
+            }
+            (OutagePhase::Promoted | OutagePhase::Started, Some(nodes)) => {
+                evidence::takeover_time(situation, &id, nodes, at).latest
+            }
+            _ => at,
+        }
+    }
+
     /// The likely order of starts that were seen at once: promotions, then each group from its first member.
     fn in_start_order<'a>(&self, services: impl Iterator<Item = &'a ResourceId>) -> std::vec::IntoIter<&'a ResourceId> {
         let mut services: Vec<_> = services.collect();

@@ -29,9 +29,6 @@ const MAX_QUIET_TIME: Duration = Duration::from_mins(31);
 /// How long an outage stays open for the first successful monitor after the last recovery.
 const MONITOR_TIMEOUT: Duration = Duration::from_mins(2);
 
-/// The maximum delay of the status from a node that has just taken over from a lost one.
-const TAKEOVER_DELAY: Duration = Duration::from_millis(900);
-
 /// The maximum delay between the first report after a gap and a changed status.
 const CATCH_UP_DELAY: Duration = Duration::from_secs(10);
 
@@ -272,7 +269,7 @@ impl Stopwatch {
     fn reopen(&mut self, stopped: &[DownService<'_>], at: Stamp) {
         let is_flap = |outage: &mut OutageTimeline| {
             let just = outage.ended.is_some_and(|ended| at.since(ended) <= FLAP_TIME);
-            just && stopped.iter().any(|stopped| outage.down.contains_key(stopped.id))
+            just && stopped.iter().any(|stopped| stopped.lost.is_empty() && outage.down.contains_key(stopped.id))
         };
         if self.running.is_none()
             && let Some(mut outage) = self.finished.pop_if(is_flap)
@@ -322,8 +319,18 @@ impl Stopwatch {
             self.running = Some(OutageTimeline::new(Text::from(title), false, began));
         }
         let Some(outage) = &mut self.running else { return };
+        // With a stop among them, the events keep the order in which they are listed.
+        let is_takeover =
+            (is_lost || outage.has(OutagePhase::Lost)) && marks.iter().all(|(phase, _)| *phase != OutagePhase::Stopped);
+        let mut previous = outage.marks.last().map_or(outage.began, |mark| mark.at);
         for (phase, subject) in marks {
-            outage.mark(phase, &subject, if phase == OutagePhase::Lost { lost_at.max(outage.began) } else { at });
+            let time = match phase {
+                OutagePhase::Lost => lost_at.max(outage.began),
+                _ if is_takeover => snapshot.time_of(phase, &subject, at, situation).max(previous).min(at),
+                _ => at,
+            };
+            outage.mark(phase, &subject, time);
+            previous = previous.max(time);
         }
         for id in snapshot.failed_stops_since(before) {
             outage.retract_stop(id);
@@ -339,12 +346,8 @@ impl Stopwatch {
         for id in moves.started {
             has_dropped |= outage.drop_uninterrupted(id, snapshot, situation);
             if let Some((service, nodes)) = outage.down.get_mut(id).zip(snapshot.serving.get(id)) {
-                let (by, late) = if is_busy {
-                    (evidence::started_by(situation, id, nodes, at), TAKEOVER_DELAY)
-                } else {
-                    (at, Duration::ZERO)
-                };
-                service.back.get_or_insert(TimeRange::between(gap_start.unwrap_or_else(|| by.before(late)), by));
+                let start = if is_busy { evidence::takeover_time(situation, id, nodes, at) } else { TimeRange::at(at) };
+                service.back.get_or_insert(TimeRange::between(gap_start.unwrap_or(start.earliest), start.latest));
             }
         }
         // An action can also start services that were down before it.

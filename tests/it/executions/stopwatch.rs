@@ -150,7 +150,7 @@ fn a_power_cut_counts_from_the_last_report_of_the_node() {
     assert!(advance(&mut stopwatch, &mut world, 1));
     assert_eq!(
         timeline(&stopwatch.over()[0]),
-        "ha-node-1 lost: 0 lost ha-node-1, 6 fenced ha-node-1, 7 promoted store, 9 started web-fs, 9 started web-ip, \
+        "ha-node-1 lost: 0 lost ha-node-1, 5 fenced ha-node-1, 7 promoted store, 9 started web-fs, 9 started web-ip, \
          12 healthy web-ip; down: store 6–9 s, web-fs 8–11 s, web-ip 8–11 s; took 12 s"
     );
     assert!(!stopwatch.over()[0].by_action);

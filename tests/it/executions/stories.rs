@@ -71,6 +71,25 @@ fn outage_begins_when_the_node_falls_silent_although_pacemaker_is_slow() {
 }
 
 #[test]
+fn takeover_that_is_reported_late_has_the_times_of_its_records() {
+    let mut story = Story::of(PAIR);
+    story.play(FIRST_IS_SILENT, 5).play(SECOND_IS_ALONE, 0).play(SECOND_ACCUSES, 5);
+    let fencing = story.fencing("ha-node-1");
+    story.play("", 20).report("web-ip", Task::Start, "ha-node-2", 15);
+    story.play(
+        &format!(
+            "{fencing}\nnodes = {{ ha-node-1 = 'offline' }}\nresources = {{ 'web/web-ip' = 'Started ha-node-2' }}"
+        ),
+        1,
+    );
+
+    let outage = story.stopwatch.running().unwrap();
+    assert_eq!(seconds(outage.down[&ResourceId::new("web-ip")].span(story.world.now)), "13–18 s");
+    assert_eq!(story.events(), ["lost ha-node-1", "fenced ha-node-1", "started web-ip"]);
+    assert_eq!(outage.marks.iter().map(|mark| mark.at.since(outage.began).as_secs()).collect::<Vec<_>>(), [0, 11, 16]);
+}
+
+#[test]
 fn status_that_lists_a_dead_node_again_is_no_recovery() {
     let mut story = Story::of(PAIR);
     story.play("failures = ['web-ip ha-node-1 monitor 7 not running']", 1);
