@@ -31,7 +31,9 @@ async fn preview(session: &mut Session, command: &str) -> String {
 
 /// Confirms the preview, and waits for the verdict or a new preview.
 async fn run(session: &mut Session) -> Option<Outcome> {
-    let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no preview") };
+    let Some(Stage::Ready { plan, .. }) = stage(&session.app) else {
+        panic!("{}", plan_text(&session.app, 200, false))
+    };
     let name = plan.confirmation.name.clone();
     for effect in session.app.confirm_action(&name, true) {
         session.perform(effect);
@@ -48,6 +50,8 @@ async fn outcome(session: &mut Session) -> Option<Outcome> {
 async fn at_once(one: &str, other: &str) -> [Option<Outcome>; 2] {
     let mut first = Session::start("two-nodes").await;
     let mut second = second_session(&first).await;
+    // A fencing needs the status of the other node too.
+    tokio::join!(first.pass(Duration::from_secs(5)), second.pass(Duration::from_secs(5)));
     tokio::join!(preview(&mut first, one), preview(&mut second, other));
     tokio::join!(run(&mut first), run(&mut second)).into()
 }

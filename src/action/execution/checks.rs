@@ -14,7 +14,7 @@ use super::super::stack_state::StackState;
 use super::edit::RunningEdit;
 use super::exited::exited_daemon;
 use super::release::Release;
-use super::verifier::{Claim, Verifier, unreached};
+use super::verifier::{Verifier, VersionClaim, unreached};
 use crate::model::Text;
 use crate::model::values::phrases::FIX;
 use crate::observe::read_revision;
@@ -50,10 +50,10 @@ impl StepChecks<'_> {
     /// Claims the previewed version, if this step is the first to change the configuration.
     fn claim(&mut self, step: usize) -> Gate<Argv> {
         match self.verifier.claim {
-            Claim::Due(version)
+            VersionClaim::Due(version)
                 if !self.verifier.has_changed_before(step) && self.step(step).is_some_and(|step| step.bumps > 0) =>
             {
-                self.verifier.claim = Claim::Sent;
+                self.verifier.claim = VersionClaim::Sent;
                 Gate::Ask { node: self.verifier.command_node.clone(), job: native::claim(version), deadline: QUICK }
             }
             _ => Gate::Open,
@@ -61,7 +61,7 @@ impl StepChecks<'_> {
     }
 
     fn claim_ended(&mut self, exit: &Exit) -> Gate<Argv> {
-        self.verifier.claim = Claim::Over;
+        self.verifier.claim = VersionClaim::Over;
         match exit {
             Exit::Code(code) if NO_MATCH_CODES.contains(code) => self.refuse_changed(vec![BasisChange {
                 what: Text::new("someone else acts at the same time"),
@@ -189,7 +189,7 @@ impl Checks<Argv> for StepChecks<'_> {
     }
 
     fn answered(&mut self, step: usize, end: &JobResult<'_>) -> Gate<Argv> {
-        if self.verifier.claim == Claim::Sent {
+        if self.verifier.claim == VersionClaim::Sent {
             return self.claim_ended(end.exit);
         }
         let Some(found) = read_revision(end.stdout).filter(|_| end.exit.success()) else {

@@ -57,7 +57,7 @@ pub(super) struct Verifier {
     pub(super) command_node: NodeKey,
     /// The step before which the version of the configuration was last compared.
     pub(super) revision_step: usize,
-    pub(super) claim: Claim,
+    pub(super) claim: VersionClaim,
     /// The changes since the preview, or since a step.
     pub(super) changes: Option<Vec<BasisChange>>,
     /// When the resync or verify that the action waits for was last seen running.
@@ -70,7 +70,7 @@ pub(super) struct Verifier {
 
 /// The guarded write before the first change of the configuration. A query alone lets two operators pass who act at once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Claim {
+pub(super) enum VersionClaim {
     /// With the previewed version.
     Due(CibVersion),
     Sent,
@@ -153,7 +153,7 @@ impl Verifier {
             budget: preview.budget_with(forecast, situation).filter(|_| !plan.intent.is_of_stack()),
             command_node: plan.asked.0.clone(),
             revision_step: 0,
-            claim: preview.revision.map_or(Claim::Over, Claim::Due),
+            claim: preview.revision.map_or(VersionClaim::Over, VersionClaim::Due),
             changes: None,
             last_sync: None,
             exited: None,
