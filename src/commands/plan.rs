@@ -102,6 +102,12 @@ impl ActionCall<'_> {
         let _ = write!(std::io::stderr(), "{}", self.warnings());
         let name = confirming.confirm.as_deref().unwrap_or_default();
         self.execute(name, is_stated(confirming, &plan.confirmation)).await;
+        // The new preview is not waited for, and only that would show the reason.
+        if is_planned_again(self.session)
+            && let Some(reason) = self.session.app.actions().current_action().and_then(|own| own.refreshed.as_ref())
+        {
+            let _ = writeln!(std::io::stderr(), "hatui: {reason}");
+        }
         self.print_result()
     }
 
