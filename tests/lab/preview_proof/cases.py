@@ -1,0 +1,100 @@
+"""The actions to preview on a CIB, each with the judge's answer."""
+
+from collections.abc import Callable
+from random import Random
+from typing import NamedTuple
+
+from .cib import Cib
+from .judge import Outcome, is_set, judge, nodes_that_are_up, services
+
+
+class Case(NamedTuple):
+    cib: Cib
+    action: list[str]
+    expected: Outcome
+    voters: tuple[list[str], list[str]] | None = None
+    """If the action costs the quorum: all nodes, and those that are up. hatui is connected to the first of these."""
+
+
+class Cases:
+    """Each method draws one action; `None`: the CIB has nothing for it."""
+
+    def __init__(self, cib: Cib, random: Random) -> None:
+        self.cib, self.random = cib, random
+        self.status = cib.plan().status
+        self.members = [node.attrib["name"] for node in self.status.findall("nodes/node[@type='member']")]
+        up = [node for node in nodes_that_are_up(self.status) if node.get("type") == "member"]
+        self.ids = {node.attrib["name"]: node.attrib["id"] for node in up}
+        self.up = list(self.ids)
+        # A CIB without a DC has no preview.
+        if up and cib.root.get("dc-uuid") not in self.ids.values():
+            self.cib = cib.with_dc(self.ids[self.up[0]])
+        self.active = [node.attrib["name"] for node in up if not is_set(node, "standby")]
+        self.services = [service for service in services(self.status) if service.instances]
+
+    def all(self) -> list[Callable[[], Case | None]]:
+        switch = self.cib.root.find("configuration/crm_config//nvpair[@name='stonith-enabled']")
+        can_fence = switch is None or switch.get("value", "").lower() not in ("false", "no", "off", "0")
+        fencings: list[Callable[[], Case | None]] = [self.fence, self.fence_last_vote] if can_fence else []
+        return [self.standby, self.online, *fencings, self.move, self.stop] if self.active else []
+
+    def standby(self) -> Case:
+        node = self.random.choice(self.active)
+        plan = self.cib.with_standby(node, "on").plan()
+        return Case(self.cib, ["node", "standby", node], judge(self.status, plan, set()))
+
+    def online(self) -> Case:
+        node = self.random.choice(self.active)
+        cib = self.cib.with_standby(node, "on").after_transition()
+        plan = cib.with_standby(node, "off").plan()
+        return Case(cib, ["node", "online", node], judge(plan.status, plan, set()))
+
+    def fence(self) -> Case | None:
+        """Two nodes are taken to have `two_node`."""
+        if len(self.up) < 2 or (len(self.members) > 2 and 2 * (len(self.up) - 1) <= len(self.members)):
+            return None
+        # A CIB stands for a connection to its DC, and hatui fences a node only from another one.
+        dc, node = self.random.sample(self.up, 2)
+        cib = self.cib.with_dc(self.ids[dc])
+        plan = cib.plan(f"--node-fail={node}")
+        return Case(cib, ["node", "fence", node], judge(self.status, plan, {node}))
+
+    def fence_last_vote(self) -> Case | None:
+        """Shuts nodes down until the quorum needs each of the others, and fences one more."""
+        needed = len(self.members) // 2 + 1
+        if len(self.members) < 3 or len(self.up) < needed or self.cib.root.get("have-quorum") not in ("1", "true"):
+            return None
+        up = self.random.sample(self.up, needed)
+        cib = self.cib.with_dc(self.ids[up[0]])
+        for leaving in sorted(set(self.up) - set(up)):
+            cib = cib.with_standby(leaving, "on").after_transition().without_node(leaving)
+        node = up[1]
+        plan = cib.without_node(node).without_quorum().plan()
+        return Case(cib, ["node", "fence", node], judge(cib.plan().status, plan, {node}), (self.members, up))
+
+    def move(self) -> Case | None:
+        """A move has two transitions: with its constraint, and after the removal of that."""
+        moves = [
+            (service, node)
+            for service in self.services
+            if service.shape in ("resource", "group") or (service.shape == "clone" and service.is_promoted)
+            for node in self.active
+            if all(part.node != node for instance in service.instances for part in instance)
+        ]
+        if not moves:
+            return None
+        service, node = self.random.choice(moves)
+        role = {"role": "Master"} if service.is_promoted else {}
+        cib = self.cib.with_location({"id": "judge-move", "rsc": service.id, "node": node, "score": "INFINITY", **role})
+        first = judge(self.status, cib.plan(), set())
+        plan = cib.after_transition().without_location("judge-move").plan()
+        second = judge(plan.status, plan, set())
+        interrupted = first.interrupted | second.interrupted & {service.id for service in self.services}
+        both = Outcome(interrupted, first.fenced | second.fenced, first.implied | second.implied)
+        return Case(self.cib, ["resource", "move", service.id, node], both)
+
+    def stop(self) -> Case | None:
+        if not self.services:
+            return None
+        service = self.random.choice(self.services).id
+        return Case(self.cib, ["resource", "stop", service], judge(self.status, self.cib.with_stop(service).plan(), set()))

@@ -1,0 +1,107 @@
+"""A CIB, and what Pacemaker's tools do with it."""
+
+import os
+import subprocess
+import tempfile
+import xml.etree.ElementTree as ET
+from copy import deepcopy
+from pathlib import Path
+from typing import NamedTuple
+
+TIMEOUT = 60
+
+
+class NoAnswerError(Exception):
+    """A tool of Pacemaker has failed on this CIB."""
+
+
+class Plan(NamedTuple):
+    """One transition."""
+
+    status: ET.Element
+    """The nodes and resources before it."""
+    graph: ET.Element
+
+
+class Cib:
+    """A CIB in memory. A method that changes it returns a copy."""
+
+    def __init__(self, root: ET.Element) -> None:
+        self.root = root
+
+    def copy(self) -> "Cib":
+        return Cib(deepcopy(self.root))
+
+    def write(self, file: Path) -> None:
+        file.write_bytes(ET.tostring(self.root))
+
+    def run(self, *argv: str) -> tuple[str, dict[str, ET.Element]]:
+        """Runs a tool on the file cib.xml. Returns its output, and the files in its folder."""
+        schema = self.root.get("validate-with", "none")
+        copy = self.copy()
+        # The tools spend most of their time on the schema. They need it only to upgrade an old CIB.
+        if schema.startswith("pacemaker-3"):
+            copy.root.set("validate-with", "none")
+        with tempfile.TemporaryDirectory() as name:
+            folder = Path(name)
+            copy.write(folder / "cib.xml")
+            variables = {"PATH": os.environ["PATH"], "TZ": "UTC", "CIB_file": "cib.xml", "CIB_shadow_dir": name}
+            try:
+                output = subprocess.check_output(
+                    argv, cwd=folder, env=variables, stderr=subprocess.DEVNULL, text=True, timeout=TIMEOUT
+                )
+            except subprocess.SubprocessError as error:
+                raise NoAnswerError(error) from error
+            files = {file.stem: ET.parse(file).getroot() for file in folder.glob("*.xml")}
+        for root in files.values():
+            if root.get("validate-with") == "none":
+                root.set("validate-with", schema)
+        return output, files
+
+    def changed_by(self, *argv: str) -> "Cib":
+        return Cib(self.run(*argv)[1]["cib"])
+
+    def plan(self, *events: str) -> Plan:
+        options = ("--run", "--xml-file=cib.xml", "--save-graph=graph.xml", "--output-as=xml")
+        output, files = self.run("crm_simulate", *options, *events)
+        return Plan(ET.fromstring(output).findall("cluster_status")[0], files["graph"])
+
+    def after_transition(self) -> "Cib":
+        return Cib(self.run("crm_simulate", "--simulate", "--xml-file=cib.xml", "--save-output=next.xml")[1]["next"])
+
+    def with_dc(self, node_id: str) -> "Cib":
+        copy = self.copy()
+        copy.root.set("dc-uuid", node_id)
+        return copy
+
+    def with_standby(self, node: str, value: str) -> "Cib":
+        return self.changed_by("crm_attribute", "--type=nodes", f"--node={node}", "--name=standby", f"--update={value}")
+
+    def with_stop(self, service: str) -> "Cib":
+        options = ("--meta", "--set-parameter=target-role", "--parameter-value=Stopped")
+        return self.changed_by("crm_resource", f"--resource={service}", *options)
+
+    def with_location(self, attributes: dict[str, str]) -> "Cib":
+        copy = self.copy()
+        ET.SubElement(copy.root.findall("configuration/constraints")[0], "rsc_location", attributes)
+        return copy
+
+    def without_location(self, name: str) -> "Cib":
+        copy = self.copy()
+        constraints = copy.root.findall("configuration/constraints")[0]
+        constraints.remove(constraints.findall(f"*[@id='{name}']")[0])
+        return copy
+
+    def without_node(self, node: str) -> "Cib":
+        """The state that the controller records after a shutdown or a fencing."""
+        copy = self.copy()
+        for state in copy.root.findall(f"status/node_state[@uname='{node}']"):
+            state.attrib.update(in_ccm="false", crmd="offline", join="down", expected="down")
+            state[:] = []
+        return copy
+
+    def without_quorum(self) -> "Cib":
+        """The scheduler obeys `no-quorum-policy=suicide` only if the controller has recorded that there was a quorum before."""
+        copy = self.copy()
+        copy.root.attrib.update({"have-quorum": "0", "no-quorum-panic": "1"})
+        return copy
