@@ -184,7 +184,8 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
         let more = tokio::select! {
             biased;
             interrupt = interrupts.next() => if interrupt == Interrupt::Gone {
-                *is_gone = true;
+                // The signal explains a frame that has failed.
+                (*is_gone, outcome) = (true, Ok(None));
                 session.handle(Event::HangUp, guard)
             } else {
                 *is_ending = true;
