@@ -73,6 +73,12 @@ pub(super) struct Moves<'a> {
     pub(super) started: Vec<&'a ResourceId>,
 }
 
+impl Moves<'_> {
+    pub(super) fn is_empty(&self) -> bool {
+        self.stopped.is_empty() && self.started.is_empty()
+    }
+}
+
 /// A service that went down since the last observation.
 pub(super) struct DownService<'a> {
     pub(super) id: &'a ResourceId,
@@ -208,7 +214,7 @@ impl ServiceSnapshot {
         }
         let all_lost = lost.len() == on.len();
         // A service that already runs elsewhere was moved between two observations, unless its node was lost.
-        if !(now.is_empty() || all_lost && on.is_disjoint(now)) {
+        if !(now.is_empty() || all_lost && on.is_disjoint(now) && !evidence::has_migrated(situation, id, now)) {
             return None;
         }
         let window = self

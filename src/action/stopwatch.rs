@@ -2,7 +2,7 @@
 //!
 //! - **An outage begins when a node falls silent**, not when Pacemaker records its loss.
 //! - **It ends when a node has reported a start.** A status that shows a service by its old start has yet to notice the stop.
-//! - **A loss is a suspicion until a fencing or a takeover decides it.** If the node turns out to be a member with its services,
+//! - **A loss is a suspicion until the cluster acts on it.** If the node turns out to be a member with its services,
 //!   the losing side of a split has reported the loss. All that was noted since then is withdrawn, and never stored.
 
 mod timeline;
@@ -232,10 +232,10 @@ impl Stopwatch {
         Some(earlier.until)
     }
 
-    /// Keeps the present state at the first suspicion, until a fencing or a takeover decides it.
-    fn track_suspicion(&mut self, before: &ServiceSnapshot, snapshot: &ServiceSnapshot, has_start: bool, at: Stamp) {
+    /// Keeps the present state at the first suspicion, until a fencing decides it, or a service is stopped or started.
+    fn track_suspicion(&mut self, before: &ServiceSnapshot, snapshot: &ServiceSnapshot, has_reacted: bool, at: Stamp) {
         let known = self.before_suspicion.as_ref().map_or(before, |earlier| &earlier.snapshot);
-        if has_start || snapshot.suspects.is_subset(&known.lost) {
+        if has_reacted || snapshot.suspects.is_subset(&known.lost) {
             self.before_suspicion = None;
         } else if self.before_suspicion.is_none() {
             let outage = self.running.clone();
@@ -294,7 +294,7 @@ impl Stopwatch {
             _ => gap_start.unwrap_or(at).before(FENCING_REPORT_DELAY),
         };
         let moves = snapshot.moves_since(before, situation);
-        self.track_suspicion(before, snapshot, !moves.started.is_empty(), gap_start.unwrap_or(at));
+        self.track_suspicion(before, snapshot, !moves.is_empty(), gap_start.unwrap_or(at));
         let marks = snapshot.marks_since(before, earliest, &moves);
         let stopped: Vec<DownService<'_>> = before
             .serving

@@ -154,6 +154,22 @@ fn live_migration_is_no_downtime() {
 }
 
 #[test]
+fn live_migration_from_a_node_that_leaves_at_once_is_no_downtime() {
+    let mut story = Story::of(THREE);
+    story.report("web-ip", Task::MigrateFrom, "ha-node-2", 0);
+    story.play("resources = { 'web/web-ip' = 'Started ha-node-2' }\nnodes = { ha-node-1 = 'offline' }", 1);
+    assert!(!story.stopwatch.running().unwrap().down.contains_key(&ResourceId::new("web-ip")));
+}
+
+#[test]
+fn stop_for_lack_of_quorum_keeps_its_time_when_the_lost_node_returns() {
+    let mut story = Story::of(THREE);
+    story.play("nodes = { ha-node-3 = 'unclean' }", 2).play("resources = { 'web/web-ip' = 'Stopped' }", 40);
+    story.play("nodes = { ha-node-3 = 'online' }", 10);
+    assert_eq!(story.downtime().unwrap(), "50 s");
+}
+
+#[test]
 fn clone_is_down_while_no_instance_runs() {
     let mut story = Story::of("plans: a plain clone");
     story.play("resources = { 'dlm-clone*/dlm' = ['Started ha-node-1', 'Stopped', 'Stopped'] }", 2);
