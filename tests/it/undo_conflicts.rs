@@ -45,6 +45,12 @@ fn later_change_of_the_same_values_is_a_conflict() {
         ["()", "([a=1])", "([<rule id='r'/>a=1])"],
         ["([a=1])", "()", "([a=3])"],
         ["", "()", "([b=2])"],
+        ["([a=1 b=2])", "([b=2])", "(<meta_attributes id='other'>a=3</meta_attributes>)"],
+        [
+            "(<operations><op id='o' name='stop'/></operations>)",
+            "()",
+            "(<operations><op id='n' name='stop'/></operations>)",
+        ],
         ["(<op id='o' timeout='1'/>)", "(<op id='o' timeout='2'/>)", "(<op id='o' timeout='3'/>)"],
     ];
     for states in table {

@@ -184,9 +184,17 @@ fn create_in(parent: &mut CibBranch, element: &CibBranch, position: usize) -> Re
 
 /// Whether a sibling is this element. Another tool can give the same setting another id.
 fn is_rival(sibling: &CibBranch, element: &CibBranch) -> bool {
-    let setting = element.get("name");
+    let identity: &[&str] = match element.name.as_str() {
+        "nvpair" => &["name"],
+        "op" => &["name", "interval", "role"],
+        "fencing-level" => &["index", "target", "target-pattern", "target-attribute", "target-value"],
+        _ => &[],
+    };
+    let is_named = identity.first().is_some_and(|name| !element.get(name).is_empty());
     sibling.key() == element.key()
-        || (sibling.name == "nvpair" && !setting.is_empty() && sibling.get("name") == setting)
+        || (is_named
+            && sibling.name == element.name
+            && identity.iter().all(|name| sibling.get(name) == element.get(name)))
 }
 
 /// Makes all these changes, also after a conflict.
@@ -207,13 +215,14 @@ impl PlacedElement {
         create_in(parent, &self.element, position)
     }
 
-    /// Creates the parent again if it has gone with its last entry. A set with an id of its own may have had a rule.
+    /// Creates the parent again if it has gone with its last entry. A set with an id of its own may have had a rule, and
+    /// another set may have the setting now.
     fn restore_container(&self, root: &mut CibBranch) {
         let Some((key, outer)) = self.parent.split_last() else { return };
         if CONTAINERS.contains(&key.name.as_str())
             && (key.id.is_empty() || key.id.ends_with(&key.name))
             && let Ok(owner) = root.follow(outer)
-            && owner.position_of(key).is_none()
+            && owner.children().all(|other| other.name != key.name)
         {
             let mut container = CibBranch::named(&key.name);
             if !key.id.is_empty() {
