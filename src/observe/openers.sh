@@ -65,5 +65,5 @@ programs() {
 # A read in /proc can hang beyond any signal, so the answer does not wait for that process.
 while ((SECONDS <= limit)) && IFS= read -r -t "$limit" line; do
   printf '%s\n' "$line"
-done < <(programs 2>/dev/null </dev/null)
+done < <(exec 2>/dev/null </dev/null; programs)
 exit 0

@@ -8,6 +8,8 @@ use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
     StepNode, Undo, check_drbd_quorum,
 };
+use crate::action::forecast::preview::lost_writes;
+use crate::action::forecast::settle::OldCopy;
 use crate::action::remark::RemarkMessage;
 use crate::model::{
     ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, Fix, NodeState, Remedy, ReplicaSet, ReplicaVolume, Rule,
@@ -258,6 +260,13 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
         );
     }
     draft.remarks.extend(super::super::forecast::preview::chosen_copy_remark(draft.situation, replica, node));
+    let stranded = draft.situation.cluster.stranded_volumes(draft.situation.now);
+    if let Some(newer) =
+        stranded.iter().find(|volume| volume.name == replica.name).and_then(|volume| volume.absent.first())
+    {
+        let old = OldCopy { name: replica.name.clone(), node: node.clone(), newer: newer.clone(), is_certain: false };
+        draft.remarks.push(lost_writes(&old, draft.situation));
+    }
     if replica.connection(node).is_some_and(|state| *state != ConnectionState::Connected) {
         draft.remark(
             RemarkLevel::Raise,

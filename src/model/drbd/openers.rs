@@ -56,8 +56,8 @@ pub(crate) enum ProgramOwner {
 impl NodeOpeners {
     /// Whether a forecast by an earlier reading is outdated. Processes of the services come and go, and so do process ids.
     pub(crate) fn differs_from(&self, earlier: &Self) -> bool {
-        let programs = self.outside_programs().zip(earlier.outside_programs());
-        self.devices != earlier.devices || programs.is_some_and(|(now, before)| now != before)
+        let before = earlier.outside_programs().unwrap_or_default();
+        self.devices != earlier.devices || self.outside_programs().is_some_and(|now| now != before)
     }
 
     fn outside_programs(&self) -> Option<BTreeSet<[&Text; 2]>> {

@@ -57,6 +57,16 @@ async fn stop_of_a_node_is_refused_only_if_the_policy_ends_the_services() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn no_policy_keeps_the_services_without_quorum_if_a_watchdog_fences() {
+    let options =
+        r#"name="no-quorum-policy" value="ignore"/><nvpair id="watchdog" name="stonith-watchdog-timeout" value="10s""#;
+    let mut pair = three_nodes(&[[r#"name="no-quorum-policy" value="stop""#, options]]).await;
+    pair.run("cluster stop ha-node-3").await;
+    assert_has(&pair.preview("cluster stop ha-node-2").await, &["quorum is lost without ha-node-2"]);
+    assert_eq!(pair.json()["state"], "refused");
+}
+
+#[tokio::test(start_paused = true)]
 async fn promoted_role_stays_where_its_agent_raises_the_score() {
     let mut pair = three_nodes(&[]).await;
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {

@@ -96,6 +96,10 @@ async fn removal_of_the_fence_constraint_is_a_loss_of_data() {
     pair.0.pass(MINUTE).await;
     assert_has(&pair.preview(&removal).await, &["cluster survive ha-node-2"]);
     assert_eq!(pair.json()["confirm"], "data-loss:store");
+
+    pair.run("cluster maintenance on").await;
+    assert_has(&pair.preview("drbd primary store ha-node-2").await, &["may lack the last writes of ha-node-1"]);
+    assert_eq!(pair.json()["consequences"].to_string().matches("data-loss:store").count(), 1);
 }
 
 #[tokio::test(start_paused = true)]

@@ -226,6 +226,7 @@ impl Forecaster {
         self.forecast.deprived.extend(operations.deprived());
         self.forecast.killed_programs.extend(uses.killed);
         self.forecast.assumptions.extend(uses.unchecked);
+        self.forecast.unchecked.extend(uses.unchecked_fencings);
 
         // Nothing of the plan follows a failed stop, so the round is planned again with that failure.
         let is_fencing_on = situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));

@@ -21,6 +21,8 @@ pub(super) struct MountUses {
     pub(super) failed_stops: Vec<ForeseenFailure>,
     pub(super) killed: Vec<String>,
     pub(super) unchecked: BTreeSet<String>,
+    /// Those of these checks that stand between the stop and a fencing.
+    pub(super) unchecked_fencings: BTreeSet<String>,
 }
 
 impl Operations<'_> {
@@ -29,6 +31,7 @@ impl Operations<'_> {
         for Holding { primitive, claim, spares_programs } in &self.present.holdings {
             let Claim::MountPoint(directory) = claim else { continue };
             for node in nodes_of(&self.transition.stopped, primitive) {
+                uses.unchecked_fencings.extend(self.unchecked_programs(node).filter(|_| *spares_programs));
                 let Some(programs) = self.staying_programs(directory, node) else { continue };
                 if *spares_programs {
                     uses.failed_stops.push(ForeseenFailure {
@@ -49,6 +52,7 @@ impl Operations<'_> {
             let nodes = nodes_of(&self.transition.stopped, &mount.id);
             uses.unchecked.extend(nodes.filter_map(|node| self.unchecked_programs(node)));
         }
+        uses.unchecked.retain(|text| !uses.unchecked_fencings.contains(text));
         uses
     }
 

@@ -28,11 +28,14 @@ impl Votes {
 
     /// The votes of the shown partition without these nodes.
     pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Self {
-        Self {
-            policy: situation.cluster.quorum_policy(),
-            lacks_qdevice: situation.cluster.lacks_only_qdevice(),
-            ..Self::count(situation, lost)
-        }
+        let policy = match situation.cluster.quorum_policy() {
+            // Without a disk, SBD resets a node that has lost quorum, whatever the policy.
+            QuorumPolicy::Ignore | QuorumPolicy::Freeze if situation.cluster.has_watchdog_fencing() => {
+                QuorumPolicy::Stop
+            }
+            policy => policy,
+        };
+        Self { policy, lacks_qdevice: situation.cluster.lacks_only_qdevice(), ..Self::count(situation, lost) }
     }
 
     /// Whether the remaining nodes would certainly recover nothing.
