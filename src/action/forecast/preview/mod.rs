@@ -499,7 +499,7 @@ impl ActionPlan {
         plan
     }
 
-    /// Makes the names of the consequences the confirmation. The node that is fenced, or whose data is discarded, must still be named.
+    /// Makes the names of the consequences the confirmation. The node that is fenced or overwritten must still be named.
     fn require_consequences(&mut self) {
         let mut names = self.consequences();
         if names.is_empty() {

@@ -225,7 +225,9 @@ impl Forecast {
     /// Whether an operation of this primitive must or may fail.
     pub(crate) fn fails(&self, resource: &ResourceId) -> bool {
         let mut all = self.failures.iter().map(|failure| &failure.resource).chain(self.endangered.keys());
-        self.deprived.keys().any(|instance| instance.resource == *resource)
+        // The connection to a Remote node has the name of that node.
+        self.fenced.iter().any(|node| node.as_str() == resource.as_str())
+            || self.deprived.keys().any(|instance| instance.resource == *resource)
             || all.any(|id| id.as_str() == resource.without_instance())
     }
 
