@@ -172,7 +172,7 @@ fn left_over_constraints_of_a_resource_are_cleared() {
     assert_eq!(cleared("resource clear web"), ["cli-ban-web-on-ha-node-2"]);
     assert_eq!(cleared("resource clear web-ip ha-node-2"), ["cli-ban-web-on-ha-node-2"]);
     assert_eq!(cleared("resource unmove db"), ["cli-prefer-db", "hatui-move-db-clone"]);
-    assert!(matches!(parse("resource clear web ha-node-1", world.situation()), Err(SyntaxError::Wrong { .. })));
+    assert!(cleared("resource clear web ha-node-1").is_empty());
 }
 
 #[test]

@@ -224,7 +224,7 @@ fn a_node_that_is_diskless_by_configuration_can_be_promoted_while_it_reaches_a_c
     let refusal = plan(&world).expect_err("no data");
     let reason = refusal.reasons.iter().find(|reason| reason.text.contains("diskless")).expect("the reason");
     assert_eq!(reason.text, "store on ha-node-2: diskless, not connected to an UpToDate copy");
-    assert_eq!(reason.fix.as_deref(), Some("connect it: drbd connect store ha-node-2"));
+    assert_eq!(reason.fix.as_deref(), Some("check the network between the nodes, and wait for the resync"));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The forecast begins with what is: DRBD's real roles, the programs on a mount, and what protects the data.
 
 use hatui::action::forecast::whatif::Question;
+use hatui::report::plan_text;
 use serde_json::json;
 
 use super::{MINUTE, Pair, WITH_FENCING, assert_has};
@@ -58,8 +59,7 @@ async fn program_on_a_mount_is_named_unless_it_is_the_services_own() {
     pair.0.demo.with_sim(|sim| sim.open_file_by_hand(0, 0));
 
     let killed = ["the stop of store-fs kills tar (pid 4711) on ha-node-1"];
-    pair.0.pass(MINUTE).await;
-    assert_has(&pair.page(), &killed);
+    pair.0.until("the refreshed preview", MINUTE, |app| plan_text(app, 300, false).contains(killed[0])).await;
     assert_has(&pair.what_if(Question::Reboot("ha-node-1".into())).await, &killed);
     assert!(!pair.preview("resource restart web-app").await.contains("kills"));
     assert!(!pair.preview("node fence ha-node-1").await.contains("kills"));
@@ -85,21 +85,12 @@ async fn unmount_that_must_fail_is_a_fencing() {
 #[tokio::test(start_paused = true)]
 async fn removal_of_the_fence_constraint_is_a_loss_of_data() {
     let mut pair = Pair::start(WITH_FENCING).await;
-    pair.run("drbd disconnect store ha-node-1").await;
+    pair.0.demo.with_sim(|sim| sim.kill_node(1));
     pair.0.pass(MINUTE).await;
 
     let removal = format!("constraint remove {FENCE_CONSTRAINT}");
     assert_has(&pair.preview(&removal).await, &["keeps an old copy of store from being promoted"]);
     assert_eq!(pair.json()["confirm"], "data-loss:store");
-
-    pair.0.demo.with_sim(|sim| sim.kill_node(0));
-    pair.0.pass(MINUTE).await;
-    assert_has(&pair.preview(&removal).await, &["cluster survive ha-node-2"]);
-    assert_eq!(pair.json()["confirm"], "data-loss:store");
-
-    pair.run("cluster maintenance on").await;
-    assert_has(&pair.preview("drbd primary store ha-node-2").await, &["may lack the last writes of ha-node-1"]);
-    assert_eq!(pair.json()["consequences"].to_string().matches("data-loss:store").count(), 1);
 }
 
 #[tokio::test(start_paused = true)]

@@ -126,7 +126,10 @@ fn program_output(cluster: &str, args: &[String], simulations: &[(&str, &str)]) 
         if word == "plan" {
             let (mode, what) = left.next().unwrap();
             let document = fixture(&format!("pacemaker-2.1.5-simulated/{what}/crm_simulate.xml"));
-            out += &frame(&format!("plan n={number} how={mode} rc=0"), &document);
+            out += &match *mode {
+                "settled" => frame(&format!("plan n={number} how=simulate rc=0"), &without_plan(&document)),
+                _ => frame(&format!("plan n={number} how={mode} rc=0"), &document),
+            };
         } else {
             out += &frame(&format!("tried n={number} rc=0"), "");
         }
@@ -134,14 +137,25 @@ fn program_output(cluster: &str, args: &[String], simulations: &[(&str, &str)]) 
     out + &format!("@hatui {NONCE} bye why=done\n")
 }
 
-/// Answers the app's preview request with recorded output.
+/// The same resulting state, by a round that has nothing to do.
+fn without_plan(document: &str) -> String {
+    let (before, _) = document.split_once("<actions>").unwrap();
+    let (_, after) = document.split_once("</transition>").unwrap();
+    format!("{before}<actions/><transition/>{after}")
+}
+
+/// Answers the app's preview request with recorded output. A further round for the new promotion scores changes nothing.
 pub(crate) fn answer_preview(app: &mut App, cluster: &str, effects: &[Effect], simulations: &[(&str, &str)]) {
     crate::whatif::stub_scheduler::answer_side_queries(app, effects);
     let (run, args) = preview_request(effects);
     let stdout = program_output(cluster, &args, simulations).into_bytes();
     let now = app.now();
     let nonce = Some(NONCE.to_owned());
-    app.handle(Event::Ran { run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce }, now);
+    let effects = app.handle(Event::Ran { run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce }, now);
+    let asks_again = effects.iter().any(|effect| matches!(effect, Effect::Run { job: NodeJob::Preview { .. }, .. }));
+    if let (true, [first @ (_, "lease-promotes"), last]) = (asks_again, simulations) {
+        answer_preview(app, cluster, &effects, &[*first, ("settled", first.1), *last]);
+    }
 }
 
 #[test]
