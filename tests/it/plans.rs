@@ -210,6 +210,22 @@ fn a_connect_that_may_discard_data_needs_the_name_of_the_node() {
 }
 
 #[test]
+fn promotion_by_hand_of_a_copy_that_drbd_has_banned_is_a_loss_of_data() {
+    let mut world = World::named("two nodes with DRBD 9, healthy");
+    world.apply("by = ['ha-node-1']\nsilent = true");
+    world.apply(
+        "dc = 'ha-node-2'\nnodes = { ha-node-1 = 'offline' }\n\
+         resources = { 'store-clone+/store' = ['Stopped unmanaged', 'Unpromoted ha-node-2 unmanaged'] }\n\
+         bans = ['drbd-fence-by-handler-store-store-clone store-clone ha-node-2']\n\
+         drbd.store = { connection = 'Connecting', peer_role = 'Unknown', peer_disk = 'DUnknown' }",
+    );
+    world.advance(10);
+    let intent = parse("drbd primary store ha-node-2", world.situation()).unwrap();
+    let remarks = plan(&intent, world.situation()).unwrap().remarks;
+    assert!(remarks.iter().any(|remark| remark.text.contains("may lack the last writes of ha-node-1")), "{remarks:?}");
+}
+
+#[test]
 fn a_node_that_is_diskless_by_configuration_can_be_promoted_while_it_reaches_a_copy() {
     let mut world = World::named("plans: DRBD that Pacemaker does not manage, secondary on both");
     let plan = |world: &World| {
