@@ -1,12 +1,12 @@
 //! The services that a plan of the scheduler interrupts.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::action::situation::{Situation, is_drbd};
 use crate::model::{Change, Item, NodeName, PacemakerStatus, ResourceId, ServicePart};
 
-/// The services that these changes interrupt, each with its primitives. The clone of DRBD counts only if nothing else does: the
-/// services on it are listed instead.
+/// The services that these changes interrupt, each with its primitives. A service on a clone of DRBD stands for that
+/// clone too.
 pub fn interrupted(changes: &[Change], situation: Situation<'_>) -> Vec<(ResourceId, Vec<ResourceId>)> {
     let with_parts = |root: &Item| (root.id().clone(), root.primitives().map(|part| part.id.clone()).collect());
     interrupted_services(changes, &BTreeSet::new(), situation).into_iter().map(with_parts).collect()
@@ -19,11 +19,28 @@ pub(in crate::action) fn interrupted_services<'a>(
     situation: Situation<'a>,
 ) -> Vec<&'a Item> {
     let gone = situation.status().map(PacemakerStatus::gone_nodes).unwrap_or_default();
+    // A guest node ends with its host.
+    let mut fenced = fenced.clone();
+    let has_fenced_host = |node: &&NodeName| {
+        situation.status().and_then(|status| status.host_of(node)).is_some_and(|host| fenced.contains(host))
+    };
+    let guests: Vec<_> = situation.nodes().into_iter().filter(has_fenced_host).cloned().collect();
+    fenced.extend(guests);
+
     let is_interrupted =
-        |root: &&Item| root.service_parts().iter().any(|part| loses_all_instances(part, changes, fenced, &gone));
+        |root: &&Item| root.service_parts().iter().any(|part| loses_all_instances(part, changes, &fenced, &gone));
     let roots = situation.status().into_iter().flat_map(|status| &status.resources).filter(is_interrupted);
-    let (disks, services): (Vec<_>, Vec<_>) = roots.partition(|root| root.primitives().all(is_drbd));
-    if services.is_empty() { disks } else { services }
+    let (mut disks, mut services): (Vec<_>, Vec<_>) = roots.partition(|root| root.primitives().all(is_drbd));
+    disks.retain(|disk| !carries_any(disk, &services, situation));
+    services.append(&mut disks);
+    services
+}
+
+/// Without the constraints, each service may be on it.
+fn carries_any(disk: &Item, services: &[&Item], situation: Situation<'_>) -> bool {
+    let mut dependents = BTreeMap::from([(disk.id().clone(), disk)]);
+    situation.add_dependents(&mut dependents);
+    services.iter().any(|service| dependents.contains_key(service.id()) || situation.relations().is_none())
 }
 
 /// Whether a part serves now, and each instance that does is stopped. The scheduler stops instances before it starts others.
