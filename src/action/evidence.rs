@@ -88,6 +88,14 @@ pub(super) fn has_run_since(situation: Situation<'_>, id: &ResourceId, nodes: &B
     last_start(situation, id, nodes).is_some_and(|start| begin_of(start, situation) + start.took + REPORT_INTERVAL < at)
 }
 
+/// Whether the history has no start and no stop of a service on these nodes, as after a refresh. Then only a probe shows its state.
+pub(super) fn is_erased(situation: Situation<'_>, id: &ResourceId, nodes: &BTreeSet<NodeName>) -> bool {
+    let is_busy =
+        |part: &Primitive| part.id.without_instance() == id.as_str() && (part.role.is_moving() || part.has_failed());
+    situation.status().is_some_and(|status| !status.operations.is_empty() && !status.primitives().any(is_busy))
+        && !operations_of(situation, id).any(|operation| nodes.contains(&operation.node))
+}
+
 /// Whether a service has come to these nodes by a live migration.
 pub(super) fn has_migrated(situation: Situation<'_>, id: &ResourceId, nodes: &BTreeSet<NodeName>) -> bool {
     last_start(situation, id, nodes).is_some_and(|start| start.task == Task::MigrateFrom)

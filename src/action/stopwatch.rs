@@ -339,6 +339,8 @@ impl Stopwatch {
             let service = outage.down.entry(id.clone()).or_insert_with(|| ServiceOutage::since(from, lost.clone()));
             service.stop_again(from, lost);
             service.back = service.back.or(back);
+            service.has_vanished =
+                before.serving.get(id).is_some_and(|nodes| evidence::is_erased(situation, id, nodes));
         }
         let is_busy = outage.has(OutagePhase::Lost);
         let mut has_dropped = false;

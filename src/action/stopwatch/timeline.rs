@@ -39,11 +39,13 @@ pub struct ServiceOutage {
     pub before: Downtime,
     /// The lost nodes on which it ran. A lost node that still reports may run it until it is fenced.
     lost: BTreeSet<NodeName>,
+    /// Whether it has only vanished from the status, without a stop that a node has reported.
+    pub(super) has_vanished: bool,
 }
 
 impl ServiceOutage {
     pub(super) fn since(from: TimeRange, lost: BTreeSet<NodeName>) -> Self {
-        Self { from, back: None, before: Downtime::default(), lost }
+        Self { from, back: None, before: Downtime::default(), lost, has_vanished: false }
     }
 
     /// The total downtime at `now`, without the time between.
@@ -154,8 +156,8 @@ impl OutageTimeline {
         }
     }
 
-    /// Drops a service that only seemed down, and returns whether it did. While a new DC collects the status again, running
-    /// resources show as stopped.
+    /// Drops a service that only seemed down, and returns whether it did. While a new DC collects the status again, or
+    /// until the probes after a refresh, running resources show as stopped.
     pub(super) fn drop_uninterrupted(
         &mut self,
         id: &ResourceId,
@@ -165,7 +167,9 @@ impl OutageTimeline {
         let Some((service, nodes)) = self.down.get(id).zip(snapshot.serving.get(id)) else { return false };
         let is_unexplained = service.lost.is_empty() && !self.has(OutagePhase::Failed);
         let is_first = service.back.is_none() && service.before == Downtime::default();
-        if !(is_unexplained && is_first && evidence::has_run_since(situation, id, nodes, service.from.earliest)) {
+        let has_no_new_start = evidence::has_run_since(situation, id, nodes, service.from.earliest)
+            || service.has_vanished && evidence::is_erased(situation, id, nodes);
+        if !(is_unexplained && is_first && has_no_new_start) {
             return false;
         }
         self.down.remove(id);

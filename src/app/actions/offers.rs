@@ -344,8 +344,6 @@ impl App {
     }
 }
 
-/// Whether a primitive of the resource matches the predicate.
-
 /// Moves to each member where the resource does not run, or is not promoted.
 fn move_offers(root: &Item, status: &PacemakerStatus) -> Vec<Offer> {
     let promotable = root.is_promotable();

@@ -140,6 +140,16 @@ fn late_status_with_the_old_start_is_no_start() {
 }
 
 #[test]
+fn service_that_a_probe_finds_after_a_refresh_was_not_down() {
+    let mut story = Story::of(THREE);
+    story.stopwatch.begin("refresh", story.world.now);
+    story
+        .play("resources = { 'web/web-fs' = 'Stopped' }", 2)
+        .play("resources = { 'web/web-fs' = 'Started ha-node-1' }", 1);
+    assert_eq!((story.events(), story.downtime()), (vec!["command refresh".to_owned()], None));
+}
+
+#[test]
 fn live_migration_is_no_downtime() {
     let mut story = Story::of(THREE);
     story.stopwatch.begin("move", story.world.now);
