@@ -316,12 +316,7 @@ impl Preview {
             let message = format!("{names} would still not run");
             remarks.push(Remark::new(RemarkLevel::Warn, message).help("check its failures and bans"));
         }
-        for change in self.changes().iter().filter(|change| change.blocked) {
-            remarks.push(Remark::new(
-                RemarkLevel::Warn,
-                format!("{} of {} is blocked", change.kind.word(), change.resource),
-            ));
-        }
+        remarks.extend(self.blocked_changes(plan));
         let returns = self.move_back_refusal(plan, situation);
         let moves = matches!(plan.intent, Intent::Move { .. });
         let others = moves && returns.is_none();
@@ -359,6 +354,14 @@ impl Preview {
             remarks.push(Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan, situation)));
         }
         remarks
+    }
+
+    /// Without quorum each start is blocked, and the remark on the quorum says that once.
+    fn blocked_changes(&self, plan: &ActionPlan) -> Vec<Remark> {
+        let ends_quorum = plan.forecast.as_ref().is_some_and(|forecast| forecast.ends_quorum);
+        let blocked = self.changes().iter().filter(|change| change.blocked && !ends_quorum);
+        let texts = blocked.map(|change| format!("{} of {} is blocked", change.kind.word(), change.resource));
+        texts.map(|text| Remark::new(RemarkLevel::Warn, text)).collect()
     }
 }
 
