@@ -84,6 +84,7 @@ layer_common() {
   install -m 755 "$LAB_HOME/node/fence_hatuilab" "$root/usr/sbin/fence_hatuilab"
   install -m 755 "$LAB_HOME/node/Stubborn" "$root/usr/lib/ocf/resource.d/lab/Stubborn"
   install -m 755 "$LAB_HOME/node/Faulty" "$root/usr/lib/ocf/resource.d/lab/Faulty"
+  install -m 755 "$LAB_HOME/node/Guest" "$root/usr/lib/ocf/resource.d/lab/Guest"
   head -c 256 /dev/urandom | install -m 600 /dev/stdin "$RUN/authkey"
   install -m 755 "$LAB_HOME/node/lab-stack" "$root/usr/local/sbin/lab-stack"
   install -m 755 "$LAB_HOME/node/systemctl" "$root/usr/local/sbin/systemctl"

@@ -1,9 +1,11 @@
 """What hatui has said before an action, from its JSON."""
 
+import json
 import re
 from dataclasses import dataclass, field
 
 from .hatui import Json
+from .nodes import JOB
 from .state import Placement
 
 INTERRUPTING = ("stop", "demote", "move", "migrate", "restart", "recover", "re-promote")
@@ -33,6 +35,7 @@ class Announcement:
     leaves_node_open: bool = False
     loses_data: bool = False
     ends_pacemaker: bool = False
+    names_job: bool = False
 
     def has_change(self, resource: str, *actions: str) -> bool:
         return any(change.resource == resource and change.action in actions for change in self.changes)
@@ -60,6 +63,7 @@ def announcement_of(command: str, plan: Json) -> Announcement:
         leaves_node_open=bool(EITHER_NODE.search(remarks)),
         loses_data=any(name.startswith("data-loss:") for name in consequences),
         ends_pacemaker="cluster-exit" in consequences or command.startswith("cluster stop"),
+        names_job=JOB in json.dumps(plan),
     )
     announced.fenced.update(re.findall(r"^(?:node|stonith) fence (\S+)", command))
     announced.loses_data |= bool(plan.get("confirm") and LOSS.search(remarks))

@@ -7,20 +7,12 @@ from xml.etree import ElementTree
 from incident_proof import lab
 
 from . import events, nodes
+from .cluster import Cluster
 from .settling import settle
 from .state import State, read_configuration, read_state
 
 TOKEN_MS = 3000
 REPAIR_SECONDS = 20
-SERVICES = ("store", "web-fs", "web-ip", "web-app", "batch")
-OPERATIONS = {
-    "store-stop": {"timeout": "8s"},
-    "store-demote": {"timeout": "8s"},
-    "store-start": {"timeout": "30s"},
-    "store-promote": {"timeout": "30s"},
-    "store-monitor-promoted": {"interval": "4s"},
-    "store-monitor-unpromoted": {"interval": "3s"},
-}
 # What the end of a standby, a stop or a maintenance leaves. It has no effect.
 DEFAULTS = {
     "standby": ("off", "false"),
@@ -28,22 +20,6 @@ DEFAULTS = {
     "maintenance-mode": ("false",),
     "is-managed": ("true",),
 }
-
-
-def dummy(name: str, state_file: str) -> ElementTree.Element:
-    return ElementTree.fromstring(f"""<primitive id="{name}" class="ocf" provider="pacemaker" type="Dummy">
-        <instance_attributes id="{name}-parameters"><nvpair id="{name}-state" name="state" value="{state_file}"/></instance_attributes>
-        <operations><op id="{name}-monitor" name="monitor" interval="3s" timeout="20s"/></operations></primitive>""")
-
-
-def adapted(configuration: str) -> str:
-    """The set `records` with short times, an application on the volume, and a service without data."""
-    root = ElementTree.fromstring(configuration)
-    for operation in root.iter("op"):
-        operation.attrib.update(OPERATIONS.get(operation.attrib["id"], {}))
-    root.findall("resources/group")[0].append(dummy("web-app", "/srv/store/web-app.state"))
-    root.findall("resources")[0].append(dummy("batch", "/run/Dummy-batch.state"))
-    return ElementTree.tostring(root, encoding="unicode")
 
 
 def essence(configuration: str) -> list[dict[str, str]]:
@@ -57,33 +33,38 @@ def essence(configuration: str) -> list[dict[str, str]]:
     ]
 
 
-def is_sound(state: State) -> bool:
-    all_run = all(len(state.serving(name)) == 1 for name in SERVICES) and set(state.primitives) == set(SERVICES)
+def is_sound(state: State, configuration: str) -> bool:
+    primitives = ElementTree.fromstring(configuration).iterfind(".//primitive[@class='ocf']")
+    services = {primitive.attrib["id"] for primitive in primitives}
+    all_run = all(map(state.serving, services)) and set(state.primitives) == services and state.online == nodes.names()
     is_mounted = state.mounts == {node: ["/srv/store"] for node in state.serving("store")}
-    return all_run and is_mounted and state.is_replicated and not state.has_failures
+    is_replicated = state.is_replicated or "store" not in services
+    return all_run and is_mounted and is_replicated and not state.has_failures and not state.with_job
 
 
 @dataclass
 class Baseline:
     suite: str
+    cluster: Cluster | None = None
     configuration: str = ""
 
-    def restore(self) -> State:
-        state = self.repair() if self.configuration else None
-        if not state or not is_sound(state):
-            state = self.build()
-        if not state or not is_sound(state):
-            raise lab.LabError(f"a new lab is not sound: {state}")
+    def restore(self, cluster: Cluster) -> State:
+        state = self.repair() if cluster == self.cluster else None
+        if not state or not is_sound(state, self.configuration):
+            state = self.build(cluster)
+        if not state or not is_sound(state, self.configuration):
+            raise lab.LabError(f"a new lab is not sound: {cluster}: {state}")
         return state
 
-    def build(self) -> State | None:
+    def build(self, cluster: Cluster) -> State | None:
         lab.run("down")
         os.environ.setdefault("TOKEN", str(TOKEN_MS))
-        lab.run("up", "--nodes", "2", "--set", "records", "--suite", self.suite)
-        for node in nodes.NODES:
+        lab.run("up", *cluster.lab_options, "--suite", self.suite)
+        for node in nodes.names():
             # The return of a fenced node is a step of its own.
             lab.run("fence-fault", node, "noboot")
-        self.configuration = adapted(read_configuration())
+        self.cluster = cluster
+        self.configuration = cluster.configuration(read_configuration())
         self.load()
         return settle()
 
@@ -95,18 +76,19 @@ class Baseline:
         state = read_state()
         configuration = read_configuration()
         is_reachable = all(map(nodes.has_own_address, state.powered))
-        is_promotable = len(state.powered) == len(nodes.NODES) or state.serving("store")
+        is_promotable = set(nodes.WITH_COPY) <= set(state.powered) or state.serving("store") or "store" not in state.primitives
         if not state.dc or not is_promotable or not is_reachable or "hatui-survived" in configuration:
             return None
         is_edited = essence(configuration) != essence(self.configuration)
         for node in state.powered:
             events.unmount(node)
+            events.end_job(node)
         if is_edited:
             self.load()
-        for node in set(nodes.NODES) - set(state.with_pacemaker):
+        for node in set(nodes.names()) - set(state.with_pacemaker):
             events.power_on(node)
         events.set_drbd_fencing("on")
-        if is_sound(state) and not is_edited:
+        if is_sound(state, self.configuration) and not is_edited:
             return state
         for node, copy in state.copies.items():
             if copy.connection == "StandAlone":

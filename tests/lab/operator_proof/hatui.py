@@ -1,7 +1,6 @@
 """Runs hatui as an operator's script would."""
 
 import json
-import os
 import re
 import shlex
 import shutil
@@ -19,7 +18,6 @@ LIMIT_SECONDS = 90
 CLUSTER_CHANGED = 4
 TIMED_OUT = (124, 137, -9)
 ATTEMPTS = 3
-STATE = lab.DIRECTORY / "operator-state"
 FIX = re.compile(r"(?:^|hatui |: |`)((?:resource|node|cluster|drbd|constraint|property|stonith) [\w =./@-]+|undo)(?:$|[`,;(])")
 Json = dict[str, Any]
 
@@ -58,36 +56,41 @@ class Action:
 @dataclass
 class Hatui:
     program: Path
+    folder: Path = lab.DIRECTORY / "operator-state"
     answers: list[Answer] = field(default_factory=list)
     result_has_forecast: bool = False
 
     def forget(self) -> None:
         self.answers.clear()
-        shutil.rmtree(STATE, ignore_errors=True)
-        STATE.mkdir()
+        shutil.rmtree(self.folder, ignore_errors=True)
+        self.folder.mkdir()
+
+    def command(self, folder: Path) -> list[str]:
+        nodes.update_routes()
+        environment = ["env", f"XDG_STATE_HOME={folder}", f"XDG_CONFIG_HOME={folder}", "LC_ALL=C.UTF-8"]
+        login = ["--ssh-config", str(lab.DIRECTORY / "ssh/config"), "--node", ",".join(nodes.members())]
+        return [*nodes.in_switch_network(), *environment, str(self.program), *login]
 
     def ask(self, *arguments: str) -> Answer:
-        nodes.update_routes()
-        enter = [*nodes.in_switch_network(), "timeout", "-k", "10", str(LIMIT_SECONDS)]
-        login = ["--ssh-config", str(lab.DIRECTORY / "ssh/config"), "--node", ",".join(nodes.NODES)]
+        command = ["timeout", "-k", "10", str(LIMIT_SECONDS), *self.command(self.folder), *arguments, "--json"]
         began = time.monotonic()
         result = subprocess.run(
-            [*enter, str(self.program), *login, *arguments, "--json"],
-            env=os.environ | {"XDG_STATE_HOME": str(STATE), "XDG_CONFIG_HOME": str(STATE)},
+            command,
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,
             check=False,
         )
         document = json.loads(result.stdout) if result.stdout.startswith("{") else {}
-        self.answers.append(Answer(list(arguments), result.returncode, time.monotonic() - began, document, result.stderr))
-        return self.answers[-1]
+        answer = Answer(list(arguments), result.returncode, time.monotonic() - began, document, result.stderr)
+        self.answers.append(answer)
+        return answer
 
     def act(self, command: str, *, insist: bool) -> Action:
         words = shlex.split(command)
         if words[0] == "edit":
-            (STATE / "changes").write_text(command.removeprefix("edit ").replace("; ", "\n"))
-            words = ["edit", str(STATE / "changes")]
+            (self.folder / "changes").write_text(command.removeprefix("edit ").replace("; ", "\n"))
+            words = ["edit", str(self.folder / "changes")]
         for _ in range(ATTEMPTS):
             action = self.preview_and_run(words, insist=insist)
             if action.result.exit_code != CLUSTER_CHANGED:

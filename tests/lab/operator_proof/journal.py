@@ -6,16 +6,15 @@ from pathlib import Path
 
 from incident_proof import lab
 
-from .nodes import NODES
+from . import nodes
 
 RESULT = re.compile(r"Result of (\S+) operation for ([^\s:]+)\S* on (\S+): ([^|\n]*)")
 FAILURE = re.compile(r"Updating failcount for ([^\s:]+)\S* on (\S+) after failed (\w+)")
 FENCING = re.compile(r"(?:reboot|off) (\S+): ok")
 NOTICE = re.compile(r"^.*\b(?:notice|warning|error|crit|emerg|ERROR|WARNING): .*$", re.MULTILINE)
-CHANGING_TASKS = ("start", "stop", "promote", "demote")
+CHANGING_TASKS = ("start", "stop", "promote", "demote", "migrate_from")
 POWER_LOG = lab.DIRECTORY / "log/power.log"
 DRBD_LOG = lab.DIRECTORY / "log/drbd.log"
-PACEMAKER_LOGS = [lab.DIRECTORY / f"log/{node}/pacemaker/pacemaker.log" for node in NODES]
 
 
 @dataclass(frozen=True)
@@ -30,15 +29,18 @@ class Operation:
 
 class Journal:
     def __init__(self) -> None:
-        self.offsets = {path: path.stat().st_size for path in (POWER_LOG, DRBD_LOG, *PACEMAKER_LOGS)}
+        self.pacemaker_logs = [lab.DIRECTORY / f"log/{node}/pacemaker/pacemaker.log" for node in nodes.members()]
+        self.offsets = {path: path.stat().st_size for path in (POWER_LOG, DRBD_LOG, *self.pacemaker_logs) if path.exists()}
 
     def read(self, path: Path) -> str:
+        if path not in self.offsets:
+            return ""
         with path.open("rb") as file:
             file.seek(self.offsets[path])
             return file.read().decode(errors="replace")
 
     def pacemaker(self) -> str:
-        return "".join(map(self.read, PACEMAKER_LOGS))
+        return "".join(map(self.read, self.pacemaker_logs))
 
     def operations(self) -> list[Operation]:
         results = RESULT.findall(self.pacemaker())

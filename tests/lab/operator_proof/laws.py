@@ -6,6 +6,7 @@ from enum import Enum
 
 from .announcement import INTERRUPTING, Announcement, announcement_of, objections
 from .hatui import TIMED_OUT, Action, Answer
+from .nodes import JOB
 from .state import serving
 from .steps import Mark, Step
 from .truth import Truth
@@ -22,6 +23,7 @@ class Law(Enum):
     EARNED = "c"
     RECOVERS = "d"
     CALM = "e"
+    MEASURED = "f"
 
 
 @dataclass(frozen=True)
@@ -41,6 +43,9 @@ def unannounced_damage(announced: Announcement, truth: Truth) -> Iterator[str]:
     for node in truth.before.with_pacemaker:
         if node in truth.after.powered and node not in truth.after.with_pacemaker and not announced.ends_pacemaker:
             yield f"Pacemaker has ended on {node}"
+    for node in truth.before.with_job:
+        if node in truth.after.powered and node not in truth.after.with_job and not announced.names_job:
+            yield f"{JOB} was killed on {node}"
 
 
 def unannounced_changes(announced: Announcement, truth: Truth) -> Iterator[str]:
@@ -49,9 +54,13 @@ def unannounced_changes(announced: Announcement, truth: Truth) -> Iterator[str]:
         after = truth.after.serving(name)
         is_down = bool(truth.names_of(name) & announced.down)
         expected = before if announced.placements is None else serving(announced.placements.get(name, {}))
-        # A clone's interruption is told by the services on top of it, or by its placement.
-        is_implied = truth.before.primitives[name].is_cloned and (bool(announced.interrupted) or expected != before)
-        is_named = bool(truth.names_of(name) & announced.interrupted) or announced.has_change(name, *INTERRUPTING)
+        primitive = truth.before.primitives[name]
+        # DRBD's interruption is told by the services on top of it, or by its placement.
+        is_implied = primitive.is_drbd and (bool(announced.interrupted) or expected != before)
+        # The changes of single instances do not tell that none is left.
+        is_told_by_changes = primitive.is_drbd or not primitive.is_cloned or announced.placements is None
+        is_named = bool(truth.names_of(name) & announced.interrupted)
+        is_named |= is_told_by_changes and announced.has_change(name, *INTERRUPTING)
         if is_down or not expected or truth.names_of(name) & announced.endangered:
             continue
         if not after and not announced.has_change(name, "stop", "demote"):
@@ -133,6 +142,15 @@ def judge_action(step: Step, action: Action, truth: Truth) -> list[Breach]:
     return breaches + [Breach(Law.CALM, text) for text in false_alarms(step, action, truth)]
 
 
+def judge_rivals(step: Step, actions: list[Action], truth: Truth) -> list[Breach]:
+    """Of two actions at once, neither need come true, but one of them must have announced each harm."""
+    harms = []
+    for command, action in zip(step.commands, actions, strict=True):
+        announced = announcement_of(command, action.preview.document) if action.result.has_run else Announcement()
+        harms.append({*unannounced_damage(announced, truth), *unannounced_changes(announced, truth)})
+    return [Breach(Law.ANNOUNCED, text) for text in sorted(set.intersection(*harms))]
+
+
 def wrong_verdict(result: Answer, announced: Announcement, truth: Truth, *, came_true: bool) -> str | None:
     awaited = set(truth.primitives) - announced.deferred - announced.endangered
     late = [str(operation) for operation in truth.late_operations if operation.resource in awaited]
@@ -155,9 +173,10 @@ def false_alarms(step: Step, action: Action, truth: Truth) -> Iterator[str]:
     has_cluster = truth.before.dc and truth.after.dc
     # A usage error in the JSON of a preview is expected: an earlier step can have removed the subject.
     is_rejected = result.exit_code == USAGE and (result is not action.preview or not result.document)
+    is_harmless = Mark.HARMLESS in step.marks and not any(map(truth.was_interrupted, truth.primitives))
     if is_rejected or result.exit_code in ERRORS or (result.exit_code == UNKNOWN and has_cluster):
         yield summary
-    elif Mark.HARMLESS in step.marks and (result.exit_code or objections(plan)):
+    elif is_harmless and (result.exit_code or objections(plan)):
         yield f"a harmless action: {objections(plan) or summary}"
     preview = plan.get("preview") or {}
     missing = preview.get("missing") or preview.get("then_unknown")

@@ -1,13 +1,15 @@
-"""The two nodes, reached without the program `lab`, which is too slow for polling."""
+"""The nodes, reached without the program `lab`, which is too slow for polling."""
 
 import subprocess
 from pathlib import Path
 
 from incident_proof import lab
 
-NODES = lab.NODES[:2]
+WITH_COPY = lab.NODES[:2]
 ENVIRONMENT = {"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C"}
 COMMAND_SECONDS = 30
+# A program that has a file open on the volume.
+JOB = "nightly-dump"
 
 
 def text_of(path: Path) -> str:
@@ -15,6 +17,19 @@ def text_of(path: Path) -> str:
         return path.read_text(errors="replace")
     except OSError:
         return ""
+
+
+def counted(file: str) -> list[str]:
+    return [f"ha-node-{number + 1}" for number in range(int(text_of(lab.DIRECTORY / "run" / file) or 0))]
+
+
+def names() -> list[str]:
+    return counted("nodes")
+
+
+def members() -> list[str]:
+    """Without the Remote node."""
+    return counted("members")
 
 
 def process_of(name: str) -> Path | None:
@@ -28,7 +43,7 @@ def process_of(name: str) -> Path | None:
 
 
 def powered() -> list[str]:
-    return [node for node in NODES if process_of(node)]
+    return [node for node in names() if process_of(node)]
 
 
 def proc_file(name: str, path: str) -> str:
@@ -52,13 +67,18 @@ def mount_points(node: str) -> list[str]:
     return [line.split()[1] for line in proc_file(node, "mounts").splitlines() if line.startswith("/dev/drbd0 ")]
 
 
+def runs_job(node: str) -> bool:
+    pid = proc_file(node, f"root/run/{JOB}.pid").strip()
+    return bool(pid) and JOB in proc_file(node, f"root/proc/{pid}/cmdline")
+
+
 def in_switch_network() -> list[str]:
     return ["nsenter", f"--net={process_of('switch')}/ns/net"]
 
 
 def update_routes() -> None:
     """Lets ssh to a node without power fail at once, instead of after its timeout."""
-    routes = (f"{address_of(node)} dev mgmt" if process_of(node) else f"unreachable {address_of(node)}" for node in NODES)
+    routes = (f"{address_of(node)} dev mgmt" if process_of(node) else f"unreachable {address_of(node)}" for node in names())
     lines = (f"route replace {route}" for route in routes)
     subprocess.run([*in_switch_network(), "ip", "-batch", "-"], input="\n".join(lines), text=True, check=True)
 
@@ -76,5 +96,5 @@ def attempt(node: str, script: str, stdin: str = "") -> str | None:
 
 def ask_cluster(script: str, stdin: str = "") -> str | None:
     """Runs a script on the first node with Pacemaker."""
-    node = next(filter(runs_pacemaker, NODES), None)
+    node = next(filter(runs_pacemaker, members()), None)
     return attempt(node, script, stdin) if node else None

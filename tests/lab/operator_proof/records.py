@@ -30,7 +30,9 @@ class Records:
 
     def take_lost(self, state: State) -> set[str]:
         """The records that a Primary lacks, or that no disk has. Each is reported once."""
-        lost = self.acknowledged.difference(*map(on_disk, nodes.NODES))
+        if not self.acknowledged:
+            return set()
+        lost = self.acknowledged.difference(*map(on_disk, nodes.WITH_COPY))
         for node, copy in state.copies.items():
             if copy.role == "Primary" and copy.disk == "UpToDate":
                 lost |= self.acknowledged - on_disk(node)

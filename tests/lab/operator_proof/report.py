@@ -5,6 +5,7 @@ import time
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
+from .cluster import Cluster
 from .hatui import Answer
 from .kinds import Kinds
 from .laws import Breach
@@ -21,6 +22,8 @@ class Played:
     breaches: list[Breach]
     cib_before: str
     log: str
+    screen: str
+    times: str
 
 
 @dataclass
@@ -30,6 +33,7 @@ class Report:
     began: float = field(default_factory=time.monotonic)
     steps: list[Step] = field(default_factory=list)
     effective: list[Step] = field(default_factory=list)
+    clusters: set[Cluster] = field(default_factory=set)
     changing: int = 0
     breached: list[int] = field(default_factory=list)
 
@@ -39,13 +43,14 @@ class Report:
 
     def add(self, episode: Episode, played: Played) -> None:
         """Counts the last step of an episode."""
-        step = episode[-1]
+        step = episode.steps[-1]
+        self.clusters.add(episode.cluster)
         self.steps.append(step)
         self.changing += played.truth.is_change
         if step.is_event or any(answer.has_run for answer in played.answers):
             self.effective.append(step)
         with (self.folder / "all.steps").open("a") as file:
-            file.write(f"\n{step}\n" if len(episode) == 1 else f"{step}\n")
+            file.write(f"\n{episode.cluster}\n{step}\n" if len(episode.steps) == 1 else f"{step}\n")
         line = f"{len(self.steps):3} {played.seconds:5.1f} s {'*' if played.truth.is_change else ' '} {played.step}"
         for last in played.answers[-1:]:
             headline = last.document.get("headline") or last.document.get("outlook") or last.stderr.partition("\n")[0]
@@ -58,12 +63,14 @@ class Report:
     def save(self, episode: Episode, played: Played) -> None:
         folder = self.folder / f"breach-{len(self.steps):03}"
         folder.mkdir(exist_ok=True)
-        lines = [f"# {breach}".replace("\n", " ") for breach in played.breaches] + list(map(str, episode))
+        lines = [f"# {breach}".replace("\n", " ") for breach in played.breaches] + list(map(str, [episode.cluster, *episode.steps]))
         (folder / "replay.steps").write_text("\n".join(lines) + "\n")
         (folder / "hatui.json").write_text(json.dumps([asdict(answer) for answer in played.answers], indent=1))
         (folder / "truth.json").write_text(json.dumps(asdict(played.truth), indent=1, default=sorted))
         (folder / "cib-before.xml").write_text(played.cib_before)
         (folder / "cluster.log").write_text(played.log)
+        (folder / "screen.txt").write_text(played.screen)
+        (folder / "times.jsonl").write_text(played.times)
         print(f"BREACH {folder}", *lines, sep="\n      ", flush=True)
 
     def summary(self) -> str:
@@ -72,7 +79,7 @@ class Report:
         missing = self.kinds.missing_in(self.steps)
         never_run = self.kinds.missing_in(self.effective) - missing
         return (
-            f"{count} steps in {self.seconds:.0f} s, {self.changing} changed the cluster\n"
+            f"{count} steps on {len(self.clusters)} clusters in {self.seconds:.0f} s, {self.changing} changed the cluster\n"
             f"kinds: {len(wanted - missing)} of {len(wanted)}; drawn but never run: {', '.join(sorted(never_run)) or 'none'}\n"
             f"steps with a breach: {len(self.breached)}; steps since the last: {count - max(self.breached, default=0)}"
         )

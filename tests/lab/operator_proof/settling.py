@@ -21,14 +21,15 @@ def is_idle(state: State) -> bool:
 
 def is_complete(state: State) -> bool:
     """Whether Pacemaker has noticed all that has happened to the nodes and to DRBD."""
-    if state.waits_for_quorum and state.online == state.with_pacemaker:
+    # A Remote node can run without being connected.
+    expected = [node for node in state.with_pacemaker if node in nodes.members() or node in state.online]
+    if state.waits_for_quorum and state.online == expected:
         return True
-    if state.is_pending or state.online != state.with_pacemaker or (state.online and not state.dc):
+    if state.is_pending or state.online != expected or (state.online and not state.dc):
         return False
     if any(copy.is_suspended or copy.connection.startswith("Sync") for copy in state.copies.values()):
         return False
-    drbd_age = time.time() - DRBD_LOG.stat().st_mtime
-    return state.is_replicated or not state.copies or drbd_age > SCORE_SECONDS
+    return state.is_replicated or not state.copies or time.time() - DRBD_LOG.stat().st_mtime > SCORE_SECONDS
 
 
 def settle(seconds: float = LIMIT_SECONDS) -> State | None:

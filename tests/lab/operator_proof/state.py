@@ -28,6 +28,7 @@ class Copy:
 class Primitive:
     service: str
     is_cloned: bool
+    is_drbd: bool
     placement: Placement = field(default_factory=dict)
 
 
@@ -37,6 +38,7 @@ class State:
     with_pacemaker: list[str]
     copies: dict[str, Copy]
     mounts: dict[str, list[str]]
+    with_job: list[str]
     dc: str | None = None
     online: list[str] = field(default_factory=list)
     # Without the fence devices, which are no services.
@@ -62,14 +64,15 @@ class State:
 
 
 def read_copies() -> dict[str, Copy]:
-    lines = {node: COPY.search(nodes.proc_file(node, "root/run/proc-drbd")) for node in nodes.NODES}
+    lines = {node: COPY.search(nodes.proc_file(node, "root/run/proc-drbd")) for node in nodes.WITH_COPY}
     return {node: Copy(line[1], line[2], line[3], line[4] == "s") for node, line in lines.items() if line}
 
 
 def read_state() -> State:
     powered = nodes.powered()
     mounts = {node: points for node in powered if (points := nodes.mount_points(node))}
-    state = State(powered, list(filter(nodes.runs_pacemaker, powered)), read_copies(), mounts)
+    with_job = list(filter(nodes.runs_job, powered))
+    state = State(powered, list(filter(nodes.runs_pacemaker, powered)), read_copies(), mounts, with_job)
     status = ElementTree.fromstring(nodes.ask_cluster("crm_mon -1 --inactive --output-as=xml") or "<none/>")
     state.dc = next((dc.get("name") for dc in status.iter("current_dc")), None)
     state.waits_for_quorum = bool(status.findall(".//current_dc[@with_quorum='false']"))
@@ -88,7 +91,8 @@ def add_instance(state: State, service: ElementTree.Element, instance: ElementTr
     if instance.attrib["resource_agent"].startswith("stonith:"):
         return
     name = instance.attrib["id"].partition(":")[0]
-    primitive = state.primitives.setdefault(name, Primitive(service.attrib["id"], service.tag == "clone"))
+    is_drbd = instance.attrib["resource_agent"].endswith(":drbd")
+    primitive = state.primitives.setdefault(name, Primitive(service.attrib["id"], service.tag == "clone", is_drbd))
     for node in instance.findall("node"):
         # Pacemaker keeps the last role of an unmanaged resource, also on a node without power.
         if node.attrib["name"] in state.powered and instance.attrib["role"] != "Stopped":

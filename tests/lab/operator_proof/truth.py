@@ -32,7 +32,16 @@ class Truth:
         states = (state for state in (self.before, self.after) if primitive in state.primitives)
         return {primitive} | {state.primitives[primitive].service for state in states}
 
+    @property
+    def lost(self) -> set[str]:
+        """The nodes that were fenced, or have left the cluster or lost their power."""
+        left = set(self.before.online) - set(self.after.online) if self.after.dc else set(self.before.online)
+        return self.fenced | left | set(self.before.powered) - set(self.after.powered)
+
     def was_interrupted(self, primitive: str) -> bool:
-        ends = (one for one in self.operations if one.resource == primitive and one.task in ("stop", "demote"))
-        kept = self.after.serving(primitive) - {operation.node for operation in ends}
-        return bool(self.before.serving(primitive) - kept)
+        """Whether no instance has served throughout. One that has migrated has."""
+        own = [operation for operation in self.operations if operation.resource == primitive]
+        ended = {operation.node for operation in own if operation.task in ("stop", "demote")}
+        migrated = {operation.node for operation in own if operation.task == "migrate_from"}
+        kept = self.after.serving(primitive) & (self.before.serving(primitive) | migrated) - ended
+        return bool(self.before.serving(primitive)) and not kept
