@@ -35,7 +35,7 @@ def essence(configuration: str) -> list[dict[str, str]]:
 
 def is_sound(state: State, configuration: str) -> bool:
     primitives = ElementTree.fromstring(configuration).iterfind(".//primitive[@class='ocf']")
-    services = {primitive.attrib["id"] for primitive in primitives}
+    services = {primitive.attrib["id"] for primitive in primitives} - set(nodes.names())
     all_run = all(map(state.serving, services)) and set(state.primitives) == services and state.online == nodes.names()
     is_mounted = state.mounts == {node: ["/srv/store"] for node in state.serving("store")}
     is_replicated = state.is_replicated or "store" not in services

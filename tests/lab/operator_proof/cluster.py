@@ -82,6 +82,9 @@ class Cluster:
             operation.attrib.update(OPERATIONS.get(operation.attrib["id"], {}))
         policy = {"id": "policy", "name": "no-quorum-policy", "value": self.value("policy", "stop")}
         SubElement(root.findall("crm_config/cluster_property_set")[0], "nvpair", policy)
+        if "drbd" not in self:
+            # Without it, the placement depends on the order in which the cluster notices things.
+            SubElement(root, "rsc_defaults").append(ElementTree.fromstring(pairs("rsc", "meta", {"resource-stickiness": "10"})))
         for group in root.findall("resources/group"):
             group.append(ElementTree.fromstring(primitive("web-app", state="/srv/store/web-app.state")))
         for element in ElementTree.fromstring(f"<parts>{''.join(self.parts())}</parts>"):

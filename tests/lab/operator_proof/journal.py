@@ -47,7 +47,9 @@ class Journal:
         return [Operation(task, resource, node) for task, resource, node, _ in results if task in CHANGING_TASKS]
 
     def failures(self) -> list[Operation]:
-        return [Operation(task, resource, node) for resource, node, task in FAILURE.findall(self.pacemaker())]
+        """Without those of the connection to a Remote node, which fails whenever that node is off."""
+        failures = FAILURE.findall(self.pacemaker())
+        return [Operation(task, resource, node) for resource, node, task in failures if resource not in nodes.names()]
 
     def fenced(self) -> set[str]:
         return set(FENCING.findall(self.read(POWER_LOG)))

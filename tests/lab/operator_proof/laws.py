@@ -202,7 +202,9 @@ def judge_what_if(reply: Answer, truth: Truth) -> Iterator[Breach]:
         yield Breach(Law.RECOVERS, f"{answer['headline']}; fenced: {sorted(victims)}, lost: {sorted(truth.lost_records)}")
     for service in answer["services"]:
         members = filter(truth.before.serving, truth.before.members(service["id"]))
-        found = {name: sorted(truth.after.serving(name)) for name in members}
+        # Of a clone that only loses an instance, hatui names the nodes of all others, in any role.
+        nodes_of = truth.after.placement if service["fate"] == "fewer" else truth.after.serving
+        found = {name: sorted(nodes_of(name)) for name in members}
         if service["fate"] == "down":
             if found and all(found.values()):
                 yield Breach(Law.HAPPENED, f"{service['id']} would stay down, but runs: {found}")

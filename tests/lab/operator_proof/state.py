@@ -41,7 +41,7 @@ class State:
     with_job: list[str]
     dc: str | None = None
     online: list[str] = field(default_factory=list)
-    # Without the fence devices, which are no services.
+    # Without the fence devices, and without the connection of a Remote node, which `online` tells.
     primitives: dict[str, Primitive] = field(default_factory=dict)
     scores: list[str] = field(default_factory=list)
     has_failures: bool = False
@@ -88,7 +88,7 @@ def read_state() -> State:
 
 
 def add_instance(state: State, service: ElementTree.Element, instance: ElementTree.Element) -> None:
-    if instance.attrib["resource_agent"].startswith("stonith:"):
+    if re.search("^stonith:|:remote$", instance.attrib["resource_agent"]):
         return
     name = instance.attrib["id"].partition(":")[0]
     is_drbd = instance.attrib["resource_agent"].endswith(":drbd")
