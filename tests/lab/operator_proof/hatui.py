@@ -19,6 +19,7 @@ CLUSTER_CHANGED = 4
 TIMED_OUT = (124, 137, -9)
 ATTEMPTS = 3
 FIX = re.compile(r"(?:^|hatui |: |`)((?:resource|node|cluster|drbd|constraint|property|stonith) [\w =./@-]+|undo)(?:$|[`,;(])")
+OFFERED_NODE = re.compile(r"several possible nodes: ([\w-]+)")
 Json = dict[str, Any]
 
 
@@ -93,7 +94,9 @@ class Hatui:
             words = ["edit", str(self.folder / "changes")]
         for _ in range(ATTEMPTS):
             action = self.preview_and_run(words, insist=insist)
-            if action.result.exit_code != CLUSTER_CHANGED:
+            if offered := OFFERED_NODE.search(action.result.stderr):
+                words.append(offered[1])
+            elif action.result.exit_code != CLUSTER_CHANGED:
                 break
         return action
 
