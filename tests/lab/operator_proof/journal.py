@@ -10,6 +10,7 @@ from . import nodes
 
 RESULT = re.compile(r"Result of (\S+) operation for ([^\s:]+)\S* on (\S+): ([^|\n]*)")
 FAILURE = re.compile(r"Updating failcount for ([^\s:]+)\S* on (\S+) after failed (\w+)")
+RESTART = re.compile(r"Actions: Restart +([^\s:]+)")
 FENCING = re.compile(r"(?:reboot|off) (\S+): ok")
 NOTICE = re.compile(r"^.*\b(?:notice|warning|error|crit|emerg|ERROR|WARNING): .*$", re.MULTILINE)
 CHANGING_TASKS = ("start", "stop", "promote", "demote", "migrate_from")
@@ -50,6 +51,9 @@ class Journal:
         """Without those of the connection to a Remote node, which fails whenever that node is off."""
         failures = FAILURE.findall(self.pacemaker())
         return [Operation(task, resource, node) for resource, node, task in failures if resource not in nodes.names()]
+
+    def planned_restarts(self) -> set[str]:
+        return set(RESTART.findall(self.pacemaker()))
 
     def fenced(self) -> set[str]:
         return set(FENCING.findall(self.read(POWER_LOG)))

@@ -87,7 +87,7 @@ def unfulfilled(announced: Announcement, truth: Truth) -> Iterator[str]:
             yield f"{name} would fail, but did not"
     for service in sorted(announced.interrupted):
         members = truth.before.members(service)
-        if members and not any(map(truth.was_interrupted, members)):
+        if members and not any(map(truth.was_interrupted, members)) and truth.planned_restarts.isdisjoint(members):
             yield f"{service} was not interrupted"
     yield from unfulfilled_changes(announced, truth) if announced.placements is None else misplaced(announced, truth)
 

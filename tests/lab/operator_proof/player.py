@@ -87,6 +87,7 @@ class Player:
             operations=journal.operations(),
             late_operations=afterwards.operations(),
             failures=journal.failures(),
+            planned_restarts=journal.planned_restarts(),
             fenced=journal.fenced(),
             lost_records=self.records.take_lost(after),
         )

@@ -16,6 +16,8 @@ class Truth:
     # Those that ended after hatui had exited.
     late_operations: list[Operation]
     failures: list[Operation]
+    # Also those of a transition that was aborted before them.
+    planned_restarts: set[str]
     fenced: set[str]
     lost_records: set[str]
 
