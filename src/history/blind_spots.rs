@@ -10,7 +10,7 @@ use super::downtime::{DowntimeOnset, Interruption, MissingRecord, NEVER, Service
 use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, PlannedVerb, SchedulingNews, end_of_second};
 use super::story::IncidentKind;
 use super::time_set::TimeSet;
-use super::timeline::{REACTION, Timeline};
+use super::timeline::{REACTION, SAME_TIME, Timeline};
 use super::uptime::silence_before;
 use super::{Incident, Records, presence};
 use crate::model::outage::downtime::TimeRange;
@@ -100,8 +100,12 @@ impl<'a> BlindSpots<'a> {
 
     /// A service is known to be down only until the first moment at which it can have started without a record.
     fn doubt_course(&self, downtime: &mut ServiceDowntime, cause: IncidentKind) {
+        let fencing = self.awaited_fencing(downtime);
+        if let Some(((back, _), fencing)) = downtime.back.as_mut().zip(fencing) {
+            back.earliest = back.earliest.max(fencing);
+        }
         let core = core_of(downtime);
-        let could_start = TimeSpan { from: self.awaited_fencing(downtime, core).unwrap_or(core.from), ..core };
+        let could_start = TimeSpan { from: fencing.unwrap_or(core.from), ..core };
         let first_blind = self.blind.within(could_start).next().map(|span| span.from);
         let Some((back, _)) = &mut downtime.back else {
             let shown_until = first_blind.unwrap_or(core.from).min(self.planned_start(downtime).unwrap_or(NEVER));
@@ -118,14 +122,15 @@ impl<'a> BlindSpots<'a> {
     }
 
     /// The fencing of the lost node, before which no other node starts its services.
-    fn awaited_fencing(&self, downtime: &ServiceDowntime, core: TimeSpan) -> Option<Stamp> {
-        let node = &downtime.from_node;
-        let mut known = self.timeline.between(core.from, core.to).iter();
+    fn awaited_fencing(&self, downtime: &ServiceDowntime) -> Option<Stamp> {
+        let (node, from) = (&downtime.from_node, downtime.began.latest);
+        let (back, _) = downtime.back.as_ref().filter(|_| downtime.onset == DowntimeOnset::NodeLoss)?;
+        let mut known = self.timeline.between(from, back.latest).iter();
         let fencing =
             known.find(|known| matches!(known.news_of(node), Some(NodeNews::Fenced { is_done: true, .. })))?;
-        let at = fencing.earliest.unwrap_or(Stamp::from_secs(fencing.at.secs())).max(core.from);
-        let is_logged = self.unlogged.get(node).is_none_or(|times| !times.overlaps(TimeSpan { to: at, ..core }));
-        (downtime.onset == DowntimeOnset::NodeLoss && is_logged).then_some(at)
+        let to = fencing.at.before(SAME_TIME).max(from);
+        let is_logged = self.unlogged.get(node).is_none_or(|times| !times.overlaps(TimeSpan { from, to }));
+        (is_logged && !fencing.is_from_input()).then_some(to)
     }
 
     /// Whether a run without a record is as likely in this time as a downtime.

@@ -42,7 +42,7 @@ static CRATES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
 const ACTION: &[&str] = &[
     "operands", "command", "change", "remark", "record", "edit::apply", "edit::validation", "edit::prepare", "intent", "full_stop", "lease",
     "situation", "dependencies", "stack_state", "expect", "basis", "danger", "headline", "journal", "forecast::settle", "plan", "drbd_quorum",
-    "evidence", "forecast::preview", "forecast::why", "forecast::whatif", "rolling", "options", "names", "draft", "edit::plan",
+    "evidence", "forecast::preview", "forecast::why", "forecast::whatif", "forecast::steps", "rolling", "options", "names", "draft", "edit::plan",
     "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax", "undo_list",
 ];
 

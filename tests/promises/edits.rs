@@ -116,7 +116,12 @@ fn backup_of_release_0_4_opens_whole_and_is_restored_as_by_the_release() {
         let document = roxmltree::Document::parse(xml).unwrap();
         let section = document.descendants().find(|node| node.has_tag_name("configuration")).unwrap();
         let elements = section.descendants().filter(roxmltree::Node::is_element);
-        elements.map(|element| format!("{element:?}")).collect()
+        let describe = |element: roxmltree::Node<'_, '_>| {
+            let attributes: Vec<_> =
+                element.attributes().map(|attribute| (attribute.name(), attribute.value())).collect();
+            format!("{} {attributes:?}", element.tag_name().name())
+        };
+        elements.map(describe).collect()
     };
     assert_eq!(elements(&copy), elements(&backup));
 

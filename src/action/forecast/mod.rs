@@ -13,5 +13,6 @@
 
 pub mod preview;
 pub(crate) mod settle;
+mod steps;
 pub mod whatif;
 pub mod why;

@@ -125,7 +125,7 @@ fn a_service_that_stops_again_at_once_counts_as_down_all_the_time() {
 const LOST: &str = "by = [\"ha-node-2\"]\ndc = \"ha-node-2\"\nupdates = 31\nnodes = { ha-node-1 = \"unclean\" }\n\
                     fencing = [\"reboot ha-node-1 pending from ha-node-2\"]";
 const FENCED: &str = "nodes = { ha-node-1 = \"offline\" }\n\
-                      fencing = [\"reboot ha-node-1 success by ha-node-2 at 1800000005\"]";
+                      fencing = [\"reboot ha-node-1 success by ha-node-2 at 1800000100\"]";
 const STORE_ON_2: &str = "resources = { \"store-clone+/store\" = [\"Stopped\", \"Promoted ha-node-2\"] }";
 const PRIMARY_ON_2: &str = "by = ['ha-node-2']\ndrbd.store = { role = 'Primary' }";
 const SILENT: &str = "by = [\"ha-node-1\"]\nsilent = true";
@@ -150,7 +150,7 @@ fn a_power_cut_counts_from_the_last_report_of_the_node() {
     assert!(advance(&mut stopwatch, &mut world, 1));
     assert_eq!(
         timeline(&stopwatch.over()[0]),
-        "ha-node-1 lost: 0 lost ha-node-1, 5 fenced ha-node-1, 7 promoted store, 9 started web-fs, 9 started web-ip, \
+        "ha-node-1 lost: 0 lost ha-node-1, 6 fenced ha-node-1, 7 promoted store, 9 started web-fs, 9 started web-ip, \
          12 healthy web-ip; down: store 6–9 s, web-fs 8–11 s, web-ip 8–11 s; took 12 s"
     );
     assert!(!stopwatch.over()[0].by_action);

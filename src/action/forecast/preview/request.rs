@@ -1,32 +1,13 @@
 //! What a plan asks of the forecast.
 
-use crate::action::change::PreviewStep;
 use crate::action::forecast::settle::ForecastInputs;
-use crate::action::forecast::whatif::shutdown_steps;
 use crate::action::intent::Intent;
 use crate::action::operands::{DrbdTask, FenceAction, StackTask, Switch};
-use crate::action::plan::{ActionPlan, PreviewRequest};
+use crate::action::plan::ActionPlan;
 use crate::action::situation::Situation;
-use crate::model::{Change, ChangeKind, Item, NodeName, NodeState, Primitive, ReplicaSet, Role};
+use crate::model::{Change, ChangeKind, Item, NodeName, Primitive, ReplicaSet, Role};
 
 impl ActionPlan {
-    /// The steps on a copy of the CIB; `None`: the scheduler does not react to the action.
-    pub(crate) fn forecast_steps(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
-        let plan = PreviewStep::Plan(Vec::new());
-        match (&self.request, &self.intent) {
-            (PreviewRequest::Copy(steps), _) => Some(steps.clone()),
-            (_, Intent::Drbd { resource, task: DrbdTask::Connect, .. } | Intent::Resolve { resource, .. }) => {
-                situation.manager_of(resource).filter(|_| situation.is_fresh()).map(|_| vec![plan])
-            }
-            (_, Intent::Stack(StackTask::Stop(node)))
-                if situation.is_fresh() && situation.state(node).is_some_and(NodeState::is_up) =>
-            {
-                Some(shutdown_steps(situation, node))
-            }
-            _ => None,
-        }
-    }
-
     /// What the plan adds to the inputs of its forecast.
     pub(crate) fn forecast_inputs(&self, situation: Situation<'_>) -> ForecastInputs {
         let connected = match &self.intent {
