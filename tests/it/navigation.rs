@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use hatui::app::actions::Stage;
 use hatui::app::command::{Command, HelpGroup, KEYS, KeyPage};
 use hatui::app::event::{Event, Mouse};
-use hatui::app::{Key, Pane};
+use hatui::app::{App, Key, Pane};
 use hatui::ui::{self, Appearance};
 
 use crate::config_pages::{expect, type_keys};
@@ -110,7 +111,9 @@ async fn each_command_is_reached_from_the_first_screen_by_visible_hints() {
             session.pass(Duration::from_secs(2)).await;
         }
         if page == KeyPage::ActionResult {
-            session.pass(Duration::from_secs(30)).await;
+            let is_over = |app: &App| matches!(stage(app), Some(Stage::Over { .. }));
+            session.until("the verdict", Duration::from_secs(30), is_over).await;
+            session.pass(Duration::from_secs(2)).await;
         }
 
         let mut shown = hints(session);

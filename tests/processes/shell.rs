@@ -171,7 +171,12 @@ fn copy_that_may_be_old_is_not_green() {
         let mut terminal = shell(&format!("hatui --demo {scenario} status --theme 16"));
         terminal.wait_for_exit(40);
         let output = String::from_utf8_lossy(&terminal.bytes()).into_owned();
-        let row = output.lines().find(|line| line.contains("ha-node-2") && line.contains("Secondary")).unwrap();
+        let row = output
+            .lines()
+            .find(|line| {
+                ["ha-node-2", "Secondary", "UpToDate"].iter().all(|word| line.contains(word)) && !line.contains("since")
+            })
+            .unwrap();
         row.split_once("Secondary").unwrap().1.to_owned()
     });
     assert!(in_sync.contains("UpToDate") && split.contains("UpToDate"), "{in_sync:?} {split:?}");
