@@ -99,10 +99,10 @@ fn actions_and_edits_of_release_0_4_are_listed_with_their_undo() {
     let rows = list["changes"].as_array().unwrap().iter().map(|change| {
         // The first words are `hatui --node HOST`.
         let words = change["undo"].as_array().into_iter().flatten().skip(3).filter_map(Value::as_str);
-        let undo = if change["undo"].is_null() { "-".to_owned() } else { Vec::from_iter(words).join(" ") };
+        let undo = if change["undo"].is_null() { "-".to_owned() } else { words.collect::<Vec<_>>().join(" ") };
         format!("{} {} {undo}", change["at"].as_str().unwrap(), change["result"].as_str().unwrap())
     });
-    assert_eq!(Vec::from_iter(rows), Vec::from_iter(released(RELEASE_0_4, "changes.txt").lines()), "{list:#}");
+    assert_eq!(rows.collect::<Vec<_>>(), released(RELEASE_0_4, "changes.txt").lines().collect::<Vec<_>>(), "{list:#}");
     for (index, plan) in json_documents(&released(RELEASE_0_4, "undo-plans.json")).iter().enumerate() {
         assert_same_plan(&answer(&home, RELEASE_0_4, &edits, &format!("plan undo {}", index + 1)), plan);
     }

@@ -24,7 +24,7 @@ use crate::wire::{Argv, Exit, NodeKey, Stamp};
 /// The exit codes of `cibadmin --create` if the id exists already (1.1: errno; 2.0 and later: its own codes).
 const ID_EXISTS_CODES: [u8; 3] = [17, 76, 108];
 
-/// The exit codes of `cibadmin` if its XPath matches nothing (1.1: errno; 2.0 and later: its own code).
+/// The exit codes of `cibadmin` if its `--xpath` matches nothing (1.1: errno; 2.0 and later: its own code).
 const NO_MATCH_CODES: [u8; 2] = [6, 105];
 
 /// The checks of the steps: the verifier of the plan, and the cluster at a moment.

@@ -83,7 +83,7 @@ impl World {
         Some(ToolOutput::text(format!("  Logical volume \"{name}\" created.\n"), 300))
     }
 
-    /// Sets `num_updates`, if the CIB passes the tests of an XPath such as `/cib[@epoch=7][@num_updates<9]`.
+    /// Sets `num_updates`, if the CIB passes the tests of an `--xpath` such as `/cib[@epoch=7][@num_updates<9]`.
     fn set_update_count(&mut self, node: Ix, args: &[&str]) -> Option<ToolOutput> {
         let header = cib::header(self, answers::pacemaker(self, node)?);
         let number = |name: &str| header.get(name)?.parse::<u64>().ok();

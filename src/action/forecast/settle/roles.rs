@@ -7,7 +7,7 @@ use super::transition::{PlacedPrimitive, Transition};
 use super::{FailingTask, ForeseenFailure};
 use crate::action::situation::Situation;
 use crate::model::chain::VolumeChain;
-use crate::model::{DrbdName, DrbdRole, NodeName, Primitive, Role, Simulation, Skeleton};
+use crate::model::{DrbdName, DrbdRole, Item, NodeName, Primitive, Role, Simulation, Skeleton};
 
 const GENERIC_ERROR: u8 = 1;
 const NOT_RUNNING: u8 = 7;
@@ -63,7 +63,7 @@ impl ResumedMonitors<'_> {
 
     fn is_managed_afterwards(&self, instance: &PlacedPrimitive) -> bool {
         let roots = self.simulation.after.iter().flat_map(|after| &after.resources);
-        let mut parts = roots.flat_map(|root| root.primitives()).filter(|part| part.id == instance.resource);
+        let mut parts = roots.flat_map(Item::primitives).filter(|part| part.id == instance.resource);
         parts.any(|part| part.on.contains(&instance.node) && part.managed != Some(false))
     }
 
