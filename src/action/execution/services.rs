@@ -60,6 +60,10 @@ impl PreviewedServices {
         for device in situation.primitives().filter(|part| part.is_fence_device()) {
             placements.remove(&device.id);
         }
+        // The connection to a Remote node has the name of that node, and ends with it.
+        if let Some(victim) = plan.intent.victim().filter(|victim| !situation.is_member(victim)) {
+            placements.remove(&ResourceId::new(victim));
+        }
         let instances = Instances::of(situation);
         let mut promised = Vec::new();
         for (id, mut on) in placements {
