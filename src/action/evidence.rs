@@ -90,9 +90,11 @@ pub(super) fn has_run_since(situation: Situation<'_>, id: &ResourceId, nodes: &B
 
 /// Whether the history has no start and no stop of a service on these nodes, as after a refresh. Then only a probe shows its state.
 pub(super) fn is_erased(situation: Situation<'_>, id: &ResourceId, nodes: &BTreeSet<NodeName>) -> bool {
-    let is_busy =
-        |part: &Primitive| part.id.without_instance() == id.as_str() && (part.role.is_moving() || part.has_failed());
-    situation.status().is_some_and(|status| !status.operations.is_empty() && !status.primitives().any(is_busy))
+    let own: Vec<_> = situation.primitives().filter(|part| part.id.without_instance() == id.as_str()).collect();
+    // The containers of a bundle have their history under other names.
+    !own.is_empty()
+        && !own.iter().any(|part| part.role.is_moving() || part.has_failed())
+        && situation.status().is_some_and(|status| !status.operations.is_empty())
         && !operations_of(situation, id).any(|operation| nodes.contains(&operation.node))
 }
 

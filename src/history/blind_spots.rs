@@ -10,7 +10,7 @@ use super::downtime::{DowntimeOnset, Interruption, MissingRecord, NEVER, Service
 use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, PlannedVerb, SchedulingNews, end_of_second};
 use super::story::IncidentKind;
 use super::time_set::TimeSet;
-use super::timeline::{REACTION, SAME_TIME, Timeline};
+use super::timeline::{REACTION, Timeline};
 use super::uptime::silence_before;
 use super::{Incident, Records, presence};
 use crate::model::outage::downtime::TimeRange;
@@ -128,7 +128,7 @@ impl<'a> BlindSpots<'a> {
         let mut known = self.timeline.between(from, back.latest).iter();
         let fencing =
             known.find(|known| matches!(known.news_of(node), Some(NodeNews::Fenced { is_done: true, .. })))?;
-        let to = fencing.at.before(SAME_TIME).max(from);
+        let to = Stamp::from_secs(fencing.at.secs()).max(from);
         let is_logged = self.unlogged.get(node).is_none_or(|times| !times.overlaps(TimeSpan { from, to }));
         (is_logged && !fencing.is_from_input()).then_some(to)
     }

@@ -210,7 +210,7 @@ fn service_that_a_cut_off_node_stops_is_down_from_that_stop() {
     let history = cut_off("00:10 a pacemaker-controld[2]:  notice: Result of stop operation for db on a: ok");
     let downtime = &history.incidents[0].downtimes[0];
     assert!((19..=21).contains(&downtime.likeliest().unwrap().as_secs()), "{}", downtime.summary());
-    assert!(downtime.least().as_secs() >= 17, "nothing starts before the fencing: {}", downtime.summary());
+    assert!(downtime.least().as_secs() >= 16, "nothing starts before the fencing: {}", downtime.summary());
 }
 
 #[test]

@@ -183,6 +183,7 @@ fn stop_for_lack_of_quorum_keeps_its_time_when_the_lost_node_returns() {
 fn clone_is_down_while_no_instance_runs() {
     let mut story = Story::of("plans: a plain clone");
     story.play("resources = { 'dlm-clone*/dlm' = ['Started ha-node-1', 'Stopped', 'Stopped'] }", 2);
+    story.report("dlm", Task::Stop, "ha-node-1", 0);
     story.play("resources = { 'dlm-clone*/dlm' = ['Stopped', 'Stopped', 'Stopped'] }", 3);
     assert_eq!(story.world.situation().services_down().unwrap(), [ResourceId::new("dlm-clone")]);
     story.play("resources = { 'dlm-clone*/dlm' = ['Stopped', 'Started ha-node-2', 'Stopped'] }", 1);

@@ -121,8 +121,8 @@ impl Preview {
             }
         };
         let texts: Vec<String> = services.iter().map(text).collect();
-        let helps = services.iter().find_map(|root| self.interleave_advice(root, situation));
-        (!texts.is_empty()).then(|| Detail { helps, ..Detail::new(SummaryLevel::Interruption, list(&texts)) })
+        let fix = services.iter().find_map(|root| self.interleave_advice(root, situation));
+        (!texts.is_empty()).then(|| Detail { helps: fix, ..Detail::new(SummaryLevel::Interruption, list(&texts)) })
     }
 
     fn interrupted_services<'a>(&self, plan: &ActionPlan, situation: Situation<'a>) -> Vec<&'a Item> {
