@@ -126,25 +126,31 @@ fn process_list_is_short_and_names_feed_and_user() {
     });
 }
 
+/// The two shells, the daemon of `crm_mon`, and its `awk`.
+const LASTING_PROCESSES: usize = 4;
+
+/// Awaited: a list of `/proc` lacks a process that is just starting, and has the tool that runs at the moment.
+fn lasting_processes(node: &Node) -> Vec<(u32, String)> {
+    let mut found = Vec::new();
+    until("the lasting processes alone", || {
+        found = node.processes();
+        let has = |word| found.iter().any(|(_, line)| line.contains(word));
+        found.len() == LASTING_PROCESSES && has("awk -W") && has("crm_mon -d")
+    });
+    found.sort_unstable();
+    found
+}
+
 #[test]
 fn disconnect_after_killing_any_process_leaves_nothing() {
     under_each_shell(|node| {
-        let processes = |node: &Node| {
-            let mut found = node.processes();
-            found.sort_unstable();
-            found
-        };
-        let first = start_busy_watcher(node, "pacemaker");
-        let count = processes(node).len();
-        assert!(count >= 4, "{:?}", processes(node));
-        drop(first);
         // Each thread kills a different process of its watcher, in the order of their pids.
         std::thread::scope(|scope| {
-            for victim in 0..count {
+            for victim in 0..LASTING_PROCESSES {
                 scope.spawn(move || {
                     let node = node.with_same_shell();
                     let mut watcher = start_busy_watcher(&node, "pacemaker");
-                    let Some((pid, line)) = processes(&node).get(victim).cloned() else { return };
+                    let (pid, line) = lasting_processes(&node).swap_remove(victim);
                     kill(pid, "KILL");
                     watcher.close_stdin();
                     watcher.assert_nothing_left(&format!("SIGKILL of {line:?}"));
