@@ -29,7 +29,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--seeds", type=int, default=os.environ.get("HATUI_SEEDS", str(len(POLICIES))))
     parser.add_argument("--every", type=int, default=1, metavar="N", help="take only each Nth file")
     parser.add_argument("--out", type=Path, help="a folder for the CIB and the preview of each difference")
-    return parser.parse_args()
+    return parser.parse_intermixed_args()
 
 
 def cibs(arguments: argparse.Namespace) -> Iterator[tuple[str, Cib]]:
@@ -50,7 +50,10 @@ def compare(case: Case, plan: dict[str, Any]) -> tuple[str, str]:
         if plan.get("state") == "ready" and not plan["commands"]:
             return "nothing to do", ""
         return DIFFERS, f"no forecast: {plan.get('error') or plan.get('headline')}"
-    said = Outcome(frozenset(forecast["interrupted"]), frozenset(forecast["fenced"]) - case.expected.implied)
+    interrupted = frozenset(forecast["interrupted"])
+    if interrupted - case.expected.disks:
+        interrupted |= case.expected.disks
+    said = Outcome(interrupted, frozenset(forecast["fenced"]) - case.expected.implied)
     if (said.interrupted, said.fenced) == (case.expected.interrupted, case.expected.fenced):
         return AGREES, str(said)
     # The judge knows no agents, so hatui may announce more where it foresees their reactions.

@@ -5,7 +5,7 @@ from random import Random
 from typing import NamedTuple
 
 from .cib import Cib
-from .judge import Outcome, is_set, judge, nodes_that_are_up, services
+from .judge import Graph, Outcome, is_set, judge, nodes_that_are_up, services
 
 
 class Case(NamedTuple):
@@ -21,7 +21,12 @@ class Cases:
 
     def __init__(self, cib: Cib, random: Random) -> None:
         self.cib, self.random = cib, random
-        self.status = cib.plan().status
+        plan = cib.plan()
+        self.status = plan.status
+        # A lost ticket can doom a node. Only `crm_mon` shows it as unclean then.
+        for node in self.status.findall("nodes/node"):
+            if node.attrib["name"] in Graph(plan.graph).fencings:
+                node.set("unclean", "true")
         self.members = [node.attrib["name"] for node in self.status.findall("nodes/node[@type='member']")]
         up = [node for node in nodes_that_are_up(self.status) if node.get("type") == "member"]
         self.ids = {node.attrib["name"]: node.attrib["id"] for node in up}
@@ -90,7 +95,7 @@ class Cases:
         plan = cib.after_transition().without_location("judge-move").plan()
         second = judge(plan.status, plan, set())
         interrupted = first.interrupted | second.interrupted & {service.id for service in self.services}
-        both = Outcome(interrupted, first.fenced | second.fenced, first.implied | second.implied)
+        both = Outcome(interrupted, first.fenced | second.fenced, first.implied | second.implied, first.disks | second.disks)
         return Case(self.cib, ["resource", "move", service.id, node], both)
 
     def stop(self) -> Case | None:

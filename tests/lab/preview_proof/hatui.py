@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from .cases import Case
+from .cib import Cib
 
 # hatui sets its own PATH for the tools. Without the network, a daemon of this host cannot be reached.
 MOUNTS = 'for tool in corosync-*; do mount --bind "$tool" "/usr/sbin/$tool"; done; mount -t tmpfs none /etc/corosync; exec "$@"'
@@ -47,6 +48,12 @@ def link_status(up: list[str], ids: dict[str, str]) -> str:
     return f"Local node ID {ids[up[0]]}, transport knet\nLINK ID 0 udp\n\taddr\t= 127.0.0.1\n\tstatus:\n{rows}"
 
 
+def corosync_ids(cib: Cib) -> dict[str, str]:
+    """Old CIBs have names or UUIDs as the ids of their nodes."""
+    nodes = enumerate(cib.root.findall("configuration/nodes/node"), start=1001)
+    return {node.attrib["uname"]: node.attrib["id"] if node.attrib["id"].isdigit() else str(spare) for spare, node in nodes}
+
+
 def preview(hatui: Path, case: Case) -> dict[str, Any]:
     """The JSON of `hatui plan`.
 
@@ -61,7 +68,7 @@ def preview(hatui: Path, case: Case) -> dict[str, Any]:
         argv = [str(hatui), "plan", "--json", "--wait", "120", *case.action]
         if case.voters:
             members, up = case.voters
-            ids = {node.attrib["uname"]: node.attrib["id"] for node in case.cib.root.findall("configuration/nodes/node")}
+            ids = corosync_ids(case.cib)
             outputs = {"quorumtool": quorum_status(members, up, ids), "cfgtool": link_status(up, ids), "cmapctl": ""}
             for tool, output in outputs.items():
                 (home / f"corosync-{tool}").write_text(f"#!/bin/sh\nprintf %s {shlex.quote(output)}\n")

@@ -11,12 +11,16 @@ without such an instance.
 | bundle | the resource of a replica, or else its container; only a promoted one, if the bundle has any |
 """
 
+import re
 import xml.etree.ElementTree as ET
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from .cib import Plan
+
+# Fence devices, and the agents that measure their node.
+NO_SERVICE = re.compile(r"^stonith:|^ocf::?pacemaker:(ping|pingd|SysInfo|Health.*)$")
 
 
 class Part(NamedTuple):
@@ -34,6 +38,7 @@ class Service(NamedTuple):
     primitives: frozenset[str]
     """Those that a new instance must start or promote."""
     instances: list[list[Part]]
+    is_disk: bool
 
 
 class Outcome(NamedTuple):
@@ -41,6 +46,8 @@ class Outcome(NamedTuple):
     fenced: frozenset[str]
     implied: frozenset[str] = frozenset()
     """The guest nodes that go down with a fenced host. They need not be named."""
+    disks: frozenset[str] = frozenset()
+    """The interrupted clones of DRBD. A service on top of them can stand for them."""
 
     def __str__(self) -> str:
         return f"interrupted {sorted(self.interrupted)}, fenced {sorted(self.fenced)}"
@@ -78,7 +85,7 @@ def services(status: ET.Element) -> Iterator[Service]:
     up = {node.attrib["name"] for node in nodes_that_are_up(status)}
     for root in status.findall("resources/*"):
         primitives = list(root.iter("resource"))
-        if all(part.get("resource_agent", "").startswith("stonith:") for part in primitives):
+        if all(NO_SERVICE.search(part.get("resource_agent", "")) for part in primitives):
             continue
         roles = {part.get("role") for part in primitives}
         is_promoted = is_set(root, "multi_state") or bool(roles & {"Promoted", "Unpromoted"})
@@ -94,7 +101,8 @@ def services(status: ET.Element) -> Iterator[Service]:
             ]
             instances += [parts] if parts else []
         names = frozenset(base_name(part.attrib["id"]) for members in candidates(root) for part in members)
-        yield Service(root.attrib["id"], root.tag, is_promoted, names, instances)
+        is_disk = all(part.get("resource_agent", "").endswith(":drbd") for part in primitives)
+        yield Service(root.attrib["id"], root.tag, is_promoted, names, instances, is_disk)
 
 
 class Graph:
@@ -150,7 +158,8 @@ def judge(status: ET.Element, plan: Plan, victims: set[str]) -> Outcome:
     """What a plan does to the services that serve in this status. The victims lose their power before it begins."""
     graph = Graph(plan.graph)
     lost = victims | guests(status, victims)
-    interrupted = [service.id for service in services(status) if service.instances and graph.interrupts(service, lost)]
+    interrupted = [service for service in services(status) if service.instances and graph.interrupts(service, lost)]
+    disks = frozenset(service.id for service in interrupted if service.is_disk)
     fenced = victims | set(graph.fencings)
     implied = guests(status, fenced)
-    return Outcome(frozenset(interrupted), frozenset(fenced - implied), frozenset(implied))
+    return Outcome(frozenset(service.id for service in interrupted), frozenset(fenced - implied), frozenset(implied), disks)
