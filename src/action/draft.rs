@@ -59,6 +59,8 @@ pub(super) struct PlanDraft<'a> {
     pub(super) on_copy: Vec<PreviewStep>,
     pub(super) request: PreviewRequest,
     pub(super) excluded_nodes: Vec<NodeName>,
+    /// Why some operands need no step.
+    skipped: Vec<String>,
 }
 
 impl<'a> PlanDraft<'a> {
@@ -78,6 +80,7 @@ impl<'a> PlanDraft<'a> {
             on_copy: Vec::new(),
             request: PreviewRequest::Copy(Vec::new()),
             excluded_nodes: Vec::new(),
+            skipped: Vec::new(),
         }
     }
 
@@ -119,6 +122,11 @@ impl<'a> PlanDraft<'a> {
     /// Refuses an action without effect: its target state is already reached.
     pub(super) fn refuse_needless(&mut self, message: &str) {
         self.remarks.push(Remark::needless(message));
+    }
+
+    /// Leaves out an operand that is in its target state. The action is needless only if all are.
+    pub(super) fn skip_operand(&mut self, why: String) {
+        self.skipped.push(why);
     }
 
     /// Refuses an action on a node that does not exist.
@@ -259,6 +267,10 @@ impl<'a> PlanDraft<'a> {
 
     /// The finished plan, or all reasons to refuse it.
     pub(super) fn finish(mut self, undo: Undo) -> Result<ActionPlan, Refusal> {
+        for why in core::mem::take(&mut self.skipped) {
+            if self.steps.is_empty() { self.refuse_needless(&why) } else { self.note(why) }
+        }
+
         let title = self.intent.title();
         let excluded: Vec<&NodeName> = self.excluded_nodes.iter().collect();
         let of_drbd = || {

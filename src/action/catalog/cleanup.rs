@@ -104,7 +104,10 @@ pub(super) fn cleanup(mut draft: PlanDraft<'_>, targets: &[ActionTarget]) -> Res
         add_target(&mut draft, target)?;
         let expect = Expect::NoFailures(target.clone());
         match expect.holds(situation) {
-            ExpectResult::Yes => draft.refuse_needless(&format!("{target} has no failures")),
+            ExpectResult::Yes => {
+                draft.skip_operand(format!("{target} has no failures"));
+                continue;
+            }
             ExpectResult::Unknown(why) => draft.refuse(why, "wait until a node reports"),
             ExpectResult::No(_) => {}
         }

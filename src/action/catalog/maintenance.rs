@@ -15,7 +15,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switc
         draft.refuse("no target given", "give a node, a resource or the cluster");
     }
     draft.name = targets.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
-    let mut until = Vec::new();
+    let (mut until, mut switched) = (Vec::new(), Vec::new());
     for target in targets {
         let (expect, description, change) = match target {
             ActionTarget::Cluster => {
@@ -55,8 +55,10 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switc
             }
         };
         if expect.holds(situation) == super::super::expect::ExpectResult::Yes {
-            draft.refuse_needless(&format!("{target} {} in maintenance", if enable { "is already" } else { "is not" }));
+            draft.skip_operand(format!("{target} {} in maintenance", if enable { "is already" } else { "is not" }));
+            continue;
         }
+        switched.push(target.clone());
         until.push(expect.clone());
         draft.expected.push(expect.clone());
         draft.change(description, change, vec![expect]);
@@ -78,7 +80,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switc
     );
     draft.request = draft.preview_request();
     let opposite = if enable { Switch::Off } else { Switch::On };
-    let undo = Undo::By(Intent::Maintenance(targets.to_vec(), opposite));
+    let undo = Undo::By(Intent::Maintenance(switched, opposite));
     draft.finish(undo)
 }
 

@@ -29,24 +29,24 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
     if enable && options.and_then(|options| options.maintenance_mode) == Some(true) {
         draft.warn("the cluster is in maintenance mode: nothing moves until it ends");
     }
+    let mut switched = Vec::new();
     for node in nodes {
-        let members = situation.status().into_iter().flat_map(|status| &status.members);
-        let Some(member) = members.into_iter().find(|member| member.name == *node) else {
+        let Some(member) = situation.member(node) else {
             draft.no_such_node(node);
             continue;
         };
         let state = member.state();
-        match (enable, member.standby == Some(true)) {
-            (true, true) => draft.refuse_needless(&format!("{node} is already in standby")),
-            (false, _) if member.standby_on_fail == Some(true) => draft.refuse(
-                format!("{node} is in standby after a failure (on-fail=standby)"),
-                Fix::cleanup_node(node).after_repair(),
-            ),
-            (false, false) => draft.refuse_needless(&format!("{node} is not in standby")),
-            (true, false) if !state.is_up() => {
-                draft.warn(format!("{node} is {}: standby applies when it is back", state.word()));
-            }
-            _ => {}
+        if !enable && member.standby_on_fail == Some(true) {
+            let message = format!("{node} is in standby after a failure (on-fail=standby)");
+            draft.refuse(message, Fix::cleanup_node(node).after_repair());
+        } else if enable == (member.standby == Some(true)) {
+            draft.skip_operand(format!("{node} is {} in standby", if enable { "already" } else { "not" }));
+            continue;
+        }
+
+        switched.push(node.clone());
+        if enable && !state.is_up() {
+            draft.warn(format!("{node} is {}: standby applies when it is back", state.word()));
         }
         if enable && state == NodeState::Maintenance {
             draft.warn(format!("{node} is in maintenance: its resources stay until it ends"));
@@ -56,6 +56,7 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
             warn_of_staying_resources(&mut draft, node);
         }
     }
+    let nodes = switched.as_slice();
     if enable {
         warn_of_last_copies(&mut draft, nodes);
         for node in situation.unclean() {
@@ -98,7 +99,7 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
     );
     draft.request = draft.preview_request();
     let opposite = if enable { Switch::Off } else { Switch::On };
-    draft.finish(Undo::By(Intent::Standby(nodes.to_vec(), opposite)))
+    draft.finish(Undo::By(Intent::Standby(switched, opposite)))
 }
 
 /// Warns about DRBD resources without an UpToDate copy outside these nodes. Each node alone may be harmless.
