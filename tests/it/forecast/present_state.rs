@@ -94,6 +94,14 @@ async fn removal_of_the_fence_constraint_is_a_loss_of_data() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn edit_that_restores_the_fence_constraint_does_not_call_it_left_over() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    let rule = format!("constraint-id={FENCE_CONSTRAINT} role=Promoted score=-INFINITY '#uname' ne ha-node-1");
+    let preview = pair.preview(&format!("constraint location store-clone rule {rule}")).await;
+    assert!(preview.contains("interrupts nothing") && !preview.contains("left over"), "{preview}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn stop_of_a_resource_interrupts_the_one_with_the_same_address() {
     let twin = r#"<primitive id="twin-ip" class="ocf" provider="heartbeat" type="IPaddr2">
         <instance_attributes id="twin"><nvpair id="twin-address" name="ip" value="10.10.0.100"/></instance_attributes>

@@ -27,7 +27,7 @@ fn ban(location: &Location, copies: &[CopySetup]) -> Option<Problem> {
     let mut with_disk = copies.iter().filter(|copy| copy.disk.is_some());
     let left_by = location.left_by_move();
     if left_by == Some(LeftoverKind::DrbdHandler) {
-        let is_in_sync = with_disk.all(|copy| copy.readiness == CopyReadiness::Current);
+        let is_in_sync = !copies.is_empty() && with_disk.all(|copy| copy.readiness == CopyReadiness::Current);
         return Some(left_over_constraint(location, LeftoverKind::DrbdHandler, is_in_sync));
     }
     let node = location.node.as_ref()?;
