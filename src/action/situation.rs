@@ -362,8 +362,7 @@ impl<'a> Situation<'a> {
 
     /// The primitive that manages a DRBD resource. If the assignment is unknown, any DRBD primitive.
     pub(super) fn manager_of(&self, name: &DrbdName) -> Option<&'a ResourceId> {
-        let agents = self.cluster.volume_agents();
-        let agent = agents.possible_agent_of(name)?;
+        let agent = self.cluster.volume_agents().possible_agent_of(name)?;
         self.primitives().map(|primitive| &primitive.id).find(|id| *id == agent)
     }
 
@@ -378,8 +377,7 @@ impl<'a> Situation<'a> {
 
     /// The DRBD resource of a primitive; `None`: unknown.
     pub fn replica_of(&self, primitive: &Primitive) -> Option<&'a ReplicaSet> {
-        let agents = is_drbd(primitive).then(|| self.cluster.volume_agents())?;
-        self.replica(agents.volume_of(&primitive.id)?)
+        self.replica(self.cluster.volume_agents().volume_of(&primitive.id)?)
     }
 
     /// A DRBD resource by its name.

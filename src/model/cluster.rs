@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use super::cib::CibStore;
 use super::cluster_state::host_names;
+use super::drbd::agents::VolumeAgents;
 use super::drbd::replication_history::ReplicationHistory;
 use super::drbd::traffic::Meters;
 use super::event_log::history;
@@ -58,6 +59,7 @@ pub struct Cluster {
     since: BTreeMap<FindingKey, Stamp>,
     due: Vec<Stamp>,
     state: ClusterState,
+    volume_agents: VolumeAgents,
     progress: ReplicationHistory,
     meters: Meters,
     /// When the first Pacemaker status arrived.
@@ -119,6 +121,10 @@ impl Cluster {
     /// The combined cluster state, as of the last [`refresh`](Self::refresh).
     pub fn state(&self) -> &ClusterState {
         &self.state
+    }
+
+    pub(crate) fn volume_agents(&self) -> &VolumeAgents {
+        &self.volume_agents
     }
 
     /// What is known about the next failover.
@@ -365,6 +371,7 @@ impl Cluster {
         }
         let has_new_facts = self.collect_facts();
         self.state = ClusterState::of(&self.views, self.state.source.as_ref().map(|(key, _)| key), now);
+        self.volume_agents = self.find_volume_agents();
         self.planned_stop = PlannedStop::of(self, now);
         self.progress.update(&mut self.state.replicas, now);
         self.meters.read(&self.views, now);

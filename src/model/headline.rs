@@ -4,8 +4,8 @@ use core::fmt;
 
 use super::units::{count, list};
 use super::{
-    Cluster, Failovers, Feed, FenceStatus, FindingGroup, Item, NodeName, Primitive, Problem, ResourceId, Rule,
-    Severity, Text, Verdict,
+    Cluster, Failovers, Feed, FindingGroup, Item, NodeName, Primitive, Problem, ResourceId, Rule, Severity, Text,
+    Verdict,
 };
 use crate::model::values::phrases::NOT_CHECKED;
 use crate::wire::Stamp;
@@ -177,7 +177,7 @@ fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
     };
     let running = status.primitives().filter(|primitive| !primitive.on.is_empty()).count();
     let (nodes, resources) = (count(status.members.len(), "node"), count(running, "resource"));
-    let fenced = status.fencing.iter().flatten().filter(|event| event.status == FenceStatus::Success).count();
+    let fenced = status.fencing.iter().flatten().filter(|event| event.has_fenced()).count();
     let history = if fenced > 0 { format!(", {}", count(fenced, "earlier fencing")) } else { String::new() };
     Text::from(format!("{nodes}, {resources} running{history}"))
 }

@@ -5,7 +5,7 @@ use crate::app::App;
 use crate::app::clock::moment;
 use crate::app::queries::fencing::CheckFailure;
 use crate::model::units::list;
-use crate::model::{FenceDevice, FenceSetup, FenceStatus, Fenceability, NodeName, PacemakerStatus, argv, fix};
+use crate::model::{FenceDevice, FenceSetup, Fenceability, NodeName, PacemakerStatus, argv, fix};
 use crate::wire::Stamp;
 
 /// The page of the fencing board.
@@ -133,8 +133,7 @@ impl<'a> FencingBoard<'a> {
 
     fn history(&mut self, target: &NodeName) {
         let mut events = self.status.fencing.iter().flatten();
-        let last = events
-            .find(|event| event.target == *target && event.status == FenceStatus::Success && event.action != "on");
+        let last = events.find(|event| event.target == *target && event.has_fenced());
         let line = match last {
             _ if self.status.fencing.is_none() => Line::of(Tone::Warn, "unknown"),
             None => Line::of(Tone::Dim, "none in the fence history"),

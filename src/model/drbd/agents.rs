@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::{Cluster, DrbdName, Primitive, ResourceId, Role};
 
 /// Each agent with its DRBD resource; `None`: unknown.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct VolumeAgents(BTreeMap<ResourceId, Option<DrbdName>>);
 
 impl VolumeAgents {
@@ -24,7 +24,7 @@ impl VolumeAgents {
 }
 
 impl Cluster {
-    pub(crate) fn volume_agents(&self) -> VolumeAgents {
+    pub(in crate::model) fn find_volume_agents(&self) -> VolumeAgents {
         let configured = self.readiness().rules().into_iter().flat_map(|rules| &rules.drbd_resources);
         let mut table: BTreeMap<_, _> = configured.map(|(id, name)| (id.clone(), Some(name.clone()))).collect();
         let all = self.state().status.iter().flat_map(|status| status.primitives());

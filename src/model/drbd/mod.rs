@@ -1,6 +1,6 @@
 //! What DRBD reports: copies, connections, resyncs and generations.
 
-mod agents;
+pub(super) mod agents;
 pub mod generations;
 pub(crate) mod openers;
 pub(super) mod options;

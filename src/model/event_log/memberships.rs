@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::{FenceStatus, NodeName, NodeRow, PacemakerStatus};
+use crate::model::{NodeName, NodeRow, PacemakerStatus};
 use crate::wire::Stamp;
 
 /// How far the times of one fencing can differ, in seconds: each node notes its own, by its own clock.
@@ -37,7 +37,7 @@ impl Memberships {
         let mut targets = BTreeSet::new();
         let mut known = Vec::new();
         for event in status.fencing.iter().flatten().filter(|event| targets.insert(&event.target)) {
-            let Some(end) = event.completed_epoch.filter(|_| event.status == FenceStatus::Success) else { continue };
+            let Some(end) = event.completed_epoch.filter(|_| event.has_fenced()) else { continue };
             if self.fencings.get(&event.target).is_some_and(|last| end <= last.saturating_add(FENCING_TIME_ERROR_S)) {
                 known.push(event.target.clone());
             } else {

@@ -7,7 +7,7 @@ use super::instances::{bundle_stopped, clone_stopped};
 use super::needs::waits_for;
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
-    Failure, FenceStatus, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
+    Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
     RestrictionOrigin, Role, Rule, Task, Topic, argv, fix,
 };
 
@@ -174,7 +174,7 @@ fn since_last_stop(context: &RuleContext<'_>, finding: Problem, item: &Item) -> 
         Some(last) if !matches!(last.task, Task::Stop | Task::Demote) => return finding,
         last => last.map(|stop| cluster.by_clock_of(&stop.node, stop.began_epoch)),
     };
-    let fencings = status.fencing.iter().flatten().filter(|event| event.status == FenceStatus::Success);
+    let fencings = status.fencing.iter().flatten().filter(|event| event.has_fenced());
     match fencings.filter_map(|event| cluster.time_of_fencing(event)).chain(stop).max() {
         Some(since) if stop.is_some() || !gone.is_empty() => finding.since(since),
         _ => finding,

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use crate::model::{Cluster, Feed, FenceStatus, Freshness, NodeName, NodeRow, PacemakerStatus, QuorumStatus, Stamped};
+use crate::model::{Cluster, Feed, Freshness, NodeName, NodeRow, PacemakerStatus, QuorumStatus, Stamped};
 use crate::wire::Stamp;
 
 /// For so long after a fencing, Corosync may still list the fenced node.
@@ -61,8 +61,8 @@ impl Cluster {
     fn is_just_fenced(&self, row: &NodeRow, now: Stamp) -> bool {
         let Some(report) = self.last_report(&row.name) else { return false };
         let events = self.state().status.iter().flat_map(|status| status.fencing.iter().flatten());
-        let own = events.filter(|event| event.target == row.name && event.status == FenceStatus::Success);
-        let mut ends = own.filter(|event| event.action != "on").filter_map(|event| self.time_of_fencing(event));
+        let own = events.filter(|event| event.target == row.name && event.has_fenced());
+        let mut ends = own.filter_map(|event| self.time_of_fencing(event));
         let listed = self.membership(now).filter(|_| self.is_listed(&row.name, now));
         let has_rejoined = |end: Stamp| listed.is_some_and(|quorum| quorum.since > end + SECOND);
         ends.any(|end| report < end + SECOND && now.since(end) < MEMBERSHIP_DELAY && !has_rejoined(end))

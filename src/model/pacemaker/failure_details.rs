@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::model::equipment::UmbrellaUnit;
-use crate::model::{Cluster, DrbdName, Failure, FenceEvent, FenceStatus, NodeName, ResourceId, Text};
+use crate::model::{Cluster, DrbdName, Failure, FenceEvent, NodeName, ResourceId, Text};
 use crate::wire::Stamp;
 
 #[derive(Debug, Clone, Default)]
@@ -91,7 +91,7 @@ impl Cluster {
         let newest =
             status.fencing.as_ref()?.iter().find(|event| event.target == *node && !status.is_overtaken(event))?;
         let was_back = self.time_of_fencing(newest).is_some_and(|at| self.was_member_after(node, at));
-        (newest.status == FenceStatus::Success && newest.action != "on" && !was_back).then_some(newest)
+        (newest.has_fenced() && !was_back).then_some(newest)
     }
 
     pub(crate) fn time_of_fencing(&self, event: &FenceEvent) -> Option<Stamp> {

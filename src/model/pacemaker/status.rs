@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
+use crate::model::findings::UNFENCE;
 use crate::model::values::state_macros::{named_states, states};
 use crate::model::{Count, Item, Member, NodeName, Primitive, ResourceId, Text};
 
@@ -88,7 +89,7 @@ impl PacemakerStatus {
         }
 
         let of_target = self.fencing.iter().flatten().filter(|event| event.target == attempt.target);
-        let mut successes = of_target.filter(|event| event.status == FenceStatus::Success && event.action != "on");
+        let mut successes = of_target.filter(|event| event.has_fenced());
         successes.any(|success| match (success.completed_epoch, attempt.completed_epoch) {
             (Some(done), Some(ended)) => ended.saturating_sub(done) <= LONGEST_FENCING_S,
             _ => attempt.status == FenceStatus::Pending,
@@ -342,6 +343,11 @@ pub struct FenceEvent {
 }
 
 impl FenceEvent {
+    /// Whether it has cut its node off. Unfencing, the action `on`, is in the same history.
+    pub(crate) fn has_fenced(&self) -> bool {
+        self.status == FenceStatus::Success && self.action != UNFENCE
+    }
+
     /// Action and status: `reboot done by ha-node-2`.
     pub(crate) fn description(&self) -> Text {
         Text::from(format!("{} {}", self.action, self.outcome()))

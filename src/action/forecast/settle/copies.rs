@@ -9,7 +9,7 @@ use super::{OldCopy, WaitingCopy};
 use crate::action::situation::Situation;
 use crate::model::drbd::stranded::is_fenced_by_drbd;
 use crate::model::outage::stored::{DrbdFile, StoredCopy, StoredState};
-use crate::model::{DrbdName, FenceStatus, NodeName, Relation, ReplicaSet, ResourceId, Task, VolumeCopy};
+use crate::model::{DrbdName, NodeName, Relation, ReplicaSet, ResourceId, Task, VolumeCopy};
 
 /// The agent's default for `adjust_master_score`.
 const DEFAULT_SCORES: &str = "0 10 1000 10000";
@@ -149,10 +149,7 @@ impl<'a> Copies<'a> {
     fn has_started_after_loss(&self, node: &NodeName, other: &NodeName) -> bool {
         let Some(status) = self.situation.status() else { return false };
         let fencings = status.fencing.iter().flatten().filter(|event| event.target == *other);
-        let fenced = fencings
-            .filter(|event| event.status == FenceStatus::Success)
-            .filter_map(|event| event.completed_epoch)
-            .max();
+        let fenced = fencings.filter(|event| event.has_fenced()).filter_map(|event| event.completed_epoch).max();
 
         let own = status.operations.iter().filter(|done| done.resource == *self.primitive && done.node == *node);
         let last = own.max_by_key(|done| done.began_epoch).filter(|last| last.task == Task::Start);
