@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::situation::Situation;
 use crate::model::outage::downtime::TimeRange;
-use crate::model::{CompletedOperation, DrbdRole, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task};
+use crate::model::{CompletedOperation, DrbdRole, Failure, Freshness, NodeName, Primitive, ResourceId, Task};
 use crate::wire::Stamp;
 
 /// The longest interval between two reports of a node: that of the heartbeats.
@@ -44,8 +44,28 @@ fn begin_of(operation: &CompletedOperation, situation: Situation<'_>) -> Stamp {
     situation.cluster.by_clock_of(&operation.node, operation.began_epoch)
 }
 
+/// The time between the last successful monitor and the failed one: its interval, and its own duration.
+pub(super) fn detection_window(failure: &Failure) -> Duration {
+    match failure.interval_ms {
+        None | Some(0) => Duration::ZERO,
+        Some(interval) => Duration::from_millis(interval.saturating_add(failure.exec_ms.unwrap_or_default())),
+    }
+}
+
+/// The time in which the monitor of its connection has noticed the loss of a Remote node.
+fn remote_window(situation: Situation<'_>, node: &NodeName) -> Option<Duration> {
+    let of_connection =
+        situation.status()?.failures.iter().filter(|failure| failure.resource.as_str() == node.as_str());
+    of_connection.map(detection_window).filter(|window| !window.is_zero() && !situation.is_member(node)).max()
+}
+
 /// When the resources on lost nodes went down: after the last report. The status at `at` was the first to show the loss.
 pub(super) fn loss_time(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at: Stamp) -> TimeRange {
+    let windows: Option<Vec<_>> = nodes.iter().map(|node| remote_window(situation, node)).collect();
+    if let Some(window) = windows.into_iter().flatten().max() {
+        return TimeRange::between(at.before(window), at);
+    }
+
     let cluster = situation.cluster;
     let token = cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max();
     let noticed = nodes.iter().filter_map(|node| cluster.unlisted_since(node, situation.now)).fold(at, Stamp::min);
@@ -155,13 +175,18 @@ pub(super) fn outage_in_gap(
     let stopped = last(&[Task::Stop, Task::Demote], before).map(|(began, _)| TimeRange::between(began, began + SECOND));
     let fenced = || {
         let matching = status.fencing.iter().flatten().filter(|event| before.contains(&event.target));
-        let done = matching
-            .filter(|event| event.status == FenceStatus::Success)
-            .filter_map(|event| situation.cluster.time_of_fencing(event));
+        let done =
+            matching.filter(|event| event.has_fenced()).filter_map(|event| situation.cluster.time_of_fencing(event));
         done.filter(|done| *done >= gap_start).min().map(|done| TimeRange::between(gap_start, done + SECOND))
     };
     let from = stopped.or_else(fenced).unwrap_or_else(|| TimeRange::between(gap_start, recovery.latest));
     Some((from, recovery))
+}
+
+/// Whether this is an agent of DRBD whose volume is Primary somewhere.
+pub(super) fn is_primary(situation: Situation<'_>, id: &ResourceId) -> bool {
+    let replica = situation.cluster.volume_agents().volume_of(id).and_then(|name| situation.replica(name));
+    replica.is_some_and(|replica| replica.primaries().next().is_some())
 }
 
 /// Whether an instance that the status shows as Promoted may only have attempted it.

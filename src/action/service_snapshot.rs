@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::evidence;
 use super::situation::Situation;
 use crate::model::outage::downtime::TimeRange;
-use crate::model::{Failure, FenceStatus, Item, NodeName, ResourceId, Role, ServicePart, ServiceShape, Text, states};
+use crate::model::{Item, NodeName, ResourceId, Role, ServicePart, ServiceShape, Text, states};
 use crate::wire::Stamp;
 
 states! {
@@ -60,6 +60,8 @@ pub(super) struct ServiceSnapshot {
     /// The services with a successful monitor where they serve.
     pub(super) monitored: BTreeSet<ResourceId>,
     promotable: BTreeSet<ResourceId>,
+    /// The services whose stop, or demotion if they have roles, has begun and is not reported as done.
+    pub(super) stopping: BTreeSet<ResourceId>,
     /// The position of each service in the status, where a group has the order in which it starts.
     positions: BTreeMap<ResourceId, usize>,
 }
@@ -120,11 +122,10 @@ impl ServiceSnapshot {
         }
     }
 
-    /// The services whose stop, or demotion if they have roles, has failed since an earlier observation.
+    /// The services whose stop or demotion has failed since an earlier observation.
     pub(super) fn failed_stops_since<'a>(&'a self, before: &'a Self) -> impl Iterator<Item = &'a ResourceId> {
-        let stops = self.failed.difference(&before.failed).filter(|failure| {
-            failure.task.as_deref() == Some(if self.promotable.contains(&failure.resource) { "demote" } else { "stop" })
-        });
+        let new = self.failed.difference(&before.failed);
+        let stops = new.filter(|failure| matches!(failure.task.as_deref(), Some("stop" | "demote")));
         stops.map(|failure| &failure.resource)
     }
 
@@ -247,14 +248,6 @@ impl Situation<'_> {
     }
 }
 
-/// The time between the last successful monitor and the failed one: its interval, and its own duration.
-fn detection_window(failure: &Failure) -> Duration {
-    match failure.interval_ms {
-        None | Some(0) => Duration::ZERO,
-        Some(interval) => Duration::from_millis(interval.saturating_add(failure.exec_ms.unwrap_or_default())),
-    }
-}
-
 /// The current observation; `None`: no status. Without Corosync's word, a node that was lost `before` stays so while it is silent.
 pub(super) fn observe(situation: Situation<'_>, before: Option<&ServiceSnapshot>) -> Option<ServiceSnapshot> {
     let (cluster, status) = (situation.cluster, situation.status()?);
@@ -276,15 +269,17 @@ pub(super) fn observe(situation: Situation<'_>, before: Option<&ServiceSnapshot>
         if part.shape == ServiceShape::Promotable {
             snapshot.promotable.insert(part.id.clone());
         }
+        let ending = if part.shape == ServiceShape::Promotable { Role::Demoting } else { Role::Stopping };
+        if part.instances.iter().any(|instance| instance.role == ending) {
+            snapshot.stopping.insert(part.id.clone());
+        }
         if part.is_wanted {
             snapshot.wanted.insert(part.id.clone());
         }
         snapshot.positions.insert(part.id.clone(), snapshot.positions.len());
         snapshot.serving.insert(part.id, on);
     }
-    for event in
-        status.fencing.iter().flatten().filter(|event| event.status == FenceStatus::Success && event.action != "on")
-    {
+    for event in status.fencing.iter().flatten().filter(|event| event.has_fenced()) {
         let last = snapshot.fenced.entry(event.target.clone()).or_default();
         *last = cluster.time_of_fencing(event).max(*last);
     }
@@ -293,7 +288,7 @@ pub(super) fn observe(situation: Situation<'_>, before: Option<&ServiceSnapshot>
         node: failure.node.clone(),
         task: failure.task.clone(),
         at: failure.last_change.clone(),
-        window: detection_window(failure),
+        window: evidence::detection_window(failure),
     });
     snapshot.failed = failures.collect();
     Some(snapshot)

@@ -319,6 +319,9 @@ impl Stopwatch {
             self.running = Some(OutageTimeline::new(Text::from(title), false, began));
         }
         let Some(outage) = &mut self.running else { return };
+        for id in before.stopping.difference(&snapshot.stopping) {
+            outage.finish_stop(id, at);
+        }
         // With a stop among them, the events keep the order in which they are listed.
         let is_takeover =
             (is_lost || outage.has(OutagePhase::Lost)) && marks.iter().all(|(phase, _)| *phase != OutagePhase::Stopped);
@@ -333,7 +336,7 @@ impl Stopwatch {
             previous = previous.max(time);
         }
         for id in snapshot.failed_stops_since(before) {
-            outage.retract_stop(id);
+            outage.retract_stop(id, at, situation);
         }
         for DownService { id, from, back, lost } in stopped {
             let service = outage.down.entry(id.clone()).or_insert_with(|| ServiceOutage::since(from, lost.clone()));

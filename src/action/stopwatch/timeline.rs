@@ -122,12 +122,26 @@ impl OutageTimeline {
         }
     }
 
-    /// Removes the mark of a stop that has failed. The status shows a stop from its beginning.
-    pub(super) fn retract_stop(&mut self, id: &ResourceId) {
-        let last = self.marks.iter().rposition(|mark| mark.of == id.as_str() && mark.phase != OutagePhase::Failed);
-        if let Some(position) = last.filter(|position| self.marks[*position].phase == OutagePhase::Stopped) {
-            self.marks.remove(position);
+    /// Removes the mark of a stop that has failed. The status shows a stop from its beginning, so the service may
+    /// have run until now.
+    pub(super) fn retract_stop(&mut self, id: &ResourceId, at: Stamp, situation: Situation<'_>) {
+        if let Some(service) = self.down.get_mut(id).filter(|service| service.back.is_none()) {
+            let earliest = if evidence::is_primary(situation, id) { at } else { service.from.earliest };
+            service.from = TimeRange::between(earliest, at);
         }
+        self.take_stop_mark(id);
+    }
+
+    /// Moves the mark of a stop from its beginning to the report of its end.
+    pub(super) fn finish_stop(&mut self, id: &ResourceId, at: Stamp) {
+        if let Some(mark) = self.take_stop_mark(id) {
+            self.mark(mark.phase, &mark.of, at);
+        }
+    }
+
+    fn take_stop_mark(&mut self, id: &ResourceId) -> Option<PhaseMark> {
+        let last = self.marks.iter().rposition(|mark| mark.of == id.as_str() && mark.phase != OutagePhase::Failed)?;
+        (self.marks[last].phase == OutagePhase::Stopped).then(|| self.marks.remove(last))
     }
 
     pub(super) fn has(&self, phase: OutagePhase) -> bool {

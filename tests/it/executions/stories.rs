@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use hatui::action::Stopwatch;
-use hatui::model::{CompletedOperation, NodeName, ResourceId, Task};
+use hatui::action::{OutagePhase, Stopwatch};
+use hatui::model::{CompletedOperation, NodeKind, NodeName, ResourceId, Task};
 
 use super::stopwatch::{advance, seconds};
 use crate::support::world::World;
@@ -201,4 +201,41 @@ fn old_fencing_is_no_event_when_a_split_ends() {
     }
     let fencings = story.world.cluster.log().newest_first().filter(|event| event.words.starts_with("fencing"));
     assert_eq!(fencings.map(|event| event.words.as_str()).collect::<Vec<_>>(), ["fencing: reboot pending"]);
+}
+
+#[test]
+fn loss_of_a_remote_node_is_dated_by_the_monitor_of_its_connection() {
+    let mut story = Story::of(THREE);
+    story.play("resources = { 'web/web-ip' = 'Started ha-node-3' }", 200);
+    story.world.apply("nodes = { ha-node-3 = 'unclean' }\nfailures = ['ha-node-3 ha-node-1 monitor 1 error']");
+    story.world.status(|status| {
+        status.members[2].kind = NodeKind::Remote;
+        (status.failures[0].interval_ms, status.failures[0].exec_ms) = (Some(5000), None);
+    });
+    assert_eq!(story.play("", 1).downtime().unwrap(), "0–6 s");
+}
+
+#[test]
+fn service_may_have_run_until_its_stop_has_failed() {
+    let mut story = Story::of(THREE);
+    story.play("resources = { 'web/web-ip' = 'Stopping ha-node-1' }", 1).play("", 19);
+    story.play("failures = ['web-ip ha-node-1 stop 1 error']", 1);
+    assert_eq!(story.downtime().unwrap(), "1–21 s");
+}
+
+#[test]
+fn volume_that_is_still_primary_after_its_failed_demotion_was_not_down() {
+    let mut story = Story::of(PAIR);
+    story.play("resources = { 'store-clone+/store' = ['Demoting ha-node-1', 'Unpromoted ha-node-2'] }", 1).play("", 19);
+    story.play("failures = ['store ha-node-1 demote 1 error']", 1);
+    assert_eq!(story.downtime().unwrap(), "1 s");
+}
+
+#[test]
+fn slow_stop_stands_at_its_end_and_its_downtime_at_its_beginning() {
+    let mut story = Story::of(THREE);
+    story.play("resources = { 'web/web-ip' = 'Stopping ha-node-1' }", 1).play("", 11);
+    story.play("resources = { 'web/web-ip' = 'Stopped' }", 1);
+    assert_eq!(story.stopwatch.running().unwrap().phase(OutagePhase::Stopped), Some(Duration::from_secs(12)));
+    assert_eq!(story.downtime().unwrap(), "13 s");
 }

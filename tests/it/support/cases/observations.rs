@@ -108,6 +108,7 @@ fn role(word: &str) -> Role {
         "Starting" => Role::Starting,
         "Promoting" => Role::Promoting,
         "Stopping" => Role::Stopping,
+        "Demoting" => Role::Demoting,
         "Migrating" => Role::Migrating,
         other => panic!("no such role: {other}"),
     }
