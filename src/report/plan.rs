@@ -81,7 +81,7 @@ fn forecast_json(forecast: &Forecast) -> Value {
 }
 
 fn verdict_json(verdict: &ActionVerdict, outage: Option<&OutageTimeline>) -> Value {
-    let now = outage.and_then(|outage| outage.ended).unwrap_or_default();
+    let now = outage.map(|outage| outage.ended.unwrap_or(outage.began + verdict.took)).unwrap_or_default();
     let down = outage.into_iter().flat_map(|outage| &outage.down).map(|(id, downtime)| {
         let down = downtime.span(now.max(downtime.from.latest));
         json!({ "service": id, "least_ms": millis(down.least()), "most_ms": millis(down.most()) })

@@ -48,6 +48,8 @@ async fn undo_cleans_up_the_failures_of_its_change() {
     pair.run("constraint remove store-before-web").await;
     pair.preview("node standby ha-node-1").await;
     assert_has(&pair.confirm().await, &["as previewed: start of store-fs failed on ha-node-2"]);
+    let down = pair.json()["verdict"]["down"].clone();
+    assert!(down.as_array().unwrap().iter().all(|service| service["least_ms"] != 0), "{down}");
     pair.0.pass(MINUTE).await;
     assert!(!pair.serves(1));
 
