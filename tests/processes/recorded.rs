@@ -343,6 +343,19 @@ fn restart_of_all_instances_of_a_clone_is_announced() {
 }
 
 #[test]
+fn stop_of_each_instance_is_announced_when_a_clone_becomes_one_resource() {
+    if !has_tools() {
+        return;
+    }
+    let running = history_of_db(&[("start", 0)]);
+    let cib = cib(&format!("<clone id='db-clone'>{DB}</clone>"), [&running, &running]);
+    let cib = cib.replace("exit-reason=", "op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' exit-reason=");
+    let preview = run_on(&Home::new("recorded-unclone"), &cib, "plan|--json|resource|unclone|db-clone").out;
+    let plan: serde_json::Value = serde_json::from_str(&preview).unwrap();
+    assert_eq!(plan["forecast"]["interrupted"][0], "db-clone", "{preview}");
+}
+
+#[test]
 fn clone_without_an_instance_is_a_service_that_is_down() {
     if !has_tools() {
         return;

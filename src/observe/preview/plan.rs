@@ -1,11 +1,13 @@
 //! The output of one run of `crm_simulate` → a `Simulation`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::{ParseError, crm_mon, simulate};
 
 use super::after;
-use crate::model::{Change, NodeName, NodeScore, ResourceId, Score, SimulatedStatus, SimulatedStep, Simulation, Text};
+use crate::model::{
+    Change, ChangeKind, NodeName, NodeScore, ResourceId, Score, SimulatedStatus, SimulatedStep, Simulation, Text,
+};
 use crate::observe::redact::cleaned_status;
 use crate::observe::{cleaned_text, pacemaker};
 
@@ -78,12 +80,48 @@ fn simulation(found: &simulate::Simulation<'_>, mode: Option<&str>) -> Simulatio
         changes
     });
     result.steps = found.transition.as_ref().map(|steps| steps.iter().filter_map(step).collect());
+    if let Some((changes, steps)) = result.changes.as_mut().zip(result.steps.as_ref()) {
+        add_unlisted_stops(changes, steps);
+    }
     result.scores = found.scores.as_deref().map(scores);
     result.after = found.revised.as_ref().map(|after| SimulatedStatus {
         members: after.nodes.iter().flatten().filter_map(pacemaker::member).collect(),
         resources: after.resources.iter().flatten().filter_map(pacemaker::item).collect(),
     });
     result
+}
+
+/// Of a resource that is active on several nodes, the summary of a plan names only one. Its operations have the others.
+fn add_unlisted_stops(changes: &mut Vec<Change>, steps: &[SimulatedStep]) {
+    let instances = |wanted: &str| -> BTreeSet<_> {
+        let own = steps.iter().filter_map(|step| match step {
+            SimulatedStep::Operation { task, resource, node: Some(node), .. } if *task == wanted => {
+                Some((resource.clone(), node.clone()))
+            }
+            _ => None,
+        });
+        own.collect()
+    };
+    let (mut stops, starts) = (instances("stop"), instances("start"));
+    for change in changes.iter() {
+        if let Some(node) = change.from.as_ref().or(change.to.as_ref()) {
+            stops.remove(&(change.resource.clone(), node.clone()));
+        }
+    }
+
+    for instance in stops {
+        let restarts = starts.contains(&instance);
+        let (resource, node) = instance;
+        changes.push(Change {
+            kind: if restarts { ChangeKind::Restart } else { ChangeKind::Stop },
+            resource,
+            to: restarts.then(|| node.clone()),
+            from: Some(node),
+            roles: None,
+            reason: None,
+            blocked: false,
+        });
+    }
 }
 
 /// The last printed score of each instance; of several instances, the highest.
