@@ -68,6 +68,11 @@ impl AwaitedEvents {
             .retain(|node, before| Expect::Fenced(node.clone(), before.clone()).holds(situation) != ExpectResult::Yes);
     }
 
+    /// Whether nothing but restarts is open. An aborted transition can leave them out.
+    pub(super) fn awaits_only_restarts(&self) -> bool {
+        self.failures.is_empty() && self.fencings.is_empty() && !self.restarts.is_empty()
+    }
+
     /// What has not happened yet.
     pub(super) fn open(&self) -> impl Iterator<Item = String> {
         let restarts = self

@@ -96,6 +96,9 @@ impl StepChecks<'_> {
         if situation.now.since(since) < wait.at_least {
             return WaitState::Not;
         }
+        if verifier.foreseen_silence(situation).is_some() {
+            return WaitState::Over(None);
+        }
         let overwritten = verifier.overwritten.check(&verifier.plan, wait.until.iter().chain(effect), since, situation);
         let missing = verifier.overwritten.missing(&wait.until, situation);
         // A later step removes the temporary constraint: the services must have moved by then.

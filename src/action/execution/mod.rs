@@ -320,6 +320,10 @@ impl Execution {
     fn settle(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
         let ExecutionStage::Settling { since } = self.stage else { return };
         self.record_reached(situation);
+        if let Some(note) = self.verifier.foreseen_silence(situation) {
+            self.run.notes.push(note);
+            return self.conclude(situation, orders);
+        }
         let required = self.verifier.required().to_vec();
         let overwritten = self.verifier.overwritten.check(&self.verifier.plan, &required, since, situation);
         if let Some(failure) = self.verifier.surprises.first(self.action_plan(), situation).or(overwritten) {
@@ -338,9 +342,12 @@ impl Execution {
         let is_idle = self.verifier.is_idle(since, situation.now);
         let down = self.verifier.services.failure(situation);
         let is_reached = missing.is_empty() && not_reached.is_empty() && down.is_none();
-        if !is_reached {
+        let may_be_over = missing.is_empty() && down.is_none() && self.verifier.has_skipped_restarts(since, situation);
+        if !is_reached && !may_be_over {
             self.idle.restart();
         }
+        let is_idle =
+            is_idle || may_be_over && idle::ends_idle(&self.action_plan().intent) && self.await_idle(situation, orders);
         if is_reached {
             // An undo and the next move use a constraint with the same id: wait until the status shows that this one is
             // removed.

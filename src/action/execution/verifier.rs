@@ -6,10 +6,11 @@ use std::collections::BTreeSet;
 use super::super::basis::BasisChange;
 use super::super::expect::{Expect, ExpectResult, is_failure_of};
 use super::super::forecast::preview::Preview;
+use super::super::forecast::whatif;
 use super::super::headline::Detail;
 use super::super::intent::Intent;
 use super::super::lease::Lease;
-use super::super::operands::DrbdTask;
+use super::super::operands::{DrbdTask, list};
 use super::super::plan::ActionPlan;
 use super::super::situation::Situation;
 use super::super::stack_state::{SERVICES_LIMIT, StackState};
@@ -34,6 +35,9 @@ use crate::wire::{NodeKey, Stamp};
 /// How long the cluster must be idle before hatui no longer waits for a previewed change. Pacemaker holds operations back on a
 /// busy node, and measures its load only every 30 s.
 const IDLE_TIME: Duration = Duration::from_secs(40);
+
+/// That time for a restart, after which the DC is asked. Attributes of agents reach it sooner, unless they have a delay.
+const RESTART_IDLE_TIME: Duration = Duration::from_secs(3);
 
 /// A plan and its observed effects.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -64,6 +68,8 @@ pub(super) struct Verifier {
     pub(super) last_sync: Option<Stamp>,
     pub(super) before: PriorProblems,
     pub(super) overwritten: OverwrittenSettings,
+    /// The members, if the forecast fences all of them. Then no status can show the result.
+    last_nodes: Vec<NodeName>,
     /// The daemon whose exit has ended a wait.
     pub(super) exited: Option<super::exited::ExitedDaemon>,
 }
@@ -139,7 +145,13 @@ impl Verifier {
             monitors.also_on(forecast.iter().flat_map(|forecast| forecast.rivals.values().flatten()));
         }
 
+        let mut last_nodes = whatif::members(situation);
+        if !last_nodes.iter().all(|node| forecast.is_some_and(|forecast| forecast.fenced.contains(node))) {
+            last_nodes.clear();
+        }
+
         Self {
+            last_nodes,
             events: AwaitedEvents::new(&plan, preview, situation),
             surprises: Surprises::new(&plan, preview, situation),
             monitors,
@@ -161,6 +173,14 @@ impl Verifier {
             overwritten: OverwrittenSettings::default(),
             plan,
         }
+    }
+
+    /// The last word on an action after which no node reports, if its forecast has said so.
+    pub(super) fn foreseen_silence(&self, situation: Situation<'_>) -> Option<String> {
+        (!self.last_nodes.is_empty() && !situation.is_fresh()).then(|| {
+            let nodes = list(&self.last_nodes);
+            format!("no node reports any more: the preview announced the fencing of {nodes}; {FIX} hatui status")
+        })
     }
 
     /// The timeout of the wait after a step: by the operation timeouts of the preview, with a reserve.
@@ -316,7 +336,19 @@ impl Verifier {
 
     /// Whether the cluster has been idle long enough since the last step.
     pub(super) fn is_idle(&self, since: Stamp, now: Stamp) -> bool {
-        self.idle_since.as_ref().is_some_and(|(_, idle_since)| now.since(since.max(*idle_since)) >= IDLE_TIME)
+        self.idle_time(since, now) >= IDLE_TIME
+    }
+
+    fn idle_time(&self, since: Stamp, now: Stamp) -> Duration {
+        self.idle_since.as_ref().map_or(Duration::ZERO, |(_, idle_since)| now.since(since.max(*idle_since)))
+    }
+
+    /// Whether the cluster has reached the previewed end without some restarts, and has stayed there.
+    pub(super) fn has_skipped_restarts(&self, since: Stamp, situation: Situation<'_>) -> bool {
+        let delay = self.plan.forecast.as_ref().map(|forecast| forecast.attribute_delay).unwrap_or_default();
+        self.events.awaits_only_restarts()
+            && unreached(&self.predicted, situation).is_empty()
+            && self.idle_time(since, situation.now) >= RESTART_IDLE_TIME + delay
     }
 
     /// The constraint, if the plan is a move.

@@ -45,6 +45,16 @@ fn only_a_service_that_stays_down_against_the_preview_is_a_failure() {
 }
 
 #[test]
+fn restart_that_an_idle_cluster_has_left_out_is_not_awaited() {
+    let mut world = World::named("three nodes, healthy");
+    world.apply("nodes = { ha-node-3 = 'standby' }");
+    let verdict =
+        verdict(world, "node online ha-node-3", "restart web-ip ha-node-1", "nodes = { ha-node-3 = 'online' }");
+    assert_eq!(verdict.outcome, Outcome::DoneWithWarnings, "{verdict:?}");
+    assert!(verdict.took.as_secs() < 30, "{verdict:?}");
+}
+
+#[test]
 fn a_fencing_that_costs_drbd_its_quorum_ends_with_a_warning() {
     let effect = "fencing = ['reboot ha-node-2 success by ha-node-1 at 1800000001']";
     let verdict = verdict(two_copies(REDUNDANCY, "Outdated"), "fence ha-node-2", "nothing", effect);

@@ -24,6 +24,7 @@ fn change(text: &str) -> Change {
         "start" => ChangeKind::Start,
         "stop" => ChangeKind::Stop,
         "move" => ChangeKind::Move,
+        "restart" => ChangeKind::Restart,
         "recover" => ChangeKind::Recover,
         "promote" => ChangeKind::Promote,
         "demote" => ChangeKind::Demote,
