@@ -88,8 +88,13 @@ pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeN
             draft.request = PreviewRequest::Copy(shutdown_steps(situation, node));
         }
     }
+    let votes = Votes::without(situation, core::slice::from_ref(node));
     for daemon in Daemon::STOP_ORDER {
         draft.switch_if_due(daemon, node, member, false);
+        // Pacemaker can exit before its services have started elsewhere, and without quorum they never would.
+        if daemon == Daemon::Pacemaker && others_run && votes.stops_recovery() {
+            draft.wait_for("until the services have moved", []);
+        }
     }
     await_stop(draft, [node]);
     if draft.steps.is_empty() && !draft.is_refused() {
