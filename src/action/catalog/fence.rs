@@ -30,7 +30,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
         draft.refuse("no current Pacemaker status", "wait until a node reports");
     }
     if !situation.is_member(node) {
-        draft.warn(format!("{node} is a remote or guest node: its own resource is recovered too"));
+        draft.warn(format!("{node} is a remote or guest node: Pacemaker restarts it when its connection fails"));
     }
     if action == FenceAction::Confirm {
         return confirm(draft, node, state);
@@ -62,19 +62,22 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
     if action != FenceAction::On {
         warn_if_online(&mut draft, node, action);
         warn_of_copies(&mut draft, node);
+        let votes = Votes::without(situation, core::slice::from_ref(node));
         if situation.has_quorum() == Some(false) {
             draft.remark(
                 RemarkLevel::Raise,
                 "no quorum here: the other partition may run the services",
                 fix!["first compare the nodes: ", Remedy::PerNodeView],
             );
-        } else if Votes::without(situation, core::slice::from_ref(node)).stops_recovery() && state.is_up() {
+        } else if votes.stops_recovery() && state.is_up() {
             draft.remark(RemarkLevel::Raise, "quorum lost without this node", "bring more nodes online first");
+        } else if votes.reason().level == Outlook::Unknown && state.is_up() && situation.is_member(node) {
+            draft.note(format!("quorum without {node} not checked: {}", votes.why));
         }
         if matches!(state, NodeState::Offline | NodeState::OfflineStandby) {
             draft.warn(format!("{node} is already offline, and not UNCLEAN"));
         }
-        if action == FenceAction::Off {
+        if action == FenceAction::Off && situation.is_member(node) {
             draft.note(format!("{node} stays off until it is powered on"));
         }
     }

@@ -72,7 +72,7 @@ fn state<'a>(cib: &'a mut Element, name: &str) -> Option<&'a mut Element> {
     states.children.iter_mut().find(|state| state.get("uname") == Some(name))
 }
 
-/// Puts a failed operation into the history: `RESOURCE_TASK_INTERVAL@NODE=RC`.
+/// Puts an operation into the history: `RESOURCE_TASK_INTERVAL@NODE=RC`.
 fn inject(cib: &mut Element, spec: &str, now: u64, modifications: &mut Element) -> Result<(), AssumptionError> {
     let bad = || AssumptionError::Word(spec.to_owned());
     let (key, rest) = spec.split_once('@').ok_or_else(bad)?;
@@ -95,7 +95,7 @@ fn inject(cib: &mut Element, spec: &str, now: u64, modifications: &mut Element) 
     if set.get("id").is_none() {
         set.set("id", &format!("status-{id}"));
     }
-    for (name, value) in attributes {
+    for (name, value) in attributes.into_iter().filter(|_| rc != 0) {
         modifications.children.push(Element::new(
             "inject_attr",
             &[("name", &name), ("value", &value), ("node_path", "/node_state"), ("cib_node", &id)],

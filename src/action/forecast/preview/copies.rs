@@ -179,7 +179,8 @@ fn copy_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) 
         PromotionRisk::NotUpToDate(disk, resync) => {
             let progress = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", progress_suffix(sync)));
             let word = disk.map_or("unknown", DiskState::word);
-            let fix = ways_of_stranded(name, situation).filter(|_| resync.is_none());
+            let to_connect = || (!replica.replicates(node)).then(|| way_to_connect(replica, node, "connect it"));
+            let fix = ways_of_stranded(name, situation).or_else(to_connect).filter(|_| resync.is_none());
             (
                 format!("{name} on {node}: disk {word}{progress}"),
                 fix.unwrap_or_else(|| "wait until it is UpToDate".to_owned()),

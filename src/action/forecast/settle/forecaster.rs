@@ -13,7 +13,7 @@ use crate::action::change::PreviewStep;
 use crate::action::situation::Situation;
 use crate::model::chain::{Chains, VolumeChain};
 use crate::model::units::joined;
-use crate::model::{NodeName, NodeState, Placement, PreviewOutput, Simulation, Text};
+use crate::model::{NodeKind, NodeName, NodeState, Placement, PreviewOutput, Simulation, Text};
 use crate::observe::chains;
 
 /// The most runs of the preview program after the first one.
@@ -250,6 +250,7 @@ impl Forecaster {
             self.output.simulations.last().and_then(|last| Some(last.after.as_ref()?.placements())).unwrap_or_default();
         reaction.steps.extend(self.measures.after(&transition, &end, context, &mut self.forecast));
         reaction.steps.extend(handover::scores_after(&transition, situation, &mut self.forecast));
+        handover::follow_repromotions(&transition, &mut reaction, situation, &mut self.forecast);
         // The scheduler leaves unmanaged resources on a lost node, and all of them if it lacks the quorum to fence that node.
         // The fencing erases them.
         for node in killed.iter().filter(|node| situation.is_member(node)) {
@@ -258,6 +259,7 @@ impl Forecaster {
                 reaction.events.extend([NODE_DOWN.to_owned(), node.to_string()]);
             }
         }
+        self.leave_nodes_open(&killed, &transition, situation);
         self.forecast.ends_quorum |= round.ends_quorum();
         self.add_failed_monitors(&mut reaction, simulation, &transition, situation);
         starts.retain(|start| !self.forecast.failures.contains(&start.failure));
@@ -270,6 +272,18 @@ impl Forecaster {
             self.plan_catch_up(situation);
         }
         true
+    }
+
+    /// The resources of a fenced Remote node wait for its connection. They go elsewhere only after that has failed on each member.
+    fn leave_nodes_open(&mut self, killed: &BTreeSet<NodeName>, transition: &Transition, situation: Situation<'_>) {
+        let remotes = killed.iter().filter(|node| situation.member(node).is_some_and(|it| it.kind == NodeKind::Remote));
+        for remote in remotes {
+            for PlacedPrimitive { resource, node } in &transition.started {
+                if PlacedPrimitive::new(resource, remote).role_in(&self.placement).is_some() {
+                    self.forecast.rivals.entry(resource.clone()).or_default().extend([node.clone(), remote.clone()]);
+                }
+            }
+        }
     }
 
     fn add_failed_monitors(

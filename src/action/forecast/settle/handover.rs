@@ -3,11 +3,13 @@
 //! An agent scores its promoted instance highest, so that the role stays where it is. With `remove_master_score_if_peer_primary`,
 //! DRBD's agent gives the other copies no score at all until the Primary is gone.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::Forecast;
-use super::rounds::{delete_attribute, set_score};
-use super::transition::{PlacedPrimitive, Transition, nodes_of};
+use super::rounds::{Round, delete_attribute, set_score};
+use super::transition::{PlacedPrimitive, Transition, nodes_of, running_on};
 use crate::action::change::PreviewStep;
-use crate::action::situation::Situation;
+use crate::action::situation::{Situation, is_drbd};
 use crate::model::{NodeName, ResourceId, Role, VolumeCopy};
 
 /// A DRBD copy that could be promoted, and gets its score only when its peer is no longer Primary.
@@ -76,6 +78,34 @@ pub(super) fn scores_after(
         }
     }
     steps
+}
+
+/// Follows the instances that are demoted and promoted again. In between, their agent lowers the score. That aborts the plan, and
+/// the next one can promote another instance, and restart dependents that the first one has spared.
+pub(super) fn follow_repromotions(
+    transition: &Transition,
+    reaction: &mut Round,
+    situation: Situation<'_>,
+    forecast: &mut Forecast,
+) {
+    for instance in transition.promoted.intersection(&transition.demoted) {
+        let Some(found) = situation.find(&instance.resource).filter(|found| !found.root.primitives().any(is_drbd))
+        else {
+            continue;
+        };
+        let nodes: BTreeSet<_> = running_on(&transition.after, &instance.resource).into_iter().cloned().collect();
+        if nodes.len() > 1 {
+            forecast.rivals.insert(instance.resource.clone(), nodes);
+        }
+
+        let mut dependents = BTreeMap::from([(found.root.id().clone(), ())]);
+        situation.add_dependents(&mut dependents);
+        let parts = dependents.keys().filter_map(|id| situation.find(id)).flat_map(|found| found.root.primitives());
+        let mut running = parts.filter(|part| !part.on.is_empty() && part.id != instance.resource);
+        if running.any(|part| nodes_of(&transition.stopped, &part.id).next().is_none()) {
+            reaction.inject(instance, "demote_0", 0);
+        }
+    }
 }
 
 fn score<'a>(situation: Situation<'a>, id: &ResourceId, node: &NodeName) -> Option<&'a str> {

@@ -97,7 +97,8 @@ pub(crate) struct Forecast {
     pub(crate) fenced: BTreeSet<NodeName>,
     /// Whether the nodes that are left have no quorum.
     pub(crate) ends_quorum: bool,
-    /// The DRBD agents that start on several nodes at once. The copy that reports its score first is promoted.
+    /// The primitives whose node is decided by timing, each with its candidates: instances that get their promotion scores at
+    /// the same time, and what has run on a fenced Remote node.
     pub(crate) rivals: BTreeMap<ResourceId, BTreeSet<NodeName>>,
     pub(crate) old_copies: Vec<OldCopy>,
     pub(crate) waiting_copies: Vec<WaitingCopy>,

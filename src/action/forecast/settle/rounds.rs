@@ -59,7 +59,7 @@ impl Round {
         self.events.array_windows().any(|[option, value]| option == QUORUM && value == "0")
     }
 
-    /// Lets an operation fail: its task with its interval, such as `stop_0`.
+    /// Gives an operation its result: its task with its interval, such as `stop_0`.
     pub(super) fn inject(&mut self, instance: &PlacedPrimitive, operation: &str, exit_code: u8) {
         let PlacedPrimitive { resource, node } = instance;
         self.events.extend(["--op-inject".to_owned(), format!("{resource}_{operation}@{node}={exit_code}")]);

@@ -1,7 +1,7 @@
 //! A node goes away, as steps on a copy of the CIB. A what-if and the action that takes that node away ask for the same steps.
 
 use super::Votes;
-use crate::action::change::{ConfigChange, PreviewStep};
+use crate::action::change::{ConfigChange, Owner, PreviewStep};
 use crate::action::forecast::settle::{NODE_DOWN, NODE_FAIL, QUORUM, scores_without};
 use crate::action::situation::Situation;
 use crate::model::{NodeName, QuorumPolicy};
@@ -40,6 +40,10 @@ fn plan_with_votes(situation: Situation<'_>, votes: &Votes, mut events: Vec<Stri
     let mut steps = Vec::new();
     if let Some(kept) = votes.kept {
         events.extend([QUORUM.to_owned(), u8::from(kept).to_string()]);
+    }
+    // A watchdog ends the services whatever the policy.
+    if votes.kept == Some(false) && votes.policy != situation.cluster.quorum_policy() {
+        steps.push(PreviewStep::Attribute(Owner::Cluster, "no-quorum-policy".to_owned(), Some("stop".to_owned())));
     }
     // The scheduler fences a partition only if the controller has noted that it had quorum before.
     if votes.kept == Some(false) && votes.policy == QuorumPolicy::Fence && situation.has_quorum() == Some(true) {
