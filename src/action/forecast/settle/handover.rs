@@ -98,7 +98,7 @@ pub(super) fn follow_repromotions(
             forecast.rivals.insert(instance.resource.clone(), nodes);
         }
 
-        let mut dependents = BTreeMap::from([(found.root.id().clone(), ())]);
+        let mut dependents = BTreeMap::from([(found.root.id().clone(), instance)]);
         situation.add_dependents(&mut dependents);
         let parts = dependents.keys().filter_map(|id| situation.find(id)).flat_map(|found| found.root.primitives());
         let mut running = parts.filter(|part| !part.on.is_empty() && part.id != instance.resource);
