@@ -179,7 +179,8 @@ fn copy_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) 
         PromotionRisk::NotUpToDate(disk, resync) => {
             let progress = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", progress_suffix(sync)));
             let word = disk.map_or("unknown", DiskState::word);
-            let to_connect = || (!replica.replicates(node)).then(|| way_to_connect(replica, node, "connect it"));
+            let is_cut_off = disk.is_some() && !replica.replicates(node);
+            let to_connect = || is_cut_off.then(|| way_to_connect(replica, node, "connect it"));
             let fix = ways_of_stranded(name, situation).or_else(to_connect).filter(|_| resync.is_none());
             (
                 format!("{name} on {node}: disk {word}{progress}"),
