@@ -36,6 +36,7 @@ mod danger;
 mod dependencies;
 mod draft;
 mod drbd_quorum;
+pub(crate) mod drill;
 #[doc(hidden)]
 pub mod edit;
 mod evidence;

@@ -1,18 +1,11 @@
 //! Whether the cluster is healthy, and where its service runs.
 
 use crate::action::Situation;
-use crate::model::{
-    Freshness, HANDLER_PREFIX, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity,
-};
+use crate::action::drill::engine::is_known;
+use crate::model::{HANDLER_PREFIX, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity};
 use crate::observe::read_cib;
 use crate::provision::spec::{Spec, Volume};
 use crate::provision::{Facts, Probe};
-
-/// Whether a node reports the status of the cluster now.
-pub(super) fn is_known(situation: Situation<'_>) -> bool {
-    let source = situation.cluster.state().source.as_ref();
-    source.is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
-}
 
 fn replica<'a>(volume: &str, situation: Situation<'a>) -> Option<&'a ReplicaSet> {
     situation.cluster.state().replicas.iter().find(|replica| replica.name.as_str() == volume)

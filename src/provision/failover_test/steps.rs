@@ -1,9 +1,9 @@
 //! The steps of the failover test on the machines.
 
 use core::fmt::Write as _;
-use core::net::IpAddr;
 
-use crate::observe::node_program;
+use crate::action::drill::cut::{CutPort, CutTraffic};
+use crate::action::drill::records::{record_file, writer};
 use crate::provision::Machine;
 use crate::provision::inventory::Inventory;
 use crate::provision::plan::service::card;
@@ -49,22 +49,14 @@ pub(super) fn power_on(spec: &Spec, facts: &Facts, node_index: usize) -> Option<
 pub(super) fn cut_links(spec: &Spec, facts: &Facts, node_index: usize) -> Step {
     let own = &spec.nodes[node_index];
     let files = facts.nodes[node_index].read().map(Machine::configured_resources).unwrap_or_default();
-    let ports: Vec<_> = files.iter().filter_map(|file| file.number(&own.name, "address")).collect();
+    let ports: Vec<u16> = files.iter().filter_map(|file| file.number(&own.name, "address")?.try_into().ok()).collect();
     let mut rules = String::new();
-    let mut drop_all = |own: IpAddr, peer: IpAddr, traffic: &str| {
-        for (from, to, direction) in [(own, peer, "out"), (peer, own, "in")] {
-            let rule = format!(
-                "src {from} dst {to} proto {traffic} dir {direction} action block limit time-hard {CUT_SECONDS}"
-            );
-            let _ = writeln!(rules, "xfrm policy update {rule}");
-        }
-    };
     for peer in spec.nodes.iter().filter(|peer| peer.name != own.name) {
         let links = [(own.address, peer.address)].into_iter().chain(own.link.zip(peer.link));
         for ((own, peer), corosync) in links.zip(5405..) {
-            drop_all(own, peer, &format!("udp dport {corosync}"));
-            for (end, port) in ports.iter().flat_map(|port| [("sport", port), ("dport", port)]) {
-                drop_all(own, peer, &format!("tcp {end} {port}"));
+            let cut = [CutPort::Udp(corosync)].into_iter().chain(ports.iter().copied().map(CutPort::Tcp));
+            for selector in cut.flat_map(|port| CutTraffic { own, peer, port }.selectors()) {
+                let _ = writeln!(rules, "xfrm policy update {selector} action block limit time-hard {CUT_SECONDS}");
             }
         }
     }
@@ -103,7 +95,7 @@ pub(super) fn cut_card(spec: &Spec, facts: &Facts, volume: &Volume, node_index: 
 
 /// Removes the file of the records, on the node where the volume is mounted.
 pub(super) fn clean(volume: &Volume, node_index: usize) -> Step {
-    let argv = Argv::new("rm").args(["-f", &format!("{}/.hatui-proof", volume.mount)]);
+    let argv = Argv::new("rm").args(["-f", &record_file(&volume.mount)]);
     Step::standalone(
         MachineId::Node(node_index),
         "remove the records of the proof".to_owned(),
@@ -114,5 +106,5 @@ pub(super) fn clean(volume: &Volume, node_index: usize) -> Step {
 /// The program that writes numbered records to the volume mounted at `mount`: it prints the last number found there, then each
 /// new one when it is on the disk. It ends with its standard input.
 pub fn writer_argv(mount: &str) -> Argv {
-    node_program("hatui-proof", include_str!("write.sh")).arg(mount)
+    writer(mount, false)
 }

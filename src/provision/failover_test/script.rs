@@ -1,0 +1,131 @@
+//! What the engine of drills asks the failover test.
+
+use core::time::Duration;
+
+use super::client::Client;
+use super::order::TestOrder;
+use super::parts::TestCase;
+use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
+use crate::action::drill::engine::{DrillCourse, DrillScript, EndedFault, ExpectedLoss, POWER_ON_DELAY};
+use crate::action::drill::records::VolumeRecords;
+use crate::action::{Situation, Stopwatch};
+use crate::wire::Stamp;
+
+impl FailoverTest {
+    /// Since when the network card is cut; `None`: another test runs, or none.
+    fn card_cut_since(&self) -> Option<Stamp> {
+        self.course.current.as_ref().filter(|current| current.fault.test == TestCase::Card).map(|current| current.began)
+    }
+
+    /// The downtime of other services on the target is part of the result, so the description names them.
+    fn description(&self, test: TestCase, target: usize, situation: Situation<'_>) -> String {
+        let mut description = test.description(&self.spec, self.tested_volume(), target);
+        let others =
+            self.spec.volumes.iter().filter(|other| test.restarts() && other.name != self.tested_volume().name);
+        for other in others.filter(|other| health::active_node(&self.spec, &other.name, situation) == Some(target)) {
+            description = format!("{description}, with the service on {}", other.name);
+        }
+        description
+    }
+}
+
+impl DrillScript for FailoverTest {
+    type Fault = RunningTest;
+    type Order = TestOrder;
+    const NOUN: &str = "test";
+    const CHECK: TestOrder = TestOrder::Check;
+
+    fn course(&mut self) -> &mut DrillCourse<RunningTest> {
+        &mut self.course
+    }
+
+    fn missing(&mut self, situation: Situation<'_>) -> Option<String> {
+        health::missing(&self.spec, situation)
+    }
+
+    /// Without its network, the address and the fence devices of a node fail. That test cleans them up.
+    fn is_final(&self, missing: &str, situation: Situation<'_>) -> bool {
+        health::failure(situation).as_deref() == Some(missing) && self.card_cut_since().is_none()
+    }
+
+    fn repair(&mut self, situation: Situation<'_>) -> Option<TestOrder> {
+        let is_late = situation.now.since(self.course.since) >= POWER_ON_DELAY;
+        self.power_on.take_if(|_| is_late).map(TestOrder::Run)
+    }
+
+    fn ready_clients(&mut self, situation: Situation<'_>) -> Result<Option<TestOrder>, String> {
+        let (active, mount) = (self.active(situation)?, &self.spec.volumes[self.volume].mount);
+        if self.records.needs_writer(&self.course.nodes[active], mount, situation.now)? {
+            return Ok(Some(TestOrder::Write(active)));
+        }
+        self.ensure_clients(situation)
+    }
+
+    fn awaited(&self, now: Stamp) -> Option<String> {
+        let is_cut = now.since(self.card_cut_since()?) < Duration::from_secs(steps::CARD_SECONDS + 30);
+        is_cut.then(|| "the end of the cut".to_owned())
+    }
+
+    fn conclude(&mut self, ended: EndedFault<RunningTest>, situation: Situation<'_>, stopwatch: &Stopwatch) {
+        let (RunningTest { test, active: before }, description) = (&ended.running.fault, &ended.running.description);
+        self.clients.iter_mut().for_each(Client::verify);
+        match self.active(situation).ok().filter(|active| active != before) {
+            None if test.moves() => {
+                return self.course.fail(format!("{description}: the service did not start on another node"));
+            }
+            Some(active) if !test.moves() => {
+                self.warn(format!("{description}: the service moved to {}", self.course.nodes[active]));
+            }
+            _ => {}
+        }
+        if ended.has_extra_restarts() {
+            self.warn(format!("{description}: a node restarted that should not"));
+        }
+        let pause = core::mem::take(&mut self.records.pause);
+        let down = stopwatch.down_since(ended.running.began, situation.now);
+        self.passed.push(PassedTest { words: description.clone(), down, pause, test: *test });
+    }
+
+    fn begin_next(&mut self, situation: Situation<'_>) -> Option<TestOrder> {
+        let active = self.active(situation).ok()?;
+        let Some((volume, test)) = self.remaining.pop_front() else {
+            if self.passed.is_empty() {
+                self.course.fail("no test was possible".to_owned());
+            }
+            self.course.outcome.get_or_insert(TestOutcome::Proved);
+            return None;
+        };
+        if volume != self.volume {
+            // The writer on the next volume starts first.
+            self.remaining.push_front((volume, test));
+            (self.volume, self.earlier_records, self.records) = (volume, self.records(), VolumeRecords::default());
+            self.lent_volume.clear();
+            return None;
+        }
+
+        let target = test.target(&self.spec, self.tested_volume(), active);
+        let description = self.description(test, target, situation);
+        let order = match self.order(test, target, situation, active) {
+            Ok(order) => order,
+            Err(why) => {
+                // The next test can need the clients on other nodes.
+                self.warn(format!("not tested: {description}: {why}"));
+                return None;
+            }
+        };
+        let loss = match test {
+            TestCase::Fence(_) | TestCase::Power(_) => ExpectedLoss::Node(self.course.nodes[target].clone()),
+            TestCase::Links => ExpectedLoss::AnyNode,
+            TestCase::Move | TestCase::Card => ExpectedLoss::None,
+        };
+        if loss == ExpectedLoss::AnyNode {
+            // Either node can be fenced, so no client is waited for.
+            self.clients.iter_mut().for_each(Client::verify);
+        }
+        let power_on = matches!(test, TestCase::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
+        self.power_on = power_on.flatten().map(Box::new);
+        self.records.pause = Duration::ZERO;
+        self.course.begin(RunningTest { test, active }, description, loss, situation.now);
+        Some(order)
+    }
+}
